@@ -3,7 +3,7 @@ import { afterEach, assert, beforeAll, expect, test, vi } from "vitest"
 import * as defaults from "../../src/api/kinds/core/pod/defaults.ts"
 import type { JsonObject } from "../../src/base/json.ts"
 import { seconds } from "../../src/base/time.ts"
-import type { Page } from "../../src/bridge/fixtures/page.ts"
+import type { FakePage } from "../../src/bridge/fixtures/page.ts"
 import type { Saved } from "../../src/protocol/time.ts"
 import { hostsOf, registry } from "../../src/cluster/hosts.ts"
 import { profileOf } from "../../src/cluster/profiles.ts"
@@ -14,10 +14,10 @@ import { fixture } from "./fixtures.ts"
 import { evaluate, open, openLink } from "./headless.ts"
 
 const profile = profileOf({ profile: 2 })
-const podNames = (page: Page): Promise<unknown> => evaluate(page, "pods('app=web').map(p, p.name)")
+const podNames = (page: FakePage): Promise<unknown> => evaluate(page, "pods('app=web').map(p, p.name)")
 const line = (text: string) => ({ to: "laptop/terminal", body: { type: "terminal/line", run: text, line: text } })
 
-async function record(...actions: readonly JsonObject[]): Promise<Page> {
+async function record(...actions: readonly JsonObject[]): Promise<FakePage> {
   const inputs = actions.map((action, i) => ({ at: seconds(20 + 10 * i), number: i + 1, ...action }))
   const recording = { version: 2, engine: "", seed: 1, epochMicros: 0, topology: { profile: 2 }, inputs }
   return open({ type: "saved", saved: { recording, now: seconds(20 + 10 * inputs.length) } })
@@ -35,8 +35,8 @@ beforeAll(async () => {
     to: "node-4",
     body: { type: "host/crash" },
   })
-  page.order({ type: "save", id: 1 }, { type: "share", view: {} })
-  while (!page.last("shared")) await page.pass()
+  page.send({ type: "save", id: 1 }, { type: "share", view: {} })
+  while (!page.last("shared")) await page.advance()
   saved = page.last("saved")?.saved
   link = page.last("shared")?.link ?? ""
 })

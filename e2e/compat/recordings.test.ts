@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { seconds } from "../../src/base/time.ts"
-import type { Page } from "../../src/bridge/fixtures/page.ts"
+import type { FakePage } from "../../src/bridge/fixtures/page.ts"
 import { browserStorage, fixture } from "./fixtures.ts"
 import { evaluate, open, openLink } from "./headless.ts"
 
@@ -16,12 +16,12 @@ test("link-delete-pod: commands still find their Pods by generated name", async 
     ["node-2", "Running", undefined],
     ["node-3", "Running", "yes"],
   ])
-  page.order({ type: "why", id: 1, question: { type: "object", key: web[0]?.key ?? "" } })
-  while (!page.last("explained")) await page.pass()
+  page.send({ type: "why", id: 1, question: { type: "object", key: web[0]?.key ?? "" } })
+  while (!page.last("explained")) await page.advance()
   expect(JSON.stringify(page.last("explained"))).toContain("kubectl delete pod web-dtw4pnhjc6-9wzql")
 })
 
-async function expectCrash(page: Page): Promise<void> {
+async function expectCrash(page: FakePage): Promise<void> {
   const { now, hosts, traffic } = await page.frame()
   expect(wholeSeconds(now)).toBe(168)
   expect(hosts.find(({ name }) => name === "node-2")?.condition).toBe("down")
@@ -40,12 +40,12 @@ test("link-crash-traffic: requests fail at the Pod on the crashed node", async (
 
 test("link-scenario: the zone outage is in progress", async () => {
   const page = await openLink("link-scenario.txt")
-  const { now, hosts, play } = await page.frame()
+  const { now, hosts, scenarioRun } = await page.frame()
   expect(wholeSeconds(now)).toBe(188)
-  expect(play).toMatchObject({ title: "A zone goes dark", status: "playing" })
+  expect(scenarioRun).toMatchObject({ title: "A zone goes dark", status: "playing" })
   expect(hosts.filter(({ zone }) => zone === "zone-b").map(({ condition }) => condition)).toEqual(["down"])
   expect(await evaluate(page, "get('Deployment', 'web').status.readyReplicas")).toBe(4)
-  const [served, recovered] = play?.goals ?? []
+  const [served, recovered] = scenarioRun?.goals ?? []
   expect(served).toMatchObject({ name: "served", decidedAt: undefined })
   expect(await evaluate(page, "traffic('users').success")).toBeGreaterThan(0.6)
   const left = (recovered?.openedAt ?? 0) + (recovered?.within ?? 0) - now
@@ -59,16 +59,16 @@ test("recording-fork: both branches open", async () => {
   expect([branch, wholeSeconds(now)]).toEqual([2, 79])
   expect(hosts.find(({ name }) => name === "node-2")?.condition).toBe("up")
   expect(await evaluate(page, "get('Deployment', 'nginx').status.readyReplicas")).toBe(5)
-  page.order({ type: "seek", branch: 1, at: seconds(169) })
-  await page.pass()
+  page.send({ type: "seek", branch: 1, at: seconds(169) })
+  await page.advance()
   await expectCrash(page)
 })
 
 test("browser-storage: all three clusters open, and the lesson's delete is done", async () => {
   const passed = []
   for (const { saved } of Object.values(browserStorage.indexedDB.entries)) {
-    const { play } = await (await open({ type: "saved", saved })).frame()
-    passed.push(play?.goals.filter(({ state }) => state === "passed").map(({ name }) => name))
+    const { scenarioRun } = await (await open({ type: "saved", saved })).frame()
+    passed.push(scenarioRun?.goals.filter(({ state }) => state === "passed").map(({ name }) => name))
   }
   expect(passed).toEqual([[], ["replaced"], undefined])
 })
@@ -80,12 +80,12 @@ test("a saved lesson cluster takes on a goal that the lesson has gained since", 
     { name: "replaced", expect: "false" },
     { name: "added", expect: "exists('Service', 'web')" },
   ]
-  page.order(
+  page.send(
     { type: "play", input: { type: "play/update", script: { goals } } },
     { type: "seek", at: seconds(90), beyond: true },
   )
-  await page.pass()
-  expect((await page.frame()).play?.goals).toMatchObject([
+  await page.advance()
+  expect((await page.frame()).scenarioRun?.goals).toMatchObject([
     { name: "replaced", state: "passed" },
     { name: "added", state: "passed" },
   ])

@@ -1,43 +1,43 @@
 import { expect, test } from "vitest"
-import type { Page } from "../../src/bridge/fixtures/page.ts"
+import type { FakePage } from "../../src/bridge/fixtures/page.ts"
 import type { Source } from "../../src/protocol/time.ts"
 import type { TerminalOutput } from "../../src/shell/terminal.ts"
 import { evaluate, open } from "./headless.ts"
 import { browserStorage, fixture } from "./release-5dc9d231.ts"
 
 /** Opens saved work and checks that every recorded outcome is the same. */
-async function openUnchanged(source: Source): Promise<Page> {
+async function openUnchanged(source: Source): Promise<FakePage> {
   const page = await open(source)
   expect(page.last("opened")?.differences ?? []).toEqual([])
   return page
 }
 
-const openLink = (name: string): Promise<Page> => openUnchanged({ type: "link", link: fixture(name) })
-const secondsShown = async (page: Page): Promise<number> => Math.floor((await page.frame()).now / 1e6)
+const openLink = (name: string): Promise<FakePage> => openUnchanged({ type: "link", link: fixture(name) })
+const secondsShown = async (page: FakePage): Promise<number> => Math.floor((await page.frame()).now / 1e6)
 
-async function conditionOf(page: Page, host: string): Promise<string | undefined> {
+async function conditionOf(page: FakePage, host: string): Promise<string | undefined> {
   await page.frame()
   // A frame lists the machines only if they have changed.
-  const hosts = page.answers.flatMap((answer) => (answer.type === "frame" ? (answer.hosts ?? []) : []))
+  const hosts = page.responses.flatMap((answer) => (answer.type === "frame" ? (answer.hosts ?? []) : []))
   return hosts.findLast(({ name }) => name === host)?.condition
 }
 
-async function expectValues(page: Page, expected: Readonly<Record<string, unknown>>): Promise<void> {
+async function expectValues(page: FakePage, expected: Readonly<Record<string, unknown>>): Promise<void> {
   const values: Record<string, unknown> = {}
   for (const expression of Object.keys(expected)) values[expression] = await evaluate(page, expression)
   expect(values).toEqual(expected)
 }
 
 /** Runs a command in the terminal and returns its output. */
-async function output(page: Page, line: string): Promise<string> {
-  const run = `check-${page.answers.length}`
-  page.order({ type: "run", run, line, follow: false }, { type: "pace", playing: true, speed: 10 })
+async function output(page: FakePage, line: string): Promise<string> {
+  const run = `check-${page.responses.length}`
+  page.send({ type: "run", run, line, follow: false }, { type: "pace", playing: true, speed: 10 })
   const events = (): readonly TerminalOutput[] =>
-    page.answers
+    page.responses
       .flatMap((answer) => (answer.type === "output" ? answer.outputs : []))
       .filter((each) => each.run === run)
   while (!events().some(({ type }) => type === "terminal/end")) {
-    await page.pass(20, 20)
+    await page.advance(20, 20)
     // Output comes with a frame.
     await page.frame()
   }
@@ -76,7 +76,7 @@ test("link-operator-node-shell: the operator's copy, a container stopped by its 
   })
 })
 
-async function expectDrained(page: Page): Promise<void> {
+async function expectDrained(page: FakePage): Promise<void> {
   expect(await conditionOf(page, "node-3")).toBe("up")
   await expectValues(page, {
     "get('Node', 'node-3').spec.unschedulable": true,
@@ -100,8 +100,8 @@ test("recording-fork: node-3 is drained on one branch and off on the other", asy
   expect([main?.name, shown?.name, shown?.id]).toEqual(["main", "before crash node-3", branch])
   expect(now).toBe(194_066_277)
   await expectDrained(page)
-  if (main) page.order({ type: "seek", branch: main.id, at: main.end })
-  await page.pass()
+  if (main) page.send({ type: "seek", branch: main.id, at: main.end })
+  await page.advance()
   expect([await secondsShown(page), await conditionOf(page, "node-3")]).toEqual([207, "down"])
   await expectValues(page, { "node('node-3').ready": "Unknown" })
 })
@@ -110,8 +110,8 @@ test("browser-storage: every cluster opens with its outcomes", async () => {
   const clusters = []
   for (const [, { saved }] of browserStorage.indexedDB.find(({ name }) => name === "orrery")?.entries ?? []) {
     const page = await openUnchanged({ type: "saved", saved })
-    const { play } = await page.frame()
-    const passed = play?.goals.filter(({ state }) => state === "passed").map(({ name }) => name)
+    const { scenarioRun } = await page.frame()
+    const passed = scenarioRun?.goals.filter(({ state }) => state === "passed").map(({ name }) => name)
     const { seed } = saved as { readonly seed: number }
     clusters.push(seed === 14 ? await evaluate(page, "get('ConfigMap', 'mine').data.word") : passed)
   }

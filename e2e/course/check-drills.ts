@@ -3,8 +3,8 @@ import { join } from "node:path"
 import { beforeAll, describe, expect, test } from "vitest"
 import { minutes, seconds, type Micros } from "../../src/base/time.ts"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
-import { problemText, readScenario, readSolution, type Scenario } from "../../src/cluster/scenario-file.ts"
-import { boot, type Stage } from "../../src/cluster/stage.ts"
+import { problemText, readScenarioFile, readSolution, type ScenarioFile } from "../../src/cluster/scenario-file.ts"
+import { boot, type HeadlessCluster } from "../../src/cluster/stage.ts"
 
 const folder = join(builtinLessons, "scenarios")
 const files = readdirSync(folder).filter((file) => file.endsWith(".yaml"))
@@ -14,27 +14,27 @@ const drills = files.filter((file) => /^kind: Scenario$/m.test(read(file))).map(
 /** Longer than any drill's deadline. */
 const wholeRun = minutes(30)
 
-function load(file: string): Scenario {
-  const result = readScenario(read(file), read)
+function load(file: string): ScenarioFile {
+  const result = readScenarioFile(read(file), read)
   if ("problems" in result) throw new Error(result.problems.map((each) => problemText(file, each)).join("\n"))
   return result.scenario
 }
 
 /** The drill at the time when its clock starts. */
-function setUp({ topology, script }: Scenario, seed: number): Stage {
+function setUp({ topology, script }: ScenarioFile, seed: number): HeadlessCluster {
   const stage = boot(topology)
-  stage.tell({ type: "play/start", script, seed })
-  stage.runUntil(() => stage.play?.status !== "setting", minutes(2))
-  expect(stage.play?.status, stage.play?.why).toBe("playing")
+  stage.sendToRunner({ type: "play/start", script, seed })
+  stage.runUntil(() => stage.scenarioRun?.status !== "setting", minutes(2))
+  expect(stage.scenarioRun?.status, stage.scenarioRun?.why).toBe("playing")
   return stage
 }
 
 /** A fork of `start` that also runs the steps in `file`. */
-function attempt(start: Stage, scenario: Scenario, file: string): Stage {
+function attempt(start: HeadlessCluster, scenario: ScenarioFile, file: string): HeadlessCluster {
   const result = readSolution(read(file), read, scenario)
   if ("problems" in result) throw new Error(result.problems.map((each) => problemText(file, each)).join("\n"))
   const stage = start.fork()
-  stage.tell({ type: "play/update", script: result.script })
+  stage.sendToRunner({ type: "play/update", script: result.script })
   return stage
 }
 
@@ -44,21 +44,21 @@ function expectedMessage(file: string): string {
   return message
 }
 
-const feedback = ({ play }: Stage): string => play?.goals.map(({ why }) => why).join("\n") ?? ""
+const feedback = ({ scenarioRun }: HeadlessCluster): string => scenarioRun?.goals.map(({ why }) => why).join("\n") ?? ""
 
 /** Declares the tests of each built-in drill. Failing attempts are cut short unless `toDeadline` is set. */
 export function testDrills({ seeds, toDeadline }: { readonly seeds: number; readonly toDeadline: boolean }): void {
-  function expectNoPass(stage: Stage, shortRun: Micros): void {
-    stage.runUntil(() => stage.isOver, toDeadline ? wholeRun : shortRun, seconds(2))
-    expect(stage.play?.cues.filter(({ problem }) => problem !== "")).toEqual([])
-    expect(toDeadline ? ["failed"] : ["failed", "playing"]).toContain(stage.play?.status)
+  function expectNoPass(stage: HeadlessCluster, shortRun: Micros): void {
+    stage.runUntil(() => stage.hasEnded, toDeadline ? wholeRun : shortRun, seconds(2))
+    expect(stage.scenarioRun?.cues.filter(({ problem }) => problem !== "")).toEqual([])
+    expect(toDeadline ? ["failed"] : ["failed", "playing"]).toContain(stage.scenarioRun?.status)
   }
 
   const runs = drills.flatMap((name) => Array.from({ length: seeds }, (_, i) => [name, i + 1] as const))
   describe.each(runs)("%s, seed %i", (name, seed) => {
     const mistakes = files.filter((file) => file.startsWith(`${name}.wrong-`))
-    let scenario: Scenario
-    let start: Stage
+    let scenario: ScenarioFile
+    let start: HeadlessCluster
     beforeAll(() => {
       scenario = load(`${name}.yaml`)
       start = setUp(scenario, seed)
@@ -78,15 +78,15 @@ export function testDrills({ seeds, toDeadline }: { readonly seeds: number; read
 
     test.each([`${name}.solution.yaml`, `${name}.solution-2.yaml`])("%s passes without warnings", (file) => {
       const stage = attempt(start, scenario, file)
-      stage.runUntil(() => stage.isOver, minutes(10), seconds(2))
+      stage.runUntil(() => stage.hasEnded, minutes(10), seconds(2))
       expect(stage.warnings).toEqual([])
-      expect(stage.play?.status, feedback(stage)).toBe("passed")
+      expect(stage.scenarioRun?.status, feedback(stage)).toBe("passed")
     })
 
     test.each(mistakes)("%s gets its message and does not pass", (file) => {
       const stage = attempt(start, scenario, file)
       const message = expectedMessage(file)
-      stage.runUntil(() => stage.isOver || feedback(stage).includes(message), minutes(2), seconds(2))
+      stage.runUntil(() => stage.hasEnded || feedback(stage).includes(message), minutes(2), seconds(2))
       expectNoPass(stage, seconds(30))
       expect(feedback(stage)).toContain(message)
     })

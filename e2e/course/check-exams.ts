@@ -4,10 +4,10 @@ import { beforeAll, describe, expect, test } from "vitest"
 import { readDocuments } from "../../src/api/yaml.ts"
 import { minutes, seconds } from "../../src/base/time.ts"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
-import { problemText, readScenario } from "../../src/cluster/scenario-file.ts"
-import { boot, type Stage } from "../../src/cluster/stage.ts"
-import type { Typed } from "../../src/scenarios/script/fields.ts"
-import { readPlay } from "../../src/scenarios/script/play.ts"
+import { problemText, readScenarioFile } from "../../src/cluster/scenario-file.ts"
+import { boot, type HeadlessCluster } from "../../src/cluster/stage.ts"
+import type { ShellCommand } from "../../src/scenarios/script/fields.ts"
+import { readScenario } from "../../src/scenarios/script/play.ts"
 import type { Task } from "../../src/scenarios/script/tasks.ts"
 
 /** The weights of the domains in the CNCF's curricula (github.com/cncf/curriculum), in percent. */
@@ -46,8 +46,8 @@ function answersTo(exam: string): Readonly<Record<"wrong" | "shortcut" | "other"
   return documents[0]?.value as unknown as Record<"wrong" | "shortcut" | "other", Answers>
 }
 
-function commandsOf({ name, solution }: Task, { edit = {}, run }: Answer = {}): readonly Typed[] {
-  let commands: readonly Typed[] = run?.map((line) => ({ line })) ?? solution
+function commandsOf({ name, solution }: Task, { edit = {}, run }: Answer = {}): readonly ShellCommand[] {
+  let commands: readonly ShellCommand[] = run?.map((line) => ({ line })) ?? solution
   for (const [from, to] of Object.entries(edit)) {
     expect(commands.map(({ line }) => line).join("\n"), name).toContain(from)
     commands = commands.map((command) => ({ ...command, line: command.line.replaceAll(from, () => to) }))
@@ -55,7 +55,7 @@ function commandsOf({ name, solution }: Task, { edit = {}, run }: Answer = {}): 
   return commands
 }
 
-function answer(stage: Stage, tasks: readonly Task[], answers: Answers = {}): Stage {
+function answer(stage: HeadlessCluster, tasks: readonly Task[], answers: Answers = {}): HeadlessCluster {
   for (const task of tasks)
     for (const { line, node } of commandsOf(task, answers[task.name]))
       expect(stage.command(line, { host: node }).problem, line).toBe("")
@@ -64,10 +64,10 @@ function answer(stage: Stage, tasks: readonly Task[], answers: Answers = {}): St
 }
 
 /** Submits the exam and returns the points of each task. */
-function submit(stage: Stage): Readonly<Record<string, number | undefined>> {
-  stage.tell({ type: "play/submit" })
-  stage.runUntil(() => stage.isOver, minutes(1), seconds(2))
-  return Object.fromEntries(stage.play?.taskList?.tasks.map(({ name, points }) => [name, points]) ?? [])
+function submit(stage: HeadlessCluster): Readonly<Record<string, number | undefined>> {
+  stage.sendToRunner({ type: "play/submit" })
+  stage.runUntil(() => stage.hasEnded, minutes(1), seconds(2))
+  return Object.fromEntries(stage.scenarioRun?.taskList?.tasks.map(({ name, points }) => [name, points]) ?? [])
 }
 
 const maxPoints = ({ checks }: Task): number => checks.reduce((sum, { goal }) => sum + goal.points, 0)
@@ -77,18 +77,18 @@ export function testExams({ seeds, thorough }: { readonly seeds: number; readonl
   const exams = Object.keys(weights) as (keyof typeof weights)[]
   const runs = exams.flatMap((exam) => Array.from({ length: seeds }, (_, i) => [exam, i + 1] as const))
   describe.each(runs)("%s, seed %i", { timeout: 300_000 }, (exam, seed) => {
-    const file = readScenario(read(`${exam}.yaml`), read)
+    const file = readScenarioFile(read(`${exam}.yaml`), read)
     if ("problems" in file) throw new Error(file.problems.map((each) => problemText(exam, each)).join("\n"))
     const { topology, script } = file.scenario
-    const parsed = readPlay(script)
+    const parsed = readScenario(script)
     const tasks = ("play" in parsed && parsed.play.taskList?.tasks) || []
     const points = (of: (task: Task) => number) => Object.fromEntries(tasks.map((task) => [task.name, of(task)]))
-    let start: Stage
-    let broken: Stage
+    let start: HeadlessCluster
+    let broken: HeadlessCluster
     beforeAll(() => {
       start = boot(topology)
-      start.tell({ type: "play/start", script, seed })
-      start.runUntil(() => start.play?.status !== "setting", minutes(2))
+      start.sendToRunner({ type: "play/start", script, seed })
+      start.runUntil(() => start.scenarioRun?.status !== "setting", minutes(2))
       broken = start.fork()
       broken.run(seconds(70))
     }, 120_000)
@@ -103,13 +103,13 @@ export function testExams({ seeds, thorough }: { readonly seeds: number; readonl
     test("submitting at once scores nothing", () => {
       const stage = start.fork()
       expect(submit(stage)).toEqual(points(() => 0))
-      expect(stage.play?.status).toBe("failed")
+      expect(stage.scenarioRun?.status).toBe("failed")
     })
 
     test("the model solutions score full points", () => {
       const stage = answer(broken.fork(), tasks)
       expect(submit(stage)).toEqual(points(maxPoints))
-      expect(stage.play?.status).toBe("passed")
+      expect(stage.scenarioRun?.status).toBe("passed")
     })
 
     if (!thorough) return
@@ -121,7 +121,7 @@ export function testExams({ seeds, thorough }: { readonly seeds: number; readonl
       const { wrong } = answersTo(exam)
       const stage = answer(broken.fork(), tasks, wrong)
       expect(submit(stage)).toEqual(points(({ name }) => wrong[name]?.points ?? 0))
-      expect(stage.play?.status).toBe("failed")
+      expect(stage.scenarioRun?.status).toBe("failed")
     })
 
     test("a shortcut that only looks like a solution loses points", () => {
@@ -146,8 +146,8 @@ export function testExams({ seeds, thorough }: { readonly seeds: number; readonl
       late.run(minutes(110))
       for (const task of tasks)
         expect(submit(answer(late.fork(), [task]))).toEqual(points((each) => (each === task ? maxPoints(task) : 0)))
-      late.runUntil(() => late.isOver, minutes(10), seconds(2))
-      expect(late.play).toMatchObject({ status: "failed", points: 0 })
+      late.runUntil(() => late.hasEnded, minutes(10), seconds(2))
+      expect(late.scenarioRun).toMatchObject({ status: "failed", points: 0 })
     })
   })
 }

@@ -3,7 +3,7 @@
 import { expect, type Locator, type Page } from "@playwright/test"
 import type { JsonObject } from "../../src/base/json.ts"
 import { seconds } from "../../src/base/time.ts"
-import type { Action, Answer, Frame, Order } from "../../src/protocol/protocol.ts"
+import type { Action, WorkerResponse, Frame, WorkerRequest } from "../../src/protocol/protocol.ts"
 import { isLongRun } from "./sample.ts"
 import { timeout } from "./timeout.ts"
 
@@ -15,12 +15,12 @@ const pausedAfterFirstMinute = { until: seconds(60), resume: false }
 /** Runs in the page before its own scripts. Finds the engine's worker, and makes its first cluster start paused. */
 function installHook(start: typeof pausedAfterFirstMinute): void {
   Object.assign(globalThis, { engine: { frames: 0, boots: 0 } })
-  const observe = ({ data }: MessageEvent<Answer>): void => {
+  const observe = ({ data }: MessageEvent<WorkerResponse>): void => {
     if (data.type === "frame") Object.assign(engine, { frame: data, frames: engine.frames + 1 })
     if (data.type === "booted") Object.assign(engine, { frame: undefined, boots: engine.boots + 1 })
   }
   globalThis.Worker = class extends Worker {
-    override postMessage(message: Order): void {
+    override postMessage(message: WorkerRequest): void {
       if (message.type === "boot" || message.type === "open") {
         engine.worker = this
         this.addEventListener("message", observe)
@@ -38,7 +38,7 @@ export async function skipSlowMotion(page: Page): Promise<void> {
   if (isLongRun) return
   await page.context().addInitScript(() => {
     globalThis.Worker = class extends Worker {
-      override postMessage(message: Order): void {
+      override postMessage(message: WorkerRequest): void {
         super.postMessage("follow" in message ? { ...message, follow: false } : message)
       }
     }
@@ -81,7 +81,7 @@ export class EngineDriver {
     await this.page.waitForFunction(hasBooted, bootsBefore, { polling: 50, timeout: timeout(60) })
   }
 
-  send(message: Order): Promise<void> {
+  send(message: WorkerRequest): Promise<void> {
     return this.page.evaluate((json) => engine.worker.postMessage(JSON.parse(json)), JSON.stringify(message))
   }
 
@@ -92,7 +92,7 @@ export class EngineDriver {
     return this.page.evaluate(
       (message) =>
         new Promise<void>((resolve, reject) => {
-          engine.worker.addEventListener("message", function onAnswer({ data }: MessageEvent<Answer>) {
+          engine.worker.addEventListener("message", function onAnswer({ data }: MessageEvent<WorkerResponse>) {
             if (!("id" in data) || data.id !== message.id) return
             engine.worker.removeEventListener("message", onAnswer)
             if (data.type === "reached") resolve()

@@ -11,10 +11,10 @@ export function endpointsOf(
   slices: readonly EndpointSlice[],
   port: number | string,
 ): readonly Endpoint[] | undefined {
-  const wanted = service.spec?.ports?.find((each) => each.port === port || each.name === port)
-  if (!wanted) return undefined
+  const desired = service.spec?.ports?.find((each) => each.port === port || each.name === port)
+  if (!desired) return undefined
   const own = slices.filter((slice) => serviceOf(slice) === keyOf(service))
   // kube-proxy skips a headless Service, but it still has endpoints.
   const ports = portsOf({ ...service, spec: { ...service.spec, clusterIP: "0.0.0.0" } } as Service, own)
-  return servingOf(ports.find((each) => each.port === wanted.port)?.endpoints ?? [])
+  return servingOf(ports.find((each) => each.port === desired.port)?.endpoints ?? [])
 }

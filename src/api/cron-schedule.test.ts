@@ -21,7 +21,7 @@ describe("a schedule", () => {
     ["@monthly", "2026-12-31T23:59:59Z", "2027-01-01T00:00:00Z"],
     ["@every 90s", "2026-01-01T12:00:00Z", "2026-01-01T12:01:30Z"],
     ["59 23 31 2 *", "2026-01-01T00:00:00Z", "never"],
-  ])("%s after %s is %s", (schedule, after, wanted) => expect(next(schedule, after)).toEqual([wanted]))
+  ])("%s after %s is %s", (schedule, after, expected) => expect(next(schedule, after)).toEqual([expected]))
 
   it("follows its time zone across daylight saving changes", () => {
     expect(next("30 2 * * *", "2026-03-28T00:00:00Z", "Europe/Rome", 2)).toEqual([

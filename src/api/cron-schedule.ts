@@ -19,7 +19,7 @@ interface Fields {
 interface Field {
   readonly values: ReadonlySet<number>
   /** Whether it is "*" or "?", and so matches everything. */
-  readonly isOpen: boolean
+  readonly isWildcard: boolean
 }
 
 interface Bounds {
@@ -88,7 +88,7 @@ function parseField(text: string, limits: Bounds): Result<Field> {
   }
   return success({
     values: new Set(ranges.flatMap(({ values }) => [...values])),
-    isOpen: ranges.some(({ isOpen }) => isOpen),
+    isWildcard: ranges.some(({ isWildcard }) => isWildcard),
   })
 }
 
@@ -96,11 +96,11 @@ function parseField(text: string, limits: Bounds): Result<Field> {
 function parseRange(text: string, { min, max, names }: Bounds): Result<Field> {
   const [range = "", ...steps] = text.split("/")
   const [low = "", ...highs] = range.split("-")
-  const isOpen = low === "*" || low === "?"
-  const start = isOpen ? success(min) : number(low, { min, max, ...(names ? { names } : {}) })
+  const isWildcard = low === "*" || low === "?"
+  const start = isWildcard ? success(min) : number(low, { min, max, ...(names ? { names } : {}) })
   if (!start.ok) return start
-  if (!isOpen && highs.length > 1) return refusal(`too many hyphens: ${text}`)
-  const high = isOpen
+  if (!isWildcard && highs.length > 1) return refusal(`too many hyphens: ${text}`)
+  const high = isWildcard
     ? success(max)
     : highs[0] === undefined
       ? start
@@ -116,7 +116,7 @@ function parseRange(text: string, { min, max, names }: Bounds): Result<Field> {
   if (step.value === 0) return refusal(`step of range should be a positive number: ${text}`)
   const values = new Set<number>()
   for (let value = start.value; value <= end; value += step.value) values.add(value)
-  return success({ values, isOpen: isOpen && step.value === 1 })
+  return success({ values, isWildcard: isWildcard && step.value === 1 })
 }
 
 function number(text: string, { min, names = [] }: Bounds): Result<number> {
@@ -158,7 +158,7 @@ const afterMinute = (at: Instant): Instant => ((Math.floor(at / minutes(1)) + 1)
 /** If both the day of the month and the weekday are restricted, matching either is enough. */
 function isDay({ date, weekday }: Fields, ofMonth: number, ofWeek: number): boolean {
   const [fitsDate, fitsWeekday] = [date.values.has(ofMonth), weekday.values.has(ofWeek)]
-  return date.isOpen || weekday.isOpen ? fitsDate && fitsWeekday : fitsDate || fitsWeekday
+  return date.isWildcard || weekday.isWildcard ? fitsDate && fitsWeekday : fitsDate || fitsWeekday
 }
 
 /** The start of a day in a time zone. */

@@ -20,10 +20,10 @@ test("sharing never changes a draft's JSON, including its key order", () => {
     maxDepth: 2,
   })
   fc.assert(
-    fc.property(small, small, fc.boolean(), (wanted, old, isFrozen) => {
-      const draft = { part: isFrozen ? deepFreeze(wanted) : draftOf(wanted) }
-      expect(shareUnchanged(draft, deepFreeze({ part: old }))).toBe(JSON.stringify(wanted) === JSON.stringify(old))
-      expect(JSON.stringify(draft.part)).toBe(JSON.stringify(wanted))
+    fc.property(small, small, fc.boolean(), (expected, old, isFrozen) => {
+      const draft = { part: isFrozen ? deepFreeze(expected) : draftOf(expected) }
+      expect(shareUnchanged(draft, deepFreeze({ part: old }))).toBe(JSON.stringify(expected) === JSON.stringify(old))
+      expect(JSON.stringify(draft.part)).toBe(JSON.stringify(expected))
     }),
     { numRuns: 2_000, examples: [[{ a: 1, b: 1 }, { b: 1, a: 1 }, false]] },
   )

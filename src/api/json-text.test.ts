@@ -62,7 +62,7 @@ test("invalid JSON is reported with Go's messages", () => {
 test("a duplicate field is reported once by its path, and the last value wins", () => {
   expect(readJson('{"a":1,"a":2,"a":3,"b":[{"c":":","c":{"d":1,"d":2}}]}')).toEqual({
     value: { a: 3, b: [{ c: { d: 2 } }] },
-    twice: ["a", "b[0].c", "b[0].c.d"],
+    duplicates: ["a", "b[0].c", "b[0].c.d"],
   })
 })
 
@@ -73,7 +73,7 @@ test("excessive nesting is rejected", () => {
 test("any valid JSON parses to the same value, without duplicates", () => {
   fc.assert(
     fc.property(fc.json(), (text) => {
-      expect(readJson(text)).toEqual({ value: JSON.parse(text) as unknown, twice: [] })
+      expect(readJson(text)).toEqual({ value: JSON.parse(text) as unknown, duplicates: [] })
     }),
   )
 })

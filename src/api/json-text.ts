@@ -3,7 +3,7 @@ import { isObject, type Json } from "../base/json.ts"
 /**
  * Parsed JSON: its value and the paths of duplicate fields (the last value wins), or a syntax error in Go's wording.
  */
-export type JsonText = { readonly value: Json; readonly twice: readonly string[] } | { readonly problem: string }
+export type JsonText = { readonly value: Json; readonly duplicates: readonly string[] } | { readonly problem: string }
 
 /** Parses JSON as Go's encoding/json and Kubernetes' strict decoder do. */
 export function readJson(text: string): JsonText {
@@ -13,9 +13,9 @@ export function readJson(text: string): JsonText {
   } catch {
     return { problem: scan(text).problem ?? "unexpected end of JSON input" }
   }
-  if (keysIn(value, 0) === colonsIn(text)) return { value, twice: none }
-  const { twice, problem } = scan(text)
-  return problem === undefined ? { value, twice } : { problem }
+  if (keysIn(value, 0) === colonsIn(text)) return { value, duplicates: none }
+  const { duplicates, problem } = scan(text)
+  return problem === undefined ? { value, duplicates } : { problem }
 }
 
 const none: readonly string[] = Object.freeze([])
@@ -42,20 +42,20 @@ export function keyPaths(text: string): readonly string[] {
 }
 
 interface Scan {
-  readonly twice: readonly string[]
+  readonly duplicates: readonly string[]
   readonly problem?: string
 }
 
-class NoJson extends Error {}
+class JsonSyntaxError extends Error {}
 
 function scan(text: string): Scan {
   const scanner = new Scanner(text)
   try {
     scanner.document()
-    return { twice: scanner.twice }
+    return { duplicates: scanner.duplicates }
   } catch (error) {
-    if (!(error instanceof NoJson)) throw error
-    return { twice: scanner.twice, problem: error.message }
+    if (!(error instanceof JsonSyntaxError)) throw error
+    return { duplicates: scanner.duplicates, problem: error.message }
   }
 }
 
@@ -64,7 +64,7 @@ const depthMax = 1_000
 
 /** Scans JSON text character by character. Upstream: encoding/json's scanner. */
 class Scanner {
-  readonly twice: string[] = []
+  readonly duplicates: string[] = []
   /** The path of every key, in the order of the text. */
   readonly paths: string[] = []
   readonly #text: string
@@ -91,10 +91,10 @@ class Scanner {
 
   #fail(where: string): never {
     const character = this.#peek()
-    if (character === "") throw new NoJson("unexpected end of JSON input")
+    if (character === "") throw new JsonSyntaxError("unexpected end of JSON input")
     const quoted =
       character === "'" ? "'\\''" : character === '"' ? "'\"'" : `'${JSON.stringify(character).slice(1, -1)}'`
-    throw new NoJson(`invalid character ${quoted} ${where}`)
+    throw new JsonSyntaxError(`invalid character ${quoted} ${where}`)
   }
 
   #take(character: string, where: string): void {
@@ -104,7 +104,7 @@ class Scanner {
 
   #value(path: string): void {
     this.#space()
-    if (++this.#depth > depthMax) throw new NoJson("exceeded max depth")
+    if (++this.#depth > depthMax) throw new JsonSyntaxError("exceeded max depth")
     const character = this.#peek()
     if (character === "{") this.#object(path)
     else if (character === "[") this.#array(path)
@@ -124,7 +124,7 @@ class Scanner {
       if (this.#peek() !== '"') this.#fail("looking for beginning of object key string")
       const name = this.#string()
       const place = path === "" ? name : `${path}.${name}`
-      if (names.has(name) && !this.twice.includes(place)) this.twice.push(place)
+      if (names.has(name) && !this.duplicates.includes(place)) this.duplicates.push(place)
       names.add(name)
       this.paths.push(place)
       this.#space()

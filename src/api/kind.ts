@@ -65,7 +65,7 @@ export interface Kind<T extends ApiObject = ApiObject> extends ResourceType {
    */
   readonly view?: View<T>
   /** Set for kinds that a CustomResourceDefinition defines. */
-  readonly defined?: Defined
+  readonly defined?: CustomKind
   /** Applies the versioned API's defaults. Runs on every request body and on stored objects. */
   defaults(draft: T): void
   /** Runs on create, after defaulting and the generic rules (strategy.ts), and before validation. */
@@ -103,19 +103,19 @@ export interface View<T> {
 }
 
 /** The behaviour that a custom kind gets from its CRD, where built-in kinds use the API's schemas. */
-export interface Defined {
+export interface CustomKind {
   /** Rejects a body whose kind or apiVersion is missing or wrong. `beginning` is the start of its text. */
-  unfit(body: JsonObject, beginning: string): Status | undefined
+  checkTypeMeta(body: JsonObject, beginning: string): Status | undefined
   /** Decodes a body and prunes unknown fields. */
   read(body: JsonObject): Result<Decoded>
   /** The kind's OpenAPI schema, given the properties common to all objects. */
-  openApi(usual: JsonObject): JsonObject
+  openApi(commonProperties: JsonObject): JsonObject
   /** How server-side apply merges its objects. */
   mergeType(): MergeType
   /** Creates are delayed until this time, because other API servers may not know the kind yet. */
-  readonly youngUntil: Instant
+  readonly delayCreatesUntil: Instant
   /** Why new objects are rejected, or "" if they are allowed. */
-  readonly closed: string
+  readonly createForbiddenReason: string
 }
 
 /** A function of an object. Method syntax, so that a `Kind<Pod>` is a `Kind`. */

@@ -197,10 +197,10 @@ function check({ test: name = "", table = "", value }: Case): void {
     expect(listed(typeof row === "string" ? row : row.input).length === 0).toBe(good)
   } else if (all) {
     const reasons = all(row.input).join("\n")
-    const wanted = (row.wantErrs ?? []).map(({ $error }) => $error)
-    expect(reasons === "").toBe(wanted.length === 0)
+    const expected = (row.wantErrs ?? []).map(({ $error }) => $error)
+    expect(reasons === "").toBe(expected.length === 0)
     // The table has the reason after the value, if at all. Newer rules say "bytes" where older ones say "characters".
-    for (const text of wanted)
+    for (const text of expected)
       expect(reasons.replace("253 characters", "253 bytes")).toContain(
         text.replace(/^test: Invalid value: ("[^"]*"|null)(: )?/, ""),
       )

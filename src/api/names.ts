@@ -144,7 +144,7 @@ const configMapKey = format(
   253,
 )
 /** A key of a ConfigMap or Secret, which may become a file name. */
-export const isConfigMapKey: Format = (value) => [...configMapKey(value), ...climbs(value)]
+export const isConfigMapKey: Format = (value) => [...configMapKey(value), ...dotErrors(value)]
 
 /** Since 1.34: any printable ASCII except "=". */
 export const isEnvironmentName: Format = (value) => [
@@ -154,7 +154,7 @@ export const isEnvironmentName: Format = (value) => [
     : ["a valid environment variable name must consist only of printable ASCII characters other than '='"]),
 ]
 
-function climbs(value: string): string[] {
+function dotErrors(value: string): string[] {
   if (value === "." || value === "..") return [`must not be '${value}'`]
   return value.startsWith("..") ? ["must not start with '..'"] : []
 }

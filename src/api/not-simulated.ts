@@ -100,13 +100,13 @@ const shape = /^([^!=]+)(?:(!?)=(.*))?$/
 
 /** Expands a path without indexes to every location that has a non-empty or matching value. */
 function found(root: Json, path: string, why: string): NotSimulated[] {
-  const [, names = "", not, wanted] = shape.exec(path) ?? []
-  const says = (value: Json): boolean =>
-    wanted === undefined
+  const [, names = "", not, expected] = shape.exec(path) ?? []
+  const matchesValue = (value: Json): boolean =>
+    expected === undefined
       ? !isEmpty(value)
-      : ((typeof value === "boolean" ? String(value) : value) === wanted) === (not === "")
+      : ((typeof value === "boolean" ? String(value) : value) === expected) === (not === "")
   return places(root, names.split("."), "")
-    .filter(({ value }) => says(value))
+    .filter(({ value }) => matchesValue(value))
     .map((place) => ({ path: place.path, why }))
 }
 

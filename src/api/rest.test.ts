@@ -30,7 +30,7 @@ interface RestCase {
 }
 
 /** Processes a body as the API server does, with simplified admission and allocation and no storage. */
-function answer(request: Request, setup: readonly Request[] = []): ApiObject | Status {
+function respond(request: Request, setup: readonly Request[] = []): ApiObject | Status {
   let stored: ApiObject | undefined
   for (const step of setup) {
     const made = handle(step, stored)
@@ -186,8 +186,8 @@ function normal(value: unknown, unordered: boolean): unknown {
 }
 
 /** The current time in these tests. The tables mask it. */
-const nowHere = "1970-01-01T00:00:00Z"
-const hidden = new Set<unknown>([null, "<assigned>", "<time>", nowHere, assigned.address, assigned.port])
+const testNow = "1970-01-01T00:00:00Z"
+const hidden = new Set<unknown>([null, "<assigned>", "<time>", testNow, assigned.address, assigned.port])
 
 function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.filter((item) => !hidden.has(item)).map(withoutNulls)
@@ -243,7 +243,7 @@ function check(item: RestCase): boolean {
   const unordered = item.causesUnordered === true || JSON.stringify(item.response.body).includes("].default")
   let got: unknown
   try {
-    got = normal(answer(item.request, item.setup), unordered)
+    got = normal(respond(item.request, item.setup), unordered)
   } catch (error) {
     got = String(error)
   }

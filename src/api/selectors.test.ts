@@ -78,9 +78,9 @@ const checks: Readonly<Record<string, (row: Columns, table: string, id: string) 
   },
   TestRequirementConstructor: (row) => {
     const result = requirement(row.key, operators[row.op] ?? row.op, row.vals ?? [])
-    const wanted = (row.wantErr ?? []) as { $error: string }[]
-    expect(result.ok).toBe(wanted.length === 0)
-    for (const { $error } of wanted)
+    const expected = (row.wantErr ?? []) as { $error: string }[]
+    expect(result.ok).toBe(expected.length === 0)
+    for (const { $error } of expected)
       expect(result.ok ? "" : result.error).toContain($error.split(": ").slice(0, 3).join(": ").slice(0, 80))
   },
   TestToString: (row) =>

@@ -34,7 +34,7 @@ function resetStatus<T extends ApiObject>(kind: Kind<T>, draft: ApiObject): void
 export function prepareForUpdate<T extends ApiObject>(kind: Kind<T>, draft: T, old: T, context: RequestContext): void {
   if (!context.lenient) dropDisabledFields(kind, draft)
   if (context.subresource === "status") keepAllBut(["status", "metadata", "apiVersion", "kind"], draft, old)
-  else if (context.subresource === "" && kind.subresources.includes("status")) take("status", draft, old)
+  else if (context.subresource === "" && kind.subresources.includes("status")) restoreField("status", draft, old)
   delete draft.metadata.generation
   // A kind's rule may restore the old metadata, but not the old field owners.
   const { managedFields } = draft.metadata
@@ -64,7 +64,7 @@ export function validateObject<T extends ApiObject>(
 }
 
 /** Copies one top-level field from the old object to `draft`, or deletes it if the old object has none. */
-function take<T extends ApiObject>(field: string, draft: T, old: T): void {
+function restoreField<T extends ApiObject>(field: string, draft: T, old: T): void {
   const [to, from] = [fieldsOf(draft), fieldsOf(old)]
   if (from[field] === undefined) delete to[field]
   else to[field] = from[field]
@@ -72,5 +72,5 @@ function take<T extends ApiObject>(field: string, draft: T, old: T): void {
 
 function keepAllBut<T extends ApiObject>(kept: readonly string[], draft: T, old: T): void {
   for (const field of new Set([...Object.keys(draft), ...Object.keys(old)]))
-    if (!kept.includes(field)) take(field, draft, old)
+    if (!kept.includes(field)) restoreField(field, draft, old)
 }

@@ -21,19 +21,19 @@ export const isPreferred = (type: ResourceType, types: readonly ResourceType[]):
 export function nameTypes<T extends ResourceType>(types: readonly T[]): TypeNames<T> {
   const byKind = new Map<string, T>()
   const names = new Map<string, T>()
-  const call = (name: string, type: T): unknown => names.has(name) || names.set(name, type)
-  const callAll = (name: string, type: T): void => {
+  const register = (name: string, type: T): unknown => names.has(name) || names.set(name, type)
+  const registerAll = (name: string, type: T): void => {
     const { group, version } = type
-    call(name, type)
-    if (group) call(`${name}.${group}`, type)
-    call(`${name}.${version}.${group}`, type)
+    register(name, type)
+    if (group) register(`${name}.${group}`, type)
+    register(`${name}.${version}.${group}`, type)
   }
   for (const type of types) {
     const { apiVersion, kind, plural, singular } = type
     if (!byKind.has(`${apiVersion} ${kind}`)) byKind.set(`${apiVersion} ${kind}`, type)
-    for (const name of [plural, singular, kind.toLowerCase()]) callAll(name, type)
+    for (const name of [plural, singular, kind.toLowerCase()]) registerAll(name, type)
   }
-  for (const type of types) for (const name of type.shortNames) callAll(name, type)
+  for (const type of types) for (const name of type.shortNames) registerAll(name, type)
   return {
     byName: (name) => names.get(name),
     byKind: (apiVersion, kind) => byKind.get(`${apiVersion} ${kind}`),

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { withSyntaxHint } from "./yaml-words.ts"
 import { normalizeYaml } from "../base/yaml-normalize.ts"
-import { placesIn } from "./yaml-places.ts"
+import { positionsIn } from "./yaml-places.ts"
 import { readDocuments } from "./yaml.ts"
 
 it.each<[string, unknown]>([
@@ -38,8 +38,8 @@ it.each([
 })
 
 it("reports positions in the text as it was written", () => {
-  expect(placesIn("a:\n  b: {\nc: 1, d: 2}")("a.b.d")).toEqual({ line: 3, column: 7 })
-  expect(readDocuments("---\na: {\nc: 1, c: 2}").documents[0]?.twice).toMatchObject({ line: 3, column: 7 })
+  expect(positionsIn("a:\n  b: {\nc: 1, d: 2}")("a.b.d")).toEqual({ line: 3, column: 7 })
+  expect(readDocuments("---\na: {\nc: 1, c: 2}").documents[0]?.duplicate).toMatchObject({ line: 3, column: 7 })
 })
 
 it("reads consecutive JSON objects, each with its line", () => {

@@ -2,7 +2,7 @@ import { EVENT_ID, parseEvents, YAMLException } from "js-yaml"
 import { normalizeYaml } from "../base/yaml-normalize.ts"
 
 /** A position in a text. Lines and columns start at 1. */
-export interface YamlPlace {
+export interface YamlPosition {
   readonly line: number
   readonly column: number
 }
@@ -11,7 +11,7 @@ export interface YamlPlace {
  * Locates the fields of a single YAML document by paths such as "spec.timeline[2].at". A missing field resolves to its
  * nearest existing ancestor. The text should already have been parsed, because invalid YAML yields no positions.
  */
-export function placesIn(text: string): (path: string) => YamlPlace {
+export function positionsIn(text: string): (path: string) => YamlPosition {
   const offsets = new Map<string, number>()
   const { text: normalized, sourceOffset } = normalizeYaml(text)
   try {
@@ -23,12 +23,12 @@ export function placesIn(text: string): (path: string) => YamlPlace {
     const known = [...path.matchAll(/\.|\[|$/g)]
       .map(({ index }) => path.slice(0, index))
       .findLast((above) => offsets.has(above))
-    return placeAt(text, sourceOffset(offsets.get(known ?? "") ?? 0))
+    return positionAt(text, sourceOffset(offsets.get(known ?? "") ?? 0))
   }
 }
 
 /** A mapping or list that is being parsed. */
-interface Open {
+interface OpenCollection {
   readonly path: string
   /** The key whose value comes next, or undefined if a key comes next. A list uses `count` instead. */
   key: string | undefined
@@ -37,7 +37,7 @@ interface Open {
 }
 
 function collectOffsets(text: string, offsets: Map<string, number>): void {
-  const open: Open[] = []
+  const open: OpenCollection[] = []
   for (const event of parseEvents(text, {})) {
     if (event.type === EVENT_ID.POP) {
       open.pop()
@@ -47,16 +47,16 @@ function collectOffsets(text: string, offsets: Map<string, number>): void {
       open.push({ path: "", key: "", count: 0, isList: false })
       continue
     }
-    const around = open.at(-1)
+    const parent = open.at(-1)
     const start =
       event.type === EVENT_ID.SCALAR
         ? event.valueStart
         : event.type === EVENT_ID.ALIAS
           ? event.anchorStart
           : event.start
-    const path = around
+    const path = parent
       ? take(
-          around,
+          parent,
           offsets,
           event.type === EVENT_ID.SCALAR ? text.slice(event.valueStart, event.valueEnd) : undefined,
           start,
@@ -71,28 +71,28 @@ function collectOffsets(text: string, offsets: Map<string, number>): void {
  * The path of the next node in a collection, or undefined if that node is a key. A field's position is that of its key.
  */
 function take(
-  around: Open,
+  parent: OpenCollection,
   offsets: Map<string, number>,
   scalar: string | undefined,
   start: number,
 ): string | undefined {
-  const { path, key, isList } = around
+  const { path, key, isList } = parent
   if (isList) {
-    const item = `${path}[${around.count++}]`
+    const item = `${path}[${parent.count++}]`
     offsets.set(item, start)
     return item
   }
   if (key === undefined) {
-    around.key = scalar ?? ""
-    offsets.set(path === "" ? around.key : `${path}.${around.key}`, start)
+    parent.key = scalar ?? ""
+    offsets.set(path === "" ? parent.key : `${path}.${parent.key}`, start)
     return undefined
   }
-  around.key = undefined
+  parent.key = undefined
   return path === "" ? key : `${path}.${key}`
 }
 
 /** The line and column of an offset. */
-export function placeAt(text: string, offset: number): YamlPlace {
+export function positionAt(text: string, offset: number): YamlPosition {
   const before = text.slice(0, offset)
   return { line: before.split("\n").length, column: offset - before.lastIndexOf("\n") }
 }

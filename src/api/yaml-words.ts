@@ -1,5 +1,5 @@
 /** js-yaml error messages, each with its go-yaml equivalent. */
-const goWords: readonly (readonly [reason: RegExp, words: string])[] = [
+const goMessages: readonly (readonly [reason: RegExp, words: string])[] = [
   [/^tab characters must not be used/, "found character that cannot start any token"],
   [/^bad indentation of a sequence entry/, "did not find expected key"],
   [/^can not read a block mapping entry/, "could not find expected ':'"],
@@ -9,7 +9,7 @@ const goWords: readonly (readonly [reason: RegExp, words: string])[] = [
 ]
 
 /** Translates a js-yaml error to go-yaml's message for the same text. */
-export function inGoWords(reason: string, text: string, position: number): string {
+export function toGoMessage(reason: string, text: string, position: number): string {
   const anchor = /^unidentified alias "(.*)"$/.exec(reason)
   if (anchor) return `unknown anchor '${anchor[1]}' referenced`
   if (reason === "bad indentation of a mapping entry") return badEntry(text.slice(position))
@@ -20,7 +20,7 @@ export function inGoWords(reason: string, text: string, position: number): strin
   const template = reason.startsWith("object-based map does not support") && templates.exec(text)
   if (template)
     return `invalid map key: map[interface {}]interface {}{${JSON.stringify(template[1])}:interface {}(nil)}`
-  return goWords.find(([shape]) => shape.test(reason))?.[1] ?? reason
+  return goMessages.find(([shape]) => shape.test(reason))?.[1] ?? reason
 }
 
 /** Matches an unrendered template expression, such as Helm's. YAML parses it as a mapping whose key is a mapping. */
@@ -46,7 +46,7 @@ function leftOpen(before: string): string {
  * and key errors have no line.
  * Upstream: the decoder's `fail`.
  */
-export function complaint({ line, message }: { readonly line: number; readonly message: string }): string {
+export function formatYamlError({ line, message }: { readonly line: number; readonly message: string }): string {
   const shown = /^(unknown anchor|invalid map key)/.test(message)
     ? 0
     : message.startsWith("did not find")

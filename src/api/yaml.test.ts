@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { describe, expect, it, test } from "vitest"
 import { yamlCharactersMax } from "./yaml-limits.ts"
 import { readDocuments } from "./yaml.ts"
-import { complaint } from "./yaml-words.ts"
+import { formatYamlError } from "./yaml-words.ts"
 
 const valueOf = (text: string): unknown => readDocuments(text).documents[0]?.value
 
@@ -69,14 +69,14 @@ describe("YAML", () => {
     ["a:\n  b: 1\n c: 2", "yaml: line 2: did not find expected key"],
     ["a:\n  b: *c", "yaml: unknown anchor 'c' referenced"],
     ["a:\n  b: {{ .Values.b }}", 'yaml: invalid map key: map[interface {}]interface {}{".Values.b":interface {}(nil)}'],
-  ])("formats the error in %j as Kubernetes does, which counts some lines from 0", (text, said) => {
+  ])("formats the error in %j as Kubernetes does, which counts some lines from 0", (text, expected) => {
     const { problem } = readDocuments(text)
-    expect(problem && complaint(problem)).toBe(said)
+    expect(problem && formatYamlError(problem)).toBe(expected)
   })
 
   it("keeps the last of two duplicate keys, as kubectl does, and reports them", () => {
     expect(readDocuments("a: 1\nb: 2\na: 3\n").documents).toEqual([
-      { value: { a: 3, b: 2 }, line: 1, twice: { line: 3, column: 1, message: "duplicated mapping key" } },
+      { value: { a: 3, b: 2 }, line: 1, duplicate: { line: 3, column: 1, message: "duplicated mapping key" } },
     ])
   })
 

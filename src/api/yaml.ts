@@ -2,10 +2,10 @@ import { loadAll, YAMLException } from "js-yaml"
 import { whyNotJson, type Json } from "../base/json.ts"
 import { aliasesMax, valuesMax, yamlCharactersMax, yamlDocumentsMax } from "./yaml-limits.ts"
 import { normalizeYaml } from "../base/yaml-normalize.ts"
-import { placeAt } from "./yaml-places.ts"
+import { positionAt } from "./yaml-places.ts"
 import { kubernetesSchema } from "./yaml-scalars.ts"
 import { splitDocuments, type DocumentText } from "../base/yaml-split.ts"
-import { inGoWords } from "./yaml-words.ts"
+import { toGoMessage } from "./yaml-words.ts"
 
 /** An error and its position. Lines and columns start at 1. */
 export interface YamlProblem {
@@ -20,7 +20,7 @@ export interface YamlDocument {
   /** The line on which the document's text begins: the one after its `---`. */
   readonly line: number
   /** A duplicate key in a mapping. kubectl silently keeps the last value, but an editor should warn about it. */
-  readonly twice?: YamlProblem
+  readonly duplicate?: YamlProblem
 }
 
 /** The documents before the first invalid one, and its error. */
@@ -54,16 +54,16 @@ export function readDocuments(text: string): YamlDocuments {
   return { documents }
 }
 
-type Read = { readonly value: Json; readonly twice?: YamlProblem } | { readonly problem: YamlProblem }
+type Read = { readonly value: Json; readonly duplicate?: YamlProblem } | { readonly problem: YamlProblem }
 
 function readOne({ text, line }: DocumentText): Read {
   const strict = load(text, line, false)
-  const twice = "problem" in strict && strict.problem.message.startsWith(duplicateKey) ? strict.problem : undefined
-  const read = twice ? load(text, line, true) : strict
+  const duplicate = "problem" in strict && strict.problem.message.startsWith(duplicateKey) ? strict.problem : undefined
+  const read = duplicate ? load(text, line, true) : strict
   if ("problem" in read) return read
   const why = whyRefused(read.value)
   if (why !== undefined) return { problem: { line, column: 1, message: why } }
-  return { value: read.value as Json, ...(twice ? { twice } : {}) }
+  return { value: read.value as Json, ...(duplicate ? { duplicate } : {}) }
 }
 
 function load(
@@ -85,9 +85,9 @@ function load(
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error
     const { mark, reason } = error
-    const place = placeAt(source, sourceOffset(mark?.position ?? 0))
+    const place = positionAt(source, sourceOffset(mark?.position ?? 0))
     const at = { ...place, line: line + place.line - 1 }
-    return { problem: { ...at, message: inGoWords(reason, text, mark?.position ?? 0) } }
+    return { problem: { ...at, message: toGoMessage(reason, text, mark?.position ?? 0) } }
   }
 }
 

@@ -52,17 +52,17 @@ describe("a starting API server", () => {
 
   it("serves its health and version endpoints", () => {
     const world = new ApiWorld()
-    expect(world.ask("GET", "/readyz")).toMatchObject({ status: 200, body: "ok" })
-    expect(world.ask("GET", "/version").body).toMatchObject({ gitVersion: "v1.36.3" })
+    expect(world.request("GET", "/readyz")).toMatchObject({ status: 200, body: "ok" })
+    expect(world.request("GET", "/version").body).toMatchObject({ gitVersion: "v1.36.3" })
     world.fault("etcd", "process/stop")
-    expect(world.ask("GET", "/readyz").status).toBe(500)
+    expect(world.request("GET", "/readyz").status).toBe(500)
   })
 })
 
 describe("writes", () => {
   it("return the stored object with its etcd revision and server-set fields", () => {
     const world = new ApiWorld()
-    const created = world.ask("POST", "/api/v1/nodes", node("node-1"))
+    const created = world.request("POST", "/api/v1/nodes", node("node-1"))
     expect(created.status).toBe(201)
     expect(created.body).toMatchObject({
       metadata: {
@@ -81,35 +81,39 @@ describe("writes", () => {
       revisions: [Number((created.body as unknown as ApiObject).metadata.resourceVersion)],
     })
     // The response, the cache and later readers share one object.
-    expect(world.ask("GET", "/api/v1/nodes/node-1").body).toBe(created.body)
+    expect(world.request("GET", "/api/v1/nodes/node-1").body).toBe(created.body)
   })
 
   it("fail with Kubernetes' error messages", () => {
     const world = new ApiWorld()
-    const said = [
-      world.ask("GET", `${leases}/a`),
-      world.ask("POST", leases, lease("a")),
-      world.ask("POST", leases, lease("a")),
-      world.ask("PUT", `${leases}/a`, lease("a")),
-      world.ask("PUT", `${leases}/a`, lease("a", { resourceVersion: "1" })),
-      world.ask("PUT", `${leases}/b`, lease("a")),
-      world.ask("POST", leases, lease("a", { namespace: "kube-system" })),
-      world.ask("POST", leases.replace("default", "nowhere"), lease("a")),
-      world.ask("POST", leases, lease("Not_A_Name")),
-      world.ask("POST", leases, { ...lease("c"), apiVersion: "v1" }),
-      world.ask("POST", leases, { ...lease("c"), kind: "Pod" }),
-      world.ask("POST", leases, lease("c", { resourceVersion: "5" })),
-      world.ask("DELETE", `${leases}/a`, { kind: "DeleteOptions", apiVersion: "v1", preconditions: { uid: "other" } }),
-      world.ask("DELETE", `${leases}/c`),
-      world.ask("DELETE", "/api/v1/namespaces/default"),
-      world.ask("PATCH", `${leases}/a`, {}, "application/apply-patch+yaml"),
-      world.ask("POST", leases, lease("c"), "application/vnd.kubernetes.protobuf"),
-      world.ask("GET", "/apis/apps/v9/namespaces/default/deployments"),
-      world.ask("GET", `${leases}?labelSelector=a%3D%3D%3Db`),
-      world.ask("GET", `${leases}?fieldSelector=spec.x%3D1`),
-      world.ask("GET", `${leases}?resourceVersion=x`),
+    const responses = [
+      world.request("GET", `${leases}/a`),
+      world.request("POST", leases, lease("a")),
+      world.request("POST", leases, lease("a")),
+      world.request("PUT", `${leases}/a`, lease("a")),
+      world.request("PUT", `${leases}/a`, lease("a", { resourceVersion: "1" })),
+      world.request("PUT", `${leases}/b`, lease("a")),
+      world.request("POST", leases, lease("a", { namespace: "kube-system" })),
+      world.request("POST", leases.replace("default", "nowhere"), lease("a")),
+      world.request("POST", leases, lease("Not_A_Name")),
+      world.request("POST", leases, { ...lease("c"), apiVersion: "v1" }),
+      world.request("POST", leases, { ...lease("c"), kind: "Pod" }),
+      world.request("POST", leases, lease("c", { resourceVersion: "5" })),
+      world.request("DELETE", `${leases}/a`, {
+        kind: "DeleteOptions",
+        apiVersion: "v1",
+        preconditions: { uid: "other" },
+      }),
+      world.request("DELETE", `${leases}/c`),
+      world.request("DELETE", "/api/v1/namespaces/default"),
+      world.request("PATCH", `${leases}/a`, {}, "application/apply-patch+yaml"),
+      world.request("POST", leases, lease("c"), "application/vnd.kubernetes.protobuf"),
+      world.request("GET", "/apis/apps/v9/namespaces/default/deployments"),
+      world.request("GET", `${leases}?labelSelector=a%3D%3D%3Db`),
+      world.request("GET", `${leases}?fieldSelector=spec.x%3D1`),
+      world.request("GET", `${leases}?resourceVersion=x`),
     ]
-    expect(said.map(line).join("\n")).toMatchInlineSnapshot(`
+    expect(responses.map(line).join("\n")).toMatchInlineSnapshot(`
       "404 NotFound leases.coordination.k8s.io "a" not found
       201 Lease a rv=15
       409 AlreadyExists leases.coordination.k8s.io "a" already exists
@@ -162,7 +166,7 @@ describe("writes", () => {
     )
     expect(patches.map((n) => world.response(n)?.status)).toEqual([200, 200])
     expect(world.object("GET", `${leases}/a`).metadata.labels).toEqual({ p: "1", q: "1" })
-    expect(line(world.ask("PATCH", `${leases}/a`, { metadata: { resourceVersion: "1" } }, merge))).toContain(
+    expect(line(world.request("PATCH", `${leases}/a`, { metadata: { resourceVersion: "1" } }, merge))).toContain(
       "409 Conflict",
     )
   })
@@ -215,29 +219,33 @@ describe("writes", () => {
     )
     expect(labelled.metadata.labels).toEqual({ a: "b" })
     expect(
-      line(world.ask("PATCH", "/api/v1/nodes/node-1", [{ op: "test", path: "/metadata/labels/a", value: "c" }], json)),
+      line(
+        world.request("PATCH", "/api/v1/nodes/node-1", [{ op: "test", path: "/metadata/labels/a", value: "c" }], json),
+      ),
     ).toBe("422 Invalid the server rejected our request due to an error in our request")
   })
 
   it("reject wrong types, and reject, warn about or drop unknown fields depending on fieldValidation", () => {
     const world = new ApiWorld()
     const odd = { ...lease("a"), spec: { holder: "me" }, extra: 1 }
-    expect(line(world.ask("POST", leases, { ...lease("a"), spec: { leaseDurationSeconds: "40" } }))).toBe(
+    expect(line(world.request("POST", leases, { ...lease("a"), spec: { leaseDurationSeconds: "40" } }))).toBe(
       '400 BadRequest Lease in version "v1" cannot be handled as a Lease: json: cannot unmarshal string into Go struct field LeaseSpec.spec.leaseDurationSeconds of type int32',
     )
-    expect(line(world.ask("POST", `${leases}?fieldValidation=Strict`, odd))).toBe(
+    expect(line(world.request("POST", `${leases}?fieldValidation=Strict`, odd))).toBe(
       '400 BadRequest Lease in version "v1" cannot be handled as a Lease: strict decoding error: unknown field "spec.holder", unknown field "extra"',
     )
-    const told = world.ask("POST", leases, odd)
-    expect(told.headers["warning"]).toBe(
+    const warned = world.request("POST", leases, odd)
+    expect(warned.headers["warning"]).toBe(
       String.raw`299 - "unknown field \"spec.holder\"", 299 - "unknown field \"extra\""`,
     )
-    expect(told.body).toMatchObject({ spec: {} })
-    expect(told.body).not.toHaveProperty("extra")
+    expect(warned.body).toMatchObject({ spec: {} })
+    expect(warned.body).not.toHaveProperty("extra")
     expect(
-      world.ask("PUT", `${leases}/a?fieldValidation=Ignore`, { ...(told.body as object), extra: 1 }).headers["warning"],
+      world.request("PUT", `${leases}/a?fieldValidation=Ignore`, { ...(warned.body as object), extra: 1 }).headers[
+        "warning"
+      ],
     ).toBeUndefined()
-    expect(line(world.ask("PATCH", `${leases}/a?fieldValidation=Strict`, { extra: 1 }, merge))).toBe(
+    expect(line(world.request("PATCH", `${leases}/a?fieldValidation=Strict`, { extra: 1 }, merge))).toBe(
       String.raw`422 Invalid  "" is invalid: patch: Invalid value: "{\"extra\":1}": strict decoding error: unknown field "extra"`,
     )
   })
@@ -246,8 +254,8 @@ describe("writes", () => {
     const world = new ApiWorld()
     const named = world.object("POST", leases, { ...lease(""), metadata: { generateName: "web-" } })
     expect(named.metadata.name).toMatch(/^web-[bcdfghjklmnpqrstvwxz2456789]{5}$/)
-    expect(world.ask("POST", `${leases}?dryRun=All`, lease("dry")).status).toBe(201)
-    expect(world.ask("GET", `${leases}/dry`).status).toBe(404)
+    expect(world.request("POST", `${leases}?dryRun=All`, lease("dry")).status).toBe(201)
+    expect(world.request("GET", `${leases}/dry`).status).toBe(404)
   })
 
   it("get a 429 if too many are in flight and a 413 if too large", () => {
@@ -260,7 +268,7 @@ describe("writes", () => {
     const responses = sent.map((n) => world.response(n) as HttpResponse)
     expect(responses.map(({ status }) => status)).toEqual([201, 201, 429])
     expect(responses[2]?.headers["retry-after"]).toBe("1")
-    expect(line(world.ask("POST", leases, lease("big", { annotations: { a: "x".repeat(1_000) } })))).toBe(
+    expect(line(world.request("POST", leases, lease("big", { annotations: { a: "x".repeat(1_000) } })))).toBe(
       "413 RequestEntityTooLarge Request entity too large: limit is 1000",
     )
   })
@@ -270,7 +278,7 @@ describe("deletions", () => {
   it("return a Status, and wait for finalizers", () => {
     const world = new ApiWorld()
     const { metadata } = world.object("POST", leases, lease("a"))
-    expect(world.ask("DELETE", `${leases}/a`)).toMatchObject({
+    expect(world.request("DELETE", `${leases}/a`)).toMatchObject({
       status: 200,
       body: {
         status: "Success",
@@ -284,9 +292,9 @@ describe("deletions", () => {
       deletionGracePeriodSeconds: 0,
       finalizers: ["example.com/wait"],
     })
-    expect(world.ask("DELETE", `${leases}/b`).status).toBe(200)
+    expect(world.request("DELETE", `${leases}/b`).status).toBe(200)
     expect(world.object("PATCH", `${leases}/b`, { metadata: { finalizers: null } }, merge).metadata.name).toBe("b")
-    expect(world.ask("GET", `${leases}/b`).status).toBe(404)
+    expect(world.request("GET", `${leases}/b`).status).toBe(404)
   })
 
   it("add the garbage collector's finalizer for the propagation policy", () => {
@@ -308,16 +316,16 @@ describe("deletions", () => {
       metadata: { deletionTimestamp: expect.any(String) as string },
       status: { phase: "Terminating" },
     })
-    const refused = world.ask("POST", leases.replace("default", "shop"), lease("a"))
+    const refused = world.request("POST", leases.replace("default", "shop"), lease("a"))
     expect(line(refused)).toBe(
       '403 Forbidden leases.coordination.k8s.io "a" is forbidden: unable to create new content in namespace shop because it is being terminated',
     )
     world.run(2)
     expect(world.object("DELETE", "/api/v1/namespaces/shop")).toBe(closing)
-    expect(world.ask("PUT", "/api/v1/namespaces/shop/finalize", { ...closing, spec: { finalizers: [] } }).status).toBe(
-      200,
-    )
-    expect(world.ask("GET", "/api/v1/namespaces/shop").status).toBe(404)
+    expect(
+      world.request("PUT", "/api/v1/namespaces/shop/finalize", { ...closing, spec: { finalizers: [] } }).status,
+    ).toBe(200)
+    expect(world.request("GET", "/api/v1/namespaces/shop").status).toBe(404)
   })
 
   it("of a Pod have a grace period that can only be shortened, and write twice when forced", () => {
@@ -335,22 +343,22 @@ describe("deletions", () => {
       kind: "Pod",
       metadata: { deletionGracePeriodSeconds: 0 },
     })
-    expect(world.ask("GET", `${pods}/free`).status).toBe(404)
+    expect(world.request("GET", `${pods}/free`).status).toBe(404)
     world.object("POST", pods, pod("bound", "node-1"))
-    const going = world.object("DELETE", `${pods}/bound`)
-    expect(going.metadata).toMatchObject({
+    const terminating = world.object("DELETE", `${pods}/bound`)
+    expect(terminating.metadata).toMatchObject({
       deletionGracePeriodSeconds: 30,
       deletionTimestamp: "2026-01-01T12:00:33Z",
       generation: 2,
     })
-    expect(world.object("DELETE", `${pods}/bound`, { gracePeriodSeconds: 60 })).toBe(going)
+    expect(world.object("DELETE", `${pods}/bound`, { gracePeriodSeconds: 60 })).toBe(terminating)
     expect(world.object("DELETE", `${pods}/bound`, { gracePeriodSeconds: 5 }).metadata).toMatchObject({
       deletionGracePeriodSeconds: 5,
       deletionTimestamp: "2026-01-01T12:00:08Z",
     })
     const watch = world.send("GET", `${pods}?watch=1&resourceVersion=0`)
     world.run(0.1)
-    expect(world.ask("DELETE", `${pods}/bound`, { gracePeriodSeconds: 0 }).status).toBe(200)
+    expect(world.request("DELETE", `${pods}/bound`, { gracePeriodSeconds: 0 }).status).toBe(200)
     world.run(0.1)
     expect(world.events(watch).map(({ type }) => type)).toEqual(["ADDED", "MODIFIED", "DELETED"])
     expect(world.audit.at(-1)?.revisions.length).toBe(2)
@@ -360,11 +368,11 @@ describe("deletions", () => {
     const world = new ApiWorld()
     for (const name of ["a", "b", "c"])
       world.object("POST", leases, lease(name, { labels: { keep: name === "b" ? "yes" : "no" } }))
-    expect(world.ask("DELETE", `${leases}?labelSelector=keep%3Dno`).body).toMatchObject({
+    expect(world.request("DELETE", `${leases}?labelSelector=keep%3Dno`).body).toMatchObject({
       kind: "LeaseList",
       items: [{ metadata: { name: "a" } }, { metadata: { name: "c" } }],
     })
-    expect(world.ask("GET", leases).body).toMatchObject({ items: [{ metadata: { name: "b" } }] })
+    expect(world.request("GET", leases).body).toMatchObject({ items: [{ metadata: { name: "b" } }] })
     expect(world.audit.findLast(({ verb }) => verb === "deletecollection")?.revisions.length).toBe(2)
   })
 
@@ -374,20 +382,20 @@ describe("deletions", () => {
       world.send("POST", leases, lease(`l${i}`), { at: (world.world.now + 1 + 100 * i) as never })
     world.run(1)
     world.object("POST", leases, lease("held", { finalizers: ["example.com/wait"] }))
-    const { items } = world.ask("DELETE", leases).body as unknown as { items: ApiObject[] }
+    const { items } = world.request("DELETE", leases).body as unknown as { items: ApiObject[] }
     expect(items.length).toBe(301)
-    expect(world.ask("GET", leases).body).toMatchObject({
+    expect(world.request("GET", leases).body).toMatchObject({
       items: [{ metadata: { name: "held", deletionTimestamp: expect.any(String) as string } }],
     })
-    expect(world.ask("DELETE", leases.replace("default", "kube-public")).body).toMatchObject({ items: [] })
+    expect(world.request("DELETE", leases.replace("default", "kube-public")).body).toMatchObject({ items: [] })
     world.fault("etcd", "process/hang")
     const n = world.send("DELETE", `${leases}?resourceVersion=0`)
     world.run(0.01)
-    expect(world.server.gatherings.size).toBe(1)
+    expect(world.server.childFlows.size).toBe(1)
     world.cancel(n)
     world.run(0.1)
-    const { flows, origins, gatherings, parentOf, answersOfParts } = world.server
-    expect([flows.running.size, origins.size, gatherings.size, parentOf.size, answersOfParts.size]).toEqual([
+    const { flows, origins, childFlows, parentOf, childResults } = world.server
+    expect([flows.running.size, origins.size, childFlows.size, parentOf.size, childResults.size]).toEqual([
       0, 0, 0, 0, 0,
     ])
   })
@@ -401,17 +409,17 @@ describe("lists", () => {
     const world = new ApiWorld()
     for (const name of ["a", "b", "c", "d"])
       world.object("POST", leases, lease(name, { labels: { half: name < "c" ? "1" : "2" } }))
-    expect(names(world.ask("GET", `${leases}?labelSelector=half%3D2`))).toEqual(["c", "d"])
-    expect(names(world.ask("GET", `${leases}?fieldSelector=metadata.name%3Db`))).toEqual(["b"])
-    const first = world.ask("GET", `${leases}?limit=2`)
+    expect(names(world.request("GET", `${leases}?labelSelector=half%3D2`))).toEqual(["c", "d"])
+    expect(names(world.request("GET", `${leases}?fieldSelector=metadata.name%3Db`))).toEqual(["b"])
+    const first = world.request("GET", `${leases}?limit=2`)
     expect(names(first)).toEqual(["a", "b"])
     expect(first.body).toMatchObject({ metadata: { remainingItemCount: 2 } })
     const { metadata } = first.body as unknown as ApiObject & { metadata: { continue: string } }
-    world.ask("DELETE", `${leases}/c`)
-    const rest = world.ask("GET", `${leases}?limit=2&continue=${encodeURIComponent(metadata.continue)}`)
+    world.request("DELETE", `${leases}/c`)
+    const rest = world.request("GET", `${leases}?limit=2&continue=${encodeURIComponent(metadata.continue)}`)
     expect(names(rest)).toEqual(["c", "d"])
     expect(rest.body).toMatchObject({ metadata: { resourceVersion: metadata.resourceVersion } })
-    expect(names(world.ask("GET", leases))).toEqual(["a", "b", "d"])
+    expect(names(world.request("GET", leases))).toEqual(["a", "b", "d"])
   })
 
   it("wait for a future revision", () => {
@@ -429,10 +437,10 @@ describe("lists", () => {
   it("time out after 3 s if the requested revision does not arrive", () => {
     const world = new ApiWorld()
     const before = world.world.now
-    expect(line(world.ask("GET", `${leases}?resourceVersion=1000`))).toBe(
+    expect(line(world.request("GET", `${leases}?resourceVersion=1000`))).toBe(
       "504 Timeout Timeout: Too large resource version: 1000, current: 16",
     )
     expect(world.world.now - before).toBeGreaterThan(3_000_000)
-    expect(names(world.ask("GET", `${leases}?resourceVersion=0`))).toEqual([])
+    expect(names(world.request("GET", `${leases}?resourceVersion=0`))).toEqual([])
   })
 })

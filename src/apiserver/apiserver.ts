@@ -8,7 +8,7 @@ import { listen, receive, type Delivery } from "../net/rpc.ts"
 import type { HttpRequest } from "../net/http.ts"
 import { resume, type FlowTimer } from "../sim/flows.ts"
 import type { Context, Program } from "../sim/types.ts"
-import { lost } from "../etcd/client.ts"
+import { onConnectionBroken } from "../etcd/client.ts"
 import { loadAdmissionConfiguration } from "./admission/configuration.ts"
 import { admissionPlugins } from "./admission/index.ts"
 import type { AdmissionPlugin } from "./admission/plugin.ts"
@@ -20,31 +20,31 @@ import { readConfig } from "./config.ts"
 import {
   driverOf,
   drawUid,
-  onPatienceOver,
+  onCacheWaitTimeout,
   onProgress,
-  onStoreAnswer,
+  onEtcdResponse,
   type ApiDriver,
-  type StoreTag,
+  type EtcdTag,
 } from "./driver.ts"
-import { keepDefinitions, onDefinitionAnswer, onDefinitionTimer } from "./keeper.ts"
+import { reconcileDefinitions, onDefinitionResponse, onDefinitionTimer } from "./keeper.ts"
 import { onBackend } from "./nodes/backend.ts"
 import { onKubelet, onUpload, type ProxyTag } from "./nodes/proxy.ts"
 import { definitionTask } from "./origin.ts"
 import { resourcesOf, withDefined, type Resources } from "./resources.ts"
 import { newState, type ApiServerState } from "./state.ts"
 import { accept, cancelled } from "./submit.ts"
-import { onBootstrapAnswer, reconcileBootstrapRoles, type BootstrapTag } from "./upkeep/bootstrap-roles.ts"
-import { armCompaction, onCompactionAnswer, takeCompactionTurn, type CompactionTag } from "./upkeep/compaction.ts"
-import { identityOf, identityTask, nextIdentityStep, onIdentityAnswer } from "./upkeep/identity.ts"
-import { onRepairAnswer, repairAddresses, repairTask } from "./upkeep/repair-addresses.ts"
-import { onPortsAnswer, repairPorts, type PortsTag } from "./upkeep/repair-ports.ts"
-import { checkDefaultCidr, ensureSystemObjects, onSystemObjectAnswer } from "./upkeep/system-objects.ts"
+import { onBootstrapResponse, reconcileBootstrapRoles, type BootstrapTag } from "./upkeep/bootstrap-roles.ts"
+import { armCompaction, onCompactionResponse, takeCompactionTurn, type CompactionTag } from "./upkeep/compaction.ts"
+import { identityOf, identityTask, nextIdentityStep, onIdentityResponse } from "./upkeep/identity.ts"
+import { onRepairResponse, repairAddresses, repairTask } from "./upkeep/repair-addresses.ts"
+import { onPortsResponse, repairPorts, type PortsTag } from "./upkeep/repair-ports.ts"
+import { checkDefaultCidr, ensureSystemObjects, onSystemObjectResponse } from "./upkeep/system-objects.ts"
 import { serveTls } from "../net/sockets.ts"
 import { awaitEtcd, log, logEtcdError, onEtcdDeadline } from "./log.ts"
 
-type Tag = BootstrapTag | StoreTag | ProxyTag | FeedTag | CompactionTag | PortsTag
+type Tag = BootstrapTag | EtcdTag | ProxyTag | FeedTag | CompactionTag | PortsTag
 
-type OwnBody =
+type TimerBody =
   | FlowTimer
   | WatchTimer
   | { readonly type: "apiserver/until"; readonly flow: number }
@@ -74,7 +74,7 @@ function createApiServer({
 }): Program<ApiServerState> {
   const resources = resourcesOf(registry)
   const driver: ApiDriver = driverOf({ resources, admission }, (state, context, task, code) =>
-    onOwnAnswer(driver, state, context, task, code),
+    onLoopbackResponse(driver, state, context, task, code),
   )
   return {
     name: "kube-apiserver",
@@ -82,7 +82,7 @@ function createApiServer({
     handle(state, body, context) {
       const deliveries = receive(context, state.net, body)
       if (!deliveries && onBackend(driver, state, context, body)) return
-      if (!deliveries) return onOwn(driver, resources, state, context, body as OwnBody)
+      if (!deliveries) return onTimer(driver, resources, state, context, body as TimerBody)
       // Handle broken connections first, so that etcd retries use a new connection.
       for (const delivery of deliveries) if (delivery.type === "broken") onBroken(state, context, delivery)
       for (const delivery of deliveries) onDelivery(driver, resources, state, context, delivery)
@@ -118,7 +118,7 @@ function onBroken(
   context: Context,
   { connection, error }: Extract<Delivery, { type: "broken" }>,
 ): void {
-  if (lost(state.etcd, connection)) logEtcdError(state, context, error)
+  if (onConnectionBroken(state.etcd, connection)) logEtcdError(state, context, error)
   else if (error.code === "tls") log(state, context, "I", `log.go:245] http: TLS handshake error: ${error.message}`)
 }
 
@@ -141,47 +141,53 @@ function onDelivery(
     const { definitions, access } = state
     if (onFeed(state, context, resources, delivery)) onProgress(driver, state, context)
     if (state.access !== access) updateAvailability(driver, state, context)
-    if (first && state.feed.filled) beginUpkeep(driver, state, context)
+    if (first && state.feed.filled) startBackgroundTasks(driver, state, context)
     if (state.definitions !== definitions && (state.definitions.length > 0 || definitions.length > 0))
-      keepDefinitions(driver, state, context)
+      reconcileDefinitions(driver, state, context)
     return
   }
   if (delivery.type === "chunk" || delivery.type === "ended") return
-  if (tag.type === "store") onStoreAnswer(driver, state, context, tag, delivery)
-  else if (tag.type === "bootstrap-roles") onBootstrapAnswer(context, delivery)
-  else if (tag.type === "ports") onPortsAnswer(state, context, tag, delivery)
-  else onCompactionAnswer(state, context, tag, delivery)
+  if (tag.type === "store") onEtcdResponse(driver, state, context, tag, delivery)
+  else if (tag.type === "bootstrap-roles") onBootstrapResponse(context, delivery)
+  else if (tag.type === "ports") onPortsResponse(state, context, tag, delivery)
+  else onCompactionResponse(state, context, tag, delivery)
 }
 
 /** Starts the server's background tasks once the caches are filled. */
-function beginUpkeep(driver: ApiDriver, state: ApiServerState, context: Context): void {
+function startBackgroundTasks(driver: ApiDriver, state: ApiServerState, context: Context): void {
   log(state, context, "I", `secure_serving.go:211] Serving securely on [::]:${state.config.securePort}`)
   checkDefaultCidr(state, context)
   if (!state.config.firstRelease) reconcileBootstrapRoles(state, context)
   ensureSystemObjects(driver, state, context)
   nextIdentityStep(driver, state, context)
-  armMinute(state, context)
+  armBookmarkTimer(state, context)
   armCompaction(state, context)
   repairPorts(state, context)
 }
 
-function armMinute({ config }: ApiServerState, context: Context): void {
-  context.round("minute", plus(context.now, config.bookmarkMicros), { type: "apiserver/minute" })
+function armBookmarkTimer({ config }: ApiServerState, context: Context): void {
+  context.backgroundTimer("minute", plus(context.now, config.bookmarkMicros), { type: "apiserver/minute" })
 }
 
-function onOwn(driver: ApiDriver, resources: Resources, state: ApiServerState, context: Context, body: OwnBody): void {
+function onTimer(
+  driver: ApiDriver,
+  resources: Resources,
+  state: ApiServerState,
+  context: Context,
+  body: TimerBody,
+): void {
   switch (body.type) {
     case "flow/wake":
       return resume(driver, state, context, body.flow, null)
     case "apiserver/until":
-      return onPatienceOver(driver, state, context, body.flow)
+      return onCacheWaitTimeout(driver, state, context, body.flow)
     case "apiserver/watch":
       return onWatchTimer(state, context, body.watch)
     case "apiserver/feed":
       return feedNext(state, context)
     case "apiserver/minute":
       sendBookmarks(state, context, withDefined(resources, state.definitions))
-      return armMinute(state, context)
+      return armBookmarkTimer(state, context)
     case "apiserver/definition":
       return onDefinitionTimer(driver, state, context, body.name)
     case "apiserver/system-objects":
@@ -201,13 +207,19 @@ function onOwn(driver: ApiDriver, resources: Resources, state: ApiServerState, c
   }
 }
 
-function onOwnAnswer(driver: ApiDriver, state: ApiServerState, context: Context, task: string, code: number): void {
+function onLoopbackResponse(
+  driver: ApiDriver,
+  state: ApiServerState,
+  context: Context,
+  task: string,
+  code: number,
+): void {
   if (task === availabilityTask) return
-  if (task === repairTask) return onRepairAnswer(driver, state, context)
+  if (task === repairTask) return onRepairResponse(driver, state, context)
   if (task.startsWith(definitionTask))
-    return onDefinitionAnswer(driver, state, context, task.slice(definitionTask.length), code)
-  if (task !== identityTask) return onSystemObjectAnswer(driver, state, context, Number(task.split("/")[1]), code)
-  onIdentityAnswer(driver, state, context, code)
+    return onDefinitionResponse(driver, state, context, task.slice(definitionTask.length), code)
+  if (task !== identityTask) return onSystemObjectResponse(driver, state, context, Number(task.split("/")[1]), code)
+  onIdentityResponse(driver, state, context, code)
   // Real servers also run these every ten seconds, on a separate timer.
   if (state.upkeep.step !== "renew") return
   ensureSystemObjects(driver, state, context)

@@ -11,12 +11,12 @@ import type { LeaseId } from "../etcd/key-value.ts"
 import type { EtcdRequest, EtcdResponses, WatchRequest } from "../etcd/protocol.ts"
 import type { NodeReference } from "./access/node-graph.ts"
 import type { RequestStep } from "./access/steps.ts"
-import { storeFailure } from "./store-failure.ts"
+import { etcdFailure } from "./store-failure.ts"
 import type { WatchPlan } from "./cache/watchers.ts"
 
 /** A call that a request's flow yields to the API server. */
-export type Ask =
-  | { readonly type: "etcd"; readonly request: StoreRequest }
+export type ServerCall =
+  | { readonly type: "etcd"; readonly request: UnaryEtcdRequest }
   /** Returns the object at a key in the watch cache, or null. */
   | { readonly type: "cached"; readonly key: string }
   /** Returns the cached objects with this key prefix, in key order. */
@@ -50,7 +50,7 @@ export type Ask =
       readonly port: number
       readonly method: HttpRequest["method"]
       readonly path: string
-      readonly patience?: Micros
+      readonly timeout?: Micros
     }
   /** Sends an HTTP request to a Pod. Returns its response, or `{ error }`. */
   | {
@@ -79,18 +79,18 @@ export interface Removal {
   readonly name: string
 }
 
-export type StoreRequest = Exclude<EtcdRequest, WatchRequest>
-export type Asking<T> = Flow<Ask, T>
+export type UnaryEtcdRequest = Exclude<EtcdRequest, WatchRequest>
+export type RequestFlow<T> = Flow<ServerCall, T>
 
 /** A result that is available immediately, or a flow that computes it. */
-export type MayAsk<T> = T | Asking<T>
+export type MaybeFlow<T> = T | RequestFlow<T>
 
 /** Runs the step if it is a flow, and returns its result. */
-export function* settle<T>(step: MayAsk<T>): Asking<T> {
-  return isAsking(step) ? yield* step : step
+export function* runStep<T>(step: MaybeFlow<T>): RequestFlow<T> {
+  return isFlow(step) ? yield* step : step
 }
 
-export const isAsking = <T>(step: MayAsk<T>): step is Asking<T> =>
+export const isFlow = <T>(step: MaybeFlow<T>): step is RequestFlow<T> =>
   typeof step === "object" && step !== null && Symbol.iterator in step
 
 /** The arguments of a request's flow. */
@@ -100,17 +100,19 @@ export interface RequestArgs {
 }
 
 /** Sends a request to etcd. Errors and timeouts are returned as a Status. */
-export function* askStore<R extends StoreRequest>(request: R): Asking<EtcdResponses[R["type"]] | Status> {
-  const answer = (yield { type: "etcd", request }) as EtcdResponses[R["type"]] | EtcdError
-  return isError(answer) ? storeFailure(answer) : answer
+export function* callEtcd<R extends UnaryEtcdRequest>(request: R): RequestFlow<EtcdResponses[R["type"]] | Status> {
+  const response = (yield { type: "etcd", request }) as EtcdResponses[R["type"]] | EtcdError
+  return isError(response) ? etcdFailure(response) : response
 }
 
 /** Like {@link callEtcd}, but returns etcd's own error for callers that distinguish errors. */
-export function* askStoreRaw<R extends StoreRequest>(request: R): Asking<EtcdResponses[R["type"]] | EtcdError> {
+export function* callEtcdRaw<R extends UnaryEtcdRequest>(
+  request: R,
+): RequestFlow<EtcdResponses[R["type"]] | EtcdError> {
   return (yield { type: "etcd", request }) as EtcdResponses[R["type"]] | EtcdError
 }
 
-export function* cached(key: string): Asking<ApiObject | undefined> {
+export function* cached(key: string): RequestFlow<ApiObject | undefined> {
   return ((yield { type: "cached", key }) as ApiObject | null) ?? undefined
 }
 
@@ -119,31 +121,31 @@ export interface CachedList {
   readonly objects: readonly ApiObject[]
 }
 
-export function* cachedList(from: string): Asking<CachedList> {
+export function* cachedList(from: string): RequestFlow<CachedList> {
   return (yield { type: "cached list", from }) as CachedList
 }
 
-export function* cacheRevision(): Asking<number> {
+export function* cacheRevision(): RequestFlow<number> {
   return (yield { type: "cache revision" }) as number
 }
 
 /** Waits for the watch cache to reach a revision. Returns a Status on failure. */
-export function* untilFresh(revision: number): Asking<Status | undefined> {
+export function* untilFresh(revision: number): RequestFlow<Status | undefined> {
   return ((yield { type: "until", revision }) as Status | null) ?? undefined
 }
 
-export function* recordStep(step: RequestStep): Asking<void> {
+export function* recordStep(step: RequestStep): RequestFlow<void> {
   yield { type: "step", step: Object.freeze(step) }
 }
 
-export function* instantNow(): Asking<Instant> {
+export function* instantNow(): RequestFlow<Instant> {
   return (yield { type: "instant" }) as Instant
 }
 
-export function* newUid(): Asking<string> {
+export function* newUid(): RequestFlow<string> {
   return (yield { type: "uid" }) as string
 }
 
-export function* eventLease(): Asking<LeaseId | Status> {
+export function* eventLease(): RequestFlow<LeaseId | Status> {
   return (yield { type: "event lease" }) as LeaseId | Status
 }

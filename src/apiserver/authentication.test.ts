@@ -2,12 +2,12 @@ import { expect, test } from "vitest"
 import type { ApiObject, Status } from "../api/meta.ts"
 import { ApiWorld } from "../testing/apiserver.ts"
 
-const nobody = { name: "", groups: [] }
+const noUser = { name: "", groups: [] }
 
 /** Sends a request with this Authorization header, and formats the response as one line. */
-function says(world: ApiWorld, path: string, authorization?: string, method: "GET" | "POST" = "GET"): string {
+function statusLine(world: ApiWorld, path: string, authorization?: string, method: "GET" | "POST" = "GET"): string {
   const n = world.send(method, path, undefined, {
-    user: nobody,
+    user: noUser,
     ...(authorization === undefined ? {} : { headers: { authorization } }),
   })
   world.run(0.5)
@@ -17,26 +17,26 @@ function says(world: ApiWorld, path: string, authorization?: string, method: "GE
 
 test("a bearer token identifies the user, an unknown token gets a 401, and anonymous users can read only public paths", () => {
   const world = new ApiWorld()
-  expect(says(world, "/api/v1/pods", "Bearer admin-token")).toBe("200")
+  expect(statusLine(world, "/api/v1/pods", "Bearer admin-token")).toBe("200")
   expect(world.audit.at(-1)).toMatchObject({ user: "kubernetes-admin" })
-  expect(says(world, "/version", "Bearer x")).toBe("401 Unauthorized")
-  expect(["/version", "/healthz", "/livez", "/readyz"].map((path) => says(world, path))).toEqual([
+  expect(statusLine(world, "/version", "Bearer x")).toBe("401 Unauthorized")
+  expect(["/version", "/healthz", "/livez", "/readyz"].map((path) => statusLine(world, path))).toEqual([
     "200",
     "200",
     "200",
     "200",
   ])
-  expect(says(world, "/api/v1/pods", "Basic YTpi")).toBe(
+  expect(statusLine(world, "/api/v1/pods", "Basic YTpi")).toBe(
     '403 pods is forbidden: User "system:anonymous" cannot list resource "pods" in API group "" at the cluster scope',
   )
-  expect(says(world, "/api/v1/namespaces/default/pods")).toBe(
+  expect(statusLine(world, "/api/v1/namespaces/default/pods")).toBe(
     '403 pods is forbidden: User "system:anonymous" cannot list resource "pods" in API group "" in the namespace "default"',
   )
-  expect(says(world, "/apis/apps/v1/namespaces/default/deployments/x/scale")).toBe(
+  expect(statusLine(world, "/apis/apps/v1/namespaces/default/deployments/x/scale")).toBe(
     '403 deployments.apps "x" is forbidden: User "system:anonymous" cannot get resource "deployments/scale" in API group "apps" in the namespace "default"',
   )
-  expect(says(world, "/api")).toBe('403 forbidden: User "system:anonymous" cannot get path "/api"')
-  expect(says(world, "/version", undefined, "POST")).toBe(
+  expect(statusLine(world, "/api")).toBe('403 forbidden: User "system:anonymous" cannot get path "/api"')
+  expect(statusLine(world, "/version", undefined, "POST")).toBe(
     '403 forbidden: User "system:anonymous" cannot post path "/version"',
   )
   expect(world.audit.at(-1)).toMatchObject({ user: "system:anonymous", code: 403 })
@@ -61,11 +61,11 @@ test("a ServiceAccount token works until it expires or its account is deleted", 
     return (made as ApiObject & { status: { token: string } }).status.token
   }
   const [short, long] = [token(600), token(3_600)]
-  expect(says(world, "/api", `Bearer ${short}`)).toBe("200")
+  expect(statusLine(world, "/api", `Bearer ${short}`)).toBe("200")
   expect(world.audit.at(-1)).toMatchObject({ user: "system:serviceaccount:default:default" })
-  expect(says(world, "/api", `Bearer ${short.replace(/.$/, "x")}`)).toBe("401 Unauthorized")
+  expect(statusLine(world, "/api", `Bearer ${short.replace(/.$/, "x")}`)).toBe("401 Unauthorized")
   world.run(600)
-  expect([short, long].map((each) => says(world, "/api", `Bearer ${each}`))).toEqual(["401 Unauthorized", "200"])
-  world.ask("DELETE", "/api/v1/namespaces/default/serviceaccounts/default")
-  expect(says(world, "/api", `Bearer ${long}`)).toBe("401 Unauthorized")
+  expect([short, long].map((each) => statusLine(world, "/api", `Bearer ${each}`))).toEqual(["401 Unauthorized", "200"])
+  world.request("DELETE", "/api/v1/namespaces/default/serviceaccounts/default")
+  expect(statusLine(world, "/api", `Bearer ${long}`)).toBe("401 Unauthorized")
 })

@@ -3,7 +3,7 @@ import { bootstrapPolicy } from "../api/rbac/bootstrap/index.ts"
 import type { Identity, Policy } from "../api/rbac/policy.ts"
 import type { Action } from "../api/rbac/rules.ts"
 import { decide, denial, type Decision } from "./access/authorizer.ts"
-import { recordStep, untilFresh, type Asking } from "./asks.ts"
+import { recordStep, untilFresh, type RequestFlow } from "./asks.ts"
 import type { ServedArgs } from "./exchange.ts"
 
 /** The policy that an API server enforces; undefined in cluster profile 1, which has no RBAC, and with AlwaysAllow. */
@@ -14,7 +14,7 @@ export const enforcedPolicy = ({ config, access }: Pick<ServedArgs, "config" | "
 const streams = ["exec", "attach", "portforward"]
 
 /** The authorization stage: a 403 unless an authorizer allows the request. */
-export function* authorize(served: ServedArgs): Asking<Status | undefined> {
+export function* authorize(served: ServedArgs): RequestFlow<Status | undefined> {
   const { request, info, config } = served
   const policy = enforcedPolicy(served)
   let verdict = yield* decideRequest(policy, request.user, info, config.authorizers)
@@ -35,7 +35,7 @@ function* decideRequest(
   user: Identity,
   action: Action,
   authorizers: readonly string[],
-): Asking<{ readonly action: Action; readonly decision: Decision }> {
+): RequestFlow<{ readonly action: Action; readonly decision: Decision }> {
   const decision = yield* decide(policy, user, action, authorizers)
   const opensStream = action.verb === "get" && action.resource === "pods" && streams.includes(action.subresource)
   return decision.allowed && opensStream

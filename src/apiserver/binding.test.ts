@@ -29,7 +29,7 @@ function open(spec: object = {}): ApiWorld {
 
 test("a Binding sets a Pod's node, PodScheduled condition and topology labels", () => {
   const world = open()
-  expect(world.ask("POST", `${pods}/web/binding`, binding({ kind: "Node", name: "node-1" }))).toMatchObject({
+  expect(world.request("POST", `${pods}/web/binding`, binding({ kind: "Node", name: "node-1" }))).toMatchObject({
     status: 201,
     body: { kind: "Status", status: "Success" },
   })
@@ -45,22 +45,22 @@ test("a Binding sets a Pod's node, PodScheduled condition and topology labels", 
 test("a Pod can be bound only once, with a matching uid and without scheduling gates", () => {
   const world = open()
   const refused = (target: object, metadata?: object): unknown =>
-    world.ask("POST", `${pods}/web/binding`, binding(target, metadata)).body
+    world.request("POST", `${pods}/web/binding`, binding(target, metadata)).body
   expect(refused({ kind: "Node", name: "node-1" }, { uid: "another" })).toMatchObject({ code: 409, reason: "Conflict" })
   expect(refused({ kind: "Node" })).toMatchObject({
     code: 422,
     message: 'Binding "web" is invalid: target.name: Required value',
   })
-  world.ask("POST", `${pods}/web/binding`, binding({ name: "node-1" }))
+  world.request("POST", `${pods}/web/binding`, binding({ name: "node-1" }))
   expect(refused({ name: "node-2" })).toMatchObject({
     code: 409,
     message: 'Operation cannot be fulfilled on pods/binding "web": pod web is already assigned to node "node-1"',
   })
   expect(
-    world.ask("POST", `${pods}/none/binding`, { ...binding({ name: "node-1" }), metadata: { name: "none" } }),
+    world.request("POST", `${pods}/none/binding`, { ...binding({ name: "node-1" }), metadata: { name: "none" } }),
   ).toMatchObject({ status: 404 })
   const gated = open({ schedulingGates: [{ name: "example.com/wait" }] })
-  expect(gated.ask("POST", `${pods}/web/binding`, binding({ name: "node-1" })).body).toMatchObject({
+  expect(gated.request("POST", `${pods}/web/binding`, binding({ name: "node-1" })).body).toMatchObject({
     code: 409,
     message: expect.stringContaining("non-empty .spec.schedulingGates"),
   })

@@ -1,6 +1,6 @@
 import { readJson } from "../api/json-text.ts"
 import { readDocuments, type YamlProblem } from "../api/yaml.ts"
-import { complaint } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-words.ts"
 import type { Json } from "../base/json.ts"
 import { memoised } from "../base/memo.ts"
 import type { HttpRequest } from "../net/http.ts"
@@ -12,8 +12,8 @@ import type { HttpRequest } from "../net/http.ts"
 export interface Body {
   readonly value: Json | undefined
   /** Duplicate fields, worded as warnings. The next field words them as strict decoding errors. */
-  readonly twice: readonly string[]
-  readonly refusal: readonly string[]
+  readonly duplicates: readonly string[]
+  readonly strictErrors: readonly string[]
   /** The parse error, in Go's wording. */
   readonly problem: string | undefined
   /** The start of the body, as error messages quote it. */
@@ -40,8 +40,8 @@ export function readBody(request: HttpRequest): Body {
   if (typeof body !== "string")
     return {
       value: body,
-      twice: none,
-      refusal: none,
+      duplicates: none,
+      strictErrors: none,
       problem: undefined,
       beginning: () => beginningOf(body === undefined ? "" : JSON.stringify(body)),
     }
@@ -50,12 +50,13 @@ export function readBody(request: HttpRequest): Body {
   if (type === yamlType) return readYaml(body, beginning)
   const read = readJson(body)
   // An apply patch is YAML, though most clients send the JSON subset.
-  if (type === applyType && ("problem" in read || read.twice.length > 0)) return readYaml(body, beginning)
-  if ("problem" in read) return { value: undefined, twice: none, refusal: none, problem: read.problem, beginning }
-  const twice = read.twice.map(
+  if (type === applyType && ("problem" in read || read.duplicates.length > 0)) return readYaml(body, beginning)
+  if ("problem" in read)
+    return { value: undefined, duplicates: none, strictErrors: none, problem: read.problem, beginning }
+  const duplicates = read.duplicates.map(
     (field) => `${type === "application/json-patch+json" ? "json patch " : ""}duplicate field ${JSON.stringify(field)}`,
   )
-  return { value: read.value, twice, refusal: twice, problem: undefined, beginning }
+  return { value: read.value, duplicates, strictErrors: duplicates, problem: undefined, beginning }
 }
 
 function readYaml(text: string, beginning: Body["beginning"]): Body {
@@ -63,14 +64,15 @@ function readYaml(text: string, beginning: Body["beginning"]): Body {
     documents: [first],
     problem,
   } = readDocuments(text)
-  if (!first && problem) return { value: undefined, twice: none, refusal: none, problem: complaint(problem), beginning }
-  const twice = first?.twice
-    ? [`line ${first.twice.line}: key ${JSON.stringify(keyAt(text, first.twice))} already set in map`]
+  if (!first && problem)
+    return { value: undefined, duplicates: none, strictErrors: none, problem: formatYamlError(problem), beginning }
+  const duplicates = first?.duplicate
+    ? [`line ${first.duplicate.line}: key ${JSON.stringify(keyAt(text, first.duplicate))} already set in map`]
     : none
   return {
     value: first?.value,
-    twice,
-    refusal: twice.map((each) => `yaml: unmarshal errors:\n  ${each}`),
+    duplicates,
+    strictErrors: duplicates.map((each) => `yaml: unmarshal errors:\n  ${each}`),
     problem: undefined,
     beginning,
   }

@@ -108,7 +108,7 @@ export const defaults: ApiServerConfig = Object.freeze({
 /** How long a request waits for the watch cache to reach a revision: upstream's blockTimeout. */
 export const freshnessTimeout = seconds(3)
 /** Delay before retrying an unreachable etcd: gRPC's initial backoff. */
-export const storeRetry = seconds(1)
+export const etcdRetryDelay = seconds(1)
 
 /** Reads a unit's configuration and fills in defaults. `ownAddress` is the address of its host. */
 export function readConfig(config: Json, ownAddress: string, firstRelease = false): ApiServerConfig {

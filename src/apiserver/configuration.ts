@@ -173,8 +173,8 @@ function etcdOf(startup: Startup, flags: Flags): Settings {
 
 function limitsOf(flags: Flags): Settings {
   const eventTtl = flags.duration("event-ttl")
-  const inFlight = (flag: string, usual: number): number => {
-    const limit = flags.number(flag) ?? usual
+  const inFlight = (flag: string, fallback: number): number => {
+    const limit = flags.number(flag) ?? fallback
     if (limit < 0) fail(`--${flag} can not be negative value`)
     return limit === 0 ? Number.MAX_SAFE_INTEGER : limit
   }

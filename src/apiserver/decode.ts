@@ -13,7 +13,7 @@ import type { Exchange } from "./exchange.ts"
 import { goPackage } from "./forms.ts"
 
 /** Rejects a body that is too large or is not JSON, before it is decoded. */
-export function whyRefusedBody({ body, headers }: HttpRequest, bytesMax: number): Status | undefined {
+export function checkBody({ body, headers }: HttpRequest, bytesMax: number): Status | undefined {
   if (Number(headers["content-length"] ?? 0) > bytesMax) return requestEntityTooLarge(bytesMax)
   if (body === undefined) return undefined
   const bytes = jsonBytes(body, 0)
@@ -68,23 +68,27 @@ export function decodeObject(exchange: Exchange): ApiObject | Status {
   if (type !== "" && !objectTypes.includes(type)) return unsupportedMediaType(objectTypes)
   const { kind } = resource
   const why =
-    body.problem === undefined ? whyNoObject(body.value) : type === yamlType ? body.problem : unreadable(body.problem)
+    body.problem === undefined
+      ? notAnObjectError(body.value)
+      : type === yamlType
+        ? body.problem
+        : jsonParseError(body.problem)
   if (why !== undefined)
     return badRequest(
       `the object provided is unrecognized (must be of type ${kind.kind}): ${why} (${body.beginning()})`,
     )
   const value = (body.value ?? {}) as JsonObject
-  const unfit = kind.defined?.unfit(value, body.beginning())
+  const unfit = kind.defined?.checkTypeMeta(value, body.beginning())
   if (unfit) return unfit
   const { kind: name = kind.kind, apiVersion = kind.apiVersion } = value
   if (typeof name !== "string" || typeof apiVersion !== "string")
     return badRequest(
-      unreadable("json: cannot unmarshal the object's kind and apiVersion into Go values of type string"),
+      jsonParseError("json: cannot unmarshal the object's kind and apiVersion into Go values of type string"),
     )
   const { version } = apiVersion === kind.apiVersion ? kind : parseApiVersion(apiVersion)
   const refuse = (because: string): Status =>
     badRequest(`${name} in version "${version}" cannot be handled as a ${kind.kind}: ${because}`)
-  if (apiVersion === kind.apiVersion && name === kind.kind) return normalForm(exchange, value, refuse, refuse)
+  if (apiVersion === kind.apiVersion && name === kind.kind) return decodeWithSchema(exchange, value, refuse, refuse)
   if (!exchange.server.resources.registry.byKind(apiVersion, name)) return refuse(notRegistered(name, apiVersion))
   if (name === kind.kind)
     return badRequest(
@@ -98,13 +102,13 @@ export const notRegistered = (kind: Json, apiVersion: Json): string =>
   `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`
 
 /** The error message for a body that is not JSON. */
-export const unreadable = (problem: string): string => `couldn't get version/kind; json parse error: ${problem}`
+export const jsonParseError = (problem: string): string => `couldn't get version/kind; json parse error: ${problem}`
 
 /** Why a body is not an object. A missing body is invalid JSON, while null counts as an empty object. */
-export function whyNoObject(value: Json | undefined): string | undefined {
-  if (value === undefined) return unreadable("unexpected end of JSON input")
+export function notAnObjectError(value: Json | undefined): string | undefined {
+  if (value === undefined) return jsonParseError("unexpected end of JSON input")
   if (value === null || isObject(value)) return undefined
-  return unreadable(
+  return jsonParseError(
     `json: cannot unmarshal ${goName(value)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
   )
 }
@@ -114,7 +118,7 @@ export function whyNoObject(value: Json | undefined): string | undefined {
  * duplicate fields cause an error (Strict), a warning (Warn, the default) or nothing (Ignore).
  * https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation
  */
-export function normalForm(
+export function decodeWithSchema(
   exchange: Exchange,
   object: Json,
   refuseType: (why: string) => Status,
@@ -126,25 +130,26 @@ export function normalForm(
   const decoded = defined ? defined.read(object as JsonObject) : decodeBySchema(schema, object)
   if (!decoded.ok) return refuseType(decoded.error)
   const { value, unknownFields } = decoded.value
-  if (unknownFields.length + body.twice.length === 0) return value
+  if (unknownFields.length + body.duplicates.length === 0) return value
   const validation = first(info.query, "fieldValidation")
   const ordered = !defined && object === body.value ? inTextOrder(exchange, unknownFields) : undefined
   if (validation === "Strict")
-    return refuseField(ordered ? strictError(ordered, []) : strictError(body.refusal, unknownFields))
-  if (validation !== "Ignore") warnings.push(...(ordered ?? [...body.twice, ...unknownFields.map(unknownField)]))
+    return refuseField(ordered ? strictError(ordered, []) : strictError(body.strictErrors, unknownFields))
+  if (validation !== "Ignore") warnings.push(...(ordered ?? [...body.duplicates, ...unknownFields.map(unknownField)]))
   return value
 }
 
 /** Go decodes JSON into a built-in type in one pass, so it reports unknown and duplicate fields in text order. */
 function inTextOrder({ request, body }: Exchange, unknownFields: readonly string[]): string[] | undefined {
-  if (body.twice.length === 0 || typeof request.body !== "string" || mediaType(request) === yamlType) return undefined
+  if (body.duplicates.length === 0 || typeof request.body !== "string" || mediaType(request) === yamlType)
+    return undefined
   const unknown = new Set(unknownFields)
   const seen = new Set<string>()
   const messages = new Set<string>()
   for (const path of keyPaths(request.body)) {
     const repeated = `duplicate field ${JSON.stringify(path)}`
     if (unknown.has(path)) messages.add(unknownField(path))
-    else if (seen.has(path) && body.twice.includes(repeated)) messages.add(repeated)
+    else if (seen.has(path) && body.duplicates.includes(repeated)) messages.add(repeated)
     seen.add(path)
   }
   return [...messages]

@@ -120,23 +120,23 @@ test("the server responds to arbitrary CRDs and custom objects without crashing"
             versions: [version],
           },
         }
-        world.ask("POST", definitions, {
+        world.request("POST", definitions, {
           ...definition,
           spec: { ...definition.spec, versions: [{ ...version, additionalPrinterColumns: columns }] },
         })
-        world.ask("POST", definitions, definition)
+        world.request("POST", definitions, definition)
         world.run(3)
         for (const spec of specs) {
-          world.ask("POST", widgets, {
+          world.request("POST", widgets, {
             apiVersion: "example.com/v1",
             kind: "Widget",
             metadata: { name: "a" },
             spec,
             status: spec,
           })
-          world.ask("PATCH", `${widgets}/a`, { spec, a: spec }, "application/merge-patch+json")
+          world.request("PATCH", `${widgets}/a`, { spec, a: spec }, "application/merge-patch+json")
           for (const part of ["status", "scale"])
-            world.ask(
+            world.request(
               "PATCH",
               `${widgets}/a/${part}`,
               { status: spec, spec: { replicas: 3 } },
@@ -144,16 +144,17 @@ test("the server responds to arbitrary CRDs and custom objects without crashing"
             )
         }
         if (
-          world.ask("GET", widgets, undefined, undefined, { accept: "application/json;as=Table;v=v1;g=meta.k8s.io" })
-            .status === 200
+          world.request("GET", widgets, undefined, undefined, {
+            accept: "application/json;as=Table;v=v1;g=meta.k8s.io",
+          }).status === 200
         )
           established++
-        world.ask("PATCH", `${definitions}/widgets.example.com/status`, { status }, "application/merge-patch+json")
+        world.request("PATCH", `${definitions}/widgets.example.com/status`, { status }, "application/merge-patch+json")
         world.run(1)
-        world.ask("GET", widgets)
-        world.ask("DELETE", `${definitions}/widgets.example.com`)
+        world.request("GET", widgets)
+        world.request("DELETE", `${definitions}/widgets.example.com`)
         world.run(2)
-        expect(world.ask("GET", "/apis").status).toBe(200)
+        expect(world.request("GET", "/apis").status).toBe(200)
       },
     ),
     { numRuns: 150, endOnFailure: true },

@@ -56,7 +56,7 @@ const conditions = (world: ApiWorld, name = "widgets.example.com"): string[] => 
 describe("a CustomResourceDefinition", () => {
   it("gets its names accepted, becomes established, and then has its kind served", () => {
     const world = new ApiWorld()
-    expect(world.ask("GET", widgets).status).toBe(404)
+    expect(world.request("GET", widgets).status).toBe(404)
     world.object("POST", definitions, definition())
     world.run(1)
     expect(conditions(world)).toEqual(["NamesAccepted=True NoConflicts", "Established=True InitialNamesAccepted"])
@@ -82,7 +82,7 @@ describe("a CustomResourceDefinition", () => {
       define()
       world.object("POST", path, { ...widget("a"), apiVersion: `${group}/v1` })
       if (!isOwn)
-        world.ask(
+        world.request(
           "PATCH",
           `${definitions}/${metadata.name}`,
           {
@@ -104,19 +104,19 @@ describe("a CustomResourceDefinition", () => {
   )
 
   it("gets warnings and errors for problems in its schema", () => {
-    const told = (size: object): unknown =>
-      new ApiWorld().ask(
+    const createWith = (size: object): unknown =>
+      new ApiWorld().request(
         "POST",
         definitions,
         definition({
           versions: [{ ...version, schema: { openAPIV3Schema: { type: "object", properties: { size } } } }],
         }),
       )
-    expect(told({ type: "string", format: "port" })).toMatchObject({
+    expect(createWith({ type: "string", format: "port" })).toMatchObject({
       status: 201,
       headers: { warning: '299 - "unrecognized format \\"port\\""' },
     })
-    expect(told({ type: "integer", default: "many" })).toMatchObject({
+    expect(createWith({ type: "integer", default: "many" })).toMatchObject({
       status: 422,
       body: {
         message: expect.stringContaining(
@@ -132,7 +132,7 @@ describe("a CustomResourceDefinition", () => {
       metadata: { name: "a", generation: 1 },
       spec: { colour: "red", size: 3 },
     })
-    expect(world.ask("POST", widgets, widget("b", { size: 0, colour: "pink" }))).toMatchObject({
+    expect(world.request("POST", widgets, widget("b", { size: 0, colour: "pink" }))).toMatchObject({
       status: 422,
       body: {
         message:
@@ -156,8 +156,8 @@ describe("a CustomResourceDefinition", () => {
       versions: [{ ...version, schema: { openAPIV3Schema: { type: "object", properties: { spec } } } }],
     })
     const patch = (size: number): unknown =>
-      world.ask("PATCH", `${widgets}/a`, { spec: { size } }, "application/merge-patch+json")
-    expect(world.ask("POST", widgets, widget("a", { size: 12 }))).toMatchObject({
+      world.request("PATCH", `${widgets}/a`, { spec: { size } }, "application/merge-patch+json")
+    expect(world.request("POST", widgets, widget("a", { size: 12 }))).toMatchObject({
       status: 422,
       body: { message: 'Widget.example.com "a" is invalid: spec: Invalid value: 12 is too much' },
     })
@@ -181,7 +181,7 @@ describe("a CustomResourceDefinition", () => {
     )
     world.run(1)
     expect(
-      world.ask("PATCH", `${widgets}/a`, { metadata: { labels: { a: "b" } } }, "application/merge-patch+json"),
+      world.request("PATCH", `${widgets}/a`, { metadata: { labels: { a: "b" } } }, "application/merge-patch+json"),
     ).toMatchObject({ status: 200, headers: { warning: expect.stringContaining("6 is too much") as string } })
   })
 
@@ -206,12 +206,12 @@ describe("a CustomResourceDefinition", () => {
         },
       ],
     }
-    expect(new ApiWorld().ask("POST", definitions, definition(expensive))).toMatchObject({
+    expect(new ApiWorld().request("POST", definitions, definition(expensive))).toMatchObject({
       status: 422,
       body: { message: expect.stringContaining("estimated rule cost exceeds budget") as string },
     })
     const world = defined(expensive, new ApiWorld({ config: { firstRelease: true } }))
-    expect(world.ask("POST", widgets, widget("a", { l: Array.from({ length: 5_000 }, String) }))).toMatchObject({
+    expect(world.request("POST", widgets, widget("a", { l: Array.from({ length: 5_000 }, String) }))).toMatchObject({
       status: 422,
       body: { message: expect.stringContaining("running out of cost budget") as string },
     })
@@ -220,10 +220,10 @@ describe("a CustomResourceDefinition", () => {
   it("appears in OpenAPI, at a new URL after each change", () => {
     const world = defined()
     const address = (): string =>
-      (world.ask("GET", "/openapi/v3").body as unknown as { paths: Record<string, { serverRelativeURL: string }> })
+      (world.request("GET", "/openapi/v3").body as unknown as { paths: Record<string, { serverRelativeURL: string }> })
         .paths["apis/example.com/v1"]?.serverRelativeURL ?? ""
     const before = address()
-    expect(world.ask("GET", before).body).toMatchObject({
+    expect(world.request("GET", before).body).toMatchObject({
       components: {
         schemas: {
           "com.example.v1.Widget": {
@@ -253,7 +253,7 @@ describe("a CustomResourceDefinition", () => {
     world.run(2)
     expect(conditions(world).at(-1)).toBe("Terminating=True InstanceDeletionInProgress")
     expect(world.object("GET", widgets)).toMatchObject({ items: [{ metadata: { name: "held" } }] })
-    expect(world.ask("POST", widgets, widget("late"))).toMatchObject({
+    expect(world.request("POST", widgets, widget("late"))).toMatchObject({
       status: 403,
       body: {
         message:
@@ -262,8 +262,8 @@ describe("a CustomResourceDefinition", () => {
     })
     world.object("PATCH", `${widgets}/held`, { metadata: { finalizers: null } }, "application/merge-patch+json")
     world.run(5)
-    expect(world.ask("GET", `${definitions}/widgets.example.com`).status).toBe(404)
-    expect(world.ask("GET", widgets).status).toBe(404)
+    expect(world.request("GET", `${definitions}/widgets.example.com`).status).toBe(404)
+    expect(world.request("GET", widgets).status).toBe(404)
   })
 
   it("is not established while another CRD has one of its names", () => {

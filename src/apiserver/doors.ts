@@ -19,7 +19,7 @@ export interface Subresource {
  * Subresources with their own handlers. They perform an action or offer a view, instead of exposing a part of the
  * object.
  */
-export const doors: Readonly<Record<string, Subresource>> = {
+export const specialSubresources: Readonly<Record<string, Subresource>> = {
   finalize: { handlers: { update } },
   scale: { handlers: { get: getScale, patch: patchScale, update: updateScale }, kind: scale },
   binding: { handlers: { create: bind }, kind: { group: "", version: "v1", kind: "Binding" } },

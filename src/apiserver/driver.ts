@@ -6,37 +6,37 @@ import { unreachable } from "../base/assert.ts"
 import { plus, seconds, type Micros } from "../base/time.ts"
 import { resume, type FlowDriver, type FlowRecord } from "../sim/flows.ts"
 import { nothing, type Context } from "../sim/types.ts"
-import { answerOf, ask as askStore, isError, type EtcdError } from "../etcd/client.ts"
+import { etcdResponseOf, sendEtcdRequest as askStore, isError, type EtcdError } from "../etcd/client.ts"
 import type { LeaseId } from "../etcd/key-value.ts"
 import type { Delivery } from "../net/rpc.ts"
 import type { EtcdResponses } from "../etcd/protocol.ts"
 import { isUsedOnNode } from "./access/node-graph.ts"
 import type { RequestStep } from "./access/steps.ts"
-import type { Ask, CachedList } from "./asks.ts"
+import type { ServerCall, CachedList } from "./asks.ts"
 import { objectsFrom } from "./cache/cache.ts"
 import { openWatch } from "./cache/open-watch.ts"
 import { freshnessTimeout } from "./config.ts"
-import type { Answer, ServedArgs, Server } from "./exchange.ts"
+import type { HandlerResult, ServedArgs, Server } from "./exchange.ts"
 import { toBackend } from "./nodes/backend.ts"
-import { askOne } from "./nodes/kubelet.ts"
+import { scrapeKubelet } from "./nodes/kubelet.ts"
 import { join, toKubelet } from "./nodes/proxy.ts"
-import { beginParts, endedPart, kubeletFlow, removalFlow } from "./parts.ts"
+import { startChildFlows, finishChildFlow, kubeletFlow, removalFlow } from "./parts.ts"
 import { serveRequest } from "./pipeline.ts"
 import { removeOne, type RemovalArgs } from "./verbs/delete-collection.ts"
-import { answered } from "./respond.ts"
+import { completeRequest } from "./respond.ts"
 import { prefixOfKey, withDefined } from "./resources.ts"
 import type { ApiServerState } from "./state.ts"
-import { storeFailure } from "./store-failure.ts"
+import { etcdFailure } from "./store-failure.ts"
 import { uuid } from "./system-fields.ts"
 import { withoutAccessControl } from "./admission/index.ts"
 import { metricsText } from "./prometheus.ts"
 import { podRoomOf } from "./pod-limit.ts"
 import { selectedPlugins } from "./admission/selection.ts"
 
-export type ApiDriver = FlowDriver<Ask, ApiServerState>
+export type ApiDriver = FlowDriver<ServerCall, ApiServerState>
 
 /** Routes an etcd response to the flow that made the request. */
-export interface StoreTag {
+export interface EtcdTag {
   readonly type: "store"
   readonly flow: number
   /** Whether the request was to grant an Event lease. */
@@ -46,7 +46,7 @@ export interface StoreTag {
 export const requestFlow = "request"
 
 /** Receives the status code of a loopback request, which the server sends to itself. */
-export type OnOwnAnswer = (state: ApiServerState, context: Context, task: string, code: number) => void
+export type OnLoopbackResponse = (state: ApiServerState, context: Context, task: string, code: number) => void
 
 /**
  * Maximum call results per flow. It is high because a Service with thousands of node ports draws each one separately.
@@ -54,23 +54,23 @@ export type OnOwnAnswer = (state: ApiServerState, context: Context, task: string
 const resultsMax = 5_000
 
 /** Creates the driver that runs this server's flows. */
-export function driverOf(server: Server, onOwnAnswer: OnOwnAnswer): ApiDriver {
+export function driverOf(server: Server, onLoopbackResponse: OnLoopbackResponse): ApiDriver {
   const end = (state: ApiServerState, context: Context, flow: number, result: unknown): void => {
-    if (endedPart(driver, state, context, flow, result)) return
-    const own = answered(state, context, flow, result as Answer | Status)
-    if (own) onOwnAnswer(state, context, own.task, own.code)
+    if (finishChildFlow(driver, state, context, flow, result)) return
+    const own = completeRequest(state, context, flow, result as HandlerResult | Status)
+    if (own) onLoopbackResponse(state, context, own.task, own.code)
   }
   const driver: ApiDriver = {
     bodies: {
       [requestFlow]: (args: ServedArgs) => serveRequest(serverFor(server, args), args),
       [removalFlow]: (args: RemovalArgs) => removeOne(serverFor(server, args.served), args),
-      [kubeletFlow]: askOne,
+      [kubeletFlow]: scrapeKubelet,
     },
     flows: ({ flows }) => flows,
-    ask: (state, context, flow, ask) => answerTo(driver, server, state, context, flow, ask),
+    request: (state, context, flow, ask) => handleCall(driver, server, state, context, flow, ask),
     done: (state, context, flow, _record: FlowRecord, result) => end(state, context, flow, result),
     resultsMax,
-    spent: (state, context, flow) =>
+    onLimitExceeded: (state, context, flow) =>
       end(state, context, flow, internal(`the request was aborted after ${resultsMax} steps`)),
   }
   return driver
@@ -86,80 +86,80 @@ const serverFor = (server: Server, { definitions, config }: ServedArgs): Server 
   resources: withDefined(server.resources, definitions),
 })
 
-function answerTo(
+function handleCall(
   driver: ApiDriver,
   server: Server,
   state: ApiServerState,
   context: Context,
   flow: number,
-  ask: Ask,
+  call: ServerCall,
 ): { readonly now: unknown } | "later" {
-  switch (ask.type) {
+  switch (call.type) {
     case "etcd":
-      return toStore(state, context, flow, ask.request, false)
+      return sendToEtcd(state, context, flow, call.request, false)
     case "cached":
-      return { now: state.caches[prefixOfKey(ask.key) ?? ""]?.objects.get(ask.key) ?? null }
+      return { now: state.caches[prefixOfKey(call.key) ?? ""]?.objects.get(call.key) ?? null }
     case "cached list": {
       const list: CachedList = {
         revision: state.feed.revision,
-        objects: objectsFrom(state.caches[prefixOfKey(ask.from) ?? ""], ask.from),
+        objects: objectsFrom(state.caches[prefixOfKey(call.from) ?? ""], call.from),
       }
       return { now: list }
     }
     case "cache revision":
       return { now: state.feed.revision }
     case "until":
-      return isFresh(state, ask.revision) ? { now: null } : waitUntil(state, context, flow, ask.revision)
+      return isFresh(state, call.revision) ? { now: null } : waitUntil(state, context, flow, call.revision)
     case "pod room":
       return { now: podRoomOf(state.caches, context) }
     case "policy":
       return { now: state.access.policy }
     case "used on node":
-      return { now: isUsedOnNode(state.podsByNode, state.caches, ask.reference) }
+      return { now: isUsedOnNode(state.podsByNode, state.caches, call.reference) }
     case "step":
-      noteStep(state, flow, ask.step)
+      noteStep(state, flow, call.step)
       return { now: null }
     case "metrics":
       return { now: metricsText(state, withDefined(server.resources, state.definitions)) }
     case "instant":
       return { now: instant(context.epochMicros + context.now) }
     case "explain":
-      context.because(ask.evidence)
+      context.because(call.evidence)
       return { now: null }
     case "uid":
       return { now: drawUid(context) }
     case "event lease":
       return leaseFor(state, context, flow)
     case "remove all":
-      return beginParts(
+      return startChildFlows(
         driver,
         state,
         context,
         flow,
         removalFlow,
-        ask.removals.map((removal) => ({ removal })),
+        call.removals.map((removal) => ({ removal })),
       )
     case "ask all":
-      return beginParts(
+      return startChildFlows(
         driver,
         state,
         context,
         flow,
         kubeletFlow,
-        ask.kubelets.map((kubelet) => ({ kubelet, path: ask.path })),
+        call.kubelets.map((kubelet) => ({ kubelet, path: call.path })),
       )
     case "kubelet":
-      return toKubelet(state, context, flow, ask)
+      return toKubelet(state, context, flow, call)
     case "backend":
-      return toBackend(context, flow, ask)
+      return toBackend(context, flow, call)
     case "join":
-      join(state, context, flow, ask.head)
+      join(state, context, flow, call.head)
       return { now: null }
     case "watch":
-      openWatch(state, context, withDefined(server.resources, state.definitions), flow, ask.plan, ask.initial)
+      openWatch(state, context, withDefined(server.resources, state.definitions), flow, call.plan, call.initial)
       return { now: null }
     default:
-      return unreachable(ask)
+      return unreachable(call)
   }
 }
 
@@ -169,20 +169,20 @@ export function drawUid(context: Context): string {
   return uuid([word(), word(), word(), word()])
 }
 
-function toStore(
+function sendToEtcd(
   state: ApiServerState,
   context: Context,
   flow: number,
   request: Parameters<typeof askStore>[3],
   lease: boolean,
 ): "later" {
-  const tag: StoreTag = { type: "store", flow, lease }
-  askStore(context, state.net, state.etcd, request, tag, patience(state, flow))
+  const tag: EtcdTag = { type: "store", flow, lease }
+  askStore(context, state.net, state.etcd, request, tag, etcdTimeout(state, flow))
   return "later"
 }
 
 /** How long a request waits for etcd: the client's `timeout`, at most ten seconds. etcd itself gives up after seven. */
-function patience({ origins, parentOf }: ApiServerState, flow: number): Micros {
+function etcdTimeout({ origins, parentOf }: ApiServerState, flow: number): Micros {
   const info = origins.get(parentOf.get(flow) ?? flow)?.info
   const text = info && first(info.query, "timeout")
   const match = text === undefined ? null : /^(\d+)s$/.exec(text)
@@ -190,20 +190,20 @@ function patience({ origins, parentOf }: ApiServerState, flow: number): Micros {
 }
 
 /** Resumes a flow with etcd's response or a network error. */
-export function onStoreAnswer(
+export function onEtcdResponse(
   driver: ApiDriver,
   state: ApiServerState,
   context: Context,
-  tag: StoreTag,
+  tag: EtcdTag,
   delivery: Extract<Delivery, { type: "response" | "failed" }>,
 ): void {
-  const answer = answerOf(delivery)
+  const response = etcdResponseOf(delivery)
   if (!tag.lease) {
-    noteRevision(state, tag.flow, answer)
-    return resume(driver, state, context, tag.flow, answer)
+    noteRevision(state, tag.flow, response)
+    return resume(driver, state, context, tag.flow, response)
   }
-  if (isError(answer)) return resume(driver, state, context, tag.flow, storeFailure(answer))
-  const { id } = answer as EtcdResponses["lease/grant"]
+  if (isError(response)) return resume(driver, state, context, tag.flow, etcdFailure(response))
+  const { id } = response as EtcdResponses["lease/grant"]
   state.eventLease.id = id
   state.eventLease.grantedAt = context.now
   state.eventLease.attached = 1
@@ -213,8 +213,8 @@ export function onStoreAnswer(
 /** A write that is retried or covers a collection may make any number of decisions; the audit entry keeps the newest. */
 const stepsMax = 40
 
-function noteStep({ origins, parentOf }: ApiServerState, part: number, step: RequestStep): void {
-  const flow = parentOf.get(part) ?? part
+function noteStep({ origins, parentOf }: ApiServerState, child: number, step: RequestStep): void {
+  const flow = parentOf.get(child) ?? child
   const origin = origins.get(flow)
   if (!origin) return
   const others = origin.steps.filter(
@@ -226,14 +226,14 @@ function noteStep({ origins, parentOf }: ApiServerState, part: number, step: Req
 /** Records the revision of a write for the request's audit entry. */
 function noteRevision(
   { origins, parentOf }: ApiServerState,
-  part: number,
-  answer: EtcdResponses[keyof EtcdResponses] | EtcdError,
+  child: number,
+  response: EtcdResponses[keyof EtcdResponses] | EtcdError,
 ): void {
-  const flow = parentOf.get(part) ?? part
+  const flow = parentOf.get(child) ?? child
   const origin = origins.get(flow)
-  if (!origin || isError(answer) || !("succeeded" in answer) || !answer.succeeded) return
-  if (answer.responses.every(({ type }) => type === "range")) return
-  origins.set(flow, { ...origin, revisions: [...origin.revisions, answer.header.revision] })
+  if (!origin || isError(response) || !("succeeded" in response) || !response.succeeded) return
+  if (response.responses.every(({ type }) => type === "range")) return
+  origins.set(flow, { ...origin, revisions: [...origin.revisions, response.header.revision] })
 }
 
 /** Events share one etcd lease for a minute, up to a thousand per lease (upstream's lease manager). */
@@ -250,7 +250,7 @@ function leaseFor(state: ApiServerState, context: Context, flow: number): { read
     eventLease.attached++
     return { now: eventLease.id }
   }
-  return toStore(
+  return sendToEtcd(
     state,
     context,
     flow,
@@ -291,7 +291,7 @@ function onBehalfOfRequest(
 }
 
 /** Fails a flow that timed out waiting for the caches. */
-export function onPatienceOver(driver: ApiDriver, state: ApiServerState, context: Context, flow: number): void {
+export function onCacheWaitTimeout(driver: ApiDriver, state: ApiServerState, context: Context, flow: number): void {
   const revision = state.waiting.get(flow)
   if (revision === undefined) return
   state.waiting.delete(flow)

@@ -5,10 +5,10 @@ import type { Json } from "../base/json.ts"
 import type { HttpRequest } from "../net/http.ts"
 import type { AccessSnapshot } from "./access/snapshot.ts"
 import type { AdmissionPlugin, Attributes } from "./admission/plugin.ts"
-import type { Asking, RequestArgs } from "./asks.ts"
+import type { RequestFlow, RequestArgs } from "./asks.ts"
 import type { Body } from "./body.ts"
 import type { ApiServerConfig } from "./config.ts"
-import type { Form } from "./forms.ts"
+import type { OutputFormat } from "./forms.ts"
 import type { Resource, Resources } from "./resources.ts"
 import type { Claims } from "./services/claims.ts"
 
@@ -36,7 +36,7 @@ export interface Exchange {
   readonly info: RequestInfo
   readonly resource: Resource
   /** The output format that the client requested instead of plain objects. */
-  readonly form: Form | undefined
+  readonly format: OutputFormat | undefined
   /** `?dryRun=All`: do everything except the write. A delete has this in its DeleteOptions instead. */
   readonly dryRun: boolean
   /** Sent as the response's Warning headers. */
@@ -46,7 +46,7 @@ export interface Exchange {
 }
 
 /** The result of a handler. "watching" means that a stream is open and no further response is sent. */
-export type Answer =
+export type HandlerResult =
   | {
       readonly type: "answer"
       readonly code: number
@@ -58,9 +58,9 @@ export type Answer =
   /** An error with warnings. */
   | { readonly type: "refused"; readonly status: Status; readonly warnings: readonly string[] }
 
-export type Handler = (exchange: Exchange) => Asking<Answer | Status>
+export type Handler = (exchange: Exchange) => RequestFlow<HandlerResult | Status>
 
-export const ok = (body: Json | object, { warnings }: Exchange, code = 200): Answer => ({
+export const ok = (body: Json | object, { warnings }: Exchange, code = 200): HandlerResult => ({
   type: "answer",
   code,
   body: body as Json,
@@ -68,13 +68,13 @@ export const ok = (body: Json | object, { warnings }: Exchange, code = 200): Ans
 })
 
 /** Responses that are not API objects: JSON here, plain text below. */
-export const json = (body: Json, headers: Readonly<Record<string, string>> = {}): Answer => ({
+export const json = (body: Json, headers: Readonly<Record<string, string>> = {}): HandlerResult => ({
   type: "answer",
   code: 200,
   body,
   headers,
 })
-export const text = (body: string, code = 200): Answer => ({
+export const text = (body: string, code = 200): HandlerResult => ({
   type: "answer",
   code,
   body,
@@ -82,7 +82,7 @@ export const text = (body: string, code = 200): Answer => ({
 })
 
 /** The response for a path without a handler. */
-export const pageNotFound: Answer = Object.freeze(text("404 page not found\n", 404))
+export const pageNotFound: HandlerResult = Object.freeze(text("404 page not found\n", 404))
 
 /** The admission attributes of the request's write. */
 export function attributesOf(
@@ -93,7 +93,7 @@ export function attributesOf(
   now: Instant,
 ): Attributes {
   const { resource, info, request, dryRun, access, warnings } = exchange
-  const { namespace, name } = placeOf(exchange)
+  const { namespace, name } = targetOf(exchange)
   return {
     operation,
     resource,
@@ -117,7 +117,7 @@ export function attributesOf(
  * The namespace and name of the object in the path. A Namespace's path has its name in both fields, so only the name is
  * kept.
  */
-export const placeOf = ({ resource, info }: Exchange): { namespace: string; name: string } => ({
+export const targetOf = ({ resource, info }: Exchange): { namespace: string; name: string } => ({
   namespace: resource.kind.namespaced ? info.namespace : "",
   name: info.name,
 })

@@ -5,7 +5,7 @@ import type { HttpResponse } from "../net/http.ts"
 import type { Packet } from "../net/sockets.ts"
 import type { Observer } from "../sim/machine.ts"
 import { seconds, type Micros } from "../base/time.ts"
-import { ApiWorld, eventsIn, gotIn } from "../testing/apiserver.ts"
+import { ApiWorld, eventsIn, receivedIn } from "../testing/apiserver.ts"
 
 const leases = "/apis/coordination.k8s.io/v1/namespaces/default/leases"
 const lease = (name: string): object => ({
@@ -44,13 +44,13 @@ describe("a world with an API server", () => {
         const watch = world.send("GET", `${leases}?watch=1&resourceVersion=0`)
         traffic(world, world.world.now, 200)
         world.world.run((seconds(3) + cut) as Micros)
-        const moment = world.world.moment()
+        const checkpoint = world.world.checkpoint()
         inFlight += world.server.flows.running.size
         world.world.run(seconds(4))
-        const fork = world.fork(moment)
+        const fork = world.fork(checkpoint)
         fork.run(seconds(4))
         expect(fork.hash()).toBe(world.world.hash())
-        expect(gotIn(fork).length).toBe(world.got.length)
+        expect(receivedIn(fork).length).toBe(world.received.length)
         expect(eventsIn(fork, watch)).toEqual(world.events(watch))
       }),
       { numRuns: 25 },
@@ -70,13 +70,13 @@ describe("a world with an API server", () => {
 })
 
 describe("when a component is killed during requests", () => {
-  for (const part of ["etcd", "kube-apiserver"] as const) {
-    it(`${part}: acknowledged writes survive, and the server recovers`, () => {
+  for (const component of ["etcd", "kube-apiserver"] as const) {
+    it(`${component}: acknowledged writes survive, and the server recovers`, () => {
       fc.assert(
         fc.property(fc.integer({ min: 1, max: 1000 }), fc.integer({ min: 1, max: 30_000 }), (seed, when) => {
           const world = new ApiWorld({ seed })
           const start = world.world.now
-          world.fault(part, "process/kill", (start + when) as Micros)
+          world.fault(component, "process/kill", (start + when) as Micros)
           const sent = traffic(world, start, 1_000)
           world.run(15)
           for (const [i, n] of sent.slice(0, 20).entries()) {
@@ -89,7 +89,7 @@ describe("when a component is killed during requests", () => {
               Number(written.metadata.resourceVersion),
             )
           }
-          expect(world.ask("POST", leases, lease("after")).status).toBe(201)
+          expect(world.request("POST", leases, lease("after")).status).toBe(201)
           expect(world.server.flows.running.size).toBe(0)
           expect(world.server.inFlight).toEqual({ reading: 0, writing: 0 })
         }),
@@ -106,7 +106,7 @@ describe("when a component is killed during requests", () => {
     world.run(40)
     const acknowledged = sent.slice(0, 10).filter((n) => world.response(n)?.status === 201)
     expect(acknowledged.length).toBeGreaterThan(3)
-    const { items } = world.ask("GET", leases).body as unknown as { items: ApiObject[] }
+    const { items } = world.request("GET", leases).body as unknown as { items: ApiObject[] }
     const uids = items.map(({ metadata }) => metadata.uid)
     for (const n of acknowledged) expect(uids).toContain(bodyOf(world, n).metadata.uid)
   })
@@ -115,7 +115,7 @@ describe("when a component is killed during requests", () => {
 describe("a client that disconnects", () => {
   it("leaves no request in flight, and its write is dropped if it has not reached etcd", () => {
     const world = new ApiWorld({ config: { handlingMicros: 5_000 } })
-    world.ask("GET", leases)
+    world.request("GET", leases)
     const [write, read] = [world.send("POST", leases, lease("a")), world.send("GET", `${leases}?resourceVersion=100`)]
     world.run(0.0005)
     expect(world.server.inFlight).toEqual({ reading: 1, writing: 1 })
@@ -128,12 +128,12 @@ describe("a client that disconnects", () => {
       ["create", 0],
       ["list", 0],
     ])
-    expect(world.ask("GET", `${leases}/a`).status).toBe(404)
+    expect(world.request("GET", `${leases}/a`).status).toBe(404)
   })
 })
 
 describe("when etcd is unavailable", () => {
-  const words = (response: HttpResponse | undefined): string =>
+  const statusLine = (response: HttpResponse | undefined): string =>
     response ? `${response.status} ${(response.body as unknown as Status).message}` : "none"
 
   it("requests fail with etcd's error, cached reads continue, and no flow leaks", () => {
@@ -141,13 +141,13 @@ describe("when etcd is unavailable", () => {
     world.object("POST", leases, lease("a"))
     world.fault("etcd", "process/stop")
     world.run(0.1)
-    expect(words(world.ask("POST", leases, lease("b")))).toContain("500 rpc error: code = Unavailable desc = ")
-    expect(words(world.ask("GET", `${leases}/a`))).toContain("500 rpc error: code = Unavailable desc = ")
-    expect(world.ask("GET", `${leases}/a?resourceVersion=0`).status).toBe(200)
+    expect(statusLine(world.request("POST", leases, lease("b")))).toContain("500 rpc error: code = Unavailable desc = ")
+    expect(statusLine(world.request("GET", `${leases}/a`))).toContain("500 rpc error: code = Unavailable desc = ")
+    expect(world.request("GET", `${leases}/a?resourceVersion=0`).status).toBe(200)
     world.run(300)
     world.fault("etcd", "process/start")
     world.run(5)
-    expect(world.ask("POST", leases, lease("b")).status).toBe(201)
+    expect(world.request("POST", leases, lease("b")).status).toBe(201)
     expect(world.server.flows.running.size).toBe(0)
   })
 
@@ -159,12 +159,12 @@ describe("when etcd is unavailable", () => {
       world.send("POST", leases, lease("c")),
     ]
     world.run(3)
-    expect(words(world.response(short))).toBe(
+    expect(statusLine(world.response(short))).toBe(
       "504 Timeout: request did not complete within requested timeout - context deadline exceeded",
     )
     expect(world.response(long)).toBeUndefined()
     world.run(8)
-    expect(words(world.response(long))).toBe(
+    expect(statusLine(world.response(long))).toBe(
       "504 Timeout: request did not complete within requested timeout - context deadline exceeded",
     )
   })
@@ -173,11 +173,11 @@ describe("when etcd is unavailable", () => {
     const world = new ApiWorld({ booted: false })
     world.fault("etcd", "process/stop", 1 as Micros)
     world.run(10)
-    const list = world.ask("GET", "/api/v1/namespaces?resourceVersion=0")
-    expect(words(list)).toBe("429 storage is (re)initializing")
+    const list = world.request("GET", "/api/v1/namespaces?resourceVersion=0")
+    expect(statusLine(list)).toBe("429 storage is (re)initializing")
     world.fault("etcd", "process/start")
     world.run(5)
-    expect(world.ask("GET", "/api/v1/namespaces").body).toMatchObject({ items: [{}, {}, {}, {}] })
+    expect(world.request("GET", "/api/v1/namespaces").body).toMatchObject({ items: [{}, {}, {}, {}] })
   })
 })
 
@@ -187,9 +187,9 @@ describe("over time", () => {
     const first = world.object("POST", leases, lease("a"))
     world.run(650)
     expect(
-      world.ask("GET", `${leases}?resourceVersion=${first.metadata.resourceVersion}&resourceVersionMatch=Exact`),
+      world.request("GET", `${leases}?resourceVersion=${first.metadata.resourceVersion}&resourceVersionMatch=Exact`),
     ).toMatchObject({ status: 410, body: { reason: "Expired" } })
-    expect(world.ask("GET", leases)).toMatchObject({
+    expect(world.request("GET", leases)).toMatchObject({
       status: 200,
       body: { items: [{ metadata: { resourceVersion: first.metadata.resourceVersion } }] },
     })
@@ -206,10 +206,10 @@ describe("over time", () => {
       type: "Normal",
     }
     const watch = world.send("GET", "/api/v1/namespaces/default/events?watch=1&resourceVersion=0")
-    expect(world.ask("POST", "/api/v1/namespaces/default/events", event).status).toBe(201)
+    expect(world.request("POST", "/api/v1/namespaces/default/events", event).status).toBe(201)
     world.run(200)
     expect(world.events(watch).map(({ type }) => type)).toEqual(["ADDED", "DELETED"])
-    expect(world.ask("GET", "/api/v1/events").body).toMatchObject({ items: [] })
+    expect(world.request("GET", "/api/v1/events").body).toMatchObject({ items: [] })
   })
 
   it("the audit log has exactly the requests that the network delivered", () => {
@@ -234,7 +234,7 @@ describe("over time", () => {
 
   it("the audit log stays within its size limit and keeps counting", () => {
     const world = new ApiWorld({ config: { auditMax: 5 } })
-    for (let i = 0; i < 10; i++) world.ask("GET", `${leases}/x`)
+    for (let i = 0; i < 10; i++) world.request("GET", `${leases}/x`)
     expect(world.audit.length).toBe(5)
     expect(world.server.audit.delivered).toBe(10)
     expect(world.server.audit.total).toBeGreaterThan(10)

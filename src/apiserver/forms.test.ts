@@ -25,7 +25,7 @@ function open(...names: string[]): ApiWorld {
   return world
 }
 const get = (world: ApiWorld, path: string, accept: string): unknown =>
-  world.ask("GET", path, undefined, undefined, { accept }).body
+  world.request("GET", path, undefined, undefined, { accept }).body
 
 /** Formats a Table as lines, with the object embedded in each row. */
 const lines = ({ metadata, columnDefinitions, rows }: Table): string[] => [
@@ -70,11 +70,13 @@ describe("a table", () => {
 
   it("is also returned for writes, but a Status is not converted", () => {
     const world = open("a")
-    const written = world.ask("PATCH", `${configMaps}/a`, { data: { y: "2" } }, "application/merge-patch+json", {
+    const written = world.request("PATCH", `${configMaps}/a`, { data: { y: "2" } }, "application/merge-patch+json", {
       accept: as("Table"),
     }).body as unknown as Table
     expect(lines(written)[1]).toBe("a 2 0s <- PartialObjectMetadata a")
-    expect(world.ask("DELETE", `${configMaps}/a`, undefined, undefined, { accept: as("Table") }).body).toMatchObject({
+    expect(
+      world.request("DELETE", `${configMaps}/a`, undefined, undefined, { accept: as("Table") }).body,
+    ).toMatchObject({
       kind: "Status",
       status: "Success",
     })
@@ -136,16 +138,16 @@ describe("a watch", () => {
     )
     world.run(1)
     world.object("PATCH", `${configMaps}/a`, { data: { y: "2" } }, "application/merge-patch+json")
-    world.ask("DELETE", `${configMaps}/a`)
+    world.request("DELETE", `${configMaps}/a`)
     world.run(1)
-    const told = world.events(n) as unknown as WatchEvent<Table>[]
-    expect(told.map(({ type, object }) => `${type} ${lines(object).join(" | ")}`)).toEqual([
+    const events = world.events(n) as unknown as WatchEvent<Table>[]
+    expect(events.map(({ type, object }) => `${type} ${lines(object).join(" | ")}`)).toEqual([
       'ADDED {"resourceVersion":"N"} Name,Data,Age | a 1 0s <- PartialObjectMetadata a',
       'BOOKMARK {"resourceVersion":"N"} as before |  0 <unknown> <- PartialObjectMetadata undefined',
       'MODIFIED {"resourceVersion":"N"} as before | a 2 1s <- PartialObjectMetadata a',
       'DELETED {"resourceVersion":"N"} as before | a 2 1s <- PartialObjectMetadata a',
     ])
-    expect(told[1]?.object.rows[0]?.object?.metadata).toMatchObject({
+    expect(events[1]?.object.rows[0]?.object?.metadata).toMatchObject({
       annotations: { "k8s.io/initial-events-end": "true" },
     })
   })

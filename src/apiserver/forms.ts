@@ -6,13 +6,13 @@ import { first, type RequestInfo } from "../api/path.ts"
 import { decodeObject } from "../api/schema/decode.ts"
 import { badRequest, failure } from "../api/status.ts"
 import { deepFreeze } from "../base/freeze.ts"
-import { rememberHash } from "../base/hash.ts"
+import { cacheHash } from "../base/hash.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import type { Media } from "./negotiate.ts"
 import type { Resource } from "./resources.ts"
 
 /** An output format that a client requests instead of plain objects: a Table, or only their metadata. */
-export interface Form {
+export interface OutputFormat {
   readonly kind: "Table" | "PartialObjectMetadata" | "PartialObjectMetadataList"
   readonly version: string
   /** How much of its object each row embeds. */
@@ -25,7 +25,7 @@ const includes: readonly string[] = ["None", "Metadata", "Object"]
 const kinds: readonly string[] = ["Table", "PartialObjectMetadata", "PartialObjectMetadataList"]
 
 /** Whether the server can convert objects to this kind. */
-export const isForm = ({
+export const isOutputFormat = ({
   group,
   version,
   kind,
@@ -36,7 +36,11 @@ export const isForm = ({
 }): boolean => group === "meta.k8s.io" && (version === "v1" || version === "v1beta1") && kinds.includes(kind)
 
 /** The output format that the client requested, if any, or a Status if the request is invalid. */
-export function formOf({ as }: Media, { query, verb }: RequestInfo, kind: Kind): Form | undefined | Status {
+export function outputFormatOf(
+  { as }: Media,
+  { query, verb }: RequestInfo,
+  kind: Kind,
+): OutputFormat | undefined | Status {
   if (!as) return undefined
   const include = first(query, "includeObject") || "Metadata"
   if (as.kind === "Table" && !includes.includes(include)) {
@@ -45,99 +49,101 @@ export function formOf({ as }: Media, { query, verb }: RequestInfo, kind: Kind):
     )
   }
   if (verb === "watch" && as.kind === "PartialObjectMetadataList")
-    return wrongNumber(as.kind, "not a list", kind, kind.kind)
-  return { kind: as.kind as Form["kind"], version: as.version, include: include as Include }
+    return listMismatch(as.kind, "not a list", kind, kind.kind)
+  return { kind: as.kind as OutputFormat["kind"], version: as.version, include: include as Include }
 }
 
 /** The 406 for a mismatch between list and object. Upstream's message names the Go type. */
-const wrongNumber = (asked: string, what: string, kind: Kind, name: string): Status =>
+const listMismatch = (requested: string, what: string, kind: Kind, name: string): Status =>
   failure(
     406,
     "NotAcceptable",
-    `you requested ${asked}, but the requested object is ${what} (*${goPackage(kind)}.${name})`,
+    `you requested ${requested}, but the requested object is ${what} (*${goPackage(kind)}.${name})`,
   )
 
 /** The upstream Go package of a kind, as error messages name it. */
 export const goPackage = ({ group }: Kind): string => group.split(".")[0] || "core"
 
 /** Converts a response body to the output format. A Status is left unchanged. */
-export function formed({ kind }: Resource, form: Form, body: JsonObject, now: Instant): Json | Status {
+export function convertBody({ kind }: Resource, format: OutputFormat, body: JsonObject, now: Instant): Json | Status {
   if (body["kind"] === "Status") return body
   const isList = Array.isArray(body["items"])
-  if (form.kind === "PartialObjectMetadata")
-    return isList ? wrongNumber(form.kind, "a list", kind, kind.listKind) : partial(form, body as unknown as ApiObject)
-  if (form.kind === "PartialObjectMetadataList") {
-    if (!isList) return wrongNumber(form.kind, "not a list", kind, kind.kind)
+  if (format.kind === "PartialObjectMetadata")
+    return isList
+      ? listMismatch(format.kind, "a list", kind, kind.listKind)
+      : partial(format, body as unknown as ApiObject)
+  if (format.kind === "PartialObjectMetadataList") {
+    if (!isList) return listMismatch(format.kind, "not a list", kind, kind.kind)
     const { metadata, items } = body as unknown as List<ApiObject>
     return {
-      kind: form.kind,
-      apiVersion: apiVersionOf(form),
+      kind: format.kind,
+      apiVersion: apiVersionOf(format),
       metadata,
-      items: items.map((item) => partial(form, item)),
+      items: items.map((item) => partial(format, item)),
     } as unknown as Json
   }
   const printed = body["kind"] === scale.kind ? (scale as Kind) : kind
   if (!isList) {
     const object = body as unknown as ApiObject
-    return table(printed, form, versionOf(object.metadata), [object], now, true)
+    return table(printed, format, versionOf(object.metadata), [object], now, true)
   }
   const { metadata, items } = body as unknown as List<ApiObject>
-  return table(printed, form, metadata as JsonObject, items, now, true)
+  return table(printed, format, metadata as JsonObject, items, now, true)
 }
 
 /**
  * Converts a watch event to the output format. `heading` is true for the one Table that includes the column
  * definitions.
  */
-export function formedEvent(
+export function convertEvent(
   { kind }: Resource,
-  form: Form,
+  format: OutputFormat,
   event: WatchEvent,
   now: Instant,
   heading: boolean,
 ): WatchEvent {
   if (event.type === "ERROR") return event
   const { object } = event
-  const inForm =
-    form.kind === "Table"
-      ? table(kind, form, versionOf(object.metadata), [object], now, heading)
-      : partial(form, object)
-  return deepFreeze({ type: event.type, object: inForm as unknown as ApiObject })
+  const converted =
+    format.kind === "Table"
+      ? table(kind, format, versionOf(object.metadata), [object], now, heading)
+      : partial(format, object)
+  return deepFreeze({ type: event.type, object: converted as unknown as ApiObject })
 }
 
-const apiVersionOf = ({ version }: Form): string => `meta.k8s.io/${version}`
+const apiVersionOf = ({ version }: OutputFormat): string => `meta.k8s.io/${version}`
 const versionOf = ({ resourceVersion }: ObjectMeta): JsonObject => (resourceVersion ? { resourceVersion } : {})
 
 /** Cached per object, because clients request Tables with a thousand rows repeatedly. */
 const partials = new WeakMap<ApiObject, Map<string, JsonObject>>()
 
-function partial(form: Form, object: ApiObject): JsonObject {
+function partial(format: OutputFormat, object: ApiObject): JsonObject {
   const known = partials.get(object) ?? new Map<string, JsonObject>()
   partials.set(object, known)
-  const before = known.get(form.version)
+  const before = known.get(format.version)
   if (before) return before
   const made: JsonObject = deepFreeze({
     kind: "PartialObjectMetadata",
-    apiVersion: apiVersionOf(form),
+    apiVersion: apiVersionOf(format),
     metadata: object.metadata as unknown as Json,
   })
-  rememberHash(made)
-  known.set(form.version, made)
+  cacheHash(made)
+  known.set(format.version, made)
   return made
 }
 
 function table(
   kind: Kind,
-  form: Form,
+  format: OutputFormat,
   metadata: JsonObject,
   objects: readonly ApiObject[],
   now: Instant,
   heading: boolean,
 ): JsonObject {
-  const rows = objects.map((object) => rowOf(kind, form, object, now))
+  const rows = objects.map((object) => rowOf(kind, format, object, now))
   return {
     kind: "Table",
-    apiVersion: apiVersionOf(form),
+    apiVersion: apiVersionOf(format),
     metadata,
     columnDefinitions: heading ? kind.columns.map(definitionOf) : null,
     rows,
@@ -152,9 +158,13 @@ const definitionOf = ({ name, type, format, description, priority }: Column<ApiO
   priority,
 })
 
-function rowOf(kind: Kind, form: Form, object: ApiObject, now: Instant): JsonObject {
+function rowOf(kind: Kind, format: OutputFormat, object: ApiObject, now: Instant): JsonObject {
   const included =
-    form.include === "None" ? null : form.include === "Object" ? (object as unknown as Json) : partial(form, object)
+    format.include === "None"
+      ? null
+      : format.include === "Object"
+        ? (object as unknown as Json)
+        : partial(format, object)
   const conditions = kind.kind === "Pod" ? completion(object) : undefined
   // A bookmark is an empty object, but its row still needs cells.
   const printed = object.metadata.name === undefined ? emptyOf(kind) : object

@@ -1,8 +1,8 @@
 import type { Status } from "../api/meta.ts"
 import { goQuote } from "../api/go-text.ts"
 import { isFailure } from "../api/status.ts"
-import { askStore, cacheRevision, type Asking } from "./asks.ts"
-import { text, type Answer, type ServedArgs } from "./exchange.ts"
+import { callEtcd, cacheRevision, type RequestFlow } from "./asks.ts"
+import { text, type HandlerResult, type ServedArgs } from "./exchange.ts"
 import type { ApiServerState } from "./state.ts"
 
 /** Whether the watch cache is filled and etcd is connected. A real server queries etcd on every check. */
@@ -63,7 +63,7 @@ export const healthPaths: readonly string[] = Object.entries(checks).flatMap(([n
  * lists the checks on failure or with `verbose`, and skips those named by `exclude`.
  * https://kubernetes.io/docs/reference/using-api/health-checks/
  */
-export function* answerHealth({ info }: ServedArgs): Asking<Answer | Status | undefined> {
+export function* serveHealth({ info }: ServedArgs): RequestFlow<HandlerResult | Status | undefined> {
   const [, name = "", ...rest] = info.path.split("/")
   const all = Object.hasOwn(checks, name) ? (checks[name] as readonly string[]) : []
   const one = rest.join("/")
@@ -83,12 +83,12 @@ export function* answerHealth({ info }: ServedArgs): Asking<Answer | Status | un
 }
 
 /** The failing checks, with their reasons. */
-function* failures(): Asking<ReadonlyMap<string, string>> {
+function* failures(): RequestFlow<ReadonlyMap<string, string>> {
   const failed = new Map<string, string>()
-  const store = yield* askStore({ type: "range", key: "health", countOnly: true })
-  if (isFailure(store))
+  const etcd = yield* callEtcd({ type: "range", key: "health", countOnly: true })
+  if (isFailure(etcd))
     for (const check of ["etcd", "etcd-readiness"])
-      failed.set(check, `error getting data from etcd: ${store.message ?? ""}`)
+      failed.set(check, `error getting data from etcd: ${etcd.message ?? ""}`)
   const isFilled = (yield* cacheRevision()) > 0
   if (!isFilled) for (const check of ["informer-sync", ...hooks]) failed.set(check, "not finished")
   return failed

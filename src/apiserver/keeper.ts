@@ -1,6 +1,6 @@
 import { instant } from "../base/instant.ts"
 import { conditionOf, isTrue, type Definition } from "../api/custom-resources/definition.ts"
-import { cleanup } from "../api/custom-resources/definition-lifecycle.ts"
+import { cleanupFinalizer } from "../api/custom-resources/definition-lifecycle.ts"
 import { kindsOf } from "../api/custom-resources/kinds.ts"
 import { nextStep, withCondition } from "../api/custom-resources/names.ts"
 import { collectionPath } from "../api/path.ts"
@@ -9,14 +9,14 @@ import { plus, seconds } from "../base/time.ts"
 import type { Context } from "../sim/types.ts"
 import { objectsFrom } from "./cache/cache.ts"
 import type { ApiDriver } from "./driver.ts"
-import { definitionTask, type OwnRequest } from "./origin.ts"
+import { definitionTask, type LoopbackRequest } from "./origin.ts"
 import { customPrefix } from "./resources.ts"
-import type { ApiServerState, Care } from "./state.ts"
-import { submitOwn } from "./submit.ts"
+import type { ApiServerState, DefinitionWork } from "./state.ts"
+import { submitLoopback } from "./submit.ts"
 
 const retry = seconds(1)
 /** Interval between checks for custom objects that are still held by finalizers. */
-const lookEvery = seconds(5)
+const checkInterval = seconds(5)
 
 const definitionsIn = ({ definitions }: ApiServerState): readonly Definition[] => definitions as readonly Definition[]
 const nowOf = (context: Context): ReturnType<typeof instant> => instant(context.epochMicros + context.now)
@@ -26,39 +26,40 @@ const timerOf = (name: string): string => `definition/${name}`
  * A fingerprint of the inputs to the next step. It includes the condition reasons, which can change when another CRD
  * releases a name.
  */
-const stateOf = ({ metadata, status }: Definition, step: Definition | undefined): string =>
+const fingerprintOf = ({ metadata, status }: Definition, step: Definition | undefined): string =>
   `${metadata.resourceVersion} ${[...(status?.conditions ?? []), ...(step?.status?.conditions ?? [])].map(({ reason }) => reason).join()}`
 
 /**
  * Reconciles each CRD whose state changed: accepts its names, establishes it, or deletes its objects before it is
  * removed. The controller sees its own writes as watch events.
  */
-export function keepDefinitions(driver: ApiDriver, state: ApiServerState, context: Context): void {
+export function reconcileDefinitions(driver: ApiDriver, state: ApiServerState, context: Context): void {
   const names = new Set(definitionsIn(state).map(({ metadata }) => metadata.name))
   state.upkeep.definitions = Object.freeze(
     Object.fromEntries(Object.entries(state.upkeep.definitions).filter(([name]) => names.has(name))),
   )
-  for (const definition of definitionsIn(state)) lookAt(driver, state, context, definition)
+  for (const definition of definitionsIn(state)) reconcileDefinition(driver, state, context, definition)
 }
 
-function lookAt(driver: ApiDriver, state: ApiServerState, context: Context, definition: Definition): void {
+function reconcileDefinition(driver: ApiDriver, state: ApiServerState, context: Context, definition: Definition): void {
   const { metadata } = definition
-  const isGoing = metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(cleanup) === true
-  const step = isGoing ? undefined : nextStep(definition, definitionsIn(state), nowOf(context))
-  const found = stateOf(definition, step)
-  if (state.upkeep.definitions[metadata.name]?.found === found || !(isGoing || step)) return
+  const isTerminating =
+    metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(cleanupFinalizer) === true
+  const step = isTerminating ? undefined : nextStep(definition, definitionsIn(state), nowOf(context))
+  const fingerprint = fingerprintOf(definition, step)
+  if (state.upkeep.definitions[metadata.name]?.fingerprint === fingerprint || !(isTerminating || step)) return
   const requests = step ? [statusOf(step)] : removalOf(state, context, definition)
-  if (requests.length === 0) return finish(driver, state, context, definition, found)
-  begin(driver, state, context, metadata.name, { found, requests })
+  if (requests.length === 0) return finish(driver, state, context, definition, fingerprint)
+  begin(driver, state, context, metadata.name, { fingerprint, requests })
 }
 
-function begin(driver: ApiDriver, state: ApiServerState, context: Context, name: string, care: Care): void {
-  state.upkeep.definitions = Object.freeze({ ...state.upkeep.definitions, [name]: Object.freeze(care) })
-  const [request] = care.requests
-  if (request) submitOwn(driver, state, context, definitionTask + name, request)
+function begin(driver: ApiDriver, state: ApiServerState, context: Context, name: string, work: DefinitionWork): void {
+  state.upkeep.definitions = Object.freeze({ ...state.upkeep.definitions, [name]: Object.freeze(work) })
+  const [request] = work.requests
+  if (request) submitLoopback(driver, state, context, definitionTask + name, request)
 }
 
-const statusOf = (definition: Definition): OwnRequest => ({
+const statusOf = (definition: Definition): LoopbackRequest => ({
   method: "PUT",
   path: `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${definition.metadata.name}/status`,
   body: definition as unknown as Json,
@@ -68,7 +69,7 @@ const statusOf = (definition: Definition): OwnRequest => ({
  * The next requests for a terminating CRD: first set the Terminating condition, then delete the objects in each
  * namespace.
  */
-function removalOf(state: ApiServerState, context: Context, definition: Definition): readonly OwnRequest[] {
+function removalOf(state: ApiServerState, context: Context, definition: Definition): readonly LoopbackRequest[] {
   const isBegun = conditionOf(definition, "Terminating")?.reason === "InstanceDeletionInProgress"
   if (!isBegun)
     return [
@@ -102,58 +103,64 @@ function finish(
   state: ApiServerState,
   context: Context,
   definition: Definition,
-  found: string,
+  fingerprint: string,
 ): void {
   const why = isTrue(definition, "Established")
     ? { reason: "InstanceDeletionCompleted", message: "removed all instances" }
     : { reason: "NeverEstablished", message: "resource was never established" }
   const done = withCondition(definition, { type: "Terminating", status: "False", ...why }, nowOf(context))
-  const finalizers = (done.metadata.finalizers ?? []).filter((finalizer) => finalizer !== cleanup)
+  const finalizers = (done.metadata.finalizers ?? []).filter((finalizer) => finalizer !== cleanupFinalizer)
   begin(driver, state, context, definition.metadata.name, {
-    found,
+    fingerprint,
     requests: [statusOf({ ...done, metadata: { ...done.metadata, finalizers } })],
   })
 }
 
-export function onDefinitionAnswer(
+export function onDefinitionResponse(
   driver: ApiDriver,
   state: ApiServerState,
   context: Context,
   name: string,
   code: number,
 ): void {
-  const care = state.upkeep.definitions[name]
-  if (!care) return
-  const [done, ...requests] = care.requests
+  const work = state.upkeep.definitions[name]
+  if (!work) return
+  const [done, ...requests] = work.requests
   // A 409 or 404 needs no retry, because the concurrent change arrives as a watch event.
   if (code >= 300 && code !== 409 && code !== 404)
     return context.timer(timerOf(name), plus(context.now, retry), { type: "apiserver/definition", name } as {
       type: string
     })
-  if (requests.length > 0) return begin(driver, state, context, name, { ...care, requests })
-  begin(driver, state, context, name, { ...care, requests: [] })
-  if (done?.method === "DELETE") awaitEnd(driver, state, context, name, true)
+  if (requests.length > 0) return begin(driver, state, context, name, { ...work, requests })
+  begin(driver, state, context, name, { ...work, requests: [] })
+  if (done?.method === "DELETE") awaitObjectsDeleted(driver, state, context, name, true)
 }
 
 export function onDefinitionTimer(driver: ApiDriver, state: ApiServerState, context: Context, name: string): void {
-  const care = state.upkeep.definitions[name]
-  if (care && care.requests.length === 0) return awaitEnd(driver, state, context, name, false)
+  const work = state.upkeep.definitions[name]
+  if (work && work.requests.length === 0) return awaitObjectsDeleted(driver, state, context, name, false)
   const { [name]: _failed, ...others } = state.upkeep.definitions
   state.upkeep.definitions = Object.freeze(others)
-  keepDefinitions(driver, state, context)
+  reconcileDefinitions(driver, state, context)
 }
 
 /**
  * Waits for objects that have finalizers. Right after the deletion (`isFresh`), the others may still be in the cache
  * and are ignored.
  */
-function awaitEnd(driver: ApiDriver, state: ApiServerState, context: Context, name: string, isFresh: boolean): void {
+function awaitObjectsDeleted(
+  driver: ApiDriver,
+  state: ApiServerState,
+  context: Context,
+  name: string,
+  isFresh: boolean,
+): void {
   const definition = definitionsIn(state).find(({ metadata }) => metadata.name === name)
   if (!definition) return
   const isLeft = objectsOf(state, definition).some(({ metadata }) => !isFresh || (metadata.finalizers?.length ?? 0) > 0)
   if (isLeft)
-    context.timer(timerOf(name), plus(context.now, lookEvery), { type: "apiserver/definition", name } as {
+    context.timer(timerOf(name), plus(context.now, checkInterval), { type: "apiserver/definition", name } as {
       type: string
     })
-  else finish(driver, state, context, definition, state.upkeep.definitions[name]?.found ?? "")
+  else finish(driver, state, context, definition, state.upkeep.definitions[name]?.fingerprint ?? "")
 }

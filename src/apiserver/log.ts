@@ -19,7 +19,8 @@ const dialTimeout = seconds(20)
 const fatalCode = 255
 
 export function awaitEtcd({ config }: ApiServerState, context: Context): void {
-  if (config.certificate !== "") context.round(deadlineTimer, plus(context.now, dialTimeout), { type: deadlineTimer })
+  if (config.certificate !== "")
+    context.backgroundTimer(deadlineTimer, plus(context.now, dialTimeout), { type: deadlineTimer })
 }
 
 /** A member without a quorum still accepts connections, and the server then keeps waiting. */

@@ -1,15 +1,15 @@
 import type { ApiObject, Status } from "../api/meta.ts"
 import { isFailure } from "../api/status.ts"
-import { askStore, cached, type Asking } from "./asks.ts"
+import { callEtcd, cached, type RequestFlow } from "./asks.ts"
 import { objectOf } from "./stored.ts"
 
 /** Reads an object from the cache. On a miss it reads from etcd, because the object may be very new. */
-export function* lookUp(key: string): Asking<ApiObject | Status | undefined> {
+export function* lookUp(key: string): RequestFlow<ApiObject | Status | undefined> {
   return (yield* cached(key)) ?? (yield* readStored(key))
 }
 
 /** Reads an object from etcd. */
-export function* readStored(key: string): Asking<ApiObject | Status | undefined> {
-  const read = yield* askStore({ type: "range", key })
+export function* readStored(key: string): RequestFlow<ApiObject | Status | undefined> {
+  const read = yield* callEtcd({ type: "range", key })
   return isFailure(read) ? read : read.kvs[0] && objectOf(read.kvs[0])
 }

@@ -54,10 +54,10 @@ function refusalOf(world: ApiWorld, kind: Kind, object: JsonObject): string {
   const metadata = object["metadata"]
   const placed =
     kind.namespaced && isObject(metadata) ? { ...object, metadata: { ...metadata, namespace: "default" } } : object
-  const { body } = world.ask("POST", `${collectionPath(kind, "default")}?dryRun=All&fieldValidation=Strict`, placed)
-  const { kind: answered, code, message } = body as unknown as Status
+  const { body } = world.request("POST", `${collectionPath(kind, "default")}?dryRun=All&fieldValidation=Strict`, placed)
+  const { kind: responseKind, code, message } = body as unknown as Status
   // Some objects already exist. That is checked last, so a 409 counts as accepted.
-  return answered === "Status" && code !== 409 ? `${code} ${message}` : ""
+  return responseKind === "Status" && code !== 409 ? `${code} ${message}` : ""
 }
 
 const folder = sharedFolder("manifests")

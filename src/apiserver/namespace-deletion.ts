@@ -20,7 +20,7 @@ export const holdsContent = (object: ApiObject): boolean =>
  * Marks a namespace as Terminating, unless it already is. Deleting a namespace that may contain objects does only this
  * (upstream: the namespace registry's Delete).
  */
-export function closeNamespace(current: ApiObject, now: Instant): ApiObject {
+export function markTerminating(current: ApiObject, now: Instant): ApiObject {
   if (current.metadata.deletionTimestamp !== undefined) return current
   const draft: Namespace = draftOf(current)
   draft.metadata.deletionTimestamp = formatTime(now)

@@ -32,8 +32,8 @@ export function negotiate(header: string | undefined, route: Route): Media | Sta
   if (header === undefined || header === "" || header === "application/json" || header === "*/*") return plain
   const names = header.split(",").map((clause) => (clause.split(";")[0] ?? "").trim())
   if (!names.some((name) => name === "*/*" || route.types.includes(name))) return routeNotAcceptable(route.types)
-  for (const { type: wanted, parameters } of clausesOf(header)) {
-    const type = route.types.find((each) => fits(wanted, each))
+  for (const { type: requested, parameters } of clausesOf(header)) {
+    const type = route.types.find((each) => fits(requested, each))
     if (type === undefined) continue
     if (parameters.has("stream") && parameters.get("stream") !== "watch") continue
     const [kind, group, version] = ["as", "g", "v"].map((name) => parameters.get(name))
@@ -56,5 +56,5 @@ function clausesOf(header: string): Clause[] {
 }
 
 const stars = ({ type }: Clause): number => type.split("*").length
-const fits = (wanted: string, type: string): boolean =>
-  wanted === type || wanted === "*/*" || (wanted.endsWith("/*") && type.startsWith(wanted.slice(0, -1)))
+const fits = (requested: string, type: string): boolean =>
+  requested === type || requested === "*/*" || (requested.endsWith("/*") && type.startsWith(requested.slice(0, -1)))

@@ -4,10 +4,10 @@ import { isFailure, methodNotAllowed, noSuchResource } from "../api/status.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import { formatRelease, olderReleaseNote, simulatedRelease, type Release } from "../base/release.ts"
 import { withUnavailable } from "./aggregation/unavailable.ts"
-import type { Asking } from "./asks.ts"
+import type { RequestFlow } from "./asks.ts"
 import { apiVersions, discoveryOf } from "./discovery/discovery.ts"
-import { json, pageNotFound, text, type Answer, type ServedArgs, type Server } from "./exchange.ts"
-import { answerHealth, healthPaths } from "./health.ts"
+import { json, pageNotFound, text, type HandlerResult, type ServedArgs, type Server } from "./exchange.ts"
+import { serveHealth, healthPaths } from "./health.ts"
 import { negotiate } from "./negotiate.ts"
 
 const versionOf = (release: Release): JsonObject => ({
@@ -33,19 +33,19 @@ const aggregatedType = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupD
  * Serves non-resource paths: health, version, discovery and the list of paths. Upstream has a separate handler for
  * each.
  */
-export function* answerPath(server: Server, served: ServedArgs): Asking<Answer | Status> {
+export function* serveNonResource(server: Server, served: ServedArgs): RequestFlow<HandlerResult | Status> {
   const { info } = served
-  const health = yield* answerHealth(served)
+  const health = yield* serveHealth(served)
   if (health) return health
   const path = info.path.length > 1 && info.path.endsWith("/") ? info.path.slice(0, -1) : info.path
   if (path === "/" || path === "/index.html") return json({ paths: pathsOf(server) })
   if (path === "/metrics") return text((yield { type: "metrics" }) as string)
-  if (path === "/version") return info.verb === "get" ? answerVersion(served) : methodNotAllowed()
-  return discovered(server, served, path) ?? openApi(server, served, path) ?? nothingThere(server, path)
+  if (path === "/version") return info.verb === "get" ? serveVersion(served) : methodNotAllowed()
+  return serveDiscovery(server, served, path) ?? openApi(server, served, path) ?? unknownPath(server, path)
 }
 
 /** The 404 for an unknown path: a Status under a built-in API group, and plain text elsewhere. */
-function nothingThere({ resources }: Server, path: string): Answer | Status {
+function unknownPath({ resources }: Server, path: string): HandlerResult | Status {
   const [, root, group = ""] = path.split("/")
   const isServed =
     root === "api" ||
@@ -54,7 +54,11 @@ function nothingThere({ resources }: Server, path: string): Answer | Status {
 }
 
 /** Serves the OpenAPI documents. A document's URL may include its hash. */
-function openApi({ resources: { registry } }: Server, served: ServedArgs, path: string): Answer | Status | undefined {
+function openApi(
+  { resources: { registry } }: Server,
+  served: ServedArgs,
+  path: string,
+): HandlerResult | Status | undefined {
   if (!path.startsWith("/openapi/")) return undefined
   const document =
     path === "/openapi/v2"
@@ -63,29 +67,33 @@ function openApi({ resources: { registry } }: Server, served: ServedArgs, path: 
         ? openApiIndex(registry)
         : openApiV3(registry, path.slice("/openapi/v3/".length))
   if (document === undefined) return undefined
-  return served.info.verb === "get" ? fixed(served, document) : methodNotAllowed()
+  return served.info.verb === "get" ? serveStatic(served, document) : methodNotAllowed()
 }
 
-function answerVersion(served: ServedArgs): Answer | Status {
+function serveVersion(served: ServedArgs): HandlerResult | Status {
   const { release } = served.config
   const warning =
     release.minor === simulatedRelease.minor ? {} : { warning: `299 - ${JSON.stringify(olderReleaseNote)}` }
-  return fixed(served, versionOf(release), warning)
+  return serveStatic(served, versionOf(release), warning)
 }
 
-function fixed({ request }: ServedArgs, body: Json, headers: Readonly<Record<string, string>> = {}): Answer | Status {
+function serveStatic(
+  { request }: ServedArgs,
+  body: Json,
+  headers: Readonly<Record<string, string>> = {},
+): HandlerResult | Status {
   const media = negotiate(request.headers["accept"], { types, allows: () => false })
   return isFailure(media) ? media : json(body, headers)
 }
 
-function discovered({ resources }: Server, served: ServedArgs, path: string): Answer | Status | undefined {
+function serveDiscovery({ resources }: Server, served: ServedArgs, path: string): HandlerResult | Status | undefined {
   const { request, info, config } = served
   const discovery = discoveryOf(resources.registry)
   const legacy = path === "/api" ? apiVersions(resources.registry, config.advertiseAddress) : discovery.legacy.get(path)
   if (legacy === undefined) return undefined
   if (info.verb !== "get") return methodNotAllowed()
   const aggregated = discovery.aggregated.get(path)
-  if (aggregated === undefined) return fixed(served, legacy)
+  if (aggregated === undefined) return serveStatic(served, legacy)
   const media = negotiate(request.headers["accept"], {
     types,
     allows: ({ group, version: of, kind }) =>

@@ -4,17 +4,17 @@ import type { Kind } from "../api/kind.ts"
 import { collectionPath, objectPath } from "../api/path.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import { ApiWorld } from "../testing/apiserver.ts"
-import { kindOf, nonsense, objects } from "../testing/nonsense.ts"
+import { kindOf, malformedObject, objects } from "../testing/nonsense.ts"
 
 /** Sends the same malformed body as a create, an update and two patches, and returns the status codes. */
-function codesOf(world: ApiWorld, kind: Kind, whole: JsonObject, said: Json): readonly number[] {
+function codesOf(world: ApiWorld, kind: Kind, whole: JsonObject, body: Json): readonly number[] {
   const { name } = (whole["metadata"] ?? {}) as { readonly name?: string }
   const path = objectPath(kind, "default", name ?? "a")
   return [
-    world.ask("POST", collectionPath(kind, "default"), said).status,
-    world.ask("PUT", path, said).status,
-    world.ask("PATCH", path, said, "application/merge-patch+json").status,
-    world.ask("PATCH", path, said, "application/strategic-merge-patch+json").status,
+    world.request("POST", collectionPath(kind, "default"), body).status,
+    world.request("PUT", path, body).status,
+    world.request("PATCH", path, body, "application/merge-patch+json").status,
+    world.request("PATCH", path, body, "application/strategic-merge-patch+json").status,
   ]
 }
 
@@ -35,7 +35,7 @@ describe("malformed input", () => {
     const world = new ApiWorld()
     world.account()
     fc.assert(
-      fc.property(nonsense, ({ object, spoilt }) => {
+      fc.property(malformedObject, ({ object, spoilt }) => {
         const kind = kindOf(object)
         if (kind)
           for (const code of codesOf(world, kind, object, spoilt)) expect(known, JSON.stringify(spoilt)).toContain(code)

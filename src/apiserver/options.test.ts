@@ -18,7 +18,7 @@ function open(...names: string[]): ApiWorld {
   for (const name of names) world.object("POST", configMaps, configMap(name))
   return world
 }
-const words = (body: unknown): string => `${(body as Status).code} ${(body as Status).message}`
+const statusLine = (body: unknown): string => `${(body as Status).code} ${(body as Status).message}`
 const namesIn = (body: unknown): string[] => (body as List<ApiObject>).items.map(({ metadata }) => metadata.name)
 
 describe("a dry run", () => {
@@ -26,17 +26,17 @@ describe("a dry run", () => {
     const world = open("a", "b")
     const dry = { kind: "DeleteOptions", apiVersion: "v1", dryRun: ["All"] }
     expect(world.object("DELETE", `${configMaps}/a`, dry)).toMatchObject({ status: "Success" })
-    expect(namesIn(world.ask("DELETE", configMaps, dry).body)).toEqual(["a", "b"])
-    world.ask("DELETE", `${configMaps}/a?dryRun=All`)
-    world.ask("DELETE", `${configMaps}?dryRun=All`)
-    expect(namesIn(world.ask("GET", configMaps).body)).toEqual(["a", "b"])
+    expect(namesIn(world.request("DELETE", configMaps, dry).body)).toEqual(["a", "b"])
+    world.request("DELETE", `${configMaps}/a?dryRun=All`)
+    world.request("DELETE", `${configMaps}?dryRun=All`)
+    expect(namesIn(world.request("GET", configMaps).body)).toEqual(["a", "b"])
     // As in a real server, the query is ignored if there is a body.
-    world.ask("DELETE", `${configMaps}/a?dryRun=All`, {
+    world.request("DELETE", `${configMaps}/a?dryRun=All`, {
       kind: "DeleteOptions",
       apiVersion: "v1",
       gracePeriodSeconds: 0,
     })
-    expect(namesIn(world.ask("GET", configMaps).body)).toEqual(["b"])
+    expect(namesIn(world.request("GET", configMaps).body)).toEqual(["b"])
   })
 
   it("of a Service's deletion keeps its address allocated", () => {
@@ -47,9 +47,9 @@ describe("a dry run", () => {
       metadata: { name: "web" },
       spec: { ports: [{ port: 80 }] },
     }) as ApiObject & { spec: { clusterIP: string } }
-    world.ask("DELETE", `${services}/web`, { dryRun: ["All"] })
-    world.ask("DELETE", services, { dryRun: ["All"] })
-    expect(world.ask("GET", `/apis/networking.k8s.io/v1/ipaddresses/${spec.clusterIP}`).status).toBe(200)
+    world.request("DELETE", `${services}/web`, { dryRun: ["All"] })
+    world.request("DELETE", services, { dryRun: ["All"] })
+    expect(world.request("GET", `/apis/networking.k8s.io/v1/ipaddresses/${spec.clusterIP}`).status).toBe(200)
   })
 
   it("of an eviction can be requested in its deleteOptions", () => {
@@ -61,7 +61,7 @@ describe("a dry run", () => {
       metadata: { name: "web" },
       spec: { containers: [{ name: "c", image: "nginx" }] },
     })
-    world.ask("POST", "/api/v1/namespaces/default/pods/web/eviction", {
+    world.request("POST", "/api/v1/namespaces/default/pods/web/eviction", {
       apiVersion: "policy/v1",
       kind: "Eviction",
       metadata: { name: "web" },
@@ -80,7 +80,7 @@ describe("a dry run", () => {
     expect(world.object("PATCH", `${configMaps}/a?dryRun=All`, { data: { patch: "x" } }, merge)).toMatchObject({
       data: { patch: "x" },
     })
-    expect([world.object("GET", `${configMaps}/a`), namesIn(world.ask("GET", configMaps).body)]).toEqual([
+    expect([world.object("GET", `${configMaps}/a`), namesIn(world.request("GET", configMaps).body)]).toEqual([
       before,
       ["a"],
     ])
@@ -91,17 +91,19 @@ test("invalid options are rejected with a real server's messages", () => {
   const world = open("a")
   const long = "x".repeat(129)
   expect([
-    words(world.ask("POST", `${configMaps}?dryRun=Some`, configMap("b")).body),
-    words(world.ask("PUT", `${configMaps}/a?fieldManager=${long}`, configMap("a")).body),
-    words(world.ask("PATCH", `${configMaps}/a?fieldValidation=Loose`, {}, merge).body),
-    words(world.ask("DELETE", `${configMaps}/a?dryRun=None`).body),
-    words(world.ask("DELETE", `${configMaps}/a?gracePeriodSeconds=soon`).body),
-    words(world.ask("DELETE", `${configMaps}/a`, { propagationPolicy: "Sideways" }).body),
-    words(world.ask("DELETE", `${configMaps}/a`, { propagationPolicy: "Orphan", orphanDependents: true }).body),
-    words(world.ask("DELETE", `${configMaps}/a`, { kind: "Pod" }).body),
-    words(world.ask("DELETE", `${configMaps}/a`, { gracePeriodSeconds: "5" }).body),
-    words(world.ask("GET", `${configMaps}?limit=few`).body),
-    words(world.ask("GET", `${configMaps}?resourceVersionMatch=Near&resourceVersion=5`).body),
+    statusLine(world.request("POST", `${configMaps}?dryRun=Some`, configMap("b")).body),
+    statusLine(world.request("PUT", `${configMaps}/a?fieldManager=${long}`, configMap("a")).body),
+    statusLine(world.request("PATCH", `${configMaps}/a?fieldValidation=Loose`, {}, merge).body),
+    statusLine(world.request("DELETE", `${configMaps}/a?dryRun=None`).body),
+    statusLine(world.request("DELETE", `${configMaps}/a?gracePeriodSeconds=soon`).body),
+    statusLine(world.request("DELETE", `${configMaps}/a`, { propagationPolicy: "Sideways" }).body),
+    statusLine(
+      world.request("DELETE", `${configMaps}/a`, { propagationPolicy: "Orphan", orphanDependents: true }).body,
+    ),
+    statusLine(world.request("DELETE", `${configMaps}/a`, { kind: "Pod" }).body),
+    statusLine(world.request("DELETE", `${configMaps}/a`, { gracePeriodSeconds: "5" }).body),
+    statusLine(world.request("GET", `${configMaps}?limit=few`).body),
+    statusLine(world.request("GET", `${configMaps}?resourceVersionMatch=Near&resourceVersion=5`).body),
   ]).toEqual([
     '422 CreateOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: ["Some"]: supported values: "All"',
     '422 UpdateOptions.meta.k8s.io "" is invalid: fieldManager: Too long: may not be more than 128 bytes',
@@ -115,39 +117,39 @@ test("invalid options are rejected with a real server's messages", () => {
     '400 strconv.ParseInt: parsing "few": invalid syntax',
     '422 ListOptions.meta.k8s.io "" is invalid: resourceVersionMatch: Unsupported value: "Near": supported values: "Exact", "NotOlderThan", ""',
   ])
-  expect(world.ask("GET", `${configMaps}/a`).status).toBe(200)
+  expect(world.request("GET", `${configMaps}/a`).status).toBe(200)
 })
 
 describe("a list", () => {
   it("reads at exactly the given revision with a limit, and at that revision or newer without one", () => {
     const world = open("a", "b", "c")
     const { metadata } = world.object("GET", `${configMaps}/b`)
-    world.ask("DELETE", `${configMaps}/a`)
-    expect(namesIn(world.ask("GET", `${configMaps}?limit=9&resourceVersion=${metadata.resourceVersion}`).body)).toEqual(
-      ["a", "b"],
-    )
-    expect(namesIn(world.ask("GET", `${configMaps}?resourceVersion=${metadata.resourceVersion}`).body)).toEqual([
+    world.request("DELETE", `${configMaps}/a`)
+    expect(
+      namesIn(world.request("GET", `${configMaps}?limit=9&resourceVersion=${metadata.resourceVersion}`).body),
+    ).toEqual(["a", "b"])
+    expect(namesIn(world.request("GET", `${configMaps}?resourceVersion=${metadata.resourceVersion}`).body)).toEqual([
       "b",
       "c",
     ])
-    expect(namesIn(world.ask("GET", `${configMaps}?limit=9&resourceVersion=0`).body)).toEqual(["b", "c"])
+    expect(namesIn(world.request("GET", `${configMaps}?limit=9&resourceVersion=0`).body)).toEqual(["b", "c"])
   })
 
   it("with an expired continue token gets a new token that continues at the current revision", () => {
     const world = open("a", "b", "c")
-    const first = world.ask("GET", `${configMaps}?limit=1`).body as unknown as List<ApiObject>
-    const goOn = (token = ""): ReturnType<ApiWorld["ask"]> =>
-      world.ask("GET", `${configMaps}?continue=${encodeURIComponent(token)}`)
-    world.ask("DELETE", `${configMaps}/b`)
-    expect(namesIn(goOn(first.metadata.continue).body)).toEqual(["b", "c"])
+    const first = world.request("GET", `${configMaps}?limit=1`).body as unknown as List<ApiObject>
+    const nextPage = (token = ""): ReturnType<ApiWorld["request"]> =>
+      world.request("GET", `${configMaps}?continue=${encodeURIComponent(token)}`)
+    world.request("DELETE", `${configMaps}/b`)
+    expect(namesIn(nextPage(first.metadata.continue).body)).toEqual(["b", "c"])
     world.run(601)
-    const late = goOn(first.metadata.continue)
+    const late = nextPage(first.metadata.continue)
     expect(late).toMatchObject({
       status: 410,
       body: { reason: "Expired", metadata: { continue: expect.any(String) as string } },
     })
-    expect(namesIn(goOn((late.body as unknown as Status).metadata.continue).body)).toEqual(["c"])
-    expect(goOn("v1:0:a").status).toBe(400)
+    expect(namesIn(nextPage((late.body as unknown as Status).metadata.continue).body)).toEqual(["c"])
+    expect(nextPage("v1:0:a").status).toBe(400)
   })
 })
 
@@ -155,12 +157,12 @@ test("a verb on the wrong kind of path and a malformed or oversized patch are re
   const world = open("a")
   const noRoute = "405 the server does not allow this method on the requested resource"
   expect([
-    words(world.ask("PUT", configMaps, configMap("a")).body),
-    words(world.ask("PATCH", configMaps, {}, merge).body),
-    words(world.ask("POST", `${configMaps}/b`, configMap("b")).body),
-    words(world.ask("PATCH", `${configMaps}/a`, { op: "test" }, json).body),
-    words(
-      world.ask(
+    statusLine(world.request("PUT", configMaps, configMap("a")).body),
+    statusLine(world.request("PATCH", configMaps, {}, merge).body),
+    statusLine(world.request("POST", `${configMaps}/b`, configMap("b")).body),
+    statusLine(world.request("PATCH", `${configMaps}/a`, { op: "test" }, json).body),
+    statusLine(
+      world.request(
         "PATCH",
         `${configMaps}/a`,
         Array.from({ length: 10_001 }, () => ({ op: "test", path: "/kind", value: "ConfigMap" })),

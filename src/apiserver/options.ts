@@ -7,7 +7,7 @@ import { badRequest, invalid, isFailure, unsupportedMediaType } from "../api/sta
 import { isObject, type JsonObject } from "../base/json.ts"
 import type { HttpRequest } from "../net/http.ts"
 import { applyType, mediaType, objectTypes, yamlType } from "./body.ts"
-import { notRegistered, unreadable, whyNoObject } from "./decode.ts"
+import { notRegistered, jsonParseError, notAnObjectError } from "./decode.ts"
 import type { Exchange } from "./exchange.ts"
 
 // Request options, from the query or, for deletions, from the body. Upstream: apimachinery's apis/meta/v1/validation.
@@ -28,8 +28,8 @@ export const invalidOptions = (kind: string, errors: readonly FieldError[]): Sta
 export function deleteOptions({ request, body: { value, problem }, info }: Exchange): DeleteOptions | Status {
   if (request.body !== undefined && !["", ...objectTypes].includes(mediaType(request)))
     return unsupportedMediaType(objectTypes)
-  if (problem !== undefined) return badRequest(mediaType(request) === yamlType ? problem : unreadable(problem))
-  const why = value === undefined ? undefined : whyNoObject(value)
+  if (problem !== undefined) return badRequest(mediaType(request) === yamlType ? problem : jsonParseError(problem))
+  const why = value === undefined ? undefined : notAnObjectError(value)
   if (why !== undefined) return badRequest(why)
   const options = isObject(value) && Object.keys(value).length > 0 ? fromBody(value) : fromQuery(info.query)
   if (isFailure(options)) return options

@@ -25,4 +25,4 @@ export interface Origin {
 export const definitionTask = "definition/"
 
 /** A request that the server sends to itself. */
-export type OwnRequest = Pick<HttpRequest, "method" | "path" | "body"> & Partial<Pick<HttpRequest, "headers">>
+export type LoopbackRequest = Pick<HttpRequest, "method" | "path" | "body"> & Partial<Pick<HttpRequest, "headers">>

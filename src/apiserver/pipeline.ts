@@ -6,24 +6,24 @@ import type { Verb } from "../api/kind.ts"
 import type { JsonObject } from "../base/json.ts"
 import { admitConnect, isConnect } from "./admission/dynamic/connect.ts"
 import { isUnavailable } from "./aggregation/unavailable.ts"
-import { instantNow, isAsking, type Asking, type MayAsk } from "./asks.ts"
+import { instantNow, isFlow, type RequestFlow, type MaybeFlow } from "./asks.ts"
 import { authorize } from "./authorization.ts"
 import { objectTypes, readBody } from "./body.ts"
-import { whyRefusedBody } from "./decode.ts"
+import { checkBody } from "./decode.ts"
 import {
   pageNotFound,
   text,
-  type Answer,
+  type HandlerResult,
   type Exchange,
   type Handler,
   type ServedArgs,
   type Server,
 } from "./exchange.ts"
-import { formed, formOf, isForm, type Form } from "./forms.ts"
+import { convertBody, outputFormatOf, isOutputFormat, type OutputFormat } from "./forms.ts"
 import { metricsGroup, withMetrics } from "./metrics/group.ts"
 import { serveMetrics } from "./metrics/serve.ts"
 import { negotiate } from "./negotiate.ts"
-import { answerPath } from "./non-resource.ts"
+import { serveNonResource } from "./non-resource.ts"
 import { readDryRun } from "./options.ts"
 import type { Resource } from "./resources.ts"
 import { settleClaims } from "./services/allocate.ts"
@@ -46,25 +46,25 @@ import { watch } from "./verbs/watch.ts"
  * A step that every request passes before it is served. It returns a Status to reject the request, and may yield server
  * calls, as an authorization webhook would need to.
  */
-type Stage = (args: ServedArgs) => MayAsk<Status | undefined>
+type Stage = (args: ServedArgs) => MaybeFlow<Status | undefined>
 
 /**
  * In upstream's order (DefaultBuildHandlerChain). Authentication, path parsing and the in-flight limits run before the
  * flow starts.
  */
-const stages: readonly Stage[] = [takeTime, limitBody, authorize]
+const stages: readonly Stage[] = [processingDelay, limitBody, authorize]
 
 /** Serves one request: runs every stage, then the verb's handler. */
-export function* serveRequest(given: Server, served: ServedArgs): Asking<Answer | Status> {
+export function* serveRequest(given: Server, served: ServedArgs): RequestFlow<HandlerResult | Status> {
   for (const stage of stages) {
     const step = stage(served)
-    const refused = isAsking(step) ? yield* step : step
+    const refused = isFlow(step) ? yield* step : step
     if (refused) return refused
   }
   const { info, request, config } = served
   const server = withMetrics(given, served)
   if (!config.firstRelease && isUnavailable(served)) return text("service unavailable\n", 503)
-  if (!info.isResourceRequest) return yield* answerPath(server, served)
+  if (!info.isResourceRequest) return yield* serveNonResource(server, served)
   const resource = server.resources.of(info)
   // Custom resources have no routes of their own, so an unknown one gets the plain "page not found".
   if (!resource)
@@ -79,8 +79,8 @@ export function* serveRequest(given: Server, served: ServedArgs): Asking<Answer 
   const isProxy = info.subresource === "proxy" && resource.kind.subresources.includes("proxy")
   const handler = isProxy ? proxy : routed
   if (isFailure(handler)) return handler
-  const form = isProxy ? undefined : formAskedFor(served, resource)
-  if (isFailure(form)) return form
+  const format = isProxy ? undefined : requestedFormat(served, resource)
+  if (isFailure(format)) return format
   const dryRun = readDryRun(info, request)
   if (isFailure(dryRun)) return dryRun
   const exchange: Exchange = {
@@ -91,17 +91,18 @@ export function* serveRequest(given: Server, served: ServedArgs): Asking<Answer 
     body: readBody(request),
     info,
     resource,
-    form: form as Form | undefined,
+    format: format as OutputFormat | undefined,
     dryRun: dryRun as boolean,
     warnings: resource.kind.deprecated ? [resource.kind.deprecated] : [],
     claims: noClaims(),
   }
-  const answer = (isConnect(exchange) ? yield* admitConnect(exchange) : undefined) ?? (yield* handler(exchange))
-  yield* settleClaims(exchange, isFailure(answer))
-  if (!isFailure(answer)) return exchange.form ? yield* inForm(exchange, exchange.form, answer) : answer
+  const response = (isConnect(exchange) ? yield* admitConnect(exchange) : undefined) ?? (yield* handler(exchange))
+  yield* settleClaims(exchange, isFailure(response))
+  if (!isFailure(response))
+    return exchange.format ? yield* convertResult(exchange, exchange.format, response) : response
   return exchange.warnings.length > 0
-    ? { type: "refused", status: answer, warnings: [...new Set(exchange.warnings)] }
-    : answer
+    ? { type: "refused", status: response, warnings: [...new Set(exchange.warnings)] }
+    : response
 }
 
 const listTypes = [...objectTypes, "application/json;stream=watch"]
@@ -111,30 +112,34 @@ const watchTypes = ["application/json", "application/json;stream=watch"]
  * The output format that the Accept header requests. Subresources that are not part of an object, such as a token,
  * cannot be converted.
  */
-function formAskedFor({ request, info }: ServedArgs, { kind }: Resource): Form | undefined | Status {
-  const below = info.subresource === "" ? undefined : subresourceOf(kind, info.subresource)
-  const isPart = below === undefined ? kind.verbs.includes("get") : below.kind === undefined || "get" in below.handlers
+function requestedFormat({ request, info }: ServedArgs, { kind }: Resource): OutputFormat | undefined | Status {
+  const sub = info.subresource === "" ? undefined : subresourceOf(kind, info.subresource)
+  const isPart = sub === undefined ? kind.verbs.includes("get") : sub.kind === undefined || "get" in sub.handlers
   const media = negotiate(request.headers["accept"], {
     types: info.verb === "watch" ? watchTypes : info.verb === "list" ? listTypes : objectTypes,
-    allows: (as) => isPart && isForm(as),
+    allows: (as) => isPart && isOutputFormat(as),
   })
-  return isFailure(media) ? media : formOf(media, info, kind)
+  return isFailure(media) ? media : outputFormatOf(media, info, kind)
 }
 
-function* inForm({ resource }: Exchange, form: Form, answer: Answer): Asking<Answer | Status> {
-  if (answer.type !== "answer") return answer
-  const body = formed(resource, form, answer.body as JsonObject, yield* instantNow())
-  return isFailure(body) ? body : { ...answer, body }
+function* convertResult(
+  { resource }: Exchange,
+  format: OutputFormat,
+  response: HandlerResult,
+): RequestFlow<HandlerResult | Status> {
+  if (response.type !== "answer") return response
+  const body = convertBody(resource, format, response.body as JsonObject, yield* instantNow())
+  return isFailure(body) ? body : { ...response, body }
 }
 
 /** Simulates the processing time of a request, excluding time spent waiting for etcd. */
-function* takeTime({ config }: ServedArgs): Asking<undefined> {
+function* processingDelay({ config }: ServedArgs): RequestFlow<undefined> {
   yield { type: "sleep", micros: config.handlingMicros }
   return undefined
 }
 
 function limitBody({ request, config }: ServedArgs): Status | undefined {
-  return whyRefusedBody(request, config.bodyBytesMax)
+  return checkBody(request, config.bodyBytesMax)
 }
 
 const verbs: Readonly<Record<string, Handler>> = {
@@ -149,16 +154,16 @@ const verbs: Readonly<Record<string, Handler>> = {
 }
 
 /** Verbs that require an object name in the path. Without one there is no route. */
-const named: readonly string[] = ["update", "patch"]
+const namedVerbs: readonly string[] = ["update", "patch"]
 
 /** Verbs that work across all namespaces. */
-const everywhere: readonly string[] = ["list", "watch"]
+const allNamespaceVerbs: readonly string[] = ["list", "watch"]
 
 function handlerOf({ info }: ServedArgs, { kind }: Resource): Handler | Status {
   const { verb, subresource, name: object, namespace } = info
-  if (kind.namespaced && namespace === "" && !everywhere.includes(verb))
+  if (kind.namespaced && namespace === "" && !allNamespaceVerbs.includes(verb))
     return object === "" ? methodNotAllowed() : noSuchResource()
-  if (object === "" ? named.includes(verb) : verb === "create" && subresource === "") return methodNotAllowed()
+  if (object === "" ? namedVerbs.includes(verb) : verb === "create" && subresource === "") return methodNotAllowed()
   if (isReview(kind.kind) && verb === "create") return review
   if (kind === binding && verb === "create" && subresource === "") return bindByName
   if (kind === componentStatus && subresource === "" && kind.verbs.includes(verb as Verb)) return serveComponentStatus
@@ -168,9 +173,9 @@ function handlerOf({ info }: ServedArgs, { kind }: Resource): Handler | Status {
         ? serveMetrics
         : (verbs[verb] ?? methodNotAllowed())
       : methodNotAllowed()
-  const below = subresourceOf(kind, subresource)
-  return below
-    ? (below.handlers[verb] ?? methodNotAllowed())
+  const sub = subresourceOf(kind, subresource)
+  return sub
+    ? (sub.handlers[verb] ?? methodNotAllowed())
     : kind.defined
       ? notFound({ group: kind.group, resource: kind.plural }, object)
       : noSuchResource()

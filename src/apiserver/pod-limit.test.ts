@@ -17,8 +17,8 @@ function refusal(count: number, namespace: string) {
     { resource: { name: { group: "", resource: "pods" }, kind: { schema: "v1/Pod" } } } as never,
     { metadata: { name: "web", namespace } } as never,
   )
-  const asked = flow.next()
-  return asked.done ? asked.value : flow.next({ count, max: 2_060 }).value
+  const requested = flow.next()
+  return requested.done ? requested.value : flow.next({ count, max: 2_060 }).value
 }
 
 it("refuses Pods beyond the limit, except system Pods", () => {

@@ -2,7 +2,7 @@
 import type { ApiObject, Status } from "../api/meta.ts"
 import { forbidden } from "../api/status.ts"
 import type { Context } from "../sim/types.ts"
-import type { Asking } from "./asks.ts"
+import type { RequestFlow } from "./asks.ts"
 import type { ResourceCache } from "./cache/cache.ts"
 import type { Exchange } from "./exchange.ts"
 
@@ -28,7 +28,7 @@ const explanation = (max: number): string =>
   `not simulated: this cluster holds at most ${max} Pods. The limit is Orrery's, not Kubernetes'`
 
 /** Rejects a Pod beyond the limit. Mirror Pods and other system Pods are always accepted. */
-export function* whyTooManyPods({ resource }: Exchange, { metadata }: ApiObject): Asking<Status | undefined> {
+export function* whyTooManyPods({ resource }: Exchange, { metadata }: ApiObject): RequestFlow<Status | undefined> {
   if (resource.kind.schema !== "v1/Pod" || metadata.namespace === "kube-system") return undefined
   const room = (yield { type: "pod room" }) as PodRoom | null
   return room && room.count >= room.max
@@ -39,10 +39,10 @@ export function* whyTooManyPods({ resource }: Exchange, { metadata }: ApiObject)
 type Workload = ApiObject & { readonly spec?: { readonly replicas?: unknown; readonly parallelism?: unknown } }
 
 /** Adds a warning if a workload requests more Pods than the cluster can hold. */
-export function* podLimitWarnings({ resource }: Exchange, { spec }: Workload): Asking<readonly string[]> {
+export function* podLimitWarnings({ resource }: Exchange, { spec }: Workload): RequestFlow<readonly string[]> {
   const field = resource.kind.kind === "Job" ? "parallelism" : "replicas"
-  const wanted = spec?.[field]
-  if (resource.kind.podSpec === "" || typeof wanted !== "number" || wanted <= podsPerCluster) return []
+  const requested = spec?.[field]
+  if (resource.kind.podSpec === "" || typeof requested !== "number" || requested <= podsPerCluster) return []
   const room = (yield { type: "pod room" }) as PodRoom | null
-  return room && wanted > room.max ? [`spec.${field}: ${explanation(room.max)}`] : []
+  return room && requested > room.max ? [`spec.${field}: ${explanation(room.max)}`] : []
 }

@@ -4,7 +4,11 @@ import { ClusterScript } from "../testing/transcript.ts"
 const pods = "/api/v1/namespaces/default/pods"
 const pod = (name: string, spec: object): string =>
   `POST ${pods} ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name }, spec: { nodeName: "node-1", restartPolicy: "Never", ...spec } })}`
-const says = (name: string, script: string): object => ({ name, image: "busybox:1.37", command: ["sh", "-c", script] })
+const container = (name: string, script: string): object => ({
+  name,
+  image: "busybox:1.37",
+  command: ["sh", "-c", script],
+})
 
 /** A one-node cluster in which these Pods have run for a while, and a function that sends it a GET. */
 function cluster(...made: readonly string[]): {
@@ -12,9 +16,9 @@ function cluster(...made: readonly string[]): {
   readonly get: (path: string, seconds?: number) => string
 } {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays: { pull: "500ms" } })
-  script.play(["run 12s", ...made, "run 8s"].join("\n"))
+  script.execute(["run 12s", ...made, "run 8s"].join("\n"))
   const get = (path: string, seconds = 1): string => {
-    script.play(`GET ${pods}/${path}\nrun ${seconds}s`)
+    script.execute(`GET ${pods}/${path}\nrun ${seconds}s`)
     const { status, body } = script.responses.at(-1) ?? { status: 0, body: "" }
     return typeof body === "string" ? body : `${status} ${(body as { readonly message: string }).message}`
   }
@@ -23,7 +27,7 @@ function cluster(...made: readonly string[]): {
 
 it("a log can be read with tailLines, sinceTime, timestamps and limitBytes", () => {
   const { get } = cluster(
-    pod("p", { containers: [says("main", "for i in 1 2 3 4; do echo line $i; sleep 1; done; echo -n 'no end'")] }),
+    pod("p", { containers: [container("main", "for i in 1 2 3 4; do echo line $i; sleep 1; done; echo -n 'no end'")] }),
   )
   expect(get("p/log")).toBe("line 1\nline 2\nline 3\nline 4\nno end")
   expect(get("p/log?tailLines=2")).toBe("line 4\nno end")
@@ -37,13 +41,13 @@ it("a log can be read with tailLines, sinceTime, timestamps and limitBytes", () 
 
 it("invalid log requests get the API server's and the kubelet's real error messages", () => {
   const two = {
-    containers: [says("a", "sleep 1000"), says("b", "exit 3")],
-    initContainers: [says("first", "echo ready")],
+    containers: [container("a", "sleep 1000"), container("b", "exit 3")],
+    initContainers: [container("first", "echo ready")],
   }
   const { get } = cluster(
     pod("two", two),
     pod("away", { containers: [{ name: "main", image: "nginx:does-not-exist" }] }),
-    pod("nowhere", { nodeName: "", containers: [says("main", "true")] }),
+    pod("nowhere", { nodeName: "", containers: [container("main", "true")] }),
   )
   expect(
     [
@@ -78,19 +82,19 @@ it("invalid log requests get the API server's and the kubelet's real error messa
 })
 
 it("logs come from the node: a stopped kubelet fails immediately, and a crashed machine after the 30 s dial timeout", () => {
-  const { script, get } = cluster(pod("p", { containers: [says("main", "echo hello; sleep 1000")] }))
+  const { script, get } = cluster(pod("p", { containers: [container("main", "echo hello; sleep 1000")] }))
   expect(get("p/log?tailLines=5")).toBe("hello\n")
-  script.play("stop kubelet on node-1\nrun 1s")
+  script.execute("stop kubelet on node-1\nrun 1s")
   expect(get("p/log?tailLines=5")).toBe(
     '500 Get "https://10.0.16.11:10250/containerLogs/default/p/main?tailLines=5": dial tcp 10.0.16.11:10250: connect: connection refused',
   )
-  script.play("start kubelet on node-1\nrun 2s")
+  script.execute("start kubelet on node-1\nrun 2s")
   expect(get("p/log")).toBe("hello\n")
-  script.play("crash node-1\nrun 1s")
-  const answers = script.responses.length
+  script.execute("crash node-1\nrun 1s")
+  const responses = script.responses.length
   get("p/log", 29)
-  expect(script.responses).toHaveLength(answers)
-  script.play("run 2s")
+  expect(script.responses).toHaveLength(responses)
+  script.execute("run 2s")
   expect(script.responses.at(-1)).toMatchObject({
     status: 500,
     body: {
@@ -101,9 +105,12 @@ it("logs come from the node: a stopped kubelet fails immediately, and a crashed 
 
 it("the log of the previous container instance is available while it is retained", () => {
   const { script, get } = cluster(
-    pod("p", { restartPolicy: "Always", containers: [says("main", "echo started at $(date +%s); sleep 2; exit 1")] }),
+    pod("p", {
+      restartPolicy: "Always",
+      containers: [container("main", "echo started at $(date +%s); sleep 2; exit 1")],
+    }),
   )
-  script.play("run 10s")
+  script.execute("run 10s")
   const [before, now] = [get("p/log?previous=true"), get("p/log")]
   expect([before, now]).toEqual([
     expect.stringMatching(/^started at \d+\n$/),

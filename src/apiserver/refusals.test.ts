@@ -9,14 +9,14 @@ import { ApiWorld } from "../testing/apiserver.ts"
 const configMaps = "/api/v1/namespaces/default/configmaps"
 const deployments = "/apis/apps/v1/namespaces/default/deployments"
 
-function answersOf(
+function responsesOf(
   world: ApiWorld,
   requests: readonly (readonly [method: HttpRequest["method"], path: string, body?: object | string, type?: string])[],
 ): string[] {
   return requests.map(([method, path, body, type]) => {
-    const { status, body: answer, headers } = world.ask(method, path, body, type)
+    const { status, body: response, headers } = world.request(method, path, body, type)
     const { message, reason = "" } = (
-      typeof answer === "string" ? { message: answer.trim() } : answer
+      typeof response === "string" ? { message: response.trim() } : response
     ) as Partial<Status>
     return [`${status} ${reason} ${message ?? "well"}`, ...(headers["warning"] ? [headers["warning"]] : [])].join(" | ")
   })
@@ -24,11 +24,11 @@ function answersOf(
 
 const none = "404 NotFound the server could not find the requested resource"
 const notAllowed = "405 MethodNotAllowed the server does not allow this method on the requested resource"
-const nobody = "404  404 page not found"
+const noPage = "404  404 page not found"
 
 test("unknown paths and methods get the error of the closest handler", () => {
   expect(
-    answersOf(new ApiWorld(), [
+    responsesOf(new ApiWorld(), [
       ["GET", "/nope"],
       ["GET", "/apis/nope"],
       ["GET", "/apis/nope/v1"],
@@ -48,10 +48,10 @@ test("unknown paths and methods get the error of the closest handler", () => {
       ["POST", "/version"],
     ]),
   ).toEqual([
-    nobody,
-    nobody,
-    nobody,
-    nobody,
+    noPage,
+    noPage,
+    noPage,
+    noPage,
     none,
     none,
     none,
@@ -70,7 +70,7 @@ test("unknown paths and methods get the error of the closest handler", () => {
 
 test("an object of the wrong kind gets an error that depends on whether its kind is registered", () => {
   expect(
-    answersOf(new ApiWorld(), [
+    responsesOf(new ApiWorld(), [
       ["POST", configMaps, { kind: "Pod", metadata: { name: "x" } }],
       ["POST", deployments, { apiVersion: "v1", kind: "Pod", metadata: { name: "x" } }],
       ["POST", configMaps, { apiVersion: "v2", kind: "ConfigMap", metadata: { name: "x" } }],
@@ -94,7 +94,7 @@ test("an object of the wrong kind gets an error that depends on whether its kind
 
 test("an error response also carries warnings", () => {
   expect(
-    answersOf(new ApiWorld(), [
+    responsesOf(new ApiWorld(), [
       [
         "POST",
         "/api/v1/namespaces/default/pods",
@@ -110,7 +110,7 @@ test("a forged or malformed continue token is rejected", () => {
   const token = (value: object): string => base64Url(JSON.stringify(value))
   const v = "meta.k8s.io/v1"
   expect(
-    answersOf(
+    responsesOf(
       new ApiWorld(),
       [
         "!!!",
@@ -143,7 +143,7 @@ test("malformed patches are rejected with the messages of Go's decoder", () => {
   ] as const
   const map = "Go value of type map[string]interface {}"
   expect(
-    answersOf(world, [
+    responsesOf(world, [
       ["PATCH", `${configMaps}/x`, [1], strategic],
       ["PATCH", `${configMaps}/x`, [1], merge],
       ["PATCH", `${configMaps}/x`, '"x"', merge],

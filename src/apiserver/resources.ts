@@ -1,6 +1,6 @@
 import { assert } from "../base/assert.ts"
 import type { Kind } from "../api/kind.ts"
-import { defining } from "../api/custom-resources/definition-lifecycle.ts"
+import { crdLifecycle } from "../api/custom-resources/definition-lifecycle.ts"
 import type { ApiObject, GroupResource } from "../api/meta.ts"
 import type { RequestInfo } from "../api/path.ts"
 import type { Registry } from "../api/registry.ts"
@@ -68,7 +68,7 @@ const extended = new WeakMap<readonly ApiObject[], Resources>()
  */
 export function withDefined(resources: Resources, definitions: readonly ApiObject[]): Resources {
   if (definitions.length === 0) return resources
-  const known = extended.get(definitions) ?? resourcesOf(defining.extend(resources.registry, definitions))
+  const known = extended.get(definitions) ?? resourcesOf(crdLifecycle.extend(resources.registry, definitions))
   extended.set(definitions, known)
   return known
 }

@@ -8,7 +8,7 @@ import type { Context } from "../sim/types.ts"
 import { record } from "./audit.ts"
 import { objectTypes, yamlType } from "./body.ts"
 import { streamKey } from "./cache/watchers.ts"
-import type { Answer } from "./exchange.ts"
+import type { HandlerResult } from "./exchange.ts"
 import { negotiate } from "./negotiate.ts"
 import type { Origin } from "./origin.ts"
 import type { ApiServerState } from "./state.ts"
@@ -23,22 +23,22 @@ export const streamHead: HttpResponse = Object.freeze({ status: 200, headers: js
  * Completes a request: sends the response and writes the audit entry. For a loopback request, returns its task and
  * status code instead of responding.
  */
-export function answered(
+export function completeRequest(
   state: ApiServerState,
   context: Context,
   flow: number,
-  answer: Answer | Status,
+  response: HandlerResult | Status,
 ): { readonly task: string; readonly code: number } | undefined {
   const origin = state.origins.get(flow)
   if (!origin) return undefined
   forgetRequest(state, flow, origin)
-  const status = isFailure(answer) ? answer : answer.type === "refused" ? answer.status : undefined
-  const code = status?.code ?? (!isFailure(answer) && answer.type === "answer" ? answer.code : 200)
-  note(state, context, origin, code, status, nameOf(answer))
+  const status = isFailure(response) ? response : response.type === "refused" ? response.status : undefined
+  const code = status?.code ?? (!isFailure(response) && response.type === "answer" ? response.code : 200)
+  recordAudit(state, context, origin, code, status, nameOf(response))
   if (status) explain(context, origin, status)
   if (!origin.stream) return { task: origin.task, code }
-  if (isFailure(answer) || answer.type !== "watching")
-    respond(context, state.net, origin.stream, inYaml(responseOf(answer), origin.request))
+  if (isFailure(response) || response.type !== "watching")
+    respond(context, state.net, origin.stream, inYaml(responseOf(response), origin.request))
   return undefined
 }
 
@@ -49,10 +49,10 @@ export function forgetRequest(state: ApiServerState, flow: number, { stream, lim
   if (limit !== "none") state.inFlight[limit]--
 }
 
-export function responseOf(answer: Exclude<Answer, { type: "watching" }> | Status): HttpResponse {
-  if (isFailure(answer)) return refusal(answer, [])
-  if (answer.type === "refused") return refusal(answer.status, answer.warnings)
-  const { code, body, warnings = [], headers = {} } = answer
+export function responseOf(response: Exclude<HandlerResult, { type: "watching" }> | Status): HttpResponse {
+  if (isFailure(response)) return errorResponse(response, [])
+  if (response.type === "refused") return errorResponse(response.status, response.warnings)
+  const { code, body, warnings = [], headers = {} } = response
   return Object.freeze({ status: code, headers: headersOf(warnings, headers), body: body as Json })
 }
 
@@ -69,7 +69,7 @@ function inYaml(response: HttpResponse, { headers }: HttpRequest): HttpResponse 
   })
 }
 
-function refusal(status: Status, warnings: readonly string[]): HttpResponse {
+function errorResponse(status: Status, warnings: readonly string[]): HttpResponse {
   const seconds = status.details?.retryAfterSeconds
   return Object.freeze({
     status: status.code ?? 500,
@@ -89,13 +89,13 @@ function headersOf(
 }
 
 /** The name of the object in a response, which a create may have generated. */
-function nameOf(answer: Answer | Status): string {
-  if (isFailure(answer) || answer.type !== "answer") return ""
-  const { metadata } = (answer.body ?? {}) as Partial<ApiObject>
+function nameOf(response: HandlerResult | Status): string {
+  if (isFailure(response) || response.type !== "answer") return ""
+  const { metadata } = (response.body ?? {}) as Partial<ApiObject>
   return metadata?.name ?? ""
 }
 
-export function note(
+export function recordAudit(
   state: ApiServerState,
   context: Context,
   origin: Origin,

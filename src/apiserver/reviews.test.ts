@@ -12,18 +12,18 @@ const statusOf = (object: ApiObject): unknown => {
 test("access reviews report what RBAC allows, and are not stored", () => {
   const world = new ApiWorld()
   const before = world.object("GET", "/api/v1/namespaces").metadata
-  const ask = (kind: string, spec: object, path = access): unknown =>
+  const review = (kind: string, spec: object, path = access): unknown =>
     statusOf(world.object("POST", `${path}/${kind}`, { spec }))
   const anonymous = { user: "system:anonymous", groups: ["system:unauthenticated"] }
   expect([
-    ask("selfsubjectaccessreviews", { resourceAttributes: { verb: "get", resource: "pods" } }),
-    ask("subjectaccessreviews", { ...anonymous, nonResourceAttributes: { verb: "get", path: "/api" } }),
-    ask("subjectaccessreviews", { ...anonymous, nonResourceAttributes: { verb: "get", path: "/version" } }),
-    ask("namespaces/default/localsubjectaccessreviews", {
+    review("selfsubjectaccessreviews", { resourceAttributes: { verb: "get", resource: "pods" } }),
+    review("subjectaccessreviews", { ...anonymous, nonResourceAttributes: { verb: "get", path: "/api" } }),
+    review("subjectaccessreviews", { ...anonymous, nonResourceAttributes: { verb: "get", path: "/version" } }),
+    review("namespaces/default/localsubjectaccessreviews", {
       ...anonymous,
       resourceAttributes: { verb: "get", resource: "pods", namespace: "default" },
     }),
-    ask("selfsubjectaccessreviews", {}),
+    review("selfsubjectaccessreviews", {}),
   ]).toEqual([
     { allowed: true },
     { allowed: false },
@@ -31,7 +31,7 @@ test("access reviews report what RBAC allows, and are not stored", () => {
     { allowed: false },
     '.authorization.k8s.io "" is invalid: spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified',
   ])
-  expect(ask("selfsubjectrulesreviews", { namespace: "default" })).toEqual({
+  expect(review("selfsubjectrulesreviews", { namespace: "default" })).toEqual({
     resourceRules: expect.arrayContaining([{ verbs: ["*"], apiGroups: ["*"], resources: ["*"] }]) as unknown,
     nonResourceRules: expect.arrayContaining([{ verbs: ["*"], nonResourceURLs: ["*"] }]) as unknown,
     incomplete: false,
@@ -50,13 +50,13 @@ test("SelfSubjectReview identifies the caller, and TokenReview the user of a tok
   const made = world.object("POST", "/api/v1/namespaces/default/serviceaccounts/default/token", {
     spec: {},
   }) as ApiObject & { status: { token: string } }
-  const whose = (token: string): unknown =>
+  const reviewToken = (token: string): unknown =>
     statusOf(world.object("POST", `${identity}/tokenreviews`, { spec: { token } }))
-  expect([whose("admin-token"), whose(made.status.token), whose("xx")]).toMatchObject([
+  expect([reviewToken("admin-token"), reviewToken(made.status.token), reviewToken("xx")]).toMatchObject([
     { authenticated: true, user: { username: "kubernetes-admin" } },
     { authenticated: true, user: { username: "system:serviceaccount:default:default" } },
     { user: {}, error: "invalid bearer token" },
   ])
-  world.ask("DELETE", "/api/v1/namespaces/default/serviceaccounts/default")
-  expect(whose(made.status.token)).toEqual({ user: {}, error: "invalid bearer token" })
+  world.request("DELETE", "/api/v1/namespaces/default/serviceaccounts/default")
+  expect(reviewToken(made.status.token)).toEqual({ user: {}, error: "invalid bearer token" })
 })

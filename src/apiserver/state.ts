@@ -13,7 +13,7 @@ import type { ResourceCache } from "./cache/cache.ts"
 import { noWatchers, type Watchers } from "./cache/watchers.ts"
 import type { ApiServerConfig } from "./config.ts"
 import { noProxies, type Proxies } from "./nodes/proxies.ts"
-import type { Origin, OwnRequest } from "./origin.ts"
+import type { Origin, LoopbackRequest } from "./origin.ts"
 
 /** An API server's in-memory state. Everything that must outlive the process is in etcd. */
 export interface ApiServerState {
@@ -38,8 +38,8 @@ export interface ApiServerState {
   readonly inFlight: { reading: number; writing: number }
   /** The parent of each child flow. The next two fields hold each parent's children and their results so far. */
   readonly parentOf: Table<number, number>
-  readonly gatherings: Table<number, Gathering>
-  readonly answersOfParts: Table<number, unknown>
+  readonly childFlows: Table<number, ChildFlows>
+  readonly childResults: Table<number, unknown>
   /** Flows that wait for the watch cache to reach a revision. */
   readonly waiting: Table<number, number>
   readonly proxies: Proxies
@@ -50,7 +50,7 @@ export interface ApiServerState {
 }
 
 /** The child flows of one parent, and how many are still running. */
-export interface Gathering {
+export interface ChildFlows {
   readonly flows: readonly number[]
   readonly left: number
 }
@@ -73,18 +73,18 @@ export interface Upkeep {
   compactionTurn: number
   compactionRevision: number
   /** Queued requests that repair IPAddress objects. The first is in flight. */
-  repairs: readonly OwnRequest[]
+  repairs: readonly LoopbackRequest[]
   /** The latest work for each CustomResourceDefinition, by name. */
-  definitions: Readonly<Record<string, Care>>
+  definitions: Readonly<Record<string, DefinitionWork>>
   /** Allocated node ports that no Service uses, with the number of checks that found them unused. */
   unusedPorts: Readonly<Record<string, number>>
 }
 
 /** The work for one observed state of a CRD. It is done once per state. */
-export interface Care {
-  readonly found: string
+export interface DefinitionWork {
+  readonly fingerprint: string
   /** Queued requests. The first is in flight. */
-  readonly requests: readonly OwnRequest[]
+  readonly requests: readonly LoopbackRequest[]
 }
 
 export const newState = (
@@ -108,8 +108,8 @@ export const newState = (
   flowOfStream: new Table(),
   inFlight: { reading: 0, writing: 0 },
   parentOf: new Table(),
-  gatherings: new Table(),
-  answersOfParts: new Table(),
+  childFlows: new Table(),
+  childResults: new Table(),
   waiting: new Table(),
   proxies: noProxies(),
   eventLease: { id: 0 as LeaseId, grantedAt: 0 as Micros, attached: 0 },

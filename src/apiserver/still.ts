@@ -8,12 +8,12 @@ import { badRequest, failure, isFailure, noSuchResource, notFound } from "../api
 import type { Json, JsonObject } from "../base/json.ts"
 import type { HttpRequest, HttpResponse } from "../net/http.ts"
 import { discoveryOf } from "./discovery/discovery.ts"
-import { formed, formOf, isForm } from "./forms.ts"
+import { convertBody, outputFormatOf, isOutputFormat } from "./forms.ts"
 import { negotiate } from "./negotiate.ts"
 import type { Resource, Resources } from "./resources.ts"
 
 /** A fixed set of objects: etcd's contents between two events, or a test fixture. */
-export interface StillObjects {
+export interface ObjectSnapshot {
   /** "" if there is none. */
   readonly revision: string
   /** In key order. An empty namespace means all namespaces. */
@@ -25,9 +25,9 @@ export interface StillObjects {
  * Serves a read-only request from a snapshot, as an API server would: discovery, gets, and lists with label and field
  * selectors, in any output format.
  */
-export function answerStill(
+export function serveSnapshot(
   resources: Resources,
-  objects: StillObjects,
+  objects: ObjectSnapshot,
   { method, path, headers }: Pick<HttpRequest, "method" | "path" | "headers">,
   now: Instant,
 ): HttpResponse {
@@ -44,7 +44,7 @@ export function answerStill(
 
 function read(
   resources: Resources,
-  objects: StillObjects,
+  objects: ObjectSnapshot,
   info: RequestInfo,
   accept: string | undefined,
   now: Instant,
@@ -52,20 +52,20 @@ function read(
   if (!info.isResourceRequest) return discoveryOf(resources.registry).aggregated.get(info.path) ?? noSuchResource()
   const resource = resources.of(info)
   if (!resource || !["", "status"].includes(info.subresource)) return noSuchResource()
-  const media = negotiate(accept, { types: ["application/json"], allows: isForm })
-  const form = isFailure(media) ? media : formOf(media, info, resource.kind)
-  if (isFailure(form)) return form
+  const media = negotiate(accept, { types: ["application/json"], allows: isOutputFormat })
+  const format = isFailure(media) ? media : outputFormatOf(media, info, resource.kind)
+  if (isFailure(format)) return format
   const body =
     info.name === "" || info.verb === "list"
       ? list(objects, info, resource)
       : (objects.at(resource, info.namespace, info.name) ?? notFound(resource.name, info.name))
-  return form && !isFailure(body)
-    ? formed(resource, form, body as unknown as JsonObject, now)
+  return format && !isFailure(body)
+    ? convertBody(resource, format, body as unknown as JsonObject, now)
     : (body as unknown as Json)
 }
 
 function list(
-  objects: StillObjects,
+  objects: ObjectSnapshot,
   { namespace, labelSelector, fieldSelector, query }: RequestInfo,
   resource: Resource,
 ): object {

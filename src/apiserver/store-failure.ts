@@ -6,7 +6,7 @@ import type { EtcdError } from "../etcd/client.ts"
  * Converts an etcd error to a Status. As upstream does for unknown errors, the message goes unchanged into a 500
  * without a reason.
  */
-export const storeFailure = ({ error }: EtcdError): Status =>
+export const etcdFailure = ({ error }: EtcdError): Status =>
   error === "context deadline exceeded"
     ? timeout(`request did not complete within requested timeout - ${error}`)
     : failure(500, undefined, error)

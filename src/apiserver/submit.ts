@@ -15,9 +15,9 @@ import { streamKey } from "./cache/watchers.ts"
 import { requestFlow, type ApiDriver } from "./driver.ts"
 import type { ServedArgs } from "./exchange.ts"
 import { dropProxy } from "./nodes/proxy.ts"
-import type { Origin, OwnRequest } from "./origin.ts"
-import { dropParts } from "./parts.ts"
-import { forgetRequest, note, responseOf } from "./respond.ts"
+import type { Origin, LoopbackRequest } from "./origin.ts"
+import { dropChildFlows } from "./parts.ts"
+import { forgetRequest, recordAudit, responseOf } from "./respond.ts"
 import type { ApiServerState } from "./state.ts"
 
 const noInfo: RequestInfo = requestInfo("GET", "/")
@@ -28,16 +28,16 @@ export function accept(
   state: ApiServerState,
   context: Context,
   stream: Handle,
-  asked: HttpRequest,
+  incoming: HttpRequest,
 ): void {
   state.audit.delivered++
-  const info = readInfo(asked)
-  const authenticated = authenticate(state, context, stream, asked)
+  const info = readInfo(incoming)
+  const authenticated = authenticate(state, context, stream, incoming)
   const caller = isFailure(authenticated) ? anonymous : authenticated
   const user = isFailure(authenticated)
     ? authenticated
-    : effectiveUser(enforcedPolicy(state), caller, asked, "status" in info ? noInfo : info)
-  const request = user === asked.user ? asked : { ...asked, user: isFailure(user) ? caller : user }
+    : effectiveUser(enforcedPolicy(state), caller, incoming, "status" in info ? noInfo : info)
+  const request = user === incoming.user ? incoming : { ...incoming, user: isFailure(user) ? caller : user }
   if ("status" in info) return refuse(state, context, stream, request, noInfo, info)
   if (isFailure(user)) {
     const step = authenticationStep(isFailure(authenticated) ? "" : impersonation, "refused", "")
@@ -72,12 +72,12 @@ const authenticationStep = (by: string, outcome: RequestStep["outcome"], detail:
   Object.freeze({ stage: "authentication", by, outcome, detail })
 
 /** Sends a loopback request. The response goes to the named task. */
-export function submitOwn(
+export function submitLoopback(
   driver: ApiDriver,
   state: ApiServerState,
   context: Context,
   task: string,
-  request: OwnRequest,
+  request: LoopbackRequest,
 ): void {
   const own: HttpRequest = deepFreeze({
     user: { name: "system:apiserver", groups: ["system:masters", "system:authenticated"] },
@@ -141,7 +141,7 @@ function refuse(
   status: Status,
   steps = noSteps,
 ): void {
-  note(
+  recordAudit(
     state,
     context,
     { stream, task: "", at: context.now, request, info, limit: "none", revisions: [], steps, cause: context.cause },
@@ -158,9 +158,9 @@ export function cancelled(driver: ApiDriver, state: ApiServerState, context: Con
   const origin = flow === undefined ? undefined : state.origins.get(flow)
   if (flow === undefined || !origin) return closeWatch(state, context, stream)
   drop(driver, state, context, flow)
-  dropParts(driver, state, context, flow)
+  dropChildFlows(driver, state, context, flow)
   state.waiting.delete(flow)
   context.cancel(`until/${flow}`)
   forgetRequest(state, flow, origin)
-  note(state, context, origin, 0, undefined)
+  recordAudit(state, context, origin, 0, undefined)
 }

@@ -75,7 +75,7 @@ describe("the scale of a Deployment", () => {
     const world = open()
     const put = (metadata: object, spec: object = { replicas: 1 }): string =>
       refusal(
-        world.ask("PUT", scale, {
+        world.request("PUT", scale, {
           apiVersion: "autoscaling/v1",
           kind: "Scale",
           metadata: { name: "web", namespace: "default", ...metadata },
@@ -86,9 +86,9 @@ describe("the scale of a Deployment", () => {
       put({}, { replicas: -2 }),
       put({ resourceVersion: "5" }),
       put({ name: "other" }),
-      refusal(world.ask("GET", `${deployments}/none/scale`).body),
-      refusal(world.ask("DELETE", scale).body),
-      refusal(world.ask("GET", `${core}/configmaps/a/scale`).body),
+      refusal(world.request("GET", `${deployments}/none/scale`).body),
+      refusal(world.request("DELETE", scale).body),
+      refusal(world.request("GET", `${core}/configmaps/a/scale`).body),
     ]).toEqual([
       '422 Invalid: Scale.autoscaling "web" is invalid: spec.replicas: Invalid value: -2: must be greater than or equal to 0',
       '409 Conflict: Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again',
@@ -140,32 +140,34 @@ describe("an eviction", () => {
 
   it("adds the DisruptionTarget condition and deletes the Pod with its grace period", () => {
     const world = open({ nodeName: "node-1" })
-    expect(world.ask("POST", `${core}/pods/web/eviction?dryRun=All`, eviction("web")).status).toBe(201)
+    expect(world.request("POST", `${core}/pods/web/eviction?dryRun=All`, eviction("web")).status).toBe(201)
     expect((world.object("GET", `${core}/pods/web`) as Pod).metadata.deletionTimestamp).toBeUndefined()
-    expect(world.ask("POST", `${core}/pods/web/eviction`, eviction("web", { gracePeriodSeconds: 5 })).body).toEqual({
-      kind: "Status",
-      apiVersion: "v1",
-      metadata: {},
-      status: "Success",
-      code: 201,
-    })
+    expect(world.request("POST", `${core}/pods/web/eviction`, eviction("web", { gracePeriodSeconds: 5 })).body).toEqual(
+      {
+        kind: "Status",
+        apiVersion: "v1",
+        metadata: {},
+        status: "Success",
+        code: 201,
+      },
+    )
     expect(world.audit.at(-1)?.revisions).toHaveLength(2)
     const { metadata, status } = world.object("GET", `${core}/pods/web`) as Pod
     expect(metadata.deletionGracePeriodSeconds).toBe(5)
     expect(status.conditions).toMatchObject([
       { type: "DisruptionTarget", status: "True", reason: "EvictionByEvictionAPI", message: "Eviction API: evicting" },
     ])
-    expect(world.ask("POST", `${core}/pods/web/eviction`, eviction("web")).status).toBe(201)
+    expect(world.request("POST", `${core}/pods/web/eviction`, eviction("web")).status).toBe(201)
   })
 
   it("is rejected with a real server's messages", () => {
     const world = open()
     const { metadata } = world.object("GET", `${core}/pods/web`)
     expect([
-      refusal(world.ask("POST", `${core}/pods/web/eviction`, eviction("other")).body),
-      refusal(world.ask("POST", `${core}/pods/other/eviction`, eviction("other")).body),
+      refusal(world.request("POST", `${core}/pods/web/eviction`, eviction("other")).body),
+      refusal(world.request("POST", `${core}/pods/other/eviction`, eviction("other")).body),
       refusal(
-        world.ask("POST", `${core}/pods/web/eviction`, eviction("web", { preconditions: { uid: "another" } })).body,
+        world.request("POST", `${core}/pods/web/eviction`, eviction("web", { preconditions: { uid: "another" } })).body,
       ),
     ]).toEqual([
       "400 BadRequest: name in URL does not match name in Eviction object",
@@ -217,8 +219,8 @@ describe("an eviction under a disruption budget", () => {
     return world
   }
 
-  const evict = (world: ApiWorld, name: string, query = ""): ReturnType<ApiWorld["ask"]> =>
-    world.ask("POST", `${core}/pods/${name}/eviction${query}`, {
+  const evict = (world: ApiWorld, name: string, query = ""): ReturnType<ApiWorld["request"]> =>
+    world.request("POST", `${core}/pods/${name}/eviction${query}`, {
       apiVersion: "policy/v1",
       kind: "Eviction",
       metadata: { name },
@@ -346,9 +348,9 @@ describe("a token of a ServiceAccount", () => {
     })
     expect((claims["exp"] as number) - (claims["iat"] as number)).toBe(31_536_000)
     expect([
-      refusal(world.ask("POST", path, ref({ name: "none" })).body),
-      refusal(world.ask("POST", path, ref({ uid: "another" })).body),
-      refusal(world.ask("POST", path, { spec: { expirationSeconds: 3 } }).body),
+      refusal(world.request("POST", path, ref({ name: "none" })).body),
+      refusal(world.request("POST", path, ref({ uid: "another" })).body),
+      refusal(world.request("POST", path, { spec: { expirationSeconds: 3 } }).body),
     ]).toEqual([
       '404 NotFound: pods "none" not found',
       '409 Conflict: Operation cannot be fulfilled on pods "web": the UID in the bound object reference (another) does not match the UID in record. The object might have been deleted and then recreated',

@@ -1,5 +1,5 @@
 import type { Kind } from "../api/kind.ts"
-import { doors, type Subresource } from "./doors.ts"
+import { specialSubresources, type Subresource } from "./doors.ts"
 import { get } from "./verbs/get.ts"
 import { patch } from "./verbs/patch.ts"
 import { proxy } from "./verbs/proxy.ts"
@@ -14,5 +14,5 @@ const parts: readonly string[] = ["status", "approval", "ephemeralcontainers", "
 export function subresourceOf({ subresources, kind }: Kind, name: string): Subresource | undefined {
   if (!subresources.includes(name)) return undefined
   if (name === "proxy") return { handlers: proxyVerbs, kind: { group: "", version: "v1", kind: `${kind}ProxyOptions` } }
-  return parts.includes(name) ? part : Object.hasOwn(doors, name) ? doors[name] : undefined
+  return parts.includes(name) ? part : Object.hasOwn(specialSubresources, name) ? specialSubresources[name] : undefined
 }

@@ -3,7 +3,7 @@ import { formatTime } from "../base/instant.ts"
 import type { ApiObject, ObjectMeta, Status } from "../api/meta.ts"
 import { badRequest } from "../api/status.ts"
 import type { Exchange } from "./exchange.ts"
-import { placeOf } from "./exchange.ts"
+import { targetOf } from "./exchange.ts"
 
 /**
  * Turns a decoded body into a draft of the resource's kind in the path's namespace. Returns a Status if its name or
@@ -14,7 +14,7 @@ export function draftFrom(exchange: Exchange, draft: ApiObject): ApiObject | Sta
   draft.kind = kind.kind
   draft.apiVersion = kind.apiVersion
   const metadata = (draft.metadata ??= {} as ObjectMeta)
-  const { namespace, name } = placeOf(exchange)
+  const { namespace, name } = targetOf(exchange)
   if (kind.namespaced) {
     metadata.namespace ||= namespace
     if (metadata.namespace !== namespace)
@@ -38,7 +38,7 @@ export function fillForCreate({ metadata }: ApiObject, uid: string, now: Instant
   metadata.creationTimestamp = formatTime(now)
 }
 
-const kept = ["uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds"] as const
+const preservedFields = ["uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds"] as const
 
 /**
  * Copies the system fields that an update may omit or, like timestamps, cannot change (rest.BeforeUpdate,
@@ -48,7 +48,7 @@ export function fillForUpdate({ metadata }: ApiObject, { metadata: old }: ApiObj
   metadata.resourceVersion = old.resourceVersion as string
   metadata.uid ||= old.uid as string
   if (metadata.generateName === undefined && old.generateName !== undefined) metadata.generateName = old.generateName
-  for (const field of kept) {
+  for (const field of preservedFields) {
     if (field === "uid") continue
     if (old[field] === undefined) delete metadata[field]
     else (metadata as unknown as Record<string, unknown>)[field] = old[field]

@@ -29,18 +29,23 @@ const step: fc.Arbitrary<readonly [pause: number, step: Step]> = fc.tuple(
   ),
 )
 
-function take(world: ApiWorld, said: Step, at: Micros): void {
-  if (said.type === "create")
+function take(world: ApiWorld, action: Step, at: Micros): void {
+  if (action.type === "create")
     world.send(
       "POST",
       leases,
-      { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: said.name }, spec: {} },
+      { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: action.name }, spec: {} },
       { at },
     )
-  else if (said.type === "delete") world.send("DELETE", `${leases}/${said.name}`, undefined, { at })
-  else if (said.type === "label")
-    world.send("PATCH", `${leases}/${said.name}`, { metadata: { labels: { half: said.value } } }, { at, type: merge })
-  else if (said.type === "kill etcd") world.fault("etcd", "process/kill", at)
+  else if (action.type === "delete") world.send("DELETE", `${leases}/${action.name}`, undefined, { at })
+  else if (action.type === "label")
+    world.send(
+      "PATCH",
+      `${leases}/${action.name}`,
+      { metadata: { labels: { half: action.value } } },
+      { at, type: merge },
+    )
+  else if (action.type === "kill etcd") world.fault("etcd", "process/kill", at)
 }
 
 /** A watch client that reconnects from the last resourceVersion it saw. */
@@ -81,10 +86,10 @@ it("a watch from a revision sees every later change once and in order, despite d
       const whole = new Follower(world, "")
       const half = new Follower(world, "&labelSelector=half%3D1")
       let steps1 = 0
-      for (const [pause, said] of steps) {
+      for (const [pause, action] of steps) {
         world.world.run((world.world.now + pause) as Micros)
-        if (said.type === "disconnect") for (const follower of [whole, half]) follower.reconnect()
-        else take(world, said, (world.world.now + 1 + (steps1++ % 3)) as Micros)
+        if (action.type === "disconnect") for (const follower of [whole, half]) follower.reconnect()
+        else take(world, action, (world.world.now + 1 + (steps1++ % 3)) as Micros)
       }
       world.run(10)
       for (const follower of [whole, half]) follower.drain()

@@ -45,7 +45,7 @@ describe("a watch", () => {
       api.send("GET", `${leases}?watch=1&resourceVersion=18`),
     ]
     api.run(0.1)
-    api.ask("DELETE", `${leases}/b`)
+    api.request("DELETE", `${leases}/b`)
     api.run(0.1)
     expect(lines(api, fromFirst)).toEqual(["ADDED b 18", "MODIFIED a 19", "DELETED b 20"])
     expect(lines(api, fromSecond)).toEqual(["MODIFIED a 19", "DELETED b 20"])
@@ -81,13 +81,13 @@ describe("a watch", () => {
     api.run(4)
     expect(lines(api, silent)).toEqual(["ADDED a 17", "ADDED b 18"])
     expect(lines(api, late)).toEqual(["ERROR  Timeout: Too large resource version: 99, current: 18"])
-    expect(api.got.at(-1)).toMatchObject({ n: late, what: "ended" })
+    expect(api.received.at(-1)).toMatchObject({ n: late, what: "ended" })
   })
 
   it("is rejected if its options conflict", () => {
     const api = world()
     const refused = (query: string): string => {
-      const { status, body } = api.ask("GET", `${leases}?watch=1&${query}`)
+      const { status, body } = api.request("GET", `${leases}?watch=1&${query}`)
       return `${status} ${(body as unknown as Status).message?.replace('ListOptions.meta.k8s.io "" is invalid: ', "")}`
     }
     expect(
@@ -196,10 +196,10 @@ describe("a watch", () => {
     api.run(150)
     expect(lines(api, plain as number)).toEqual([])
     expect(lines(api, marked as number).map((text) => text.split(" ")[0])).toEqual(["BOOKMARK", "BOOKMARK"])
-    const told = api.events(marked as number).map(({ object }) => revision(object))
-    expect(told[1]).toBeGreaterThan(told[0] as number)
+    const revisions = api.events(marked as number).map(({ object }) => revision(object))
+    expect(revisions[1]).toBeGreaterThan(revisions[0] as number)
     expect(
-      api.got
+      api.received
         .filter(({ what }) => what === "ended")
         .map(({ n }) => n)
         .toSorted((x, y) => x - y),
@@ -226,7 +226,7 @@ describe("a watch", () => {
         },
       },
     ])
-    expect(api.got.at(-1)).toMatchObject({ n, what: "ended" })
+    expect(api.received.at(-1)).toMatchObject({ n, what: "ended" })
   })
 
   it("gets simultaneous changes in one message", () => {
@@ -236,7 +236,7 @@ describe("a watch", () => {
     const at = (api.world.now + 10) as never
     for (const name of ["c", "d", "e"]) api.send("POST", leases, lease(name), { at })
     api.run(1)
-    const messages = api.got
+    const messages = api.received
       .filter((got) => got.n === n && got.what === "events")
       .map(({ value }) => (value as WatchEvent[]).length)
     // The first write is synced alone, and those that arrive meanwhile share the next sync.
@@ -252,7 +252,7 @@ describe("a watch", () => {
     api.object("POST", leases, lease("c"))
     api.run(1)
     expect(lines(api, n).map((text) => text.split(" ").slice(0, 2).join(" "))).toEqual(["ADDED c"])
-    expect(api.got.filter((got) => got.n === n && got.what !== "events").length).toBe(1)
+    expect(api.received.filter((got) => got.n === n && got.what !== "events").length).toBe(1)
   })
 
   it("breaks when its server is killed, and the client must relist", () => {
@@ -261,11 +261,11 @@ describe("a watch", () => {
     api.run(0.1)
     api.fault("kube-apiserver", "process/kill")
     api.run(5)
-    expect(api.got.find((got) => got.n === n && got.what === "failed")).toBeDefined()
+    expect(api.received.find((got) => got.n === n && got.what === "failed")).toBeDefined()
     const again = api.send("GET", `${leases}?watch=1&resourceVersion=17`)
     api.run(1)
     expect(lines(api, again)[0]).toMatch(/^ERROR {2}too old resource version: 17 \(\d+\)$/)
-    expect(api.ask("GET", `${leases}?resourceVersion=0`).body).toMatchObject({
+    expect(api.request("GET", `${leases}?resourceVersion=0`).body).toMatchObject({
       items: [{ metadata: { name: "a" } }, { metadata: { name: "b" } }],
     })
   })

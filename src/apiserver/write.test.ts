@@ -4,9 +4,9 @@ import { requestInfo } from "../api/path.ts"
 import type { ApiObject, Status } from "../api/meta.ts"
 import { deepFreeze } from "../base/freeze.ts"
 import type { LeaseId, Revision } from "../etcd/key-value.ts"
-import type { Ask } from "./asks.ts"
+import type { ServerCall } from "./asks.ts"
 import { readConfig } from "./config.ts"
-import type { Answer } from "./exchange.ts"
+import type { HandlerResult } from "./exchange.ts"
 import { serveRequest } from "./pipeline.ts"
 import { resourcesOf } from "./resources.ts"
 import { takeSnapshot } from "./access/snapshot.ts"
@@ -32,8 +32,8 @@ function serve(
   method: "PUT" | "DELETE",
   body: object | undefined,
   cache: ApiObject | null,
-  store: { value: ApiObject; revision: number },
-): { asked: string[]; answer: Answer | Status } {
+  etcd: { value: ApiObject; revision: number },
+): { asked: string[]; answer: HandlerResult | Status } {
   const headers = {}
   const request = deepFreeze({
     method,
@@ -55,30 +55,30 @@ function serve(
   const kvs = [
     deepFreeze({
       key: "k",
-      value: store.value as never,
-      modRevision: store.revision as Revision,
+      value: etcd.value as never,
+      modRevision: etcd.revision as Revision,
       createRevision: 1 as Revision,
       version: 1,
       lease: 0 as LeaseId,
     }),
   ]
-  const asked: string[] = []
+  const calls: string[] = []
   let step = flow.next()
   while (!step.done) {
-    const ask = step.value as Ask
-    asked.push(ask.type === "etcd" ? ask.request.type : ask.type)
-    step = flow.next(answerTo(ask))
+    const call = step.value as ServerCall
+    calls.push(call.type === "etcd" ? call.request.type : call.type)
+    step = flow.next(resultOf(call))
   }
-  return { asked, answer: step.value }
+  return { asked: calls, answer: step.value }
 
-  function answerTo(ask: Ask): unknown {
-    if (ask.type === "cached") return cache
-    if (ask.type !== "etcd") return 0
-    if (ask.request.type === "range") return { header: { revision: store.revision }, kvs, count: 1, more: false }
-    const [compare] = (ask.request as unknown as { compare: { operand: number }[] }).compare
-    const succeeded = compare?.operand === store.revision
+  function resultOf(call: ServerCall): unknown {
+    if (call.type === "cached") return cache
+    if (call.type !== "etcd") return 0
+    if (call.request.type === "range") return { header: { revision: etcd.revision }, kvs, count: 1, more: false }
+    const [compare] = (call.request as unknown as { compare: { operand: number }[] }).compare
+    const succeeded = compare?.operand === etcd.revision
     return {
-      header: { revision: store.revision + 1 },
+      header: { revision: etcd.revision + 1 },
       succeeded,
       responses: [succeeded ? { type: "put", previous: null } : { type: "range", kvs }],
     }
@@ -87,38 +87,38 @@ function serve(
 
 describe("a write on a server with a stale cache", () => {
   const old = at(stored("x"), "5")
-  const store = { value: stored("y"), revision: 7 }
+  const etcd = { value: stored("y"), revision: 7 }
 
   it("is not rejected based on the cache alone", () => {
-    const { asked, answer } = serve("PUT", at(stored("z"), "7"), old, store)
-    expect(answer).toMatchObject({
+    const { asked: calls, answer: response } = serve("PUT", at(stored("z"), "7"), old, etcd)
+    expect(response).toMatchObject({
       code: 200,
       body: { metadata: { resourceVersion: "8" }, spec: { holderIdentity: "z" } },
     })
-    expect(asked.filter((type) => type !== "sleep" && type !== "step" && type !== "instant")).toEqual([
+    expect(calls.filter((type) => type !== "sleep" && type !== "step" && type !== "instant")).toEqual([
       "cached",
       "range",
       "txn",
     ])
-    expect(serve("DELETE", undefined, null, store).answer).toMatchObject({ code: 200 })
+    expect(serve("DELETE", undefined, null, etcd).answer).toMatchObject({ code: 200 })
   })
 
   it("is not treated as a no-op based on the cache alone", () => {
-    expect(serve("PUT", at(stored("x"), "5"), old, store).answer).toMatchObject({ code: 409 })
-    expect(serve("PUT", at(stored("y"), "7"), old, store).answer).toMatchObject({
+    expect(serve("PUT", at(stored("x"), "5"), old, etcd).answer).toMatchObject({ code: 409 })
+    expect(serve("PUT", at(stored("y"), "7"), old, etcd).answer).toMatchObject({
       code: 200,
       body: { metadata: { resourceVersion: "7" } },
     })
   })
 
   it("is retried after a conflict in etcd", () => {
-    const { asked, answer } = serve("DELETE", undefined, old, store)
-    expect(answer).toMatchObject({ code: 200, body: { status: "Success" } })
-    expect(asked.filter((type) => type === "txn").length).toBe(2)
+    const { asked: calls, answer: response } = serve("DELETE", undefined, old, etcd)
+    expect(response).toMatchObject({ code: 200, body: { status: "Success" } })
+    expect(calls.filter((type) => type === "txn").length).toBe(2)
   })
 
   it("needs one etcd request if the cache is current", () => {
-    const { asked } = serve("PUT", at(stored("z"), "7"), at(stored("y"), "7"), store)
-    expect(asked).toEqual(["sleep", "step", "cached", "instant", "txn"])
+    const { asked: calls } = serve("PUT", at(stored("z"), "7"), at(stored("y"), "7"), etcd)
+    expect(calls).toEqual(["sleep", "step", "cached", "instant", "txn"])
   })
 })

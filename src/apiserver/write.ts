@@ -8,7 +8,7 @@ import { equalJson, type Json } from "../base/json.ts"
 import type { Operation } from "../etcd/transaction.ts"
 import type { Revision } from "../etcd/key-value.ts"
 import { admit } from "./admission/plugin.ts"
-import { askStore, cached, eventLease, instantNow, settle, type Asking, type MayAsk } from "./asks.ts"
+import { callEtcd, cached, eventLease, instantNow, runStep, type RequestFlow, type MaybeFlow } from "./asks.ts"
 import { attributesOf, type Exchange } from "./exchange.ts"
 import { keepTimesIfUnchanged, trackUpdate, type Owners } from "./field-manager/track.ts"
 import { holdsContent } from "./namespace-deletion.ts"
@@ -36,7 +36,7 @@ export interface Outcome {
 }
 
 /** Decides on a change from the current object, in its served form. It is called again if that object was stale. */
-export type Decide = (current: ApiObject | undefined) => MayAsk<Change | Status>
+export type Decide = (current: ApiObject | undefined) => MaybeFlow<Change | Status>
 
 /** Maximum attempts of a write that keeps conflicting. Upstream has no limit and relies on the client's timeout. */
 const triesMax = 20
@@ -45,23 +45,23 @@ const triesMax = 20
  * Reads, decides and writes with compare-and-swap (upstream's GuaranteedUpdate). The cached version is tried first,
  * which saves a read. A rejection or no-op based on the cache is decided again on etcd's version.
  */
-export function* write(exchange: Exchange, key: string, decide: Decide): Asking<Outcome | Status> {
+export function* write(exchange: Exchange, key: string, decide: Decide): RequestFlow<Outcome | Status> {
   const outcome = yield* tryToWrite(exchange, key, decide)
   if (!isFailure(outcome) && outcome.done === "removed" && !exchange.dryRun)
     noteRemoved(exchange.claims, outcome.object)
   return outcome
 }
 
-function* tryToWrite(exchange: Exchange, key: string, decide: Decide): Asking<Outcome | Status> {
+function* tryToWrite(exchange: Exchange, key: string, decide: Decide): RequestFlow<Outcome | Status> {
   const { resource } = exchange
   let current = yield* cached(key)
   let fresh = false
   for (let tries = 0; tries < triesMax; tries++) {
-    const change = current || fresh ? yield* settle(decide(current && serve(resource, current))) : undefined
+    const change = current || fresh ? yield* runStep(decide(current && serve(resource, current))) : undefined
     const kept: boolean =
       change !== undefined && !isFailure(change) && (change.type === "keep" || isUnchanged(exchange, change, current))
     if (!fresh && (kept || change === undefined || isFailure(change))) {
-      const read = yield* askStore({ type: "range", key })
+      const read = yield* callEtcd({ type: "range", key })
       if (isFailure(read)) return read
       fresh = true
       const newest: ApiObject | undefined = read.kvs[0] && objectOf(read.kvs[0])
@@ -94,22 +94,22 @@ function* commit(
   key: string,
   change: Exclude<Change, { type: "keep" }>,
   current: ApiObject | undefined,
-): Asking<Outcome | Status | { readonly stale: ApiObject | undefined }> {
+): RequestFlow<Outcome | Status | { readonly stale: ApiObject | undefined }> {
   if (change.type === "remove") return yield* remove(exchange, key, current as ApiObject, change.last)
   const put = yield* putOperation(exchange, key, change.draft)
   if (isFailure(put)) return put
   const value = put.value as unknown as ApiObject
   if (exchange.dryRun)
     return { object: current ? withRevision(value, revisionOf(current)) : value, done: current ? "updated" : "created" }
-  const answer = yield* askStore({
+  const response = yield* callEtcd({
     type: "txn",
     compare: [unchangedSince(key, current)],
     success: [put],
     failure: [{ type: "range", key }],
   })
-  if (isFailure(answer)) return answer
-  if (!answer.succeeded) return { stale: found(answer.responses[0]) }
-  const object = withRevision(value, answer.header.revision)
+  if (isFailure(response)) return response
+  if (!response.succeeded) return { stale: found(response.responses[0]) }
+  const object = withRevision(value, response.header.revision)
   if (change.after === "remove") {
     const removed = yield* remove(exchange, key, object)
     // If another request removed the object between the two writes, the deletion still succeeded.
@@ -123,16 +123,16 @@ function* remove(
   key: string,
   current: ApiObject,
   last = current,
-): Asking<Outcome | Status | { readonly stale: ApiObject | undefined }> {
+): RequestFlow<Outcome | Status | { readonly stale: ApiObject | undefined }> {
   if (exchange.dryRun) return { object: last, done: "removed" }
-  const answer = yield* askStore({
+  const response = yield* callEtcd({
     type: "txn",
     compare: [unchangedSince(key, current)],
     success: [{ type: "delete", key }],
     failure: [{ type: "range", key }],
   })
-  if (isFailure(answer)) return answer
-  return answer.succeeded ? { object: last, done: "removed" } : { stale: found(answer.responses[0]) }
+  if (isFailure(response)) return response
+  return response.succeeded ? { object: last, done: "removed" } : { stale: found(response.responses[0]) }
 }
 
 const unchangedSince = (
@@ -155,7 +155,7 @@ function* putOperation(
   { resource, dryRun }: Exchange,
   key: string,
   draft: ApiObject,
-): Asking<Extract<Operation, { type: "put" }> | Status> {
+): RequestFlow<Extract<Operation, { type: "put" }> | Status> {
   const { kind } = resource
   const value = toValue(kind.view ? kind.view.toStored(draft) : draft)
   if (kind.kind !== "Event" || dryRun) return { type: "put", key, value }
@@ -172,7 +172,7 @@ export function* changeOf(
   draft: ApiObject,
   current: ApiObject,
   owners: Owners = "track",
-): Asking<Change | Status> {
+): RequestFlow<Change | Status> {
   const { server, resource, info, warnings } = exchange
   const { kind } = resource
   const refused = whyPreconditionFails(exchange, draft, current)
@@ -182,8 +182,8 @@ export function* changeOf(
   dropRepeatedOwners(exchange, draft)
   if (owners === "track") trackUpdate(exchange, draft, current, now)
   const attributes = attributesOf(exchange, "UPDATE", draft, current, now)
-  const unwanted = yield* admit(server.admission, "mutate", attributes)
-  if (unwanted) return unwanted
+  const rejected = yield* admit(server.admission, "mutate", attributes)
+  if (rejected) return rejected
   const context = { subresource: info.subresource, now, lenient: exchange.config.firstRelease }
   prepareForUpdate(kind, draft, current, context)
   const unallocated = yield* allocate(exchange, draft, current)
@@ -215,7 +215,7 @@ function whyPreconditionFails(
     return conflict(
       resource.name,
       info.name,
-      anotherUid(objectKey(resource, metadata.namespace ?? "", metadata.name), metadata.uid, uid),
+      uidMismatch(objectKey(resource, metadata.namespace ?? "", metadata.name), metadata.uid, uid),
     )
   }
   if (!metadata.resourceVersion) {
@@ -234,8 +234,8 @@ function whyPreconditionFails(
 }
 
 /** Upstream's storage error for a failed UID precondition. */
-export const anotherUid = (key: string, meant: string, uid: string | undefined): string =>
-  `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${meant}, UID in object meta: ${uid}`
+export const uidMismatch = (key: string, expectedUid: string, uid: string | undefined): string =>
+  `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${expectedUid}, UID in object meta: ${uid}`
 
 /** A terminating object is deleted when its last finalizer is removed (upstream: ShouldDeleteDuringUpdate). */
 function isFinished(draft: ApiObject): boolean {

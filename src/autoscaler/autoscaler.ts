@@ -7,13 +7,13 @@ import { nodeGroupCollection, type NodeGroup } from "../cloud/node-groups.ts"
 import { callCloud, forgetCalls, replyFor, replyKey } from "../controllers/cloud/cloud-calls.ts"
 import { nodeEvent, patchNode, taintsOf, taintsWithout, toBeDeletedKey, type Node } from "../controllers/cloud/nodes.ts"
 import {
-  named,
+  listNames,
   readMax,
   readOf,
   settled,
   type Controller,
   type Plan,
-  type Told,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../controllers/runtime/contract.ts"
@@ -80,8 +80,8 @@ export const clusterAutoscaler = managerOf(name, accountUser("kube-system", name
 
 const waitUntil = (until: Micros): Plan => ({ type: "wait", until, why: "cluster-autoscaler/wait", read: [] })
 
-const told = (draft: EventDraft): Told => ({ component: name, draft })
-const podEvent = (pod: Pod, reason: string, message: string): Told =>
+const told = (draft: EventDraft): ControllerEvent => ({ component: name, draft })
+const podEvent = (pod: Pod, reason: string, message: string): ControllerEvent =>
   told({ involved: involving({ apiVersion: "v1", kind: "Pod" }, pod.metadata), type: "Normal", reason, message })
 
 const instancePath = (group: NodeGroup, instance: string): string =>
@@ -110,7 +110,7 @@ function scaleUp({ launches, helped }: ScaleUp, view: View): Plan {
     const added = launches.filter((launch) => launch.group === group).length
     return `{${group.name} ${size}->${size + added} (max: ${size + group.unused.length})}`
   })
-  const about = { instances: launches.map(({ instance }) => instance).join(", "), pods: named(helped) }
+  const about = { instances: launches.map(({ instance }) => instance).join(", "), pods: listNames(helped) }
   return {
     type: "write",
     writes: launches.map(({ group, instance }) => changeInstance("PUT", group, instance)),

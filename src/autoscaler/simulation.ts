@@ -3,7 +3,7 @@ import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { controllerOf } from "../api/meta.ts"
 import type { NodeGroup } from "../cloud/node-groups.ts"
 import { sources, type Source, type View } from "../controllers/runtime/contract.ts"
-import { begin, whyNotOn } from "../scheduler/attempt.ts"
+import { runPreFilters, runFilters } from "../scheduler/attempt.ts"
 import { assume, emptyCluster, forget, removeNode, setNode, snapshotOf, type Cluster } from "../scheduler/cluster.ts"
 import { reject, type Rejection } from "../scheduler/framework.ts"
 import type { NodeInfo } from "../scheduler/node-info.ts"
@@ -78,7 +78,7 @@ export class Simulation {
       const source = watched.find((each) => sources[each].plural === plural)
       return source ? this.#view.list(source) : []
     })
-    const begun = begin(defaultProfile.plugins, pod, snapshot)
+    const begun = runPreFilters(defaultProfile.plugins, pod, snapshot)
     if (begun.type === "rejected") return () => begun.rejection
     const { attempt, nodes, narrowedBy } = begun
     const excluded = reject(
@@ -86,7 +86,7 @@ export class Simulation {
       "UnschedulableAndUnresolvable",
       `node(s) didn't satisfy plugin(s) [${narrowedBy.join(" ")}]`,
     )
-    return (node) => (nodes && !nodes.includes(node.name) ? excluded : whyNotOn(attempt, node, snapshot))
+    return (node) => (nodes && !nodes.includes(node.name) ? excluded : runFilters(attempt, node, snapshot))
   }
 }
 

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { hashValue, rememberHash } from "./hash.ts"
+import { hashValue, cacheHash } from "./hash.ts"
 
 test("a cached hash matches an equal value and differs from other values", () => {
   const metadata = (name: string): object => Object.freeze({ name, labels: Object.freeze({ app: "web" }) })
   const remembered = metadata("a")
-  rememberHash(remembered)
+  cacheHash(remembered)
   expect(hashValue(remembered)).toBe(hashValue(metadata("a")))
   expect(hashValue({ items: [remembered] })).not.toBe(hashValue({ items: [metadata("b")] }))
 })

@@ -58,19 +58,19 @@ function hashText(text: string): number {
   return h ^ (h >>> 16)
 }
 
-const known = new WeakMap<object, number>()
+const hashCache = new WeakMap<object, number>()
 
 /**
  * The minimum number of nested values for which caching an object's hash pays off. Pods and Nodes reach it; Leases do
  * not.
  */
-const rememberedFrom = 60
+const cachedSizeMin = 60
 /** Counts the values hashed so far. Its increase while hashing an object is that object's size. */
-const met = { values: 0 }
+const visited = { values: 0 }
 
 /** A 32-bit structural hash of a JSON-like value. Hashes of large frozen objects in it are cached. */
 export function hashValue(value: unknown): number {
-  met.values++
+  visited.values++
   switch (typeof value) {
     case "string":
       return hashText(value)
@@ -95,18 +95,18 @@ function hashNumber(value: number): number {
 }
 
 function hashObject(value: object): number {
-  const cached = known.get(value)
+  const cached = hashCache.get(value)
   if (cached !== undefined) return cached
-  const before = met.values
+  const before = visited.values
   const h = Array.isArray(value) ? hashItems(value) : hashFields(value as Record<string, unknown>)
   // Check this last, because `Object.isFrozen` costs as much as hashing a small object.
-  if (met.values - before >= rememberedFrom && Object.isFrozen(value)) known.set(value, h)
+  if (visited.values - before >= cachedSizeMin && Object.isFrozen(value)) hashCache.set(value, h)
   return h
 }
 
 function hashItems(items: readonly unknown[]): number {
   let h = 0x61c88647 ^ items.length
-  for (let i = 0; i < items.length; i++) h = after(h, hashValue(items[i]))
+  for (let i = 0; i < items.length; i++) h = combine(h, hashValue(items[i]))
   return h
 }
 
@@ -114,20 +114,20 @@ function hashFields(fields: Readonly<Record<string, unknown>>): number {
   let h = 0x7feb352d
   for (const key in fields) {
     const item = fields[key]
-    if (item !== undefined) h = after(Math.imul(h ^ hashText(key), 0x01000193), hashValue(item))
+    if (item !== undefined) h = combine(Math.imul(h ^ hashText(key), 0x01000193), hashValue(item))
   }
   return h
 }
 
 /** Combines the running hash with the next one. The result depends on order and nesting. */
-function after(h: number, next: number): number {
+function combine(h: number, next: number): number {
   const mixed = Math.imul(((h << 13) | (h >>> 19)) ^ next, 0x9e3779b1)
   return mixed ^ (mixed >>> 15)
 }
 
 /** Caches the hash of a small frozen object that is hashed often. */
-export function rememberHash(value: object): void {
-  known.set(value, hashObject(value))
+export function cacheHash(value: object): void {
+  hashCache.set(value, hashObject(value))
 }
 
 /** Sixteen hexadecimal digits. */

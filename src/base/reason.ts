@@ -1,14 +1,17 @@
 /** Why an action was rejected. `say` is a key in the page's message catalogue, and `about` holds its parameters. */
-export interface Reason<Say extends string = string> {
-  readonly say: Say
+export interface Reason<MessageKey extends string = string> {
+  readonly say: MessageKey
   readonly about: Readonly<Record<string, string | number>>
 }
 
-export const because = <const Say extends string>(say: Say, about: Reason["about"] = {}): Reason<Say> => ({
+export const because = <const MessageKey extends string>(
+  say: MessageKey,
+  about: Reason["about"] = {},
+): Reason<MessageKey> => ({
   say,
   about,
 })
 
 /** Formats a reason without the message catalogue, for errors shown to the author of a file. */
-export const inShort = ({ say, about }: Reason): string =>
+export const formatReason = ({ say, about }: Reason): string =>
   `action rejected: ${[say, ...Object.values(about)].join(" ")}`

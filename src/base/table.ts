@@ -119,7 +119,7 @@ export function prefixEnd(prefix: string): string {
 }
 
 /** The index of the greatest key <= `key`. If there is none, returns -1 for a leaf and 0 for an inner node. */
-function placeIn({ isLeaf, keys }: Node, key: Key): number {
+function indexIn({ isLeaf, keys }: Node, key: Key): number {
   let low = isLeaf ? 0 : 1
   let high = keys.length
   while (low < high) {
@@ -135,9 +135,9 @@ const missing = Symbol("missing")
 
 function valueIn(root: Node, key: Key): unknown {
   let node = root
-  while (!node.isLeaf) node = node.items[placeIn(node, key)] as Node
-  const place = placeIn(node, key)
-  return place >= 0 && node.keys[place] === key ? node.items[place] : missing
+  while (!node.isLeaf) node = node.items[indexIn(node, key)] as Node
+  const index = indexIn(node, key)
+  return index >= 0 && node.keys[index] === key ? node.items[index] : missing
 }
 
 const owned = (node: Node, owner: object): Node =>
@@ -145,17 +145,17 @@ const owned = (node: Node, owner: object): Node =>
 
 /** Sets a key under a node that the table already owns. Returns whether the key is new. */
 function put(node: Node, key: Key, value: unknown): boolean {
-  const place = placeIn(node, key)
+  const index = indexIn(node, key)
   if (node.isLeaf) {
-    const isNew = place < 0 || node.keys[place] !== key
-    if (isNew) insert(node, place + 1, key, value)
-    else node.items[place] = value
+    const isNew = index < 0 || node.keys[index] !== key
+    if (isNew) insert(node, index + 1, key, value)
+    else node.items[index] = value
     return isNew
   }
-  const child = (node.items[place] = owned(node.items[place] as Node, node.owner))
+  const child = (node.items[index] = owned(node.items[index] as Node, node.owner))
   const isNew = put(child, key, value)
   const right = overflowOf(child)
-  if (right) insert(node, place + 1, right.keys[0] as Key, right)
+  if (right) insert(node, index + 1, right.keys[0] as Key, right)
   return isNew
 }
 
@@ -172,24 +172,24 @@ function overflowOf(node: Node): Node | undefined {
 
 /** Returns the node without the key, owned by `owner`. If the key is absent, copies nothing and returns undefined. */
 function without(node: Node, key: Key, owner: object): Node | undefined {
-  const place = placeIn(node, key)
-  const child = node.isLeaf ? undefined : without(node.items[place] as Node, key, owner)
-  if (node.isLeaf ? place < 0 || node.keys[place] !== key : !child) return undefined
+  const index = indexIn(node, key)
+  const child = node.isLeaf ? undefined : without(node.items[index] as Node, key, owner)
+  if (node.isLeaf ? index < 0 || node.keys[index] !== key : !child) return undefined
   const own = owned(node, owner)
-  if (child && child.keys.length > 0) own.items[place] = child
-  else remove(own, place)
+  if (child && child.keys.length > 0) own.items[index] = child
+  else remove(own, index)
   return own
 }
 
 // An array that grows in place reserves room for 16 more items, which would double the memory of most tables.
-function insert(node: Node, place: number, key: Key, item: unknown): void {
-  node.keys = node.keys.toSpliced(place, 0, key)
-  node.items = node.items.toSpliced(place, 0, item)
+function insert(node: Node, index: number, key: Key, item: unknown): void {
+  node.keys = node.keys.toSpliced(index, 0, key)
+  node.items = node.items.toSpliced(index, 0, item)
 }
 
 // Avoids `splice`, which allocates an array for the removed items.
-function remove({ keys, items }: Node, place: number): void {
-  for (let i = place + 1; i < keys.length; i++) {
+function remove({ keys, items }: Node, index: number): void {
+  for (let i = index + 1; i < keys.length; i++) {
     keys[i - 1] = keys[i] as Key
     items[i - 1] = items[i]
   }
@@ -199,8 +199,8 @@ function remove({ keys, items }: Node, place: number): void {
 
 /** The first index in a node that can hold keys >= `from`. */
 function startIn(node: Node, from: Key): number {
-  const place = placeIn(node, from)
-  return node.isLeaf && (place < 0 || node.keys[place] !== from) ? place + 1 : place
+  const index = indexIn(node, from)
+  return node.isLeaf && (index < 0 || node.keys[index] !== from) ? index + 1 : index
 }
 
 /** One past the last index in a node that can hold keys less than `below`. */
@@ -234,11 +234,11 @@ function* entriesOf(node: Node, from: Key | undefined, below: Key | undefined): 
 
 /** The greatest entry under a node with a key <= `limit`. */
 function greatest(node: Node, limit: Key | undefined): [Key, unknown] | undefined {
-  const place = limit === undefined ? node.keys.length - 1 : placeIn(node, limit)
-  if (node.isLeaf) return place < 0 ? undefined : [node.keys[place] as Key, node.items[place]]
+  const index = limit === undefined ? node.keys.length - 1 : indexIn(node, limit)
+  if (node.isLeaf) return index < 0 ? undefined : [node.keys[index] as Key, node.items[index]]
   // A child's separator key may have been deleted, so the entry may be in the previous child.
   return (
-    greatest(node.items[place] as Node, limit) ??
-    (place > 0 ? greatest(node.items[place - 1] as Node, undefined) : undefined)
+    greatest(node.items[index] as Node, limit) ??
+    (index > 0 ? greatest(node.items[index - 1] as Node, undefined) : undefined)
   )
 }

@@ -5,10 +5,10 @@ import { createServer, type AddressInfo } from "node:net"
 import { homedir, tmpdir } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { ask, connections, type Target } from "./load.ts"
+import { sendRequest, connections, type Target } from "./load.ts"
 
 /** An API server running in a child process. */
-export interface Running extends Target {
+export interface RunningServer extends Target {
   stop(): void
 }
 
@@ -16,7 +16,7 @@ export interface Running extends Target {
  * Starts `orrery serve` as a bare API server. It runs at maximum speed, so that the benchmark measures the machine and
  * not the simulated clock.
  */
-export async function startOrrery(clients: number): Promise<Running> {
+export async function startOrrery(clients: number): Promise<RunningServer> {
   const folder = mkdtempSync(join(tmpdir(), "bench-orrery-"))
   const kubeconfig = join(folder, "kubeconfig")
   const orrery = fileURLToPath(new URL("../cli/orrery.js", import.meta.url))
@@ -52,7 +52,7 @@ const reference =
  * Starts the reference's real etcd and kube-apiserver; undefined if they are not built. etcd runs without fsync, as in
  * the reference.
  */
-export async function startReference(clients: number): Promise<Running | undefined> {
+export async function startReference(clients: number): Promise<RunningServer | undefined> {
   if (!existsSync(join(reference, "kube-apiserver"))) return undefined
   const folder = mkdtempSync(join(tmpdir(), "bench-reference-"))
   const file = (name: string, text: string): string => {
@@ -65,7 +65,7 @@ export async function startReference(clients: number): Promise<Running | undefin
     publicKeyEncoding: { type: "spki", format: "pem" },
     privateKeyEncoding: { type: "pkcs8", format: "pem" },
   })
-  const at = (number: number): string => `http://127.0.0.1:${number}`
+  const urlOf = (number: number): string => `http://127.0.0.1:${number}`
   const run = (program: string, ...flags: readonly string[]): ChildProcess =>
     spawn(join(reference, program), flags, { stdio: "ignore" })
   const etcd = run(
@@ -74,19 +74,19 @@ export async function startReference(clients: number): Promise<Running | undefin
     join(folder, "etcd"),
     "--unsafe-no-fsync",
     "--listen-client-urls",
-    at(client),
+    urlOf(client),
     "--advertise-client-urls",
-    at(client),
+    urlOf(client),
     "--listen-peer-urls",
-    at(peer),
+    urlOf(peer),
     "--initial-advertise-peer-urls",
-    at(peer),
+    urlOf(peer),
     "--initial-cluster",
-    `default=${at(peer)}`,
+    `default=${urlOf(peer)}`,
   )
   const server = run(
     "kube-apiserver",
-    `--etcd-servers=${at(client)}`,
+    `--etcd-servers=${urlOf(client)}`,
     "--bind-address=127.0.0.1",
     `--secure-port=${port}`,
     "--advertise-address=10.0.0.10",
@@ -99,10 +99,10 @@ export async function startReference(clients: number): Promise<Running | undefin
     "--authorization-mode=Node,RBAC",
   )
   const stop = stopper([server, etcd], folder)
-  const running: Running = { port, token: "admin-token", agent: connections(clients), stop }
+  const running: RunningServer = { port, token: "admin-token", agent: connections(clients), stop }
   let ready = false
   await until(() => {
-    void ask(running, "GET", "/readyz").then(
+    void sendRequest(running, "GET", "/readyz").then(
       () => (ready = true),
       () => {},
     )
@@ -123,11 +123,11 @@ function stopper(children: readonly ChildProcess[], folder: string): () => void 
   }
 }
 
-async function until(holds: () => boolean, giveUp: () => void): Promise<void> {
+async function until(holds: () => boolean, onTimeout: () => void): Promise<void> {
   const end = Date.now() + 60_000
   while (!holds()) {
     if (Date.now() > end) {
-      giveUp()
+      onTimeout()
       throw new Error("an API server is not ready after a minute")
     }
     await new Promise((resolve) => setTimeout(resolve, 100))

@@ -15,7 +15,12 @@ export const connections = (count: number): Agent =>
   new Agent({ keepAlive: true, maxSockets: count, rejectUnauthorized: false })
 
 /** Sends one request and returns the size of the response in bytes. Rejects unless the status is a success. */
-export function ask({ port, token, agent }: Target, method: string, path: string, body?: JsonObject): Promise<number> {
+export function sendRequest(
+  { port, token, agent }: Target,
+  method: string,
+  path: string,
+  body?: JsonObject,
+): Promise<number> {
   const bytes = body === undefined ? undefined : Buffer.from(JSON.stringify(body))
   const headers = {
     authorization: `Bearer ${token}`,
@@ -25,7 +30,7 @@ export function ask({ port, token, agent }: Target, method: string, path: string
   return new Promise((resolve, reject) => {
     const sent = request({ host: "127.0.0.1", port, agent, method, path, headers }, (response) => {
       let length = 0
-      response.on("data", (piece: Buffer) => (length += piece.length))
+      response.on("data", (chunk: Buffer) => (length += chunk.length))
       response.on("end", () =>
         (response.statusCode ?? 500) < 300
           ? resolve(length)

@@ -27,11 +27,11 @@ const benches: readonly Bench[] = [
   ...traffic,
 ]
 
-const words = process.argv.slice(2)
-const json = words.includes("--json")
-const checkout = words.find((word) => word.startsWith("--baseline="))?.slice("--baseline=".length)
-const wanted = words.filter((word) => !word.startsWith("--"))
-const chosen = benches.filter(({ id, long }) => (wanted.length === 0 ? !long : wanted.includes(id)))
+const args = process.argv.slice(2)
+const json = args.includes("--json")
+const checkout = args.find((arg) => arg.startsWith("--baseline="))?.slice("--baseline=".length)
+const requested = args.filter((arg) => !arg.startsWith("--"))
+const chosen = benches.filter(({ id, long }) => (requested.length === 0 ? !long : requested.includes(id)))
 
 const rows: ReturnType<typeof row>[] = []
 for (const bench of chosen) {
@@ -57,9 +57,9 @@ function row({ id, unit, ...bench }: Bench, { value, beside, aim = bench.aim }: 
 function line({ title, unit, ...bench }: Bench, { value, beside, aim = bench.aim }: Measurement): string {
   const met = meets(aim, value)
   const mark = met === null ? " " : met ? "✓" : "✗"
-  const wish = aim ? ("atLeast" in aim ? `≥ ${show(aim.atLeast)}` : `≤ ${show(aim.atMost)}`) : ""
+  const target = aim ? ("atLeast" in aim ? `≥ ${show(aim.atLeast)}` : `≤ ${show(aim.atMost)}`) : ""
   const notes = Object.entries(beside ?? {}).map(([name, figure]) => `${name} ${show(figure)}`)
-  return `${mark} ${title.padEnd(48)} ${show(value).padStart(14)} ${unit.padEnd(12)} ${wish.padEnd(14)} ${notes.join(", ")}`.trimEnd()
+  return `${mark} ${title.padEnd(48)} ${show(value).padStart(14)} ${unit.padEnd(12)} ${target.padEnd(14)} ${notes.join(", ")}`.trimEnd()
 }
 
 function show(value: number): string {

@@ -19,11 +19,11 @@ const client: HostSpec = {
 }
 
 /** A cluster with an nginx Deployment `web`. It measures the CPU time of its simulation. */
-export class Site {
+export class BenchCluster {
   readonly world: World
   readonly #client: HostId
   readonly #laptop: HostId
-  #asked = 0
+  #requestCount = 0
   #cpuMicros = 0
 
   /** Runs the first simulated minute, which is not counted. */
@@ -44,12 +44,12 @@ export class Site {
 
   /** Creates the Deployment, with or without probes. */
   create(replicas: number, image: string, probed = false): void {
-    this.#ask("POST", deployments, web(replicas, image, probed))
+    this.#request("POST", deployments, web(replicas, image, probed))
   }
 
   /** Changes the Deployment's image. */
   setImage(image: string): void {
-    this.#ask("PATCH", `${deployments}/web`, {
+    this.#request("PATCH", `${deployments}/web`, {
       spec: { template: { spec: { containers: [{ name: "nginx", image }] } } },
     })
   }
@@ -79,7 +79,7 @@ export class Site {
 
   /** Runs a command on the laptop. Returns the CPU seconds that it took, and its output. */
   line(line: string): { readonly cpu: number; readonly text: string } {
-    const run = String(++this.#asked)
+    const run = String(++this.#requestCount)
     const body: TerminalInput = { type: "terminal/line", run, line }
     this.world.input(actorId(this.#laptop, 1), body)
     let [cpu, text] = [0, ""]
@@ -93,8 +93,8 @@ export class Site {
     throw new Error(`"${line}" did not end within ten simulated seconds: the figure does not count`)
   }
 
-  #ask(method: "POST" | "PATCH", path: string, body: JsonObject): void {
-    this.world.input(actorId(this.#client, 1), requestOf(++this.#asked, method, path, body))
+  #request(method: "POST" | "PATCH", path: string, body: JsonObject): void {
+    this.world.input(actorId(this.#client, 1), requestOf(++this.#requestCount, method, path, body))
   }
 
   #ready(image: string): number {

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest"
-import { Site } from "./site.ts"
+import { BenchCluster } from "./site.ts"
 import { countWork } from "./work.ts"
 
 function perPod(pods: number) {
-  const site = new Site({ nodes: 3, clientLimits: false })
+  const site = new BenchCluster({ nodes: 3, clientLimits: false })
   const { events, writes, deliveries } = countWork(site.world, () => {
     site.create(pods, "nginx:1.27")
     site.untilReady(pods, "nginx:1.27")
@@ -21,7 +21,7 @@ it("does no more work per Pod for ten times as many Pods", () => {
 
 /** Over five minutes, in which every kubelet reports its Node's status once. */
 function perIdleNode(nodes: number) {
-  const site = new Site({ nodes, clientLimits: false })
+  const site = new BenchCluster({ nodes, clientLimits: false })
   const { writes, deliveries } = countWork(site.world, () => site.run(300))
   return { writes: writes / nodes, deliveries: deliveries / nodes }
 }
@@ -35,7 +35,7 @@ it("does no more work per idle node for ten times as many nodes", () => {
 })
 
 it("keeps no cancelled timers of requests that were answered long ago", () => {
-  const site = new Site({ nodes: 3, clientLimits: false })
+  const site = new BenchCluster({ nodes: 3, clientLimits: false })
   site.create(200, "nginx:1.27")
   site.untilReady(200, "nginx:1.27")
   expect(site.world.kernels[0]?.pending).toBeLessThan(1_500)

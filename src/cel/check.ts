@@ -1,6 +1,6 @@
 import { isMacro } from "./evaluate.ts"
 import type { Library } from "./library/index.ts"
-import { expressionFault } from "./library/strings.ts"
+import { regexError } from "./library/strings.ts"
 import { ExpressionError, type Node } from "./syntax.ts"
 import {
   common,
@@ -255,12 +255,12 @@ class Checker {
   }
 
   #call(node: Call, bound: Variables): Type {
-    const { name, on, taken } = node
+    const { name, on, args } = node
     if (!on && name === "has") return this.#has(node, bound)
     const receiver = on && this.typeOf(on, bound)
     if (receiver && isMacro(name)) return this.#macro(node, receiver, bound)
     const at = this.#position(node)
-    const types = taken.map((argument) => this.typeOf(argument, bound))
+    const types = args.map((argument) => this.typeOf(argument, bound))
     const { functions = {}, library } = this.#declared
     const declared = on ? undefined : own(functions, name)
     if (declared) {
@@ -280,8 +280,8 @@ class Checker {
     }
     const type = this.#libraryCall(name, receiver, types)
     if (!type) return this.#noOverload(at, name, types, receiver)
-    const pattern = name === "matches" ? taken.at(-1) : undefined
-    if (pattern?.type === "value" && expressionFault(String(pattern.value)))
+    const pattern = name === "matches" ? args.at(-1) : undefined
+    if (pattern?.type === "value" && regexError(String(pattern.value)))
       return this.#fail(pattern.at, "invalid matches argument")
     return type
   }
@@ -305,15 +305,15 @@ class Checker {
   }
 
   #has(call: Call, bound: Variables): Type {
-    const [node] = call.taken
+    const [node] = call.args
     if (node?.type === "field") this.#field(this.typeOf(node.of, bound), node.field, this.#position(call))
     else this.#fail(this.#position(node ?? call), "invalid argument to has() macro")
     return "bool"
   }
 
   #macro(call: Call, range: Type, outer: Variables): Type {
-    const { name, taken } = call
-    const [first, second] = taken
+    const { name, args } = call
+    const [first, second] = args
     if (first?.type !== "name" || !second)
       return this.#fail(this.#position(call), `${name} takes a variable and an expression, as in ${name}(x, x > 0)`)
     if (range !== "dyn" && !isList(range) && !isMap(range)) {
@@ -321,9 +321,9 @@ class Checker {
       return this.#fail(this.#position(call.on ?? call), `expression of type '${nameOf(range)}' ${why}`)
     }
     const item = isMap(range) ? range.map[0] : itemOf(range)
-    const bindsTwo = second.type === "name" && taken.length > 2 && name !== "map"
+    const bindsTwo = second.type === "name" && args.length > 2 && name !== "map"
     const bound = { ...outer, ...(bindsTwo ? { [first.name]: "dyn", [second.name]: "dyn" } : { [first.name]: item }) }
-    const [body = second, result] = taken.slice(bindsTwo ? 2 : 1)
+    const [body = second, result] = args.slice(bindsTwo ? 2 : 1)
     if (quantifiers.includes(name) || name === "filter" || result) this.#expect(body, "bool", bound)
     if (quantifiers.includes(name)) return "bool"
     if (name === "filter") return listOf(item)

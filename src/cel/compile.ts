@@ -16,7 +16,7 @@ export interface Vocabulary<S> {
 }
 
 export interface VocabularyFunction<S> extends Signature {
-  readonly run: (state: S, ...taken: readonly Json[]) => Json | NoValue
+  readonly run: (state: S, ...args: readonly Json[]) => Json | NoValue
 }
 
 type Variables = (name: string) => Json | undefined
@@ -49,11 +49,11 @@ export function asText(value: Json): string {
 
 /** Parses and checks an expression, or returns its first error. */
 export function compile<S>(text: string, vocabulary: Vocabulary<S>): Expression<S> | ExpressionError {
-  const whole = attempt(() => parse(text), ExpressionError)
-  if (whole instanceof ExpressionError) return whole
-  const { type, types, uses, errors } = check(text, whole, { ...vocabulary, library: lenientLibrary, lenient: true })
+  const root = attempt(() => parse(text), ExpressionError)
+  if (root instanceof ExpressionError) return root
+  const { type, types, uses, errors } = check(text, root, { ...vocabulary, library: lenientLibrary, lenient: true })
   if (errors[0]) return errors[0]
-  const comparisons = comparisonsIn(whole)
+  const comparisons = comparisonsIn(root)
 
   function valueOf(node: Node, state: S, variables: Variables, fuel: number): Value {
     const spend = (steps: number): void => {
@@ -66,11 +66,11 @@ export function compile<S>(text: string, vocabulary: Vocabulary<S>): Expression<
       if (value === undefined) throw new NoValue(`${name} is not known yet`)
       return fromJson(value, vocabulary.variables[name] ?? "dyn")
     }
-    const call = (name: string, taken: readonly Value[]): Value | undefined => {
+    const call = (name: string, args: readonly Value[]): Value | undefined => {
       const declared = Object.hasOwn(vocabulary.functions, name) ? vocabulary.functions[name] : undefined
       if (!declared) return undefined
       spend(stepsPerCall)
-      const result = declared.run(state, ...taken.map(toJson))
+      const result = declared.run(state, ...args.map(toJson))
       if (result instanceof NoValue) throw result
       const value = fromJson(result, declared.gives)
       spend(sizeOf(value))
@@ -84,7 +84,7 @@ export function compile<S>(text: string, vocabulary: Vocabulary<S>): Expression<
     uses,
     text: (value) => display(fromJson(value, type)),
     run(state, variables, fuel = fuelMax) {
-      const value = attempt(() => toJson(valueOf(whole, state, variables, fuel)), NoValue)
+      const value = attempt(() => toJson(valueOf(root, state, variables, fuel)), NoValue)
       return value instanceof NoValue ? { error: value.message } : { value }
     },
     evidence(state, variables, fuel = fuelMax) {
@@ -95,14 +95,14 @@ export function compile<S>(text: string, vocabulary: Vocabulary<S>): Expression<
       const holds = (node: Node): boolean =>
         attempt(() => valueOf(node, state, variables, fuel / (comparisons.length + 1)), NoValue) === true
       // Some other part of the condition is false, so showing the comparisons would mislead.
-      if (comparisons.every(holds) && !holds(whole)) return ""
+      if (comparisons.every(holds) && !holds(root)) return ""
       return comparisons.map(({ left, operator, right }) => `${operand(left)} ${operator} ${operand(right)}`).join(", ")
     },
   }
 }
 
 /** Returns the result of `action`, or the error of the expected class that it throws. */
-function attempt<T, E>(action: () => T, expected: new (...taken: never[]) => E): T | E {
+function attempt<T, E>(action: () => T, expected: new (...args: never[]) => E): T | E {
   try {
     return action()
   } catch (error) {

@@ -1,5 +1,5 @@
 import { operateLeniently, widened } from "./lenient.ts"
-import { written } from "./library/conversions.ts"
+import { celString } from "./library/conversions.ts"
 import type { Library } from "./library/index.ts"
 import { checked } from "./library/lists.ts"
 import { insideOf, isOptional } from "./library/optionals.ts"
@@ -19,10 +19,10 @@ import {
 } from "./values.ts"
 
 /** Variable bindings, as a linked list with the innermost first. */
-export interface Names {
+export interface Bindings {
   readonly name: string
   readonly value: Value
-  readonly outer: Names | undefined
+  readonly outer: Bindings | undefined
 }
 
 const typeNames = new Set(
@@ -77,19 +77,23 @@ function callsIn(node: Node, library: Library): readonly string[] {
 }
 
 /** The called name: "sets.contains" for a namespaced function, "contains" for a method. */
-function nameOfCall({ name, on }: Extract<Node, { type: "call" }>, names: Names | undefined, library: Library): string {
+function nameOfCall(
+  { name, on }: Extract<Node, { type: "call" }>,
+  names: Bindings | undefined,
+  library: Library,
+): string {
   const whole = on && `${chainOf(on, names) ?? ""}.${name}`
   return whole !== undefined && Object.hasOwn(library, whole) ? whole : name
 }
 
 /** A dotted name such as "google.protobuf.Duration", unless its first identifier is a bound variable. */
-function chainOf(node: Node, names: Names | undefined): string | undefined {
+function chainOf(node: Node, names: Bindings | undefined): string | undefined {
   if (node.type === "name") return find(node.name, names) ? undefined : node.name
   const outer = node.type === "field" && !node.optional ? chainOf(node.of, names) : undefined
   return outer === undefined || node.type !== "field" ? undefined : `${outer}.${node.field}`
 }
 
-function find(name: string, names: Names | undefined): Names | undefined {
+function find(name: string, names: Bindings | undefined): Bindings | undefined {
   let found = names
   while (found && found.name !== name) found = found.outer
   return found
@@ -104,13 +108,13 @@ export interface Host {
   /** Reads a variable that is not among the bound names; undefined if the host has no such variable. */
   readonly variable?: (name: string) => Value | undefined
   /** Calls a global function; undefined if the host has no such function. */
-  readonly call?: (name: string, taken: readonly Value[]) => Value | undefined
+  readonly call?: (name: string, args: readonly Value[]) => Value | undefined
 }
 
 /**
  * Evaluates an expression, or throws a {@link NoValue}. `spend` receives the cost of each step and may throw to abort.
  */
-export function evaluate(expression: Expression, names: Names | undefined, spend: Spend, host: Host = {}): Value {
+export function evaluate(expression: Expression, names: Bindings | undefined, spend: Spend, host: Host = {}): Value {
   return new Evaluator(expression, spend, host).run(expression.node, names)
 }
 
@@ -127,14 +131,14 @@ class Evaluator {
     this.#host = host
   }
 
-  run(node: Node, names: Names | undefined): Value {
+  run(node: Node, names: Bindings | undefined): Value {
     // Lenient mode charges per item visited, not per node. The parser limits the number of nodes.
     if (this.#host.lenient) return widened(this.#value(node, names), this.#host.types?.get(node))
     this.#spend(1)
     return this.#value(node, names)
   }
 
-  #value(node: Node, names: Names | undefined): Value {
+  #value(node: Node, names: Bindings | undefined): Value {
     switch (node.type) {
       case "value":
         return typeof node.value === "number" && node.whole ? checkedLiteral(this.#text.slice(node.at)) : node.value
@@ -153,12 +157,12 @@ class Evaluator {
       case "map":
         return new Map(node.entries.map(([key, value]) => [this.run(key, names) as Key, this.run(value, names)]))
       case "choice":
-        return this.run(this.#decides(node.condition, names) ? node.yes : node.no, names)
+        return this.run(this.#boolean(node.condition, names) ? node.yes : node.no, names)
       case "both":
       case "either":
         return this.#logic(node, names)
       case "not":
-        return !this.#decides(node.of, names)
+        return !this.#boolean(node.of, names)
       case "minus":
         return negative(this.run(node.of, names))
       case "operator": {
@@ -168,7 +172,7 @@ class Evaluator {
     }
   }
 
-  #name(name: string, names: Names | undefined): Value {
+  #name(name: string, names: Bindings | undefined): Value {
     const found = find(name, names)
     const value = found ? found.value : this.#host.variable?.(name)
     if (value !== undefined) return value
@@ -177,22 +181,22 @@ class Evaluator {
     return type
   }
 
-  #item(node: Node, names: Names | undefined): readonly Value[] {
+  #item(node: Node, names: Bindings | undefined): readonly Value[] {
     if (node.type !== "optional") return [this.run(node, names)]
     const inside = insideOf(this.run(node.of, names))
     return inside === undefined ? [] : [inside]
   }
 
-  #decides(node: Node, names: Names | undefined): boolean {
+  #boolean(node: Node, names: Bindings | undefined): boolean {
     const value = this.run(node, names)
     if (typeof value !== "boolean") throw noOverload()
     return value
   }
 
   /** `&&` and `||`. Either operand can decide the result, even if the other is an error. */
-  #logic({ type, left, right }: Extract<Node, { type: "both" | "either" }>, names: Names | undefined): boolean {
+  #logic({ type, left, right }: Extract<Node, { type: "both" | "either" }>, names: Bindings | undefined): boolean {
     return (
-      this.#any([left, right], (side) => this.#decides(side, names) === (type === "either")) === (type === "either")
+      this.#any([left, right], (side) => this.#boolean(side, names) === (type === "either")) === (type === "either")
     )
   }
 
@@ -211,25 +215,25 @@ class Evaluator {
     return false
   }
 
-  #field({ of, field, optional }: Extract<Node, { type: "field" }>, names: Names | undefined): Value {
+  #field({ of, field, optional }: Extract<Node, { type: "field" }>, names: Bindings | undefined): Value {
     return this.#at(this.run(of, names), field, optional === true)
   }
 
-  #at(whole: Value, place: Value, isOptionalPlace: boolean): Value {
-    if (isOptional(whole)) return whole.value === undefined ? whole : optionalOf(inner(whole.value, place))
-    const found = inner(whole, place)
+  #at(whole: Value, key: Value, isOptionalPlace: boolean): Value {
+    if (isOptional(whole)) return whole.value === undefined ? whole : optionalOf(lookUp(whole.value, key))
+    const found = lookUp(whole, key)
     if (isOptionalPlace) return optionalOf(found)
     if (found === undefined)
-      throw new NoValue(isList(whole) ? `index out of bounds: ${written(place)}` : `no such key: ${written(place)}`)
+      throw new NoValue(isList(whole) ? `index out of bounds: ${celString(key)}` : `no such key: ${celString(key)}`)
     return found
   }
 
-  #call(node: Extract<Node, { type: "call" }>, names: Names | undefined): Value {
-    const { on, taken } = node
+  #call(node: Extract<Node, { type: "call" }>, names: Bindings | undefined): Value {
+    const { on, args } = node
     const name = nameOfCall(node, names, this.#library)
-    if (!on && name === "has") return this.#has(taken[0], names)
-    if (on && macros.has(name)) return this.#macro(name, this.run(on, names), taken, names)
-    const given = [...(on && name === node.name ? [on] : []), ...taken].map((part) => this.run(part, names))
+    if (!on && name === "has") return this.#has(args[0], names)
+    if (on && macros.has(name)) return this.#macro(name, this.run(on, names), args, names)
+    const given = [...(on && name === node.name ? [on] : []), ...args].map((part) => this.run(part, names))
     // These read no more of their receiver than the length of their argument.
     const read = name === "startsWith" || name === "endsWith" ? given.slice(1) : given
     for (const value of read) this.#spend(sizeOf(value))
@@ -240,15 +244,15 @@ class Evaluator {
     return known(given, this.#spend)
   }
 
-  #has(node: Node | undefined, names: Names | undefined): boolean {
+  #has(node: Node | undefined, names: Bindings | undefined): boolean {
     if (node?.type !== "field") throw noOverload()
     if (this.#host.lenient) return this.#hasValue(node, names)
     const whole = this.run(node.of, names)
     // A null field counts as absent.
-    return (inner(isOptional(whole) ? (whole.value ?? new Map()) : whole, node.field) ?? null) !== null
+    return (lookUp(isOptional(whole) ? (whole.value ?? new Map()) : whole, node.field) ?? null) !== null
   }
 
-  #hasValue(node: Node, names: Names | undefined): boolean {
+  #hasValue(node: Node, names: Bindings | undefined): boolean {
     try {
       this.run(node, names)
       return true
@@ -258,8 +262,8 @@ class Evaluator {
     }
   }
 
-  #macro(name: string, on: Value, taken: readonly Node[], outer: Names | undefined): Value {
-    const [first, second, ...rest] = taken
+  #macro(name: string, on: Value, args: readonly Node[], outer: Bindings | undefined): Value {
+    const [first, second, ...rest] = args
     if (first?.type !== "name" || !second) throw noOverload()
     if (name === "optMap" || name === "optFlatMap") {
       const inside = insideOf(on)
@@ -278,15 +282,15 @@ class Evaluator {
         ? { name: second.name, value, outer: { name: first.name, value: key, outer } }
         : { name: first.name, value: isFields(on) ? key : value, outer },
     }))
-    return this.#ask(name, on, each, body, more[0])
+    return this.#comprehension(name, on, each, body, more[0])
   }
 
   /**
    * Evaluates a comprehension macro. With `more`, `body` is the filter and `more` the transform. Without it, `body` is
    * the predicate or transform.
    */
-  #ask(name: string, on: Value, all: readonly Entry[], body: Node, more: Node | undefined): Value {
-    const holds = ({ names }: Entry): boolean => this.#decides(body, names)
+  #comprehension(name: string, on: Value, all: readonly Entry[], body: Node, more: Node | undefined): Value {
+    const holds = ({ names }: Entry): boolean => this.#boolean(body, names)
     const picked = (): readonly Entry[] => (more ? all.filter(holds) : all)
     const made = ({ names }: Entry): Value => this.run(more ?? body, names)
     switch (name) {
@@ -314,7 +318,7 @@ class Evaluator {
 interface Entry {
   readonly key: Key
   readonly value: Value
-  readonly names: Names
+  readonly names: Bindings
 }
 
 const longNames: Readonly<Record<string, string>> = {
@@ -328,16 +332,16 @@ const typeNamed = (name: string): Value | undefined =>
 const checkedLiteral = (text: string): bigint => checked(BigInt(/^(?:0x[\da-f]+|\d+)/i.exec(text)?.[0] ?? "0"))
 
 /** Escapes for field names that are not identifiers, as in `a__dash__b`. */
-const signs: Readonly<Record<string, string>> = { dot: ".", dash: "-", slash: "/", underscores: "__" }
+const escapes: Readonly<Record<string, string>> = { dot: ".", dash: "-", slash: "/", underscores: "__" }
 const nameOf = (field: string): string =>
   field
-    .replaceAll(/__(dot|dash|slash|underscores)__/g, (_, sign: string) => signs[sign] ?? "")
+    .replaceAll(/__(dot|dash|slash|underscores)__/g, (_, sign: string) => escapes[sign] ?? "")
     .replace(/^__(\w+)__$/, "$1")
 
-function inner(whole: Value, place: Value): Value | undefined {
+function lookUp(whole: Value, key: Value): Value | undefined {
   if (isFields(whole))
-    return typeof place === "string" && !whole.has(place) ? whole.get(nameOf(place)) : whole.get(place as Key)
-  if (isList(whole) && (typeof place === "bigint" || Number.isInteger(place))) return whole.items[Number(place)]
+    return typeof key === "string" && !whole.has(key) ? whole.get(nameOf(key)) : whole.get(key as Key)
+  if (isList(whole) && (typeof key === "bigint" || Number.isInteger(key))) return whole.items[Number(key)]
   throw noOverload()
 }
 

@@ -1,6 +1,6 @@
 // Conversion between CEL values and JSON, in which a duration is a number of microseconds.
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
-import { isA, written } from "./library/conversions.ts"
+import { isA, celString } from "./library/conversions.ts"
 import { isRecord, itemOf, type Type } from "./types.ts"
 import { isFields, isList, listOf, type Fields, type Key, type Value } from "./values.ts"
 
@@ -22,7 +22,7 @@ export function toJson(value: Value): Json {
   if (isList(value)) return value.items.map(toJson)
   if (isFields(value)) return Object.fromEntries([...value].map(([key, item]) => [String(key), toJson(item)]))
   if (value.is === "optional") return toJson(value.value ?? null)
-  return isA(value, "duration") ? Number(value.value) : written(value)
+  return isA(value, "duration") ? Number(value.value) : celString(value)
 }
 
 /** Converts fields as they are read: a condition looks at few fields of many large objects. */

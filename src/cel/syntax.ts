@@ -5,7 +5,7 @@ export type Node = { readonly at: number } & (
   // `optional`: "a.?b" and "a[?b]", which yield an empty optional if the field or index is absent.
   | { readonly type: "field"; readonly of: Node; readonly field: string; readonly optional?: true }
   | { readonly type: "index"; readonly of: Node; readonly index: Node; readonly optional?: true }
-  | { readonly type: "call"; readonly name: string; readonly on: Node | undefined; readonly taken: readonly Node[] }
+  | { readonly type: "call"; readonly name: string; readonly on: Node | undefined; readonly args: readonly Node[] }
   // `optional`: "[?a]", which omits the item if it is an empty optional.
   | { readonly type: "list"; readonly items: readonly Node[] }
   | { readonly type: "optional"; readonly of: Node }
@@ -46,17 +46,17 @@ interface Token {
   readonly at: number
 }
 
-const shapes =
+const tokenPattern =
   /\s+|\/\/[^\n]*|(\d+\.\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+|0x[0-9a-fA-F]+|\d+)|([bBrR]{0,2}(?:"""[^]*?"""|'''[^]*?'''|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'))|([A-Za-z_]\w*)|(&&|\|\||[=!<>]=|[-+*/%<>!?:.,()[\]{}])/y
 
 function tokensOf(text: string): readonly Token[] {
   if (text.length > charactersMax)
     throw new ExpressionError(`an expression has at most ${charactersMax} characters`, charactersMax)
   const tokens: Token[] = []
-  shapes.lastIndex = 0
-  while (shapes.lastIndex < text.length) {
-    const at = shapes.lastIndex
-    const found = shapes.exec(text)
+  tokenPattern.lastIndex = 0
+  while (tokenPattern.lastIndex < text.length) {
+    const at = tokenPattern.lastIndex
+    const found = tokenPattern.exec(text)
     if (!found) throw new ExpressionError(`${text.slice(at, at + 1)} is not expected here`, at)
     const [, number, string, name, mark] = found
     if (number !== undefined) tokens.push({ type: "number", text: number, at })
@@ -109,7 +109,7 @@ class Parser {
       throw new ExpressionError(`${text} is missing before ${this.#token.text}`, this.#token.at)
   }
 
-  #made(node: Node): Node {
+  #counted(node: Node): Node {
     if (++this.#nodes > nodesMax) throw new ExpressionError(`an expression has at most ${nodesMax} parts`, node.at)
     return node
   }
@@ -122,7 +122,7 @@ class Parser {
     if (this.#take("?")) {
       const yes = this.#expression()
       this.#expect(":")
-      node = this.#made({ type: "choice", condition: node, yes, no: this.#expression(), at })
+      node = this.#counted({ type: "choice", condition: node, yes, no: this.#expression(), at })
     }
     this.#depth--
     return node
@@ -131,14 +131,14 @@ class Parser {
   #either(): Node {
     let left = this.#both()
     for (let { at } = this.#token; this.#take("||"); { at } = this.#token)
-      left = this.#made({ type: "either", left, right: this.#both(), at })
+      left = this.#counted({ type: "either", left, right: this.#both(), at })
     return left
   }
 
   #both(): Node {
     let left = this.#level(0)
     for (let { at } = this.#token; this.#take("&&"); { at } = this.#token)
-      left = this.#made({ type: "both", left, right: this.#level(0), at })
+      left = this.#counted({ type: "both", left, right: this.#level(0), at })
     return left
   }
 
@@ -150,7 +150,7 @@ class Parser {
       const { at } = this.#token
       const operator = this.#take(...operators)
       if (!operator) return left
-      left = this.#made({ type: "operator", operator, left, right: this.#level(level + 1), at })
+      left = this.#counted({ type: "operator", operator, left, right: this.#level(level + 1), at })
     }
   }
 
@@ -159,7 +159,7 @@ class Parser {
     const mark = this.#take("!", "-")
     if (!mark) return this.#member()
     if (++this.#depth > depthMax) throw new ExpressionError(`an expression is nested at most ${depthMax} deep`, at)
-    const node = this.#made({ type: mark === "!" ? "not" : "minus", of: this.#unary(), at })
+    const node = this.#counted({ type: mark === "!" ? "not" : "minus", of: this.#unary(), at })
     this.#depth--
     return node
   }
@@ -170,23 +170,23 @@ class Parser {
       const { at } = this.#token
       if (this.#take("[")) {
         const optional = this.#take("?") ? { optional: true as const } : {}
-        node = this.#made({ type: "index", of: node, index: this.#expression(), at, ...optional })
+        node = this.#counted({ type: "index", of: node, index: this.#expression(), at, ...optional })
         this.#expect("]")
       } else if (this.#take(".")) {
         if (this.#take("?")) {
-          node = this.#made({ type: "field", of: node, field: this.#name(), at: at + 1, optional: true })
+          node = this.#counted({ type: "field", of: node, field: this.#name(), at: at + 1, optional: true })
           continue
         }
         const field = this.#name()
-        node = this.#made(
+        node = this.#counted(
           this.#take("(")
-            ? { type: "call", name: field, on: node, taken: this.#list(")"), at: at + 1 }
+            ? { type: "call", name: field, on: node, args: this.#list(")"), at: at + 1 }
             : { type: "field", of: node, field, at: at + 1 },
         )
       } else {
         const message = messageName(node)
         if (message === undefined || !this.#take("{")) return node
-        node = this.#made({ type: "map", entries: this.#entries(() => this.#fieldName()), message, at })
+        node = this.#counted({ type: "map", entries: this.#entries(() => this.#fieldName()), message, at })
       }
     }
   }
@@ -207,14 +207,14 @@ class Parser {
     const { type, text, at } = this.#token
     if (type === "number" || type === "string") {
       this.#next++
-      const node = this.#made({
+      const node = this.#counted({
         type: "value",
         value: type === "number" ? Number(text) : unquoted(text, at),
         whole: !/^\d+(\.|e)/i.test(text),
         at,
       })
       return type === "string" && /^r?b/i.test(text)
-        ? this.#made({ type: "call", name: "bytes", on: undefined, taken: [node], at })
+        ? this.#counted({ type: "call", name: "bytes", on: undefined, args: [node], at })
         : node
     }
     if (this.#take("(")) {
@@ -222,13 +222,13 @@ class Parser {
       this.#expect(")")
       return node
     }
-    if (this.#take("[")) return this.#made({ type: "list", items: this.#list("]"), at })
-    if (this.#take("{")) return this.#made({ type: "map", entries: this.#entries(), at })
+    if (this.#take("[")) return this.#counted({ type: "list", items: this.#list("]"), at })
+    if (this.#take("{")) return this.#counted({ type: "map", entries: this.#entries(), at })
     const name = this.#name()
     if (Object.hasOwn(words, name))
-      return this.#made({ type: "value", value: words[name as keyof typeof words], whole: false, at })
-    return this.#made(
-      this.#take("(") ? { type: "call", name, on: undefined, taken: this.#list(")"), at } : { type: "name", name, at },
+      return this.#counted({ type: "value", value: words[name as keyof typeof words], whole: false, at })
+    return this.#counted(
+      this.#take("(") ? { type: "call", name, on: undefined, args: this.#list(")"), at } : { type: "name", name, at },
     )
   }
 
@@ -238,7 +238,7 @@ class Parser {
       if (items.length > 0) this.#expect(",")
       if (items.length > 0 && end === "]" && this.#take(end)) break
       const { at } = this.#token
-      items.push(this.#take("?") ? this.#made({ type: "optional", of: this.#expression(), at }) : this.#expression())
+      items.push(this.#take("?") ? this.#counted({ type: "optional", of: this.#expression(), at }) : this.#expression())
     }
     return items
   }
@@ -284,9 +284,9 @@ function unquoted(text: string, at: number): string {
     /\\(?:(u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2})|(.))/g,
     (whole, code: string | undefined, letter: string) => {
       if (code !== undefined) return String.fromCharCode(Number.parseInt(code.slice(1), 16))
-      const meant = escapes[letter]
-      if (meant === undefined) throw new ExpressionError(`${whole} stands for nothing`, at)
-      return meant
+      const unescaped = escapes[letter]
+      if (unescaped === undefined) throw new ExpressionError(`${whole} stands for nothing`, at)
+      return unescaped
     },
   )
 }

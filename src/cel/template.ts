@@ -5,14 +5,14 @@ import { ExpressionError } from "./syntax.ts"
 /** A string with embedded expressions: "{{ victim }} went silent". */
 export interface Template<S> {
   /** Renders the template with the current values. An expression that fails is shown as "…". */
-  text(stage: S, variables: (name: string) => Json | undefined, fuel?: number): string
+  text(state: S, variables: (name: string) => Json | undefined, fuel?: number): string
   /** The vocabulary variables and functions that it uses. */
   readonly uses: ReadonlySet<string>
 }
 
 /** Compiles a template, or returns the first expression error with its offset in `text`. */
 export function template<S>(text: string, vocabulary: Vocabulary<S>): Template<S> | ExpressionError {
-  const parts: ((stage: S, variables: (name: string) => Json | undefined, fuel: number) => string)[] = []
+  const parts: ((state: S, variables: (name: string) => Json | undefined, fuel: number) => string)[] = []
   const uses = new Set<string>()
   let from = 0
   for (const found of text.matchAll(/\{\{(.*?)\}\}/gs)) {
@@ -23,8 +23,8 @@ export function template<S>(text: string, vocabulary: Vocabulary<S>): Template<S
     for (const name of expression.uses) uses.add(name)
     parts.push(
       () => words,
-      (stage, variables, fuel) => {
-        const result = expression.run(stage, variables, fuel)
+      (state, variables, fuel) => {
+        const result = expression.run(state, variables, fuel)
         return "value" in result ? expression.text(result.value) : "…"
       },
     )
@@ -33,7 +33,7 @@ export function template<S>(text: string, vocabulary: Vocabulary<S>): Template<S
   const rest = text.slice(from)
   return {
     uses,
-    text: (stage, variables, fuel = fuelMax) =>
-      parts.map((part) => part(stage, variables, fuel / (parts.length / 2))).join("") + rest,
+    text: (state, variables, fuel = fuelMax) =>
+      parts.map((part) => part(state, variables, fuel / (parts.length / 2))).join("") + rest,
   }
 }

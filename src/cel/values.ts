@@ -47,7 +47,7 @@ export type Special = { readonly [K in keyof Specials]: SpecialOf<K> }[keyof Spe
 /** A semantic version (https://semver.org). `prerelease` holds the pre-release identifiers. */
 export interface Version {
   readonly numbers: readonly [major: bigint, minor: bigint, patch: bigint]
-  readonly early: readonly string[]
+  readonly prerelease: readonly string[]
 }
 
 export interface Url {

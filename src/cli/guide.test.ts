@@ -22,12 +22,12 @@ const lines = examples
   .flatMap(({ language, text }) =>
     language === "console" ? [...text.matchAll(/^(?:npx orrery|npm run orrery --) ([^#\n]+)/gm)] : [],
   )
-  .map(([, words = ""]) =>
-    words
+  .map(([, args = ""]) =>
+    args
       .trim()
       .split(/\s+/)
-      .map((word) =>
-        /\.yaml$|^lessons\//.test(word) ? join(folder, word.replace("lessons/", "")) : word === "20" ? "1" : word,
+      .map((arg) =>
+        /\.yaml$|^lessons\//.test(arg) ? join(folder, arg.replace("lessons/", "")) : arg === "20" ? "1" : arg,
       ),
   )
 
@@ -36,11 +36,11 @@ afterEach(() => void vi.restoreAllMocks())
 
 it("the guide's scenario fails without action and passes with its solution, and a new lesson passes its check", async () => {
   const codes: (readonly [string, number])[] = []
-  for (const [command = "", ...words] of lines)
+  for (const [command = "", ...args] of lines)
     codes.push([
-      `${command} ${words[0]}`,
+      `${command} ${args[0]}`,
       await (command === "lesson" ? lessonCommand : scenarioCommand).run(
-        words[0] === "check" ? [...words, "--seeds", "1"] : words,
+        args[0] === "check" ? [...args, "--seeds", "1"] : args,
       ),
     ])
   expect(codes).toEqual([

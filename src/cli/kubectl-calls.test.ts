@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { serve } from "../serve/serve.ts"
 import { readTopology } from "../cluster/topology.ts"
 import { expectKnownFailures } from "../testing/known-failures.ts"
-import { masked, readCalls, type Answer, type Call } from "../testing/kubectl-calls.ts"
+import { masked, readCalls, type CallResult, type Call } from "../testing/kubectl-calls.ts"
 import { runKubectl } from "./kubectl/run.ts"
 
 const differingFile = new URL("kubectl-calls-differing.txt", import.meta.url)
@@ -51,7 +51,7 @@ class Side {
     mkdirSync(home)
     for (const [path, text] of Object.entries(files)) {
       mkdirSync(dirname(join(this.#folder, path)), { recursive: true })
-      writeFileSync(join(this.#folder, path), this.#own(text))
+      writeFileSync(join(this.#folder, path), this.#substitute(text))
     }
     // Each side gets a copy that it may change, outside the default location.
     writeFileSync(join(home, "config"), kubeconfig)
@@ -67,42 +67,42 @@ class Side {
   }
 
   /** Calls Orrery's kubectl. */
-  async orrery({ words, stdin }: Pick<Call, "words" | "stdin">): Promise<Answer> {
-    const said = { stdout: "", stderr: "" }
+  async orrery({ args, stdin }: Pick<Call, "args" | "stdin">): Promise<CallResult> {
+    const output = { stdout: "", stderr: "" }
     const exit = await runKubectl(
-      words.map((word) => this.#own(word)),
+      args.map((word) => this.#substitute(word)),
       {
-        out: (text) => void (said.stdout += text),
-        complain: (text) => void (said.stderr += text),
+        out: (text) => void (output.stdout += text),
+        err: (text) => void (output.stderr += text),
         stdin: () => Promise.resolve(stdin),
         variables: this.#variables,
         folder: this.#folder,
       },
     )
-    return this.#masked({ ...said, exit })
+    return this.#masked({ ...output, exit })
   }
 
   /** Calls the real kubectl. */
-  async real(program: string, { words, stdin }: Pick<Call, "words" | "stdin">): Promise<Answer> {
+  async real(program: string, { args, stdin }: Pick<Call, "args" | "stdin">): Promise<CallResult> {
     const child = spawn(
       program,
-      words.map((word) => this.#own(word)),
+      args.map((word) => this.#substitute(word)),
       { cwd: this.#folder, env: this.#variables, timeout: 90_000 },
     )
-    const said = { stdout: "", stderr: "" }
+    const output = { stdout: "", stderr: "" }
     for (const stream of ["stdout", "stderr"] as const)
-      child[stream].setEncoding("utf8").on("data", (text: string) => void (said[stream] += text))
+      child[stream].setEncoding("utf8").on("data", (text: string) => void (output[stream] += text))
     // A process that exits without reading stdin closes the pipe.
     child.stdin.on("error", () => {}).end(stdin)
     const exit = await new Promise<number | null>((resolve) => child.on("close", resolve))
-    return this.#masked({ ...said, exit })
+    return this.#masked({ ...output, exit })
   }
 
-  #own(text: string): string {
+  #substitute(text: string): string {
     return text.replaceAll("@ns", this.#names["ns"] ?? "").replaceAll("@node", this.#names["node"] ?? "")
   }
 
-  #masked({ stdout, stderr, exit }: Answer): Answer {
+  #masked({ stdout, stderr, exit }: CallResult): CallResult {
     return { stdout: masked(stdout, this.#names), stderr: masked(stderr, this.#names), exit }
   }
 }
@@ -141,20 +141,20 @@ describe("the real kubectl 1.36 and orrery kubectl against one server", () => {
     const text = readFileSync(kubeconfig ?? "", "utf8")
     const [real, ours] = [new Side(root, "1", text), new Side(root, "2", text)]
     for (const side of [real, ours]) {
-      expect(await side.orrery({ words: ["create", "ns", "@ns"], stdin: "" })).toMatchObject({ stderr: "", exit: 0 })
+      expect(await side.orrery({ args: ["create", "ns", "@ns"], stdin: "" })).toMatchObject({ stderr: "", exit: 0 })
       expect(
-        await side.real(program, { words: ["config", "set-context", "--current", "--namespace=@ns"], stdin: "" }),
+        await side.real(program, { args: ["config", "set-context", "--current", "--namespace=@ns"], stdin: "" }),
       ).toMatchObject({ exit: 0 })
     }
     const wrong: string[] = []
     for (const call of calls) {
-      const [wanted, got] = await Promise.all([real.real(program, call), ours.orrery(call)])
-      if (JSON.stringify(wanted) === JSON.stringify(got)) continue
-      if (call.id === unorderedCall && wanted.exit === got.exit) continue
+      const [expected, got] = await Promise.all([real.real(program, call), ours.orrery(call)])
+      if (JSON.stringify(expected) === JSON.stringify(got)) continue
+      if (call.id === unorderedCall && expected.exit === got.exit) continue
       wrong.push(call.id)
       if (shown && call.id.match(shown))
         console.log(
-          `## ${call.id}\n${got.stdout}ERR ${got.stderr}exit ${got.exit}\n---- the real one\n${wanted.stdout}ERR ${wanted.stderr}exit ${wanted.exit}`,
+          `## ${call.id}\n${got.stdout}ERR ${got.stderr}exit ${got.exit}\n---- the real one\n${expected.stdout}ERR ${expected.stderr}exit ${expected.exit}`,
         )
     }
     console.log(`${calls.length - wrong.length} of ${calls.length} calls agree`)

@@ -1,5 +1,5 @@
 import { documentAt } from "../base/yaml-split.ts"
-import { placesIn } from "../api/yaml-places.ts"
+import { positionsIn } from "../api/yaml-places.ts"
 import { checkText } from "../bridge/worker/check-manifest.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
 
@@ -11,7 +11,7 @@ export function manifestProblems(file: string, text: string): readonly string[] 
   const invalid = syntax && (copyingMistake(text) ?? syntax)
   if (invalid) return [`${file}:${invalid.line}:${invalid.column}: ${invalid.message}`]
   return documents.flatMap(({ line: first, problems }) => {
-    const placeOf = placesIn(documentAt(text, first))
+    const placeOf = positionsIn(documentAt(text, first))
     return problems.flatMap(({ severity, path, message }) => {
       const { line, column } = placeOf(path)
       return severity === "error"

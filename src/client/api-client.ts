@@ -11,7 +11,7 @@ import type { ClientTls } from "../net/tls.ts"
 import { denialIn, type RequestFailure } from "./failures.ts"
 
 /** The identity and rate limit for API requests. Each controller has its own, and shares its process's connection. */
-export interface Asker {
+export interface Requester {
   /** The User-Agent, which also names the field manager. Defaults to `name`. */
   readonly program?: string
   readonly name: string
@@ -24,7 +24,7 @@ export interface Asker {
 }
 
 /** Creates a requester. It is frozen so that actor states can share it. */
-export const asker = (fields: Asker): Asker =>
+export const requester = (fields: Requester): Requester =>
   deepFreeze({ ...fields, user: { ...fields.user, groups: [...fields.user.groups] } })
 
 /** A process's API server client, stored as plain data in its state. */
@@ -43,22 +43,22 @@ export interface ApiClient {
   /** The open connection, or empty. */
   connection: string
   /** The open connections to other servers, by `RequestOptions.server`. */
-  elsewhere?: Table<string, string>
+  otherConnections?: Table<string, string>
   nextWaiting: number
   /** Each requester's token bucket: its tokens at a given time. Negative if tokens are reserved in advance. */
   readonly budgets: Table<string, readonly [tokens: number, at: Micros]>
   /** Requests waiting for a rate-limit token or a Retry-After delay. */
-  readonly waiting: Table<number, { readonly errand: Errand; readonly cause: EventId }>
+  readonly waiting: Table<number, { readonly pending: PendingRequest; readonly cause: EventId }>
 }
 
 export interface Identity extends Credentials {
   /** The user name in the component's requesters, which the kubeconfig's user replaces. */
-  readonly standsFor: string
+  readonly replaces: string
 }
 
 /** A client that connects and authenticates as its kubeconfig says, if it has read one. */
 export const withCredentials = (client: ApiClient, credentials: Credentials | undefined, { name }: User): ApiClient =>
-  credentials ? { ...client, identity: Object.freeze({ ...credentials, standsFor: name }) } : client
+  credentials ? { ...client, identity: Object.freeze({ ...credentials, replaces: name }) } : client
 
 /** From now on the client authenticates with this certificate, on a new connection. */
 export function switchToCertificate(context: Context, net: Sockets, client: ApiClient, certificate: string): void {
@@ -73,15 +73,15 @@ export function switchToCertificate(context: Context, net: Sockets, client: ApiC
   client.connection = ""
 }
 
-const userOf = ({ identity }: ApiClient, { user }: Asker): User =>
-  identity?.standsFor === user.name ? identity.user : user
+const userOf = ({ identity }: ApiClient, { user }: Requester): User =>
+  identity?.replaces === user.name ? identity.user : user
 
 const bearerOf = ({ identity }: ApiClient): { readonly authorization?: string } | undefined =>
   identity?.token === undefined ? undefined : { authorization: `Bearer ${identity.token}` }
 
 /** A request in flight, with everything needed to retry it. */
-interface Errand {
-  readonly asker: Asker
+interface PendingRequest {
+  readonly asker: Requester
   readonly request: HttpRequest
   readonly tag: unknown
   readonly timeout: Micros
@@ -92,7 +92,7 @@ interface Errand {
   readonly server?: string
 }
 
-export interface Ask {
+export interface RequestOptions {
   readonly method: HttpRequest["method"]
   readonly path: string
   readonly body?: Json
@@ -103,7 +103,7 @@ export interface Ask {
 }
 
 /** A response, watch events, the end of a watch, or a network failure. The tag identifies the request. */
-export type Heard =
+export type ApiReply =
   | { readonly type: "answer"; readonly tag: unknown; readonly response: HttpResponse }
   | { readonly type: "events"; readonly tag: unknown; readonly items: readonly unknown[] }
   | { readonly type: "ended"; readonly tag: unknown }
@@ -132,30 +132,30 @@ export const apiClient = (servers: readonly string[], limited = true, source?: s
 })
 
 /** Sends a request as soon as the requester's rate limit allows. The reply carries `tag`. */
-export function ask(
+export function sendRequest(
   context: Context,
   net: Sockets,
   client: ApiClient,
-  asker: Asker,
-  { method, path, body, contentType, timeout, server }: Ask,
+  requester: Requester,
+  { method, path, body, contentType, timeout, server }: RequestOptions,
   tag: unknown,
 ): void {
   const headers = {
     accept: "application/json",
-    "user-agent": asker.program ?? asker.name,
+    "user-agent": requester.program ?? requester.name,
     ...bearerOf(client),
-    ...authorizationOf(asker),
+    ...authorizationOf(requester),
     ...(body === undefined ? {} : { "content-type": contentType ?? "application/json" }),
   }
   const request: HttpRequest = deepFreeze({
     method,
     path,
     headers,
-    user: userOf(client, asker),
+    user: userOf(client, requester),
     ...(body === undefined ? {} : { body }),
   })
-  spend(context, net, client, {
-    asker,
+  throttle(context, net, client, {
+    asker: requester,
     request,
     tag,
     timeout: timeout ?? timeoutDefault,
@@ -166,7 +166,7 @@ export function ask(
   })
 }
 
-const authorizationOf = ({ token }: Asker): HttpRequest["headers"] =>
+const authorizationOf = ({ token }: Requester): HttpRequest["headers"] =>
   token === undefined ? {} : { authorization: `Bearer ${token}` }
 
 function dialServer(context: Context, net: Sockets, client: ApiClient, server: string, tls?: ClientTls): string {
@@ -186,10 +186,10 @@ function connectionTo(context: Context, net: Sockets, client: ApiClient, server:
     )
     return client.connection
   }
-  const open = (client.elsewhere ??= new Table()).get(server)
+  const open = (client.otherConnections ??= new Table()).get(server)
   if (open !== undefined && net.connections.has(open)) return open
   const connection = dialServer(context, net, client, server)
-  client.elsewhere.set(server, connection)
+  client.otherConnections.set(server, connection)
   return connection
 }
 
@@ -198,7 +198,7 @@ export function watch(
   context: Context,
   net: Sockets,
   client: ApiClient,
-  asker: Asker,
+  requester: Requester,
   path: string,
   tag: unknown,
   headers?: HttpRequest["headers"],
@@ -209,14 +209,14 @@ export function watch(
     headers: {
       ...headers,
       accept: "application/json",
-      "user-agent": asker.program ?? asker.name,
+      "user-agent": requester.program ?? requester.name,
       ...bearerOf(client),
-      ...authorizationOf(asker),
+      ...authorizationOf(requester),
     },
-    user: userOf(client, asker),
+    user: userOf(client, requester),
   })
-  spend(context, net, client, {
-    asker,
+  throttle(context, net, client, {
+    asker: requester,
     request,
     tag,
     timeout: timeoutDefault,
@@ -227,51 +227,56 @@ export function watch(
 }
 
 /** Cancels the watches whose tag matches. They produce no further replies. */
-export function unwatch(context: Context, net: Sockets, client: ApiClient, isMeant: (tag: unknown) => boolean): void {
-  for (const [number, { errand }] of client.waiting.clone().entries())
-    if (isMeant(errand.tag)) client.waiting.delete(number)
-  cancelWhere(context, net, (tag) => isErrand(tag) && isMeant(tag.tag))
+export function unwatch(context: Context, net: Sockets, client: ApiClient, matches: (tag: unknown) => boolean): void {
+  for (const [number, { pending }] of client.waiting.clone().entries())
+    if (matches(pending.tag)) client.waiting.delete(number)
+  cancelWhere(context, net, (tag) => isPendingRequest(tag) && matches(tag.tag))
 }
 
 /**
  * Handles a client timer or network event, and returns undefined for any other. `replies` belong to this client's
  * requests. `others` are the remaining deliveries, such as incoming requests.
  */
-export function hear(
+export function receiveReplies(
   context: Context,
   net: Sockets,
   client: ApiClient,
   body: Body,
-): { readonly heard: readonly Heard[]; readonly others: readonly Delivery[] } | undefined {
+): { readonly replies: readonly ApiReply[]; readonly others: readonly Delivery[] } | undefined {
   if (body.type === "client/send") {
     sendWaiting(context, net, client, (body as ClientTimer).waiting)
-    return { heard: [], others: [] }
+    return { replies: [], others: [] }
   }
   const deliveries = receive(context, net, body)
   if (!deliveries) return undefined
-  const heard: Heard[] = []
+  const replies: ApiReply[] = []
   const others: Delivery[] = []
   for (const delivery of deliveries) {
     if (delivery.type === "broken" && delivery.connection === client.connection) client.connection = ""
-    else if ("tag" in delivery && isErrand(delivery.tag))
-      heard.push(...heardOf(context, client, delivery, delivery.tag))
+    else if ("tag" in delivery && isPendingRequest(delivery.tag))
+      replies.push(...repliesOf(context, client, delivery, delivery.tag))
     else others.push(delivery)
   }
-  return { heard, others }
+  return { replies, others }
 }
 
-const isErrand = (tag: unknown): tag is Errand => typeof tag === "object" && tag !== null && "asker" in tag
+const isPendingRequest = (tag: unknown): tag is PendingRequest =>
+  typeof tag === "object" && tag !== null && "asker" in tag
 
-function heardOf(context: Context, client: ApiClient, delivery: Reply, errand: Errand): Heard[] {
-  const { tag } = errand
-  if (client.identity && errand.server === undefined) noteOutcome(client, delivery, errand)
+function repliesOf(context: Context, client: ApiClient, delivery: Reply, pending: PendingRequest): ApiReply[] {
+  const { tag } = pending
+  if (client.identity && pending.server === undefined) noteOutcome(client, delivery, pending)
   switch (delivery.type) {
     case "response": {
       const response = delivery.payload as HttpResponse
-      const patience = response.headers["retry-after"]
-      if (patience === undefined || errand.attempt >= attemptsMax || (response.status !== 429 && response.status < 500))
+      const retryAfter = response.headers["retry-after"]
+      if (
+        retryAfter === undefined ||
+        pending.attempt >= attemptsMax ||
+        (response.status !== 429 && response.status < 500)
+      )
         return [{ type: "answer", tag, response }]
-      wait(context, client, { ...errand, attempt: errand.attempt + 1, paid: false }, seconds(Number(patience)))
+      wait(context, client, { ...pending, attempt: pending.attempt + 1, paid: false }, seconds(Number(retryAfter)))
       return []
     }
     case "chunk":
@@ -283,27 +288,31 @@ function heardOf(context: Context, client: ApiClient, delivery: Reply, errand: E
   }
 }
 
-function noteOutcome(client: ApiClient, delivery: Reply, { asker: { name }, request: { method, path } }: Errand): void {
+function noteOutcome(
+  client: ApiClient,
+  delivery: Reply,
+  { asker: { name }, request: { method, path } }: PendingRequest,
+): void {
   if (delivery.type === "failed")
     client.failure = Object.freeze({
-      asker: name,
+      requester: name,
       method,
       message: delivery.error.message,
       url: `${client.identity?.url}${path}`,
     })
   if (delivery.type !== "response") return
   const message = denialIn(delivery.payload as HttpResponse)
-  client.failure = message === undefined ? undefined : Object.freeze({ asker: name, method, message })
+  client.failure = message === undefined ? undefined : Object.freeze({ requester: name, method, message })
 }
 
-function spend(context: Context, net: Sockets, client: ApiClient, errand: Errand): void {
-  const delay = reserve(client, errand.asker, context.now)
-  if (delay === 0) send(context, net, client, errand)
-  else wait(context, client, { ...errand, paid: true }, delay)
+function throttle(context: Context, net: Sockets, client: ApiClient, pending: PendingRequest): void {
+  const delay = reserve(client, pending.asker, context.now)
+  if (delay === 0) send(context, net, client, pending)
+  else wait(context, client, { ...pending, paid: true }, delay)
 }
 
 /** Reserves a token from the requester's bucket, and returns the wait until it is available. */
-function reserve(client: ApiClient, { name, qps, burst }: Asker, now: Micros): Micros {
+function reserve(client: ApiClient, { name, qps, burst }: Requester, now: Micros): Micros {
   if (!client.limited || qps === Infinity) return 0 as Micros
   const [tokens, at] = client.budgets.get(name) ?? [burst, now]
   const left = Math.min(burst, tokens + ((now - at) * qps) / 1_000_000) - 1
@@ -311,9 +320,9 @@ function reserve(client: ApiClient, { name, qps, burst }: Asker, now: Micros): M
   return (left >= 0 ? 0 : Math.ceil((-left * 1_000_000) / qps)) as Micros
 }
 
-function wait(context: Context, client: ApiClient, errand: Errand, delay: Micros): void {
+function wait(context: Context, client: ApiClient, pending: PendingRequest, delay: Micros): void {
   const number = client.nextWaiting++
-  client.waiting.set(number, { errand, cause: context.cause })
+  client.waiting.set(number, { pending, cause: context.cause })
   const timer: ClientTimer = { type: "client/send", waiting: number }
   context.timer(`client/${number}`, (context.now + Math.max(1, delay)) as Micros, timer)
 }
@@ -321,13 +330,13 @@ function wait(context: Context, client: ApiClient, errand: Errand, delay: Micros
 function sendWaiting(context: Context, net: Sockets, client: ApiClient, number: number): void {
   const waiting = client.waiting.get(number)
   if (!waiting) return
-  const { errand, cause } = waiting
+  const { pending, cause } = waiting
   client.waiting.delete(number)
   // Attribute the request to its original cause or the response being retried, not to the timer.
-  context.onBehalf(cause, () => (errand.paid ? send : spend)(context, net, client, errand))
+  context.onBehalf(cause, () => (pending.paid ? send : throttle)(context, net, client, pending))
 }
 
-function send(context: Context, net: Sockets, client: ApiClient, errand: Errand): void {
-  const begin = errand.streaming ? stream : call
-  begin(context, net, connectionTo(context, net, client, errand.server), errand.request, errand, errand.timeout)
+function send(context: Context, net: Sockets, client: ApiClient, pending: PendingRequest): void {
+  const begin = pending.streaming ? stream : call
+  begin(context, net, connectionTo(context, net, client, pending.server), pending.request, pending, pending.timeout)
 }

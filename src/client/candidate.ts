@@ -2,18 +2,25 @@ import { unreachable } from "../base/assert.ts"
 import type { Json } from "../base/json.ts"
 import { noSockets, type Sockets } from "../net/sockets.ts"
 import type { Body, Context, Program } from "../sim/types.ts"
-import { apiClient, hear, withCredentials, type ApiClient, type Asker, type Heard } from "./api-client.ts"
+import {
+  apiClient,
+  receiveReplies,
+  withCredentials,
+  type ApiClient,
+  type Requester,
+  type ApiReply,
+} from "./api-client.ts"
 import { record, recorder, type Recorder } from "./event-recorder.ts"
 import {
   campaign,
   election,
-  electionTurn,
-  hearElection,
+  onElectionTimer,
+  onElectionReply,
   isElectionBody,
   isElectionTag,
   release,
   type Election,
-  type Verdict,
+  type ElectionOutcome,
 } from "./leader-election.ts"
 import type { Credentials } from "../config/kubeconfig.ts"
 import type { ElectionSettings } from "../config/leader-election.ts"
@@ -43,18 +50,18 @@ export interface Candidate<C extends CandidateConfig = CandidateConfig> {
 }
 
 /** The callbacks that run while a component is the leader. */
-export interface Duties<S extends Candidate = Candidate> {
+export interface LeaderCallbacks<S extends Candidate = Candidate> {
   /** Adds the leader's state to the elected candidate, and starts its work. */
   begin(elected: Candidate, context: Context): void
   onTimer(state: S, context: Context, body: Body): void
-  onHeard(state: S, context: Context, heard: Heard): void
+  onReply(state: S, context: Context, reply: ApiReply): void
 }
 
 interface Component {
   readonly name: string
   /** The source of its Events. Defaults to `name`. */
   readonly source?: string
-  readonly asker: Asker
+  readonly requester: Requester
   /** Whether it releases its Lease on SIGTERM. */
   readonly graceful?: boolean
 }
@@ -64,41 +71,42 @@ interface Component {
  * exits when it loses the Lease, and relies on its supervisor to restart it.
  */
 export function candidate<S extends Candidate>(
-  { name, source = name, asker, graceful = false }: Component,
-  duties: Duties<S>,
+  { name, source = name, requester, graceful = false }: Component,
+  callbacks: LeaderCallbacks<S>,
 ): Program<Candidate> {
   return {
     name,
     graceful,
     start(context, config) {
-      const state = newCandidate(context, name, recorder(source, "", asker), asker, config)
+      const state = newCandidate(context, name, recorder(source, "", requester), requester, config)
       state.leads = state.config.leaderElect === false || !state.election.settings.enabled
-      if (state.leads) duties.begin(state, context)
+      if (state.leads) callbacks.begin(state, context)
       else campaign(context, state.net, state.client, state.election)
       return state
     },
     handle(state, body, context) {
       const { net, client, election: self } = state
-      const judged = (verdict: Verdict): void => onVerdict(state, context, verdict, () => duties.begin(state, context))
-      if (body.type === "signal/term") return judged(release(context, net, client, self))
-      const said = hear(context, net, client, body)
-      if (!said && isElectionBody(body)) return judged(electionTurn(context, net, client, self, body))
-      if (!said) return state.leads ? duties.onTimer(state as S, context, body) : undefined
-      for (const heard of said.heard) {
-        if (isElectionTag(heard.tag)) judged(hearElection(context, net, client, self, heard))
-        else if (state.leads) duties.onHeard(state as S, context, heard)
+      const handleOutcome = (outcome: ElectionOutcome): void =>
+        onOutcome(state, context, outcome, () => callbacks.begin(state, context))
+      if (body.type === "signal/term") return handleOutcome(release(context, net, client, self))
+      const received = receiveReplies(context, net, client, body)
+      if (!received && isElectionBody(body)) return handleOutcome(onElectionTimer(context, net, client, self, body))
+      if (!received) return state.leads ? callbacks.onTimer(state as S, context, body) : undefined
+      for (const reply of received.replies) {
+        if (isElectionTag(reply.tag)) handleOutcome(onElectionReply(context, net, client, self, reply))
+        else if (state.leads) callbacks.onReply(state as S, context, reply)
       }
     },
   }
 }
 
-function newCandidate(context: Context, name: string, events: Recorder, { user }: Asker, given: Json): Candidate {
+function newCandidate(context: Context, name: string, events: Recorder, { user }: Requester, given: Json): Candidate {
   const config = given as unknown as CandidateConfig
   const identity = `${context.hostName}_${context
     .draw("identity", 2 ** 32)
     .toString(16)
     .padStart(8, "0")}`
-  const electing: Asker = { name: "leader-election", program: name, user, qps: Infinity, burst: 1 }
+  const electing: Requester = { name: "leader-election", program: name, user, qps: Infinity, burst: 1 }
   return {
     config,
     net: noSockets(),
@@ -109,8 +117,8 @@ function newCandidate(context: Context, name: string, events: Recorder, { user }
   }
 }
 
-function onVerdict(state: Candidate, context: Context, verdict: Verdict, begin: () => void): void {
-  switch (verdict) {
+function onOutcome(state: Candidate, context: Context, outcome: ElectionOutcome, begin: () => void): void {
+  switch (outcome) {
     case "none":
       return
     case "released":
@@ -133,6 +141,6 @@ function onVerdict(state: Candidate, context: Context, verdict: Verdict, begin: 
       return begin()
     }
     default:
-      return unreachable(verdict)
+      return unreachable(outcome)
   }
 }

@@ -1,6 +1,6 @@
 import { minutes, type Micros } from "../base/time.ts"
 import type { ObjectMeta } from "../api/meta.ts"
-import { emptyRecent, keep, recall, type Recent } from "./recent.ts"
+import { emptyLruCache, lruSet, lruGet, type LruCache } from "./recent.ts"
 
 /** A reference to the object that an Event concerns. */
 export interface Involved {
@@ -31,11 +31,11 @@ export interface EventDraft {
 
 /** A recorder's caches for deduplicating, aggregating and rate-limiting Events. */
 export interface Correlation {
-  readonly known: Recent<Observed>
+  readonly known: LruCache<Observed>
   /** Per object and reason: the recent distinct messages, and the time of the last one. */
-  readonly similar: Recent<{ readonly last: Micros; readonly messages: readonly string[] }>
+  readonly similar: LruCache<{ readonly last: Micros; readonly messages: readonly string[] }>
   /** Per object and event type: the spam filter's tokens at a given time. */
-  readonly spam: Recent<readonly [tokens: number, at: Micros]>
+  readonly spam: LruCache<readonly [tokens: number, at: Micros]>
 }
 
 /**
@@ -57,12 +57,12 @@ const similarWithin = minutes(10)
 const spamBurst = 25
 const spamRefill = minutes(5)
 /** The size of each of client-go's caches. */
-const remembered = 4_096
+const cacheSize = 4_096
 
 export const emptyCorrelation = (): Correlation => ({
-  known: emptyRecent(remembered),
-  similar: emptyRecent(remembered),
-  spam: emptyRecent(remembered),
+  known: emptyLruCache(cacheSize),
+  similar: emptyLruCache(cacheSize),
+  spam: emptyLruCache(cacheSize),
 })
 
 /**
@@ -84,27 +84,27 @@ export function correlate(
   const combined = isCombined(similar, reason, given.message, now)
   const draft = combined ? { ...given, message: `(combined from similar events): ${given.message}` } : given
   const key = combined ? reason : [reason, fieldPath, given.message].join("/")
-  const before = recall(known, key)
+  const before = lruGet(known, key)
   const observed = Object.freeze(
     before ? { ...before, count: before.count + 1 } : { name: name(), count: 1, first: at },
   )
-  keep(known, key, observed)
+  lruSet(known, key, observed)
   return isSpam(spam, `${about}/${given.type}`, now) ? undefined : { draft, observed }
 }
 
 function isCombined(similar: Correlation["similar"], key: string, message: string, now: Micros): boolean {
-  const had = recall(similar, key)
-  const before = had && now - had.last <= similarWithin ? had.messages : []
+  const cached = lruGet(similar, key)
+  const before = cached && now - cached.last <= similarWithin ? cached.messages : []
   const messages = before.includes(message) ? before : [...before, message]
   const many = messages.length >= similarMax
   // Upstream drops an arbitrary message; we drop the oldest.
-  keep(similar, key, Object.freeze({ last: now, messages: Object.freeze(many ? messages.slice(1) : messages) }))
+  lruSet(similar, key, Object.freeze({ last: now, messages: Object.freeze(many ? messages.slice(1) : messages) }))
   return many
 }
 
 function isSpam(spam: Correlation["spam"], key: string, now: Micros): boolean {
-  const [tokens, at] = recall(spam, key) ?? [spamBurst, now]
-  const there = Math.min(spamBurst, tokens + (now - at) / spamRefill)
-  keep(spam, key, Object.freeze([there < 1 ? there : there - 1, now] as const))
-  return there < 1
+  const [tokens, at] = lruGet(spam, key) ?? [spamBurst, now]
+  const available = Math.min(spamBurst, tokens + (now - at) / spamRefill)
+  lruSet(spam, key, Object.freeze([available < 1 ? available : available - 1, now] as const))
+  return available < 1
 }

@@ -5,7 +5,7 @@ import { formatTime, instantAt, type Instant } from "../base/instant.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import type { Sockets } from "../net/sockets.ts"
 import type { Body, Context } from "../sim/types.ts"
-import { ask, type ApiClient, type Asker, type Heard } from "./api-client.ts"
+import { sendRequest, type ApiClient, type Requester, type ApiReply } from "./api-client.ts"
 import { correlate, emptyCorrelation, type Correlated, type Correlation, type EventDraft } from "./event-correlation.ts"
 import { eventName } from "./event-name.ts"
 
@@ -16,7 +16,7 @@ import { eventName } from "./event-name.ts"
 export interface Recorder {
   readonly component: string
   readonly host: string
-  readonly asker: Asker
+  readonly requester: Requester
   readonly correlation: Correlation
   /** Queued events, by sequence number. */
   readonly waiting: Table<number, Waiting>
@@ -42,10 +42,10 @@ const waitingMax = 1_000
 const triesMax = 12
 const retryAfter = seconds(10)
 
-export const recorder = (component: string, host: string, asker: Asker): Recorder => ({
+export const recorder = (component: string, host: string, requester: Requester): Recorder => ({
   component,
   host,
-  asker,
+  requester,
   correlation: emptyCorrelation(),
   waiting: new Table(),
   next: 1,
@@ -61,15 +61,21 @@ export function record(context: Context, net: Sockets, client: ApiClient, self: 
   if (self.waiting.size >= waitingMax) return
   const at = formatTime(instantAt(context.epochMicros as Instant, context.now))
   self.waiting.set(self.next++, deepFreeze({ draft, at }))
-  tellNext(context, net, client, self)
+  sendNext(context, net, client, self)
 }
 
 /** Handles the reply to a write. An Event that has expired is recreated, and one that the server rejects is dropped. */
-export function hearRecorder(context: Context, net: Sockets, client: ApiClient, self: Recorder, heard: Heard): void {
+export function onRecorderReply(
+  context: Context,
+  net: Sockets,
+  client: ApiClient,
+  self: Recorder,
+  reply: ApiReply,
+): void {
   const { sending } = self
   if (!sending) return
-  if (heard.type === "answer") {
-    if (heard.response.status === 404 && sending.observed.count > 1) return create(context, net, client, self)
+  if (reply.type === "answer") {
+    if (reply.response.status === 404 && sending.observed.count > 1) return create(context, net, client, self)
   } else if (sending.tries < triesMax) {
     self.sending = Object.freeze({ ...sending, tries: sending.tries + 1 })
     // The first delay is random, so that clients of the same failed server do not all retry at once.
@@ -78,15 +84,15 @@ export function hearRecorder(context: Context, net: Sockets, client: ApiClient, 
     return context.timer(`recorder/${self.component}`, (context.now + wait) as Micros, timer)
   }
   self.sending = undefined
-  tellNext(context, net, client, self)
+  sendNext(context, net, client, self)
 }
 
 /** Retries the current event. */
-export function recorderTurn(context: Context, net: Sockets, client: ApiClient, self: Recorder): void {
-  if (self.sending) tell(context, net, client, self)
+export function onRecorderTimer(context: Context, net: Sockets, client: ApiClient, self: Recorder): void {
+  if (self.sending) sendCurrent(context, net, client, self)
 }
 
-function tellNext(context: Context, net: Sockets, client: ApiClient, self: Recorder): void {
+function sendNext(context: Context, net: Sockets, client: ApiClient, self: Recorder): void {
   while (!self.sending) {
     const first = self.waiting.first()
     if (!first) return
@@ -97,21 +103,21 @@ function tellNext(context: Context, net: Sockets, client: ApiClient, self: Recor
     )
     if (!correlated) continue
     self.sending = deepFreeze({ ...correlated, at, tries: 1 })
-    tell(context, net, client, self)
+    sendCurrent(context, net, client, self)
   }
 }
 
-function tell(context: Context, net: Sockets, client: ApiClient, self: Recorder): void {
+function sendCurrent(context: Context, net: Sockets, client: ApiClient, self: Recorder): void {
   if (!self.sending) return
   const { observed, draft, at } = self.sending
   if (observed.count === 1) return create(context, net, client, self)
   const path = `${pathOf(draft)}/${observed.name}`
   const body = { count: observed.count, lastTimestamp: at, message: draft.message }
-  ask(
+  sendRequest(
     context,
     net,
     client,
-    self.asker,
+    self.requester,
     { method: "PATCH", path, contentType: "application/strategic-merge-patch+json", body },
     tagOf(self),
   )
@@ -137,7 +143,7 @@ function create(context: Context, net: Sockets, client: ApiClient, self: Recorde
     reportingComponent: self.component,
     reportingInstance: self.host,
   }
-  ask(context, net, client, self.asker, { method: "POST", path: pathOf(draft), body: event }, tagOf(self))
+  sendRequest(context, net, client, self.requester, { method: "POST", path: pathOf(draft), body: event }, tagOf(self))
 }
 
 const tagOf = ({ component }: Recorder): RecorderTag => Object.freeze({ recorder: component })

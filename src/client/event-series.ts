@@ -6,7 +6,7 @@ import type { ApiObject } from "../api/meta.ts"
 import type { JsonObject } from "../base/json.ts"
 import type { Sockets } from "../net/sockets.ts"
 import type { Context } from "../sim/types.ts"
-import { ask, type ApiClient, type Asker, type Heard } from "./api-client.ts"
+import { sendRequest, type ApiClient, type Requester, type ApiReply } from "./api-client.ts"
 import { eventName } from "./event-name.ts"
 
 /** An Event to record: its object, the action taken and the reason. */
@@ -28,7 +28,7 @@ export interface SeriesDraft {
 export interface SeriesRecorder {
   readonly controller: string
   readonly instance: string
-  readonly asker: Asker
+  readonly requester: Requester
   readonly known: Table<string, KnownSeries>
 }
 
@@ -38,7 +38,7 @@ interface KnownSeries {
   readonly count: number
   readonly seenAt: Micros
   readonly writtenAt: Micros
-  readonly isMade: boolean
+  readonly isCreated: boolean
 }
 
 interface SeriesTag {
@@ -47,13 +47,13 @@ interface SeriesTag {
 }
 
 const finishedAfter = minutes(6)
-const writtenEach = minutes(30)
+const refreshInterval = minutes(30)
 const knownMax = 1_024
 
-export const seriesRecorder = (controller: string, instance: string, asker: Asker): SeriesRecorder => ({
+export const seriesRecorder = (controller: string, instance: string, requester: Requester): SeriesRecorder => ({
   controller,
   instance,
-  asker,
+  requester,
   known: new Table(),
 })
 
@@ -75,23 +75,23 @@ export function recordSeries(
     return create(context, net, client, self, draft, key, regarding)
   const next = Object.freeze({ ...known, count: known.count + 1, seenAt: context.now })
   self.known.set(key, next)
-  if (known.isMade && (next.count === 2 || context.now - known.writtenAt > writtenEach))
+  if (known.isCreated && (next.count === 2 || context.now - known.writtenAt > refreshInterval))
     patch(context, net, client, self, key, next)
 }
 
 /** Handles the reply to a write. After a failure, the next occurrence creates a new Event. */
-export function hearSeries(
+export function onSeriesReply(
   context: Context,
   net: Sockets,
   client: ApiClient,
   self: SeriesRecorder,
-  heard: Heard,
+  reply: ApiReply,
 ): void {
-  const { key } = heard.tag as SeriesTag
+  const { key } = reply.tag as SeriesTag
   const known = self.known.get(key)
-  if (heard.type !== "answer" || heard.response.status >= 300) return void self.known.delete(key)
-  if (!known || known.isMade) return
-  const next = Object.freeze({ ...known, isMade: true })
+  if (reply.type !== "answer" || reply.response.status >= 300) return void self.known.delete(key)
+  if (!known || known.isCreated) return
+  const next = Object.freeze({ ...known, isCreated: true })
   self.known.set(key, next)
   if (next.count > 1) patch(context, net, client, self, key, next)
 }
@@ -112,11 +112,11 @@ function patch(
       lastObservedTime: formatMicroTime(instantAt(context.epochMicros as Instant, known.seenAt)),
     },
   }
-  ask(
+  sendRequest(
     context,
     net,
     client,
-    self.asker,
+    self.requester,
     { method: "PATCH", path, contentType: "application/strategic-merge-patch+json", body },
     tagOf(self, key),
   )
@@ -164,13 +164,13 @@ function create(
   if (self.known.size >= knownMax) self.known.clear()
   self.known.set(
     key,
-    Object.freeze({ name, namespace, count: 1, seenAt: context.now, writtenAt: context.now, isMade: false }),
+    Object.freeze({ name, namespace, count: 1, seenAt: context.now, writtenAt: context.now, isCreated: false }),
   )
-  ask(
+  sendRequest(
     context,
     net,
     client,
-    self.asker,
+    self.requester,
     { method: "POST", path: `/apis/events.k8s.io/v1/namespaces/${namespace}/events`, body: deepFreeze(body) },
     tagOf(self, key),
   )

@@ -7,7 +7,7 @@ import type { HttpRequest, HttpResponse } from "../net/http.ts"
 
 export interface RequestFailure {
   /** The name of the requester. */
-  readonly asker: string
+  readonly requester: string
   readonly method: HttpRequest["method"]
   /** The network's error, or the server's message. */
   readonly message: string
@@ -28,7 +28,7 @@ export const failureText = ({ method, message, url }: RequestFailure): string =>
 export function failureLine(failure: RequestFailure): string {
   const err = failureText(failure)
   const isRead = failure.method === "GET"
-  if (failure.asker === "leader-election")
+  if (failure.requester === "leader-election")
     return structured("leaderelection.go:452", isRead ? "Error retrieving lease lock" : "Failed to update lease", {
       err,
     })

@@ -22,10 +22,12 @@ const rules = {
 export type Indexed = Table<string, ApiObject>
 
 const separator = "\n"
-const place = (name: IndexName, value: string): string => `${name}${separator}${value}${separator}`
+const indexPrefix = (name: IndexName, value: string): string => `${name}${separator}${value}${separator}`
 
-function placesOf(names: readonly IndexName[], object: ApiObject | undefined): string[] {
-  return object ? names.flatMap((name) => rules[name](object).map((value) => place(name, value) + keyOf(object))) : []
+function indexKeysOf(names: readonly IndexName[], object: ApiObject | undefined): string[] {
+  return object
+    ? names.flatMap((name) => rules[name](object).map((value) => indexPrefix(name, value) + keyOf(object)))
+    : []
 }
 
 /** Brings the indexes up to date with a change of one object. */
@@ -36,13 +38,13 @@ export function reindex(
   now: ApiObject | undefined,
 ): void {
   if (names.length === 0) return
-  const places = placesOf(names, now)
-  for (const old of placesOf(names, before)) if (!places.includes(old)) indexed.delete(old)
-  if (now) for (const each of places) indexed.set(each, now)
+  const indexKeys = indexKeysOf(names, now)
+  for (const old of indexKeysOf(names, before)) if (!indexKeys.includes(old)) indexed.delete(old)
+  if (now) for (const each of indexKeys) indexed.set(each, now)
 }
 
 /** The objects with that value, in the order of their keys. */
 export function objectsBy(indexed: Indexed, name: IndexName, value: string): readonly ApiObject[] {
-  const prefix = place(name, value)
+  const prefix = indexPrefix(name, value)
   return indexed.values(prefix, prefixEnd(prefix))
 }

@@ -59,20 +59,20 @@ const configs = fc.constantFrom(
   { historyMicros: 1_000_000, historyMin: 2, historyMax: 4, bookmarkMicros: 10_000_000, compactionMicros: 15_000_000 },
 )
 
-function play(follower: FollowerWorld, step: Step, n: number): void {
+function runStep(follower: FollowerWorld, step: Step, n: number): void {
   if (step.type === "outage") {
     follower.partition(false)
     for (const [i, write] of step.writes.entries()) {
-      play(follower, write, n * 100 + i)
+      runStep(follower, write, n * 100 + i)
       follower.run(seconds(1))
     }
     follower.run(seconds(60))
     return follower.heal()
   }
   if (step.type === "wait") return follower.run(step.micros as Micros)
-  if (step.type === "delete") return void follower.ask({ method: "DELETE", path: `${leasesPath}/${step.name}` })
+  if (step.type === "delete") return void follower.send({ method: "DELETE", path: `${leasesPath}/${step.name}` })
   if (step.type === "put")
-    return void follower.ask({
+    return void follower.send({
       method: "PUT",
       path: `${leasesPath}/${step.name}`,
       body: {
@@ -96,7 +96,7 @@ describe("an informer", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), configs, steps, (seed, config, list) => {
         const follower = new FollowerWorld({ seed, config })
-        list.forEach((step, n) => play(follower, step, n))
+        list.forEach((step, n) => runStep(follower, step, n))
         follower.heal()
         follower.fault("process/resume", "kube-apiserver")
         follower.run(minutes(2))
@@ -112,16 +112,16 @@ describe("an informer", () => {
           if (object) held.set(key, object)
           else held.delete(key)
         }
-        const there = items
+        const onServer = items
           .map(({ metadata }) => `${metadata.name} ${metadata.uid}@${metadata.resourceVersion}`)
           .toSorted()
         const inCache = follower.state.leases.cache
           .values()
           .map((object) => `${object.metadata.name} ${revisionOf(object)}`)
           .toSorted()
-        expect(inCache).toEqual(there)
+        expect(inCache).toEqual(onServer)
         expect([...held.values()].map((object) => `${object.metadata.name} ${revisionOf(object)}`).toSorted()).toEqual(
-          there,
+          onServer,
         )
         expect(follower.state.leases.synced).toBe(true)
       }),

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest"
 import { minutes, seconds } from "../base/time.ts"
 import { FollowerWorld } from "../testing/follower.ts"
-import { initialEnd, said, scriptedServer, type Line } from "../testing/scripted-server.ts"
+import { initialEnd, leaseEvent, scriptedServer, type ScriptedResponse } from "../testing/scripted-server.ts"
 
-const program = (lines: readonly Line[]) => scriptedServer({ leases: lines })
-const whole = (revision: number, ...names: string[]): Line => ({
-  chunks: [[...names.map((name) => said("ADDED", name, revision)), initialEnd(revision)]],
+const program = (lines: readonly ScriptedResponse[]) => scriptedServer({ leases: lines })
+const initialList = (revision: number, ...names: string[]): ScriptedResponse => ({
+  chunks: [[...names.map((name) => leaseEvent("ADDED", name, revision)), initialEnd(revision)]],
 })
 const changesOf = ({ state }: FollowerWorld): string[] =>
   state.changes
@@ -14,38 +14,40 @@ const changesOf = ({ state }: FollowerWorld): string[] =>
       ({ key, object, before }) =>
         `${key} ${before?.metadata.resourceVersion ?? "-"} > ${object?.metadata.resourceVersion ?? "-"}`,
     )
-const queriesOf = ({ asked }: FollowerWorld): string[] =>
-  asked.map(({ request }) =>
+const queriesOf = ({ serverRequests }: FollowerWorld): string[] =>
+  serverRequests.map(({ request }) =>
     request.path.slice(request.path.indexOf("?")).replace(/timeoutSeconds=\d+/, "timeoutSeconds=N"),
   )
 /** Seconds between requests. */
-const pausesOf = ({ asked }: FollowerWorld): number[] =>
-  asked.slice(1).map(({ at }, i) => Math.round((at - (asked[i]?.at ?? 0)) / 10_000) / 100)
+const pausesOf = ({ serverRequests }: FollowerWorld): number[] =>
+  serverRequests.slice(1).map(({ at }, i) => Math.round((at - (serverRequests[i]?.at ?? 0)) / 10_000) / 100)
 const everything =
   "?allowWatchBookmarks=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=N&watch=true"
 
 describe("an informer", () => {
   it("requests the initial events, and syncs only when they are complete", () => {
     const follower = new FollowerWorld({
-      server: program([{ chunks: [[said("ADDED", "a", 5), said("ADDED", "b", 3)]] }]),
+      server: program([{ chunks: [[leaseEvent("ADDED", "a", 5), leaseEvent("ADDED", "b", 3)]] }]),
     })
     expect(queriesOf(follower)).toEqual([everything])
     expect([follower.state.leases.synced, changesOf(follower)]).toEqual([false, []])
-    const complete = new FollowerWorld({ server: program([whole(7, "b", "a")]) })
+    const complete = new FollowerWorld({ server: program([initialList(7, "b", "a")]) })
     expect([complete.state.leases.synced, changesOf(complete)]).toEqual([true, ["default/a - > 7", "default/b - > 7"]])
   })
 
   it("watches for five to ten minutes, then resumes from the last revision, including a bookmark's", () => {
-    const bookmarked: Line = {
+    const bookmarked: ScriptedResponse = {
       chunks: [
         [
-          said("MODIFIED", "a", 9),
+          leaseEvent("MODIFIED", "a", 9),
           { type: "BOOKMARK", object: { kind: "Lease", metadata: { resourceVersion: "12" } } },
         ],
       ],
       ends: true,
     }
-    const follower = new FollowerWorld({ server: program([{ ...whole(7, "a"), ends: true }, bookmarked, whole(12)]) })
+    const follower = new FollowerWorld({
+      server: program([{ ...initialList(7, "a"), ends: true }, bookmarked, initialList(12)]),
+    })
     follower.run(seconds(30))
     expect(queriesOf(follower)).toEqual([
       everything,
@@ -55,7 +57,7 @@ describe("an informer", () => {
     const asked = Array.from({ length: 20 }, (_, seed) =>
       Number(
         /timeoutSeconds=(\d+)/.exec(
-          new FollowerWorld({ seed, server: program([whole(7)]) }).asked[0]?.request.path ?? "",
+          new FollowerWorld({ seed, server: program([initialList(7)]) }).serverRequests[0]?.request.path ?? "",
         )?.[1],
       ),
     )
@@ -67,8 +69,8 @@ describe("an informer", () => {
   })
 
   it("relists if the initial events are interrupted or its revision has expired", () => {
-    const brokenOff: Line = { chunks: [[said("ADDED", "a", 3)]], ends: true }
-    const tooOld: Line = {
+    const brokenOff: ScriptedResponse = { chunks: [[leaseEvent("ADDED", "a", 3)]], ends: true }
+    const tooOld: ScriptedResponse = {
       chunks: [
         [
           {
@@ -87,7 +89,7 @@ describe("an informer", () => {
       ends: true,
     }
     const follower = new FollowerWorld({
-      server: program([brokenOff, { ...whole(7, "a", "b"), ends: true }, tooOld, whole(95, "b", "c")]),
+      server: program([brokenOff, { ...initialList(7, "a", "b"), ends: true }, tooOld, initialList(95, "b", "c")]),
     })
     follower.run(seconds(60))
     expect(queriesOf(follower).map((query) => query.includes("sendInitialEvents"))).toEqual([true, true, false, true])
@@ -101,13 +103,15 @@ describe("an informer", () => {
   })
 
   it("ignores events from an abandoned watch", () => {
-    const failed: Line = {
+    const failed: ScriptedResponse = {
       chunks: [
         [{ type: "ERROR", object: { kind: "Status", apiVersion: "v1", code: 500, metadata: {} } }],
-        [said("MODIFIED", "a", 8), said("ADDED", "late", 8)],
+        [leaseEvent("MODIFIED", "a", 8), leaseEvent("ADDED", "late", 8)],
       ],
     }
-    const follower = new FollowerWorld({ server: program([{ ...whole(7, "a"), ends: true }, failed, whole(9, "a")]) })
+    const follower = new FollowerWorld({
+      server: program([{ ...initialList(7, "a"), ends: true }, failed, initialList(9, "a")]),
+    })
     follower.run(seconds(10))
     expect(changesOf(follower)).toEqual(["default/a - > 7", "default/a 7 > 9"])
   })
@@ -127,8 +131,8 @@ describe("an informer", () => {
   it("starts its backoff over after two minutes of failures", () => {
     const follower = new FollowerWorld({ server: program([{ status: 500 }]) })
     follower.run(minutes(4))
-    const [first] = follower.asked
-    const late = follower.asked.findIndex(({ at }) => at - (first?.at ?? 0) > minutes(2))
+    const [first] = follower.serverRequests
+    const late = follower.serverRequests.findIndex(({ at }) => at - (first?.at ?? 0) > minutes(2))
     const pauses = pausesOf(follower)
     expect(pauses[late - 1]).toBeGreaterThanOrEqual(25.6)
     expect(pauses[late]).toBeLessThan(1.7)

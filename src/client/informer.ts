@@ -6,7 +6,7 @@ import { readFieldsHeader } from "../net/http.ts"
 import type { Sockets } from "../net/sockets.ts"
 import type { Body, Context, EventId } from "../sim/types.ts"
 import { reindex, type Indexed, type IndexName } from "./indexes.ts"
-import { unwatch, watch, type ApiClient, type Asker, type Heard } from "./api-client.ts"
+import { unwatch, watch, type ApiClient, type Requester, type ApiReply } from "./api-client.ts"
 
 /** The resource to watch, optionally limited by namespace or selector. */
 export interface Watched {
@@ -31,7 +31,7 @@ export interface Watched {
 export interface Informer {
   readonly name: string
   readonly watched: Watched
-  readonly asker: Asker
+  readonly requester: Requester
   /** By "namespace/name", or "name". */
   readonly cache: Table<string, ApiObject>
   readonly indexed: Indexed
@@ -48,7 +48,7 @@ export interface Informer {
   failingSince: Micros
   /** When the current watch was requested, and whether it has delivered any event. */
   openedAt: Micros
-  told: boolean
+  hasEvents: boolean
 }
 
 export interface Change {
@@ -75,14 +75,14 @@ const backoffMax = seconds(30)
 /** The backoff starts over after this long, even if every attempt has failed. */
 const backoffReset = minutes(2)
 /** A watch that ends sooner than this without any event counts as a failure. */
-const livedMin = seconds(1)
+const healthyDurationMin = seconds(1)
 /** Watches last five to ten minutes. */
 const watchSecondsMin = 300
 
-export const informer = (name: string, watched: Watched, asker: Asker): Informer => ({
+export const informer = (name: string, watched: Watched, requester: Requester): Informer => ({
   name,
   watched,
-  asker,
+  requester,
   cache: new Table(),
   indexed: new Table(),
   incoming: new Table(),
@@ -93,17 +93,17 @@ export const informer = (name: string, watched: Watched, asker: Asker): Informer
   failures: 0,
   failingSince: 0 as Micros,
   openedAt: 0 as Micros,
-  told: false,
+  hasEvents: false,
 })
 
 /** Opens the informer's watch. */
-export function follow(context: Context, net: Sockets, client: ApiClient, self: Informer): void {
+export function startInformer(context: Context, net: Sockets, client: ApiClient, self: Informer): void {
   self.attempt++
   self.listing = self.revision === ""
   self.incoming.clear()
   self.openedAt = context.now
-  self.told = false
-  const { watched, asker, revision } = self
+  self.hasEvents = false
+  const { watched, requester, revision } = self
   const start = self.listing
     ? { sendInitialEvents: true, resourceVersionMatch: "NotOlderThan" }
     : { resourceVersion: revision }
@@ -118,43 +118,44 @@ export function follow(context: Context, net: Sockets, client: ApiClient, self: 
   })
   const tag: InformerTag = Object.freeze({ informer: self.name, attempt: self.attempt })
   const headers = watched.reads && { [readFieldsHeader]: watched.reads.join() }
-  watch(context, net, client, asker, `${collectionPath(watched, watched.namespace)}${query}`, tag, headers)
+  watch(context, net, client, requester, `${collectionPath(watched, watched.namespace)}${query}`, tag, headers)
 }
 
 /** Stops the informer and discards its replies in flight. */
-export function unfollow(context: Context, net: Sockets, client: ApiClient, { name }: Informer): void {
+export function stopInformer(context: Context, net: Sockets, client: ApiClient, { name }: Informer): void {
   context.cancel(`informer/${name}`)
   unwatch(context, net, client, (tag) => (tag as Partial<InformerTag> | undefined)?.informer === name)
 }
 
 /** Whether a reply or timer belongs to this informer. */
-export function concerns(self: Informer, what: Heard | Body): boolean {
-  if ("tag" in what) return (what.tag as Partial<InformerTag> | undefined)?.informer === self.name
-  return what.type === "informer/retry" && (what as InformerTimer).informer === self.name
+export function isForInformer(self: Informer, input: ApiReply | Body): boolean {
+  if ("tag" in input) return (input.tag as Partial<InformerTag> | undefined)?.informer === self.name
+  return input.type === "informer/retry" && (input as InformerTimer).informer === self.name
 }
 
 /** Handles a reply or timer for this informer. Returns the changes to its cache, in order. */
-export function hearInformer(
+export function onInformerInput(
   context: Context,
   net: Sockets,
   client: ApiClient,
   self: Informer,
-  what: Heard | Body,
+  input: ApiReply | Body,
 ): readonly Change[] {
-  if (!("tag" in what)) {
-    follow(context, net, client, self)
+  if (!("tag" in input)) {
+    startInformer(context, net, client, self)
     return []
   }
-  if ((what.tag as InformerTag).attempt !== self.attempt) return []
-  const heard = what as Heard
-  if (heard.type === "events") return takeEvents(context, self, heard.items as readonly WatchItem[])
-  if (heard.type === "answer" && heard.response.status === 200) return []
-  if (heard.type === "answer" && heard.response.status === 410) self.revision = ""
+  if ((input.tag as InformerTag).attempt !== self.attempt) return []
+  const reply = input as ApiReply
+  if (reply.type === "events") return takeEvents(context, self, reply.items as readonly WatchItem[])
+  if (reply.type === "answer" && reply.response.status === 200) return []
+  if (reply.type === "answer" && reply.response.status === 410) self.revision = ""
   // A healthy watch resumes immediately, even if its connection broke. Otherwise, back off.
-  again(
+  rewatch(
     context,
     self,
-    heard.type !== "answer" && (self.told || (heard.type === "ended" && context.now >= self.openedAt + livedMin)),
+    reply.type !== "answer" &&
+      (self.hasEvents || (reply.type === "ended" && context.now >= self.openedAt + healthyDurationMin)),
   )
   return []
 }
@@ -169,21 +170,21 @@ interface WatchItem {
 
 function takeEvents(context: Context, self: Informer, items: readonly WatchItem[]): Change[] {
   const changes: Change[] = []
-  for (const [place, item] of items.entries()) {
+  for (const [index, item] of items.entries()) {
     if (item.type === "ERROR") {
       // Relist after any error, such as an expired revision, except for 429 Too Many Requests.
       if ((item.object as unknown as Status).code !== 429) self.revision = ""
-      again(context, self, false)
+      rewatch(context, self, false)
       return changes
     }
-    changes.push(...takeEvent(self, item, context.partOf(place)))
+    changes.push(...takeEvent(self, item, context.partOf(index)))
   }
   return changes
 }
 
 function takeEvent(self: Informer, { type, object }: WatchItem, cause: EventId): Change[] {
   self.failures = 0
-  self.told = true
+  self.hasEvents = true
   self.revision = object.metadata.resourceVersion ?? self.revision
   if (type === "BOOKMARK")
     return self.listing && object.metadata.annotations?.["k8s.io/initial-events-end"] === "true"
@@ -237,10 +238,10 @@ function replace(self: Informer, cause: EventId): Change[] {
 }
 
 /** Schedules the next watch: immediately after a healthy one, or after a backoff if it failed. */
-function again(context: Context, self: Informer, lived: boolean): void {
+function rewatch(context: Context, self: Informer, wasHealthy: boolean): void {
   self.attempt++
   if (self.listing) self.revision = ""
-  const wait = lived ? 1 : backoff(context, self)
+  const wait = wasHealthy ? 1 : backoff(context, self)
   const timer: InformerTimer = { type: "informer/retry", informer: self.name }
   context.timer(`informer/${self.name}`, (context.now + wait) as Micros, timer)
 }

@@ -6,41 +6,41 @@ import type { Election } from "./leader-election.ts"
 const hide = /^(?!.*(kube-controller-manager|kube-scheduler)[^/]*$)|namespaces| events /
 
 /** A control plane, plus a spare host that runs a second replica of the component. */
-function rivals(part: string, seed = 1): ClusterScript {
+function twoCandidates(component: string, seed = 1): ClusterScript {
   const script = new ClusterScript(
-    { nodes: 0, without: part === "kube-scheduler" ? ["controllers"] : ["scheduler"] },
-    { hide, spare: [part], seed },
+    { nodes: 0, without: component === "kube-scheduler" ? ["controllers"] : ["scheduler"] },
+    { hide, spare: [component], seed },
   )
-  script.play("run 30s")
+  script.execute("run 30s")
   return script
 }
 
 /** The hosts on which the component is running and considers itself the leader. */
-function leaders(script: ClusterScript, part: string): readonly string[] {
+function leaders(script: ClusterScript, component: string): readonly string[] {
   return ["control-plane", "spare"].filter(
     (host) =>
-      script.runs(host, part) &&
-      script.state<{ readonly election?: Election }>(host, part).election?.state === "leader",
+      script.runs(host, component) &&
+      script.state<{ readonly election?: Election }>(host, component).election?.state === "leader",
   )
 }
 
 /** Runs in steps of 100 ms, and returns the highest number of simultaneous leaders. */
-function mostAtOnce(script: ClusterScript, part: string, forSeconds: number): number {
+function mostAtOnce(script: ClusterScript, component: string, forSeconds: number): number {
   let most = 0
   for (let i = 0; i < forSeconds * 10; i++) {
-    script.play("run 100ms")
-    most = Math.max(most, leaders(script, part).length)
+    script.execute("run 100ms")
+    most = Math.max(most, leaders(script, component).length)
   }
   return most
 }
 
 describe("two candidates", () => {
   it("elect one leader, and fail over once the Lease has been unchanged for 15 s", () => {
-    const script = rivals("kube-controller-manager")
-    expect(script.play("run 60s")).toBe("")
+    const script = twoCandidates("kube-controller-manager")
+    expect(script.execute("run 60s")).toBe("")
     expect(leaders(script, "kube-controller-manager")).toEqual(["control-plane"])
-    script.play("kill kube-controller-manager on control-plane\nstop kube-controller-manager on control-plane")
-    const [line = ""] = script.play("run 30s").split("\n")
+    script.execute("kill kube-controller-manager on control-plane\nstop kube-controller-manager on control-plane")
+    const [line = ""] = script.execute("run 30s").split("\n")
     expect(line).toMatch(/holder spare$/)
     const seconds = Number(line.trim().split(" ")[0]) - 90
     expect(seconds).toBeGreaterThan(13)
@@ -48,8 +48,8 @@ describe("two candidates", () => {
   })
 
   it("fail over immediately when the leader releases the Lease on shutdown", () => {
-    const script = rivals("kube-scheduler")
-    expect(script.play("stop kube-scheduler on control-plane\nrun 10s")).toMatchInlineSnapshot(`
+    const script = twoCandidates("kube-scheduler")
+    expect(script.execute("stop kube-scheduler on control-plane\nrun 10s")).toMatchInlineSnapshot(`
       "  30.0  kube-scheduler     update leases kube-scheduler: holder nobody
         32.0  kube-scheduler     update leases kube-scheduler: holder spare"
     `)
@@ -58,57 +58,57 @@ describe("two candidates", () => {
 
   it("never both lead during a partition, and the partitioned leader exits after 12 s", () => {
     for (const seed of [1, 2, 3]) {
-      const script = rivals("kube-controller-manager", seed)
+      const script = twoCandidates("kube-controller-manager", seed)
       const [leader] = leaders(script, "kube-controller-manager")
       // Move leadership to the spare host, the only one that can be partitioned from the API server.
       if (leader === "control-plane")
-        script.play(
+        script.execute(
           "stop kube-controller-manager on control-plane\nrun 25s\nstart kube-controller-manager on control-plane\nrun 5s",
         )
       expect(leaders(script, "kube-controller-manager")).toEqual(["spare"])
-      script.play("cut spare")
+      script.execute("cut spare")
       expect(mostAtOnce(script, "kube-controller-manager", 11)).toBe(1)
       expect(mostAtOnce(script, "kube-controller-manager", 1.5)).toBeLessThanOrEqual(1)
       expect(leaders(script, "kube-controller-manager")).toEqual([])
       expect(mostAtOnce(script, "kube-controller-manager", 15)).toBe(1)
       expect(leaders(script, "kube-controller-manager")).toEqual(["control-plane"])
-      script.play("heal spare")
+      script.execute("heal spare")
       expect(mostAtOnce(script, "kube-controller-manager", 30)).toBe(1)
     }
   })
 
   it("do not both lead after the leader hangs: it exits as soon as it resumes", () => {
-    const script = rivals("kube-controller-manager")
-    script.play("hang kube-controller-manager on control-plane\nrun 40s")
+    const script = twoCandidates("kube-controller-manager")
+    script.execute("hang kube-controller-manager on control-plane\nrun 40s")
     expect(leaders(script, "kube-controller-manager")).toContain("spare")
-    script.play("resume kube-controller-manager on control-plane\nrun 10ms")
+    script.execute("resume kube-controller-manager on control-plane\nrun 10ms")
     expect(leaders(script, "kube-controller-manager")).toEqual(["spare"])
   })
 
   it("count a renewal from when it was sent, not from when the response arrived", () => {
-    const script = rivals("kube-controller-manager")
+    const script = twoCandidates("kube-controller-manager")
     const self = (): Election =>
       script.state<{ readonly election: Election }>("control-plane", "kube-controller-manager").election
     while (!self().busy) script.world.run((script.world.now + 100) as Micros)
-    const asked = script.world.now
-    script.play("hang kube-apiserver on control-plane\nrun 4s\nresume kube-apiserver on control-plane\nrun 500ms")
+    const sentAt = script.world.now
+    script.execute("hang kube-apiserver on control-plane\nrun 4s\nresume kube-apiserver on control-plane\nrun 500ms")
     expect(self().busy).toBe(false)
-    expect(self().renewedAt).toBeLessThanOrEqual(asked)
+    expect(self().renewedAt).toBeLessThanOrEqual(sentAt)
     expect(self().state).toBe("leader")
   })
 
   it("keep their leader through a short API server outage, but not a long one", () => {
-    const script = rivals("kube-controller-manager")
+    const script = twoCandidates("kube-controller-manager")
     const before = script.state<{ readonly election: Election }>("control-plane", "kube-controller-manager").election
       .identity
-    script.play("kill kube-apiserver on control-plane\nrun 20s")
+    script.execute("kill kube-apiserver on control-plane\nrun 20s")
     expect(
       script.state<{ readonly election: Election }>("control-plane", "kube-controller-manager").election.identity,
     ).toBe(before)
     expect(leaders(script, "kube-controller-manager")).toEqual(["control-plane"])
-    script.play("stop kube-apiserver on control-plane\nrun 14s")
+    script.execute("stop kube-apiserver on control-plane\nrun 14s")
     expect(leaders(script, "kube-controller-manager")).toEqual([])
-    script.play("start kube-apiserver on control-plane\nrun 60s")
+    script.execute("start kube-apiserver on control-plane\nrun 60s")
     expect(leaders(script, "kube-controller-manager")).toHaveLength(1)
   })
 })

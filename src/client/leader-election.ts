@@ -4,7 +4,7 @@ import type { ApiObject } from "../api/meta.ts"
 import { equalJson, type Json, type JsonObject } from "../base/json.ts"
 import type { Sockets } from "../net/sockets.ts"
 import { nothing, type Body, type Context, type EventId, type Read } from "../sim/types.ts"
-import { ask, type ApiClient, type Asker, type Heard } from "./api-client.ts"
+import { sendRequest, type ApiClient, type Requester, type ApiReply } from "./api-client.ts"
 import { defaultElection, jitterFactor, type ElectionSettings } from "../config/leader-election.ts"
 
 /**
@@ -15,7 +15,7 @@ import { defaultElection, jitterFactor, type ElectionSettings } from "../config/
 export interface Election {
   readonly component: string
   readonly identity: string
-  readonly asker: Asker
+  readonly requester: Requester
   readonly settings: ElectionSettings
   state: "idle" | "candidate" | "leader" | "releasing" | "released"
   /** The Lease as it was last read or written, and when its record was last seen to change. */
@@ -23,18 +23,18 @@ export interface Election {
   observedAt: Micros
   /** The response that showed that change, and the event that started this candidate's retry loop. */
   observedBy: EventId
-  began: EventId
+  loopCause: EventId
   /**
    * When the current request was sent, and when the last successful acquire or renew was sent. Send times are used
    * because a response may be delayed.
    */
-  askedAt: Micros
+  sentAt: Micros
   renewedAt: Micros
   /** Whether a request is in flight. */
   busy: boolean
 }
 
-export type Verdict = "none" | "elected" | "lost" | "released"
+export type ElectionOutcome = "none" | "elected" | "lost" | "released"
 
 interface ElectionTag {
   readonly election: string
@@ -56,19 +56,19 @@ const leasesIn = (namespace: string): string => `/apis/coordination.k8s.io/v1/na
 export const election = (
   component: string,
   identity: string,
-  asker: Asker,
+  requester: Requester,
   settings = defaultElection(component),
 ): Election => ({
   settings,
   component,
   identity,
-  asker,
+  requester,
   state: "idle",
   lease: undefined,
   observedAt: 0 as Micros,
   observedBy: nothing,
-  began: nothing,
-  askedAt: 0 as Micros,
+  loopCause: nothing,
+  sentAt: 0 as Micros,
   renewedAt: 0 as Micros,
   busy: false,
 })
@@ -76,7 +76,7 @@ export const election = (
 /** Starts trying to acquire the Lease. */
 export function campaign(context: Context, net: Sockets, client: ApiClient, self: Election): void {
   self.state = "candidate"
-  self.began = context.cause
+  self.loopCause = context.cause
   attempt(context, net, client, self)
 }
 
@@ -86,7 +86,13 @@ export const isElectionTag = (tag: unknown): tag is ElectionTag =>
   typeof tag === "object" && tag !== null && "election" in tag
 
 /** Handles the retry timer or the renew deadline. */
-export function electionTurn(context: Context, net: Sockets, client: ApiClient, self: Election, body: Body): Verdict {
+export function onElectionTimer(
+  context: Context,
+  net: Sockets,
+  client: ApiClient,
+  self: Election,
+  body: Body,
+): ElectionOutcome {
   if (body.type === "election/deadline") {
     if (self.state !== "leader") return "none"
     self.state = "candidate"
@@ -102,13 +108,19 @@ export function electionTurn(context: Context, net: Sockets, client: ApiClient, 
 }
 
 /** Handles the reply to a Lease request. */
-export function hearElection(context: Context, net: Sockets, client: ApiClient, self: Election, heard: Heard): Verdict {
-  const { call } = heard.tag as ElectionTag
+export function onElectionReply(
+  context: Context,
+  net: Sockets,
+  client: ApiClient,
+  self: Election,
+  reply: ApiReply,
+): ElectionOutcome {
+  const { call } = reply.tag as ElectionTag
   if (call === "release") return released(self)
   if (self.state === "releasing") return "none"
   self.busy = false
-  const status = heard.type === "answer" ? heard.response.status : 0
-  const body = heard.type === "answer" ? heard.response.body : null
+  const status = reply.type === "answer" ? reply.response.status : 0
+  const body = reply.type === "answer" ? reply.response.body : null
   if (call === "get" && status === 404) {
     send(context, net, client, self, "create", undefined)
     return "none"
@@ -133,24 +145,26 @@ export function hearElection(context: Context, net: Sockets, client: ApiClient, 
  * Records a successful acquire or renew. The deadline counts from when the request was sent, because other candidates
  * count from when the Lease was written.
  */
-function held(context: Context, self: Election, lease: ApiObject): Verdict {
+function held(context: Context, self: Election, lease: ApiObject): ElectionOutcome {
   observe(self, lease, context)
-  self.renewedAt = self.askedAt
+  self.renewedAt = self.sentAt
   pause(context, self)
   const deadline = (self.renewedAt + self.settings.retryPeriod + self.settings.renewDeadline) as Micros
   const elected = self.state === "leader" ? "none" : "elected"
-  if (elected === "elected") self.began = context.cause
+  if (elected === "elected") self.loopCause = context.cause
   // After a freeze, the Lease may already belong to another process. A candidate retries, and a leader exits.
   if (elected === "elected" && context.now >= deadline) return "none"
   self.state = "leader"
-  context.round("election/deadline", Math.max(context.now + 1, deadline) as Micros, { type: "election/deadline" })
+  context.backgroundTimer("election/deadline", Math.max(context.now + 1, deadline) as Micros, {
+    type: "election/deadline",
+  })
   return elected
 }
 
 /**
  * Releases the Lease on shutdown, as the scheduler does. The outcome is "released" once the request succeeds or fails.
  */
-export function release(context: Context, net: Sockets, client: ApiClient, self: Election): Verdict {
+export function release(context: Context, net: Sockets, client: ApiClient, self: Election): ElectionOutcome {
   context.cancel("election/turn")
   context.cancel("election/deadline")
   if (self.state !== "leader" || !self.lease) return released(self)
@@ -177,7 +191,7 @@ function takeOver(context: Context, net: Sockets, client: ApiClient, self: Elect
 const readOfLease = ({ lease, settings: { name, namespace } }: Election): readonly Read[] =>
   lease ? [{ kind: "Lease", name, namespace, revision: lease.metadata.resourceVersion ?? "" }] : []
 
-function released(self: Election): Verdict {
+function released(self: Election): ElectionOutcome {
   self.state = "released"
   return "released"
 }
@@ -197,14 +211,21 @@ function send(
   lease: ApiObject | undefined,
 ): void {
   self.busy = true
-  self.askedAt = context.now
+  self.sentAt = context.now
   const tag: ElectionTag = Object.freeze({ election: self.component, call })
   const { namespace, name, renewDeadline } = self.settings
   const path = call === "create" ? leasesIn(namespace) : `${leasesIn(namespace)}/${name}`
   const timeout = Math.ceil(renewDeadline / 2) as Micros
-  if (call === "get") return ask(context, net, client, self.asker, { method: "GET", path, timeout }, tag)
+  if (call === "get") return sendRequest(context, net, client, self.requester, { method: "GET", path, timeout }, tag)
   const body = call === "release" ? releasedLease(context, lease) : heldLease(context, self, lease)
-  ask(context, net, client, self.asker, { method: call === "create" ? "POST" : "PUT", path, body, timeout }, tag)
+  sendRequest(
+    context,
+    net,
+    client,
+    self.requester,
+    { method: call === "create" ? "POST" : "PUT", path, body, timeout },
+    tag,
+  )
 }
 
 function heldLease(context: Context, self: Election, lease: ApiObject | undefined): JsonObject {
@@ -255,12 +276,12 @@ function isFree(self: Election, now: Micros): boolean {
   return holderIdentity === "" || holderIdentity === self.identity || now >= self.observedAt + seconds(duration)
 }
 
-function pause(context: Context, self: Election): Verdict {
+function pause(context: Context, self: Election): ElectionOutcome {
   const { retryPeriod } = self.settings
   const jitter = self.state === "leader" ? 0 : context.draw("election", Math.round(retryPeriod * jitterFactor))
   // Attribute each retry to the event that started the loop, not to the previous retry.
-  context.onBehalf(self.began, () =>
-    context.round("election/turn", (context.now + retryPeriod + jitter) as Micros, { type: "election/turn" }),
+  context.onBehalf(self.loopCause, () =>
+    context.backgroundTimer("election/turn", (context.now + retryPeriod + jitter) as Micros, { type: "election/turn" }),
   )
   return "none"
 }

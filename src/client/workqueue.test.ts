@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { describe, expect, it } from "vitest"
 import { millis, minutes, seconds, type Micros } from "../base/time.ts"
 import type { EventId } from "../sim/types.ts"
-import { add, addDue, addLater, backOff, done, emptyQueue, forget, nextDue, notLater, take } from "./workqueue.ts"
+import { add, addDue, addLater, backOff, done, emptyQueue, forget, nextDue, cancelLater, take } from "./workqueue.ts"
 
 const because = (n: number): EventId => n as EventId
 const at = (n: number): Micros => n as Micros
@@ -56,7 +56,7 @@ describe("the work queue", () => {
     addLater(queue, "b", at(20), because(2))
     addLater(queue, "c", at(10), because(3))
     addLater(queue, "a", at(15), because(4))
-    notLater(queue, "c")
+    cancelLater(queue, "c")
     expect(nextDue(queue)).toBe(15)
     addDue(queue, at(14))
     expect(take(queue)).toBeUndefined()

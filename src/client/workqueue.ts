@@ -16,10 +16,10 @@ export interface Workqueue {
   next: number
   /** Queued keys by sequence number. `queued` is the reverse mapping. */
   readonly order: Table<number, string>
-  readonly queued: Table<string, { readonly place: number; readonly triggers: Triggers }>
+  readonly queued: Table<string, { readonly sequence: number; readonly triggers: Triggers }>
   readonly processing: Table<string, Triggers>
   /** Keys that were added while being processed. */
-  readonly again: Table<string, Triggers>
+  readonly dirty: Table<string, Triggers>
   readonly failures: Table<string, number>
   /** Delayed keys. `due` orders them by time. */
   readonly later: Table<string, { readonly at: Micros; readonly trigger: EventId }>
@@ -38,7 +38,7 @@ export const emptyQueue = (): Workqueue => ({
   order: new Table(),
   queued: new Table(),
   processing: new Table(),
-  again: new Table(),
+  dirty: new Table(),
   failures: new Table(),
   later: new Table(),
   due: new Table(),
@@ -50,20 +50,20 @@ export const emptyQueue = (): Workqueue => ({
 export function add(queue: Workqueue, key: string, trigger: EventId): void {
   const merged = (had: Triggers | undefined): Triggers =>
     had && (had.length >= triggersMax || had.includes(trigger)) ? had : Object.freeze([...(had ?? []), trigger])
-  if (queue.processing.has(key)) return queue.again.set(key, merged(queue.again.get(key)))
+  if (queue.processing.has(key)) return queue.dirty.set(key, merged(queue.dirty.get(key)))
   const known = queue.queued.get(key)
-  const place = known?.place ?? queue.next++
-  queue.queued.set(key, Object.freeze({ place, triggers: merged(known?.triggers) }))
-  if (!known) queue.order.set(place, key)
+  const sequence = known?.sequence ?? queue.next++
+  queue.queued.set(key, Object.freeze({ sequence, triggers: merged(known?.triggers) }))
+  if (!known) queue.order.set(sequence, key)
 }
 
 /** Takes the oldest key. It counts as being processed until {@link done}. */
 export function take(queue: Workqueue): { readonly key: string; readonly triggers: Triggers } | undefined {
   const first = queue.order.first()
   if (!first) return undefined
-  const [place, key] = first
+  const [sequence, key] = first
   const triggers = queue.queued.get(key)?.triggers ?? []
-  queue.order.delete(place)
+  queue.order.delete(sequence)
   queue.queued.delete(key)
   queue.processing.set(key, triggers)
   return { key, triggers }
@@ -72,9 +72,9 @@ export function take(queue: Workqueue): { readonly key: string; readonly trigger
 /** Finishes processing a key, and requeues it if it was added in the meantime. */
 export function done(queue: Workqueue, key: string): void {
   queue.processing.delete(key)
-  const again = queue.again.get(key)
+  const again = queue.dirty.get(key)
   if (!again) return
-  queue.again.delete(key)
+  queue.dirty.delete(key)
   for (const trigger of again) add(queue, key, trigger)
 }
 
@@ -96,7 +96,7 @@ export const forget = (queue: Workqueue, key: string): void => void queue.failur
 export function addLater(queue: Workqueue, key: string, at: Micros, trigger: EventId): void {
   const known = queue.later.get(key)
   if (known?.at !== at) {
-    notLater(queue, key)
+    cancelLater(queue, key)
     queue.due.set(dueKey(at, key), key)
   }
   queue.later.set(key, Object.freeze({ at, trigger }))
@@ -108,7 +108,7 @@ export function addWithin(queue: Workqueue, key: string, at: Micros, trigger: Ev
 }
 
 /** Cancels a delayed add. */
-export function notLater(queue: Workqueue, key: string): void {
+export function cancelLater(queue: Workqueue, key: string): void {
   const known = queue.later.get(key)
   if (!known) return
   queue.due.delete(dueKey(known.at, key))
@@ -127,7 +127,7 @@ export function addDue(queue: Workqueue, now: Micros): void {
     const key = first[1]
     const later = queue.later.get(key)
     if (!later || later.at > now) return
-    notLater(queue, key)
+    cancelLater(queue, key)
     add(queue, key, later.trigger)
   }
 }

@@ -64,7 +64,7 @@ function syncChecks(state: HealthCheckerState, context: Context): void {
 }
 
 function armNext({ checks }: HealthCheckerState, context: Context): void {
-  if (checks.size > 0) context.round("check", plus(context.now, checkInterval), { type: "cloud/check" })
+  if (checks.size > 0) context.backgroundTimer("check", plus(context.now, checkInterval), { type: "cloud/check" })
 }
 
 function checkAll(state: HealthCheckerState, context: Context): void {

@@ -1,5 +1,5 @@
 import { seconds } from "../base/time.ts"
-import { tellLocally } from "../net/local.ts"
+import { notifyLocally } from "../net/local.ts"
 import type { Context } from "../sim/types.ts"
 import { failure, methodNotAllowed, success, type CloudResponse, type CloudService } from "./api.ts"
 import { installForwarding } from "./forwarding.ts"
@@ -67,5 +67,5 @@ function invalidListener({ listeners }: LoadBalancerSpec): string | undefined {
 
 function changed(context: Context): void {
   installForwarding(context)
-  tellLocally(context, { type: "cloud/targets-changed", binding: targetsNotice })
+  notifyLocally(context, { type: "cloud/targets-changed", binding: targetsNotice })
 }

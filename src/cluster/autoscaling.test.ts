@@ -2,24 +2,24 @@ import { expect, it } from "vitest"
 import { Laptop } from "../testing/laptop.ts"
 
 const replicas = (laptop: Laptop, name: string): number =>
-  Number(laptop.ask(`kubectl get deploy ${name} -o jsonpath='{.spec.replicas}'`, 1).replace("[0]", ""))
+  Number(laptop.exec(`kubectl get deploy ${name} -o jsonpath='{.spec.replicas}'`, 1).replace("[0]", ""))
 
 it("scales up as the load grows, and scales down five minutes after it ends", () => {
   const laptop = new Laptop({ nodes: 2 })
-  laptop.ask("kubectl apply -f autoscaling.yaml", 90)
+  laptop.exec("kubectl apply -f autoscaling.yaml", 90)
   expect(replicas(laptop, "busy")).toBe(2)
-  laptop.ask("kubectl scale deploy users --replicas=4", 90)
+  laptop.exec("kubectl scale deploy users --replicas=4", 90)
   const many = replicas(laptop, "busy")
   expect(many).toBeGreaterThan(5)
-  expect(laptop.ask("kubectl get hpa busy")).toMatch(/busy +Deployment\/busy +cpu: [34]\d%\/50% +1 +8 /)
-  expect(laptop.ask("kubectl describe hpa busy")).toContain(
+  expect(laptop.exec("kubectl get hpa busy")).toMatch(/busy +Deployment\/busy +cpu: [34]\d%\/50% +1 +8 /)
+  expect(laptop.exec("kubectl describe hpa busy")).toContain(
     "New size: 2; reason: cpu resource utilization (percentage of request) above target",
   )
-  laptop.ask("kubectl scale deploy users --replicas=0", 240)
+  laptop.exec("kubectl scale deploy users --replicas=0", 240)
   expect(replicas(laptop, "busy")).toBe(many)
   laptop.run(180)
   expect(replicas(laptop, "busy")).toBe(1)
-  expect(laptop.ask("kubectl describe hpa busy")).toMatch(/ScalingLimited +True +TooFewReplicas /)
+  expect(laptop.exec("kubectl describe hpa busy")).toMatch(/ScalingLimited +True +TooFewReplicas /)
 })
 
 const scaled = ["ReplicaSet", "StatefulSet", "ReplicationController"].map((kind) => {
@@ -40,7 +40,7 @@ const scaled = ["ReplicaSet", "StatefulSet", "ReplicationController"].map((kind)
 
 it("scales every built-in kind that has a scale subresource", () => {
   const laptop = new Laptop()
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     40,
     scaled
@@ -48,17 +48,17 @@ it("scales every built-in kind that has a scale subresource", () => {
       .map((object) => JSON.stringify(object))
       .join("\n---\n"),
   )
-  expect(laptop.ask("kubectl get rs,sts,rc -o jsonpath='{.items[*].spec.replicas}'")).toBe("2 2 2[0]")
+  expect(laptop.exec("kubectl get rs,sts,rc -o jsonpath='{.items[*].spec.replicas}'")).toBe("2 2 2[0]")
 })
 
 it("scales a custom resource whose CRD defines the scale subresource", () => {
   const laptop = new Laptop()
-  const whole = { type: "integer" }
+  const integer = { type: "integer" }
   const schema = {
     type: "object",
     properties: {
-      spec: { type: "object", properties: { size: whole } },
-      status: { type: "object", properties: { size: whole, selector: { type: "string" } } },
+      spec: { type: "object", properties: { size: integer } },
+      status: { type: "object", properties: { size: integer, selector: { type: "string" } } },
     },
   }
   const version = {
@@ -80,7 +80,7 @@ it("scales a custom resource whose CRD defines the scale subresource", () => {
     metadata: { name: "farms.example.com" },
     spec: { group: "example.com", scope: "Namespaced", names: { plural: "farms", kind: "Farm" }, versions: [version] },
   }
-  laptop.ask("kubectl apply -f -", 5, JSON.stringify(definition))
+  laptop.exec("kubectl apply -f -", 5, JSON.stringify(definition))
   const farm = { apiVersion: "example.com/v1", kind: "Farm", metadata: { name: "farm" }, spec: { size: 9 } }
   const autoscaler = {
     apiVersion: "autoscaling/v2",
@@ -88,13 +88,13 @@ it("scales a custom resource whose CRD defines the scale subresource", () => {
     metadata: { name: "farm" },
     spec: { scaleTargetRef: { apiVersion: "example.com/v1", kind: "Farm", name: "farm" }, maxReplicas: 3 },
   }
-  laptop.ask("kubectl apply -f -", 20, [farm, autoscaler].map((object) => JSON.stringify(object)).join("\n---\n"))
-  expect(laptop.ask("kubectl get farm farm -o jsonpath='{.spec.size}'")).toBe("3[0]")
+  laptop.exec("kubectl apply -f -", 20, [farm, autoscaler].map((object) => JSON.stringify(object)).join("\n---\n"))
+  expect(laptop.exec("kubectl get farm farm -o jsonpath='{.spec.size}'")).toBe("3[0]")
 })
 
 it("reports unavailable metrics, a missing target and overlapping autoscalers", () => {
   const laptop = new Laptop()
-  laptop.ask("kubectl create deploy web --image=nginx:1.27")
+  laptop.exec("kubectl create deploy web --image=nginx:1.27")
   const autoscaler = (name: string, target: string, metric: object): string =>
     JSON.stringify({
       apiVersion: "autoscaling/v2",
@@ -108,34 +108,34 @@ it("reports unavailable metrics, a missing target and overlapping autoscalers", 
     })
   const external = { type: "External", external: { metric: { name: "queue" }, target: { type: "Value", value: "5" } } }
   const pods = { type: "Pods", pods: { metric: { name: "hits" }, target: { type: "AverageValue", averageValue: "5" } } }
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     20,
     [autoscaler("external", "web", external), autoscaler("pods", "web", pods), autoscaler("lost", "nobody", pods)].join(
       "\n---\n",
     ),
   )
-  const said = (name: string): string =>
-    laptop.ask(`kubectl get hpa ${name} -o jsonpath='{.status.conditions[-1].message}'`)
-  expect(said("external")).toBe(
+  const conditionMessage = (name: string): string =>
+    laptop.exec(`kubectl get hpa ${name} -o jsonpath='{.status.conditions[-1].message}'`)
+  expect(conditionMessage("external")).toBe(
     "the HPA was unable to compute the replica count: unable to get external metric default/queue/nil: unable to fetch metrics from external metrics API: the server could not find the requested resource (get queue.external.metrics.k8s.io)[0]",
   )
-  expect(said("lost")).toBe(
+  expect(conditionMessage("lost")).toBe(
     'the HPA controller was unable to get the target\'s current scale: deployments.apps "nobody" not found[0]',
   )
-  expect(laptop.ask("kubectl describe hpa pods")).toContain(
+  expect(laptop.exec("kubectl describe hpa pods")).toContain(
     "pods by selector app=web are controlled by multiple HPAs: [default/external default/pods]",
   )
 })
 
 it("kubectl top shows the usage of nodes, Pods and containers once metrics are available", () => {
   const laptop = new Laptop()
-  expect(laptop.ask("kubectl top pods")).toBe("No resources found in default namespace.\n[0]")
-  laptop.ask("kubectl run web --image=nginx:1.27")
-  expect(laptop.ask("kubectl top pods")).toBe("error: metrics not available yet\n[1]")
+  expect(laptop.exec("kubectl top pods")).toBe("No resources found in default namespace.\n[0]")
+  laptop.exec("kubectl run web --image=nginx:1.27")
+  expect(laptop.exec("kubectl top pods")).toBe("error: metrics not available yet\n[1]")
   laptop.run(30)
   expect(
-    laptop.play(`
+    laptop.transcript(`
     kubectl top pods
     kubectl top pod web --containers
     kubectl top pods -n kube-system -l component --sort-by=memory --sum
@@ -204,15 +204,15 @@ it("scales on the memory that pending requests use", () => {
       spec: { containers: [{ name: "server", image: "orrery.dev/server", env, ports: [{ containerPort: 8080 }] }] },
     },
   }
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     5,
     JSON.stringify({ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "slow" }, spec }),
   )
-  laptop.ask("kubectl expose deploy slow --port=8080; kubectl autoscale deploy slow --memory=20Mi --max=4", 5)
-  laptop.ask(
+  laptop.exec("kubectl expose deploy slow --port=8080; kubectl autoscale deploy slow --memory=20Mi --max=4", 5)
+  laptop.exec(
     `kubectl run users --image=busybox:1.36 -- sh -c 'while sleep 0.1; do wget -q -O /dev/null http://slow:8080 & done'`,
     45,
   )
-  expect(laptop.ask("kubectl get hpa slow")).toMatch(/ memory: \d+(Mi|Ki)?\/20Mi +1 +4 +[234] /)
+  expect(laptop.exec("kubectl get hpa slow")).toMatch(/ memory: \d+(Mi|Ki)?\/20Mi +1 +4 +[234] /)
 })

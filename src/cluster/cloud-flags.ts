@@ -1,6 +1,6 @@
 import { parseDuration } from "../base/duration.ts"
 import { providerName } from "../cloud/api.ts"
-import { say, type ProcessConfig } from "../containers/programs/contract.ts"
+import { writeOutput, type ProcessConfig } from "../containers/programs/contract.ts"
 import type { Program } from "../sim/types.ts"
 
 /** Returns the error in a flag's value, or undefined if it is valid. */
@@ -34,12 +34,12 @@ export const withFlags = (program: Program, flags: Readonly<Record<string, Check
     for (const argument of process.argv.slice(1)) {
       const [, name = "", value = ""] = /^--([^=]+)=?(.*)$/.exec(argument) ?? []
       if (!Object.hasOwn(flags, name)) {
-        say(context, process, `${argument}: not simulated, so it has no effect\n`)
+        writeOutput(context, process, `${argument}: not simulated, so it has no effect\n`)
         continue
       }
       const problem = flags[name]?.(value)
       if (problem === undefined) continue
-      say(context, process, `invalid argument "${value}" for "--${name}" flag: ${problem}\n`)
+      writeOutput(context, process, `invalid argument "${value}" for "--${name}" flag: ${problem}\n`)
       context.exit(2)
       return {}
     }

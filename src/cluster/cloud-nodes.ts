@@ -62,7 +62,7 @@ function withManager(topology: Topology, spec: HostSpec): HostSpec {
   const file = `/etc/kubernetes/manifests/${name}.yaml`
   return {
     ...spec,
-    kept: [...(spec.kept ?? []), { name, file, away: `/etc/kubernetes/stopped/${name}.yaml` }],
+    fileManaged: [...(spec.fileManaged ?? []), { name, file, stoppedFile: `/etc/kubernetes/stopped/${name}.yaml` }],
     disk: { ...spec.disk, ...prePulled([image]), [file]: toYaml(managerManifest(topology)) },
   }
 }

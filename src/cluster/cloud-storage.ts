@@ -5,13 +5,13 @@ import type { HostSpec, Unit } from "../sim/types.ts"
 import { csiImage } from "./addons/csi.ts"
 
 /** Starts with the first message for it, so it costs nothing in a cluster without volumes. */
-const onDemand = (program: string, takes: string): Unit => ({
+const onDemand = (program: string, inputPrefix: string): Unit => ({
   name: program,
   program,
   config: {},
   restartMicros: seconds(1),
-  aside: true,
-  takes,
+  hidden: true,
+  inputPrefix,
   takesMessages: true,
 })
 

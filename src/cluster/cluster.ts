@@ -57,7 +57,7 @@ export function replay(recording: Recording, until: Micros): World | { readonly 
   if ("error" in topology) return topology
   const { setup } = openCluster(topology, { epochMicros: recording.epochMicros, shards: 1 })
   const world = new World(setup)
-  world.give(recording.inputs)
+  world.addInputs(recording.inputs)
   world.run(until)
   return world
 }

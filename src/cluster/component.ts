@@ -1,12 +1,12 @@
 import { isObject, type JsonObject } from "../base/json.ts"
 import { ownAddress } from "../net/host-network.ts"
-import { tellLocally } from "../net/local.ts"
+import { notifyLocally } from "../net/local.ts"
 import {
-  answerAsk,
-  isProcessAsk,
+  respondToRequest,
+  isProcessRequest,
   portBinding,
   type AnswersChanged,
-  type ProcessAsk,
+  type ProcessRequest,
 } from "../containers/programs/contract.ts"
 import { processWatch, type Context, type Impaired, type Program, type State } from "../sim/types.ts"
 import { textAt } from "../base/json-path.ts"
@@ -22,7 +22,7 @@ interface Health<S> {
   /** Whether requests in protocols other than HTTP go to the program itself. */
   readonly servesProtocols?: true
   /** The HTTP status of a failed check. Defaults to 500. */
-  readonly unwell?: number
+  readonly failureStatus?: number
   /**
    * Whether it serves only TLS. A request that arrives over the network as a single message is plain HTTP, and is
    * rejected.
@@ -31,7 +31,7 @@ interface Health<S> {
   /** Whether it refuses probes, which have no credentials. */
   readonly needsCredentials?: (state: S) => boolean
   /** Answers requests to other ports that the program has bound itself; false for all other requests. */
-  readonly serve?: (state: S, context: Context, ask: ProcessAsk) => boolean
+  readonly serve?: (state: S, context: Context, request: ProcessRequest) => boolean
 }
 
 /** A component's state, and whether a fault makes its readiness check fail. */
@@ -43,7 +43,7 @@ type Impairable<S> = S & { impaired?: boolean }
  */
 export function component<S extends State>(program: Program<S>, health?: Health<S>): Program {
   const checks = [...new Set(Object.values(health?.paths ?? {}))]
-  const howItIs = (state: S): number => checks.reduce((bits, isWell) => 2 * bits + (isWell(state) ? 1 : 0), 0)
+  const healthBits = (state: S): number => checks.reduce((bits, isHealthy) => 2 * bits + (isHealthy(state) ? 1 : 0), 0)
   const contained: Program<Impairable<S>> = {
     ...program,
     start(context, config) {
@@ -53,27 +53,28 @@ export function component<S extends State>(program: Program<S>, health?: Health<
       return state
     },
     handle(state, body, context) {
-      if (isProcessAsk(body) && !isServed(health, body)) answer(health, state, context, body)
+      if (isProcessRequest(body) && !isServed(health, body)) respond(health, state, context, body)
       else if (body.type === "process/impaired") {
         state.impaired = (body as Impaired).failing
-        tellChange(context)
+        notifyHealthChange(context)
       }
       // A program without a graceful shutdown exits immediately with code 0.
       else if (body.type === "signal/term" && !program.graceful) context.exit(0)
       else {
-        const before = howItIs(state)
+        const before = healthBits(state)
         program.handle(state, body, context)
-        if (howItIs(state) !== before) tellChange(context)
+        if (healthBits(state) !== before) notifyHealthChange(context)
       }
     },
   }
   return contained as Program
 }
 
-const isServed = <S>(health: Health<S> | undefined, ask: ProcessAsk): boolean =>
-  ask.type === "container/request"
+const isServed = <S>(health: Health<S> | undefined, request: ProcessRequest): boolean =>
+  request.type === "container/request"
     ? health?.servesProtocols === true
-    : ask.type === "container/get" && health?.servedPorts?.some((port) => ask.binding.endsWith(`:${port}`)) === true
+    : request.type === "container/get" &&
+      health?.servedPorts?.some((port) => request.binding.endsWith(`:${port}`)) === true
 
 function bindPorts(context: Context, config: JsonObject, ports: readonly number[]): void {
   for (const address of addressesOf(config, ownAddress(context))) {
@@ -89,40 +90,45 @@ function bindPorts(context: Context, config: JsonObject, ports: readonly number[
 const addressesOf = ({ address }: JsonObject, own: string): readonly string[] =>
   typeof address !== "string" ? [] : address === own ? [address, "127.0.0.1"] : [address]
 
-function tellChange(context: Context): void {
-  const told: AnswersChanged = { type: "answers/changed", binding: processWatch, actor: context.self }
-  if (context.parent !== undefined) tellLocally(context, told)
+function notifyHealthChange(context: Context): void {
+  const message: AnswersChanged = { type: "answers/changed", binding: processWatch, actor: context.self }
+  if (context.parent !== undefined) notifyLocally(context, message)
 }
 
-function answer<S>(health: Health<S> | undefined, state: Impairable<S>, context: Context, ask: ProcessAsk): void {
-  if (health?.serve?.(state, context, ask)) return
+function respond<S>(
+  health: Health<S> | undefined,
+  state: Impairable<S>,
+  context: Context,
+  request: ProcessRequest,
+): void {
+  if (health?.serve?.(state, context, request)) return
   // The image has no shell or other executables.
-  if (ask.type === "container/exec" && ask.session)
-    return answerAsk(context, ask, { type: "missing", file: ask.argv[0] ?? "" })
-  if (ask.type === "container/exec")
-    return answerAsk(context, ask, {
+  if (request.type === "container/exec" && request.session)
+    return respondToRequest(context, request, { type: "missing", file: request.argv[0] ?? "" })
+  if (request.type === "container/exec")
+    return respondToRequest(context, request, {
       type: "exited",
       code: 126,
-      output: `exec: "${ask.argv[0] ?? ""}": executable file not found in $PATH\n`,
+      output: `exec: "${request.argv[0] ?? ""}": executable file not found in $PATH\n`,
     })
-  if (ask.type === "container/connect") return answerAsk(context, ask, { type: "connected" })
-  if (ask.type !== "container/get") return
-  if (health?.secure && ask.passage)
-    return answerAsk(context, ask, {
+  if (request.type === "container/connect") return respondToRequest(context, request, { type: "connected" })
+  if (request.type !== "container/get") return
+  if (health?.secure && request.passage)
+    return respondToRequest(context, request, {
       type: "http",
       status: 400,
       body: "Client sent an HTTP request to an HTTPS server.\n",
     })
   if (health?.needsCredentials?.(state))
-    return answerAsk(context, ask, { type: "http", status: 401, body: "Unauthorized\n" }, true)
-  const isWell = health?.paths[ask.path.replace(/[?#].*$/, "")]
-  if (!isWell) return answerAsk(context, ask, { type: "http", status: 404, body: "404 page not found\n" })
-  answerAsk(
+    return respondToRequest(context, request, { type: "http", status: 401, body: "Unauthorized\n" }, true)
+  const isHealthy = health?.paths[request.path.replace(/[?#].*$/, "")]
+  if (!isHealthy) return respondToRequest(context, request, { type: "http", status: 404, body: "404 page not found\n" })
+  respondToRequest(
     context,
-    ask,
-    isWell(state) && !(state.impaired && ask.path.startsWith("/ready"))
+    request,
+    isHealthy(state) && !(state.impaired && request.path.startsWith("/ready"))
       ? { type: "http", status: 200, body: "ok" }
-      : { type: "http", status: health?.unwell ?? 500, body: "check failed\n" },
+      : { type: "http", status: health?.failureStatus ?? 500, body: "check failed\n" },
     true,
   )
 }

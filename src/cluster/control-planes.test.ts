@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest"
 import type { ApiObject } from "../api/meta.ts"
 import { minutes, seconds } from "../base/time.ts"
 import { deployments, Lab, nginx } from "../testing/lab.ts"
-import { standingInStore } from "./observe.ts"
+import { raftRoleOf } from "./observe.ts"
 import type { Topology } from "./topology.ts"
 
-const electors = ["kube-controller-manager", "kube-scheduler"] as const
+const electedComponents = ["kube-controller-manager", "kube-scheduler"] as const
 const balancer = 3
 const [first, second] = [1, 2]
 
@@ -16,9 +16,9 @@ const planes = (topology: Partial<Topology> = {}): Lab => {
 }
 
 /** The hosts on which the component currently holds the leader Lease. */
-const leaders = (lab: Lab, part: string): readonly number[] =>
+const leaders = (lab: Lab, component: string): readonly number[] =>
   [first, second].filter(
-    (host) => (lab.process(host, part)?.state as { readonly leads?: boolean } | undefined)?.leads === true,
+    (host) => (lab.process(host, component)?.state as { readonly leads?: boolean } | undefined)?.leads === true,
   )
 
 const endpoints = (lab: Lab): readonly string[] => {
@@ -34,7 +34,7 @@ const readyOf = (lab: Lab): readonly string[] =>
   )
 
 /** Creates a Deployment with three replicas through the load balancer, waits, and returns each Pod's readiness. */
-function work(lab: Lab, span = seconds(40)): readonly boolean[] {
+function deployAndWait(lab: Lab, span = seconds(40)): readonly boolean[] {
   lab.line("kubectl create deployment web --image=nginx:1.27 --replicas=3")
   lab.run(span)
   return lab.pods().map(({ ready }) => ready)
@@ -44,7 +44,7 @@ describe("two control planes behind a load balancer", () => {
   it("have a Node each, one leader per component, and both addresses in the kubernetes Service", () => {
     const lab = planes()
     expect(readyOf(lab)).toEqual(["control-plane-1 True", "control-plane-2 True", "node-1 True", "node-2 True"])
-    expect(electors.map((part) => leaders(lab, part).length)).toEqual([1, 1])
+    expect(electedComponents.map((component) => leaders(lab, component).length)).toEqual([1, 1])
     expect(endpoints(lab)).toEqual(["10.0.0.10", "10.0.0.11"])
     expect(
       lab
@@ -52,24 +52,26 @@ describe("two control planes behind a load balancer", () => {
         .filter((name) => name.startsWith("kube-") || name === "etcd")
         .toSorted(),
     ).toEqual(["kube-apiserver", "kube-controller-manager", "kube-proxy", "kube-scheduler"])
-    expect(work(lab)).toEqual([true, true, true])
+    expect(deployAndWait(lab)).toEqual([true, true, true])
   })
 
-  it.each(electors)(
+  it.each(electedComponents)(
     "elect a new %s leader after a kill, fail over after a stop or a hang, and never have two",
-    (part) => {
-      for (const deed of ["process/kill", "process/stop", "process/hang"]) {
+    (component) => {
+      for (const fault of ["process/kill", "process/stop", "process/hang"]) {
         const lab = planes()
-        const [old = 0] = leaders(lab, part)
-        lab.fault(old, deed, part)
+        const [old = 0] = leaders(lab, component)
+        lab.fault(old, fault, component)
         const seen: number[] = []
         for (let i = 0; i < 30; i++) {
           lab.run(seconds(1))
-          seen.push(leaders(lab, part).filter((host) => lab.process(host, part)?.condition === "running").length)
+          seen.push(
+            leaders(lab, component).filter((host) => lab.process(host, component)?.condition === "running").length,
+          )
         }
         expect(Math.max(...seen)).toBe(1)
-        expect(leaders(lab, part).filter((host) => deed === "process/kill" || host !== old)).toHaveLength(1)
-        expect(work(lab)).toEqual([true, true, true])
+        expect(leaders(lab, component).filter((host) => fault === "process/kill" || host !== old)).toHaveLength(1)
+        expect(deployAndWait(lab)).toEqual([true, true, true])
         expect(
           lab.all("ReplicaSet").filter(({ metadata }) => (metadata as { namespace?: string }).namespace === "default"),
         ).toHaveLength(1)
@@ -79,26 +81,26 @@ describe("two control planes behind a load balancer", () => {
 
   it.each(["host/crash", "host/hang", "partition"])(
     "keep working after %s on the second machine, and recover when it returns",
-    (deed) => {
+    (fault) => {
       const lab = planes()
-      for (const part of electors) lab.fault(first, "process/stop", part)
+      for (const component of electedComponents) lab.fault(first, "process/stop", component)
       lab.run(seconds(30))
-      for (const part of electors) lab.fault(first, "process/start", part)
+      for (const component of electedComponents) lab.fault(first, "process/start", component)
       lab.run(seconds(30))
-      expect(electors.map((part) => leaders(lab, part))).toEqual([[second], [second]])
-      if (deed === "partition") lab.cut("control-plane-2")
-      else lab.fault(second, deed)
+      expect(electedComponents.map((component) => leaders(lab, component))).toEqual([[second], [second]])
+      if (fault === "partition") lab.cut("control-plane-2")
+      else lab.fault(second, fault)
       lab.run(seconds(60))
       expect(endpoints(lab)).toEqual(["10.0.0.10"])
-      expect(electors.map((part) => leaders(lab, part).includes(first))).toEqual([true, true])
-      expect(work(lab)).toEqual([true, true, true])
+      expect(electedComponents.map((component) => leaders(lab, component).includes(first))).toEqual([true, true])
+      expect(deployAndWait(lab)).toEqual([true, true, true])
       expect(readyOf(lab)).toEqual(["control-plane-1 True", "control-plane-2 Unknown", "node-1 True", "node-2 True"])
-      if (deed === "partition") lab.heal()
+      if (fault === "partition") lab.heal()
       else lab.fault(second, "host/restart")
       lab.run(minutes(2))
       expect(readyOf(lab)).toEqual(["control-plane-1 True", "control-plane-2 True", "node-1 True", "node-2 True"])
       expect(endpoints(lab)).toEqual(["10.0.0.10", "10.0.0.11"])
-      expect(electors.map((part) => leaders(lab, part).length)).toEqual([1, 1])
+      expect(electedComponents.map((component) => leaders(lab, component).length)).toEqual([1, 1])
       expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true])
     },
   )
@@ -108,7 +110,7 @@ describe("two control planes behind a load balancer", () => {
       const lab = planes()
       lab.fault(host, "process/stop", "kube-apiserver")
       lab.run(seconds(30))
-      expect(work(lab)).toEqual([true, true, true])
+      expect(deployAndWait(lab)).toEqual([true, true, true])
       expect(readyOf(lab).slice(2)).toEqual(["node-1 True", "node-2 True"])
     }
   })
@@ -116,9 +118,9 @@ describe("two control planes behind a load balancer", () => {
   it.each([
     ["refuses", "process/stop", 1],
     ["is silent", "host/crash", 12],
-  ])("fail connections over when one API server %s, before that is detected", (_, deed, span) => {
+  ])("fail connections over when one API server %s, before that is detected", (_, fault, span) => {
     const lab = planes()
-    lab.fault(second, deed, "kube-apiserver")
+    lab.fault(second, fault, "kube-apiserver")
     lab.run(seconds(0.5))
     for (const name of ["a", "b", "c", "d"]) lab.line(`kubectl create namespace ${name}`)
     lab.run(seconds(span))
@@ -134,28 +136,30 @@ describe("two control planes behind a load balancer", () => {
     lab.fault(second, "host/crash")
     lab.run(seconds(40))
     expect(
-      electors.map((part) => leaders(lab, part).filter((host) => lab.process(host, part)?.condition === "running")),
+      electedComponents.map((component) =>
+        leaders(lab, component).filter((host) => lab.process(host, component)?.condition === "running"),
+      ),
     ).toEqual([[first], [first]])
-    expect(work(lab)).toEqual([true, true, true])
+    expect(deployAndWait(lab)).toEqual([true, true, true])
   })
 
   it("are unreachable while the load balancer is down or hung, and recover with it", () => {
-    for (const deed of ["host/crash", "host/hang"]) {
+    for (const fault of ["host/crash", "host/hang"]) {
       const lab = planes()
-      lab.fault(balancer, deed)
+      lab.fault(balancer, fault)
       lab.run(seconds(100))
       expect(readyOf(lab)).toEqual(["control-plane-1 True", "control-plane-2 True", "node-1 Unknown", "node-2 Unknown"])
       lab.fault(balancer, "host/restart")
       lab.run(seconds(90))
       expect(readyOf(lab)).toEqual(["control-plane-1 True", "control-plane-2 True", "node-1 True", "node-2 True"])
-      expect(work(lab)).toEqual([true, true, true])
+      expect(deployAndWait(lab)).toEqual([true, true, true])
     }
   })
 
   it("allocate no cluster IP or node port twice under concurrent requests", () => {
     const lab = planes()
     for (let i = 0; i < 40; i++)
-      lab.ask(
+      lab.request(
         "POST",
         "/api/v1/namespaces/default/services",
         {
@@ -167,7 +171,7 @@ describe("two control planes behind a load balancer", () => {
         1 + (i % 2),
       )
     lab.run(seconds(10))
-    expect([lab.answers(1), lab.answers(2)].flat().filter(({ status }) => status !== 201)).toEqual([])
+    expect([lab.responses(1), lab.responses(2)].flat().filter(({ status }) => status !== 201)).toEqual([])
     const services = (
       lab.all("Service") as unknown as {
         metadata: { name: string; uid: string }
@@ -175,18 +179,18 @@ describe("two control planes behind a load balancer", () => {
       }[]
     ).filter(({ metadata }) => metadata.name.startsWith("s"))
     expect(services).toHaveLength(40)
-    const given = services.map(({ metadata, spec }) => [spec.clusterIP, spec.ports[0]?.nodePort, metadata.uid])
-    expect([0, 1, 2].map((i) => new Set(given.map((each) => each[i])).size)).toEqual([40, 40, 40])
+    const allocated = services.map(({ metadata, spec }) => [spec.clusterIP, spec.ports[0]?.nodePort, metadata.uid])
+    expect([0, 1, 2].map((i) => new Set(allocated.map((each) => each[i])).size)).toEqual([40, 40, 40])
   })
 
   it("converge after two concurrent writes to the same object", () => {
     const lab = planes()
-    lab.ask("POST", deployments, nginx())
+    lab.request("POST", deployments, nginx())
     lab.run(seconds(20))
-    for (const plane of [1, 2]) lab.ask("PATCH", `${deployments}/web`, { spec: { replicas: 3 + plane } }, plane)
+    for (const plane of [1, 2]) lab.request("PATCH", `${deployments}/web`, { spec: { replicas: 3 + plane } }, plane)
     lab.run(seconds(30))
-    const wanted = (lab.all("Deployment")[0] as unknown as { spec: { replicas: number } }).spec.replicas
-    expect(lab.pods()).toHaveLength(wanted)
+    const desired = (lab.all("Deployment")[0] as unknown as { spec: { replicas: number } }).spec.replicas
+    expect(lab.pods()).toHaveLength(desired)
   })
 
   it("serve the same custom resources whichever API server created the CRD, also after a restart", () => {
@@ -220,7 +224,7 @@ describe("three control planes with stacked etcd", () => {
   /** Whether each etcd member is the leader, sorted. */
   const roles = (lab: Lab): readonly unknown[] =>
     [1, 2, 3]
-      .map((host) => standingInStore(lab.process(host, "etcd")?.state ?? {}) === "leads")
+      .map((host) => raftRoleOf(lab.process(host, "etcd")?.state ?? {}) === "leads")
       .toSorted((a, b) => Number(a) - Number(b))
   const names = (lab: Lab): readonly string[] =>
     (lab.all("Namespace") as unknown as ApiObject[]).map(({ metadata }) => metadata.name)
@@ -229,7 +233,7 @@ describe("three control planes with stacked etcd", () => {
     const lab = three()
     expect(roles(lab)).toEqual([false, false, true])
     expect(readyOf(lab)).toHaveLength(6)
-    expect(work(lab)).toEqual([true, true, true])
+    expect(deployAndWait(lab)).toEqual([true, true, true])
   })
 
   it("survive the loss of any one machine, including the first, without losing data", () => {
@@ -240,7 +244,7 @@ describe("three control planes with stacked etcd", () => {
       lab.fault(host, "host/crash")
       lab.run(seconds(60))
       expect(names(lab)).toContain("before")
-      expect(work(lab, seconds(60))).toEqual([true, true, true])
+      expect(deployAndWait(lab, seconds(60))).toEqual([true, true, true])
       lab.fault(host, "host/restart")
       lab.run(seconds(60))
       expect(roles(lab)).toEqual([false, false, true])

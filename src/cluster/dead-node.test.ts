@@ -35,8 +35,8 @@ function serving(tolerationSeconds?: number): Lab {
     ...deployment.spec.template,
     spec: { ...deployment.spec.template.spec, ...(tolerationSeconds === undefined ? {} : { tolerations }) },
   }
-  lab.ask("POST", deployments, { ...deployment, spec: { ...deployment.spec, template } })
-  lab.ask("POST", "/api/v1/namespaces/default/services", service)
+  lab.request("POST", deployments, { ...deployment, spec: { ...deployment.spec, template } })
+  lab.request("POST", "/api/v1/namespaces/default/services", service)
   lab.run(seconds(15))
   return lab
 }

@@ -5,12 +5,12 @@ import { deployments, Lab, nginx } from "../testing/lab.ts"
 describe("desired state", () => {
   it("is reached: a Deployment gets three ready Pods on three nodes, and a deleted Pod is replaced", () => {
     const lab = new Lab()
-    lab.ask("POST", deployments, nginx())
+    lab.request("POST", deployments, nginx())
     lab.run(seconds(15))
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true])
     expect(new Set(lab.pods().map(({ node }) => node)).size).toBe(3)
     const [first] = lab.pods()
-    lab.ask("DELETE", `/api/v1/namespaces/default/pods/${first?.name}`)
+    lab.request("DELETE", `/api/v1/namespaces/default/pods/${first?.name}`)
     lab.run(seconds(15))
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true])
     expect(lab.pods().map(({ name }) => name)).not.toContain(first?.name)
@@ -18,9 +18,9 @@ describe("desired state", () => {
 
   it("keeps the old Pods serving while an image cannot be pulled, and is reached once the image is fixed", () => {
     const lab = new Lab()
-    lab.ask("POST", deployments, nginx())
+    lab.request("POST", deployments, nginx())
     lab.run(seconds(15))
-    lab.ask("PATCH", `${deployments}/web`, {
+    lab.request("PATCH", `${deployments}/web`, {
       spec: { template: { spec: { containers: [{ name: "nginx", image: "ngnix:1.27" }] } } },
     })
     lab.run(seconds(30))
@@ -31,7 +31,7 @@ describe("desired state", () => {
         .filter(({ image }) => image === "ngnix:1.27")
         .map(({ waiting }) => waiting),
     ).toEqual([expect.stringMatching(/^(ErrImagePull|ImagePullBackOff)$/)])
-    lab.ask("PATCH", `${deployments}/web`, {
+    lab.request("PATCH", `${deployments}/web`, {
       spec: { template: { spec: { containers: [{ name: "nginx", image: "nginx:1.28" }] } } },
     })
     lab.run(seconds(60))
@@ -44,7 +44,7 @@ describe("desired state", () => {
 
   it("is restored on other nodes five minutes after a node stops responding", () => {
     const lab = new Lab()
-    lab.ask("POST", deployments, nginx())
+    lab.request("POST", deployments, nginx())
     lab.run(seconds(15))
     lab.fault(3, "host/crash")
     lab.run(minutes(5))
@@ -59,10 +59,10 @@ describe("desired state", () => {
 
   it("is reached after the control plane components are killed and a node restarts", () => {
     const lab = new Lab(4)
-    lab.ask("POST", deployments, nginx())
+    lab.request("POST", deployments, nginx())
     lab.run(seconds(2))
-    for (const part of ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"]) {
-      lab.fault(1, "process/kill", part)
+    for (const component of ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"]) {
+      lab.fault(1, "process/kill", component)
       lab.run(seconds(1))
     }
     lab.fault(3, "host/restart")

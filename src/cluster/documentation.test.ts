@@ -50,7 +50,7 @@ const objectsIn = (file: string): readonly JsonObject[] =>
  * Summarizes what `kubectl get pods` would show. Identical lines are counted. A crash-looping Pod always shows as
  * "restarts".
  */
-function shown(pods: readonly Pod[]): string {
+function podSummary(pods: readonly Pod[]): string {
   const lines = pods.map((each) => {
     const [ready, status] = ["Ready", "Status"].map(
       (name) => pod.columns.find((column) => column.name === name)?.of(each as never, 0 as never) as string,
@@ -81,12 +81,16 @@ const nameOf = ({ metadata }: Pod): string =>
     .replace(new RegExp(`-${metadata.labels?.["pod-template-hash"] ?? "\\d{8,}"}$`), "")
 
 /** Applies the examples together, in order, and returns the result of each. */
-function play(folder: string, examples: readonly string[]): ReadonlyMap<string, string> {
+function runExamples(folder: string, examples: readonly string[]): ReadonlyMap<string, string> {
   // The machines are larger than usual, because the examples were not written to share a cluster.
   const lab = new Lab(1, { nodeSize: { ...defaultTopology.nodeSize, cpu: "16", memory: "64Gi" } })
   lab.run(seconds(20))
   examples.forEach((_, i) =>
-    lab.ask("POST", "/api/v1/namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name: `example-${i}` } }),
+    lab.request("POST", "/api/v1/namespaces", {
+      apiVersion: "v1",
+      kind: "Namespace",
+      metadata: { name: `example-${i}` },
+    }),
   )
   lab.run(seconds(2))
   for (const [i, example] of examples.entries())
@@ -95,14 +99,14 @@ function play(folder: string, examples: readonly string[]): ReadonlyMap<string, 
       const placed = kind?.namespaced
         ? { ...object, metadata: { ...(object["metadata"] as JsonObject), namespace: `example-${i}` } }
         : object
-      if (kind) lab.ask("POST", collectionPath(kind, `example-${i}`), placed)
+      if (kind) lab.request("POST", collectionPath(kind, `example-${i}`), placed)
     }
   lab.run(minutes(3))
   const pods = lab.all("Pod") as unknown as readonly Pod[]
   return new Map(
     examples.map((example, i) => [
       example,
-      shown(pods.filter(({ metadata }) => metadata.namespace === `example-${i}`)),
+      podSummary(pods.filter(({ metadata }) => metadata.namespace === `example-${i}`)),
     ]),
   )
 }
@@ -137,14 +141,14 @@ describe("the examples of Kubernetes' documentation", () => {
     ["outside pods/", (example: string) => !example.startsWith("pods/")],
   ])(
     "%s give the expected result, except for the listed failures, which may only shrink",
-    (_, isMeant) => {
-      const examples = [...expected.keys()].filter(isMeant)
-      const got = play(folder, examples)
+    (_, isIncluded) => {
+      const examples = [...expected.keys()].filter(isIncluded)
+      const got = runExamples(folder, examples)
       const wrong = examples.filter((example) => !isExpected(example, got.get(example)))
-      const told = (from: ReadonlyMap<string, string>): readonly string[] =>
+      const mismatches = (from: ReadonlyMap<string, string>): readonly string[] =>
         wrong.filter((example) => !failing.has(example)).map((example) => `${example}: ${from.get(example)}`)
-      const mended = [...failing.keys()].filter((example) => isMeant(example) && !wrong.includes(example))
-      expect({ told: told(got), mended }).toEqual({ told: told(expected), mended: [] })
+      const fixed = [...failing.keys()].filter((example) => isIncluded(example) && !wrong.includes(example))
+      expect({ told: mismatches(got), mended: fixed }).toEqual({ told: mismatches(expected), mended: [] })
     },
     60_000,
   )

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import { seconds } from "../base/time.ts"
-import { boot, type Stage } from "./stage.ts"
+import { boot, type HeadlessCluster } from "./stage.ts"
 import { defaultTopology } from "./topology.ts"
 
-let booted: Stage
+let booted: HeadlessCluster
 
 beforeAll(() => {
   booted = boot({ ...defaultTopology, profile: 1, nodes: 1 })

@@ -17,7 +17,7 @@ class Lab {
   /** The API requests that the last action caused: sender, method and path. */
   readonly hops: string[] = []
   readonly #kernel: Kernel
-  #asked = 0
+  #requestCount = 0
 
   constructor(seed: number) {
     const topology = readTopology({ seed }) as Topology
@@ -40,8 +40,8 @@ class Lab {
     this.world.run(seconds(20))
   }
 
-  ask(method: "POST" | "DELETE", path: string, body?: JsonObject): void {
-    this.world.input(actorId(this.client, 1), requestOf(++this.#asked, method, path, body) as Body)
+  request(method: "POST" | "DELETE", path: string, body?: JsonObject): void {
+    this.world.input(actorId(this.client, 1), requestOf(++this.#requestCount, method, path, body) as Body)
   }
 
   run(span: Micros): void {
@@ -99,10 +99,10 @@ const deployment: JsonObject = {
 describe("the effects of a learner's action", () => {
   it.each([1, 2, 3])("are followed from a deleted Pod to its replacement, and end there (seed %i)", (seed) => {
     const lab = new Lab(seed)
-    lab.ask("POST", "/apis/apps/v1/namespaces/default/deployments", deployment)
+    lab.request("POST", "/apis/apps/v1/namespaces/default/deployments", deployment)
     lab.run(seconds(40))
     const [first] = lab.pods as unknown as readonly { readonly metadata: { readonly name: string } }[]
-    lab.ask("DELETE", `/api/v1/namespaces/default/pods/${first?.metadata.name}`)
+    lab.request("DELETE", `/api/v1/namespaces/default/pods/${first?.metadata.name}`)
     expect(lab.follow()).toBeLessThan(seconds(20))
     expect(lab.pods.map(isReady)).toEqual([true, true, true])
     const pods = "/api/v1/namespaces/default/pods"

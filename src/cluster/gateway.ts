@@ -37,7 +37,7 @@ const port = 6443
 const headTimeout = seconds(64)
 
 /** The gateway has no client certificate, so requests authenticate with a token. */
-const nobody: User = deepFreeze({ name: "system:anonymous", groups: ["system:unauthenticated"] })
+const anonymous: User = deepFreeze({ name: "system:anonymous", groups: ["system:unauthenticated"] })
 
 /** Runs on the laptop and forwards requests from outside the simulation to the API server, and the responses back. */
 const gateway: Program<GatewayState> = {
@@ -54,7 +54,8 @@ const gateway: Program<GatewayState> = {
     // Forget a broken connection first, so that the retry of a failed request opens a new one.
     for (const delivery of deliveries)
       if (delivery.type === "broken" && delivery.connection === state.connection) state.connection = ""
-    for (const delivery of deliveries) if ("tag" in delivery) hear(state, context, delivery.tag as number, delivery)
+    for (const delivery of deliveries)
+      if ("tag" in delivery) onDelivery(state, context, delivery.tag as number, delivery)
   },
 }
 
@@ -66,7 +67,7 @@ export function withGateway(setup: Setup): { readonly setup: Setup; readonly gat
   if (!laptop || !terminal) throw new Error("a world without a laptop has no gateway")
   const units = [...laptop.units, { ...terminal, name: "gateway", program: "gateway" }]
   // Units that start on demand get their slots later.
-  const slot = units.filter(({ takes }) => takes === undefined).length
+  const slot = units.filter(({ inputPrefix }) => inputPrefix === undefined).length
   const hosts = setup.hosts.with(index, { ...laptop, units })
   return {
     setup: { ...setup, hosts, programs: { ...setup.programs, gateway: gateway as Program } },
@@ -78,36 +79,36 @@ const isInput = (body: Body): body is GatewayInput => body.type.startsWith("http
 
 function onInput(state: GatewayState, context: Context, input: GatewayInput): void {
   if (input.type === "http/request") return send(state, context, input.id, input.request)
-  if (input.type === "http/cancel") return giveUp(state, context, input.id)
+  if (input.type === "http/cancel") return cancelRequest(state, context, input.id)
   const handle = state.open.get(input.id)
   if (handle) upload(context, state.net, handle, deepFreeze(input.items))
 }
 
-const say = (context: Context, output: GatewayOutput): void => context.output(output as unknown as Json)
+const emit = (context: Context, output: GatewayOutput): void => context.output(output as unknown as Json)
 
 function send(state: GatewayState, context: Context, id: number, request: Omit<HttpRequest, "user">): void {
   if (state.connection === "") state.connection = dial(context, state.net, state.server, port)
-  const payload: HttpRequest = deepFreeze({ ...request, user: nobody })
+  const payload: HttpRequest = deepFreeze({ ...request, user: anonymous })
   state.open.set(id, stream(context, state.net, state.connection, payload, id, headTimeout))
 }
 
-function giveUp(state: GatewayState, context: Context, id: number): void {
+function cancelRequest(state: GatewayState, context: Context, id: number): void {
   const handle = state.open.get(id)
   if (handle) cancel(context, state.net, handle)
   state.open.delete(id)
 }
 
-function hear(
+function onDelivery(
   state: GatewayState,
   context: Context,
   id: number,
   delivery: Extract<Delivery, { readonly tag: unknown }>,
 ): void {
   if (delivery.type === "chunk")
-    return say(context, { type: "http/chunk", id, items: delivery.items as readonly Json[] })
+    return emit(context, { type: "http/chunk", id, items: delivery.items as readonly Json[] })
   if (delivery.type !== "response" || !delivery.more) state.open.delete(id)
   if (delivery.type === "response")
-    return say(context, { type: "http/head", id, response: delivery.payload as HttpResponse, more: delivery.more })
-  if (delivery.type === "ended") return say(context, { type: "http/end", id })
-  say(context, { type: "http/failed", id, error: delivery.error })
+    return emit(context, { type: "http/head", id, response: delivery.payload as HttpResponse, more: delivery.more })
+  if (delivery.type === "ended") return emit(context, { type: "http/end", id })
+  emit(context, { type: "http/failed", id, error: delivery.error })
 }

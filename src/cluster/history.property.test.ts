@@ -8,7 +8,7 @@ import { World } from "../sim/world.ts"
 import { outage } from "../testing/play-script.ts"
 import { caseCount } from "../testing/case-count.ts"
 import { openCluster, type Cluster } from "./cluster.ts"
-import { directorOf, hostsOf } from "./hosts.ts"
+import { scenarioRunnerOf, hostsOf } from "./hosts.ts"
 import { defaultTopology, type Topology } from "./topology.ts"
 
 const topology: Topology = { ...defaultTopology, nodes: 5 }
@@ -17,15 +17,15 @@ const end = seconds(130)
  * The two tests run a five-node cluster for over two minutes, sixty times. That takes 16 s of CPU, and several times as
  * long on a busy machine.
  */
-const patienceMillis = 300_000
+const timeoutMillis = 300_000
 
-interface Stroke {
+interface PlanStep {
   readonly at: number
   readonly host: number
-  readonly word: string
+  readonly type: string
 }
 
-const words = [
+const inputTypes = [
   "host/crash",
   "host/hang",
   "host/resume",
@@ -44,18 +44,18 @@ const words = [
   "topology/remove-node",
   "topology/remove-zone",
 ]
-const strokes = fc
+const plans = fc
   .array(
     fc.record({
       at: fc.integer({ min: 1_000_000, max: 120_000_000 }),
       host: fc.integer({ min: 1, max: 6 }),
-      word: fc.constantFrom(...words),
+      type: fc.constantFrom(...inputTypes),
     }),
     { maxLength: 6 },
   )
   .map((list) => list.toSorted((a, b) => a.at - b.at))
 const seeds = fc.integer({ min: 1, max: 2 ** 31 - 1 })
-const parts = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet"]
+const components = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet"]
 
 const clusterOf = (seed: number, shards: number, nodes = topology.nodes): Cluster =>
   openCluster({ ...topology, nodes, seed }, { epochMicros: 1_767_268_800_000_000, shards, strict: true })
@@ -67,30 +67,30 @@ function worldOf(seed: number, shards = 1, nodes = topology.nodes): World {
 }
 
 /** Host 6 stands for the newest host, so that added and removed hosts also get faults. */
-function inputOf({ host: wanted, word, at }: Stroke, world: World): [ActorId, Body] {
+function inputOf({ host: requested, type, at }: PlanStep, world: World): [ActorId, Body] {
   const count = world.kernels[0]?.hosts.length ?? 0
-  const host = wanted === 6 && count > hostsOf(topology).length ? count : wanted
-  if (word.startsWith("topology/"))
-    return [0 as ActorId, { type: word, node: `node-${wanted}`, zone: `zone-${"abcd"[at % 4]}` } as Body]
+  const host = requested === 6 && count > hostsOf(topology).length ? count : requested
+  if (type.startsWith("topology/"))
+    return [0 as ActorId, { type, node: `node-${requested}`, zone: `zone-${"abcd"[at % 4]}` } as Body]
   const name = `node-${Math.max(1, host - 1)}`
   const rule = (effect: object): Body =>
     ({ type: "net/rule", rule: { id: "fault", from: [name], to: ["*"], oneWay: at % 2 === 0, effect } }) as Body
-  if (word === "net/unrule") return [0 as ActorId, { type: word, id: "fault" } as Body]
-  if (word === "net/rule") return [0 as ActorId, rule({ type: "partition" })]
-  if (word === "net/loss") return [0 as ActorId, rule({ type: "loss", percent: 30 })]
-  if (word === "net/slow") return [0 as ActorId, rule({ type: "latency", extraMicros: 300_000, jitterMicros: 50_000 })]
-  return [actorId(host as HostId, 0), { type: word, process: host === 1 ? parts[at % 5] : "kubelet" } as Body]
+  if (type === "net/unrule") return [0 as ActorId, { type, id: "fault" } as Body]
+  if (type === "net/rule") return [0 as ActorId, rule({ type: "partition" })]
+  if (type === "net/loss") return [0 as ActorId, rule({ type: "loss", percent: 30 })]
+  if (type === "net/slow") return [0 as ActorId, rule({ type: "latency", extraMicros: 300_000, jitterMicros: 50_000 })]
+  return [actorId(host as HostId, 0), { type, process: host === 1 ? components[at % 5] : "kubelet" } as Body]
 }
 
-function play(
+function runPlan(
   world: World,
-  list: readonly Stroke[],
+  list: readonly PlanStep[],
   until: Micros = end,
   run: (world: World, until: Micros) => void = (w, t) => void w.run(t),
 ): World {
-  for (const stroke of list) {
-    run(world, stroke.at as Micros)
-    world.input(...inputOf(stroke, world))
+  for (const step of list) {
+    run(world, step.at as Micros)
+    world.input(...inputOf(step, world))
   }
   run(world, until)
   return world
@@ -101,62 +101,64 @@ describe("the history of a cluster", () => {
     "is identical when rerun, in 2 and 5 shards, event by event, replayed from its recording, and resumed from a forked checkpoint",
     () => {
       fc.assert(
-        fc.property(seeds, strokes, fc.integer({ min: 0, max: 129_000_000 }), (seed, list, cut) => {
-          const hash = play(worldOf(seed), list).hash()
-          for (const shards of [2, 5]) expect(play(worldOf(seed, shards), list).hash()).toBe(hash)
+        fc.property(seeds, plans, fc.integer({ min: 0, max: 129_000_000 }), (seed, list, cut) => {
+          const hash = runPlan(worldOf(seed), list).hash()
+          for (const shards of [2, 5]) expect(runPlan(worldOf(seed, shards), list).hash()).toBe(hash)
           const first = worldOf(seed)
-          play(
+          runPlan(
             first,
             list.filter(({ at }) => at <= cut),
             Math.max(cut, ...list.filter(({ at }) => at <= cut).map(({ at }) => at)) as Micros,
           )
-          const moment = first.moment()
+          const checkpoint = first.checkpoint()
           const late = list.filter(({ at }) => at > cut)
-          const fork = new World(clusterOf(seed, 1).setup, { from: moment })
-          play(new World(clusterOf(seed, 1).setup, { from: moment }), [{ at: cut + 1, host: 2, word: "host/crash" }])
-          expect(play(fork, late).hash()).toBe(hash)
-          expect(play(first, late).hash()).toBe(hash)
+          const fork = new World(clusterOf(seed, 1).setup, { from: checkpoint })
+          runPlan(new World(clusterOf(seed, 1).setup, { from: checkpoint }), [
+            { at: cut + 1, host: 2, type: "host/crash" },
+          ])
+          expect(runPlan(fork, late).hash()).toBe(hash)
+          expect(runPlan(first, late).hash()).toBe(hash)
           const replay = worldOf(seed)
-          replay.give(first.inputs)
+          replay.addInputs(first.inputs)
           replay.run(end)
           expect(replay.hash()).toBe(hash)
         }),
         { numRuns: caseCount(6) },
       )
     },
-    patienceMillis,
+    timeoutMillis,
   )
 
   it(
     "is identical in shards when the first nodes join at run time, so that the lookahead is only a rack's latency",
     () => {
-      const list: Stroke[] = [
-        { at: 20_000_000, host: 1, word: "topology/add-node" },
-        { at: 20_000_001, host: 1, word: "topology/add-node" },
-        { at: 30_000_004, host: 1, word: "topology/add-node" },
-        { at: 60_000_000, host: 2, word: "topology/remove-node" },
-        { at: 61_000_000, host: 6, word: "host/restart" },
-        { at: 90_000_001, host: 1, word: "topology/remove-zone" },
+      const list: PlanStep[] = [
+        { at: 20_000_000, host: 1, type: "topology/add-node" },
+        { at: 20_000_001, host: 1, type: "topology/add-node" },
+        { at: 30_000_004, host: 1, type: "topology/add-node" },
+        { at: 60_000_000, host: 2, type: "topology/remove-node" },
+        { at: 61_000_000, host: 6, type: "host/restart" },
+        { at: 90_000_001, host: 1, type: "topology/remove-zone" },
       ]
       for (const shards of [2, 5])
-        expect(play(worldOf(3, shards, 0), list).hash()).toBe(play(worldOf(3, 1, 0), list).hash())
+        expect(runPlan(worldOf(3, shards, 0), list).hash()).toBe(runPlan(worldOf(3, 1, 0), list).hash())
     },
-    patienceMillis,
+    timeoutMillis,
   )
 
   it(
     "is identical in shards with two control planes behind a load balancer, whichever of them stops, hangs, crashes or is cut off",
     () => {
-      const deed = fc.record({
+      const fault = fc.record({
         at: fc.integer({ min: 1_000_000, max: 120_000_000 }),
         host: fc.integer({ min: 1, max: 4 }),
-        word: fc.constantFrom(...words.filter((word) => /^(host|process)/.test(word))),
+        type: fc.constantFrom(...inputTypes.filter((type) => /^(host|process)/.test(type))),
         part: fc.nat(4),
       })
-      const runs = [parts, parts.slice(1), ["haproxy"], ["kubelet"]]
-      const deeds = fc.array(deed, { minLength: 3, maxLength: 6 }).map((list) => list.toSorted((a, b) => a.at - b.at))
+      const runs = [components, components.slice(1), ["haproxy"], ["kubelet"]]
+      const faults = fc.array(fault, { minLength: 3, maxLength: 6 }).map((list) => list.toSorted((a, b) => a.at - b.at))
       fc.assert(
-        fc.property(seeds, deeds, (seed, list) => {
+        fc.property(seeds, faults, (seed, list) => {
           const hashes = [1, 2, 5].map((shards) => {
             const { setup, split } = openCluster(
               { ...topology, nodes: 3, controlPlanes: 2, seed },
@@ -166,10 +168,10 @@ describe("the history of a cluster", () => {
               setup,
               split ? { split: { ...split, carry: (events) => structuredClone(events) } } : {},
             )
-            for (const { at, host, word, part } of list) {
-              const there = runs[host - 1] ?? []
+            for (const { at, host, type, part } of list) {
+              const processes = runs[host - 1] ?? []
               world.run(at as Micros)
-              world.input(actorId(host as HostId, 0), { type: word, process: there[part % there.length] } as Body)
+              world.input(actorId(host as HostId, 0), { type, process: processes[part % processes.length] } as Body)
             }
             world.run(end)
             return world.hash()
@@ -179,7 +181,7 @@ describe("the history of a cluster", () => {
         { numRuns: caseCount(4) },
       )
     },
-    patienceMillis,
+    timeoutMillis,
   )
 
   it(
@@ -195,49 +197,49 @@ describe("the history of a cluster", () => {
       }
       onTestFinished(() => void Object.defineProperty(Table.prototype, "set", set))
       world.run(seconds(30))
-      world.input(directorOf(voting), { type: "play/start", script: outage, seed: 5 } as Body)
+      world.input(scenarioRunnerOf(voting), { type: "play/start", script: outage, seed: 5 } as Body)
       // After a checkpoint each actor's state is copied, which fails if it holds anything but plain data.
       while (world.now < end && world.step()) world.kernels[0]?.checkpoint()
       expect(hashes.size).toBeGreaterThan(10_000)
       expect([...hashes].find(([value, hash]) => hashValue(value) !== hash)).toBeUndefined()
     },
-    patienceMillis,
+    timeoutMillis,
   )
 
   it(
     "is identical while a scenario runs: in 2 and 5 shards, replayed from its recording, and resumed from a checkpoint",
     () => {
-      const director = directorOf(topology)
+      const runner = scenarioRunnerOf(topology)
       const begin = (world: World): World => {
         world.run(seconds(30))
-        world.input(director, { type: "play/start", script: outage, seed: 5 } as Body)
+        world.input(runner, { type: "play/start", script: outage, seed: 5 } as Body)
         world.run(seconds(60))
-        world.input(director, { type: "play/mark", name: "before" } as Body)
+        world.input(runner, { type: "play/mark", name: "before" } as Body)
         return world
       }
       for (const seed of [7]) {
         const first = begin(worldOf(seed))
-        const moment = first.moment()
+        const checkpoint = first.checkpoint()
         first.run(seconds(200))
         const hash = first.hash()
-        expect(first.kernels[0]?.overlook("director")[0]).toMatchObject({
-          performance: { act: expect.stringMatching(/passed|failed/), cues: { size: 3 } },
+        expect(first.kernels[0]?.inspect("director")[0]).toMatchObject({
+          runState: { phase: expect.stringMatching(/passed|failed/), steps: { size: 3 } },
         })
         for (const shards of [2, 5]) {
           const split = begin(worldOf(seed, shards))
           split.run(seconds(200))
           expect(split.hash()).toBe(hash)
         }
-        const fork = new World(clusterOf(seed, 1).setup, { from: moment })
+        const fork = new World(clusterOf(seed, 1).setup, { from: checkpoint })
         fork.run(seconds(200))
         expect(fork.hash()).toBe(hash)
         const replay = worldOf(seed)
-        replay.give(first.inputs)
+        replay.addInputs(first.inputs)
         replay.run(seconds(200))
         expect(replay.hash()).toBe(hash)
       }
     },
-    patienceMillis,
+    timeoutMillis,
   )
 
   it(
@@ -247,16 +249,16 @@ describe("the history of a cluster", () => {
         while (world.step((until + 1) as Micros));
         world.run(until)
       }
-      const list: Stroke[] = [
-        { at: 30_000_000, host: 3, word: "host/crash" },
-        { at: 50_000_001, host: 1, word: "process/kill" },
-        { at: 60_000_000, host: 3, word: "topology/add-node" },
-        { at: 70_000_000, host: 3, word: "host/restart" },
-        { at: 90_000_000, host: 3, word: "topology/remove-node" },
+      const list: PlanStep[] = [
+        { at: 30_000_000, host: 3, type: "host/crash" },
+        { at: 50_000_001, host: 1, type: "process/kill" },
+        { at: 60_000_000, host: 3, type: "topology/add-node" },
+        { at: 70_000_000, host: 3, type: "host/restart" },
+        { at: 90_000_000, host: 3, type: "topology/remove-node" },
       ]
       for (const shards of [1, 2, 5])
-        expect(play(worldOf(5, shards), list, end, step).hash()).toBe(play(worldOf(5), list).hash())
+        expect(runPlan(worldOf(5, shards), list, end, step).hash()).toBe(runPlan(worldOf(5), list).hash())
     },
-    patienceMillis,
+    timeoutMillis,
   )
 })

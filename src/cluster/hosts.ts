@@ -7,8 +7,8 @@ import { serviceCidr } from "../apiserver/services/ranges.ts"
 import { rootCertificate } from "../controllers/root-certificate.ts"
 import { clusterDns } from "../net/resolver.ts"
 import { prePulled } from "../containers/runtime/pre-pulled.ts"
-import type { Member } from "../sim/machine.ts"
-import { actorId, type ActorId, type HostId, type HostSpec, type Kept, type Unit } from "../sim/types.ts"
+import type { HostEntry } from "../sim/machine.ts"
+import { actorId, type ActorId, type HostId, type HostSpec, type FileManagedProcess, type Unit } from "../sim/types.ts"
 import { kubeconfigOf } from "../kubectl/kubeconfig-text.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 import { csiAddon } from "./addons/csi.ts"
@@ -33,10 +33,10 @@ const kubeletRestart = seconds(10)
 /** containerd's unit restarts it after 5 s. */
 const runtimeRestart = seconds(5)
 /** A control plane machine's init restarts its components after one second. */
-const partRestart = seconds(1)
+const componentRestart = seconds(1)
 
 /** Up to this many workers, 10.244.0.0/16 has a /24 for each node. */
-const smallMax = 250
+const smallClusterNodesMax = 250
 
 /**
  * The machines of a topology, in order: the control planes and their load balancer, the workers, the image registry,
@@ -67,7 +67,7 @@ const spares = (topology: Topology): readonly HostSpec[] =>
  * A worker to add to a running cluster in `zone`. `index` is the number of workers before it. It starts booting
  * immediately.
  */
-export function anotherWorker(topology: Topology, index: number, zone: string): HostSpec {
+export function addedWorker(topology: Topology, index: number, zone: string): HostSpec {
   const spec = worker(topology, index, zone)
   return { ...spec, startMicros: spec.bootMicros }
 }
@@ -86,7 +86,7 @@ const addonImagesOf = (topology: Topology): readonly string[] =>
 const hasBalancer = ({ controlPlanes }: Topology): boolean => controlPlanes > 1
 
 /** How many machines belong to the control plane. */
-const frontOf = (topology: Topology): number =>
+const controlPlaneHostCount = (topology: Topology): number =>
   topology.controlPlanes + (hasBalancer(topology) ? 1 : 0) + externalMembers(topology).length
 
 const hasKubelets = ({ nodes, without }: Topology): boolean => nodes > 0 && !without.includes("kubelets")
@@ -100,17 +100,21 @@ export function shardOf(topology: Topology, shards: number): (host: HostId) => n
   const usersId = hasAddons(topology) ? laptopId - 1 : laptopId
   const cloudId = hasCloud(topology) ? laptopId + 1 : laptopId
   return (host) =>
-    shards === 1 || host <= frontOf(topology) || host === laptopId || host === usersId || host === cloudId
+    shards === 1 || host <= controlPlaneHostCount(topology) || host === laptopId || host === usersId || host === cloudId
       ? 0
-      : 1 + ((host - frontOf(topology) - 1) % (shards - 1))
+      : 1 + ((host - controlPlaneHostCount(topology) - 1) % (shards - 1))
 }
 
 /** The laptop's host ID. Only a profile's extra hosts come after it. Its terminal is its first process. */
 export const laptopOf = (topology: Topology): HostId =>
-  (frontOf(topology) + topology.nodes + (hasKubelets(topology) ? 1 : 0) + (hasAddons(topology) ? 1 : 0) + 1) as HostId
+  (controlPlaneHostCount(topology) +
+    topology.nodes +
+    (hasKubelets(topology) ? 1 : 0) +
+    (hasAddons(topology) ? 1 : 0) +
+    1) as HostId
 
 /** The actor ID of the scenario runner, which runs on the laptop. See `scenarios/runner.ts`. */
-export const directorOf = (topology: Topology): ActorId => actorId(laptopOf(topology), 2)
+export const scenarioRunnerOf = (topology: Topology): ActorId => actorId(laptopOf(topology), 2)
 
 /** The root shell on a cluster machine. */
 const consoleUnit: Unit = {
@@ -118,19 +122,19 @@ const consoleUnit: Unit = {
   program: "node-shell",
   config: {},
   restartMicros: seconds(1),
-  aside: true,
-  takes: "terminal/",
+  hidden: true,
+  inputPrefix: "terminal/",
 }
 
 /** Reads files and sends probes for a scenario: see `scenario-agent.ts`. */
-const agentUnit: Unit = { ...consoleUnit, name: "scenario-agent", program: "scenario-agent", takes: "agent/" }
+const agentUnit: Unit = { ...consoleUnit, name: "scenario-agent", program: "scenario-agent", inputPrefix: "agent/" }
 
 /** Enforces the memory limits of a node's containers. It starts when one of them first comes near a limit. */
 const monitorUnit: Unit = {
   ...consoleUnit,
   name: "resource-monitor",
   program: "resource-monitor",
-  takes: "resources/",
+  inputPrefix: "resources/",
   takesMessages: true,
 }
 
@@ -141,7 +145,7 @@ export const hasConsole = ({ units }: Pick<HostSpec, "units">): boolean =>
 /** The laptop's terminal, or the console of the named machine; undefined if there is none. */
 export function terminalAt(
   name: string | undefined,
-  hosts: readonly Member[],
+  hosts: readonly HostEntry[],
   topology: Topology,
 ): ActorId | undefined {
   if (name === undefined) return actorId(laptopOf(topology), 1)
@@ -157,7 +161,7 @@ function controlPlane(topology: Topology, index: number): HostSpec {
   const address = planeAddress(index)
   const facts = { role: "control-plane", zone, address }
   const clusterCidr = clusterCidrOf(topology)
-  const parts = partsOf(topology, index)
+  const components = componentsOf(topology, index)
   const stacked = stackedMembers(topology)
   const hasMember = index < stacked.length
   const etcdServers = hasMember ? [] : stacked.length > 0 ? stacked.slice(0, 1) : externalMembers(topology)
@@ -176,8 +180,10 @@ function controlPlane(topology: Topology, index: number): HostSpec {
       node,
       members: addressesOf(firstRelease ? stacked : stacked.slice(0, index + 1)),
     }
-    const files = parts.flatMap((part) =>
-      Object.entries(manifestFile(part, firstRelease ? { ...plane, onlyFlags: firstReleaseFlags(part) } : plane)),
+    const files = components.flatMap((component) =>
+      Object.entries(
+        manifestFile(component, firstRelease ? { ...plane, onlyFlags: firstReleaseFlags(component) } : plane),
+      ),
     )
     const kubelet = unit(
       "kubelet",
@@ -188,7 +194,7 @@ function controlPlane(topology: Topology, index: number): HostSpec {
       ...Object.fromEntries(files),
       ...(!firstRelease && hasMember && stacked.length > 1 ? joinedDataDirectory(stacked, node) : {}),
       ...prePulled([
-        ...parts.map((part) => imageOf(part, plane.cluster)),
+        ...components.map((component) => imageOf(component, plane.cluster)),
         ...(hasAddons(topology) ? addonImagesOf(topology) : []),
       ]),
     }
@@ -209,15 +215,15 @@ function controlPlane(topology: Topology, index: number): HostSpec {
                     releaseOf(topology),
                   ) as Json,
                 },
-                partRestart,
+                componentRestart,
               ),
-              aside: true as const,
+              hidden: true as const,
             },
           ]
         : []
     return {
       ...host(name, facts, [kubelet, runtime(topology), ...setup, consoleUnit, agentUnit, monitorUnit], 0 as Micros),
-      kept: parts.map(keptPart),
+      fileManaged: components.map(staticPodComponent),
       disk,
     }
   }
@@ -230,7 +236,7 @@ function controlPlane(topology: Topology, index: number): HostSpec {
   return host(
     name,
     facts,
-    [...parts.map((part) => unit(part, configs[part], partRestart)), consoleUnit, agentUnit],
+    [...components.map((component) => unit(component, configs[component], componentRestart)), consoleUnit, agentUnit],
     0 as Micros,
   )
 }
@@ -269,16 +275,16 @@ export function clusterSettingsOf(topology: Topology): ClusterSettings {
 }
 
 /** The only flags in the manifests of profile 1, whose nodes have no certificates. */
-const firstReleaseFlags = (part: PlanePart): readonly string[] => {
+const firstReleaseFlags = (component: PlanePart): readonly string[] => {
   const flags = `advertise-address advertise-client-urls allocate-node-cidrs allow-privileged authorization-mode
     bind-address cluster-cidr data-dir etcd-servers initial-advertise-peer-urls initial-cluster kube-api-qps kubeconfig
     leader-elect listen-client-urls listen-metrics-urls listen-peer-urls name root-ca-file runtime-config secure-port
     service-cluster-ip-range use-service-account-credentials`
-  return [...flags.split(/\s+/), ...(part === "kube-apiserver" ? ["client-ca-file"] : [])]
+  return [...flags.split(/\s+/), ...(component === "kube-apiserver" ? ["client-ca-file"] : [])]
 }
 
 const clusterCidrOf = ({ nodes, autoscaledNodes = 0 }: Topology): string =>
-  nodes + autoscaledNodes > smallMax ? "10.128.0.0/11" : "10.244.0.0/16"
+  nodes + autoscaledNodes > smallClusterNodesMax ? "10.128.0.0/11" : "10.244.0.0/16"
 
 const addressesOf = (nodes: readonly NodeSettings[]): Readonly<Record<string, string>> =>
   Object.fromEntries(nodes.map(({ name, address }) => [name, address]))
@@ -286,15 +292,15 @@ const addressesOf = (nodes: readonly NodeSettings[]): Readonly<Record<string, st
 const planeName = ({ controlPlanes }: Topology, index: number): string =>
   controlPlanes === 1 ? "control-plane" : `control-plane-${index + 1}`
 
-function partsOf(topology: Topology, index: number): readonly PlanePart[] {
+function componentsOf(topology: Topology, index: number): readonly PlanePart[] {
   const { without } = topology
-  const parts: readonly [PlanePart, boolean][] = [
+  const components: readonly [PlanePart, boolean][] = [
     ["etcd", index < stackedMembers(topology).length],
     ["kube-apiserver", true],
     ["kube-controller-manager", !without.includes("controllers")],
     ["kube-scheduler", !without.includes("scheduler")],
   ]
-  return parts.flatMap(([part, wanted]) => (wanted ? [part] : []))
+  return components.flatMap(([component, isEnabled]) => (isEnabled ? [component] : []))
 }
 
 /** kubeadm labels a control plane Node after it has registered. Here the kubelet registers it with these labels. */
@@ -305,10 +311,10 @@ const planeLabels = {
 const planeTaints = [{ key: "node-role.kubernetes.io/control-plane", effect: "NoSchedule" }]
 
 /** Stopping a component moves its manifest out of the folder that the kubelet watches. */
-const keptPart = (part: PlanePart): Kept => ({
-  name: part,
-  file: manifestPath(part),
-  away: `/etc/kubernetes/stopped/${part}.yaml`,
+const staticPodComponent = (component: PlanePart): FileManagedProcess => ({
+  name: component,
+  file: manifestPath(component),
+  stoppedFile: `/etc/kubernetes/stopped/${component}.yaml`,
 })
 
 function worker(topology: Topology, index: number, zone: string): HostSpec {
@@ -331,12 +337,12 @@ function kubeletConfig(
   labels: Readonly<Record<string, string>> = {},
 ): JsonObject {
   const size = { ...topology.nodeSize } as Record<keyof NodeSize, Json>
-  const places = { "topology.kubernetes.io/region": "region-1", "topology.kubernetes.io/zone": zone }
+  const topologyLabels = { "topology.kubernetes.io/region": "region-1", "topology.kubernetes.io/zone": zone }
   return {
     server,
     address,
     size,
-    labels: { ...places, ...labels },
+    labels: { ...topologyLabels, ...labels },
     limited: topology.clientLimits,
     delays: delaysOf(topology),
   }
@@ -357,7 +363,7 @@ function balancer(topology: Topology): HostSpec {
   return host(
     "load-balancer",
     { role: "load-balancer", zone: zoneName(0), address: balancerAddress },
-    [unit("haproxy", { port: 6443, servers }, partRestart)],
+    [unit("haproxy", { port: 6443, servers }, componentRestart)],
     0 as Micros,
   )
 }
@@ -370,7 +376,7 @@ export const registry = ({ images }: Topology): HostSpec =>
   host(
     "registry",
     { role: "registry", zone: "", address: registryAddress },
-    [unit("registry", images ? { declared: images } : {}, partRestart)],
+    [unit("registry", images ? { declared: images } : {}, componentRestart)],
     0 as Micros,
   )
 
@@ -383,9 +389,9 @@ const users = (topology: Topology): HostSpec =>
     "users",
     { role: "users", zone: "", address: usersAddress },
     [
-      unit("kindnetd", { server: endpointOf(topology) }, partRestart),
-      unit("kube-proxy", { server: endpointOf(topology), clusterCidr: clusterCidrOf(topology) }, partRestart),
-      unit("traffic", { address: usersAddress }, partRestart),
+      unit("kindnetd", { server: endpointOf(topology) }, componentRestart),
+      unit("kube-proxy", { server: endpointOf(topology), clusterCidr: clusterCidrOf(topology) }, componentRestart),
+      unit("traffic", { address: usersAddress }, componentRestart),
     ],
     usersStart,
   )
@@ -406,8 +412,8 @@ const laptop = (topology: Topology, machines: readonly HostSpec[]): HostSpec => 
     "laptop",
     { role: "laptop", zone: "", address: laptopAddress },
     [
-      unit("terminal", { server: endpointOf(topology), routes: routesOfLaptop(topology) }, partRestart),
-      { ...unit("director", {}, partRestart), aside: true },
+      unit("terminal", { server: endpointOf(topology), routes: routesOfLaptop(topology) }, componentRestart),
+      { ...unit("director", {}, componentRestart), hidden: true },
       agentUnit,
     ],
     0 as Micros,

@@ -5,19 +5,19 @@ import { routeOf } from "../addons/ingress-nginx/routes.ts"
 
 it("routes Ingress traffic from every node once a controller is running", () => {
   const laptop = new Laptop({ nodes: 2 })
-  laptop.ask("kubectl apply -f ingress.yaml", 25)
-  expect(laptop.ask("curl -s -m 3 node-1")).toBe("[7]")
-  expect(laptop.ask("kubectl get ingress")).toMatch(/shops +nginx +books.example +80 /)
-  laptop.ask("kubectl apply -f ingress-nginx.yaml", 65)
-  expect(laptop.ask("curl -s -H 'Host: books.example' node-1")).toBe("books\n[0]")
-  expect(laptop.ask("curl -s node-2")).toBe("toys\n[0]")
-  expect(laptop.ask("kubectl get ingress")).toMatch(/shops +nginx +books.example +10.0.16.11,10.0.16.12 +80 /)
-  laptop.ask("kubectl delete pod toys")
-  expect(laptop.ask("curl -s -o /dev/null -w '%{http_code}' node-2")).toBe("503[0]")
-  expect(laptop.ask("kubectl delete ingress shops; curl -s -o /dev/null -w '%{http_code}' node-2")).toContain("404")
+  laptop.exec("kubectl apply -f ingress.yaml", 25)
+  expect(laptop.exec("curl -s -m 3 node-1")).toBe("[7]")
+  expect(laptop.exec("kubectl get ingress")).toMatch(/shops +nginx +books.example +80 /)
+  laptop.exec("kubectl apply -f ingress-nginx.yaml", 65)
+  expect(laptop.exec("curl -s -H 'Host: books.example' node-1")).toBe("books\n[0]")
+  expect(laptop.exec("curl -s node-2")).toBe("toys\n[0]")
+  expect(laptop.exec("kubectl get ingress")).toMatch(/shops +nginx +books.example +10.0.16.11,10.0.16.12 +80 /)
+  laptop.exec("kubectl delete pod toys")
+  expect(laptop.exec("curl -s -o /dev/null -w '%{http_code}' node-2")).toBe("503[0]")
+  expect(laptop.exec("kubectl delete ingress shops; curl -s -o /dev/null -w '%{http_code}' node-2")).toContain("404")
 })
 
-const made = (
+const ingressOf = (
   name: string,
   spec: NonNullable<Ingress["spec"]>,
   annotations: Readonly<Record<string, string>> = {},
@@ -27,7 +27,7 @@ const made = (
   metadata: { name, namespace: "default", creationTimestamp: `2026-01-01T12:00:0${name}Z`, annotations },
   spec,
 })
-const to = (name: string) => ({ service: { name, port: { number: 80 } } })
+const backendOf = (name: string) => ({ service: { name, port: { number: 80 } } })
 
 it.each([
   ["a.example", "/", "any"],
@@ -44,22 +44,22 @@ it.each([
 ])("%s%s goes to %s", (host, path, service) => {
   const rule = (own: string | undefined, ...paths: readonly (readonly [string, string, string])[]) => ({
     ...(own ? { host: own } : {}),
-    http: { paths: paths.map(([at, pathType, name]) => ({ path: at, pathType, backend: to(name) })) },
+    http: { paths: paths.map(([at, pathType, name]) => ({ path: at, pathType, backend: backendOf(name) })) },
   })
   const all = [
-    made("1", {
+    ingressOf("1", {
       rules: [
         rule("shop.example", ["/", "Prefix", "shop"], ["/books", "Prefix", "books"], ["/cart", "Exact", "cart"]),
         rule("*.wild.example", ["/", "Prefix", "wild"]),
         rule(undefined, ["/", "Prefix", "any"]),
       ],
     }),
-    made(
+    ingressOf(
       "2",
       { rules: [rule("old.example", ["/api(/.*)", "ImplementationSpecific", "old"])] },
       { "nginx.ingress.kubernetes.io/rewrite-target": "$1" },
     ),
-    made("3", { rules: [rule("shop.example", ["/", "Prefix", "late"])] }),
+    ingressOf("3", { rules: [rule("shop.example", ["/", "Prefix", "late"])] }),
   ]
   const route = routeOf(all, host, path)
   expect(route && `${route.service.slice("default/".length)}${route.path === path ? "" : ` ${route.path}`}`).toBe(
@@ -68,15 +68,15 @@ it.each([
 })
 
 it("is not blocked by a path regex with catastrophic backtracking", () => {
-  const hostile = made(
+  const hostile = ingressOf(
     "1",
     {
       rules: [
         {
           http: {
             paths: [
-              { path: "/(a+)+$", pathType: "ImplementationSpecific", backend: to("old") },
-              { path: "/", pathType: "Prefix", backend: to("any") },
+              { path: "/(a+)+$", pathType: "ImplementationSpecific", backend: backendOf("old") },
+              { path: "/", pathType: "Prefix", backend: backendOf("any") },
             ],
           },
         },

@@ -2,10 +2,10 @@
 import { publicAuthority, serverCertificate } from "../api/x509/server-certificates.ts"
 import { deepFreeze } from "../base/freeze.ts"
 import { millis, seconds, type Micros } from "../base/time.ts"
-import { answerAsk, isProcessAsk, portBinding } from "../containers/programs/contract.ts"
+import { respondToRequest, isProcessRequest, portBinding } from "../containers/programs/contract.ts"
 import { http, portOf, type Incoming } from "../containers/programs/servers/handler.ts"
-import { answerDatagram, isDatagram } from "../net/datagram.ts"
-import { isPublicName, isQuestion, nodeResolver, type Answer, type Question } from "../net/resolver.ts"
+import { replyToDatagram, isDatagram } from "../net/datagram.ts"
+import { isPublicName, isDnsQuery, nodeResolver, type DnsResponse, type DnsQuery } from "../net/resolver.ts"
 import type { Context, HostSpec, Program } from "../sim/types.ts"
 import type { Topology } from "./topology.ts"
 
@@ -47,13 +47,13 @@ export const internet: Program = {
     return {}
   },
   handle(_, body, context) {
-    if (isDatagram(body) && isQuestion(body.payload)) answerDatagram(context, body, deepFreeze(answerOf(body.payload)))
-    else if (isProcessAsk(body) && "binding" in body) serve(context, body)
+    if (isDatagram(body) && isDnsQuery(body.payload)) replyToDatagram(context, body, deepFreeze(answerOf(body.payload)))
+    else if (isProcessRequest(body) && "binding" in body) serve(context, body)
   },
 }
 
 /** Other public names may exist, so their lookup fails instead of reporting that they do not. */
-function answerOf({ id, name, type }: Question): Answer {
+function answerOf({ id, name, type }: DnsQuery): DnsResponse {
   const address = sites.get(name.toLowerCase().replace(/^www\./, ""))
   const code = address !== undefined ? "NOERROR" : isPublicName(name) ? "SERVFAIL" : "NXDOMAIN"
   return { id, name, code, ttl, addresses: address !== undefined && type === "A" ? [address] : [] }
@@ -61,20 +61,20 @@ function answerOf({ id, name, type }: Question): Answer {
 
 function serve(context: Context, ask: Incoming): void {
   const [site = ""] = [...sites].find(([, address]) => address === ask.passage?.to.address) ?? []
-  if (ask.type === "container/request" && isQuestion(ask.message))
-    return answerAsk(context, ask, { type: "reply", message: deepFreeze(answerOf(ask.message)) })
+  if (ask.type === "container/request" && isDnsQuery(ask.message))
+    return respondToRequest(context, ask, { type: "reply", message: deepFreeze(answerOf(ask.message)) })
   const isHttps = portOf(ask) === ports.https
   if (ask.type === "container/connect") {
-    if (ask.serverName === undefined) return answerAsk(context, ask, { type: "connected" })
+    if (ask.serverName === undefined) return respondToRequest(context, ask, { type: "connected" })
     const certificate = serverCertificate(
       [["CN", site]],
       [site, `www.${site}`],
       context.epochMicros + context.now,
       publicAuthority,
     )
-    return answerAsk(context, ask, { type: "connected", tls: isHttps ? { certificate } : "plain HTTP" })
+    return respondToRequest(context, ask, { type: "connected", tls: isHttps ? { certificate } : "plain HTTP" })
   }
-  if (ask.type !== "container/get" || (isHttps && !ask.tls)) return answerAsk(context, ask, http(400, ""))
+  if (ask.type !== "container/get" || (isHttps && !ask.tls)) return respondToRequest(context, ask, http(400, ""))
   const page = `<html><title>${site}</title><body>This page stands in for ${site}. Its real content is not simulated.</body></html>\n`
-  answerAsk(context, ask, http(200, page, { "content-type": "text/html" }))
+  respondToRequest(context, ask, http(200, page, { "content-type": "text/html" }))
 }

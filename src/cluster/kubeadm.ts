@@ -5,14 +5,21 @@ import type { ApiObject } from "../api/meta.ts"
 import { collectionPath } from "../api/path.ts"
 import { rbacGroup } from "../api/rbac/policy.ts"
 import { seconds, type Micros } from "../base/time.ts"
-import { apiClient, ask, asker, hear, type ApiClient, type Asker } from "../client/api-client.ts"
+import {
+  apiClient,
+  sendRequest,
+  requester,
+  receiveReplies,
+  type ApiClient,
+  type Requester,
+} from "../client/api-client.ts"
 import { noSockets, type Sockets } from "../net/sockets.ts"
 import type { Context, Program } from "../sim/types.ts"
 
 interface KubeadmState {
   readonly net: Sockets
   readonly client: ApiClient
-  readonly asker: Asker
+  readonly requester: Requester
   readonly objects: readonly JsonObject[]
   /** The number of add-on objects, which come first in `objects`. */
   readonly addonCount: number
@@ -24,9 +31,9 @@ interface KubeadmState {
  * The delay between two objects, and between two attempts to reach the API server. CoreDNS comes last, when the nodes
  * have the rules that route it to the API.
  */
-const patience = seconds(1)
+const interval = seconds(1)
 /** The delay before the first request, during which the control plane starts. */
-const firstTry = seconds(3)
+const initialDelay = seconds(3)
 const passiveVersions = [`${rbacGroup}/v1`, "storage.k8s.io/v1"]
 
 /**
@@ -46,8 +53,8 @@ export const kubeadm: Program<KubeadmState> = {
       /** The cluster's stored configuration and what joining nodes need. */
       readonly stored?: readonly JsonObject[]
     }
-    context.timer("kubeadm/next", (context.now + firstTry) as Micros, { type: "kubeadm/next" })
-    const own = asker({
+    context.timer("kubeadm/next", (context.now + initialDelay) as Micros, { type: "kubeadm/next" })
+    const kubeadmRequester = requester({
       name: "kubeadm",
       user: { name: "kubernetes-admin", groups: ["system:masters", "system:authenticated"] },
       qps: Infinity,
@@ -56,7 +63,7 @@ export const kubeadm: Program<KubeadmState> = {
     return {
       net: noSockets(),
       client: apiClient([server]),
-      asker: own,
+      requester: kubeadmRequester,
       objects: deepFreeze([...objects, ...stored]),
       addonCount: objects.length,
       done: 0,
@@ -64,15 +71,15 @@ export const kubeadm: Program<KubeadmState> = {
   },
   handle(state, body, context) {
     if (body.type === "kubeadm/next") return next(state, context)
-    for (const heard of hear(context, state.net, state.client, body)?.heard ?? []) {
-      const status = heard.type === "answer" ? heard.response.status : 0
+    for (const event of receiveReplies(context, state.net, state.client, body)?.replies ?? []) {
+      const status = event.type === "answer" ? event.response.status : 0
       const isCreated = status === 201 || status === 409
       const isPassive = passiveVersions.some((each) => each === state.objects[state.done]?.["apiVersion"])
       if (isCreated) state.done++
       // No controller acts on roles, bindings and storage classes, so there is nothing to wait for after them, nor after the add-ons.
       if (isCreated && (isPassive || state.done >= state.addonCount)) next(state, context)
       else if (state.done < state.objects.length)
-        context.timer("kubeadm/next", (context.now + patience) as Micros, { type: "kubeadm/next" })
+        context.timer("kubeadm/next", (context.now + interval) as Micros, { type: "kubeadm/next" })
     }
   },
 }
@@ -81,11 +88,11 @@ function next(state: KubeadmState, context: Context): void {
   const object = state.objects[state.done] as (JsonObject & ApiObject) | undefined
   const kind = object && builtinRegistry.byKind(object.apiVersion, object.kind)
   if (object && kind)
-    ask(
+    sendRequest(
       context,
       state.net,
       state.client,
-      state.asker,
+      state.requester,
       { method: "POST", path: collectionPath(kind, object.metadata.namespace), body: object },
       "addon",
     )

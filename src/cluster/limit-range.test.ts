@@ -27,18 +27,18 @@ const podOf = (name: string, resources: object): object => ({
 
 it("a LimitRange applies default resources to Pods, and a Deployment reports when its Pods exceed the maximum", () => {
   const laptop = new Laptop({ nodes: 1 })
-  const apply = (object: object): string => laptop.ask("kubectl apply -f -", 5, JSON.stringify(object))
+  const apply = (object: object): string => laptop.exec("kubectl apply -f -", 5, JSON.stringify(object))
   expect(apply(range)).toBe("limitrange/cpu-resource-constraint created\n[0]")
   expect(apply(podOf("conflict", { requests: { cpu: "700m" } }))).toContain(
     'Invalid value: "700m": must be less than or equal to cpu limit of 500m',
   )
   expect(apply(podOf("usual", {}))).toContain("pod/usual created")
-  expect(laptop.ask("kubectl describe pod usual")).toContain(
+  expect(laptop.exec("kubectl describe pod usual")).toContain(
     "LimitRanger plugin set: cpu request for container demo; cpu limit for container demo",
   )
-  laptop.ask("kubectl create deployment large --image=nginx")
-  laptop.ask("kubectl set resources deployment large --limits=cpu=2", 10)
-  expect(laptop.ask("kubectl get events")).toMatch(
+  laptop.exec("kubectl create deployment large --image=nginx")
+  laptop.exec("kubectl set resources deployment large --limits=cpu=2", 10)
+  expect(laptop.exec("kubectl get events")).toMatch(
     /Error creating: pods "large-\w+-\w{5}" is forbidden: maximum cpu usage per Container is 1, but limit is 2/,
   )
 })

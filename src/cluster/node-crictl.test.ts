@@ -3,8 +3,8 @@ import { Laptop } from "../testing/laptop.ts"
 
 it("crictl lists the runtime's containers while the runtime is up, and stops containers, which the kubelet restarts", () => {
   const laptop = new Laptop({ nodes: 1 })
-  const on = (line: string): string => laptop.ask(line, 2, undefined, "node-1")
-  laptop.ask("kubectl run web --image=nginx:1.28")
+  const on = (line: string): string => laptop.exec(line, 2, undefined, "node-1")
+  laptop.exec("kubectl run web --image=nginx:1.28")
   laptop.run(20)
   const masked = (text: string): string =>
     text
@@ -42,7 +42,7 @@ it("crictl lists the runtime's containers while the runtime is up, and stops con
     Exited web 0
     [0]"
   `)
-  expect(laptop.ask("kubectl get pod web --no-headers")).toMatch(/Running +1 /)
+  expect(laptop.exec("kubectl get pod web --no-headers")).toMatch(/Running +1 /)
   expect(on("systemctl stop kubelet; crictl ps -q | wc -l")).not.toMatch(/^0/)
   expect(on("systemctl stop containerd; crictl ps")).toMatch(
     /^FATA\[0000\] validate service connection: .*connect: connection refused"\n\[1\]$/,

@@ -2,23 +2,23 @@ import { describe, expect, it } from "vitest"
 import { Laptop } from "../testing/laptop.ts"
 
 /** A cluster of two nodes with two web servers behind a Service, and a shell on node-1. */
-function town(): {
+function webCluster(): {
   readonly laptop: Laptop
   readonly on: (line: string, within?: number) => string
   readonly address: string
 } {
   const laptop = new Laptop({ nodes: 2 })
   laptop.run(20)
-  laptop.ask("kubectl create deployment web --image=nginx --replicas=2")
-  laptop.ask("kubectl expose deployment web --port 80 --type NodePort")
+  laptop.exec("kubectl create deployment web --image=nginx --replicas=2")
+  laptop.exec("kubectl expose deployment web --port 80 --type NodePort")
   laptop.run(30)
-  const address = laptop.ask("kubectl get service web -o jsonpath={.spec.clusterIP}").replace("[0]", "")
-  return { laptop, address, on: (line, within = 2) => laptop.ask(line, within, undefined, "node-1") }
+  const address = laptop.exec("kubectl get service web -o jsonpath={.spec.clusterIP}").replace("[0]", "")
+  return { laptop, address, on: (line, within = 2) => laptop.exec(line, within, undefined, "node-1") }
 }
 
 describe("a node's shell", () => {
   it("prints Service rules as iptables-save does, in a form that a real iptables-restore accepts unchanged", () => {
-    const { on, address } = town()
+    const { on, address } = webCluster()
     const lines = on("iptables-save | grep -E 'default/web|POSTROUTING'")
       .replaceAll(address, "10.96.7.7")
       .replaceAll(/--dport 3\d+/g, "--dport 30080")
@@ -53,7 +53,7 @@ describe("a node's shell", () => {
   })
 
   it("shows network devices, routes and tracked connections", () => {
-    const { on } = town()
+    const { on } = webCluster()
     expect(on("ip route")).toMatchInlineSnapshot(`
       "default via 10.0.0.1 dev eth0 
       10.0.0.0/16 dev eth0 proto kernel scope link src 10.0.16.11 
@@ -78,68 +78,72 @@ describe("a node's shell", () => {
   })
 
   it("breaks Services by flushing the rules until kube-proxy misses its canary chain, and has a deleted Pod route restored", () => {
-    const { laptop, on, address } = town()
-    const ask = (): string => on(`curl -s -m 1 -o /dev/null -w '%{http_code}' http://${address}`, 3)
-    expect(ask()).toBe("200[0]")
+    const { laptop, on, address } = webCluster()
+    const curl = (): string => on(`curl -s -m 1 -o /dev/null -w '%{http_code}' http://${address}`, 3)
+    expect(curl()).toBe("200[0]")
     on("iptables -t nat -F")
-    expect(ask()).toBe("000[28]")
+    expect(curl()).toBe("000[28]")
     laptop.run(120)
     // kube-proxy does not check the rules themselves.
-    expect(ask()).toBe("000[28]")
+    expect(curl()).toBe("000[28]")
     on("iptables -t mangle -X")
     laptop.run(35)
-    expect(ask()).toBe("200[0]")
-    const away = laptop
-      .ask("kubectl get pods -o wide --no-headers | grep node-2 | awk '{print $6}' | head -1")
+    expect(curl()).toBe("200[0]")
+    const remotePodIp = laptop
+      .exec("kubectl get pods -o wide --no-headers | grep node-2 | awk '{print $6}' | head -1")
       .split("\n")[0]
     on("ip route del 10.244.2.0/24")
-    expect(on(`nc -zv -w 1 ${away} 80`, 3)).toMatch(/timed out/)
+    expect(on(`nc -zv -w 1 ${remotePodIp} 80`, 3)).toMatch(/timed out/)
     laptop.run(10)
-    expect(on(`nc -zv -w 1 ${away} 80`, 3)).toBe(`Connection to ${away} 80 port [tcp/http] succeeded!\n[0]`)
+    expect(on(`nc -zv -w 1 ${remotePodIp} 80`, 3)).toBe(
+      `Connection to ${remotePodIp} 80 port [tcp/http] succeeded!\n[0]`,
+    )
   })
 })
 
 it("the laptop reaches Services by name and address, Pods and node ports through the control plane machine", () => {
-  const { laptop, address } = town()
-  expect(laptop.ask("nslookup web")).toBe(
+  const { laptop, address } = webCluster()
+  expect(laptop.exec("nslookup web")).toBe(
     `Server:\t\t10.96.0.10\nAddress:\t10.96.0.10#53\n\nName:\tweb.default.svc.cluster.local\nAddress: ${address}\n\n[0]`,
   )
-  const pod = laptop.ask("kubectl get pods -o jsonpath={.items[0].status.podIP}").replace("[0]", "")
-  const port = laptop.ask("kubectl get service web -o jsonpath={.spec.ports[0].nodePort}").replace("[0]", "")
-  for (const place of ["web", "web.default", address, pod, `10.0.16.11:${port}`, `node-1:${port}`])
-    expect(laptop.ask(`curl -s ${place} | grep -c Welcome; wget -qO- ${place} | grep -c Welcome`)).toBe("2\n2\n[0]")
-  expect(laptop.ask("dig +short web.default.svc.cluster.local; dig +short web; dig +search +noall +answer web")).toBe(
+  const pod = laptop.exec("kubectl get pods -o jsonpath={.items[0].status.podIP}").replace("[0]", "")
+  const port = laptop.exec("kubectl get service web -o jsonpath={.spec.ports[0].nodePort}").replace("[0]", "")
+  for (const target of ["web", "web.default", address, pod, `10.0.16.11:${port}`, `node-1:${port}`])
+    expect(laptop.exec(`curl -s ${target} | grep -c Welcome; wget -qO- ${target} | grep -c Welcome`)).toBe("2\n2\n[0]")
+  expect(laptop.exec("dig +short web.default.svc.cluster.local; dig +short web; dig +search +noall +answer web")).toBe(
     `${address}\nweb.default.svc.cluster.local. 30\tIN\tA\t${address}\n[0]`,
   )
-  expect(laptop.ask("dig nope.default.svc.cluster.local")).toMatch(
+  expect(laptop.exec("dig nope.default.svc.cluster.local")).toMatch(
     /;; ->>HEADER<<- opcode: QUERY, status: NXDOMAIN, id: \d+\n[^]*;; SERVER: 10\.96\.0\.10#53/,
   )
-  expect(laptop.ask("curl -s nope || nslookup nope")).toBe(
+  expect(laptop.exec("curl -s nope || nslookup nope")).toBe(
     "Server:\t\t10.96.0.10\nAddress:\t10.96.0.10#53\n\n** server can't find nope: NXDOMAIN\n\n[1]",
   )
-  expect(laptop.ask(`ping -c 2 ${pod} | tail -2 | head -1; ping -c 1 -W 1 ${address} | tail -1`)).toMatch(
+  expect(laptop.exec(`ping -c 2 ${pod} | tail -2 | head -1; ping -c 1 -W 1 ${address} | tail -1`)).toMatch(
     /^2 packets transmitted, 2 received, 0% packet loss, time 1\d{3}ms\n1 packets transmitted, 0 received, 100% packet loss, time 0ms\n\[0\]$/,
   )
-  expect(laptop.ask(`nc -zv ${pod} 81`)).toBe(`nc: connect to ${pod} port 81 (tcp) failed: Connection refused\n[1]`)
+  expect(laptop.exec(`nc -zv ${pod} 81`)).toBe(`nc: connect to ${pod} port 81 (tcp) failed: Connection refused\n[1]`)
   for (const line of [
     `curl -s -m 1e300 ${pod}:81`,
     `nc -z -w 99999999999999999999 ${pod} 81`,
     `wget -q -T 1e99 ${pod}:81`,
     `ping -c 1 -W 1e99 ${address}`,
   ])
-    laptop.ask(line)
+    laptop.exec(line)
   laptop.machine("control-plane", { type: "host/hang" })
-  expect(laptop.ask(`curl -m 1 http://${address}`)).toMatch(
+  expect(laptop.exec(`curl -m 1 http://${address}`)).toMatch(
     /^curl: \(28\) Connection timed out after 1\d\d\d milliseconds/,
   )
 })
 
 describe("a long-lived connection", () => {
   it("delivers in order through a Service and NAT, until a host loses its conntrack entry", () => {
-    const { laptop, on } = town()
-    expect(laptop.ask("curl -sk https://10.96.0.1/healthz")).toBe("ok[0]")
+    const { laptop, on } = webCluster()
+    expect(laptop.exec("curl -sk https://10.96.0.1/healthz")).toBe("ok[0]")
     const port = laptop
-      .ask('kubectl patch service kubernetes -p \'{"spec":{"type":"NodePort"}}\' -o jsonpath={.spec.ports[0].nodePort}')
+      .exec(
+        'kubectl patch service kubernetes -p \'{"spec":{"type":"NodePort"}}\' -o jsonpath={.spec.ports[0].nodePort}',
+      )
       .replace("[0]", "")
     const watching = laptop.enter(
       `kubectl --server https://10.0.16.11:${port} --insecure-skip-tls-verify get configmaps --watch-only -o name`,
@@ -148,20 +152,20 @@ describe("a long-lived connection", () => {
     for (let i = 0; i < 5; i++) laptop.enter(`kubectl create configmap c-${i}`)
     laptop.run(5)
     const seen = (): readonly string[] =>
-      [...laptop.said(watching).matchAll(/^configmap\/(c-\d)$/gm)].map(([, name = ""]) => name)
+      [...laptop.output(watching).matchAll(/^configmap\/(c-\d)$/gm)].map(([, name = ""]) => name)
     expect(seen().toSorted()).toEqual(["c-0", "c-1", "c-2", "c-3", "c-4"])
     expect(on(`conntrack -L --dport ${port}`)).toMatch(
       /ESTABLISHED src=10\.0\.8\.10 dst=10\.0\.16\.11 .* src=10\.0\.0\.10 dst=10\.0\.16\.11 /,
     )
     laptop.machine("node-1", { type: "host/restart" })
     laptop.run(60)
-    expect(laptop.said(watching)).toMatch(/\[\d\]$/)
+    expect(laptop.output(watching)).toMatch(/\[\d\]$/)
   }, 60_000)
 
   it("is cut by a rule that drops its packets, which leaves the node NotReady until the rule is removed", () => {
-    const { laptop } = town()
-    const onPlane = (line: string): string => laptop.ask(line, 1, undefined, "control-plane")
-    const node = (): string => laptop.ask("kubectl get node node-1 --no-headers").split(/\s+/)[1] ?? ""
+    const { laptop } = webCluster()
+    const onPlane = (line: string): string => laptop.exec(line, 1, undefined, "control-plane")
+    const node = (): string => laptop.exec("kubectl get node node-1 --no-headers").split(/\s+/)[1] ?? ""
     onPlane("iptables -I INPUT -m conntrack --ctstate NEW -s 10.0.16.11 -j DROP")
     laptop.run(75)
     expect(node()).toBe("Ready")
@@ -175,11 +179,11 @@ describe("a long-lived connection", () => {
 })
 
 it("applies the destination machine's rules to a request, even if the port is listening", () => {
-  const { laptop, on } = town()
-  const pod = laptop.ask("kubectl get pods -o wide --no-headers | grep node-1 | awk '{print $6}'").split("\n")[0]
-  expect(laptop.ask(`curl -s -m 2 ${pod} | grep -c Welcome`)).toBe("2\n[0]")
+  const { laptop, on } = webCluster()
+  const pod = laptop.exec("kubectl get pods -o wide --no-headers | grep node-1 | awk '{print $6}'").split("\n")[0]
+  expect(laptop.exec(`curl -s -m 2 ${pod} | grep -c Welcome`)).toBe("2\n[0]")
   on("iptables -A FORWARD -p tcp --dport 80 -j DROP")
-  expect(laptop.ask(`curl -m 2 ${pod}`)).toMatch(/^curl: \(28\)/)
+  expect(laptop.exec(`curl -m 2 ${pod}`)).toMatch(/^curl: \(28\)/)
   on("iptables -I FORWARD -p tcp --dport 80 -j REJECT")
-  expect(laptop.ask(`curl -m 2 ${pod}`)).toMatch(/^curl: \(7\)/)
+  expect(laptop.exec(`curl -m 2 ${pod}`)).toMatch(/^curl: \(7\)/)
 })

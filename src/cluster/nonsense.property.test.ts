@@ -4,7 +4,7 @@ import { collectionPath } from "../api/path.ts"
 import { isObject, type Json } from "../base/json.ts"
 import { seconds } from "../base/time.ts"
 import { Lab } from "../testing/lab.ts"
-import { kindOf, nonsense } from "../testing/nonsense.ts"
+import { kindOf, malformedObject } from "../testing/nonsense.ts"
 import { caseCount } from "../testing/case-count.ts"
 
 /** Renames the object, if it has a name. */
@@ -17,11 +17,11 @@ function named(object: Json, name: string): Json {
 
 it("malformed objects that the API server accepts do not crash the controllers, the scheduler or the kubelets", () => {
   fc.assert(
-    fc.property(fc.array(nonsense, { minLength: 20, maxLength: 40 }), (all) => {
+    fc.property(fc.array(malformedObject, { minLength: 20, maxLength: 40 }), (all) => {
       const lab = new Lab()
-      for (const [i, { object, spoilt }] of all.entries()) {
+      for (const [i, { object, spoilt: corrupted }] of all.entries()) {
         const kind = kindOf(object)
-        if (kind) lab.ask("POST", collectionPath(kind, "default"), named(spoilt, `n${i}`))
+        if (kind) lab.request("POST", collectionPath(kind, "default"), named(corrupted, `n${i}`))
         lab.run(seconds(1))
       }
       lab.run(seconds(60))

@@ -8,8 +8,8 @@ export function raftMembers(kernel: Kernel) {
     const actor = actors.find((each) => each?.program === "etcd" && each.condition !== "ended")
     const { group, term = 0, last = 0, clusterId = "" } = (actor?.state ?? {}) as Partial<MemberState>
     if (!group) return []
-    const voterRole = group.role === "candidate" && group.polls ? ("preCandidate" as const) : group.role
-    const role = group.votesItself ? voterRole : ("learner" as const)
+    const voterRole = group.role === "candidate" && group.isPreVote ? ("preCandidate" as const) : group.role
+    const role = group.isVoter ? voterRole : ("learner" as const)
     return [
       {
         host: spec.name,

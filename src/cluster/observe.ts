@@ -26,28 +26,28 @@ const registry = "/registry/"
 const everything = { key: registry, rangeEnd: prefixEnd(registry) }
 
 /** The roles of the hosts that precede the workers. */
-const frontRoles: readonly unknown[] = ["control-plane", "load-balancer", "etcd"]
+const controlPlaneRoles: readonly unknown[] = ["control-plane", "load-balancer", "etcd"]
 
 /** The etcd member with the highest revision; undefined while none runs. For use outside the simulation. */
-function farthestMember(kernel: Kernel): MemberState | undefined {
-  let farthest: MemberState | undefined
+function latestMember(kernel: Kernel): MemberState | undefined {
+  let latest: MemberState | undefined
   for (const { actors, spec } of kernel.hosts) {
-    if (farthest && !frontRoles.includes(spec.facts["role"])) break
+    if (latest && !controlPlaneRoles.includes(spec.facts["role"])) break
     const member = actors.find((actor) => actor?.program === "etcd" && actor.condition !== "ended")?.state as
       | Partial<MemberState>
       | undefined
-    if (member?.store && member.store.revision > (farthest?.store.revision ?? 0)) farthest = member as MemberState
+    if (member?.store && member.store.revision > (latest?.store.revision ?? 0)) latest = member as MemberState
   }
-  return farthest
+  return latest
 }
 
-const storeOf = (kernel: Kernel): MvccState | undefined => farthestMember(kernel)?.store
+const storeOf = (kernel: Kernel): MvccState | undefined => latestMember(kernel)?.store
 
 /** The ID of the cluster that has the data, its number of voting members and whether it is out of space; undefined while no member runs. */
 export function etcdCluster(
   kernel: Kernel,
 ): { readonly id: string; readonly voters: number; readonly isFull: boolean } | undefined {
-  const member = farthestMember(kernel)
+  const member = latestMember(kernel)
   return member && member.group.size > 0
     ? { id: member.clusterId, voters: member.group.size, isFull: member.store.alarm !== "" }
     : undefined
@@ -58,14 +58,14 @@ export function etcdCluster(
  * A restarting member is also briefly behind, but does not become leader until it has caught up.
  */
 export function isReplacedSince(kernel: Kernel, revision: number): boolean {
-  const member = farthestMember(kernel)
+  const member = latestMember(kernel)
   if (!member?.config.administered || revision === 0) return false
   const { store, leader, id } = member
   return store.revision < revision ? leader === id : store.compacted > revision + 1
 }
 
 /** An etcd member's Raft role: leader, follower, or without a known leader. Undefined for a single-member cluster. */
-export function standingInStore(state: State): "leads" | "led" | "leaderless" | undefined {
+export function raftRoleOf(state: State): "leads" | "led" | "leaderless" | undefined {
   const { group, leader, id } = state as Partial<MemberState>
   if (!group || isAlone(group)) return undefined
   return leader === id ? "leads" : leader === "" ? "leaderless" : "led"
@@ -78,7 +78,7 @@ export function etcdAddressOf(state: State): string | undefined {
 }
 
 /** etcd's current revision; 0 while no member runs. */
-export const storeRevision = (kernel: Kernel): number => storeOf(kernel)?.revision ?? 0
+export const etcdRevision = (kernel: Kernel): number => storeOf(kernel)?.revision ?? 0
 
 /**
  * The changes after `revision`, oldest first, and etcd's current revision. If that revision was compacted, returns
@@ -104,7 +104,7 @@ export function changesAfter(
 }
 
 /** Every current object, and etcd's revision; undefined while no member runs. */
-export function everythingIn(
+export function etcdSnapshot(
   kernel: Kernel,
 ): { readonly revision: number; readonly changes: readonly ObjectChange[] } | undefined {
   const store = storeOf(kernel)

@@ -27,21 +27,21 @@ const outage = fc.record({
 describe("an etcd failure under load", () => {
   it("loses no acknowledged write, whichever API server acknowledged it", () => {
     fc.assert(
-      fc.property(outage, ({ seed, controlPlanes, after, deed }) => {
+      fc.property(outage, ({ seed, controlPlanes, after, deed: fault }) => {
         const lab = new Lab(seed, { controlPlanes, nodes: 2 })
-        lab.ask("POST", deployments, nginx())
-        const begun = lab.world.now
+        lab.request("POST", deployments, nginx())
+        const startedAt = lab.world.now
         for (let i = 0; i < 60; i++) {
           // One write every two milliseconds keeps the disk in back-to-back fsyncs.
-          lab.runUntil((begun + Math.min(after, 2_000 * i)) as Micros)
-          if (2_000 * i < after) lab.ask("POST", collection, note(`note-${i}`), 1 + (i % controlPlanes))
+          lab.runUntil((startedAt + Math.min(after, 2_000 * i)) as Micros)
+          if (2_000 * i < after) lab.request("POST", collection, note(`note-${i}`), 1 + (i % controlPlanes))
         }
-        lab.runUntil((begun + after) as Micros)
-        lab.fault(1, deed, "etcd")
+        lab.runUntil((startedAt + after) as Micros)
+        lab.fault(1, fault, "etcd")
         lab.run(seconds(10))
-        if (deed === "host/crash") lab.fault(1, "host/restart")
+        if (fault === "host/crash") lab.fault(1, "host/restart")
         lab.run(minutes(3))
-        const acknowledged = Array.from({ length: controlPlanes }, (_, i) => lab.answers(i + 1))
+        const acknowledged = Array.from({ length: controlPlanes }, (_, i) => lab.responses(i + 1))
           .flat()
           .filter(({ status, body }) => status === 201 && (body as JsonObject)["kind"] === "ConfigMap")
         expect(notesIn(lab)).toEqual(
@@ -49,12 +49,12 @@ describe("an etcd failure under load", () => {
         )
         expect(nodesReady(lab)).toEqual(Array.from({ length: controlPlanes + 2 }, () => true))
         // If the Deployment reached etcd it must converge, whether or not it was acknowledged.
-        const wanted = lab
+        const desired = lab
           .all("Deployment")
           .some(({ metadata }) => (metadata as { namespace: string }).namespace === "default")
           ? 3
           : 0
-        expect(lab.pods().map(({ ready }) => ready)).toEqual(Array.from({ length: wanted }, () => true))
+        expect(lab.pods().map(({ ready }) => ready)).toEqual(Array.from({ length: desired }, () => true))
       }),
       { numRuns: caseCount(16) },
     )
@@ -64,10 +64,10 @@ describe("an etcd failure under load", () => {
 describe("five minutes without an API server", () => {
   it("leave running Pods unaffected, and everything converges afterwards", () => {
     const lab = new Lab(1, { nodes: 3 })
-    lab.ask("POST", deployments, nginx())
+    lab.request("POST", deployments, nginx())
     lab.run(seconds(30))
     const before = lab.pods()
-    lab.ask("PATCH", `${deployments}/web`, { spec: { replicas: 5 } })
+    lab.request("PATCH", `${deployments}/web`, { spec: { replicas: 5 } })
     lab.run(seconds(0.02))
     lab.fault(1, "process/stop", "kube-apiserver")
     lab.run(minutes(1))
@@ -82,7 +82,7 @@ describe("five minutes without an API server", () => {
     expect(
       lab.all("ReplicaSet").filter(({ metadata }) => (metadata as { namespace?: string }).namespace === "default"),
     ).toHaveLength(1)
-    for (const part of ["kube-controller-manager", "kube-scheduler"])
-      expect((lab.process(1, part)?.state as { leads?: boolean } | undefined)?.leads).toBe(true)
+    for (const component of ["kube-controller-manager", "kube-scheduler"])
+      expect((lab.process(1, component)?.state as { leads?: boolean } | undefined)?.leads).toBe(true)
   })
 })

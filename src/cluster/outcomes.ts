@@ -1,7 +1,7 @@
 import { listAt, numberAt, textAt } from "../base/json-path.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import type { Table } from "../base/table.ts"
-import type { DirectorState } from "../scenarios/performance.ts"
+import type { RunnerState } from "../scenarios/performance.ts"
 import type { TerminalOutput } from "../shell/terminal.ts"
 import type { Kernel } from "../sim/kernel.ts"
 import type { Input, Outcomes } from "../sim/recording.ts"
@@ -35,8 +35,8 @@ function commandsIn(
 function stateOf(kernel: Kernel): ReadonlyMap<string, string> {
   const state = new Map<string, string>()
   const objects = (plural: string) => servedUnder(kernel, `/registry/${plural}/`) as unknown as readonly JsonObject[]
-  const director = kernel.overlook("director")[0] as DirectorState | undefined
-  for (const [name, goal] of director?.performance?.goals.entries() ?? [])
+  const director = kernel.inspect("director")[0] as RunnerState | undefined
+  for (const [name, goal] of director?.runState?.goals.entries() ?? [])
     state.set(`Goal ${name}`, goal.state === "passed" || goal.state === "failed" ? goal.state : "undecided")
   for (const workload of ["deployments", "statefulsets", "daemonsets"].flatMap(objects)) {
     const namespace = textAt(workload, "metadata", "namespace")

@@ -22,6 +22,6 @@ export function errorOf({ actors, disk, spec }: Host, name: string): string | un
   }
   const noted = (key: string): string | undefined =>
     (disk.view.get(exitErrorKey(key)) as ExitError | undefined)?.message
-  const manifest = spec.kept?.find((each) => each.name === name)?.file
+  const manifest = spec.fileManaged?.find((each) => each.name === name)?.file
   return (manifest && noted(manifest)) ?? noted(name)
 }

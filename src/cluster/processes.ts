@@ -2,16 +2,18 @@ import type { HostSpec } from "../sim/types.ts"
 import { addonProcesses } from "./addons/index.ts"
 
 /** The processes that a user can stop and start on a machine: its static Pod components, then its init units. */
-export const keptOn = ({ units, kept = [] }: HostSpec): readonly string[] =>
-  [...kept, ...units.filter(({ aside }) => !aside)].map(({ name }) => name)
+export const stoppableProcesses = ({ units, fileManaged = [] }: HostSpec): readonly string[] =>
+  [...fileManaged, ...units.filter(({ hidden }) => !hidden)].map(({ name }) => name)
 
 /**
  * The add-on processes that may run in containers on a machine. They can be killed and frozen, and the kubelet restarts
  * them.
  */
-export const containedOn = ({ units }: HostSpec): readonly string[] =>
+export const containerProcesses = ({ units }: HostSpec): readonly string[] =>
   units.some(({ name }) => name === "kubelet") ? addonProcesses : []
 
 /** The processes of a machine that an input of this type can target. */
 export const processesFor = (spec: HostSpec, type: string): readonly string[] =>
-  type === "process/stop" || type === "process/start" ? keptOn(spec) : [...keptOn(spec), ...containedOn(spec)]
+  type === "process/stop" || type === "process/start"
+    ? stoppableProcesses(spec)
+    : [...stoppableProcesses(spec), ...containerProcesses(spec)]

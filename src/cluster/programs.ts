@@ -26,7 +26,7 @@ import { containerd } from "../containers/runtime/containerd.ts"
 import { crio } from "../containers/runtime/crio.ts"
 import { criDockerd, dockerd } from "../containers/runtime/docker.ts"
 import { operator } from "../operator/operator.ts"
-import { director } from "../scenarios/director.ts"
+import { scenarioRunner } from "../scenarios/director.ts"
 import { isReady, scheduler } from "../scheduler/scheduler.ts"
 import type { Program } from "../sim/types.ts"
 import { trafficClient } from "../traffic/client.ts"
@@ -37,7 +37,7 @@ import { etcdServer } from "./etcd/server.ts"
 import { internet } from "./internet.ts"
 import { kubeadm } from "./kubeadm.ts"
 import { scenarioAgent } from "./scenario-agent.ts"
-import { sightFrom } from "./sight.ts"
+import { readerFrom } from "./sight.ts"
 import { resourceMonitor } from "../containers/resources/monitor.ts"
 import { readProxyConfig } from "../addons/kube-proxy/configuration.ts"
 import { readApiServerConfig } from "../apiserver/configuration.ts"
@@ -91,7 +91,7 @@ export const programs: Readonly<Record<string, Program>> = {
   coredns: component(coreDns, {
     ports: [8080, 8181],
     paths: { "/health": isHealthy, "/ready": knowsNames },
-    unwell: 503,
+    failureStatus: 503,
     servesProtocols: true,
   }),
   "cloud-api": cloudApi as Program,
@@ -119,7 +119,7 @@ export const programs: Readonly<Record<string, Program>> = {
   terminal: terminal as Program,
   "node-shell": nodeConsole,
   traffic: trafficClient as Program,
-  director: director(sightFrom),
+  director: scenarioRunner(readerFrom),
   "scenario-agent": scenarioAgent as Program,
   "gateway-controller": component(gatewayController, {
     ports: [8081],

@@ -4,7 +4,7 @@ import { podNotSimulated, volumeSources } from "../api/kinds/core/pod/not-simula
 import { builtinRegistry } from "../api/kinds/index.ts"
 import { admissionPlugins } from "../apiserver/admission/index.ts"
 import { controllers } from "../controllers/index.ts"
-import { notHereCommands } from "../kubectl/commands/not-here.ts"
+import { notSimulatedCommands } from "../kubectl/commands/not-here.ts"
 import { images } from "../containers/images/catalogue.ts"
 import { defaultProfile } from "../scheduler/profile.ts"
 import { readKnownFailures } from "../testing/known-failures.ts"
@@ -52,14 +52,14 @@ const lists: Readonly<Record<string, string>> = {
   ]
     .map(fieldRow)
     .join("\n        "),
-  kubectl: codes(notHereCommands.map(({ name }) => name)),
+  kubectl: codes(notSimulatedCommands.map(({ name }) => name)),
 }
 
 test("the lists in real.html match the source", async () => {
-  const told = readFileSync(page, "utf8").replaceAll(
+  const html = readFileSync(page, "utf8").replaceAll(
     /<!-- (\w+) -->[^]*?<!-- \/\1 -->/g,
     (_, name: string) => `<!-- ${name} -->${lists[name]}<!-- /${name} -->`,
   )
-  expect(told).not.toContain("undefined")
-  await expect(told).toMatchFileSnapshot("../../public/real.html")
+  expect(html).not.toContain("undefined")
+  await expect(html).toMatchFileSnapshot("../../public/real.html")
 })

@@ -16,7 +16,7 @@ const agent = {
   },
 }
 
-interface Shown {
+interface PodView {
   readonly metadata: { readonly name: string; readonly namespace: string; readonly deletionTimestamp?: string }
   readonly spec: { readonly nodeName?: string }
   readonly status: {
@@ -29,11 +29,11 @@ interface Shown {
  * Summarizes each Pod on the node (workload, readiness, restart count, and whether it is terminating) and the number of
  * running containers.
  */
-function facts(lab: Lab): string {
-  const pods = (lab.all("Pod") as unknown as readonly Shown[]).filter(
+function nodeSummary(lab: Lab): string {
+  const pods = (lab.all("Pod") as unknown as readonly PodView[]).filter(
     ({ metadata, spec }) => metadata.namespace === "default" && spec.nodeName === "node-2",
   )
-  const told = pods.map(({ metadata, status }) => {
+  const summaries = pods.map(({ metadata, status }) => {
     const ready = status.conditions?.some(({ type, status: is }) => type === "Ready" && is === "True")
       ? "ready"
       : "not ready"
@@ -42,29 +42,29 @@ function facts(lab: Lab): string {
   const running = (lab.world.kernels[0]?.hosts[node2 - 1]?.actors ?? []).filter(
     (actor) => actor?.program === "web-server" && actor.condition !== "ended",
   )
-  return `${told.join(", ")}; ${running.length} run`
+  return `${summaries.join(", ")}; ${running.length} run`
 }
 
 /**
  * Takes a node with a Deployment Pod and a DaemonSet Pod down for `away`. Returns its summary at the end of the outage
  * and a minute after its return.
  */
-function story(
+function runOutage(
   down: readonly [fault: string, process?: string],
   up: readonly [fault: string, process?: string],
   away: Micros,
 ): readonly string[] {
   const lab = new Lab()
-  lab.ask("POST", deployments, nginx())
-  lab.ask("POST", "/apis/apps/v1/namespaces/default/daemonsets", agent)
+  lab.request("POST", deployments, nginx())
+  lab.request("POST", "/apis/apps/v1/namespaces/default/daemonsets", agent)
   lab.run(seconds(20))
-  expect(facts(lab)).toBe("agent ready 0, web ready 0; 2 run")
+  expect(nodeSummary(lab)).toBe("agent ready 0, web ready 0; 2 run")
   lab.fault(node2, ...down)
   lab.run(away)
-  const before = facts(lab)
+  const before = nodeSummary(lab)
   lab.fault(node2, ...up)
   lab.run(seconds(65))
-  return [before, facts(lab)]
+  return [before, nodeSummary(lab)]
 }
 
 const machine = [["host/crash"], ["host/restart"]] as const
@@ -144,11 +144,11 @@ describe("a node that returns after an outage", () => {
       "agent ready 0; 1 run",
     ],
   ] as const)("%s", (_what, [down, up], away, meanwhile, then) => {
-    expect(story(down, up, away)).toEqual([meanwhile, then])
+    expect(runOutage(down, up, away)).toEqual([meanwhile, then])
   })
 
   it("has its containers adopted by a killed and restarted kubelet, with no visible effect", () => {
-    expect(story(["process/kill", "kubelet"], ["process/start", "kubelet"], minutes(2))).toEqual([
+    expect(runOutage(["process/kill", "kubelet"], ["process/start", "kubelet"], minutes(2))).toEqual([
       "agent ready 0, web ready 0; 2 run",
       "agent ready 0, web ready 0; 2 run",
     ])

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest"
 import { seconds } from "../base/time.ts"
-import type { PlayInput } from "../scenarios/inputs.ts"
+import type { ScenarioInput } from "../scenarios/inputs.ts"
 import { World } from "../sim/world.ts"
 import { openCluster } from "./cluster.ts"
 import { epochMicros } from "./epoch.ts"
-import { directorOf } from "./hosts.ts"
+import { scenarioRunnerOf } from "./hosts.ts"
 import { defaultTopology } from "./topology.ts"
 
 const dns = { selector: "k8s-app=kube-dns", namespace: "kube-system" }
-const start: PlayInput = {
+const start: ScenarioInput = {
   type: "play/start",
   script: {
     timeline: [
@@ -28,11 +28,11 @@ test("commands, reads and probes on nodes give the same history in shards and wh
     const { setup, split } = openCluster(defaultTopology, { epochMicros, shards, strict: true })
     const world = new World(setup, split ? { split } : {})
     world.run(seconds(30))
-    world.input(directorOf(defaultTopology), start)
+    world.input(scenarioRunnerOf(defaultTopology), start)
     world.run(seconds(32))
-    const resumed = new World(setup, { ...(split && { split }), from: world.moment() })
+    const resumed = new World(setup, { ...(split && { split }), from: world.checkpoint() })
     for (const each of [world, resumed]) each.run(seconds(40))
-    expect(world.kernels[0]?.overlook("director")[0]).toMatchObject({ performance: { act: "passed" } })
+    expect(world.kernels[0]?.inspect("director")[0]).toMatchObject({ runState: { phase: "passed" } })
     expect(resumed.hash()).toBe(world.hash())
     return world.hash()
   })

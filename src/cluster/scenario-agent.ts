@@ -3,17 +3,17 @@ import { Table } from "../base/table.ts"
 import { millis, plus } from "../base/time.ts"
 import { removeBelow } from "../containers/files/filesystem.ts"
 import { defaultDataDirectory } from "../etcd/data-files.ts"
-import { seenFrom } from "../containers/files/working-directory.ts"
+import { withWorkingDirectory } from "../containers/files/working-directory.ts"
 import { readLog } from "../containers/log-lines.ts"
 import { filesOf, type ProcessConfig } from "../containers/programs/contract.ts"
-import type { Ended } from "../containers/programs/request-results.ts"
+import type { CommandOutput } from "../containers/programs/request-results.ts"
 import {
   beginRequest,
-  forget,
-  hearRequest,
+  cancelRequestTimers,
+  onRequestEvent,
   runOf,
   type Request,
-  type Requester,
+  type RequestSource,
 } from "../containers/programs/requests.ts"
 import { latest, podIn } from "../containers/runtime/records.ts"
 import { changeRoutes } from "../net/by-hand.ts"
@@ -36,7 +36,7 @@ import { changeCertificates } from "./certificate-fault.ts"
 
 interface Probe {
   readonly call: AgentRequest
-  readonly from: Requester
+  readonly from: RequestSource
   readonly request: Request
 }
 
@@ -57,7 +57,7 @@ export const scenarioAgent: Program<AgentState> = {
     const number = runOf(body) ?? 0
     const probe = state.probes.get(number)
     if (probe)
-      advanceProbe(state, context, number, probe, hearRequest(context, probe.from, number, probe.request, body))
+      advanceProbe(state, context, number, probe, onRequestEvent(context, probe.from, number, probe.request, body))
   },
 }
 
@@ -109,7 +109,7 @@ export function readOnMachine(context: Context, task: ReadTask): AgentResult {
   }
   const process = task.container && processOf(context, task.container)
   if (task.container && !process) return notRunning(task.container)
-  const files = process ? seenFrom(filesOf(context, process), process.directory) : machineFiles(context)
+  const files = process ? withWorkingDirectory(filesOf(context, process), process.directory) : machineFiles(context)
   const text = files.read(task.path)
   return { value: { exists: text !== undefined || files.isDirectory(task.path), text: text ?? "" } }
 }
@@ -124,7 +124,7 @@ function processOf({ disk, processes }: Context, { uid, name }: ContainerRef): P
   return processes.find(({ id }) => id === actor)?.config as ProcessConfig | undefined
 }
 
-function machineRequester(context: Context): Requester {
+function machineRequester(context: Context): RequestSource {
   const files = machineFiles(context)
   const resolverFiles = ["/etc/hosts", "/etc/resolv.conf"].map((path) => [path, files.read(path) ?? ""] as const)
   return { container: "", address: ownAddress(context), env: {}, mounts: [], files: Object.fromEntries(resolverFiles) }
@@ -158,11 +158,11 @@ function advanceProbe(
   context: Context,
   number: number,
   probe: Omit<Probe, "request">,
-  next: Request | Ended,
+  next: Request | CommandOutput,
 ): void {
   if (!("code" in next)) return state.probes.set(number, deepFreeze({ ...probe, request: next }))
   state.probes.delete(number)
-  forget(context, number)
+  cancelRequestTimers(context, number)
   const { code, output, errors } = next
   // The output ends with the three digits of the status.
   const status = Number(output.slice(-3)) || 0

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { describe, expect, it, test } from "vitest"
-import { problemText, readScenario, scenarioShape } from "./scenario-file.ts"
+import { problemText, readScenarioFile, scenarioShape } from "./scenario-file.ts"
 
 const good = `apiVersion: orrery.dev/v1alpha1
 kind: Scenario
@@ -32,13 +32,13 @@ spec:
 const files = (name: string): string | undefined => (name.startsWith("web-v3") ? undefined : `# ${name}`)
 
 /** The problems in a scenario file, one line each. */
-function said(text: string): readonly string[] {
-  const read = readScenario(text, files)
+function problemsOf(text: string): readonly string[] {
+  const read = readScenarioFile(text, files)
   return "problems" in read ? read.problems.map((problem) => problemText("a.yaml", problem)) : []
 }
 
 it("reads a valid scenario and inlines the files that it references", () => {
-  const read = readScenario(good, files)
+  const read = readScenarioFile(good, files)
   expect(read).toMatchObject({
     scenario: {
       name: "zone-loss",
@@ -50,7 +50,7 @@ it("reads a valid scenario and inlines the files that it references", () => {
 })
 
 it("reads the estimated time and the debrief", () => {
-  expect(readScenario(`${good}  minutes: 10\n  debrief: A **zone** failed.`, files)).toMatchObject({
+  expect(readScenarioFile(`${good}  minutes: 10\n  debrief: A **zone** failed.`, files)).toMatchObject({
     scenario: { minutes: 10, debrief: "A **zone** failed." },
   })
 })
@@ -90,7 +90,7 @@ test.each([
   ["ZoneOutage", "PodKill", "spec.timeline[0].fault.duration: PodKill acts once"],
   ["metadata: {", "metadata: [", "a.yaml:3:27: "],
 ])("reports the position when %s is changed to %s", (right, wrong, message) => {
-  expect(said(good.replace(right, wrong))[0]).toContain(message)
+  expect(problemsOf(good.replace(right, wrong))[0]).toContain(message)
 })
 
 describe("a hostile file", () => {
@@ -110,7 +110,7 @@ describe("a hostile file", () => {
       "",
       "a: b\n---\nc: d",
     ]
-    for (const text of texts) expect(Array.isArray(said(text))).toBe(true)
+    for (const text of texts) expect(Array.isArray(problemsOf(text))).toBe(true)
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined()
   })
 
@@ -120,7 +120,7 @@ describe("a hostile file", () => {
         fc.nat(good.length),
         fc.nat(12),
         fc.constantFrom("", "{", "]", "&a ", "*a", ": ", "\n", "0", "null", "\t", "- "),
-        (at, cut, put) => void said(good.slice(0, at) + put + good.slice(at + cut)),
+        (at, cut, put) => void problemsOf(good.slice(0, at) + put + good.slice(at + cut)),
       ),
       { numRuns: 1_000 },
     )
@@ -143,7 +143,7 @@ test.each([
   ["spec:\n\ttitle: Outage\n", 2, "indent with spaces"],
   ["\n", 1, "the file is empty"],
 ])("names the cause of %j", (source, line, message) => {
-  expect(readScenario(source, () => undefined)).toMatchObject({
+  expect(readScenarioFile(source, () => undefined)).toMatchObject({
     problems: [{ line, message: expect.stringContaining(message) }],
   })
 })

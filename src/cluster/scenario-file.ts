@@ -1,20 +1,20 @@
-import { placesIn, type YamlPlace } from "../api/yaml-places.ts"
+import { positionsIn, type YamlPosition } from "../api/yaml-places.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { listAt } from "../base/json-path.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import { optional, record } from "../base/shape/record.ts"
-import { oneOf, text, whole } from "../base/shape/scalars.ts"
+import { oneOf, text, integerShape } from "../base/shape/scalars.ts"
 import { described, type Problem, type Shape } from "../base/shape/shape.ts"
 import { scriptFields, solutionShape } from "../scenarios/script/fields.ts"
 import { withFiles, type Files } from "../scenarios/script/files.ts"
-import { readPlay } from "../scenarios/script/play.ts"
+import { readScenario } from "../scenarios/script/play.ts"
 import { firstProfile, missingProfileWarning } from "./profile-ids.ts"
 import { unquotedTemplate } from "../scenarios/script/unquoted-template.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
 import { readTopology, topologyShape, type Topology } from "./topology.ts"
 
 /** A parsed scenario file. */
-export interface Scenario {
+export interface ScenarioFile {
   readonly name: string
   readonly seed: number
   readonly topology: Topology
@@ -27,7 +27,7 @@ export interface Scenario {
 }
 
 /** A problem in a file, with its line and column. */
-export interface FileProblem extends Problem, YamlPlace {}
+export interface FileProblem extends Problem, YamlPosition {}
 
 /** The schema of a scenario file. It has the form of a Kubernetes resource, but no cluster serves it. */
 export const scenarioShape = record({
@@ -44,7 +44,7 @@ export const scenarioShape = record({
     seed: optional(
       described(
         "The random seed: the same seed gives the same run. 0 keeps the seed of the cluster",
-        whole(0, 2 ** 31 - 1),
+        integerShape(0, 2 ** 31 - 1),
       ),
     ),
     cluster: optional(topologyShape),
@@ -52,49 +52,49 @@ export const scenarioShape = record({
   }),
 })
 
-interface Bad {
+interface InvalidFile {
   readonly problems: readonly FileProblem[]
 }
 
 /** Adds line and column numbers to the problems. */
-function placed(source: string, problems: readonly Problem[]): Bad {
-  const placeOf = placesIn(source)
+function withPositions(source: string, problems: readonly Problem[]): InvalidFile {
+  const placeOf = positionsIn(source)
   return { problems: problems.map((each) => ({ ...each, ...placeOf(each.path) })) }
 }
 
 /** Parses a file's single YAML document and validates it against `shape`. */
-function documentOf(source: string, shape: Shape<unknown>): { readonly value: JsonObject } | Bad {
+function documentOf(source: string, shape: Shape<unknown>): { readonly value: JsonObject } | InvalidFile {
   const { documents, problem } = readDocuments(source)
   const [document, ...more] = documents
   const bad =
     (problem && (unquotedTemplate(source) ?? copyingMistake(source))) ??
     problem ??
     more.map(({ line }) => ({ line, column: 1, message: "the file must contain exactly one YAML document" }))[0] ??
-    document?.twice
+    document?.duplicate
   if (bad) return { problems: [{ path: "", ...bad }] }
   if (source.trim() === "") return { problems: [{ path: "", line: 1, column: 1, message: "the file is empty" }] }
   const value = document?.value ?? null
-  const misshapen = shape.problems(value, "")
-  return misshapen.length > 0 ? placed(source, misshapen) : { value: value as JsonObject }
+  const schemaProblems = shape.problems(value, "")
+  return schemaProblems.length > 0 ? withPositions(source, schemaProblems) : { value: value as JsonObject }
 }
 
 /** Reads a solution file and returns the scenario's script with the solution's steps appended. Never throws. */
 export function readSolution(
   source: string,
   files: Files,
-  { script }: Scenario,
-): { readonly script: JsonObject } | Bad {
+  { script }: ScenarioFile,
+): { readonly script: JsonObject } | InvalidFile {
   const read = documentOf(source, solutionShape)
   if ("problems" in read) return read
   const own = (script["timeline"] ?? []) as readonly Json[]
   const solved = { ...script, timeline: [...own, ...(withFiles(read.value, files)["timeline"] as readonly Json[])] }
-  const play = readPlay(solved)
+  const parsed = readScenario(solved)
   // Report step indices relative to the solution's own timeline.
-  return "play" in play
+  return "play" in parsed
     ? { script: solved }
-    : placed(
+    : withPositions(
         source,
-        play.problems.map(({ path, message }) => ({
+        parsed.problems.map(({ path, message }) => ({
           path: path.replace(/^timeline\[(\d+)\]/, (_, place) => `timeline[${Number(place) - own.length}]`),
           message,
         })),
@@ -102,10 +102,10 @@ export function readSolution(
 }
 
 /** Parses a scenario file, or returns all its problems with line and field. Never throws. */
-export function readScenario(
+export function readScenarioFile(
   source: string,
   files: Files,
-): { readonly scenario: Scenario; readonly warnings: readonly FileProblem[] } | Bad {
+): { readonly scenario: ScenarioFile; readonly warnings: readonly FileProblem[] } | InvalidFile {
   const document = documentOf(source, scenarioShape)
   if ("problems" in document) return document
   const { metadata, spec } = document.value as unknown as {
@@ -114,9 +114,9 @@ export function readScenario(
   }
   const { seed = 1, cluster = {}, ...rest } = spec
   const script = withFiles({ title: metadata.name, ...rest }, files)
-  const read = readPlay(script)
+  const read = readScenario(script)
   if ("problems" in read)
-    return placed(
+    return withPositions(
       source,
       read.problems.map(({ path, message }) => ({ path: `spec.${path}`, message })),
     )
@@ -125,7 +125,7 @@ export function readScenario(
     read.play.stops.length === 0 &&
     !read.play.goals.some(({ mode, within }) => mode === "Eventually" || within !== undefined)
   )
-    return placed(source, [
+    return withPositions(source, [
       {
         path: "spec.goals",
         message: "the scenario would never end: add an Eventually goal, a goal with within, or stopWhen",
@@ -134,7 +134,7 @@ export function readScenario(
   const topology = readTopology({ profile: firstProfile, ...(cluster as JsonObject) })
   const hasProfile = (cluster as JsonObject)["profile"] !== undefined
   return "error" in topology
-    ? placed(source, [{ path: "spec.cluster", message: topology.error }])
+    ? withPositions(source, [{ path: "spec.cluster", message: topology.error }])
     : {
         scenario: {
           name: metadata.name,
@@ -144,18 +144,20 @@ export function readScenario(
           debrief: spec.debrief,
           script,
         },
-        warnings: hasProfile ? [] : placed(source, [{ path: "spec.cluster", message: missingProfileWarning }]).problems,
+        warnings: hasProfile
+          ? []
+          : withPositions(source, [{ path: "spec.cluster", message: missingProfileWarning }]).problems,
       }
 }
 
 /** Locates a step's runtime error in a scenario or solution file. Empty if the file has no such step. */
-export function problemsOfCue(source: string, cue: string, message: string): readonly FileProblem[] {
+export function problemsOfStep(source: string, step: string, message: string): readonly FileProblem[] {
   const file = readDocuments(source).documents[0]?.value as JsonObject
   const timeline = "spec" in file ? ["spec", "timeline"] : ["timeline"]
-  return placed(
+  return withPositions(
     source,
     listAt(file, ...timeline).flatMap(({ name }, i) =>
-      name === cue ? [{ path: `${timeline.join(".")}[${i}]`, message }] : [],
+      name === step ? [{ path: `${timeline.join(".")}[${i}]`, message }] : [],
     ),
   ).problems
 }
@@ -173,7 +175,7 @@ export function warningText({ path, message }: Problem, scenario: SourceFile, so
   const isInSolution = solution !== undefined && Number(step) >= ownSteps
   const { file, source } = isInSolution ? solution : scenario
   const field = isInSolution ? `timeline[${Number(step) - ownSteps}]${rest}` : `spec.${path}`
-  return problemText(file, { path: field, message, ...placesIn(source)(field) })
+  return problemText(file, { path: field, message, ...positionsIn(source)(field) })
 }
 
 /** "zone-loss.yaml:12:5: spec.timeline[2].at: must be a duration such as 90s or 2m, not 5" */

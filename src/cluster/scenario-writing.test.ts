@@ -1,20 +1,20 @@
 import { expect, it } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import { minutes, seconds, type Micros } from "../base/time.ts"
-import type { PlayView } from "../scenarios/view.ts"
+import type { ScenarioRunView } from "../scenarios/view.ts"
 import type { Saved } from "../sim/recording.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../sim/types.ts"
 import { shop } from "../testing/play-script.ts"
-import { directorOf, laptopOf } from "./hosts.ts"
+import { scenarioRunnerOf, laptopOf } from "./hosts.ts"
 import { savedAt } from "./recording/saved-at.ts"
-import { readScenario } from "./scenario-file.ts"
+import { readScenarioFile } from "./scenario-file.ts"
 import { writeScenario } from "./scenario-writing.ts"
-import { boot, type Stage } from "./stage.ts"
-import { Theatre } from "./theatre.ts"
+import { boot, type HeadlessCluster } from "./stage.ts"
+import { BatchRunner } from "./theatre.ts"
 import { defaultTopology } from "./topology.ts"
 
 const laptop = actorId(laptopOf(defaultTopology), 1)
-const director = directorOf(defaultTopology)
+const runner = scenarioRunnerOf(defaultTopology)
 const machine = (host: number): ActorId => actorId(host as HostId, 0)
 
 /** A saved world with these inputs. Times are in seconds. */
@@ -32,15 +32,15 @@ function savedWith(...given: readonly (readonly [at: number, to: ActorId, body: 
   }
 }
 
-const written = (saved: Saved, from?: Micros): { readonly script: JsonObject; readonly left: number } => {
-  const { text, left } = writeScenario(saved, from)
-  const read = readScenario(text, () => undefined)
+const exported = (saved: Saved, from?: Micros): { readonly script: JsonObject; readonly left: number } => {
+  const { text, omitted } = writeScenario(saved, from)
+  const read = readScenarioFile(text, () => undefined)
   if ("problems" in read) throw new Error(`${text}\n${JSON.stringify(read.problems)}`)
-  return { script: read.scenario.script, left }
+  return { script: read.scenario.script, left: omitted }
 }
 
 it("exports a user's actions as a scenario that repeats them at the same times", () => {
-  const { script, left } = written(
+  const { script, left: omitted } = exported(
     savedWith(
       [70, laptop, { type: "terminal/line", run: "1", line: "kubectl apply -f -", stdin: shop }],
       [75, laptop, { type: "terminal/line", run: "2", line: "kubectl get pods" }],
@@ -50,11 +50,11 @@ it("exports a user's actions as a scenario that repeats them at the same times",
       [130, machine(2), { type: "process/kill", process: "kubelet" }],
     ),
   )
-  expect(left).toBe(1)
-  const { play } = new Theatre(defaultTopology).play(script, 1)
-  const began = play.startedAt ?? 0
+  expect(omitted).toBe(1)
+  const { scenarioRun: run } = new BatchRunner(defaultTopology).run(script, 1)
+  const began = run.startedAt ?? 0
   expect(
-    play.cues.map(({ act, at, recoveredAt, machines, line, problem }) => [
+    run.cues.map(({ act, at, recoveredAt, machines, line, problem }) => [
       act,
       Math.round((at - began) / 1e6),
       recoveredAt && Math.round((recoveredAt - began) / 1e6),
@@ -67,11 +67,11 @@ it("exports a user's actions as a scenario that repeats them at the same times",
     ["NodeCrash", 20, 60, ["node-2"], "", ""],
     ["line", 31, undefined, [], "kubectl scale deployment/web --replicas=4", ""],
   ])
-  expect(play).toMatchObject({ status: "passed", title: "What happened" })
+  expect(run).toMatchObject({ status: "passed", title: "What happened" })
 })
 
 it("lists the actions that a scenario cannot express in the file's header", () => {
-  const { text, left } = writeScenario(
+  const { text, omitted } = writeScenario(
     savedWith(
       [62, laptop, { type: "terminal/line", run: "1", line: "kubectl edit deployment web" }],
       [64, laptop, { type: "terminal/edited", run: "1", text: "kind: Deployment" }],
@@ -83,7 +83,7 @@ it("lists the actions that a scenario cannot express in the file's header", () =
       [73, laptop, { type: "terminal/interrupt", run: "5" }],
     ),
   )
-  expect(left).toBe(4)
+  expect(omitted).toBe(4)
   expect(text.split("apiVersion")[0]).toMatchInlineSnapshot(`
     "# Omitted because a scenario cannot express these actions:
     #   4s: kubectl edit deployment web
@@ -92,7 +92,7 @@ it("lists the actions that a scenario cannot express in the file's header", () =
     #   13s: while true; do kubectl delete pod web; done, until Ctrl-C
     "
   `)
-  expect(readScenario(text, () => undefined)).not.toHaveProperty("problems")
+  expect(readScenarioFile(text, () => undefined)).not.toHaveProperty("problems")
 })
 
 it("appends an instructor's faults to the running script, with their actual durations", () => {
@@ -106,11 +106,11 @@ it("appends an instructor's faults to the running script, with their actual dura
     },
   }
   const fault = { kind: "KubeletDown", target: { names: ["node-1"] } }
-  const { script } = written(
+  const { script } = exported(
     savedWith(
-      [61, director, start],
-      [80, director, { type: "play/fault", fault }],
-      [95, director, { type: "play/recover", cue: "by-hand-2" }],
+      [61, runner, start],
+      [80, runner, { type: "play/fault", fault }],
+      [95, runner, { type: "play/recover", cue: "by-hand-2" }],
     ),
     seconds(62),
   )
@@ -123,13 +123,13 @@ it("appends an instructor's faults to the running script, with their actual dura
 })
 
 it("replays interleaved instructor and learner actions with the same result", () => {
-  const stage = boot(defaultTopology)
-  const strike = (kind: string, node: string): string => {
-    stage.tell({ type: "play/fault", fault: { kind, target: { names: [node] } } })
-    stage.run(seconds(1))
-    return stage.play?.cues.at(-1)?.name ?? ""
+  const cluster = boot(defaultTopology)
+  const injectFault = (kind: string, node: string): string => {
+    cluster.sendToRunner({ type: "play/fault", fault: { kind, target: { names: [node] } } })
+    cluster.run(seconds(1))
+    return cluster.scenarioRun?.cues.at(-1)?.name ?? ""
   }
-  stage.tell({
+  cluster.sendToRunner({
     type: "play/start",
     seed: 7,
     script: {
@@ -138,34 +138,36 @@ it("replays interleaved instructor and learner actions with the same result", ()
       timeline: [{ name: "hush", at: "2s", fault: { kind: "NodeCrash", target: { names: ["node-2"] } } }],
     },
   })
-  stage.runUntil(() => stage.play?.status === "playing", minutes(2))
-  stage.run(seconds(5))
-  const first = strike("KubeletDown", "node-1")
-  expect(stage.enter("kubectl scale deployment/web --replicas=5")).toBe("")
-  expect(stage.enter("kubectl get pods -o name | head -1 | xargs kubectl delete --wait=false")).toBe("")
-  const second = strike("Partition", "node-3")
-  stage.run(seconds(20))
-  stage.tell({ type: "play/recover", cue: second })
-  stage.run(seconds(20))
-  for (const cue of ["hush", first]) stage.tell({ type: "play/recover", cue })
-  stage.run(seconds(60))
-  const { script, left } = written(savedAt(stage.recording, stage.now), stage.play?.startedAt)
-  const again = new Theatre(defaultTopology).play(script, 7)
-  const told = ({ cues, startedAt = 0 as Micros }: PlayView) =>
+  cluster.runUntil(() => cluster.scenarioRun?.status === "playing", minutes(2))
+  cluster.run(seconds(5))
+  const first = injectFault("KubeletDown", "node-1")
+  expect(cluster.enter("kubectl scale deployment/web --replicas=5")).toBe("")
+  expect(cluster.enter("kubectl get pods -o name | head -1 | xargs kubectl delete --wait=false")).toBe("")
+  const second = injectFault("Partition", "node-3")
+  cluster.run(seconds(20))
+  cluster.sendToRunner({ type: "play/recover", cue: second })
+  cluster.run(seconds(20))
+  for (const cue of ["hush", first]) cluster.sendToRunner({ type: "play/recover", cue })
+  cluster.run(seconds(60))
+  const { script, left: omitted } = exported(savedAt(cluster.recording, cluster.now), cluster.scenarioRun?.startedAt)
+  const again = new BatchRunner(defaultTopology).run(script, 7)
+  const stepsOf = ({ cues, startedAt = 0 as Micros }: ScenarioRunView) =>
     cues.map(({ act, at, recoveredAt = 0, problem }) => [
       act,
       Math.round((at - startedAt) / 1e6),
       Math.round((recoveredAt - startedAt) / 1e6),
       problem,
     ])
-  expect(left).toBe(0)
-  expect(told(again.play).filter(([act]) => act !== "line")).toEqual(told(stage.play as PlayView))
+  expect(omitted).toBe(0)
+  expect(stepsOf(again.scenarioRun).filter(([act]) => act !== "line")).toEqual(
+    stepsOf(cluster.scenarioRun as ScenarioRunView),
+  )
 })
 
 it("replays traffic at its original times, and recreates the files written on the laptop", () => {
   const flow = { id: "visitors", target: "web", path: "/", timeoutMillis: 2_000, from: "inside", keepAlive: false }
   const configMap = (name: string): string => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}\n`
-  const { script, left } = written(
+  const { script, left: omitted } = exported(
     savedWith(
       [62, laptop, { type: "terminal/line", run: "1", line: "kubectl apply -f -", stdin: shop }],
       [70, laptop, { type: "terminal/line", run: "2", line: "mkdir more && cd more", shell: "a" }],
@@ -190,45 +192,48 @@ it("replays traffic at its original times, and recreates the files written on th
       [150, machine(1), { type: "traffic/stop", id: "visitors" }],
     ),
   )
-  expect(left).toBe(1)
+  expect(omitted).toBe(1)
   const again = boot(defaultTopology)
-  again.tell({ type: "play/start", script, seed: 1 })
-  const said = (expression: string): string => {
-    const asked = again.ask(expression)
-    return "text" in asked ? asked.text : asked.error
+  again.sendToRunner({ type: "play/start", script, seed: 1 })
+  const evaluate = (expression: string): string => {
+    const result = again.evaluate(expression)
+    return "text" in result ? result.text : result.error
   }
-  again.runUntil(() => again.play?.startedAt !== undefined, minutes(2))
+  again.runUntil(() => again.scenarioRun?.startedAt !== undefined, minutes(2))
   again.run(seconds(38))
-  expect(said("traffic('visitors').sent")).toMatch(/no traffic named/)
-  again.runUntil(() => again.play?.endedAt !== undefined, minutes(5))
-  expect(again.play?.cues.map(({ problem }) => problem).join("")).toBe("")
-  expect(said("['typed', 'here', 'edited'].filter(name, exists('ConfigMap', name))")).toBe("typed, here, edited")
-  expect(said("traffic('visitors').sent")).toBe("700")
+  expect(evaluate("traffic('visitors').sent")).toMatch(/no traffic named/)
+  again.runUntil(() => again.scenarioRun?.endedAt !== undefined, minutes(5))
+  expect(again.scenarioRun?.cues.map(({ problem }) => problem).join("")).toBe("")
+  expect(evaluate("['typed', 'here', 'edited'].filter(name, exists('ConfigMap', name))")).toBe("typed, here, edited")
+  expect(evaluate("traffic('visitors').sent")).toBe("700")
 })
 
 it("includes the actions before the first manual fault, so that Pods get the same names", () => {
-  const stage = boot(defaultTopology)
-  const pods = (each: Stage): string => {
-    const asked = each.ask("pods('app=web').map(p, p.name + ' on ' + p.node)")
-    return "text" in asked ? asked.text : asked.error
+  const cluster = boot(defaultTopology)
+  const pods = (each: HeadlessCluster): string => {
+    const result = each.evaluate("pods('app=web').map(p, p.name + ' on ' + p.node)")
+    return "text" in result ? result.text : result.error
   }
-  stage.run(seconds(4))
-  expect(stage.enter("kubectl apply -f -", shop)).toBe("")
-  stage.run(seconds(10))
-  stage.tell({ type: "play/start", script: { title: "By hand" } })
-  stage.tell({ type: "play/fault", fault: { kind: "KubeletDown", target: { names: ["node-1"] }, duration: "5s" } })
-  const [name = ""] = pods(stage).split(" ")
-  expect(stage.enter(`kubectl delete pod ${name} --wait=false`)).toBe("")
-  stage.run(seconds(20))
-  const { text, left } = writeScenario(savedAt(stage.recording, stage.now), stage.play?.startedAt)
-  const read = readScenario(text, () => undefined)
+  cluster.run(seconds(4))
+  expect(cluster.enter("kubectl apply -f -", shop)).toBe("")
+  cluster.run(seconds(10))
+  cluster.sendToRunner({ type: "play/start", script: { title: "By hand" } })
+  cluster.sendToRunner({
+    type: "play/fault",
+    fault: { kind: "KubeletDown", target: { names: ["node-1"] }, duration: "5s" },
+  })
+  const [name = ""] = pods(cluster).split(" ")
+  expect(cluster.enter(`kubectl delete pod ${name} --wait=false`)).toBe("")
+  cluster.run(seconds(20))
+  const { text, omitted } = writeScenario(savedAt(cluster.recording, cluster.now), cluster.scenarioRun?.startedAt)
+  const read = readScenarioFile(text, () => undefined)
   if ("problems" in read) throw new Error(JSON.stringify(read.problems))
   const again = boot(defaultTopology)
-  again.tell({ type: "play/start", script: read.scenario.script, seed: read.scenario.seed })
-  again.runUntil(() => again.play?.endedAt !== undefined, minutes(5))
-  expect({ left, problems: again.play?.cues.map(({ problem }) => problem) }).toEqual({
-    left: 0,
+  again.sendToRunner({ type: "play/start", script: read.scenario.script, seed: read.scenario.seed })
+  again.runUntil(() => again.scenarioRun?.endedAt !== undefined, minutes(5))
+  expect({ omitted, problems: again.scenarioRun?.cues.map(({ problem }) => problem) }).toEqual({
+    omitted: 0,
     problems: ["", "", ""],
   })
-  expect(pods(again)).toBe(pods(stage))
+  expect(pods(again)).toBe(pods(cluster))
 })

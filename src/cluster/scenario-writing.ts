@@ -6,8 +6,8 @@ import type { Micros } from "../base/time.ts"
 import type { Rule } from "../net/places.ts"
 import type { FaultKind } from "../scenarios/faults/index.ts"
 import { faults } from "../scenarios/faults/index.ts"
-import { byHandPrefix } from "../scenarios/trouble.ts"
-import { isBegun } from "../shell/index.ts"
+import { manualStepPrefix } from "../scenarios/trouble.ts"
+import { isIncomplete } from "../shell/index.ts"
 import type { TerminalInput } from "../shell/terminal.ts"
 import type { Input, Saved } from "../sim/recording.ts"
 import { hostOf, type HostSpec } from "../sim/types.ts"
@@ -18,14 +18,14 @@ import { inputsOf } from "./recording/branch-inputs.ts"
 import { defaultTopology, readTopology, type Topology } from "./topology.ts"
 
 /** The scenario that was last started in a cluster, with everything needed to run it again. */
-export interface Staged {
+export interface StartedScenario {
   readonly topology: Topology
   readonly script: JsonObject
   readonly seed: number
 }
 
 /** The scenario that was running when the world was saved; undefined if there was none. */
-export function stagedIn(saved: Saved): Staged | undefined {
+export function startedScenarioIn(saved: Saved): StartedScenario | undefined {
   const topology = topologyOf(saved)
   const start = startIn(saved)
   return (
@@ -45,27 +45,27 @@ function topologyOf({ topology, seed }: Saved): Topology | undefined {
   return "error" in read ? undefined : read
 }
 
-interface Written {
+interface ExportedScenario {
   readonly text: string
   /** The number of actions that a scenario cannot express. The file's header lists them. */
-  readonly left: number
+  readonly omitted: number
 }
 
 /** Limits on the header's list of omitted actions. */
-const namedMax = 100
-const namedLength = 160
+const listedMax = 100
+const listedLengthMax = 160
 
 /**
  * Exports a session as a scenario: the script that was running, an instructor's manual faults, and the commands and
  * faults since its clock started at `begunAt`. Running the result repeats them at the same times.
  */
-export function writeScenario(saved: Saved, begunAt: Micros = headStart): Written {
-  const staged = stagedIn(saved)
+export function writeScenario(saved: Saved, begunAt: Micros = headStart): ExportedScenario {
+  const started = startedScenarioIn(saved)
   // If faults were injected by hand into an existing cluster, the earlier actions in that cluster are exported too.
   const startedAt = startIn(saved)?.["seed"] === undefined ? headStart : begunAt
   const topology = topologyOf(saved) ?? defaultTopology
-  const story = new Story(startedAt, hostsOf(topology), staged?.script ?? {})
-  for (const input of inputsUntil(saved)) if (input.at > startedAt) story.add(input)
+  const builder = new TimelineBuilder(startedAt, hostsOf(topology), started?.script ?? {})
+  for (const input of inputsUntil(saved)) if (input.at > startedAt) builder.add(input)
   const {
     title = "What happened",
     description,
@@ -75,7 +75,7 @@ export function writeScenario(saved: Saved, begunAt: Micros = headStart): Writte
     goals,
     stopWhen,
     ...rest
-  } = story.script
+  } = builder.script
   const end = { when: `elapsed > duration('${formatDuration(wholeMillis(saved.now - startedAt))}')`, verdict: "Passed" }
   const cluster = Object.fromEntries(
     Object.entries(topology).filter(
@@ -84,41 +84,41 @@ export function writeScenario(saved: Saved, begunAt: Micros = headStart): Writte
   )
   const spec = {
     title,
-    ...there({ description }),
-    seed: staged?.seed ?? 0,
-    ...there({
+    ...nonEmpty({ description }),
+    seed: started?.seed ?? 0,
+    ...nonEmpty({
       cluster,
       manifests,
       ...rest,
-      timeline: story.timeline,
+      timeline: builder.timeline,
       goals,
       stopWhen: goals === undefined ? (stopWhen ?? [end]) : stopWhen,
     }),
   }
   return {
     text:
-      leftOut(story.left) +
+      omittedHeader(builder.omitted) +
       dump(
         { apiVersion: "orrery.dev/v1alpha1", kind: "Scenario", metadata: { name: "what-happened" }, spec },
         { lineWidth: 140, noRefs: true },
       ),
-    left: story.left.length,
+    omitted: builder.omitted.length,
   }
 }
 
 /** YAML comments that list the omitted actions and their times, so that they can be repeated by hand. */
-function leftOut(left: readonly string[]): string {
-  if (left.length === 0) return ""
-  const more = left.length > namedMax ? [`… and ${left.length - namedMax} more`] : []
+function omittedHeader(omitted: readonly string[]): string {
+  if (omitted.length === 0) return ""
+  const more = omitted.length > listedMax ? [`… and ${omitted.length - listedMax} more`] : []
   // A comment must fit on one line and contain only printable characters.
-  const lines = [...left.slice(0, namedMax), ...more].map(
-    (line) => `#   ${line.replace(/[\p{C}\p{Z}]+/gu, " ").slice(0, namedLength)}\n`,
+  const lines = [...omitted.slice(0, listedMax), ...more].map(
+    (line) => `#   ${line.replace(/[\p{C}\p{Z}]+/gu, " ").slice(0, listedLengthMax)}\n`,
   )
   return `# Omitted because a scenario cannot express these actions:\n${lines.join("")}`
 }
 
 /** Drops undefined and empty fields, to keep the file readable. */
-const there = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
+const nonEmpty = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([name, value]) =>
       value === undefined || Object.keys(Object(value)).length === 0 ? [] : [[name, value]],
@@ -126,26 +126,27 @@ const there = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =
   )
 
 /** A fault that has begun and not yet ended. */
-interface Open {
-  readonly cue: { fault: JsonObject }
+interface OpenFault {
+  readonly step: { fault: JsonObject }
   readonly at: Micros
 }
 
-const cuesMax = 100
+const stepsMax = 100
 
 /**
  * Patterns for read-only kubectl commands, lines with a second kubectl command, lines that need a shell, and
  * interactive commands.
  */
-const reading = /^(get|describe|logs|explain|api-resources|api-versions|version|top|events|diff|attach|port-forward)\b/
-const another = /[|;&(`].*\b(kubectl|k)\s/
-const shellish = /[|;&<>$`\\]|\{\{/
+const readOnlyKubectl =
+  /^(get|describe|logs|explain|api-resources|api-versions|version|top|events|diff|attach|port-forward)\b/
+const secondKubectl = /[|;&(`].*\b(kubectl|k)\s/
+const needsShell = /[|;&<>$`\\]|\{\{/
 const interactive = /\b(exec|run|debug)\b.*\s(-\w*i\w*|--stdin)\b/
 /** Patterns for shell commands without side effects, output redirection, and commands that open an editor. */
-const looking =
+const readOnlyCommand =
   /^(ls|ll|cat|less|more|head|tail|grep|wc|diff|tree|find|pwd|echo|date|env|which|type|help|history|clear|watch|ping|dig|nslookup|host)\b[^>;&|(`]*$/
-const writing = />|\btee\b/
-const editing = /^(?:vi|vim|nano|emacs|code|edit)\s+([\w./~-]+)$/
+const redirection = />|\btee\b/
+const editorCommand = /^(?:vi|vim|nano|emacs|code|edit)\s+([\w./~-]+)$/
 
 type Line = Extract<TerminalInput, { readonly type: "terminal/line" }>
 
@@ -156,18 +157,18 @@ interface Entry {
   readonly shell: string
   /** The file that the command opens in an editor. */
   readonly edits: string | undefined
-  readonly cue: { readonly name: string; at: string; do: JsonObject }
+  readonly step: { readonly name: string; at: string; do: JsonObject }
 }
 
 /** Builds a scenario's timeline from recorded inputs. */
-class Story {
+class TimelineBuilder {
   readonly script: JsonObject
   readonly timeline: JsonObject[]
   /** Descriptions of the actions that could not be exported. */
-  readonly left: string[] = []
+  readonly omitted: string[] = []
   readonly #startedAt: Micros
   readonly #hosts: readonly HostSpec[]
-  readonly #open = new Map<string, Open>()
+  readonly #open = new Map<string, OpenFault>()
   readonly #entries = new Map<string, Entry>()
   /**
    * The shells that ran more than plain kubectl commands. Their later lines may depend on the working directory and
@@ -175,30 +176,31 @@ class Story {
    */
   readonly #shells: string[] = []
   /** The number of steps that the scenario runner knows. It numbers manual faults from this count. */
-  #directed: number
+  #runnerStepCount: number
 
   constructor(startedAt: Micros, hosts: readonly HostSpec[], script: JsonObject) {
     this.#startedAt = startedAt
     this.#hosts = hosts
     this.script = script
     this.timeline = [...listAt(script, "timeline")]
-    this.#directed = this.timeline.length
+    this.#runnerStepCount = this.timeline.length
   }
 
   add({ at, to, body }: Input): void {
     const host = this.#hosts[hostOf(to) - 1]
-    const { type, fault, cue, process, rule, id } = body as unknown as JsonObject
+    const { type, fault, cue: step, process, rule, id } = body as unknown as JsonObject
     const name = host?.name ?? ""
     const onLaptop = host?.facts["role"] === "laptop"
     if (type === "play/fault") {
-      const byHand = `${byHandPrefix}${++this.#directed}`
+      const byHand = `${manualStepPrefix}${++this.#runnerStepCount}`
       return this.#begin(byHand, at, fault as JsonObject, byHand)
     }
-    if (type === "play/recover") return this.#end(text(cue), at)
+    if (type === "play/recover") return this.#end(text(step), at)
     if (type === "terminal/line" && onLaptop) return this.#enter(at, body as Line)
-    if (text(type).startsWith("terminal/") && onLaptop) return this.#goOn(at, body as Exclude<TerminalInput, Line>)
+    if (text(type).startsWith("terminal/") && onLaptop)
+      return this.#onCommandInput(at, body as Exclude<TerminalInput, Line>)
     if (type === "net/rule")
-      return this.#strike(
+      return this.#addFault(
         "Partition",
         String((rule as unknown as Rule).from[0]),
         at,
@@ -208,22 +210,22 @@ class Story {
       return this.#add({
         name: `users-${this.timeline.length + 1}`,
         at: this.#since(at),
-        do: { traffic: usersOf(body) },
+        do: { traffic: trafficActionOf(body) },
       })
     if (type === "net/unrule") return this.#end(text(id), at)
-    const wanted = kindOf(text(type), text(process))
-    if (wanted) return this.#strike(wanted, name, at, `${name}/${text(process)}`)
-    if (ending.includes(text(type))) return this.#end(`${name}/${text(process)}`, at)
-    if (type === "terminal/line" && !looking.test((body as Line).line.trim()))
-      return this.#leave(at, `on ${name}: ${(body as Line).line}`)
+    const faultKind = kindOf(text(type), text(process))
+    if (faultKind) return this.#addFault(faultKind, name, at, `${name}/${text(process)}`)
+    if (recoveryInputs.includes(text(type))) return this.#end(`${name}/${text(process)}`, at)
+    if (type === "terminal/line" && !readOnlyCommand.test((body as Line).line.trim()))
+      return this.#omit(at, `on ${name}: ${(body as Line).line}`)
     // Input to a running command, and a learner's input to the scenario runner, do not affect the cluster.
-    if (!/^(play|terminal)\//.test(text(type))) this.#leave(at, `${text(type)} ${text(process)} ${name}`)
+    if (!/^(play|terminal)\//.test(text(type))) this.#omit(at, `${text(type)} ${text(process)} ${name}`)
   }
 
-  #strike(kind: FaultKind, name: string, at: Micros, key: string): void {
+  #addFault(kind: FaultKind, name: string, at: Micros, key: string): void {
     const fault = faults[kind]
     const role = text(this.#hosts.find((host) => host.name === name)?.facts["role"])
-    if (fault.hits !== "machines" || !fault.roles.includes(role)) return this.#leave(at, `${kind} of ${name}`)
+    if (fault.hits !== "machines" || !fault.roles.includes(role)) return this.#omit(at, `${kind} of ${name}`)
     this.#begin(
       `${kind.replaceAll(/(?<=[a-z])(?=[A-Z])/g, "-").toLowerCase()}-${this.timeline.length + 1}`,
       at,
@@ -233,27 +235,27 @@ class Story {
   }
 
   #begin(name: string, at: Micros, fault: JsonObject, key: string): void {
-    const cue = { name, at: this.#since(at), fault }
-    this.#open.set(key, { cue, at })
-    this.#add(cue)
+    const step = { name, at: this.#since(at), fault }
+    this.#open.set(key, { step, at })
+    this.#add(step)
   }
 
   #end(key: string, at: Micros): void {
     const open = this.#open.get(key)
-    if (open) open.cue.fault = { ...open.cue.fault, duration: formatDuration(wholeMillis(at - open.at)) }
-    else if (!this.#endOwn(key, at)) this.#leave(at, `the end of ${key}`)
+    if (open) open.step.fault = { ...open.step.fault, duration: formatDuration(wholeMillis(at - open.at)) }
+    else if (!this.#endScripted(key, at)) this.#omit(at, `the end of ${key}`)
     this.#open.delete(key)
   }
 
   /** Sets the duration of a scripted fault that was ended early. Returns false if the script gives it no start time. */
-  #endOwn(name: string, at: Micros): boolean {
-    const index = this.timeline.findIndex((cue) => cue["name"] === name)
-    const cue = this.timeline[index]
-    const begun = parseDuration(text(cue?.["at"]))
-    if (!cue || begun === undefined) return false
+  #endScripted(name: string, at: Micros): boolean {
+    const index = this.timeline.findIndex((step) => step["name"] === name)
+    const step = this.timeline[index]
+    const begun = parseDuration(text(step?.["at"]))
+    if (!step || begun === undefined) return false
     this.timeline[index] = {
-      ...cue,
-      fault: { ...(cue["fault"] as JsonObject), duration: formatDuration(wholeMillis(at - this.#startedAt - begun)) },
+      ...step,
+      fault: { ...(step["fault"] as JsonObject), duration: formatDuration(wholeMillis(at - this.#startedAt - begun)) },
     }
     return true
   }
@@ -261,57 +263,61 @@ class Story {
   #enter(at: Micros, { run, line, stdin, shell = run }: Line): void {
     const typed = line.trim()
     const [, words = ""] = /^(?:kubectl|k)\s+(.*)$/s.exec(typed) ?? []
-    const [, edits] = editing.exec(typed) ?? []
-    if (typed === "" || looking.test(typed) || (reading.test(words) && !another.test(words) && !writing.test(words)))
+    const [, edits] = editorCommand.exec(typed) ?? []
+    if (
+      typed === "" ||
+      readOnlyCommand.test(typed) ||
+      (readOnlyKubectl.test(words) && !secondKubectl.test(words) && !redirection.test(words))
+    )
       return
-    if (interactive.test(typed)) return this.#leave(at, typed)
-    const entry: Entry = { line, stdin, shell, edits, cue: { name: this.#newName(), at: this.#since(at), do: {} } }
+    if (interactive.test(typed)) return this.#omit(at, typed)
+    const entry: Entry = { line, stdin, shell, edits, step: { name: this.#newName(), at: this.#since(at), do: {} } }
     this.#entries.set(run, entry)
     // An edit is exported when the file is saved.
     if (edits !== undefined || /^edit\b/.test(words)) return
     if (stdin !== undefined && words === "apply -f -")
-      entry.cue.do = { apply: { name: `${entry.cue.name}.yaml`, text: stdin } }
-    else if (stdin === undefined && words !== "" && !shellish.test(words) && !this.#shells.includes(shell))
-      entry.cue.do = { kubectl: words }
-    else entry.cue.do = this.#typed(entry)
-    this.#add(entry.cue)
+      entry.step.do = { apply: { name: `${entry.step.name}.yaml`, text: stdin } }
+    else if (stdin === undefined && words !== "" && !needsShell.test(words) && !this.#shells.includes(shell))
+      entry.step.do = { kubectl: words }
+    else entry.step.do = this.#runAction(entry)
+    this.#add(entry.step)
   }
 
-  readonly #newName = (): string => `line-${this.timeline.length + this.left.length + 1}`
+  readonly #newName = (): string => `line-${this.timeline.length + this.omitted.length + 1}`
 
   /** Handles input to a running command. */
-  #goOn(at: Micros, input: Exclude<TerminalInput, Line>): void {
+  #onCommandInput(at: Micros, input: Exclude<TerminalInput, Line>): void {
     const entry = this.#entries.get(input.run)
     if (!entry) return
-    const { cue, edits } = entry
-    if (input.type === "terminal/downloaded") return this.#leave(at, entry.line)
+    const { step, edits } = entry
+    if (input.type === "terminal/downloaded") return this.#omit(at, entry.line)
     if (input.type === "terminal/edited") {
       if (input.text === null) return
-      if (edits === undefined) return this.#leave(at, entry.line)
+      if (edits === undefined) return this.#omit(at, entry.line)
       return this.#add({
-        ...cue,
+        ...step,
         name: this.#newName(),
         at: this.#since(at),
-        do: this.#typed({ ...entry, line: `cat > ${edits}`, stdin: input.text }),
+        do: this.#runAction({ ...entry, line: `cat > ${edits}`, stdin: input.text }),
       })
     }
     if (input.type === "terminal/interrupt") {
       // In a replay, nothing would interrupt the command.
-      const index = "run" in cue.do ? this.timeline.indexOf(cue) : -1
+      const index = "run" in step.do ? this.timeline.indexOf(step) : -1
       if (index < 0) return
       this.timeline.splice(index, 1)
-      return this.#leave(at, `${entry.line}, until Ctrl-C`)
+      return this.#omit(at, `${entry.line}, until Ctrl-C`)
     }
-    if (input.type === "terminal/type" && isBegun(entry.line))
+    if (input.type === "terminal/type" && isIncomplete(entry.line))
       entry.line = `${entry.line.replace(/\n$/, "")}\n${input.text}`
     else entry.stdin = (entry.stdin ?? "") + (input.type === "terminal/type" ? input.text : "")
     // A command that reads all of its input continues only at EOF.
-    if (input.type === "terminal/eof") cue.at = this.#since(at)
-    cue.do = this.#typed(entry)
+    if (input.type === "terminal/eof") step.at = this.#since(at)
+    step.do = this.#runAction(entry)
   }
 
   /** A `run` action with the line as typed, in its original shell. The first shell needs no name. */
-  #typed({ line, stdin, shell }: Pick<Entry, "line" | "stdin" | "shell">): JsonObject {
+  #runAction({ line, stdin, shell }: Pick<Entry, "line" | "stdin" | "shell">): JsonObject {
     if (!this.#shells.includes(shell)) this.#shells.push(shell)
     const number = this.#shells.indexOf(shell) + 1
     return {
@@ -322,26 +328,26 @@ class Story {
     }
   }
 
-  #add(cue: JsonObject): void {
-    if (this.timeline.length < cuesMax) this.timeline.push(cue)
-    else this.left.push(`${text(cue["at"])}: ${text(cue["name"])}, which exceeds the step limit`)
+  #add(step: JsonObject): void {
+    if (this.timeline.length < stepsMax) this.timeline.push(step)
+    else this.omitted.push(`${text(step["at"])}: ${text(step["name"])}, which exceeds the step limit`)
   }
 
-  #leave(at: Micros, what: string): void {
-    this.left.push(`${this.#since(at)}: ${what}`)
+  #omit(at: Micros, what: string): void {
+    this.omitted.push(`${this.#since(at)}: ${what}`)
   }
 
   readonly #since = (at: Micros): string => formatDuration(wholeMillis(at - this.#startedAt))
 }
 
 /** Converts a traffic input to a script's `traffic` action. */
-function usersOf(input: TrafficInput): JsonObject {
+function trafficActionOf(input: TrafficInput): JsonObject {
   if (input.type !== "traffic/start") return { name: input.id, rps: input.type === "traffic/rate" ? input.rate : 0 }
   const { id: name, target: to, rate: rps, path, from, keepAlive, timeoutMillis } = input
   return { name, to, rps, path, from, keepAlive, timeout: `${timeoutMillis}ms` }
 }
 
-const ending: readonly string[] = ["host/restart", "host/resume", "process/start", "process/resume"]
+const recoveryInputs: readonly string[] = ["host/restart", "host/resume", "process/start", "process/resume"]
 
 /** The fault kind that is equivalent to a manual action on a machine or on one of its processes. */
 function kindOf(type: string, process: string): FaultKind | undefined {

@@ -5,7 +5,7 @@ import type { ApiObject } from "../api/meta.ts"
 import { assert } from "../base/assert.ts"
 import { prefixEnd } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
-import type { Sight, StoreSight } from "../scenarios/conditions/sight.ts"
+import type { ClusterReader, EtcdReader } from "../scenarios/conditions/sight.ts"
 import type { AgentResult } from "../scenarios/agent-protocol.ts"
 import type { Kernel } from "../sim/kernel.ts"
 import type { State } from "../sim/types.ts"
@@ -15,36 +15,36 @@ import { readOnMachine } from "./scenario-agent.ts"
 import { resources } from "./store-keys.ts"
 
 /** Read access to other actors' state, for the scenario runner inside a world or for code outside it. */
-interface Seat {
+interface StateSource {
   readonly now: Micros
   readonly epochMicros: number
-  overlook(program: string): readonly State[]
+  inspect(program: string): readonly State[]
 }
 
 /** Creates a reader of the cluster's current state. */
-export function sightFrom(seat: Seat): Sight {
-  const members = (seat.overlook("etcd") as readonly Partial<MemberState>[])
+export function readerFrom(source: StateSource): ClusterReader {
+  const members = (source.inspect("etcd") as readonly Partial<MemberState>[])
     .filter((member): member is MemberState => member.store !== undefined)
     .filter(({ applied, recovered, last }) => applied >= Math.min(recovered, last))
-  const farthest = members.reduce<MemberState | undefined>(
+  const latest = members.reduce<MemberState | undefined>(
     (best, member) => (best && best.store.revision >= member.store.revision ? best : member),
     undefined,
   )
   const healthy = members.filter(
-    ({ leader, clusterId, group }) => leader !== "" && group.votesItself && clusterId === farthest?.clusterId,
+    ({ leader, clusterId, group }) => leader !== "" && group.isVoter && clusterId === latest?.clusterId,
   )
-  const store = farthest && storeSight(farthest, healthy.length)
-  const [users] = seat.overlook("traffic") as readonly TrafficState[]
-  return { now: seat.now, epochMicros: seat.epochMicros, store, traffic: users?.flows }
+  const store = latest && etcdReader(latest, healthy.length)
+  const [users] = source.inspect("traffic") as readonly TrafficState[]
+  return { now: source.now, epochMicros: source.epochMicros, store, traffic: users?.flows }
 }
 
 /** A reader for code outside the simulation, which may also read the machines of this shard directly. */
-export function sightOfKernel(kernel: Kernel): Sight {
+export function readerOfKernel(kernel: Kernel): ClusterReader {
   return {
-    ...sightFrom({
+    ...readerFrom({
       now: kernel.now,
       epochMicros: kernel.setup.epochMicros,
-      overlook: (program) => kernel.overlook(program),
+      inspect: (program) => kernel.inspect(program),
     }),
     read(machine, task) {
       const host = kernel.hosts.find(({ spec, removed }) => spec.name === machine && !removed)
@@ -59,30 +59,30 @@ export function sightOfKernel(kernel: Kernel): Sight {
 }
 
 /** Reads one etcd member's data. `healthy` is the number of voting members in its cluster that know a leader. */
-const storeSight = ({ store, term, leader, group }: MemberState, healthy: number): StoreSight => ({
+const etcdReader = ({ store, term, leader, group }: MemberState, healthy: number): EtcdReader => ({
   revision: store.revision,
-  placeOf,
-  hasNews: (after, places) =>
-    places.length > 0 &&
+  keyOf: etcdKeyOf,
+  hasChangesSince: (after, prefixes) =>
+    prefixes.length > 0 &&
     (store.compacted > after ||
       store.log
         .values(after + 1)
-        .some((changes) => changes.some(({ kv }) => places.some((place) => kv.key.startsWith(place))))),
+        .some((changes) => changes.some(({ kv }) => prefixes.some((prefix) => kv.key.startsWith(prefix))))),
   term,
   leader: nameOf({ group }, leader),
   members: group.size,
   healthy,
   objects: (kind, namespace) => {
-    const prefix = placeOf(kind, namespace)
+    const prefix = etcdKeyOf(kind, namespace)
     return store.live.values(prefix, prefixEnd(prefix)).map(objectOf)
   },
   object: (kind, name, namespace) => {
-    const kv = store.live.get(placeOf(kind, namespace, name))
+    const kv = store.live.get(etcdKeyOf(kind, namespace, name))
     return kv && (objectOf(kv) satisfies ApiObject)
   },
 })
 
-function placeOf({ group, version, plural, namespaced, defined }: Kind, namespace?: string, name = ""): string {
+function etcdKeyOf({ group, version, plural, namespaced, defined }: Kind, namespace?: string, name = ""): string {
   const prefix = defined
     ? customPrefix(group, plural)
     : resources.of({ apiGroup: group, apiVersion: version, resource: plural })?.prefix

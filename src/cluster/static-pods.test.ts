@@ -3,18 +3,18 @@ import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { minutes, seconds } from "../base/time.ts"
 import { deployments, Lab, nginx } from "../testing/lab.ts"
 
-const parts = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const
+const components = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const
 const plane = 1
 
 /** A component's mirror Pod, as stored in the API. */
-const mirrorOf = (lab: Lab, part: string): Pod | undefined =>
-  (lab.all("Pod") as unknown as Pod[]).find(({ metadata }) => metadata.name === `${part}-control-plane`)
+const mirrorOf = (lab: Lab, component: string): Pod | undefined =>
+  (lab.all("Pod") as unknown as Pod[]).find(({ metadata }) => metadata.name === `${component}-control-plane`)
 
 const isReady = (pod: Pod | undefined): boolean =>
   pod?.status.conditions?.some(({ type, status }) => type === "Ready" && status === "True") ?? false
 
-const restartsOf = (lab: Lab, part: string): number | undefined =>
-  mirrorOf(lab, part)?.status.containerStatuses?.[0]?.restartCount
+const restartsOf = (lab: Lab, component: string): number | undefined =>
+  mirrorOf(lab, component)?.status.containerStatuses?.[0]?.restartCount
 
 const messages = (lab: Lab): readonly unknown[] => lab.all("Event").map((event) => event["message"])
 
@@ -22,7 +22,7 @@ const messages = (lab: Lab): readonly unknown[] => lab.all("Event").map((event) 
 function settledLab(seed = 1): Lab {
   const lab = new Lab(seed)
   lab.run(seconds(20))
-  lab.ask("POST", deployments, nginx())
+  lab.request("POST", deployments, nginx())
   lab.run(seconds(20))
   expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true])
   return lab
@@ -38,7 +38,7 @@ describe("a control plane of static Pods", () => {
   it("has a Running and Ready mirror Pod in kube-system for each component, on a dedicated Node", () => {
     const lab = new Lab()
     lab.run(seconds(40))
-    const mirrors = parts.map((part) => mirrorOf(lab, part))
+    const mirrors = components.map((component) => mirrorOf(lab, component))
     expect(
       mirrors.map((pod) => [
         pod?.metadata.namespace,
@@ -48,9 +48,9 @@ describe("a control plane of static Pods", () => {
         pod?.spec.priorityClassName,
         pod?.status.podIP,
       ]),
-    ).toEqual(parts.map(() => ["kube-system", "Running", true, true, "system-node-critical", "10.0.0.10"]))
+    ).toEqual(components.map(() => ["kube-system", "Running", true, true, "system-node-critical", "10.0.0.10"]))
     expect(mirrors.map((pod) => pod?.metadata.ownerReferences?.map(({ kind, name }) => `${kind} ${name}`))).toEqual(
-      parts.map(() => ["Node control-plane"]),
+      components.map(() => ["Node control-plane"]),
     )
     const node = lab
       .all("Node")
@@ -67,7 +67,7 @@ describe("a control plane of static Pods", () => {
     lab.fault(plane, "process/stop", "kube-scheduler")
     lab.run(seconds(10))
     expect([lab.process(plane, "kube-scheduler"), mirrorOf(lab, "kube-scheduler")]).toEqual([undefined, undefined])
-    lab.ask("POST", deployments, nginx())
+    lab.request("POST", deployments, nginx())
     lab.run(minutes(3))
     expect(lab.pods().map(({ phase, node }) => [phase, node])).toEqual([
       ["Pending", ""],
@@ -84,7 +84,7 @@ describe("a control plane of static Pods", () => {
     const lab = settledLab()
     lab.fault(plane, "process/stop", "kube-controller-manager")
     lab.run(seconds(10))
-    lab.ask("DELETE", `/api/v1/namespaces/default/pods/${lab.pods()[0]?.name}`)
+    lab.request("DELETE", `/api/v1/namespaces/default/pods/${lab.pods()[0]?.name}`)
     lab.run(minutes(3))
     expect(lab.pods()).toHaveLength(2)
     lab.fault(plane, "process/start", "kube-controller-manager")
@@ -95,17 +95,17 @@ describe("a control plane of static Pods", () => {
   it("has the kubelet restart a killed component and count the restart, while workloads keep running", () => {
     const lab = settledLab()
     const running = webProcesses(lab)
-    for (const part of parts) {
-      lab.fault(plane, "process/kill", part)
+    for (const component of components) {
+      lab.fault(plane, "process/kill", component)
       lab.run(seconds(0.001))
-      expect(lab.process(plane, part)).toBeUndefined()
+      expect(lab.process(plane, component)).toBeUndefined()
       lab.run(seconds(45))
-      expect([part, lab.process(plane, part)?.condition, restartsOf(lab, part), isReady(mirrorOf(lab, part))]).toEqual([
-        part,
-        "running",
-        1,
-        true,
-      ])
+      expect([
+        component,
+        lab.process(plane, component)?.condition,
+        restartsOf(lab, component),
+        isReady(mirrorOf(lab, component)),
+      ]).toEqual([component, "running", 1, true])
     }
     expect(webProcesses(lab)).toEqual(running)
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true])
@@ -130,18 +130,18 @@ describe("a control plane of static Pods", () => {
 
   it("keeps running when a mirror Pod is deleted, and recreates the mirror Pod", () => {
     const lab = settledLab()
-    for (const part of parts) {
-      const before = [mirrorOf(lab, part), lab.process(plane, part)?.id, restartsOf(lab, part)] as const
-      lab.ask("DELETE", `/api/v1/namespaces/kube-system/pods/${part}-control-plane`)
+    for (const component of components) {
+      const before = [mirrorOf(lab, component), lab.process(plane, component)?.id, restartsOf(lab, component)] as const
+      lab.request("DELETE", `/api/v1/namespaces/kube-system/pods/${component}-control-plane`)
       lab.run(seconds(20))
-      const after = mirrorOf(lab, part)
+      const after = mirrorOf(lab, component)
       expect(after?.metadata.uid).not.toBe(before[0]?.metadata.uid)
       expect([after?.status.phase, isReady(after), after?.metadata.annotations]).toEqual([
         "Running",
         true,
         before[0]?.metadata.annotations,
       ])
-      expect([lab.process(plane, part)?.id, restartsOf(lab, part)]).toEqual([before[1], before[2]])
+      expect([lab.process(plane, component)?.id, restartsOf(lab, component)]).toEqual([before[1], before[2]])
     }
   })
 
@@ -152,16 +152,18 @@ describe("a control plane of static Pods", () => {
         .filter(({ metadata }) => metadata.namespace === "default")
         .map(({ metadata }) => metadata.uid)
     const before = uids()
-    for (const deed of [["process/kill"], ["process/stop", "process/start"], ["host/restart"]]) {
-      for (const type of deed) {
+    for (const faults of [["process/kill"], ["process/stop", "process/start"], ["host/restart"]]) {
+      for (const type of faults) {
         lab.fault(plane, type, "etcd")
         lab.run(seconds(40))
       }
       lab.run(seconds(60))
       expect(uids()).toEqual(before)
-      expect(parts.map((part) => [part, isReady(mirrorOf(lab, part))])).toEqual(parts.map((part) => [part, true]))
+      expect(components.map((component) => [component, isReady(mirrorOf(lab, component))])).toEqual(
+        components.map((component) => [component, true]),
+      )
     }
-    lab.ask("PATCH", `${deployments}/web`, { spec: { replicas: 4 } })
+    lab.request("PATCH", `${deployments}/web`, { spec: { replicas: 4 } })
     lab.run(seconds(60))
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true, true])
   })
@@ -216,8 +218,10 @@ describe("a control plane of static Pods", () => {
     lab.fault(plane, "process/resume", "kube-apiserver")
     lab.run(minutes(2))
     expect(restartsOf(lab, "kube-controller-manager")).toBeGreaterThan(0)
-    expect(parts.map((part) => [part, isReady(mirrorOf(lab, part))])).toEqual(parts.map((part) => [part, true]))
-    lab.ask("PATCH", `${deployments}/web`, { spec: { replicas: 2 } })
+    expect(components.map((component) => [component, isReady(mirrorOf(lab, component))])).toEqual(
+      components.map((component) => [component, true]),
+    )
+    lab.request("PATCH", `${deployments}/web`, { spec: { replicas: 2 } })
     lab.run(seconds(30))
     expect(lab.pods()).toHaveLength(2)
   })

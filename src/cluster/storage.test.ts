@@ -38,46 +38,47 @@ const writer = (name: string, script: string): object => ({
 
 it("a Pod is scheduled to its volume's node, and the next Pod reads what the previous one wrote", () => {
   const laptop = new Laptop({ nodes: 2 })
-  laptop.ask("kubectl apply -f volume.yaml", 30)
-  expect(laptop.ask("kubectl get pod writer -o wide")).toMatch(/Running.* node-1 /)
-  laptop.ask("kubectl delete pod writer", 5)
-  laptop.ask("kubectl apply -f volume.yaml", 20)
-  expect(laptop.ask("kubectl logs writer").match(/ UTC /g)).toHaveLength(2)
+  laptop.exec("kubectl apply -f volume.yaml", 30)
+  expect(laptop.exec("kubectl get pod writer -o wide")).toMatch(/Running.* node-1 /)
+  laptop.exec("kubectl delete pod writer", 5)
+  laptop.exec("kubectl apply -f volume.yaml", 20)
+  expect(laptop.exec("kubectl logs writer").match(/ UTC /g)).toHaveLength(2)
 })
 
 it("a claim binds the smallest sufficient volume, its Pod waits for the binding, and the data outlives the Pod", () => {
   const laptop = new Laptop({ nodes: 1 })
-  const apply = (object: object, within = 5): string => laptop.ask("kubectl apply -f -", within, JSON.stringify(object))
-  const why = (): string => laptop.ask(`kubectl get pod first -o "jsonpath={.status.conditions[0].message}"`)
+  const apply = (object: object, within = 5): string =>
+    laptop.exec("kubectl apply -f -", within, JSON.stringify(object))
+  const why = (): string => laptop.exec(`kubectl get pod first -o "jsonpath={.status.conditions[0].message}"`)
   apply(writer("first", "echo kept > /data/note"))
   expect(why()).toMatch(/^0\/2 nodes are available: persistentvolumeclaim "claim" not found\. not found/)
   apply(claim)
   expect(why()).toMatch(/^0\/2 nodes are available: pod has unbound immediate PersistentVolumeClaims\. not found/)
-  expect(laptop.ask("kubectl get events")).toContain('storageclass.storage.k8s.io "manual" not found')
+  expect(laptop.exec("kubectl get events")).toContain('storageclass.storage.k8s.io "manual" not found')
   apply(
     { apiVersion: "v1", kind: "List", items: [volume("large", "10Gi"), volume("small", "4Gi"), volume("tiny", "1Gi")] },
     30,
   )
-  expect(laptop.ask("kubectl get pvc")).toMatch(/claim +Bound +small +4Gi +RWO +manual/)
-  expect(laptop.ask("kubectl get pv")).toMatch(
+  expect(laptop.exec("kubectl get pvc")).toMatch(/claim +Bound +small +4Gi +RWO +manual/)
+  expect(laptop.exec("kubectl get pv")).toMatch(
     /large +10Gi +RWO +Retain +Available[^]*small +4Gi +RWO +Retain +Bound +default\/claim[^]*tiny +1Gi +RWO +Retain +Available/,
   )
-  expect(laptop.ask("kubectl get pod first")).toContain("Completed")
+  expect(laptop.exec("kubectl get pod first")).toContain("Completed")
   apply(writer("second", "cat /data/note"), 10)
-  expect(laptop.ask("kubectl logs second")).toBe("kept\n[0]")
+  expect(laptop.exec("kubectl logs second")).toBe("kept\n[0]")
 
-  laptop.ask("kubectl delete pvc claim --wait=false")
-  expect(laptop.ask("kubectl get pvc")).toMatch(/claim +Terminating/)
-  laptop.ask("kubectl delete pod first second", 40)
-  expect(laptop.ask("kubectl get pvc")).toContain("No resources found")
-  expect(laptop.ask("kubectl get pv small")).toMatch(/Released +default\/claim/)
-  expect(laptop.ask("kubectl delete pv small")).toContain('persistentvolume "small" deleted')
+  laptop.exec("kubectl delete pvc claim --wait=false")
+  expect(laptop.exec("kubectl get pvc")).toMatch(/claim +Terminating/)
+  laptop.exec("kubectl delete pod first second", 40)
+  expect(laptop.exec("kubectl get pvc")).toContain("No resources found")
+  expect(laptop.exec("kubectl get pv small")).toMatch(/Released +default\/claim/)
+  expect(laptop.exec("kubectl delete pv small")).toContain('persistentvolume "small" deleted')
 })
 
 it("a claim without a class gets the newest default class, even one that is created later", () => {
   const laptop = new Laptop({ nodes: 1, provider: "bare-metal" })
   const apply = (...items: readonly object[]): string =>
-    laptop.ask("kubectl apply -f -", 20, JSON.stringify({ apiVersion: "v1", kind: "List", items }))
+    laptop.exec("kubectl apply -f -", 20, JSON.stringify({ apiVersion: "v1", kind: "List", items }))
   const classOf = (name: string): object => ({
     apiVersion: "storage.k8s.io/v1",
     kind: "StorageClass",
@@ -90,7 +91,7 @@ it("a claim without a class gets the newest default class, even one that is crea
   apply(classOf("usual"))
   apply(classOf("better"), unclassed("late"))
   expect(
-    laptop.ask(`kubectl get pvc -o "jsonpath={range .items[*]}{.metadata.name}={.spec.storageClassName} {end}"`),
+    laptop.exec(`kubectl get pvc -o "jsonpath={range .items[*]}{.metadata.name}={.spec.storageClassName} {end}"`),
   ).toBe("early=usual late=better none= [0]")
 })
 
@@ -129,15 +130,15 @@ it("claims bind as in a real cluster, including named, pre-bound and restored vo
     volumeOf("restored", "backup", once),
     claimOf("restored", "backup", "1Gi", "restored", { "pv.kubernetes.io/bind-completed": "yes" }),
   ]
-  laptop.ask("kubectl apply -f -", 20, JSON.stringify({ apiVersion: "v1", kind: "List", items }))
-  laptop.ask("kubectl apply -f -", 20, JSON.stringify(claimOf("late", "backup", "1Gi", "restored")))
-  const claims = laptop.ask(
+  laptop.exec("kubectl apply -f -", 20, JSON.stringify({ apiVersion: "v1", kind: "List", items }))
+  laptop.exec("kubectl apply -f -", 20, JSON.stringify(claimOf("late", "backup", "1Gi", "restored")))
+  const claims = laptop.exec(
     `kubectl get pvc -o "jsonpath={range .items[*]}{.metadata.name} {.status.phase} {.spec.volumeName}, {end}"`,
   )
   expect(claims).toContain(
     "late Pending restored, modes Bound one-mode, named Pending small, promised Bound promised, restored Bound restored, ",
   )
-  const events = laptop.ask("kubectl get events")
+  const events = laptop.exec("kubectl get events")
   expect(events).toContain('volume "restored" already bound to a different claim.')
   expect(events).toContain('Cannot bind to requested volume "small": requested PV is too small')
 })
@@ -153,18 +154,18 @@ it("a Pod waits for a missing hostPath of type Directory", () => {
       hostPath: { path: "/mnt/folder", type: "Directory" },
     },
   }
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     20,
     JSON.stringify({ apiVersion: "v1", kind: "List", items: [folder, claim, writer("first", "true")] }),
   )
-  expect(laptop.ask("kubectl get pod first")).toContain("ContainerCreating")
-  expect(laptop.ask("kubectl get events")).toContain("hostPath type check failed: /mnt/folder is not a directory")
+  expect(laptop.exec("kubectl get pod first")).toContain("ContainerCreating")
+  expect(laptop.exec("kubectl get events")).toContain("hostPath type check failed: /mnt/folder is not a directory")
 })
 
 it("WaitForFirstConsumer claims each get a volume, also when a Pod has two and other Pods are created concurrently", () => {
   const laptop = new Laptop({ nodes: 1 })
-  const kept = (name: string): object => ({
+  const localClaim = (name: string): object => ({
     ...claim,
     metadata: { name },
     spec: { ...claim.spec, storageClassName: "local" },
@@ -194,12 +195,16 @@ it("WaitForFirstConsumer claims each get a volume, also when a Pod has two and o
     provisioner: "kubernetes.io/no-provisioner",
     volumeBindingMode: "WaitForFirstConsumer",
   }
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     20,
-    JSON.stringify({ apiVersion: "v1", kind: "List", items: [local, ...volumes, ...["a", "b", "c", "d"].map(kept)] }),
+    JSON.stringify({
+      apiVersion: "v1",
+      kind: "List",
+      items: [local, ...volumes, ...["a", "b", "c", "d"].map(localClaim)],
+    }),
   )
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     30,
     JSON.stringify({
@@ -208,5 +213,5 @@ it("WaitForFirstConsumer claims each get a volume, also when a Pod has two and o
       items: [user("one", "a", "b"), user("two", "c"), user("three", "d")],
     }),
   )
-  expect(laptop.ask("kubectl get pods").match(/Running/g)).toHaveLength(3)
+  expect(laptop.exec("kubectl get pods").match(/Running/g)).toHaveLength(3)
 })

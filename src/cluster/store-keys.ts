@@ -12,10 +12,10 @@ const grouped = new Map(
   builtinRegistry.kinds
     .map((kind) => resources.of({ apiGroup: kind.group, apiVersion: kind.version, resource: kind.plural }) as Resource)
     .filter(({ kind, prefix }) => !kind.view && prefix !== `${registryRoot}${kind.plural}/`)
-    .map(({ kind, prefix }) => [kind.plural, placeOf(prefix)]),
+    .map(({ kind, prefix }) => [kind.plural, relativePrefix(prefix)]),
 )
 
-function placeOf(prefix: string): string {
+function relativePrefix(prefix: string): string {
   return prefix.slice(registryRoot.length, -1)
 }
 

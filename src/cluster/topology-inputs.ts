@@ -2,9 +2,9 @@ import { unreachable } from "../base/assert.ts"
 import { text } from "../base/json-path.ts"
 import type { JsonObject } from "../base/json.ts"
 import { because, type Reason } from "../base/reason.ts"
-import type { Change, Member } from "../sim/machine.ts"
+import type { HostChange, HostEntry } from "../sim/machine.ts"
 import type { Body, HostId } from "../sim/types.ts"
-import { anotherWorker, registry, zoneName } from "./hosts.ts"
+import { addedWorker, registry, zoneName } from "./hosts.ts"
 import { nodesMax, zonesMax, type Topology } from "./topology.ts"
 
 /**
@@ -24,7 +24,7 @@ export type TopologyReason = Reason<
 >
 
 /** The reason for rejecting an input; undefined if it is valid. */
-export function refusalOf(members: readonly Member[], input: TopologyInput): TopologyReason | undefined {
+export function refusalOf(members: readonly HostEntry[], input: TopologyInput): TopologyReason | undefined {
   switch (input.type) {
     case "topology/add-node":
       if (!zoneNames.includes(input.zone))
@@ -32,13 +32,13 @@ export function refusalOf(members: readonly Member[], input: TopologyInput): Top
       return present(members).filter(isWorker).length < nodesMax ? undefined : because("node/many", { max: nodesMax })
     case "topology/remove-node": {
       const member = present(members).find(({ spec }) => spec.name === input.node)
-      if (member && isPlane(member)) return because("node/plane", { node: input.node })
+      if (member && isControlPlane(member)) return because("node/plane", { node: input.node })
       return member && isWorker(member) ? undefined : because("node/none", { node: input.node })
     }
     case "topology/remove-zone": {
-      const there = present(members).filter((member) => zoneOf(member) === input.zone)
-      if (there.some(isPlane)) return because("zone/plane", { zone: input.zone })
-      return there.length > 0 ? undefined : because("zone/empty", { zone: input.zone })
+      const inZone = present(members).filter((member) => zoneOf(member) === input.zone)
+      if (inZone.some(isControlPlane)) return because("zone/plane", { zone: input.zone })
+      return inZone.length > 0 ? undefined : because("zone/empty", { zone: input.zone })
     }
     default:
       return unreachable(input)
@@ -46,7 +46,9 @@ export function refusalOf(members: readonly Member[], input: TopologyInput): Top
 }
 
 /** The first zone without machines, or the reason why no zone can be added. */
-export function nextZone(members: readonly Member[]): { readonly zone: string } | { readonly refused: TopologyReason } {
+export function nextZone(
+  members: readonly HostEntry[],
+): { readonly zone: string } | { readonly refused: TopologyReason } {
   const taken = new Set(present(members).map(zoneOf))
   const zone = zoneNames.find((name) => !taken.has(name))
   return zone === undefined ? { refused: because("zone/many", { max: zonesMax }) } : { zone }
@@ -55,25 +57,25 @@ export function nextZone(members: readonly Member[]): { readonly zone: string } 
 /**
  * The hosts that an input adds or removes; undefined if it is not a topology input. A rejected input changes nothing.
  */
-export function changeOf(topology: Topology, members: readonly Member[], body: Body): Change | undefined {
+export function changeOf(topology: Topology, members: readonly HostEntry[], body: Body): HostChange | undefined {
   if (body.type === "topology/launch-node") return launchOf(members, (body as Body & { readonly node: string }).node)
   if (!isTopologyInput(body)) return undefined
   if (refusalOf(members, body)) return { joins: [], leaves: [] }
-  if (body.type !== "topology/add-node") return { joins: [], leaves: leaversOf(members, body) }
+  if (body.type !== "topology/add-node") return { joins: [], leaves: removedHostsOf(members, body) }
   // Names and addresses are never reused: they derive from the number of workers ever added.
-  const worker = anotherWorker(topology, members.filter(isWorker).length, body.zone)
-  const pulls = worker.units.length > 0 && !members.some(({ spec }) => spec.name === "registry")
-  return { joins: pulls ? [registry(topology), worker] : [worker], leaves: [] }
+  const worker = addedWorker(topology, members.filter(isWorker).length, body.zone)
+  const needsRegistry = worker.units.length > 0 && !members.some(({ spec }) => spec.name === "registry")
+  return { joins: needsRegistry ? [registry(topology), worker] : [worker], leaves: [] }
 }
 
 /** The cloud launches a spare host. This is never an input of a recording. */
-function launchOf(members: readonly Member[], node: string): Change {
+function launchOf(members: readonly HostEntry[], node: string): HostChange {
   const index = members.findIndex(({ spec, removed }) => spec.name === node && spec.spare && removed)
   return { joins: [], leaves: [], launches: index < 0 ? [] : [(index + 1) as HostId] }
 }
 
 /** All hosts, removed ones included, after an input. Inputs do not show when a spare host is launched, so it always counts as present. */
-export function membersAfter(topology: Topology, members: readonly Member[], body: Body): readonly Member[] {
+export function membersAfter(topology: Topology, members: readonly HostEntry[], body: Body): readonly HostEntry[] {
   const change = changeOf(topology, members, body)
   if (!change) return members
   const existing = members.map((member, i) =>
@@ -94,18 +96,19 @@ function isTopologyInput(body: Body): body is TopologyInput {
   return field !== undefined && typeof (body as unknown as JsonObject)[field] === "string"
 }
 
-function leaversOf(
-  members: readonly Member[],
+function removedHostsOf(
+  members: readonly HostEntry[],
   input: Exclude<TopologyInput, { readonly type: "topology/add-node" }>,
 ): HostId[] {
-  const leaves = (member: Member): boolean =>
+  const leaves = (member: HostEntry): boolean =>
     !member.removed &&
     isWorker(member) &&
     (input.type === "topology/remove-node" ? member.spec.name === input.node : zoneOf(member) === input.zone)
   return members.flatMap((member, index) => (leaves(member) ? [(index + 1) as HostId] : []))
 }
 
-const present = (members: readonly Member[]): readonly Member[] => members.filter(({ removed }) => !removed)
-const isWorker = ({ spec }: Member): boolean => spec.facts["role"] === "worker"
-const isPlane = ({ spec }: Member): boolean => spec.facts["role"] === "control-plane" || spec.facts["role"] === "etcd"
-const zoneOf = ({ spec }: Member): string => text(spec.facts["zone"])
+const present = (members: readonly HostEntry[]): readonly HostEntry[] => members.filter(({ removed }) => !removed)
+const isWorker = ({ spec }: HostEntry): boolean => spec.facts["role"] === "worker"
+const isControlPlane = ({ spec }: HostEntry): boolean =>
+  spec.facts["role"] === "control-plane" || spec.facts["role"] === "etcd"
+const zoneOf = ({ spec }: HostEntry): string => text(spec.facts["zone"])

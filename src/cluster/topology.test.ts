@@ -6,7 +6,7 @@ import { deployments, Lab, nginx } from "../testing/lab.ts"
 import type { TopologyInput } from "./topology-inputs.ts"
 import { readTopology, type Topology } from "./topology.ts"
 
-interface NodeSeen {
+interface NodeView {
   readonly metadata: { readonly name: string; readonly labels: Readonly<Record<string, string>> }
   readonly status: {
     readonly conditions: readonly { readonly type: string; readonly status: string }[]
@@ -25,7 +25,7 @@ const daemonSet = {
 }
 
 /** A test cluster whose machines can be added and removed. */
-class Yard extends Lab {
+class TopologyLab extends Lab {
   constructor(topology: Partial<Topology> = {}) {
     super(1, { zones: 2, nodes: 2, ...topology })
   }
@@ -36,7 +36,7 @@ class Yard extends Lab {
 
   /** Each worker Node's name and Ready status, such as "node-1 True". */
   nodes(): readonly string[] {
-    const nodes = this.all("Node") as readonly unknown[] as readonly NodeSeen[]
+    const nodes = this.all("Node") as readonly unknown[] as readonly NodeView[]
     return nodes
       .filter(({ metadata }) => metadata.name !== "control-plane")
       .map(
@@ -55,15 +55,15 @@ class Yard extends Lab {
 
 describe("a machine that is added", () => {
   it("boots, registers, and gets its DaemonSet Pod and its share of new Pods", () => {
-    const yard = new Yard()
-    yard.ask("POST", "/apis/apps/v1/namespaces/default/daemonsets", daemonSet)
-    yard.run(seconds(10))
-    yard.change({ type: "topology/add-node", zone: "zone-c" })
-    yard.run(seconds(4))
-    expect(yard.nodes()).toEqual(["node-1 True", "node-2 True"])
-    yard.run(seconds(26))
-    expect(yard.nodes()).toEqual(["node-1 True", "node-2 True", "node-3 True"])
-    const node = (yard.all("Node") as readonly unknown[] as readonly NodeSeen[]).find(
+    const lab = new TopologyLab()
+    lab.request("POST", "/apis/apps/v1/namespaces/default/daemonsets", daemonSet)
+    lab.run(seconds(10))
+    lab.change({ type: "topology/add-node", zone: "zone-c" })
+    lab.run(seconds(4))
+    expect(lab.nodes()).toEqual(["node-1 True", "node-2 True"])
+    lab.run(seconds(26))
+    expect(lab.nodes()).toEqual(["node-1 True", "node-2 True", "node-3 True"])
+    const node = (lab.all("Node") as readonly unknown[] as readonly NodeView[]).find(
       ({ metadata }) => metadata.name === "node-3",
     )
     expect(node?.metadata.labels).toMatchObject({
@@ -71,72 +71,72 @@ describe("a machine that is added", () => {
       "topology.kubernetes.io/region": "region-1",
     })
     expect(node?.status.addresses).toContainEqual({ type: "InternalIP", address: "10.0.16.13" })
-    expect(yard.placed("every")).toEqual(["node-1", "node-2", "node-3"])
-    yard.ask("POST", deployments, nginx())
-    yard.run(seconds(15))
-    expect(yard.placed("web")).toEqual(["node-1", "node-2", "node-3"])
+    expect(lab.placed("every")).toEqual(["node-1", "node-2", "node-3"])
+    lab.request("POST", deployments, nginx())
+    lab.run(seconds(15))
+    expect(lab.placed("web")).toEqual(["node-1", "node-2", "node-3"])
   })
 
   it("to a cluster without nodes also adds the registry that it pulls from", () => {
-    const yard = new Yard({ nodes: 0 })
-    yard.ask("POST", deployments, nginx("nginx:1.27", 1))
-    yard.run(seconds(5))
-    expect(yard.placed("web")).toEqual([])
-    yard.change({ type: "topology/add-node", zone: "zone-a" })
-    yard.run(seconds(40))
-    expect(yard.placed("web")).toEqual(["node-1"])
+    const lab = new TopologyLab({ nodes: 0 })
+    lab.request("POST", deployments, nginx("nginx:1.27", 1))
+    lab.run(seconds(5))
+    expect(lab.placed("web")).toEqual([])
+    lab.change({ type: "topology/add-node", zone: "zone-a" })
+    lab.run(seconds(40))
+    expect(lab.placed("web")).toEqual(["node-1"])
   })
 })
 
 describe("a machine that is removed", () => {
   it("leaves an Unknown Node on bare metal, and its Pods are replaced when their toleration expires", () => {
-    const yard = new Yard({ provider: "bare-metal" })
-    yard.ask("POST", deployments, nginx("nginx:1.27", 2))
-    yard.run(seconds(15))
-    expect(yard.placed("web")).toEqual(["node-1", "node-2"])
-    yard.change({ type: "topology/remove-node", node: "node-2" })
-    yard.run(seconds(30))
-    expect(yard.nodes()).toEqual(["node-1 True", "node-2 True"])
-    yard.run(seconds(30))
-    expect(yard.nodes()).toEqual(["node-1 True", "node-2 Unknown"])
-    yard.run(minutes(4))
-    expect(yard.placed("web")).toEqual(["node-1"])
-    yard.run(minutes(2))
-    expect(yard.placed("web")).toEqual(["node-1", "node-1"])
-    yard.run(minutes(10))
-    expect(yard.nodes()).toEqual(["node-1 True", "node-2 Unknown"])
+    const lab = new TopologyLab({ provider: "bare-metal" })
+    lab.request("POST", deployments, nginx("nginx:1.27", 2))
+    lab.run(seconds(15))
+    expect(lab.placed("web")).toEqual(["node-1", "node-2"])
+    lab.change({ type: "topology/remove-node", node: "node-2" })
+    lab.run(seconds(30))
+    expect(lab.nodes()).toEqual(["node-1 True", "node-2 True"])
+    lab.run(seconds(30))
+    expect(lab.nodes()).toEqual(["node-1 True", "node-2 Unknown"])
+    lab.run(minutes(4))
+    expect(lab.placed("web")).toEqual(["node-1"])
+    lab.run(minutes(2))
+    expect(lab.placed("web")).toEqual(["node-1", "node-1"])
+    lab.run(minutes(10))
+    expect(lab.nodes()).toEqual(["node-1 True", "node-2 Unknown"])
   })
 
   it("has its Pods replaced immediately once its Node is deleted, and never returns", () => {
-    const yard = new Yard()
-    yard.ask("POST", deployments, nginx("nginx:1.27", 2))
-    yard.ask("POST", "/apis/apps/v1/namespaces/default/daemonsets", daemonSet)
-    yard.run(seconds(15))
-    yard.change({ type: "topology/remove-node", node: "node-2" })
-    yard.run(seconds(60))
-    yard.line("kubectl delete node node-2")
-    yard.run(seconds(90))
-    expect(yard.nodes()).toEqual(["node-1 True"])
-    expect(yard.placed("web")).toEqual(["node-1", "node-1"])
-    expect(yard.all("Pod").filter(({ spec }) => (spec as JsonObject)["nodeName"] === "node-2")).toEqual([])
-    yard.fault(3, "host/restart")
-    yard.run(seconds(60))
-    expect(yard.nodes()).toEqual(["node-1 True"])
-    yard.change({ type: "topology/add-node", zone: "zone-b" })
-    yard.run(seconds(40))
-    expect(yard.nodes()).toEqual(["node-1 True", "node-3 True"])
-    expect(yard.placed("every")).toEqual(["node-1", "node-3"])
+    const lab = new TopologyLab()
+    lab.request("POST", deployments, nginx("nginx:1.27", 2))
+    lab.request("POST", "/apis/apps/v1/namespaces/default/daemonsets", daemonSet)
+    lab.run(seconds(15))
+    lab.change({ type: "topology/remove-node", node: "node-2" })
+    lab.run(seconds(60))
+    lab.line("kubectl delete node node-2")
+    lab.run(seconds(90))
+    expect(lab.nodes()).toEqual(["node-1 True"])
+    expect(lab.placed("web")).toEqual(["node-1", "node-1"])
+    expect(lab.all("Pod").filter(({ spec }) => (spec as JsonObject)["nodeName"] === "node-2")).toEqual([])
+    lab.fault(3, "host/restart")
+    lab.run(seconds(60))
+    expect(lab.nodes()).toEqual(["node-1 True"])
+    lab.change({ type: "topology/add-node", zone: "zone-b" })
+    lab.run(seconds(40))
+    expect(lab.nodes()).toEqual(["node-1 True", "node-3 True"])
+    expect(lab.placed("every")).toEqual(["node-1", "node-3"])
   })
 })
 
 it("a kubelet whose Node is deleted registers again only when it restarts", () => {
-  const yard = new Yard()
-  yard.line("kubectl delete node node-2")
-  yard.run(minutes(5))
-  expect(yard.nodes()).toEqual(["node-1 True"])
-  yard.fault(3, "process/kill", "kubelet")
-  yard.run(seconds(40))
-  expect(yard.nodes()).toEqual(["node-1 True", "node-2 True"])
+  const lab = new TopologyLab()
+  lab.line("kubectl delete node node-2")
+  lab.run(minutes(5))
+  expect(lab.nodes()).toEqual(["node-1 True"])
+  lab.fault(3, "process/kill", "kubelet")
+  lab.run(seconds(40))
+  expect(lab.nodes()).toEqual(["node-1 True", "node-2 True"])
 })
 
 it("nodesPerZone cannot exceed the total node limit", () => {

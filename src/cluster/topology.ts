@@ -4,7 +4,7 @@ import type { Json } from "../base/json.ts"
 import { parseQuantity } from "../base/quantity.ts"
 import { availableMinors, latestOf, simulatedRelease, type Release } from "../base/release.ts"
 import { optional, record } from "../base/shape/record.ts"
-import { oneOf, truth, whole } from "../base/shape/scalars.ts"
+import { oneOf, booleanShape, integerShape } from "../base/shape/scalars.ts"
 import { described, list, scalar, type Shape } from "../base/shape/shape.ts"
 import { runtimeNames, type RuntimeName } from "../config/runtimes.ts"
 import { declaredImageShape, type DeclaredImage } from "../containers/images/declared.ts"
@@ -36,7 +36,7 @@ export interface Topology {
   readonly seed: number
   readonly nodeSize: NodeSize
   /** The components that are left out. */
-  readonly without: readonly Part[]
+  readonly without: readonly OptionalComponent[]
   /** Overrides of how long container runtime operations take. */
   readonly delays: RuntimeDelays
   /**
@@ -72,7 +72,7 @@ export interface NodeSize {
 }
 
 /** A component that can be left out. "addons" stands for the Pod network, kube-proxy and CoreDNS. */
-export type Part = "scheduler" | "controllers" | "kubelets" | "addons"
+export type OptionalComponent = "scheduler" | "controllers" | "kubelets" | "addons"
 
 export const defaultTopology: Topology = deepFreeze({
   profile: latestProfile,
@@ -116,19 +116,19 @@ const delay = scalar(
   'a duration such as "500ms"',
 )
 
-const partNames: readonly Part[] = ["scheduler", "controllers", "kubelets", "addons"]
+const componentNames: readonly OptionalComponent[] = ["scheduler", "controllers", "kubelets", "addons"]
 /** The components that may be left out. */
-export const parts: readonly string[] = partNames
+export const optionalComponents: readonly string[] = componentNames
 
 /** The schema of a topology in a file. All fields are optional. */
 export const topologyShape = record(
   {
-    zones: optional(whole(1, zonesMax)),
-    nodes: optional(described("Number of worker nodes", whole(0, nodesMax))),
-    nodesPerZone: optional(whole(0, nodesMax)),
-    controlPlanes: optional(whole(1, controlPlanesMax)),
+    zones: optional(integerShape(1, zonesMax)),
+    nodes: optional(described("Number of worker nodes", integerShape(0, nodesMax))),
+    nodesPerZone: optional(integerShape(0, nodesMax)),
+    controlPlanes: optional(integerShape(1, controlPlanesMax)),
     etcd: optional(
-      described("Number of etcd members. Defaults to one per control plane node", whole(1, controlPlanesMax)),
+      described("Number of etcd members. Defaults to one per control plane node", integerShape(1, controlPlanesMax)),
     ),
     etcdTopology: optional(
       described(
@@ -137,16 +137,16 @@ export const topologyShape = record(
       ),
     ),
     controlPlane: optional(oneOf("pods", "processes")),
-    seed: optional(whole(0, 2 ** 31 - 1)),
+    seed: optional(integerShape(0, 2 ** 31 - 1)),
     nodeSize: optional(
       record({
         cpu: optional(quantity("4")),
         memory: optional(quantity("8Gi")),
-        pods: optional(whole(1, podsMax)),
+        pods: optional(integerShape(1, podsMax)),
         ephemeralStorage: optional(quantity("40Gi")),
       }),
     ),
-    without: optional(list(oneOf(...partNames), { max: partNames.length })),
+    without: optional(list(oneOf(...componentNames), { max: componentNames.length })),
     delays: optional(
       record({ sandbox: optional(delay), pull: optional(delay), start: optional(delay), stop: optional(delay) }),
     ),
@@ -165,16 +165,22 @@ export const topologyShape = record(
         list(oneOf(...runtimeNames), { max: runtimesMax }),
       ),
     ),
-    clientLimits: optional(truth),
+    clientLimits: optional(booleanShape),
     autoscaledNodes: optional(
-      described("Installs the cluster autoscaler, which may add this many worker nodes", whole(0, autoscaledNodesMax)),
+      described(
+        "Installs the cluster autoscaler, which may add this many worker nodes",
+        integerShape(0, autoscaledNodesMax),
+      ),
     ),
     provider: optional(
       described("Where the machines run. Bare metal has no load balancers or disks", oneOf("cloud", "bare-metal")),
     ),
     images: optional(described("Images of your own", list(declaredImageShape, { max: 20 }))),
     profile: optional(
-      described("The generation of cluster components; 1 if a file omits it", whole(firstProfile, latestProfile)),
+      described(
+        "The generation of cluster components; 1 if a file omits it",
+        integerShape(firstProfile, latestProfile),
+      ),
     ),
   },
   { one: ["nodes", "nodesPerZone"], none: true },
@@ -184,7 +190,7 @@ export const topologyShape = record(
 export function readTopology(value: Json): Topology | { readonly error: string } {
   const [problem] = topologyShape.problems(value, "topology")
   if (problem) return { error: `${problem.path}: ${problem.message}` }
-  const { nodesPerZone, nodeSize, ...given } = topologyShape.take(value)
+  const { nodesPerZone, nodeSize, ...given } = topologyShape.parse(value)
   const { controlPlanes = defaultTopology.controlPlanes, etcd = controlPlanes } = given
   if (etcd > controlPlanes && given.etcdTopology !== "external")
     return {

@@ -20,10 +20,12 @@ describe("agreement with a real control plane", () => {
     }
     test(`in the recording ${scenario.name}`, () => {
       const { rows, agreeing, excused, unexcused, uncounted, stale } = reportOf(scenario)
-      const literally = (agreeing * rows) / (rows + uncounted.length)
-      const said = `${scenario.name}: ${agreeing.toFixed(1)} % of ${rows} rows agree (${literally.toFixed(1)} % of ${rows + uncounted.length} with those that do not count)`
+      const agreeingOfAll = (agreeing * rows) / (rows + uncounted.length)
+      const summary = `${scenario.name}: ${agreeing.toFixed(1)} % of ${rows} rows agree (${agreeingOfAll.toFixed(1)} % of ${rows + uncounted.length} with those that do not count)`
       console.log(
-        [said, `excused: ${excused.length}`, ...excused, `not counted: ${uncounted.length}`, ...uncounted].join("\n"),
+        [summary, `excused: ${excused.length}`, ...excused, `not counted: ${uncounted.length}`, ...uncounted].join(
+          "\n",
+        ),
       )
       expect(unexcused).toEqual([])
       expect(stale).toEqual([])

@@ -23,10 +23,10 @@ const slowServer: Program = {
 }
 
 /** A full cluster with controllable user traffic. */
-class Shop {
+class TrafficLab {
   readonly world: World
   readonly #users: HostId
-  #asked = 0
+  #requestCount = 0
 
   constructor(server: Program = webServer as Program) {
     const { setup } = openCluster(defaultTopology, { epochMicros: 1_767_268_800_000_000, shards: 1 })
@@ -51,8 +51,8 @@ class Shop {
     this.world.run((this.world.now + seconds(span)) as Micros)
   }
 
-  ask(method: "POST" | "PATCH", path: string, body: JsonObject): void {
-    this.world.input(this.#process("client"), requestOf(++this.#asked, method, path, body) as Body)
+  request(method: "POST" | "PATCH", path: string, body: JsonObject): void {
+    this.world.input(this.#process("client"), requestOf(++this.#requestCount, method, path, body) as Body)
   }
 
   /** Starts `rate` requests per second, to the Service by name or to a node from outside. */
@@ -136,26 +136,26 @@ function web(container: JsonObject): JsonObject {
   return deployment as unknown as JsonObject
 }
 
-function openShop(container: JsonObject = {}, server?: Program): Shop {
-  const shop = new Shop(server)
-  shop.ask("POST", deployments, web(container))
-  shop.ask("POST", "/api/v1/namespaces/default/services", service)
-  shop.run(40)
-  expect(shop.nodes()).toHaveLength(3)
-  shop.send(50)
-  shop.run(10)
-  expect(shop.flow.failed).toBe(0)
-  return shop
+function servingLab(container: JsonObject = {}, server?: Program): TrafficLab {
+  const lab = new TrafficLab(server)
+  lab.request("POST", deployments, web(container))
+  lab.request("POST", "/api/v1/namespaces/default/services", service)
+  lab.run(40)
+  expect(lab.nodes()).toHaveLength(3)
+  lab.send(50)
+  lab.run(10)
+  expect(lab.flow.failed).toBe(0)
+  return lab
 }
 
 it("fails a dead node's share of requests from the crash until its Pod is marked not ready", () => {
-  const shop = openShop()
-  const [victim = ""] = shop.nodes()
-  const share = shop.nodes().filter((node) => node === victim).length / 3
-  const crashedAt = shop.world.now
-  shop.fault(victim, { type: "host/crash" })
-  shop.run(80)
-  const failing = shop.buckets.filter((bucket) => failuresOf(bucket) > 0)
+  const lab = servingLab()
+  const [victim = ""] = lab.nodes()
+  const share = lab.nodes().filter((node) => node === victim).length / 3
+  const crashedAt = lab.world.now
+  lab.fault(victim, { type: "host/crash" })
+  lab.run(80)
+  const failing = lab.buckets.filter((bucket) => failuresOf(bucket) > 0)
   const [first, last] = [failing[0]?.at ?? 0, failing.at(-1)?.at ?? 0]
   // Each request times out after two seconds.
   expect(first - crashedAt).toBeGreaterThan(seconds(1.8))
@@ -163,19 +163,19 @@ it("fails a dead node's share of requests from the crash until its Pod is marked
   // After 40 to 55 s without heartbeats the Node is Unknown, and its Pods are not ready.
   expect(last - crashedAt).toBeGreaterThan(seconds(40))
   expect(last - crashedAt).toBeLessThan(seconds(60))
-  expect(shop.nodes()).not.toContain(victim)
+  expect(lab.nodes()).not.toContain(victim)
   const span = last - first
-  expect(shop.flow.failed / ((50 * span) / 1_000_000)).toBeGreaterThan(share - 0.08)
-  expect(shop.flow.failed / ((50 * span) / 1_000_000)).toBeLessThan(share + 0.08)
-  expect(shop.flow.sent).toBe(shop.flow.answered + shop.flow.failed + shop.flow.open.size)
+  expect(lab.flow.failed / ((50 * span) / 1_000_000)).toBeGreaterThan(share - 0.08)
+  expect(lab.flow.failed / ((50 * span) / 1_000_000)).toBeLessThan(share + 0.08)
+  expect(lab.flow.sent).toBe(lab.flow.answered + lab.flow.failed + lab.flow.open.size)
 })
 
 /** Failed requests while all Pods are replaced. */
 function failedInRollout(container: JsonObject, server?: Program): number {
-  const shop = openShop(container, server)
-  shop.ask("PATCH", `${deployments}/web`, { spec: { template: { metadata: { annotations: { again: "1" } } } } })
-  shop.run(120)
-  const pods = shop
+  const lab = servingLab(container, server)
+  lab.request("PATCH", `${deployments}/web`, { spec: { template: { metadata: { annotations: { again: "1" } } } } })
+  lab.run(120)
+  const pods = lab
     .all("Pod")
     .filter(
       ({ metadata }) =>
@@ -185,71 +185,71 @@ function failedInRollout(container: JsonObject, server?: Program): number {
   expect(pods.every(({ metadata }) => (metadata as { annotations?: JsonObject }).annotations?.["again"] === "1")).toBe(
     true,
   )
-  expect(shop.nodes()).toHaveLength(3)
-  return shop.flow.failed
+  expect(lab.nodes()).toHaveLength(3)
+  return lab.flow.failed
 }
 
 const readinessProbe = { httpGet: { path: "/", port: 80 }, periodSeconds: 1 }
 
 it("loses no request in a rolling update with a preStop delay, some without it, and more without a readiness probe", () => {
   expect(failedInRollout({ readinessProbe, lifecycle: { preStop: { sleep: { seconds: 5 } } } })).toBe(0)
-  const hasty = failedInRollout({ readinessProbe })
-  expect(hasty).toBeGreaterThan(0)
+  const withoutPreStop = failedInRollout({ readinessProbe })
+  expect(withoutPreStop).toBeGreaterThan(0)
   // Slow-starting servers, with and without a readiness probe.
   expect(failedInRollout({ readinessProbe }, slowServer)).toBeLessThan(failedInRollout({}, slowServer) / 2)
 })
 
 it("keeps serving traffic for five minutes without an API server", () => {
-  const shop = openShop()
-  shop.fault("control-plane", { type: "process/stop", process: "kube-apiserver" })
-  shop.run(300)
-  shop.fault("control-plane", { type: "process/start", process: "kube-apiserver" })
-  shop.run(60)
-  expect(shop.flow.failed).toBe(0)
-  expect(shop.flow.answered).toBeGreaterThan(50 * 360)
+  const lab = servingLab()
+  lab.fault("control-plane", { type: "process/stop", process: "kube-apiserver" })
+  lab.run(300)
+  lab.fault("control-plane", { type: "process/start", process: "kube-apiserver" })
+  lab.run(60)
+  expect(lab.flow.failed).toBe(0)
+  expect(lab.flow.answered).toBeGreaterThan(50 * 360)
 })
 
 it("with externalTrafficPolicy Local, sends external traffic only to a node's own Pods and drops it on other nodes", () => {
-  const shop = openShop()
-  shop.stop()
-  shop.ask("PATCH", `${deployments}/web`, { spec: { replicas: 1 } })
-  shop.ask("PATCH", "/api/v1/namespaces/default/services/web", {
+  const lab = servingLab()
+  lab.stop()
+  lab.request("PATCH", `${deployments}/web`, { spec: { replicas: 1 } })
+  lab.request("PATCH", "/api/v1/namespaces/default/services/web", {
     spec: { type: "NodePort", externalTrafficPolicy: "Local", ports: [{ port: 80, nodePort: 30_080 }] },
   })
-  shop.run(40)
-  const [home = ""] = shop.nodes()
+  lab.run(40)
+  const [podNode = ""] = lab.nodes()
   const outcomes = ["node-1", "node-2", "node-3"].map((node) => {
-    shop.send(5, { target: `${node}:30080`, from: "outside" })
-    shop.run(10)
-    shop.stop()
-    shop.run(3)
-    const { answered, failing } = shop.flow
-    return `${node === home ? "its node" : "another"}: ${answered > 0 ? "answered" : failing.keys().join()}`
+    lab.send(5, { target: `${node}:30080`, from: "outside" })
+    lab.run(10)
+    lab.stop()
+    lab.run(3)
+    const { answered, failing } = lab.flow
+    return `${node === podNode ? "its node" : "another"}: ${answered > 0 ? "answered" : failing.keys().join()}`
   })
   expect(outcomes.toSorted()).toEqual(["another: timeout", "another: timeout", "its node: answered"])
 })
 
 it("names the NetworkPolicy that drops requests, and leaves open connections alone", () => {
-  const shop = new Shop()
-  shop.ask("POST", deployments, web({}))
-  shop.ask("POST", "/api/v1/namespaces/default/services", service)
-  shop.run(30)
-  shop.send(5, { target: "web", from: "inside", keepAlive: true })
-  shop.run(2)
-  shop.ask("POST", "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies", {
+  const lab = new TrafficLab()
+  lab.request("POST", deployments, web({}))
+  lab.request("POST", "/api/v1/namespaces/default/services", service)
+  lab.run(30)
+  lab.send(5, { target: "web", from: "inside", keepAlive: true })
+  lab.run(2)
+  lab.request("POST", "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies", {
     apiVersion: "networking.k8s.io/v1",
     kind: "NetworkPolicy",
     metadata: { name: "deny" },
     spec: { podSelector: {} },
   })
-  shop.run(5)
-  expect(shop.flow.failed).toBe(0)
+  lab.run(5)
+  expect(lab.flow.failed).toBe(0)
 
-  shop.stop()
-  shop.send(5)
-  shop.run(5)
-  expect(shop.flow.answered).toBe(0)
-  const drop = shop.flow.failing.get("timeout")?.drop
+  lab.stop()
+  lab.send(5)
+  lab.run(5)
+  expect(lab.flow.answered).toBe(0)
+  const drop = lab.flow.failing.get("timeout")?.drop
   expect(drop).toMatchObject({ direction: "ingress", policies: ["deny"], pod: expect.stringMatching(/^default\/web-/) })
-  expect(shop.nodes()).toContain(drop?.host)
+  expect(lab.nodes()).toContain(drop?.host)
 })

@@ -1,6 +1,6 @@
 // kubectl performs I/O by yielding the same effects as any other terminal command.
 export {
-  complain,
+  printError,
   instantNow,
   isUrl,
   nextOf,
@@ -11,14 +11,14 @@ export {
   week,
 } from "../terminal/asks.ts"
 export type {
-  Ask as KubectlAsk,
+  Effect as KubectlAsk,
   Connection,
   Endpoint,
-  FileAsk,
+  FileEffect,
   FileContent,
   FileProblem,
   Outcome,
   Request,
   Run,
-  Told,
+  WatchBatch,
 } from "../terminal/asks.ts"

@@ -1,10 +1,10 @@
 import type { Run } from "./asks.ts"
-import { CommandError, reasonText, refuse } from "./errors.ts"
+import { CommandError, reasonText, commandError } from "./errors.ts"
 
 /** The message of a command's error, as Go's `err.Error()` has it. Rethrows any other exception. */
 export function errorMessage(error: unknown): string {
   if (!(error instanceof CommandError)) throw error
-  return error.troubles.map(reasonText).join("\n")
+  return error.failures.map(reasonText).join("\n")
 }
 
 /** Runs `work` and puts `context` before the message of its error, as `fmt.Errorf("context: %w")` does. */
@@ -12,7 +12,7 @@ export function* withContext<T>(context: string, work: Run<T>): Run<T> {
   try {
     return yield* work
   } catch (error) {
-    throw refuse(`${context}: ${errorMessage(error)}`)
+    throw commandError(`${context}: ${errorMessage(error)}`)
   }
 }
 

@@ -5,7 +5,7 @@ import type { NetError } from "../net/sockets.ts"
 /**
  * One error of a command. `message` has no "error: " prefix, because that is added only when there is a single error.
  */
-export type Trouble =
+export type Failure =
   | { readonly type: "status"; readonly status: Status }
   | { readonly type: "unreachable"; readonly server: string; readonly error: NetError }
   /** With `bare`, the message is printed without "error: ". */
@@ -13,44 +13,46 @@ export type Trouble =
 
 /** Ends a command, with the failures that remain to be printed. Caught at the top level, in kubectl.ts. */
 export class CommandError extends Error {
-  readonly troubles: readonly Trouble[]
+  readonly failures: readonly Failure[]
   readonly exit: number
 
-  constructor(troubles: readonly Trouble[], exit = 1) {
+  constructor(failures: readonly Failure[], exit = 1) {
     super("the command failed")
-    this.troubles = troubles
+    this.failures = failures
     this.exit = exit
   }
 }
 
-export const refuse = (message: string): CommandError => new CommandError([{ type: "text", message }])
+export const commandError = (message: string): CommandError => new CommandError([{ type: "text", message }])
 
 /** A usage error, which points to the command's help. */
-export const misuse = (command: string, message: string): CommandError =>
-  refuse(`${message}\nSee 'kubectl ${command} -h' for help and examples`)
+export const usageError = (command: string, message: string): CommandError =>
+  commandError(`${message}\nSee 'kubectl ${command} -h' for help and examples`)
 
 /** Formats all failures as kubectl prints them. Upstream: cmdutil.CheckErr. */
-export function complaintText(troubles: readonly Trouble[]): string {
-  const [only] = troubles
+export function formatFailures(failures: readonly Failure[]): string {
+  const [only] = failures
   if (!only) return ""
-  return troubles.length === 1 ? lined(aloneText(only)) : troubles.map((trouble) => lined(listedText(trouble))).join("")
+  return failures.length === 1
+    ? withNewline(singleFailureText(only))
+    : failures.map((failure) => withNewline(messageForError(failure))).join("")
 }
 
-const lined = (text: string): string => (text.endsWith("\n") ? text : `${text}\n`)
+const withNewline = (text: string): string => (text.endsWith("\n") ? text : `${text}\n`)
 
-function aloneText(trouble: Trouble): string {
-  if (trouble.type === "text")
-    return trouble.bare || trouble.message.startsWith("error: ") ? trouble.message : `error: ${trouble.message}`
-  return trouble.type === "status" && trouble.status.reason === "Invalid"
-    ? invalidText(trouble.status)
-    : listedText(trouble)
+function singleFailureText(failure: Failure): string {
+  if (failure.type === "text")
+    return failure.bare || failure.message.startsWith("error: ") ? failure.message : `error: ${failure.message}`
+  return failure.type === "status" && failure.status.reason === "Invalid"
+    ? invalidText(failure.status)
+    : messageForError(failure)
 }
 
 /** Formats one failure among several. Upstream: messageForError. */
-export function listedText(trouble: Trouble): string {
-  if (trouble.type === "text") return trouble.message
-  if (trouble.type === "unreachable") return unreachableText(trouble.server, trouble.error)
-  const { reason, message = "" } = trouble.status
+export function messageForError(failure: Failure): string {
+  if (failure.type === "text") return failure.message
+  if (failure.type === "unreachable") return unreachableText(failure.server, failure.error)
+  const { reason, message = "" } = failure.status
   if (reason === "Unauthorized") return `error: You must be logged in to the server (${message})`
   return reason ? `Error from server (${reason}): ${message}` : `Error from server: ${message}`
 }
@@ -76,20 +78,20 @@ function invalidText({ details, message = "" }: Status): string {
 /**
  * Adds the operation and the source file to a failure: `error when creating "web.yaml": …`. Upstream: AddSourceToErr.
  */
-export function withSource(trouble: Trouble, doing: string, source: string): Trouble {
-  if (source === "") return trouble
-  const say = (message: string): string => `error when ${doing} ${goQuote(source)}: ${message}`
-  if (trouble.type === "status")
-    return { type: "status", status: { ...trouble.status, message: say(trouble.status.message ?? "") } }
-  return { type: "text", message: say(listedText(trouble)) }
+export function withSource(failure: Failure, doing: string, source: string): Failure {
+  if (source === "") return failure
+  const addContext = (message: string): string => `error when ${doing} ${goQuote(source)}: ${message}`
+  if (failure.type === "status")
+    return { type: "status", status: { ...failure.status, message: addContext(failure.status.message ?? "") } }
+  return { type: "text", message: addContext(messageForError(failure)) }
 }
 
 /** A failure's message without the "Error from server" prefix. Upstream: the error's own text. */
-export const reasonText = (trouble: Trouble): string =>
-  trouble.type === "status" ? (trouble.status.message ?? "") : listedText(trouble)
+export const reasonText = (failure: Failure): string =>
+  failure.type === "status" ? (failure.status.message ?? "") : messageForError(failure)
 
 /** Prefixes a failure's message with the operation that failed. Upstream: fmt.Errorf("failed to …: %v"). */
-export const wrapped = (trouble: Trouble, lead: string): Trouble => ({
+export const wrapFailure = (failure: Failure, prefix: string): Failure => ({
   type: "text",
-  message: `${lead}${reasonText(trouble)}`,
+  message: `${prefix}${reasonText(failure)}`,
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest"
-import { CommandError, complaintText } from "./errors.ts"
+import { CommandError, formatFailures } from "./errors.ts"
 import { parseFlags, type Flag } from "./flags.ts"
 
 const known: readonly Flag[] = [
@@ -12,14 +12,14 @@ const known: readonly Flag[] = [
   { name: "replicas", type: "whole" },
   { name: "timeout", type: "duration" },
   { name: "filename", short: "f", type: "list" },
-  { name: "dry-run", type: "text", lone: "unchanged" },
+  { name: "dry-run", type: "text", noOptDefault: "unchanged" },
 ]
 
-function complaint(argv: readonly string[]): string {
+function parseError(argv: readonly string[]): string {
   try {
     parseFlags(argv, known)
   } catch (error) {
-    if (error instanceof CommandError) return complaintText(error.troubles)
+    if (error instanceof CommandError) return formatFailures(error.failures)
     throw error
   }
   return ""
@@ -70,6 +70,6 @@ describe("flags", () => {
     ],
     [["--timeout=5"], 'error: invalid argument "5" for "--timeout" flag: time: invalid duration "5"\n'],
   ])("rejects %j with pflag's message", (argv, message) => {
-    expect(complaint(argv)).toBe(message)
+    expect(parseError(argv)).toBe(message)
   })
 })

@@ -1,7 +1,7 @@
 import { goQuote } from "../api/go-text.ts"
 import { parseDuration } from "../base/duration.ts"
 import type { Micros } from "../base/time.ts"
-import { refuse } from "./errors.ts"
+import { commandError } from "./errors.ts"
 
 /** The definition of a flag. `noOptDefault` is its value when it is given without one (`--dry-run`, `--all`). */
 export interface Flag {
@@ -9,11 +9,11 @@ export interface Flag {
   readonly short?: string
   /** A "list" can be comma-separated or repeated; an "array" can only be repeated. */
   readonly type: "bool" | "text" | "whole" | "duration" | "list" | "array"
-  readonly lone?: string
+  readonly noOptDefault?: string
 }
 
 /** A parsed command line: its flags and positional arguments. */
-export interface Read {
+export interface ParsedArgs {
   readonly flags: Flags
   readonly args: readonly string[]
   /** The number of arguments before `--`; undefined if there is no `--`. */
@@ -48,22 +48,22 @@ export class Flags {
   }
 
   /** The flag's value. If a single-valued flag is repeated, the last value wins. */
-  text(name: string, otherwise = ""): string {
-    return this.#values.get(name)?.at(-1) ?? otherwise
+  text(name: string, fallback = ""): string {
+    return this.#values.get(name)?.at(-1) ?? fallback
   }
 
-  bool(name: string, otherwise = false): boolean {
+  bool(name: string, fallback = false): boolean {
     const value = this.#values.get(name)?.at(-1)
-    return value === undefined ? otherwise : trues.includes(value)
+    return value === undefined ? fallback : trues.includes(value)
   }
 
-  whole(name: string, otherwise: number): number {
+  int(name: string, fallback: number): number {
     const value = this.#values.get(name)?.at(-1)
-    return value === undefined ? otherwise : Number(value)
+    return value === undefined ? fallback : Number(value)
   }
 
-  duration(name: string, otherwise: Micros): Micros {
-    return parseDuration(this.text(name)) ?? otherwise
+  duration(name: string, fallback: Micros): Micros {
+    return parseDuration(this.text(name)) ?? fallback
   }
 
   list(name: string): readonly string[] {
@@ -78,7 +78,7 @@ const falses = ["0", "f", "F", "false", "FALSE", "False"]
  * Parses a command line as Go's pflag does: `--name=value`, `--name value`, `-n value`, `-nvalue`, `-n=value`, combined
  * short flags, and `--` to end flag parsing. Throws kubectl's error for invalid input.
  */
-export function parseFlags(argv: readonly string[], known: readonly Flag[]): Read {
+export function parseFlags(argv: readonly string[], known: readonly Flag[]): ParsedArgs {
   const values = new Map<string, string[]>()
   const args: string[] = []
   const words = [...argv]
@@ -101,40 +101,41 @@ type Values = Map<string, string[]>
 function long(body: string, words: string[], known: readonly Flag[], values: Values): void {
   const equals = body.indexOf("=")
   const name = equals < 0 ? body : body.slice(0, equals)
-  if (name === "" || name.startsWith("-")) throw refuse(`bad flag syntax: --${body}`)
+  if (name === "" || name.startsWith("-")) throw commandError(`bad flag syntax: --${body}`)
   const flag = known.find((each) => each.name === name)
-  if (!flag) throw refuse(`unknown flag: --${name}`)
-  const lone = loneValue(flag)
-  const value = equals >= 0 ? body.slice(equals + 1) : (lone ?? words.shift())
-  if (value === undefined) throw refuse(`flag needs an argument: --${name}`)
-  keep(flag, value, values)
+  if (!flag) throw commandError(`unknown flag: --${name}`)
+  const noOptDefault = implicitValue(flag)
+  const value = equals >= 0 ? body.slice(equals + 1) : (noOptDefault ?? words.shift())
+  if (value === undefined) throw commandError(`flag needs an argument: --${name}`)
+  setValue(flag, value, values)
 }
 
 function short(letters: string, words: string[], known: readonly Flag[], values: Values): void {
   for (let rest = letters; rest !== "";) {
     const [letter = ""] = rest
     const flag = known.find((each) => each.short === letter)
-    if (!flag) throw refuse(`unknown shorthand flag: ${goQuote(letter).replaceAll('"', "'")} in -${letters}`)
+    if (!flag) throw commandError(`unknown shorthand flag: ${goQuote(letter).replaceAll('"', "'")} in -${letters}`)
     const after = rest.slice(1)
-    const lone = loneValue(flag)
-    if (after.startsWith("=") && after.length > 1) return keep(flag, after.slice(1), values)
-    if (lone === undefined) {
+    const noOptDefault = implicitValue(flag)
+    if (after.startsWith("=") && after.length > 1) return setValue(flag, after.slice(1), values)
+    if (noOptDefault === undefined) {
       const value = after === "" ? words.shift() : after
       if (value === undefined)
-        throw refuse(`flag needs an argument: ${goQuote(letter).replaceAll('"', "'")} in -${letters}`)
-      return keep(flag, value, values)
+        throw commandError(`flag needs an argument: ${goQuote(letter).replaceAll('"', "'")} in -${letters}`)
+      return setValue(flag, value, values)
     }
-    keep(flag, lone, values)
+    setValue(flag, noOptDefault, values)
     rest = after
   }
 }
 
-const loneValue = ({ type, lone }: Flag): string | undefined => lone ?? (type === "bool" ? "true" : undefined)
+const implicitValue = ({ type, noOptDefault }: Flag): string | undefined =>
+  noOptDefault ?? (type === "bool" ? "true" : undefined)
 
-function keep(flag: Flag, value: string, values: Values): void {
-  const why = whyNot(flag, value)
-  const said = flag.short === undefined ? `--${flag.name}` : `-${flag.short}, --${flag.name}`
-  if (why !== undefined) throw refuse(`invalid argument ${goQuote(value)} for ${goQuote(said)} flag: ${why}`)
+function setValue(flag: Flag, value: string, values: Values): void {
+  const why = validateValue(flag, value)
+  const label = flag.short === undefined ? `--${flag.name}` : `-${flag.short}, --${flag.name}`
+  if (why !== undefined) throw commandError(`invalid argument ${goQuote(value)} for ${goQuote(label)} flag: ${why}`)
   const known = values.get(flag.name) ?? []
   values.set(flag.name, [...known, ...(flag.type === "list" ? listOf(value) : [value])])
 }
@@ -142,7 +143,7 @@ function keep(flag: Flag, value: string, values: Values): void {
 /** Splits at commas. An empty string is an empty list. */
 const listOf = (value: string): readonly string[] => (value === "" ? [] : value.split(","))
 
-function whyNot({ type }: Flag, value: string): string | undefined {
+function validateValue({ type }: Flag, value: string): string | undefined {
   switch (type) {
     case "bool":
       return trues.includes(value) || falses.includes(value)

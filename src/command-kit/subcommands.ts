@@ -1,8 +1,8 @@
 // The command line of helm and kustomize: subcommands, flags, help and errors in the style of Go's cobra.
 import { goQuote } from "../api/go-text.ts"
-import { complain, print, type Run } from "./asks.ts"
+import { printError, print, type Run } from "./asks.ts"
 import { errorMessage } from "./error-context.ts"
-import { refuse } from "./errors.ts"
+import { commandError } from "./errors.ts"
 import { parseFlags, type Flag, type Flags } from "./flags.ts"
 import { own } from "./mutable.ts"
 import { describeStyle, tabulate } from "./tabwriter.ts"
@@ -46,7 +46,7 @@ export function* runTool(tool: Tool, argv: readonly string[], stdin: string | un
     return 0
   } catch (error) {
     const message = errorMessage(error)
-    if (message !== "") yield* complain(`Error: ${message}\n`)
+    if (message !== "") yield* printError(`Error: ${message}\n`)
     return 1
   }
 }
@@ -74,13 +74,13 @@ function* dispatch(tool: Tool, line: readonly string[], stdin: string | undefine
       return yield* command.run({ ...parseArguments(tool, command, rest), stdin })
     }
     const advice = own(tool.commandsNotSimulated, name)
-    if (advice !== undefined) throw refuse(`${tool.name} ${name} is not simulated: ${advice}`)
+    if (advice !== undefined) throw commandError(`${tool.name} ${name} is not simulated: ${advice}`)
     const members = tool.commands.filter((each) => name === "" || each.name.startsWith(`${name} `))
     if (members.length === 0) continue
     const group = `${tool.name} ${name}`.trim()
     const unknown = words[count]
     if (unknown !== undefined)
-      throw refuse(`unknown command ${goQuote(unknown)} for ${goQuote(group)}\nRun '${group} --help' for usage.`)
+      throw commandError(`unknown command ${goQuote(unknown)} for ${goQuote(group)}\nRun '${group} --help' for usage.`)
     const list = tabulate(
       members.map((each) => `  ${each.name}\t${each.summary}`),
       describeStyle,
@@ -99,14 +99,14 @@ function parseArguments(tool: Tool, command: Subcommand, rest: readonly string[]
   const refused = rest
     .map((word) => /^--([^=]+)/.exec(word)?.[1] ?? "")
     .find((name) => tool.flagsNotSimulated.includes(name) && !known.some((flag) => flag.name === name))
-  if (refused !== undefined) throw refuse(`the flag --${refused} is not simulated`)
+  if (refused !== undefined) throw commandError(`the flag --${refused} is not simulated`)
   const { args, flags } = parseFlags(rest, known)
   const [least, most] = command.args
   if (args.length >= least && args.length <= most) return { args, flags }
   const count = args.length < least ? least : most
   const bound = least === most ? "" : args.length < least ? "at least " : "at most "
   const rule = most === 0 ? "accepts no arguments" : `requires ${bound}${count} argument${count === 1 ? "" : "s"}`
-  throw refuse(`"${tool.name} ${command.name}" ${rule}\n\nUsage:  ${usageOf(tool, command)}`)
+  throw commandError(`"${tool.name} ${command.name}" ${rule}\n\nUsage:  ${usageOf(tool, command)}`)
 }
 
 const valueNames: Readonly<Record<Flag["type"], string>> = {

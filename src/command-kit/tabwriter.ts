@@ -14,10 +14,10 @@ export const describeStyle: TabStyle = { minWidth: 0, padding: 2 }
  * a cell at that position. Each run has its own width, at least that in `minWidths`. Text after a line's last tab is
  * not a cell.
  */
-export function tabulate(lines: readonly string[], style: TabStyle, remembered?: number[]): string {
+export function tabulate(lines: readonly string[], style: TabStyle, minWidths?: number[]): string {
   const rows = lines.map((line) => line.split("\t"))
   const widths = rows.map((): number[] => [])
-  setWidths(rows, widths, 0, rows.length, 0, style, remembered)
+  setWidths(rows, widths, 0, rows.length, 0, style, minWidths)
   return rows.map((cells, i) => `${cells.map((cell, j) => padded(cell, widths[i]?.[j])).join("")}\n`).join("")
 }
 
@@ -28,17 +28,17 @@ function setWidths(
   to: number,
   column: number,
   style: TabStyle,
-  remembered: number[] | undefined,
+  minWidths: number[] | undefined,
 ): void {
   for (let i = from; i < to; i++) {
     if (!hasCell(rows[i], column)) continue
     let end = i
-    let width = Math.max(style.minWidth, remembered?.[column] ?? 0)
+    let width = Math.max(style.minWidth, minWidths?.[column] ?? 0)
     for (; end < to && hasCell(rows[end], column); end++)
       width = Math.max(width, lengthOf(rows[end]?.[column] ?? "") + style.padding)
-    if (remembered) remembered[column] = width
+    if (minWidths) minWidths[column] = width
     for (let row = i; row < end; row++) (widths[row] as number[])[column] = width
-    setWidths(rows, widths, i, end, column + 1, style, remembered)
+    setWidths(rows, widths, i, end, column + 1, style, minWidths)
     i = end
   }
 }
@@ -46,9 +46,9 @@ function setWidths(
 const hasCell = (cells: readonly string[] | undefined, column: number): boolean =>
   cells !== undefined && column < cells.length - 1
 
-const beyond = /[\ud800-\udbff]/
+const highSurrogate = /[\ud800-\udbff]/
 // Fast path: almost no cell contains surrogate pairs.
-const lengthOf = (text: string): number => (beyond.test(text) ? Array.from(text).length : text.length)
+const lengthOf = (text: string): number => (highSurrogate.test(text) ? Array.from(text).length : text.length)
 
 const padded = (cell: string, width: number | undefined): string =>
   width === undefined ? cell : cell + " ".repeat(Math.max(0, width - lengthOf(cell)))

@@ -1,6 +1,6 @@
 // The Node service of the Container Storage Interface: local calls from the kubelet to a driver's node plugin.
 import type { NodeDriver } from "../api/rules/csi.ts"
-import type { LocalAsk, LocalNews } from "../net/local.ts"
+import type { LocalRequest, LocalNotification } from "../net/local.ts"
 import type { Body } from "../sim/types.ts"
 
 /** Plugins register by creating a socket here. The entry is what the kubelet would get from NodeGetInfo. */
@@ -11,11 +11,11 @@ export type Registration = NodeDriver
 /** The binding on which a driver receives calls. */
 export const socketOf = (driver: string): string => `/var/lib/kubelet/plugins/${driver}/csi.sock`
 
-export interface RegistryChanged extends LocalNews {
+export interface RegistryChanged extends LocalNotification {
   readonly type: "csi/registry changed"
 }
 
-export interface CsiCall extends LocalAsk {
+export interface CsiCall extends LocalRequest {
   readonly type: "csi/NodeStageVolume" | "csi/NodeUnstageVolume" | "csi/NodeExpandVolume"
   readonly driver: string
   readonly volumeHandle: string

@@ -20,7 +20,7 @@ interface Piece {
 }
 
 /** Options for reading a log. */
-export interface LogPart {
+export interface LogOptions {
   /** Only complete lines that ended in [from, until). */
   readonly from?: Micros
   readonly until?: Micros
@@ -36,9 +36,9 @@ export function readLog(
   disk: Disk,
   container: string,
   epochMicros: number,
-  part: LogPart,
+  options: LogOptions,
 ): { readonly text: string; readonly bytes: number } {
-  const { from = micros(0), until = Infinity, since = micros(-epochMicros), tailLines, limitBytes = Infinity } = part
+  const { from = micros(0), until = Infinity, since = micros(-epochMicros), tailLines, limitBytes = Infinity } = options
   const log = disk.read(logKey(container)) as Log | undefined
   const lines = log
     ? linesOf(log).filter(({ at, whole }) => at >= from && at >= since && at < until && (whole || until === Infinity))
@@ -47,8 +47,8 @@ export function readLog(
   let text = ""
   let bytes = 0
   for (const line of last) {
-    const said = `${part.timestamps ? `${nanoTime(instantAt(epochMicros as Instant, line.at))} ` : ""}${textOf(line, epochMicros)}${line.whole ? "\n" : ""}`
-    const within = cut(said, limitBytes - bytes)
+    const entry = `${options.timestamps ? `${nanoTime(instantAt(epochMicros as Instant, line.at))} ` : ""}${textOf(line, epochMicros)}${line.whole ? "\n" : ""}`
+    const within = cut(entry, limitBytes - bytes)
     text += within
     bytes += byteLength(within)
     if (bytes >= limitBytes) break
@@ -72,10 +72,10 @@ const nanoTime = (at: Instant): string => formatMicroTime(at).replace("Z", "000Z
 
 /** The lines of a log, oldest first. */
 function linesOf({ chunks }: Log): readonly Line[] {
-  const pieces = chunks.flat().flatMap((said) =>
-    Array.from({ length: said.count }, (_, i): Piece => ({
-      at: (said.at + i * said.every) as Micros,
-      text: said.text,
+  const pieces = chunks.flat().flatMap((entry) =>
+    Array.from({ length: entry.count }, (_, i): Piece => ({
+      at: (entry.at + i * entry.every) as Micros,
+      text: entry.text,
     })),
   )
   const lines: Line[] = []
@@ -103,7 +103,7 @@ export function stamped(text: string, at: Instant): string {
   const [year = "", month = "", day = "", clock = ""] = formatTime(at).split(/[-TZ]/)
   const name = months[Number(month) - 1]
   const fine = `${clock}${micro.slice(19, 23)}`
-  const manners: Readonly<Record<string, string>> = {
+  const formats: Readonly<Record<string, string>> = {
     [stamps.access]: `${day}/${name}/${year}:${clock} +0000`,
     [stamps.error]: `${year}/${month}/${day} ${clock}`,
     [stamps.plain]: formatTime(at),
@@ -112,7 +112,7 @@ export function stamped(text: string, at: Instant): string {
     [stamps.milli]: `${micro.slice(0, 23)}Z`,
     [stamps.words]: `${day} ${name} ${year} ${fine}`,
   }
-  return text.replace(/[\ue000-\ue006]/g, (stamp) => manners[stamp] ?? stamp)
+  return text.replace(/[\ue000-\ue006]/g, (stamp) => formats[stamp] ?? stamp)
 }
 
 /** The last lines of a container's log, each ending in a newline. */

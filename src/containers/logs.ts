@@ -9,10 +9,10 @@ import { logKey } from "./files/disk-layout.ts"
  */
 export interface Log {
   readonly chars: number
-  readonly chunks: readonly (readonly Said[])[]
+  readonly chunks: readonly (readonly LogEntry[])[]
 }
 
-interface Said {
+interface LogEntry {
   readonly at: Micros
   readonly text: string
   readonly count: number
@@ -23,7 +23,7 @@ interface Said {
 const logCharsMax = 256 * 1_024
 const chunkMax = 64
 /** How many of the last entries can repeat at the same time, interleaved. */
-const beatsMax = 4
+const repeatingEntriesMax = 4
 
 /** Placeholders for a line's timestamp, in the formats that various servers use. */
 export const stamps = {
@@ -48,11 +48,12 @@ export function appendLog(disk: Disk, container: string, text: string, at: Micro
   const key = logKey(container)
   const { chars, chunks } = (disk.read(key) as Log | undefined) ?? { chars: 0, chunks: [] }
   const last = chunks.at(-1) ?? []
-  const beating = goesOn(last, text, at)
-  const begins = !beating && (last.length === 0 || last.length >= chunkMax)
+  const repeated = withRepeat(last, text, at)
+  const begins = !repeated && (last.length === 0 || last.length >= chunkMax)
   // Freeze as we build, so that the disk need not traverse the whole log to freeze it.
   const newest =
-    beating ?? frozenWith(begins ? [] : last, begins ? 0 : last.length, Object.freeze({ at, text, count: 1, every: 0 }))
+    repeated ??
+    frozenWith(begins ? [] : last, begins ? 0 : last.length, Object.freeze({ at, text, count: 1, every: 0 }))
   disk.write(
     key,
     bounded({ chars: chars + text.length, chunks: frozenWith(chunks, chunks.length - (begins ? 0 : 1), newest) }),
@@ -60,19 +61,19 @@ export function appendLog(disk: Disk, container: string, text: string, at: Micro
 }
 
 /** Like `list.with`, but it can also append. `with` is many times slower on a frozen list. */
-function frozenWith<T>(list: readonly T[], place: number, item: T): readonly T[] {
+function frozenWith<T>(list: readonly T[], index: number, item: T): readonly T[] {
   const copy = [...list]
-  copy[place] = item
+  copy[index] = item
   return Object.freeze(copy)
 }
 
 /** If the text repeats a recent entry at its interval, returns the chunk with that entry's count incremented. */
-function goesOn(chunk: readonly Said[], text: string, at: Micros): readonly Said[] | undefined {
-  for (let i = chunk.length - 1; i >= Math.max(0, chunk.length - beatsMax); i--) {
-    const said = chunk[i] as Said
-    const every = said.count === 1 ? at - said.at : said.every
-    if (every > 0 && said.at + every * said.count === at && said.text === text)
-      return frozenWith(chunk, i, Object.freeze({ at: said.at, text: said.text, count: said.count + 1, every }))
+function withRepeat(chunk: readonly LogEntry[], text: string, at: Micros): readonly LogEntry[] | undefined {
+  for (let i = chunk.length - 1; i >= Math.max(0, chunk.length - repeatingEntriesMax); i--) {
+    const entry = chunk[i] as LogEntry
+    const every = entry.count === 1 ? at - entry.at : entry.every
+    if (every > 0 && entry.at + every * entry.count === at && entry.text === text)
+      return frozenWith(chunk, i, Object.freeze({ at: entry.at, text: entry.text, count: entry.count + 1, every }))
   }
   return undefined
 }

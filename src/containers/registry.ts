@@ -9,7 +9,7 @@ import type { StandInRule } from "./images/stand-in-ports.ts"
 import { parseReference } from "./images/reference.ts"
 
 /** A node's requests to a registry: an image's manifest, then its layers. */
-export type RegistryAsk =
+export type RegistryRequest =
   | { readonly type: "manifest"; readonly reference: string }
   | { readonly type: "layers"; readonly bytes: number }
 
@@ -19,7 +19,7 @@ export interface Manifest {
   readonly declared?: DeclaredImage
 }
 
-export type RegistryAnswer =
+export type RegistryResponse =
   | ({ readonly type: "manifest" } & Manifest)
   | { readonly type: Missing }
   | { readonly type: "layers" }
@@ -66,7 +66,7 @@ export const registry: Program<RegistryState> = {
     if (body.type === "registry/sent") return sent(state, context, body as Sent)
     if (body.type === "registry/withhold" || body.type === "registry/restore") return withhold(state, body as Withhold)
     for (const delivery of receive(context, state.net, body) ?? [])
-      if (delivery.type === "request") answer(state, context, delivery.handle, delivery.payload as RegistryAsk)
+      if (delivery.type === "request") onRequest(state, context, delivery.handle, delivery.payload as RegistryRequest)
   },
 }
 
@@ -82,23 +82,29 @@ function fullName(text: string): string {
   return "error" in reference ? text : reference.full
 }
 
-function answer(state: RegistryState, context: Context, handle: Handle, ask: RegistryAsk): void {
-  if (ask.type === "manifest")
+function onRequest(state: RegistryState, context: Context, handle: Handle, request: RegistryRequest): void {
+  if (request.type === "manifest")
     return respond(
       context,
       state.net,
       handle,
       Object.freeze(
-        state.withheld.includes(fullName(ask.reference)) ? { type: "no tag" } : manifest(state, context, ask.reference),
+        state.withheld.includes(fullName(request.reference))
+          ? { type: "no tag" }
+          : manifest(state, context, request.reference),
       ),
     )
   const transfer = state.next++
   state.sending.set(transfer, handle)
   const timer: Sent = { type: "registry/sent", transfer }
-  context.timer(`sent/${transfer}`, (context.now + overhead + Math.ceil(ask.bytes / bytesPerMicro)) as Micros, timer)
+  context.timer(
+    `sent/${transfer}`,
+    (context.now + overhead + Math.ceil(request.bytes / bytesPerMicro)) as Micros,
+    timer,
+  )
 }
 
-function manifest({ declared }: RegistryState, { firstRelease }: Context, text: string): RegistryAnswer {
+function manifest({ declared }: RegistryState, { firstRelease }: Context, text: string): RegistryResponse {
   const reference = parseReference(text)
   if ("error" in reference) return { type: "no repository" }
   const found = findImage(reference, firstRelease, declared)

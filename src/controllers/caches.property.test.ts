@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { Desk } from "../testing/controllers.ts"
+import { ControllerHarness } from "../testing/controllers.ts"
 import { endpoints } from "./endpoints/endpoints.ts"
 import { endpointSlice } from "./endpointslice/endpointslice.ts"
 import { replicaSet } from "./replicaset/replicaset.ts"
@@ -27,14 +27,14 @@ const step = fc.oneof(
   fc.record({ does: fc.constantFrom("delete Pod", "copy slice", "delete slice"), index }),
 )
 
-function take(desk: Desk, change: typeof step extends fc.Arbitrary<infer T> ? T : never): void {
+function take(harness: ControllerHarness, change: typeof step extends fc.Arbitrary<infer T> ? T : never): void {
   if (change.does === "put Node") {
     const zone = { "topology.kubernetes.io/zone": change.zone }
-    return desk.put("nodes", { metadata: { name: `node-${change.node}`, labels: zone } })
+    return harness.put("nodes", { metadata: { name: `node-${change.node}`, labels: zone } })
   }
   const name = `web-${change.index}`
   if (change.does === "put Pod")
-    return desk.put("pods", {
+    return harness.put("pods", {
       kind: "Pod",
       metadata: {
         ...metadata,
@@ -53,43 +53,43 @@ function take(desk: Desk, change: typeof step extends fc.Arbitrary<infer T> ? T 
         conditions: [{ type: "Ready", status: change.ready }],
       },
     })
-  if (change.does === "delete Pod") return void desk.objects.pods.delete(`default/${name}`)
-  const slice = desk.objects.endpointSlices.values()[change.index]
+  if (change.does === "delete Pod") return void harness.objects.pods.delete(`default/${name}`)
+  const slice = harness.objects.endpointSlices.values()[change.index]
   if (!slice) return
-  if (change.does === "delete slice") desk.objects.endpointSlices.delete(`default/${slice.metadata.name}`)
-  else desk.put("endpointSlices", { ...slice, metadata: { ...slice.metadata, name: `${slice.metadata.name}-copy` } })
+  if (change.does === "delete slice") harness.objects.endpointSlices.delete(`default/${slice.metadata.name}`)
+  else harness.put("endpointSlices", { ...slice, metadata: { ...slice.metadata, name: `${slice.metadata.name}-copy` } })
 }
 
 /** Caches are keyed by object identity, so copies of the objects start with empty caches. */
-function copyOf(desk: Desk, controller: typeof endpoints): Desk {
-  const copy = new Desk(controller)
-  for (const [source, objects] of Object.entries(desk.objects))
+function copyOf(harness: ControllerHarness, controller: typeof endpoints): ControllerHarness {
+  const copy = new ControllerHarness(controller)
+  for (const [source, objects] of Object.entries(harness.objects))
     for (const object of objects.values()) copy.put(source as Source, structuredClone(object))
-  for (const [key, value] of desk.memory.entries()) copy.memory.set(key, structuredClone(value))
+  for (const [key, value] of harness.memory.entries()) copy.memory.set(key, structuredClone(value))
   return copy
 }
 
 test.each([replicaSet, endpoints, endpointSlice])("$name plans the same with warm and empty caches", (controller) => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25, size: "max" }), (steps) => {
-      const desk = new Desk(controller)
-      desk.put("nodes", { metadata: { name: "node-0" } })
-      desk.put("services", { kind: "Service", metadata, spec: { clusterIP: "10.96.0.9", selector: labels, ports } })
+      const harness = new ControllerHarness(controller)
+      harness.put("nodes", { metadata: { name: "node-0" } })
+      harness.put("services", { kind: "Service", metadata, spec: { clusterIP: "10.96.0.9", selector: labels, ports } })
       const spec = { replicas: 3, selector: { matchLabels: labels }, template: { metadata: { labels } } }
-      desk.put("replicaSets", { kind: "ReplicaSet", metadata, spec })
+      harness.put("replicaSets", { kind: "ReplicaSet", metadata, spec })
       let created = 0
       for (const change of steps) {
-        take(desk, change)
-        const expected = copyOf(desk, controller).look("default/web")
-        const plan = desk.look("default/web")
+        take(harness, change)
+        const expected = copyOf(harness, controller).reconcile("default/web")
+        const plan = harness.reconcile("default/web")
         expect(plan).toEqual(expected)
         if (plan.type !== "write" || controller === replicaSet) continue
         for (const { body, sees } of plan.writes) {
           const object = body as { metadata: object } | undefined
           if (!sees) continue
           if (object)
-            desk.put(sees.source as Source, { ...object, metadata: { name: `s${created++}`, ...object.metadata } })
-          else desk.objects[sees.source]?.delete(sees.key ?? "")
+            harness.put(sees.source as Source, { ...object, metadata: { name: `s${created++}`, ...object.metadata } })
+          else harness.objects[sees.source]?.delete(sees.key ?? "")
         }
       }
     }),
@@ -98,11 +98,11 @@ test.each([replicaSet, endpoints, endpointSlice])("$name plans the same with war
 })
 
 test("Endpoints list their subsets in the order of the Pods, as in the first release", () => {
-  const desk = new Desk(endpoints)
-  desk.put("services", { kind: "Service", metadata, spec: { selector: labels, ports: ports.slice(0, 1) } })
+  const harness = new ControllerHarness(endpoints)
+  harness.put("services", { kind: "Service", metadata, spec: { selector: labels, ports: ports.slice(0, 1) } })
   for (const [index, port] of ([8080, 80] as const).entries())
-    take(desk, { does: "put Pod", index, app: "web", ready: "True", port, node: 0, terminating: false })
-  expect(desk.look("default/web")).toMatchObject({
+    take(harness, { does: "put Pod", index, app: "web", ready: "True", port, node: 0, terminating: false })
+  expect(harness.reconcile("default/web")).toMatchObject({
     writes: [{ body: { subsets: [{ ports: [{ port: 8080 }] }, { ports: [{ port: 80 }] }] } }],
   })
 })

@@ -45,7 +45,7 @@ function start(kind: string, spec: JsonObject, plant?: () => void): Lab {
   const isJob = kind === "Job"
   const pod = { containers: [{ name: "main", image: "nginx:1.27" }], ...(isJob ? { restartPolicy: "Never" } : {}) }
   const apiVersion = isJob ? "batch/v1" : "apps/v1"
-  lab.ask("POST", `/apis/${apiVersion}/namespaces/default/${kind.toLowerCase()}s`, {
+  lab.request("POST", `/apis/${apiVersion}/namespaces/default/${kind.toLowerCase()}s`, {
     apiVersion,
     kind,
     metadata: { name: "web" },

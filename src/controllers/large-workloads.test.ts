@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { Desk } from "../testing/controllers.ts"
+import { ControllerHarness } from "../testing/controllers.ts"
 import { endpoints } from "./endpoints/endpoints.ts"
 import { endpointSlice } from "./endpointslice/endpointslice.ts"
 import { replicaSet } from "./replicaset/replicaset.ts"
@@ -34,17 +34,17 @@ function podOf(index: number, ready: string, visited: Set<string>) {
 
 it.each([replicaSet, endpoints, endpointSlice])("$name reads only the Pod that changed among 200", (controller) => {
   const visited = new Set<string>()
-  const desk = new Desk(controller)
-  desk.put("nodes", { metadata: { name: "node-1" } })
-  desk.put("services", service)
-  desk.put("replicaSets", set)
-  for (let index = 1; index <= 200; index++) desk.put("pods", podOf(index, "False", visited))
-  const first = desk.look("default/web")
+  const harness = new ControllerHarness(controller)
+  harness.put("nodes", { metadata: { name: "node-1" } })
+  harness.put("services", service)
+  harness.put("replicaSets", set)
+  for (let index = 1; index <= 200; index++) harness.put("pods", podOf(index, "False", visited))
+  const first = harness.reconcile("default/web")
   expect(visited.size).toBe(200)
 
   visited.clear()
-  desk.put("pods", podOf(150, "True", visited))
-  const second = desk.look("default/web")
+  harness.put("pods", podOf(150, "True", visited))
+  const second = harness.reconcile("default/web")
   expect(second.type).toBe("write")
   expect(second).not.toEqual(first)
   // The explanation of a change names up to five Pods.

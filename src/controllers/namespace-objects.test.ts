@@ -1,7 +1,7 @@
 import type { Controller } from "./runtime/contract.ts"
 import { describe, expect, it, test } from "vitest"
 import { keyOf, type ApiObject } from "../api/meta.ts"
-import { Desk } from "../testing/controllers.ts"
+import { ControllerHarness } from "../testing/controllers.ts"
 import { casesOf, describeTable } from "../testing/tables.ts"
 import { Workloads } from "../testing/workloads.ts"
 import { rootCaPublisher } from "./root-ca-publisher.ts"
@@ -22,7 +22,7 @@ describe("the default ServiceAccount and the root CA ConfigMap", () => {
     world.create("/api/v1/namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } })
     expect(named(world, "ServiceAccount")).toContain("shop/default")
     expect(named(world, "ConfigMap")).toContain("shop/kube-root-ca.crt")
-    world.play(
+    world.execute(
       "DELETE /api/v1/namespaces/shop/serviceaccounts/default\nDELETE /api/v1/namespaces/shop/configmaps/kube-root-ca.crt\nrun 1s",
     )
     expect(named(world, "ServiceAccount")).toContain("shop/default")
@@ -36,19 +36,24 @@ describe("the default ServiceAccount and the root CA ConfigMap", () => {
   })
 
   it("are not created in a terminating namespace, although the root CA publisher tries after a deletion", () => {
-    const going = { apiVersion: "v1", kind: "Namespace", metadata: { name: "old" }, status: { phase: "Terminating" } }
+    const terminating = {
+      apiVersion: "v1",
+      kind: "Namespace",
+      metadata: { name: "old" },
+      status: { phase: "Terminating" },
+    }
     const wakesAt = (controller: Controller): readonly (readonly string[])[] => {
-      const desk = new Desk(controller)
-      desk.put("namespaces", going)
-      const gone = {
+      const harness = new ControllerHarness(controller)
+      harness.put("namespaces", terminating)
+      const deleted = {
         apiVersion: "v1",
         kind: "",
         metadata: { namespace: "old", name: controller === serviceAccount ? "default" : "kube-root-ca.crt" },
       }
       return [
-        desk.wakes({ source: "namespaces", key: "old", object: going, before: undefined }),
-        desk.wakes({ source: "configMaps", key: "", object: undefined, before: gone }),
-        [desk.look("old").type],
+        harness.wakes({ source: "namespaces", key: "old", object: terminating, before: undefined }),
+        harness.wakes({ source: "configMaps", key: "", object: undefined, before: deleted }),
+        [harness.reconcile("old").type],
       ]
     }
     expect(wakesAt(serviceAccount)).toEqual([[], ["old"], ["settled"]])
@@ -60,27 +65,27 @@ describeTable("garbage-collection", (cases) => {
   test.each(casesOf(cases, "TestServiceAccountCreation").map(({ id, value }) => [id, value as never] as const))(
     "%s",
     (_id, row: Record<string, unknown>) => {
-      const desk = new Desk(serviceAccount)
+      const harness = new ControllerHarness(serviceAccount)
       const field = <T>(name: string): T => row[name] as T
       const namespace =
         field<ApiObject | undefined>("AddedNamespace") ??
         field<ApiObject | undefined>("UpdatedNamespace") ??
         field<ApiObject | undefined>("ExistingNamespace")
-      if (namespace) desk.put("namespaces", { ...namespace, kind: "Namespace" })
+      if (namespace) harness.put("namespaces", { ...namespace, kind: "Namespace" })
       for (const account of field<ApiObject[] | undefined>("ExistingServiceAccounts") ?? [])
-        desk.put("serviceAccounts", account)
+        harness.put("serviceAccounts", account)
       const deleted = field<ApiObject | undefined>("DeletedServiceAccount")
       const changed = field<ApiObject | undefined>("AddedNamespace") ?? field<ApiObject | undefined>("UpdatedNamespace")
-      const woken = deleted
-        ? desk.wakes({ source: "serviceAccounts", key: deleted.metadata.name, object: undefined, before: deleted })
-        : desk.wakes({ source: "namespaces", key: changed?.metadata.name ?? "", object: changed, before: undefined })
-      const made = woken.flatMap((key) => {
-        const plan = desk.look(key)
+      const keys = deleted
+        ? harness.wakes({ source: "serviceAccounts", key: deleted.metadata.name, object: undefined, before: deleted })
+        : harness.wakes({ source: "namespaces", key: changed?.metadata.name ?? "", object: changed, before: undefined })
+      const created = keys.flatMap((key) => {
+        const plan = harness.reconcile(key)
         return plan.type === "write" ? plan.writes : []
       })
       // Upstream's test manages two ServiceAccounts. This controller manages only `default`, as in real clusters.
       const expected = field<string[] | undefined>("ExpectCreatedServiceAccounts") ?? []
-      expect(made.map(({ body }) => (body as unknown as ApiObject).metadata.name)).toEqual(
+      expect(created.map(({ body }) => (body as unknown as ApiObject).metadata.name)).toEqual(
         expected.filter((name) => name === "default"),
       )
     },

@@ -18,10 +18,10 @@ interface Provided {
   /** The field that is restored if it is modified. */
   readonly keeps?: string
   /** Whether it tries to recreate its object in a terminating namespace, where the request is refused. */
-  readonly triesWhereGoing?: boolean
+  readonly recreatesWhileTerminating?: boolean
 }
 
-const isGoing = ({ status, metadata }: Namespace): boolean =>
+const isDeleting = ({ status, metadata }: Namespace): boolean =>
   status?.phase === "Terminating" || metadata.deletionTimestamp !== undefined
 
 /**
@@ -35,7 +35,7 @@ export function provider({
   object: fixed,
   fields,
   keeps,
-  triesWhereGoing = false,
+  recreatesWhileTerminating = false,
 }: Provided): Controller {
   const { name } = fixed.metadata
   return {
@@ -46,7 +46,7 @@ export function provider({
     workers: 1,
     watches: ["namespaces", source],
     wakes(seen) {
-      if (seen.source === "namespaces") return seen.object && isGoing(seen.object) ? [] : [seen.key]
+      if (seen.source === "namespaces") return seen.object && isDeleting(seen.object) ? [] : [seen.key]
       const metadata = (seen.object ?? seen.before)?.metadata
       return metadata?.name === name && (seen.object === undefined || keeps !== undefined)
         ? [metadata.namespace ?? ""]
@@ -54,7 +54,7 @@ export function provider({
     },
     reconcile(key, view) {
       const namespace = view.get<Namespace>("namespaces", key)
-      if (!namespace || (isGoing(namespace) && !triesWhereGoing)) return settled
+      if (!namespace || (isDeleting(namespace) && !recreatesWhileTerminating)) return settled
       const object: JsonObject = { ...fixed, ...fields?.(view) }
       const present = view.get<ApiObject>(source, `${key}/${name}`) as unknown as JsonObject | undefined
       if (present && (keeps === undefined || JSON.stringify(present[keeps]) === JSON.stringify(object[keeps])))

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { ApiObject } from "../api/meta.ts"
-import { bodyOf, Desk } from "../testing/controllers.ts"
+import { bodyOf, ControllerHarness } from "../testing/controllers.ts"
 import { casesOf, describeTable } from "../testing/tables.ts"
 import { replicaSet } from "./replicaset/replicaset.ts"
 
@@ -14,7 +14,7 @@ const setOf = (uid: string): object => ({
 /**
  * The files that cover each upstream test. The rest test other controllers or the garbage collector's internal graph.
  */
-const answered = {
+const coveredTests = {
   here: ["TestGeneratePatchBytesForDelete"],
   "ttl-after-finished.test.ts": ["TestTimeLeft"],
   "namespace-objects.test.ts": ["TestServiceAccountCreation"],
@@ -26,12 +26,12 @@ const answered = {
     "TestGCInspectingPatchedPodBeforeDeletion",
   ],
 }
-const unanswered = { ofOthers: ["TestSyncClusterRole"], ofItsGraph: ["TestGetAlternateOwnerIdentity"] }
+const skippedTests = { ofOthers: ["TestSyncClusterRole"], ofItsGraph: ["TestGetAlternateOwnerIdentity"] }
 
 describeTable("garbage-collection", (cases) => {
   test("every upstream test is either covered or listed as skipped", () => {
     expect(new Set(cases.map(({ test: name }) => name))).toEqual(
-      new Set([...Object.values(answered).flat(), ...Object.values(unanswered).flat()]),
+      new Set([...Object.values(coveredTests).flat(), ...Object.values(skippedTests).flat()]),
     )
   })
 
@@ -46,15 +46,15 @@ describeTable("garbage-collection", (cases) => {
   test.each(rows.filter(([, { ownerUID }]) => ownerUID.length === 1))(
     "%s",
     (_id, { dependentUID, ownerUID: [owner = ""], want }) => {
-      const desk = new Desk(replicaSet)
-      desk.put("replicaSets", setOf(owner))
+      const harness = new ControllerHarness(replicaSet)
+      harness.put("replicaSets", setOf(owner))
       const reference = { apiVersion: "apps/v1", kind: "ReplicaSet", name: "set", uid: owner, controller: true }
-      desk.put("pods", {
+      harness.put("pods", {
         metadata: { name: "lost", namespace: "ns", uid: dependentUID, ownerReferences: [reference] },
         spec: {},
         status: {},
       })
-      expect(bodyOf(desk.look("ns/set"))).toEqual(JSON.parse(want))
+      expect(bodyOf(harness.reconcile("ns/set"))).toEqual(JSON.parse(want))
     },
   )
 })
@@ -65,9 +65,9 @@ describeTable("replicaset", (cases) => {
       ({ id, value }) => [id, value as unknown as { inRSs: ApiObject[]; outRSName: string; pod: ApiObject }] as const,
     ),
   )("%s", (_id, { inRSs, outRSName, pod }) => {
-    const desk = new Desk(replicaSet)
-    for (const set of inRSs) desk.put("replicaSets", set)
-    expect(desk.wakes({ source: "pods", key: "", object: pod, before: undefined })).toEqual(
+    const harness = new ControllerHarness(replicaSet)
+    for (const set of inRSs) harness.put("replicaSets", set)
+    expect(harness.wakes({ source: "pods", key: "", object: pod, before: undefined })).toEqual(
       outRSName === "" ? [] : [expect.stringContaining(outRSName)],
     )
   })

@@ -7,14 +7,14 @@ import { derived, memoised } from "../base/memo.ts"
 import { sources, type Source, type View, type Write } from "./runtime/contract.ts"
 
 /** The kind of a controlling owner. */
-export interface Managing {
+export interface ControllerKind {
   readonly apiVersion: string
   readonly kind: string
 }
 
 /** The controller owner reference to an object. */
-export const managedBy = (
-  { apiVersion, kind }: Managing,
+export const controllerRefTo = (
+  { apiVersion, kind }: ControllerKind,
   { metadata: { name, uid = "" } }: ApiObject,
 ): OwnerReference => ({ apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true })
 
@@ -47,11 +47,11 @@ const parsedLabels = derived((matchLabels: Readonly<Record<string, string>>) => 
 const filtersOf = derived((selector: LabelSelector) =>
   memoised((uid) => {
     const isManaged = (object: ApiObject): boolean => controllerOf(object)?.uid === uid
-    const isChosen = ({ metadata }: ApiObject): boolean => matches(selector, metadata.labels)
+    const isSelected = ({ metadata }: ApiObject): boolean => matches(selector, metadata.labels)
     return {
-      mine: incrementalFilter((object: ApiObject) => isManaged(object) && isChosen(object)),
-      lost: incrementalFilter((object: ApiObject) => isManaged(object) && !isChosen(object)),
-      chosen: incrementalFilter(isChosen),
+      mine: incrementalFilter((object: ApiObject) => isManaged(object) && isSelected(object)),
+      lost: incrementalFilter((object: ApiObject) => isManaged(object) && !isSelected(object)),
+      chosen: incrementalFilter(isSelected),
     }
   }, 10),
 )
@@ -66,9 +66,9 @@ interface Claim<T> {
 }
 
 /** The resource to claim, and the owner's kind. */
-interface Claimed<T> {
+interface ClaimOptions<T> {
   readonly source: Source
-  readonly of: Managing
+  readonly of: ControllerKind
   /** Objects that are neither adopted nor released. */
   readonly ignore?: (object: T) => boolean
 }
@@ -78,7 +78,11 @@ interface Claimed<T> {
  * are adopted, unless the owner or the orphan is being deleted. Upstream also re-reads the owner from the API server
  * before adopting.
  */
-export function claim<T extends ApiObject>(owner: ApiObject, view: View, { source, of, ignore }: Claimed<T>): Claim<T> {
+export function claim<T extends ApiObject>(
+  owner: ApiObject,
+  view: View,
+  { source, of, ignore }: ClaimOptions<T>,
+): Claim<T> {
   const { namespace = "", uid = "", deletionTimestamp } = owner.metadata
   const filters = filtersOf(selectorOf(owner))(uid)
   const owned = view.by<T>(source, "owner", uid)
@@ -99,7 +103,7 @@ export function claim<T extends ApiObject>(owner: ApiObject, view: View, { sourc
     mine,
     changes: [
       ...released.map((object) => patch(object, release)),
-      ...adopted.map((object) => patch(object, { ...managedBy(of, owner) })),
+      ...adopted.map((object) => patch(object, { ...controllerRefTo(of, owner) })),
     ],
   }
 }
@@ -121,18 +125,18 @@ export function ownersOf(
 }
 
 /** The keys of the owners that select an orphan, if it is new, was just orphaned or has new labels. */
-export function wantedBy(
+export function adoptersOf(
   source: Source,
   view: View,
   object: ApiObject | undefined,
   before: ApiObject | undefined,
 ): string[] {
   if (!object || controllerOf(object) || object.metadata.deletionTimestamp !== undefined) return []
-  const isNews =
+  const hasChanged =
     !before ||
     controllerOf(before) !== undefined ||
     !equalJson(before.metadata.labels as Json | undefined, object.metadata.labels as Json | undefined)
-  if (!isNews) return []
+  if (!hasChanged) return []
   return view
     .inNamespace(source, object.metadata.namespace ?? "")
     .filter((owner) => matches(selectorOf(owner), object.metadata.labels))

@@ -4,7 +4,7 @@ import type { PodTemplate } from "../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../api/meta.ts"
 import { collectionPath, objectPath } from "../api/path.ts"
 import { sources, type Write } from "./runtime/contract.ts"
-import { managedBy, type Managing } from "./ownership.ts"
+import { controllerRefTo, type ControllerKind } from "./ownership.ts"
 import { templateHash } from "./template-hash.ts"
 
 /** A workload whose templates are stored as ControllerRevisions. */
@@ -23,9 +23,9 @@ export const revisionsOf = <T extends Templated>(
   owner: T,
   revisions: readonly ControllerRevision[],
 ): readonly ControllerRevision[] => {
-  const wanted = dataOf(owner)
+  const desired = dataOf(owner)
   return revisions
-    .filter(({ data }) => equalJson(data as Json | undefined, wanted))
+    .filter(({ data }) => equalJson(data as Json | undefined, desired))
     .toSorted((a, b) => b.revision - a.revision)
 }
 
@@ -42,7 +42,7 @@ export const newest = (revisions: readonly ControllerRevision[]): number =>
  */
 export function snapshot(
   owner: Templated,
-  of: Managing,
+  of: ControllerKind,
   hashLabel: string,
   old: readonly ControllerRevision[],
   isTaken: (name: string) => boolean,
@@ -56,7 +56,7 @@ export function snapshot(
     namespace,
     labels,
     ...(annotations ? { annotations } : {}),
-    ownerReferences: [{ ...managedBy(of, owner) }],
+    ownerReferences: [{ ...controllerRefTo(of, owner) }],
   }
   const body = {
     apiVersion: "apps/v1",

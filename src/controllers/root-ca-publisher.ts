@@ -10,7 +10,7 @@ export const rootCaPublisher = provider({
   account: "root-ca-cert-publisher",
   source: "configMaps",
   keeps: "data",
-  triesWhereGoing: true,
+  recreatesWhileTerminating: true,
   object: {
     apiVersion: "v1",
     kind: "ConfigMap",

@@ -5,7 +5,15 @@ import { formatTime } from "../base/instant.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { objectPath } from "../api/path.ts"
 import { tolerates } from "../api/rules/tolerations.ts"
-import { readOf, settled, sources, type Controller, type Plan, type Told, type View } from "./runtime/contract.ts"
+import {
+  readOf,
+  settled,
+  sources,
+  type Controller,
+  type Plan,
+  type ControllerEvent,
+  type View,
+} from "./runtime/contract.ts"
 import type { Node, Taint } from "./node-lifecycle/health.ts"
 
 type Toleration = NonNullable<NonNullable<Pod["spec"]>["tolerations"]>[number]
@@ -30,8 +38,8 @@ export const taintEviction: Controller = {
   wakes({ source, key, object, before }, view) {
     if (source === "nodes")
       return equalJson(
-        evicting(object as Node | undefined) as unknown as Json,
-        evicting(before as Node | undefined) as unknown as Json,
+        noExecuteTaints(object as Node | undefined) as unknown as Json,
+        noExecuteTaints(before as Node | undefined) as unknown as Json,
       )
         ? []
         : view.by<Pod>("pods", "node", key).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
@@ -48,9 +56,9 @@ export const taintEviction: Controller = {
     const forget = scheduled ? { remember: { [key]: null } } : {}
     if (!pod || pod.metadata.deletionTimestamp !== undefined) return { ...settled, ...forget }
     const node = view.get<Node>("nodes", pod.spec?.nodeName ?? "")
-    const seconds = tolerationSeconds(evicting(node), pod.spec?.tolerations ?? [])
+    const seconds = tolerationSeconds(noExecuteTaints(node), pod.spec?.tolerations ?? [])
     if (!node || seconds === undefined)
-      return { ...settled, ...forget, ...(scheduled ? { events: [told(pod, "Cancelling deletion of")] } : {}) }
+      return { ...settled, ...forget, ...(scheduled ? { events: [newEvent(pod, "Cancelling deletion of")] } : {}) }
     // A scheduled eviction keeps its time, even if more taints are added.
     const at = seconds === 0 ? view.now : (scheduled?.at ?? ((view.now + seconds * 1_000_000) as Micros))
     if (at > view.now)
@@ -66,24 +74,26 @@ export const taintEviction: Controller = {
   },
 }
 
-const evicting = (node: Node | undefined): readonly Taint[] =>
+const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
   (node?.spec?.taints ?? []).filter(({ effect }) => effect === "NoExecute")
 
 /** How long all the taints are tolerated: 0 if one is not tolerated, undefined if indefinitely. */
 function tolerationSeconds(taints: readonly Taint[], tolerations: readonly Toleration[]): number | undefined {
   const used = taints.map((taint) => tolerations.filter((toleration) => tolerates(toleration, taint as ITaint)))
-  return used.some((matching) => matching.length === 0) ? 0 : shortest(used.flatMap((matching) => matching.slice(0, 1)))
+  return used.some((matching) => matching.length === 0)
+    ? 0
+    : minTolerationSeconds(used.flatMap((matching) => matching.slice(0, 1)))
 }
 
 /** The shortest tolerationSeconds; undefined if no toleration sets it. */
-export function shortest(tolerations: readonly Toleration[]): number | undefined {
+export function minTolerationSeconds(tolerations: readonly Toleration[]): number | undefined {
   const times = tolerations.flatMap((toleration) => toleration.tolerationSeconds ?? [])
   return times.length > 0 ? Math.max(0, Math.min(...times)) : undefined
 }
 
 /** A node's NoExecute taints, for an explanation. */
 function aboutTaints(node: Node): JsonObject {
-  const taints = evicting(node)
+  const taints = noExecuteTaints(node)
   return { node: node.metadata.name, taint: taints.map(({ key }) => key).join(", "), since: taints[0]?.timeAdded ?? "" }
 }
 
@@ -119,11 +129,11 @@ function evict(pod: Pod, node: Node, seconds: number, view: View): Plan {
       about: { name, ...aboutTaints(node), seconds, ...(seconds > 0 ? { context: "time" } : {}) },
       read: [readOf(pod), readOf(node)],
     },
-    events: [told(pod, "Marking for deletion")],
+    events: [newEvent(pod, "Marking for deletion")],
   }
 }
 
-function told(pod: Pod, what: string): Told {
+function newEvent(pod: Pod, what: string): ControllerEvent {
   // Upstream's Event has no uid or resourceVersion here.
   const { namespace = "", name } = pod.metadata
   return {

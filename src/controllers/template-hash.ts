@@ -4,7 +4,7 @@ import { withoutAddedDefaults } from "./added-defaults.ts"
 
 /** A ten-character hash of a template and its collision count. */
 export function templateHash(template: PodTemplate | undefined, collisionCount: number | undefined): string {
-  const text = `${inOrder(withoutAddedDefaults(template as unknown as Json))}${collisionCount ?? ""}`
+  const text = `${sortedJson(withoutAddedDefaults(template as unknown as Json))}${collisionCount ?? ""}`
   // Two FNV-1a hashes, because one has too few bits for ten characters.
   const lane = (basis: number): number => {
     let hash = basis
@@ -22,11 +22,11 @@ function safeText(number: number): string {
 }
 
 /** JSON with sorted keys, so that field order does not affect the hash. */
-function inOrder(value: Json): string {
-  if (Array.isArray(value)) return `[${value.map((item: Json) => inOrder(item)).join()}]`
+function sortedJson(value: Json): string {
+  if (Array.isArray(value)) return `[${value.map((item: Json) => sortedJson(item)).join()}]`
   if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? ""
   const fields = Object.entries(value as JsonObject).toSorted(([a], [b]) => (a < b ? -1 : 1))
-  return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${inOrder(field)}`).join()}}`
+  return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${sortedJson(field)}`).join()}}`
 }
 
 const safe = "bcdfghjklmnpqrstvwxz2456789"

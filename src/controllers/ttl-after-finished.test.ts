@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { parseInstant } from "../base/instant.ts"
 import type { Job } from "../api/kinds/batch/job-types.ts"
 import { casesOf, describeTable } from "../testing/tables.ts"
-import { goesAt } from "./ttl-after-finished.ts"
+import { expiresAt } from "./ttl-after-finished.ts"
 
 interface TimeLeft {
   readonly ttl?: number
@@ -28,7 +28,7 @@ describeTable("garbage-collection", (cases) => {
         spec: ttl === undefined ? {} : { ttlSecondsAfterFinished: ttl },
         status: { conditions },
       } as unknown as Job
-      expect(goesAt(job)).toBe(expectedExpireAt && parseInstant(wholeSecond(expectedExpireAt)))
+      expect(expiresAt(job)).toBe(expectedExpireAt && parseInstant(wholeSecond(expectedExpireAt)))
     },
   )
 })

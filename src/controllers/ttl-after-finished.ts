@@ -3,7 +3,7 @@ import type { Job } from "../api/kinds/batch/job-types.ts"
 import { objectPath } from "../api/path.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import { readOf, settled, sources, type Controller } from "./runtime/contract.ts"
-import { endOf } from "./job/ends.ts"
+import { finishedConditionOf } from "./job/ends.ts"
 
 /**
  * The TTL-after-finished controller: deletes a Job, with its Pods first, ttlSecondsAfterFinished after it finishes.
@@ -16,10 +16,10 @@ export const ttlAfterFinished: Controller = {
   burst: 30,
   workers: 5,
   watches: ["jobs"],
-  wakes: ({ key, object }) => (object && goesAt(object as Job) !== undefined ? [key] : []),
+  wakes: ({ key, object }) => (object && expiresAt(object as Job) !== undefined ? [key] : []),
   reconcile(key, view) {
     const job = view.get<Job>("jobs", key)
-    const at = job && goesAt(job)
+    const at = job && expiresAt(job)
     if (!job || at === undefined) return settled
     const { namespace, name, uid = "" } = job.metadata
     const about = { name, seconds: job.spec?.ttlSecondsAfterFinished ?? 0 }
@@ -42,12 +42,12 @@ export const ttlAfterFinished: Controller = {
 }
 
 /** When a finished Job expires; undefined if it is unfinished, has no TTL or is already being deleted. */
-export function goesAt(job: Job): number | undefined {
+export function expiresAt(job: Job): number | undefined {
   const {
     metadata: { deletionTimestamp },
     spec,
   } = job
-  const ended = parseInstant(endOf(job)?.lastTransitionTime ?? "")
+  const ended = parseInstant(finishedConditionOf(job)?.lastTransitionTime ?? "")
   return deletionTimestamp !== undefined || ended === undefined || spec?.ttlSecondsAfterFinished === undefined
     ? undefined
     : ended + seconds(spec.ttlSecondsAfterFinished)

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest"
-import { bodyOf, Desk } from "../testing/controllers.ts"
+import { bodyOf, ControllerHarness } from "../testing/controllers.ts"
 import { casesOf, describeTable } from "../testing/tables.ts"
 import { ttl } from "./ttl.ts"
 
@@ -12,29 +12,29 @@ const node = (name: string, seconds?: string): object => ({
 const patch = (seconds: number): object => ({ metadata: { annotations: { [annotation]: String(seconds) } } })
 
 /** A harness with this many nodes. */
-function deskOf(count: number): Desk {
-  const desk = new Desk(ttl)
-  for (let i = 0; i < count; i++) desk.put("nodes", node(`other-${i}`))
-  return desk
+function harnessOf(count: number): ControllerHarness {
+  const harness = new ControllerHarness(ttl)
+  for (let i = 0; i < count; i++) harness.put("nodes", node(`other-${i}`))
+  return harness
 }
 
 describe("the ttl of cached Secrets and ConfigMaps", () => {
   it("rises with the cluster size and falls with hysteresis, so that it does not flap", () => {
-    const desk = deskOf(100)
-    const seen = [desk.look("other-0")]
-    desk.put("nodes", node("other-100"))
-    seen.push(desk.look("other-0"))
-    for (let i = 100; i > 89; i--) desk.objects.nodes.delete(`other-${i}`)
-    seen.push(desk.look("other-0"))
-    desk.objects.nodes.delete("other-89")
-    seen.push(desk.look("other-0"))
+    const harness = harnessOf(100)
+    const seen = [harness.reconcile("other-0")]
+    harness.put("nodes", node("other-100"))
+    seen.push(harness.reconcile("other-0"))
+    for (let i = 100; i > 89; i--) harness.objects.nodes.delete(`other-${i}`)
+    seen.push(harness.reconcile("other-0"))
+    harness.objects.nodes.delete("other-89")
+    seen.push(harness.reconcile("other-0"))
     expect(seen.map(bodyOf)).toEqual([patch(0), patch(15), patch(15), patch(0)])
   })
 
   it("is updated on a Node at that Node's next change of any kind", () => {
-    const desk = deskOf(101)
+    const harness = harnessOf(101)
     const [before, object] = [node("a", "0"), { ...node("a", "0"), spec: {} }] as never[]
-    expect(desk.wakes({ key: "a", object, before })).toEqual(["a"])
+    expect(harness.wakes({ key: "a", object, before })).toEqual(["a"])
   })
 })
 
@@ -42,11 +42,11 @@ describeTable("nodes-taints-eviction", (cases) => {
   test.each(casesOf(cases, "TestDesiredTTL").map(({ id, value }) => [id, value as never] as const))(
     "%s",
     (_id, row: { addNode: boolean; nodeCount: number; boundaryStep: number; expectedTTL: number }) => {
-      const desk = deskOf(row.nodeCount)
-      desk.memory.set("@step", row.boundaryStep)
-      if (row.addNode) desk.put("nodes", node("added"))
-      else desk.objects.nodes.delete("other-0")
-      expect(bodyOf(desk.look(row.addNode ? "added" : "other-1"))).toEqual(patch(row.expectedTTL))
+      const harness = harnessOf(row.nodeCount)
+      harness.memory.set("@step", row.boundaryStep)
+      if (row.addNode) harness.put("nodes", node("added"))
+      else harness.objects.nodes.delete("other-0")
+      expect(bodyOf(harness.reconcile(row.addNode ? "added" : "other-1"))).toEqual(patch(row.expectedTTL))
     },
   )
 
@@ -54,9 +54,11 @@ describeTable("nodes-taints-eviction", (cases) => {
     "%s",
     (_id, row: { desiredTTL: number; patch: string; node: { metadata: { name: string } } }) => {
       const sizes: Readonly<Record<number, number>> = { 0: 1, 15: 101, 30: 501, 60: 1_001, 300: 2_001 }
-      const desk = deskOf((sizes[row.desiredTTL] ?? 1) - 1)
-      desk.put("nodes", row.node)
-      expect(bodyOf(desk.look(row.node.metadata.name))).toEqual(row.patch === "" ? undefined : JSON.parse(row.patch))
+      const harness = harnessOf((sizes[row.desiredTTL] ?? 1) - 1)
+      harness.put("nodes", row.node)
+      expect(bodyOf(harness.reconcile(row.node.metadata.name))).toEqual(
+        row.patch === "" ? undefined : JSON.parse(row.patch),
+      )
     },
   )
 })

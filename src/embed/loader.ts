@@ -4,7 +4,7 @@ import type { SnapshotMessage } from "../protocol/embed-snapshot.ts"
 import { poster as words } from "../messages/embedded.ts"
 import { frameParameters } from "./frame-address.ts"
 import { hostTheme, onHostTheme } from "./host-theme.ts"
-import { readNews } from "./news.ts"
+import { readFrameEvent } from "./news.ts"
 import { drawing, style } from "./poster.ts"
 import { addRunButtons } from "./run-buttons.ts"
 
@@ -78,28 +78,28 @@ class Cluster extends HTMLElement implements OrreryCluster {
     // The element is not connected yet, so it cannot hold a frame.
     if (!this.shadowRoot) return this.setAttribute("load", "eager")
     this.#frame = document.createElement("iframe")
-    this.#say(words.starting)
+    this.#showStatus(words.starting)
     this.#open(this.#frame).catch((error: unknown) => {
       this.#state = "failed"
       const message = error instanceof Error ? error.message : String(error)
-      this.#say(`${words.unread} ${message}`)
+      this.#showStatus(`${words.unread} ${message}`)
       this.dispatchEvent(new CustomEvent("failed", { detail: { message } }))
     })
   }
 
   reset(): void {
-    if (this.#state !== "failed" && !this.#snapshot) return this.#order({ type: "reset" })
+    if (this.#state !== "failed" && !this.#snapshot) return this.#send({ type: "reset" })
     this.#unload(undefined)
     this.start()
   }
 
   seek(seconds: number): void {
-    this.#order({ type: "seek", seconds })
+    this.#send({ type: "seek", seconds })
   }
 
   apply(manifest: string): void {
     this.start()
-    this.#order({ type: "apply", manifest })
+    this.#send({ type: "apply", manifest })
   }
 
   addRunButtons(selector = ""): void {
@@ -129,9 +129,9 @@ class Cluster extends HTMLElement implements OrreryCluster {
       const directory = this.#parameters?.get("source") ?? ""
       void downloadBeside(directory, String(request.url)).then((file) => ports[0]?.postMessage(file))
     }
-    const news = readNews(data)
-    if (!news) return
-    const { type, detail } = news
+    const frameEvent = readFrameEvent(data)
+    if (!frameEvent) return
+    const { type, detail } = frameEvent
     // The page has seen this cluster's `ready` already, and may have acted on it.
     const isRestored = type === "ready" && this.#snapshot !== undefined
     if (type === "ready" || type === "failed") this.#settle(type)
@@ -161,7 +161,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
     if (theme === this.#theme) return
     this.#theme = theme
     this.#restyle()
-    if (this.#frame) this.#order({ type: "theme", theme })
+    if (this.#frame) this.#send({ type: "theme", theme })
   }
 
   #observe(rootMargin: string, listener: (isIntersecting: boolean) => unknown): void {
@@ -196,7 +196,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
     this.#label?.remove()
     if (state === "failed") return
     this.#snapshot = undefined
-    for (const order of this.#queue.splice(0)) this.#order(order)
+    for (const request of this.#queue.splice(0)) this.#send(request)
     this.#scheduleRelease()
   }
 
@@ -231,11 +231,11 @@ class Cluster extends HTMLElement implements OrreryCluster {
     link.target = "_blank"
     link.textContent = words.tab
     this.#state = "failed"
-    this.#say(`${why} frame-src ${home.origin} `)
+    this.#showStatus(`${why} frame-src ${home.origin} `)
     this.#label?.append(link)
   }
 
-  #say(text: string): void {
+  #showStatus(text: string): void {
     this.#label?.remove()
     this.#label = document.createElement("p")
     this.#label.role = "status"
@@ -243,11 +243,11 @@ class Cluster extends HTMLElement implements OrreryCluster {
     this.shadowRoot?.append(this.#label)
   }
 
-  #order(order: ClusterOrder): void {
-    if (this.#state === "ready") this.#post(order)
-    else this.#queue.push(order)
+  #send(request: ClusterOrder): void {
+    if (this.#state === "ready") this.#post(request)
+    else this.#queue.push(request)
     // Later calls are for the new cluster.
-    if (order.type === "reset") this.#state = "loading"
+    if (request.type === "reset") this.#state = "loading"
     if (this.#snapshot) this.start()
     this.#scheduleRelease()
   }

@@ -1,16 +1,18 @@
 import { expect, test } from "vitest"
-import { readNews } from "./news.ts"
+import { readFrameEvent } from "./news.ts"
 
 test("parses the events that an embed sends to its host page", () => {
-  expect(readNews({ orrery: 1, type: "ready", seed: 7 })).toEqual({ type: "ready", detail: { seed: 7 } })
-  expect(readNews({ orrery: 1, type: "failed", message: "a worker has ended" })).toEqual({
+  expect(readFrameEvent({ orrery: 1, type: "ready", seed: 7 })).toEqual({ type: "ready", detail: { seed: 7 } })
+  expect(readFrameEvent({ orrery: 1, type: "failed", message: "a worker has ended" })).toEqual({
     type: "failed",
     detail: { message: "a worker has ended" },
   })
-  expect(readNews({ orrery: 1, type: "check", lesson: "silent-node", goal: "recovered", passed: false })).toEqual({
-    type: "check",
-    detail: { lesson: "silent-node", goal: "recovered", passed: false },
-  })
+  expect(readFrameEvent({ orrery: 1, type: "check", lesson: "silent-node", goal: "recovered", passed: false })).toEqual(
+    {
+      type: "check",
+      detail: { lesson: "silent-node", goal: "recovered", passed: false },
+    },
+  )
 })
 
 test("ignores invalid messages and other versions, and passes on only known fields", () => {
@@ -27,8 +29,10 @@ test("ignores invalid messages and other versions, and passes on only known fiel
     { orrery: 1, type: "toString" },
     { orrery: 1, type: "__proto__" },
   ])
-    expect(readNews(message)).toBeUndefined()
-  const news = readNews(JSON.parse('{"orrery":1,"type":"passed","lesson":"a","__proto__":{"polluted":true},"more":1}'))
-  expect(news).toEqual({ type: "passed", detail: { lesson: "a" } })
+    expect(readFrameEvent(message)).toBeUndefined()
+  const event = readFrameEvent(
+    JSON.parse('{"orrery":1,"type":"passed","lesson":"a","__proto__":{"polluted":true},"more":1}'),
+  )
+  expect(event).toEqual({ type: "passed", detail: { lesson: "a" } })
   expect(({} as { readonly polluted?: boolean }).polluted).toBeUndefined()
 })

@@ -14,14 +14,14 @@ const examples: { readonly [T in ClusterNews["type"]]: Omit<Extract<ClusterNews,
 /**
  * Extracts the known fields of an event from the frame. Undefined if the message is not a valid event of this version.
  */
-export function readNews(
+export function readFrameEvent(
   message: unknown,
 ): { readonly type: ClusterNews["type"]; readonly detail: Readonly<Record<string, unknown>> } | undefined {
-  const said = Object(message) as Readonly<Record<string, unknown>>
-  const type = said["type"] as ClusterNews["type"]
-  if (said["orrery"] !== 1 || !Object.hasOwn(examples, type)) return undefined
+  const data = Object(message) as Readonly<Record<string, unknown>>
+  const type = data["type"] as ClusterNews["type"]
+  if (data["orrery"] !== 1 || !Object.hasOwn(examples, type)) return undefined
   const fields = Object.entries(examples[type])
-  return fields.every(([name, example]) => typeof said[name] === typeof example)
-    ? { type, detail: Object.fromEntries(fields.map(([name]) => [name, said[name]])) }
+  return fields.every(([name, example]) => typeof data[name] === typeof example)
+    ? { type, detail: Object.fromEntries(fields.map(([name]) => [name, data[name]])) }
     : undefined
 }

@@ -22,17 +22,17 @@ export function drawing(): SVGSVGElement {
     name: K,
     attributes: Readonly<Record<string, string>>,
   ): SVGElementTagNameMap[K] => {
-    const made = document.createElementNS("http://www.w3.org/2000/svg", name)
-    for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value)
-    return made
+    const created = document.createElementNS("http://www.w3.org/2000/svg", name)
+    for (const [key, value] of Object.entries(attributes)) created.setAttribute(key, value)
+    return created
   }
-  const hearts = [69, 283, 497]
-  const all = element("svg", { viewBox: "28 32 644 248", "aria-hidden": "true" })
-  all.append(
+  const rings = [69, 283, 497]
+  const svg = element("svg", { viewBox: "28 32 644 248", "aria-hidden": "true" })
+  svg.append(
     element("path", { d: box(628, 82, 40, 36) + box(199, 114, 158, 36, 250, 464) }),
     element("path", { class: "inner", d: box(127, 36, 65, 41, 176, 311, 445) + box(189, 90, 176, 41, 255, 469) }),
-    element("path", { class: "ring", d: hearts.map((x) => `M${x} 188a17 17 0 1 1-12 5`).join("") }),
-    element("path", { class: "sign", d: box(10, 10, 200, ...hearts.map((x) => x - 5)) }),
+    element("path", { class: "ring", d: rings.map((x) => `M${x} 188a17 17 0 1 1-12 5`).join("") }),
+    element("path", { class: "sign", d: box(10, 10, 200, ...rings.map((x) => x - 5)) }),
   )
-  return all
+  return svg
 }

@@ -4,7 +4,7 @@ import { compact } from "./compaction.ts"
 import { noLease } from "./key-value.ts"
 import { grant, revoke } from "./lease.ts"
 import { forget, renew } from "./lessor.ts"
-import { answer, headerOf, type MemberState, type Pending } from "./member.ts"
+import { sendResponse, headerOf, type MemberState, type Pending } from "./member.ts"
 import type { EtcdFailure, EtcdResponses, Proposal } from "./protocol.ts"
 import { log } from "./logging.ts"
 import { changed } from "./membership.ts"
@@ -19,9 +19,9 @@ type Response = EtcdResponses[keyof EtcdResponses] | EtcdFailure
  * Applies committed entries in log order. Then sends each watcher its changes in one message, and responds to the
  * clients.
  */
-export function apply(state: MemberState, context: Context, settled: readonly Pending[]): void {
+export function apply(state: MemberState, context: Context, committed: readonly Pending[]): void {
   const outbox: Outbox = new Map()
-  const answers = settled.map(({ entry, client, cause }) => {
+  const responses = committed.map(({ entry, client, cause }) => {
     const { revision } = state.store
     state.applied = entry.index
     state.appliedTerm = entry.term
@@ -30,8 +30,8 @@ export function apply(state: MemberState, context: Context, settled: readonly Pe
     return { client, response, cause }
   })
   deliver(state, context, outbox)
-  for (const { client, response, cause } of answers)
-    if (response) context.onBehalf(cause, () => answer(state, context, client, response))
+  for (const { client, response, cause } of responses)
+    if (response) context.onBehalf(cause, () => sendResponse(state, context, client, response))
 }
 
 function applyOne(state: MemberState, context: Context, proposal: Proposal): Response {

@@ -4,15 +4,15 @@ import { hangUp, listen } from "../net/rpc.ts"
 import type { Context } from "../sim/types.ts"
 import { type EtcdConfig, etcdVersion } from "./config.ts"
 import { dbPath } from "./data-files.ts"
-import { settle } from "./log.ts"
+import { applyCommitted } from "./log.ts"
 import { fatal, log, logRaft } from "./logging.ts"
 import { type MemberState, newMember } from "./member.ts"
 import { clusterIdOf, type Member, memberOf, membershipOf } from "./membership.ts"
 import { stopAsRemoved } from "./raft/configuration.ts"
-import { electionTicks, electionTimer, tick } from "./raft/follower.ts"
+import { electionTicks, electionTimer, heartbeatInterval } from "./raft/follower.ts"
 import type { MembersReply } from "./raft/messages.ts"
 import { configure } from "./raft/raft.ts"
-import { askPeer } from "./raft/transport.ts"
+import { sendToPeer } from "./raft/transport.ts"
 import { nothingRecovered, openFiles, recover, withoutOtherMembers } from "./wal.ts"
 
 /** etcd lists its snapshot directory this often, and stops if that fails. */
@@ -53,7 +53,7 @@ function bootstrap(state: MemberState, context: Context): void {
   const peers = administered || initialState === "existing" ? Object.keys(state.group.others) : []
   state.probes = peers.length
   if (peers.length === 0) return decide(state, context, undefined)
-  for (const peer of peers) askPeer(state, context, { type: "peer/members" }, { peer, ask: "members" })
+  for (const peer of peers) sendToPeer(state, context, { type: "peer/members" }, { peer, ask: "members" })
 }
 
 /** Handles a peer's member list, or its failure to respond. The first list received is used. */
@@ -102,11 +102,11 @@ const describe = ({ id, name, peerUrl, learner }: Member): string =>
 function startRaft(state: MemberState, context: Context): void {
   const { group } = state
   openFiles(state, context.disk)
-  settle(state, context)
+  applyCommitted(state, context)
   if (memberOf(group.membership, state.id)) logRaft(state, `${state.id} became follower at term ${state.term}`)
   // A member that starts has one to ten ticks of its election timeout left. Its ticks are one timer.
-  group.patience = (tick * (1 + context.draw("election", electionTicks))) as Micros
-  context.timer(electionTimer, plus(context.now, group.patience), { type: "etcd/campaign" })
+  group.randomizedTimeout = (heartbeatInterval * (1 + context.draw("election", electionTicks))) as Micros
+  context.timer(electionTimer, plus(context.now, group.randomizedTimeout), { type: "etcd/campaign" })
   if (state.config.administered) checkDataDirectory(state, context)
 }
 
@@ -115,5 +115,5 @@ export function checkDataDirectory(state: MemberState, context: Context): void {
   const { dataDirectory, shownDirectory } = state.config
   if (context.disk.read(dbPath(dataDirectory)) === undefined)
     fatal(state, "failed to purge snap db file", `open ${shownDirectory}/member/snap: no such file or directory`)
-  else context.round("purge", plus(context.now, purgeInterval), { type: "etcd/purge" })
+  else context.backgroundTimer("purge", plus(context.now, purgeInterval), { type: "etcd/purge" })
 }

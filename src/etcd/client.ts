@@ -38,16 +38,16 @@ export const etcdClient = (endpoints: readonly string[], tls: readonly ClientTls
  * The API server's timeout for etcd requests, unless its own client sets a shorter one. etcd itself times out after 7
  * s.
  */
-const answerTimeout = seconds(10)
+const responseTimeout = seconds(10)
 
 /** Sends a request to etcd. The result is a "response" or "failed" delivery with `tag`; see {@link etcdResponseOf}. */
-export function ask(
+export function sendEtcdRequest(
   context: Context,
   net: Sockets,
   etcd: EtcdClient,
   request: Exclude<EtcdRequest, WatchRequest>,
   tag: unknown,
-  timeout: Micros = answerTimeout,
+  timeout: Micros = responseTimeout,
 ): Handle {
   return call(context, net, connected(context, net, etcd), request, tag, timeout)
 }
@@ -62,7 +62,7 @@ export function watch(
   etcd: EtcdClient,
   request: WatchRequest,
   tag: unknown,
-  timeout: Micros = answerTimeout,
+  timeout: Micros = responseTimeout,
 ): Handle {
   return stream(context, net, connected(context, net, etcd), request, tag, timeout)
 }
@@ -71,14 +71,14 @@ export function watch(
  * Call this for every "broken" connection. Returns true if it was the etcd connection; the next request then uses the
  * next endpoint.
  */
-export function lost(etcd: EtcdClient, connection: string): boolean {
+export function onConnectionBroken(etcd: EtcdClient, connection: string): boolean {
   if (etcd.connection !== connection) return false
   etcd.connection = ""
   return true
 }
 
 /** Converts a "response" or "failed" delivery to an etcd response or error. */
-export function answerOf<T extends EtcdRequest["type"]>(
+export function etcdResponseOf<T extends EtcdRequest["type"]>(
   delivery: Extract<Delivery, { type: "response" | "failed" }>,
 ): EtcdResponses[T] | EtcdError {
   if (delivery.type === "response") return delivery.payload as EtcdResponses[T] | EtcdFailure
@@ -86,7 +86,7 @@ export function answerOf<T extends EtcdRequest["type"]>(
   return { error: code === "deadline" ? message : `rpc error: code = Unavailable desc = ${message}` }
 }
 
-export const isError = (answer: object): answer is EtcdError => "error" in answer
+export const isError = (response: object): response is EtcdError => "error" in response
 
 /** The messages of a watch's chunk. */
 export const messagesOf = (delivery: Extract<Delivery, { type: "chunk" }>): readonly WatchMessage[] =>

@@ -6,7 +6,7 @@ import type { Context } from "../sim/types.ts"
 import { defaultDataDirectory } from "./data-files.ts"
 import { type Member, parseUrl } from "./membership.ts"
 import { etcdPort } from "./protocol.ts"
-import { quotaUsual } from "./quota.ts"
+import { defaultQuotaBytes } from "./quota.ts"
 import { peerPort } from "./raft/messages.ts"
 
 export const etcdVersion = "3.6.8"
@@ -64,7 +64,7 @@ export function configOf(context: Context, config: Json): EtcdConfig {
     forceNewCluster: given.forceNewCluster ?? false,
     snapshotCount: given.snapshotCount ?? 1_000,
     catchUpEntries: given.catchUpEntries ?? 5_000,
-    quotaBytes: given.quotaBytes ?? quotaUsual,
+    quotaBytes: given.quotaBytes ?? defaultQuotaBytes,
     administered: given.administered ?? false,
     ...(given.peerTls ? { peerTls: given.peerTls } : {}),
   })

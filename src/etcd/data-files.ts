@@ -11,7 +11,7 @@ import { compact } from "./compaction.ts"
 import type { Membership } from "./membership.ts"
 import { cloneMvcc, type MvccState } from "./mvcc.ts"
 import type { Proposal } from "./protocol.ts"
-import { imageOf, storeOf, type StoreImage } from "./store-image.ts"
+import { snapshotOfStore, restoreStore, type StoreSnapshot } from "./store-image.ts"
 
 export const defaultDataDirectory = "/var/lib/etcd"
 export const walPath = (directory: string): string => `${directory}/member/wal/0000000000000000-0000000000000000.wal`
@@ -70,10 +70,10 @@ function decode<T>(format: Format, text: string): T | undefined {
 export const hasFormat = (text: string, format: Format): boolean => text.startsWith(`${format} `)
 
 /** Old revisions are left out, which keeps the text within the size limit of a simulated file. */
-function compactImage(store: MvccState): StoreImage {
+function compactImage(store: MvccState): StoreSnapshot {
   const copy = cloneMvcc(store)
   compact(copy, copy.revision)
-  return imageOf(copy)
+  return snapshotOfStore(copy)
 }
 
 export const textOfDataFile = derived<WalFile | DbFile, string>((file) =>
@@ -91,8 +91,8 @@ export function walFrom(entry: unknown): WalFile | undefined {
 
 export function dbFrom(entry: unknown): DbFile | undefined {
   if (isDataFile(entry)) return entry.type === "etcd/db" ? entry : undefined
-  const file = typeof entry === "string" && decode<Omit<DbFile, "store"> & { store: StoreImage }>("etcd/db", entry)
-  return file ? { ...file, store: storeOf(file.store) } : undefined
+  const file = typeof entry === "string" && decode<Omit<DbFile, "store"> & { store: StoreSnapshot }>("etcd/db", entry)
+  return file ? { ...file, store: restoreStore(file.store) } : undefined
 }
 
 /** The contents of an `etcdctl snapshot save` file: keys and leases, but no membership. */
@@ -100,8 +100,8 @@ export const snapshotText = (store: MvccState): string =>
   encode("etcd/snapshot", { ...compactImage(store), allocatedBytes: 0 })
 
 export function storeFromSnapshot(text: string): MvccState | undefined {
-  const image = decode<StoreImage>("etcd/snapshot", text)
-  return image && storeOf(image)
+  const image = decode<StoreSnapshot>("etcd/snapshot", text)
+  return image && restoreStore(image)
 }
 
 /** The files of a new member whose log is empty, by path. */

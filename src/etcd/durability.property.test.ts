@@ -40,7 +40,7 @@ const step = fc.oneof(
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never
 
 /** Runs writes and faults against one member, and records what clients observed. */
-class Story {
+class FaultRun {
   readonly arrivals = new Map<number, Micros>()
   readonly crashes: Micros[] = []
   readonly writes: number[] = []
@@ -71,11 +71,11 @@ class Story {
     switch (step.do) {
       case "write":
         for (let i = 0; i < step.burst; i++)
-          this.writes.push(this.ask((n) => write(n), after(i === 0 ? step.gap : 100)))
+          this.writes.push(this.send((n) => write(n), after(i === 0 ? step.gap : 100)))
         return
       case "compact":
         world.world.run(after(0))
-        return void this.ask(() => ({ type: "compact", revision: this.seen() }), after(1))
+        return void this.send(() => ({ type: "compact", revision: this.seen() }), after(1))
       case "watch":
         return this.watch()
       case "kill":
@@ -94,9 +94,9 @@ class Story {
     }
   }
 
-  ask(request: (n: number) => EtcdRequest, at: Micros): number {
-    const n = this.world.nextQuestion
-    this.world.ask(request(n), at)
+  send(request: (n: number) => EtcdRequest, at: Micros): number {
+    const n = this.world.nextRequest
+    this.world.send(request(n), at)
     return n
   }
 
@@ -109,7 +109,7 @@ class Story {
   watch(): void {
     this.settle()
     const from = (this.seen() + 1) as Revision
-    const n = this.ask(
+    const n = this.send(
       () => ({ type: "watch", ...prefix, prevKv: true, startRevision: from }),
       (this.world.world.now + 1) as Micros,
     )
@@ -118,7 +118,7 @@ class Story {
   }
 
   /** The changes that watches delivered. Each watch counts only up to the start of the next. */
-  shown(): Change[] {
+  watchedChanges(): Change[] {
     return this.watches.flatMap(({ n, from }, i) => {
       const until = this.watches[i + 1]?.from ?? Infinity
       const events = this.world.messages(n).flatMap((message: WatchMessage) => message.events)
@@ -136,7 +136,7 @@ class Story {
 
   acknowledged(): Map<number, Revision> {
     const answers = this.writes.map(
-      (n) => [n, this.world.answerTo(n) as EtcdResponses["txn"] | { error: string } | undefined] as const,
+      (n) => [n, this.world.responseTo(n) as EtcdResponses["txn"] | { error: string } | undefined] as const,
     )
     return new Map(
       answers.flatMap(([n, answer]) => (answer && "succeeded" in answer ? [[n, answer.header.revision] as const] : [])),
@@ -151,29 +151,29 @@ class Story {
   }
 }
 
-const stories = fc.record({ seed: fc.nat(1_000), steps: fc.array(step, { minLength: 3, maxLength: 40, size: "max" }) })
+const plans = fc.record({ seed: fc.nat(1_000), steps: fc.array(step, { minLength: 3, maxLength: 40, size: "max" }) })
 
-function tell({ seed, steps }: { seed: number; steps: readonly Step[] }): Story {
-  const story = new Story(seed)
-  story.watch()
-  for (const one of steps) story.run(one)
+function runPlan({ seed, steps }: { seed: number; steps: readonly Step[] }): FaultRun {
+  const faultRun = new FaultRun(seed)
+  faultRun.watch()
+  for (const one of steps) faultRun.run(one)
   // Long enough for clients to detect connections that a crash has broken.
-  story.world.run(90)
-  story.watch()
-  return story
+  faultRun.world.run(90)
+  faultRun.watch()
+  return faultRun
 }
 
 test("after kills, hangs and crashes, every acknowledged write exists once and no unsynced write exists", () => {
   fc.assert(
-    fc.property(stories, (told) => {
-      const story = tell(told)
-      const { kvs } = story.world.answer({ type: "range", ...prefix }) as EtcdResponses["range"]
+    fc.property(plans, (plan) => {
+      const faultRun = runPlan(plan)
+      const { kvs } = faultRun.world.request({ type: "range", ...prefix }) as EtcdResponses["range"]
       const stored = new Map(kvs.filter(({ key }) => key !== "/shared").map((kv) => [writeOf(kv), kv]))
 
-      const acknowledged = story.acknowledged()
+      const acknowledged = faultRun.acknowledged()
       for (const [n, revision] of acknowledged)
         expect(stored.get(n)).toMatchObject({ value: n, modRevision: revision, version: 1 })
-      for (const n of story.unsynced()) {
+      for (const n of faultRun.unsynced()) {
         expect(stored.has(n)).toBe(false)
         expect(acknowledged.has(n)).toBe(false)
       }
@@ -183,7 +183,7 @@ test("after kills, hangs and crashes, every acknowledged write exists once and n
       expect(shared?.version ?? 0).toBe(stored.size)
       expect(shared?.value).toBe(inOrder.at(-1)?.value)
       // Watches delivered every write exactly once, and none that was later lost.
-      const shown = story.shown()
+      const shown = faultRun.watchedChanges()
       expect(shown.filter(isWrite).map(({ kv }) => writeOf(kv))).toEqual(inOrder.map(writeOf))
       expect(shown.filter((change) => !isWrite(change)).length).toBe(stored.size)
     }),
@@ -193,15 +193,15 @@ test("after kills, hangs and crashes, every acknowledged write exists once and n
 
 test("resuming from a checkpoint gives the same history", () => {
   fc.assert(
-    fc.property(stories, fc.nat(100), (told, percent) => {
-      const whole = tell(told).world.world
-      const again = new Story(told.seed)
+    fc.property(plans, fc.nat(100), (plan, percent) => {
+      const whole = runPlan(plan).world.world
+      const again = new FaultRun(plan.seed)
       const { world } = again.world
       const inputs = whole.inputs
-      world.give(inputs)
+      world.addInputs(inputs)
       world.run(((whole.now * percent) / 100) as Micros)
-      const moment = world.moment()
-      const fork = again.world.fork(moment)
+      const checkpoint = world.checkpoint()
+      const fork = again.world.fork(checkpoint)
       for (const branch of [world, fork]) {
         branch.run(whole.now)
         expect(branch.hash()).toBe(whole.hash())

@@ -15,10 +15,10 @@ import { isMemberChange, memberOf } from "./membership.ts"
 import { admitChange, stopAsRemoved } from "./raft/configuration.ts"
 import { emptyKeyError } from "./errors.ts"
 import { armExpiry, onExpiryTimer } from "./expiry.ts"
-import { campaign, canvass, greetLeader, onVoteReply, onVoteRequest } from "./raft/election.ts"
-import { due } from "./raft/follower.ts"
-import { electionTimeout, isAlone, type Look } from "./raft/raft.ts"
-import { askPeer, forgetLink, giveUp, isPeerTag, type PeerTag } from "./raft/transport.ts"
+import { campaign, requestVotes, recordLeaderRestored, onVoteReply, onVoteRequest } from "./raft/election.ts"
+import { takeSyncedMessages } from "./raft/follower.ts"
+import { electionTimeout, isAlone, type ReadOnlyRequest } from "./raft/raft.ts"
+import { sendToPeer, forgetLink, closeIfSilent, isPeerTag, type PeerTag } from "./raft/transport.ts"
 import {
   type AppendReply,
   type ForwardRequest,
@@ -31,16 +31,16 @@ import {
   type VoteReply,
 } from "./raft/messages.ts"
 import { onIndex, readable, readLater } from "./raft/read-index.ts"
-import { advance, beat, onAppend, onAppendReply, onRestore } from "./raft/replication.ts"
+import { advanceCommit, heartbeat, onAppend, onAppendReply, onRestore } from "./raft/replication.ts"
 import { promote, renew } from "./lessor.ts"
 import { flush, type LogSynced, onRequestTimer, onSynced, propose } from "./log.ts"
-import { answer, headerOf, type MemberState } from "./member.ts"
+import { sendResponse, headerOf, type MemberState } from "./member.ts"
 import { type EtcdFailure, type EtcdRequest, type LeaseKeepAliveRequest, type Proposal } from "./protocol.ts"
 import { dbSize, whyFull } from "./quota.ts"
 import { range } from "./range.ts"
 import { isReadOnly, transact } from "./transaction.ts"
 import { whyInvalid } from "./validation.ts"
-import { closeWatch, onProgressTimer, openWatch, type ProgressTimer, tellProgress } from "./watches.ts"
+import { closeWatch, onProgressTimer, openWatch, type ProgressTimer, sendProgress } from "./watches.ts"
 
 type MemberBody =
   | LogSynced
@@ -49,7 +49,7 @@ type MemberBody =
   | { readonly type: "etcd/fill" | "etcd/lose-disk" }
 
 /** A request that is queued while there is no leader. */
-type Waiting = EtcdRequest | IndexRequest | ForwardRequest
+type QueuedRequest = EtcdRequest | IndexRequest | ForwardRequest
 
 /** The maximum number of requests queued while there is no leader. */
 const earlyMax = 5_000
@@ -69,13 +69,13 @@ function start(context: Context, config: Json): MemberState {
 function handle(state: MemberState, body: Body, context: Context): void {
   const deliveries = receive(context, state.net, body)
   if (deliveries) for (const delivery of deliveries) onDelivery(state, context, delivery)
-  else onOwn(state, context, body as MemberBody)
-  if (state.exitCode === undefined) goOn(state, context)
+  else onLocalEvent(state, context, body as MemberBody)
+  if (state.exitCode === undefined) resumePendingWork(state, context)
   else context.exit(state.exitCode)
 }
 
 /** Runs after every event, and resumes any work that the event has unblocked. */
-function goOn(state: MemberState, context: Context): void {
+function resumePendingWork(state: MemberState, context: Context): void {
   const { group, early } = state
   // The leader has applied an entry of its own term, so it has all previously committed entries and can serve requests.
   if (group.role === "leader" && state.leader === "" && state.appliedTerm === state.term) {
@@ -83,14 +83,16 @@ function goOn(state: MemberState, context: Context): void {
     state.lessor = promote(state.store, context.now, electionTimeout)
     armExpiry(state, context)
   }
-  if (group.leaderless && state.leader !== "") greetLeader(state, context)
-  for (const { answer: said } of due(state)) {
-    if (said) respond(context, state.net, said.to, deepFreeze(said.reply))
-    else if (group.role === "candidate" && !group.polls) canvass(state, context)
+  if (group.leaderless && state.leader !== "") recordLeaderRestored(state, context)
+  for (const { answer: held } of takeSyncedMessages(state)) {
+    if (held) respond(context, state.net, held.to, deepFreeze(held.reply))
+    else if (group.role === "candidate" && !group.isPreVote) requestVotes(state, context)
   }
   for (const { client, request, index, cause } of readable(state, context))
     context.onBehalf(cause, () =>
-      request ? look(state, context, client, request) : respond(context, state.net, client, Object.freeze({ index })),
+      request
+        ? serveRead(state, context, client, request)
+        : respond(context, state.net, client, Object.freeze({ index })),
     )
   if (state.leader === "") return
   if (context.now >= state.publishAt) publish(state, context)
@@ -111,20 +113,25 @@ function publish(state: MemberState, context: Context): void {
     return log(state, "info", "ready to serve client requests")
   }
   state.publishAt = plus(context.now, electionTimeout)
-  order(state, context, undefined, Object.freeze({ type: "member/publish", id, name, clientUrl: config.clientUrl }))
+  submitToLeader(
+    state,
+    context,
+    undefined,
+    Object.freeze({ type: "member/publish", id, name, clientUrl: config.clientUrl }),
+  )
 }
 
-function onOwn(state: MemberState, context: Context, body: MemberBody): void {
+function onLocalEvent(state: MemberState, context: Context, body: MemberBody): void {
   switch (body.type) {
     case "etcd/campaign":
       return campaign(state, context)
     case "etcd/synced":
       onSynced(state, body)
-      advance(state, context)
+      advanceCommit(state, context)
       if (state.last > state.written || state.unsynced) flush(state, context)
       return armExpiry(state, context)
     case "etcd/beat":
-      return beat(state, context)
+      return heartbeat(state, context)
     case "etcd/leases":
       return onExpiryTimer(state, context)
     case "etcd/request":
@@ -135,7 +142,7 @@ function onOwn(state: MemberState, context: Context, body: MemberBody): void {
       return stopAsRemoved(state)
     case "etcd/fill":
       if (state.leader === "") return
-      for (const proposal of fillingWrites(state)) order(state, context, undefined, deepFreeze(proposal))
+      for (const proposal of fillingWrites(state)) submitToLeader(state, context, undefined, deepFreeze(proposal))
       return
     case "etcd/lose-disk":
       return loseDisk(state, context)
@@ -159,14 +166,14 @@ function onDelivery(state: MemberState, context: Context, delivery: Delivery): v
         "remote-peer-id": delivery.tag.peer,
         "local-member-cluster-id": state.clusterId,
       })
-    onPeerAnswer(state, context, delivery.tag, rejected ? undefined : delivery.payload)
+    onPeerResponse(state, context, delivery.tag, rejected ? undefined : delivery.payload)
   } else if (delivery.type === "failed" && isPeerTag(delivery.tag)) {
     warnRarely(state, context, "prober detected unhealthy status", {
       "remote-peer-id": delivery.tag.peer,
       error: delivery.error.message,
     })
-    for (const tag of [delivery.tag, ...giveUp(state, context, delivery.tag.peer)])
-      onPeerAnswer(state, context, tag, undefined)
+    for (const tag of [delivery.tag, ...closeIfSilent(state, context, delivery.tag.peer)])
+      onPeerResponse(state, context, tag, undefined)
   } else if (delivery.type === "broken") {
     const { code, message } = delivery.error
     if (code === "tls" && !state.group.links.values().includes(delivery.connection))
@@ -221,7 +228,7 @@ function onClientRequest(state: MemberState, context: Context, client: Handle, r
 }
 
 /** Handles a peer's response. `payload` is undefined if the request failed or was rejected. */
-function onPeerAnswer(state: MemberState, context: Context, tag: PeerTag, payload: unknown): void {
+function onPeerResponse(state: MemberState, context: Context, tag: PeerTag, payload: unknown): void {
   switch (tag.ask) {
     case "vote":
       return payload === undefined ? undefined : onVoteReply(state, context, tag, payload as VoteReply)
@@ -232,7 +239,7 @@ function onPeerAnswer(state: MemberState, context: Context, tag: PeerTag, payloa
     case "members":
       return onMembersReply(state, context, payload as MembersReply | undefined)
     case "forward":
-      return answer(
+      return sendResponse(
         state,
         context,
         tag.client,
@@ -244,23 +251,26 @@ function onPeerAnswer(state: MemberState, context: Context, tag: PeerTag, payloa
 }
 
 /** Queues a request. The port is open before there is a leader, but etcd does not serve requests until then. */
-function queue(state: MemberState, context: Context, client: Handle, request: Waiting): void {
-  if (state.early.size >= earlyMax) return answer(state, context, client, { error: "etcdserver: too many requests" })
+function queue(state: MemberState, context: Context, client: Handle, request: QueuedRequest): void {
+  if (state.early.size >= earlyMax)
+    return sendResponse(state, context, client, { error: "etcdserver: too many requests" })
   state.early.set((state.early.last()?.[0] ?? 0) + 1, Object.freeze({ client, request, cause: context.cause }))
 }
 
-function serve(state: MemberState, context: Context, client: Handle, request: Waiting): void {
+function serve(state: MemberState, context: Context, client: Handle, request: QueuedRequest): void {
   const leads = state.group.role === "leader"
-  if (!state.group.votesItself && !servesAsLearner(request))
-    return answer(state, context, client, { error: "etcdserver: rpc not supported for learner" })
+  if (!state.group.isVoter && !servesAsLearner(request))
+    return sendResponse(state, context, client, { error: "etcdserver: rpc not supported for learner" })
   switch (request.type) {
     case "range":
     case "members":
       return read(state, context, client, request)
     case "txn": {
       const invalid = whyInvalid(request)
-      if (invalid) return answer(state, context, client, { error: invalid })
-      return isReadOnly(request) ? read(state, context, client, request) : order(state, context, client, request)
+      if (invalid) return sendResponse(state, context, client, { error: invalid })
+      return isReadOnly(request)
+        ? read(state, context, client, request)
+        : submitToLeader(state, context, client, request)
     }
     case "compact":
     case "lease/grant":
@@ -272,50 +282,50 @@ function serve(state: MemberState, context: Context, client: Handle, request: Wa
     case "member/update":
     case "member/publish":
     case "lease/keepalive":
-      return order(state, context, client, request)
+      return submitToLeader(state, context, client, request)
     case "peer/index":
       return leads
         ? readLater(state, context, client, undefined)
-        : answer(state, context, client, { error: "etcdserver: leader changed" })
+        : sendResponse(state, context, client, { error: "etcdserver: leader changed" })
     case "peer/forward":
       return leads
-        ? order(state, context, client, request.request)
-        : answer(state, context, client, { error: "etcdserver: leader changed" })
+        ? submitToLeader(state, context, client, request.request)
+        : sendResponse(state, context, client, { error: "etcdserver: leader changed" })
     case "watch":
       return openWatch(state, context, client, request)
     case "progress":
-      tellProgress(state, context, request.watch)
-      return answer(state, context, client, { header: headerOf(state) })
+      sendProgress(state, context, request.watch)
+      return sendResponse(state, context, client, { header: headerOf(state) })
     case "status":
     case "defragment":
     case "snapshot":
     case "hash":
-      return answer(state, context, client, maintain(state, context, request))
+      return sendResponse(state, context, client, maintain(state, context, request))
     default:
       return unreachable(request)
   }
 }
 
-const servesAsLearner = (request: Waiting): boolean =>
+const servesAsLearner = (request: QueuedRequest): boolean =>
   request.type === "status" || (request.type === "range" && request.serializable === true)
 
 /** The leader of a single-member cluster needs no quorum check: its applied state is already linearizable. */
-function read(state: MemberState, context: Context, client: Handle, request: Look): void {
+function read(state: MemberState, context: Context, client: Handle, request: ReadOnlyRequest): void {
   const isLoneLeader = isAlone(state.group) && state.group.role === "leader"
-  if (isLoneLeader || (request.type !== "txn" && request.serializable)) look(state, context, client, request)
+  if (isLoneLeader || (request.type !== "txn" && request.serializable)) serveRead(state, context, client, request)
   else readLater(state, context, client, request)
 }
 
-function look(state: MemberState, context: Context, client: Handle, request: Look): void {
+function serveRead(state: MemberState, context: Context, client: Handle, request: ReadOnlyRequest): void {
   if (request.type === "members")
-    return answer(state, context, client, { header: headerOf(state), members: state.group.membership.members })
+    return sendResponse(state, context, client, { header: headerOf(state), members: state.group.membership.members })
   const result =
     request.type === "txn"
       ? transact(state.store, request)
       : request.key === ""
         ? emptyKeyError
         : range(state.store, request)
-  answer(
+  sendResponse(
     state,
     context,
     client,
@@ -324,19 +334,19 @@ function look(state: MemberState, context: Context, client: Handle, request: Loo
 }
 
 /** Handles a request that only the leader can serve. A follower forwards it. */
-function order(
+function submitToLeader(
   state: MemberState,
   context: Context,
   client: Handle | undefined,
   request: ForwardRequest["request"],
 ): void {
   if (state.group.role !== "leader")
-    askPeer(state, context, { type: "peer/forward", request }, { peer: state.leader, ask: "forward", client })
+    sendToPeer(state, context, { type: "peer/forward", request }, { peer: state.leader, ask: "forward", client })
   else if (request.type === "lease/keepalive") keepAlive(state, context, client, request)
   else if (!isMemberChange(request)) write(state, context, client, request)
   else {
     const admitted = admitChange(state, context, request)
-    if (typeof admitted === "string") answer(state, context, client, { error: admitted })
+    if (typeof admitted === "string") sendResponse(state, context, client, { error: admitted })
     else propose(state, context, admitted, client)
   }
 }
@@ -352,7 +362,7 @@ function write(state: MemberState, context: Context, client: Handle | undefined,
     })
     propose(state, context, { type: "alarm", member: state.id }, undefined)
   }
-  answer(state, context, client, { error: full })
+  sendResponse(state, context, client, { error: full })
 }
 
 /** Renews a lease in the leader's memory. An expired lease cannot be renewed, even if it is not revoked yet. */
@@ -366,6 +376,6 @@ function keepAlive(
   const lease = store.leases.get(id)
   const alive = lease && (lessor.expiryOf.get(id) ?? 0) > context.now
   if (alive) renew(lessor, lease, context.now)
-  answer(state, context, client, { header: headerOf(state), id, ttlSeconds: alive ? lease.ttlSeconds : 0 })
+  sendResponse(state, context, client, { header: headerOf(state), id, ttlSeconds: alive ? lease.ttlSeconds : 0 })
   armExpiry(state, context)
 }

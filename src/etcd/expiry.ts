@@ -6,7 +6,7 @@ import { propose } from "./log.ts"
 import type { MemberState } from "./member.ts"
 
 /** etcd's leader checks for expired leases every 500 ms, and revokes at most `revokedMax` each time. */
-const turnMicros = millis(500)
+const checkInterval = millis(500)
 const revokedMax = 500
 
 /**
@@ -17,8 +17,8 @@ export function armExpiry(state: MemberState, context: Context): void {
   if (state.group.role !== "leader") return
   const next = nextExpiry(state.lessor)
   if (next === never) return context.cancel(expiryTimer)
-  const turn = nextOnGrid(state.startedAt, turnMicros, Math.max(next - 1, context.now) as Micros)
-  if (context.armed(expiryTimer) !== turn) context.round(expiryTimer, turn, { type: "etcd/leases" })
+  const checkAt = nextOnGrid(state.startedAt, checkInterval, Math.max(next - 1, context.now) as Micros)
+  if (context.armed(expiryTimer) !== checkAt) context.backgroundTimer(expiryTimer, checkAt, { type: "etcd/leases" })
 }
 
 /** Proposes revoking the expired leases. The next check is scheduled once the log is synced. */

@@ -9,11 +9,11 @@ const ttlSecondsMax = 9_000_000_000
 /** Grants a lease. Pass `noLease` to generate its ID. */
 export function grant(
   state: MvccState,
-  wanted: LeaseId,
+  requestedId: LeaseId,
   ttlSeconds: number,
 ): Lease | typeof leaseExistsError | typeof leaseTtlTooLargeError {
   if (ttlSeconds > ttlSecondsMax) return leaseTtlTooLargeError
-  const id = wanted === noLease ? freeLease(state) : wanted
+  const id = requestedId === noLease ? freeLease(state) : requestedId
   if (state.leases.has(id)) return leaseExistsError
   const lease: Lease = Object.freeze({ id, ttlSeconds: Math.max(ttlSeconds, ttlSecondsMin) })
   state.leases.set(id, lease)

@@ -69,7 +69,7 @@ function play({ seed, fsyncMicros, steps }: Story, program: Program<MemberState>
   const everLearners = new Set<string>()
   let lastWritten = 0
   const ask = (machine: number, request: EtcdRequest, call: Pick<Call, "expects" | "writes">): void =>
-    void calls.push({ n: world.ask(request, undefined, machine), start: world.world.now, ...call })
+    void calls.push({ n: world.send(request, undefined, machine), start: world.world.now, ...call })
   for (const { action, machine, gap } of steps) {
     world.world.run((world.world.now + 1 + gap) as Micros)
     const [farthest] = world.states.toSorted((a, b) => b.applied - a.applied)
@@ -80,7 +80,7 @@ function play({ seed, fsyncMicros, steps }: Story, program: Program<MemberState>
     const leader = members.filter(({ id }) => id === farthest?.leader).map(({ peerUrl }) => machineOf(peerUrl))
     const learners = members.filter(({ learner }) => learner)
     for (const { id } of learners) everLearners.add(id)
-    const change = (request: EtcdRequest): void => void world.ask(request, undefined, leader[0] ?? through)
+    const change = (request: EtcdRequest): void => void world.send(request, undefined, leader[0] ?? through)
     if (action === "read") ask(through, { type: "range", key }, {})
     else if (action === "write") ask(through, put(key, ++lastWritten), { writes: lastWritten })
     else if (action === "swap")
@@ -111,7 +111,7 @@ function play({ seed, fsyncMicros, steps }: Story, program: Program<MemberState>
     for (let each = 1; each <= machines; each++) ask(each, { type: "range", key }, {})
   }
   world.run(1)
-  const answers = new Map(world.got.filter(({ what }) => what === "answer").map((got) => [got.n, got]))
+  const answers = new Map(world.received.filter(({ what }) => what === "answer").map((got) => [got.n, got]))
   return { history: calls.map((call) => operationOf(call, answers.get(call.n))), membership, everLearners }
 }
 

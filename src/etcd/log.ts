@@ -3,8 +3,8 @@ import type { Handle } from "../net/rpc.ts"
 import { nothing, type Body, type Context } from "../sim/types.ts"
 import { apply } from "./apply.ts"
 import { isAlone } from "./raft/raft.ts"
-import type { Mark } from "./raft/messages.ts"
-import { answer, type MemberState, type Pending } from "./member.ts"
+import type { LogPosition } from "./raft/messages.ts"
+import { sendResponse, type MemberState, type Pending } from "./member.ts"
 import type { Proposal } from "./protocol.ts"
 import type { Entry } from "./data-files.ts"
 import { removeEntries, trim, writeDb, writeWal } from "./wal.ts"
@@ -32,12 +32,12 @@ const pendingMax = 5_000
  */
 export function propose(state: MemberState, context: Context, proposal: Proposal, client: Handle | undefined): boolean {
   if (state.pending.size >= pendingMax) {
-    answer(state, context, client, { error: "etcdserver: too many requests" })
+    sendResponse(state, context, client, { error: "etcdserver: too many requests" })
     return false
   }
   append(state, context, proposal, client)
   if (context.armed(requestTimer) === undefined)
-    context.round(requestTimer, plus(context.now, requestTimeout), { type: "etcd/request" })
+    context.backgroundTimer(requestTimer, plus(context.now, requestTimeout), { type: "etcd/request" })
   if (!state.syncing) flush(state, context)
   return true
 }
@@ -49,11 +49,11 @@ export function append(
   proposal: Proposal | null,
   client: Handle | undefined,
 ): void {
-  take(state, context, { index: state.last + 1, term: state.term, proposal }, client)
+  appendEntry(state, context, { index: state.last + 1, term: state.term, proposal }, client)
 }
 
 /** Appends an entry to the in-memory log. */
-export function take(state: MemberState, context: Context, entry: Entry, client?: Handle): void {
+export function appendEntry(state: MemberState, context: Context, entry: Entry, client?: Handle): void {
   state.last = entry.index
   state.pending.set(entry.index, { entry, client, since: context.now, cause: context.cause })
 }
@@ -62,10 +62,10 @@ export function take(state: MemberState, context: Context, entry: Entry, client?
  * Truncates the uncommitted entries from `index` on, which conflict with the leader's log. Their clients get "leader
  * changed", meaning that the outcome is unknown.
  */
-export function takeBack(state: MemberState, context: Context, index: number): void {
+export function truncateFrom(state: MemberState, context: Context, index: number): void {
   for (const { entry, client, cause } of state.pending.values(index)) {
     state.pending.delete(entry.index)
-    context.onBehalf(cause, () => answer(state, context, client, { error: "etcdserver: leader changed" }))
+    context.onBehalf(cause, () => sendResponse(state, context, client, { error: "etcdserver: leader changed" }))
   }
   removeEntries(state, index, state.written)
   state.last = index - 1
@@ -109,11 +109,11 @@ export function onSynced(state: MemberState, { written, sync }: LogSynced): void
 }
 
 /** Applies the committed entries that this member has synced, and responds to their clients. */
-export function settle(state: MemberState, context: Context): void {
-  const settled = state.pending.values(undefined, Math.min(state.group.commit, state.synced) + 1)
-  if (settled.length === 0) return
-  for (const { entry } of settled) state.pending.delete(entry.index)
-  apply(state, context, settled)
+export function applyCommitted(state: MemberState, context: Context): void {
+  const committed = state.pending.values(undefined, Math.min(state.group.commit, state.synced) + 1)
+  if (committed.length === 0) return
+  for (const { entry } of committed) state.pending.delete(entry.index)
+  apply(state, context, committed)
 }
 
 /** An entry's term, or undefined if the entry is not in the log. */
@@ -123,7 +123,7 @@ export function termAt(state: MemberState, index: number): number | undefined {
   return (state.pending.get(index)?.entry ?? state.wal.get(index))?.term
 }
 
-export const lastMark = (state: MemberState): Mark =>
+export const lastPosition = (state: MemberState): LogPosition =>
   Object.freeze({ index: state.last, term: termAt(state, state.last) ?? 0 })
 
 /** Up to `max` entries, starting at `index`. */
@@ -145,8 +145,8 @@ export function onRequestTimer(state: MemberState, context: Context): void {
       break
     }
     context.onBehalf(pending.cause, () =>
-      answer(state, context, pending.client, { error: "etcdserver: request timed out" }),
+      sendResponse(state, context, pending.client, { error: "etcdserver: request timed out" }),
     )
   }
-  if (next) context.round(requestTimer, plus(next.since, requestTimeout), { type: "etcd/request" })
+  if (next) context.backgroundTimer(requestTimer, plus(next.since, requestTimeout), { type: "etcd/request" })
 }

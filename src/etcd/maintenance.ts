@@ -41,7 +41,7 @@ export function maintain(
     dbSizeInUse: store.bytes,
     quotaBytes: config.quotaBytes,
     commit: group.commit,
-    learner: !group.votesItself,
+    learner: !group.isVoter,
     alarm: store.alarm,
   }
 }

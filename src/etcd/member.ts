@@ -5,7 +5,7 @@ import { type Handle, respond } from "../net/rpc.ts"
 import { noSockets, type Sockets } from "../net/sockets.ts"
 import type { ClientTls } from "../net/tls.ts"
 import { nothing, type Context, type EventId } from "../sim/types.ts"
-import { newGroup, type Group } from "./raft/raft.ts"
+import { newRaftState, type RaftState } from "./raft/raft.ts"
 import type { ForwardRequest, IndexRequest } from "./raft/messages.ts"
 import type { KeyRange } from "./key-value.ts"
 import { emptyLessor, type Lessor } from "./lessor.ts"
@@ -70,7 +70,7 @@ export interface MemberState {
   /** Set if the process exits after the current event. */
   exitCode: number | undefined
   store: MvccState
-  readonly group: Group
+  readonly group: RaftState
   /** Empty until the member leads. */
   lessor: Lessor
   /** When this process started. The leader's lease expiry checks are aligned to it. */
@@ -128,7 +128,7 @@ export function newMember(config: EtcdConfig, recovered: Recovered, now: Micros)
     quietUntil: new Table(),
     exitCode: undefined,
     store: cloneMvcc(snapshot.store),
-    group: newGroup(id, snapshot.membership, vote, committedConfiguration(recovered), now),
+    group: newRaftState(id, snapshot.membership, vote, committedConfiguration(recovered), now),
     lessor: emptyLessor(),
     startedAt: now,
     term,
@@ -164,7 +164,7 @@ export const nameOf = ({ group }: Pick<MemberState, "group">, id: string): strin
   memberOf(group.membership, id)?.name || id
 
 /** Sends a response, if there is a client. */
-export function answer(
+export function sendResponse(
   state: MemberState,
   context: Context,
   client: Handle | undefined,

@@ -330,7 +330,7 @@ class Pair {
   }
 
   /** Checks that nothing compacted remains in memory. */
-  checkForgotten(): void {
+  checkCompacted(): void {
     const { compacted, log, deleted, live, leases, attached, bytes } = this.store
     const replaced = log.values().flatMap((changes) => changes.flatMap(({ previous }) => previous ?? []))
     expect(bytes).toBe([...live.values(), ...replaced].reduce((sum, kv) => sum + bytesOfVersion(kv), 0))
@@ -355,7 +355,7 @@ class Pair {
     for (const watcher of this.watchers)
       expect(plain(watcher.received)).toEqual(plain(watcher.expected ?? this.expected(watcher)))
     for (const { state, dump: taken } of this.clones) expect(dump(state)).toEqual(taken)
-    this.checkForgotten()
+    this.checkCompacted()
     for (const key of ["/", "/a", "/a/x", "/b/x", "/z"]) {
       const watching = [...this.watchers.keys()].filter(
         (id) => this.watchers[id]?.open && contains((this.watchers[id] as { keys: KeyRange }).keys, key),

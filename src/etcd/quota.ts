@@ -11,7 +11,7 @@ import type { Operation } from "./transaction.ts"
  * versions are held in one process's memory.
  * https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota
  */
-export const quotaUsual = 512 * 1024 * 1024
+export const defaultQuotaBytes = 512 * 1024 * 1024
 
 /** What a lease costs, by etcd's own estimate. */
 const leaseBytes = 64

@@ -3,7 +3,7 @@ import type { Change, KeyValue, Revision } from "./key-value.ts"
 import type { Lease, MvccState } from "./mvcc.ts"
 
 /** A store snapshot as plain data, for a message or a file. Its contents are frozen and shared. */
-export interface StoreImage extends Omit<MvccState, "live" | "deleted" | "log" | "leases" | "attached"> {
+export interface StoreSnapshot extends Omit<MvccState, "live" | "deleted" | "log" | "leases" | "attached"> {
   readonly live: readonly KeyValue[]
   readonly deleted: readonly (readonly [key: string, revisions: readonly Revision[]])[]
   readonly log: readonly (readonly [revision: number, changes: readonly Change[]])[]
@@ -11,7 +11,7 @@ export interface StoreImage extends Omit<MvccState, "live" | "deleted" | "log" |
   readonly attached: readonly (readonly [string, string])[]
 }
 
-export const imageOf = ({ live, deleted, log, leases, attached, ...counts }: MvccState): StoreImage => ({
+export const snapshotOfStore = ({ live, deleted, log, leases, attached, ...counts }: MvccState): StoreSnapshot => ({
   ...counts,
   live: live.values(),
   deleted: [...deleted.entries()],
@@ -20,7 +20,7 @@ export const imageOf = ({ live, deleted, log, leases, attached, ...counts }: Mvc
   attached: [...attached.entries()],
 })
 
-export const storeOf = ({ live, deleted, log, leases, attached, ...counts }: StoreImage): MvccState => ({
+export const restoreStore = ({ live, deleted, log, leases, attached, ...counts }: StoreSnapshot): MvccState => ({
   ...counts,
   live: new Table(live.map((kv) => [kv.key, kv])),
   deleted: new Table(deleted),

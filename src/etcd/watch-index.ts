@@ -9,9 +9,9 @@ import { endOf, type KeyRange } from "./key-value.ts"
 export type WatchIndex = Table<string, readonly number[]>
 
 /** The watchers of a key, in the order in which they were added. */
-export const watchersOf = (index: WatchIndex, key: string): readonly number[] => index.atOrBelow(key)?.[1] ?? nobody
+export const watchersOf = (index: WatchIndex, key: string): readonly number[] => index.atOrBelow(key)?.[1] ?? noWatchers
 
-const nobody: readonly number[] = Object.freeze([])
+const noWatchers: readonly number[] = Object.freeze([])
 
 export function addWatcher(index: WatchIndex, range: KeyRange, watcher: number): void {
   const end = endOf(range)

@@ -44,8 +44,8 @@ export function openWatch(state: MemberState, context: Context, stream: Handle, 
   addWatcher(state.watchIndex, keys, id)
   const head: Watching = Object.freeze({ header: headerOf(state), watch: id })
   respond(context, state.net, stream, head, "more")
-  if (missed.length > 0) tell(state, context, watch, missed)
-  if (progressMicros > 0) context.round(timerOf(id), plus(context.now, progressMicros), progressBody(id))
+  if (missed.length > 0) sendEvents(state, context, watch, missed)
+  if (progressMicros > 0) context.backgroundTimer(timerOf(id), plus(context.now, progressMicros), progressBody(id))
 }
 
 /** Removes a watch whose stream was cancelled or whose connection broke. */
@@ -90,25 +90,25 @@ export function collect(
 export function deliver(state: MemberState, context: Context, outbox: Outbox): void {
   for (const [id, { changes, causes }] of outbox) {
     const watch = state.watches.get(id)
-    if (watch) context.onBehalf(causes, () => tell(state, context, watch, changes))
+    if (watch) context.onBehalf(causes, () => sendEvents(state, context, watch, changes))
   }
 }
 
 /** Sends a progress notification. All changes up to its revision were sent earlier, and connections preserve order. */
-export function tellProgress(state: MemberState, context: Context, id: number): void {
+export function sendProgress(state: MemberState, context: Context, id: number): void {
   const watch = state.watches.get(id)
-  if (watch) tell(state, context, watch, [])
+  if (watch) sendEvents(state, context, watch, [])
 }
 
 export function onProgressTimer(state: MemberState, context: Context, id: number): void {
   const watch = state.watches.get(id)
   if (!watch) return
-  if (watch.quiet) tell(state, context, watch, [])
+  if (watch.quiet) sendEvents(state, context, watch, [])
   else state.watches.set(id, Object.freeze({ ...watch, quiet: true }))
-  context.round(timerOf(id), plus(context.now, watch.progressMicros), progressBody(id))
+  context.backgroundTimer(timerOf(id), plus(context.now, watch.progressMicros), progressBody(id))
 }
 
-function tell(state: MemberState, context: Context, watch: Watch, changes: readonly Change[]): void {
+function sendEvents(state: MemberState, context: Context, watch: Watch, changes: readonly Change[]): void {
   const events = watch.prevKv ? changes : changes.map((change) => ({ ...change, previous: null }))
   const message: WatchMessage = { header: headerOf(state), events }
   push(context, state.net, watch.stream, [message])

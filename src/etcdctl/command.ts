@@ -2,7 +2,7 @@
 import { formatTime } from "../base/instant.ts"
 import type { JsonObject } from "../base/json.ts"
 import { type Flags, type FlagTable, parseFlags } from "../config/flags.ts"
-import { complain, instantNow, print } from "../terminal/asks.ts"
+import { printError, instantNow, print } from "../terminal/asks.ts"
 import type { NetworkRun } from "../terminal/network/asks.ts"
 
 /** Ends a command with `Error: message`. */
@@ -49,7 +49,7 @@ export function* runTool<Call>(tool: Tool<Call>, argv: readonly string[]): Netwo
     return (yield* dispatch(tool, argv.flatMap(longForm))) ?? 0
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
-    yield* complain(`Error: ${error.message}\n`)
+    yield* printError(`Error: ${error.message}\n`)
     return error.code
   }
 }
@@ -102,7 +102,7 @@ function help<Call>(tool: Tool<Call>, names: readonly string[], own?: FlagTable)
 
 /** A line of etcdctl's own log, on stderr. */
 export function* logLine(level: "info" | "warn" | "fatal", msg: string, fields: JsonObject = {}): NetworkRun<void> {
-  yield* complain(`${JSON.stringify({ level, ts: formatTime(yield* instantNow()), msg, ...fields })}\n`)
+  yield* printError(`${JSON.stringify({ level, ts: formatTime(yield* instantNow()), msg, ...fields })}\n`)
 }
 
 export function integerOf(text: string): number {

@@ -7,7 +7,7 @@ import { contains, everyKeyAfter, type KeyRange, type KeyValue, type Revision } 
 import type { Header, WatchMessage } from "../etcd/protocol.ts"
 import type { Operation } from "../etcd/transaction.ts"
 import { sizeOfText } from "../shell/large-files.ts"
-import { complain, nextOf, print, week } from "../terminal/asks.ts"
+import { printError, nextOf, print, week } from "../terminal/asks.ts"
 import type { NetworkRun } from "../terminal/network/asks.ts"
 import { badArguments, type Command, CommandError, integerOf, notSimulated } from "./command.ts"
 import { attempt, type Connection, isFailure, logFailure, request } from "./connection.ts"
@@ -56,7 +56,7 @@ const kvJson = (kv: KeyValue): object => ({
 /** Only custom resources, whose keys begin with their API group, are JSON in a real cluster. */
 function* noteEncoding(kvs: readonly KeyValue[]): NetworkRun<void> {
   if (kvs.some(({ key, value }) => value !== null && /^\/registry\/[^./]+\//.test(key)))
-    yield* complain("note: a real cluster stores these values as protobuf, which is not simulated: showing JSON\n")
+    yield* printError("note: a real cluster stores these values as protobuf, which is not simulated: showing JSON\n")
 }
 
 const sortKeys: Readonly<Record<string, (kv: KeyValue) => string | number>> = {
@@ -188,7 +188,7 @@ function* watch(call: Call): NetworkRun<number> {
     if (isFailure(head)) {
       yield* logFailure(connection, head)
       if (head.error !== compactedError) throw new CommandError(head.error)
-      yield* complain(`watch was canceled (${head.error})\n`)
+      yield* printError(`watch was canceled (${head.error})\n`)
       throw new CommandError("watch is canceled by the server", interruptedCode)
     }
     startRevision ||= (head.header.revision + 1) as Revision

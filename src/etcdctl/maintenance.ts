@@ -2,7 +2,7 @@
 import { flagTable } from "../config/flags.ts"
 import { storageVersion } from "../etcd/config.ts"
 import type { EtcdRequest, EtcdResponses } from "../etcd/protocol.ts"
-import { complain, print, readFolder, type FileProblem } from "../terminal/asks.ts"
+import { printError, print, readFolder, type FileProblem } from "../terminal/asks.ts"
 import type { NetworkRun } from "../terminal/network/asks.ts"
 import { badArguments, type Command, CommandError, logLine, notSimulated } from "./command.ts"
 import { attempt, type Failure, isFailure, logFailure, now, request } from "./connection.ts"
@@ -41,7 +41,7 @@ function* askEach<R extends EtcdRequest>(call: Call, asked: R, what: string) {
   const answers: (readonly [endpoint: string, answer: EtcdResponses[R["type"]]])[] = []
   for (const endpoint of endpoints) {
     const { answer } = yield* askEndpoint(call, endpoint, asked)
-    if (isFailure(answer)) yield* complain(`Failed to get the ${what} of endpoint ${endpoint} (${answer.error})\n`)
+    if (isFailure(answer)) yield* printError(`Failed to get the ${what} of endpoint ${endpoint} (${answer.error})\n`)
     else answers.push([endpoint, answer])
   }
   return { answers, code: answers.length < endpoints.length ? 1 : 0 }
@@ -114,7 +114,7 @@ function* health(call: Call): NetworkRun<void> {
     yield* print(render(call.format, { columns: ["endpoint", "health", "took", "error"], rows, json: results }))
   else
     for (const { endpoint, took, error } of results)
-      if (error) yield* complain(`${endpoint} is unhealthy: failed to commit proposal: ${error}\n`)
+      if (error) yield* printError(`${endpoint} is unhealthy: failed to commit proposal: ${error}\n`)
       else yield* print(`${endpoint} is healthy: successfully committed proposal: took = ${took}\n`)
   if (results.some(({ error }) => error)) throw new CommandError("unhealthy cluster")
 }
@@ -149,7 +149,7 @@ function* defrag(call: Call): NetworkRun<number> {
     const { answer, took } = yield* askEndpoint(call, endpoint, { type: "defragment" })
     if (!isFailure(answer)) yield* print(`Finished defragmenting etcd member[${endpoint}]. took ${took}\n`)
     else {
-      yield* complain(`Failed to defragment etcd member[${endpoint}]. took ${took}. (${answer.error})\n`)
+      yield* printError(`Failed to defragment etcd member[${endpoint}]. took ${took}. (${answer.error})\n`)
       code = 1
     }
   }

@@ -1,6 +1,6 @@
 // Chart archives and gzip. Simulated disks hold text, so bytes are stored as characters with codes below 256.
 import { gunzipSync, gzipSync, strFromU8, strToU8 } from "fflate"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 
 /** The texts of files by relative path. */
 export type FileTree = ReadonlyMap<string, string>
@@ -13,13 +13,13 @@ export const textAsBytes = (text: string): Uint8Array => strToU8(text, true)
 export const gzip = (bytes: Uint8Array): Uint8Array => gzipSync(bytes, { mtime: 0 })
 
 export function gunzip(bytes: Uint8Array): Uint8Array {
-  if (bytes.length < 18 || bytes[0] !== 0x1f || bytes[1] !== 0x8b) throw refuse("gzip: invalid header")
+  if (bytes.length < 18 || bytes[0] !== 0x1f || bytes[1] !== 0x8b) throw commandError("gzip: invalid header")
   const size = new DataView(bytes.buffer, bytes.byteOffset).getUint32(bytes.length - 4, true)
-  if (size > unpackedMax) throw refuse(`archives of more than ${unpackedMax} bytes are not simulated`)
+  if (size > unpackedMax) throw commandError(`archives of more than ${unpackedMax} bytes are not simulated`)
   try {
     return gunzipSync(bytes)
   } catch {
-    throw refuse("gzip: corrupt input")
+    throw commandError("gzip: corrupt input")
   }
 }
 
@@ -43,7 +43,7 @@ function tarEntry(path: string, text: string): string {
   const block = new Uint8Array(blockSize + paddedSize(content.length))
   const write = (field: HeaderField, value: string): void => {
     const [offset, length] = header[field]
-    if (strToU8(value).length > length) throw refuse(`the path is too long for an archive: ${path}`)
+    if (strToU8(value).length > length) throw commandError(`the path is too long for an archive: ${path}`)
     block.set(strToU8(value), offset)
   }
   const slash = path.length > header.name[1] ? path.lastIndexOf("/") : -1
@@ -81,13 +81,13 @@ export function unpackArchive(archive: string): FileTree {
       return strFromU8(tar.subarray(start + offset, start + offset + length)).replace(/\0[^]*/, "")
     }
     const size = Number.parseInt(read("size"), 8)
-    if (!(size >= 0)) throw refuse("archive/tar: invalid tar header")
+    if (!(size >= 0)) throw commandError("archive/tar: invalid tar header")
     const path = [read("prefix"), read("name")]
       .filter((part) => part !== "")
       .join("/")
       .split("/")
       .slice(1)
-    if (path.includes("..")) throw refuse("chart illegally references parent directory")
+    if (path.includes("..")) throw commandError("chart illegally references parent directory")
     if (read("type") === "0")
       files.set(path.join("/"), strFromU8(tar.subarray(start + blockSize, start + blockSize + size)))
     start += blockSize + paddedSize(size)

@@ -1,11 +1,11 @@
 // Loads a chart from its files. https://helm.sh/docs/topics/charts/
 import { RE2JS } from "re2js"
 import { goQuote } from "../api/go-text.ts"
-import { complaint } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-words.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { isObject, type JsonObject } from "../base/json.ts"
 import { readFile, readFolder, type Run } from "../command-kit/asks.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { stringAt } from "../command-kit/mutable.ts"
 import { baseName } from "../command-kit/paths.ts"
 import { compileRegexp } from "../command-kit/regexp.ts"
@@ -38,9 +38,9 @@ export interface Chart {
 /** Parses a YAML file that must hold a map. Later documents override earlier ones. */
 export function parseYamlMap(text: string, context: string): JsonObject {
   const { documents, problem } = readDocuments(text)
-  if (problem) throw refuse(`${context}: error converting YAML to JSON: ${complaint(problem)}`)
+  if (problem) throw commandError(`${context}: error converting YAML to JSON: ${formatYamlError(problem)}`)
   const maps = documents.map(({ value }) => value)
-  if (!maps.every(isObject)) throw refuse(`${context}: the file must hold a map of keys and values`)
+  if (!maps.every(isObject)) throw commandError(`${context}: the file must hold a map of keys and values`)
   return Object.fromEntries(maps.flatMap((map) => Object.entries(map)))
 }
 
@@ -72,7 +72,7 @@ function validate(metadata: JsonObject): void {
     string,
     string,
   ]
-  const invalid = (reason: string): Error => refuse(`validation: chart.metadata.${reason}`)
+  const invalid = (reason: string): Error => commandError(`validation: chart.metadata.${reason}`)
   if (name === "") throw invalid("name is required")
   if (name !== baseName(name) || name === "..") throw invalid(`name ${goQuote(name)} is invalid`)
   if (version === "") throw invalid("version is required")
@@ -82,7 +82,7 @@ function validate(metadata: JsonObject): void {
 
 function dependenciesOf({ dependencies }: JsonObject): Dependency[] {
   return (Array.isArray(dependencies) ? dependencies : []).filter(isObject).map((entry) => {
-    if ("import-values" in entry) throw refuse('the dependency field "import-values" is not simulated')
+    if ("import-values" in entry) throw commandError('the dependency field "import-values" is not simulated')
     const tags = entry["tags"]
     return {
       name: stringAt(entry, "name"),
@@ -105,7 +105,7 @@ const filesUnder = (files: FileTree, folder: string): FileTree =>
 
 export function loadChart(files: FileTree): Chart {
   const text = files.get("Chart.yaml")
-  if (text === undefined) throw refuse("Chart.yaml file is missing")
+  if (text === undefined) throw commandError("Chart.yaml file is missing")
   const metadata = { apiVersion: "v1", ...parseMetadata(text) }
   validate(metadata)
   const bundled = filesUnder(files, "charts")
@@ -150,7 +150,7 @@ export function matchesGlob(pattern: string, path: string): boolean {
           .map((each) => RE2JS.quote(each))
           .join("|")})`
   })
-  return compileRegexp(source, () => refuse(`syntax error in pattern ${goQuote(pattern)}`)).matches(path)
+  return compileRegexp(source, () => commandError(`syntax error in pattern ${goQuote(pattern)}`)).matches(path)
 }
 
 function isIgnored(rules: readonly string[], path: string): boolean {
@@ -167,7 +167,7 @@ export function* readChartFiles(path: string): Run<FileTree | undefined> {
   const archive = yield* readFile(path)
   if (typeof archive === "string") {
     if (archive.startsWith("\x1f")) return unpackArchive(archive)
-    throw refuse(`file '${path}' does not appear to be a gzipped archive`)
+    throw commandError(`file '${path}' does not appear to be a gzipped archive`)
   }
   if ("problem" in (yield* readFolder(path))) return undefined
   const ignore = yield* readFile(`${path}/.helmignore`)

@@ -2,9 +2,9 @@ import { collectionPath, objectPath } from "../api/path.ts"
 import type { ResourceType } from "../api/resource-type.ts"
 import type { Json } from "../base/json.ts"
 import { readVariable, type Run } from "../command-kit/asks.ts"
-import { Client, isMissing, type Attempt } from "../kubectl/client.ts"
+import { Client, isNotFound, type Attempt } from "../kubectl/client.ts"
 import { compiledTypes, Discovery } from "../kubectl/discovery.ts"
-import { CommandError, reasonText, refuse } from "../command-kit/errors.ts"
+import { CommandError, reasonText, commandError } from "../command-kit/errors.ts"
 import { Flags, type Flag } from "../command-kit/flags.ts"
 import { connect } from "../kubectl/kubeconfig.ts"
 import { stringAt } from "../command-kit/mutable.ts"
@@ -55,22 +55,22 @@ const defaultVersion: Version = { numbers: [1, 36, 0], prerelease: "" }
 
 export function* openCluster(flags: Flags): Run<Cluster> {
   const client = new Client(yield* connectionOf(flags))
-  const answer = yield* client.attempt("GET", "/version")
-  if (!answer.ok) {
-    const { trouble } = answer
+  const response = yield* client.attempt("GET", "/version")
+  if (!response.ok) {
+    const { failure } = response
     const reason =
-      trouble.type === "unreachable" ? `Get "${client.server}/version": ${trouble.error.message}` : reasonText(trouble)
-    throw refuse(`kubernetes cluster unreachable: ${reason}`)
+      failure.type === "unreachable" ? `Get "${client.server}/version": ${failure.error.message}` : reasonText(failure)
+    throw commandError(`kubernetes cluster unreachable: ${reason}`)
   }
-  const version = parseVersion(stringAt(answer.body, "gitVersion")) ?? defaultVersion
+  const version = parseVersion(stringAt(response.body, "gitVersion")) ?? defaultVersion
   return { client, discovery: new Discovery(client), namespace: yield* namespaceOf(flags), version }
 }
 
 /** The body of a response, or undefined if the object does not exist. */
 export function unlessMissing(attempt: Attempt): Json | undefined {
   if (attempt.ok) return attempt.body
-  if (isMissing(attempt.trouble)) return undefined
-  throw new CommandError([attempt.trouble])
+  if (isNotFound(attempt.failure)) return undefined
+  throw new CommandError([attempt.failure])
 }
 
 const groupVersions = (types: readonly ResourceType[]): string[] => [
@@ -91,7 +91,7 @@ export function* capabilitiesOf({ discovery, version }: Cluster): Run<Capabiliti
 export function offlineCapabilities(flags: Flags): Capabilities {
   const text = flags.text("kube-version")
   const kubeVersion = text === "" ? defaultVersion : parseVersion(text)
-  if (!kubeVersion) throw refuse(`invalid kube version '${text}': invalid semantic version`)
+  if (!kubeVersion) throw commandError(`invalid kube version '${text}': invalid semantic version`)
   // Helm is not built with the API aggregator's types.
   const types = compiledTypes.all.filter(({ group }) => group !== "apiregistration.k8s.io")
   return { kubeVersion, apiVersions: [...groupVersions(types), ...flags.list("api-versions")] }
@@ -100,7 +100,7 @@ export function offlineCapabilities(flags: Flags): Capabilities {
 export function* lookUp({ client, discovery }: Cluster, [apiVersion, kind, namespace, name]: LookupKey): Run<Json> {
   const type = yield* discovery.find((types) => types.byKind(apiVersion, kind))
   if (!type)
-    throw refuse(`error calling lookup: unable to get apiresource from unstructured: ${apiVersion}, Kind=${kind}`)
+    throw commandError(`error calling lookup: unable to get apiresource from unstructured: ${apiVersion}, Kind=${kind}`)
   const path = name === "" ? collectionPath(type, namespace) : objectPath(type, namespace, name)
   return unlessMissing(yield* client.attempt("GET", path)) ?? {}
 }

@@ -2,7 +2,7 @@
 import { minutes, type Micros } from "../base/time.ts"
 import type { Run } from "../command-kit/asks.ts"
 import { errorMessage, withContext } from "../command-kit/error-context.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { own } from "../command-kit/mutable.ts"
 import type { Cluster } from "./cluster.ts"
@@ -13,14 +13,14 @@ import type { Release } from "./release.ts"
 
 export const timeoutFlag: Flag = { name: "timeout", type: "duration" }
 export const waitFlags: readonly Flag[] = [
-  { name: "wait", type: "text", lone: "watcher" },
+  { name: "wait", type: "text", noOptDefault: "watcher" },
   timeoutFlag,
   { name: "no-hooks", type: "bool" },
 ]
 export const deployFlags: readonly Flag[] = [
   ...waitFlags,
   { name: "wait-for-jobs", type: "bool" },
-  { name: "dry-run", type: "text", lone: "client" },
+  { name: "dry-run", type: "text", noOptDefault: "client" },
   { name: "force-conflicts", type: "bool" },
 ]
 
@@ -33,14 +33,15 @@ export function waits(flags: Flags): boolean {
   const strategy = flags.text("wait", "hookOnly")
   const result = own({ watcher: true, legacy: true, true: true, hookOnly: false, false: false }, strategy)
   if (result === undefined)
-    throw refuse(`invalid wait input "${strategy}". Valid inputs are watcher, hookOnly, and legacy`)
+    throw commandError(`invalid wait input "${strategy}". Valid inputs are watcher, hookOnly, and legacy`)
   return result || rollsBackOnFailure(flags)
 }
 
 export function dryRunOf(flags: Flags): "none" | "client" | "server" {
   const value = flags.text("dry-run", "none")
   const mode = own({ none: "none", false: "none", client: "client", true: "client", server: "server" } as const, value)
-  if (!mode) throw refuse(`invalid dry-run value (${JSON.stringify(value)}). Must be "none", "server", or "client"`)
+  if (!mode)
+    throw commandError(`invalid dry-run value (${JSON.stringify(value)}). Must be "none", "server", or "client"`)
   return mode
 }
 
@@ -51,7 +52,7 @@ export function applyMethodOf(flags: Flags, earlier: Release | undefined): "ssa"
     { auto: earlier ? (earlier.apply_method ?? "csa") : "ssa", true: "ssa", false: "csa" } as const,
     value,
   )
-  if (!method) throw refuse(`invalid/unknown release server-side apply method: ${value}`)
+  if (!method) throw commandError(`invalid/unknown release server-side apply method: ${value}`)
   return method
 }
 

@@ -3,7 +3,7 @@ import { byText } from "../api/go-json.ts"
 import type { Micros } from "../base/time.ts"
 import type { Run } from "../command-kit/asks.ts"
 import { failureOf, withContext } from "../command-kit/error-context.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Cluster } from "./cluster.ts"
 import { createObject, deleteObject, targetsOf } from "./objects.ts"
 import { waitFor } from "./readiness.ts"
@@ -48,7 +48,7 @@ export function* runHooks(cluster: Cluster, release: Release, event: string, tim
     if (failure === undefined) continue
     yield* deleteByPolicy([hook], "hook-failed")
     yield* deleteByPolicy(hooks.slice(0, index), "hook-succeeded")
-    throw refuse(failure)
+    throw commandError(failure)
   }
   yield* deleteByPolicy(hooks.toReversed(), "hook-succeeded")
 }

@@ -6,7 +6,7 @@ import { mergeThreeWay } from "../api/patch/strategic-diff.ts"
 import { collectionPath, objectPath, queryText } from "../api/path.ts"
 import type { ResourceType } from "../api/resource-type.ts"
 import { definitionOf, patchSchemaOf } from "../api/schema/definition.ts"
-import { complaint } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-words.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { patchType } from "../kubectl/apply-patch.ts"
@@ -14,7 +14,7 @@ import type { Run } from "../command-kit/asks.ts"
 import { isConflict } from "../kubectl/client.ts"
 import { builtIn } from "../kubectl/discovery.ts"
 import { failureOf, withContext } from "../command-kit/error-context.ts"
-import { reasonText, refuse } from "../command-kit/errors.ts"
+import { reasonText, commandError } from "../command-kit/errors.ts"
 import { childOf, deepCopy, stringAt, valueAt } from "../command-kit/mutable.ts"
 import { unlessMissing, type Cluster } from "./cluster.ts"
 import type { Release } from "./release.ts"
@@ -34,7 +34,7 @@ export interface ApplyOptions {
 /** The objects of a manifest. Those that name no namespace get the release's. */
 export function* targetsOf({ discovery, namespace }: Cluster, manifest: string): Run<Target[]> {
   const { documents, problem } = readDocuments(manifest)
-  if (problem) throw refuse(`error parsing : error converting YAML to JSON: ${complaint(problem)}`)
+  if (problem) throw commandError(`error parsing : error converting YAML to JSON: ${formatYamlError(problem)}`)
   const objects = documents.flatMap(({ value }) => {
     const items = valueAt(value, "items")
     return stringAt(value, "kind").endsWith("List") && Array.isArray(items) ? (items as Json[]) : [value]
@@ -45,14 +45,14 @@ export function* targetsOf({ discovery, namespace }: Cluster, manifest: string):
       .filter((field) => stringAt(object, field) === "")
       .map((field) => `${field} not set`)
     if (!isObject(object) || missing.length > 0)
-      throw refuse(
+      throw commandError(
         `error validating "": error validating data: ${missing.length > 1 ? `[${missing.join(", ")}]` : missing.join("")}`,
       )
     const [apiVersion, kind] = [stringAt(object, "apiVersion"), stringAt(object, "kind")]
     const [name, ownNamespace] = [stringAt(object, "metadata", "name"), stringAt(object, "metadata", "namespace")]
     const type = yield* discovery.find((types) => types.byKind(apiVersion, kind))
     if (!type)
-      throw refuse(
+      throw commandError(
         `resource mapping not found for name: ${goQuote(name)} namespace: ${goQuote(ownNamespace)} from "": no matches for kind ${goQuote(kind)} in version ${goQuote(apiVersion)}\nensure CRDs are installed first`,
       )
     const home = type.namespaced ? ownNamespace || namespace : ""
@@ -90,7 +90,7 @@ export const isSameObject = (a: Target, b: Target): boolean =>
   a.name === b.name && a.namespace === b.namespace && a.type.kind === b.type.kind && a.type.group === b.type.group
 
 export function* liveObject({ client }: Cluster, target: Target): Run<JsonObject | undefined> {
-  if (target.name === "") throw refuse("resource name may not be empty")
+  if (target.name === "") throw commandError("resource name may not be empty")
   return unlessMissing(yield* client.attempt("GET", pathOf(target))) as JsonObject | undefined
 }
 
@@ -100,17 +100,17 @@ export function* checkOwnership(cluster: Cluster, release: Release, targets: rea
     const what = `${target.type.kind} ${goQuote(target.name)} in namespace ${goQuote(target.namespace)}`
     const live = yield* withContext(`could not get information about the resource ${what}`, liveObject(cluster, target))
     if (!live) continue
-    const problems = ownership(release).flatMap(([field, key, wanted]) => {
+    const problems = ownership(release).flatMap(([field, key, desired]) => {
       const actual = valueAt(live, "metadata", `${field}s`, key) as string | undefined
-      if (actual === wanted) return []
+      if (actual === desired) return []
       const reason =
         actual === undefined
-          ? `missing key "${key}": must be set to ${goQuote(wanted)}`
-          : `key "${key}" must equal ${goQuote(wanted)}: current value is ${goQuote(actual)}`
+          ? `missing key "${key}": must be set to ${goQuote(desired)}`
+          : `key "${key}" must equal ${goQuote(desired)}: current value is ${goQuote(actual)}`
       return [`${field} validation error: ${reason}`]
     })
     if (problems.length > 0)
-      throw refuse(
+      throw commandError(
         `${what} exists and cannot be imported into the current release: invalid ownership metadata; ${problems.join("; ")}`,
       )
   }
@@ -121,13 +121,13 @@ const fieldManager = "helm"
 function* applyOnServer({ client }: Cluster, target: Target, force: boolean): Run<void> {
   const { type, namespace, name, object } = target
   const path = pathOf(target) + queryText({ fieldManager, fieldValidation: "Strict", force })
-  const answer = yield* client.attempt("PATCH", path, object, "application/apply-patch+yaml")
-  if (answer.ok) return
+  const response = yield* client.attempt("PATCH", path, object, "application/apply-patch+yaml")
+  if (response.ok) return
   const what = `object ${namespace}/${name} ${type.group}/${type.version}, Kind=${type.kind}`
-  const lead = isConflict(answer.trouble)
+  const prefix = isConflict(response.failure)
     ? `conflict occurred while applying ${what}`
     : `server-side apply failed for ${what}`
-  throw refuse(`${lead}: ${reasonText(answer.trouble)}`)
+  throw commandError(`${prefix}: ${reasonText(response.failure)}`)
 }
 
 export function* createObject(cluster: Cluster, target: Target, serverSide: boolean): Run<void> {
@@ -148,7 +148,7 @@ function* patchObject({ client }: Cluster, previous: Target, target: Target, liv
       ? (mergeThreeWay(previous.object, target.object, live, patchSchemaOf(definitionOf(schema))) as JsonObject)
       : diffMerge(previous.object, target.object)
   } catch (error) {
-    throw error instanceof PatchError ? refuse(`failed to create patch: ${error.message}`) : error
+    throw error instanceof PatchError ? commandError(`failed to create patch: ${error.message}`) : error
   }
   if (Object.keys(patch).length === 0) return
   yield* withContext(
@@ -185,7 +185,7 @@ export function* reconcileObjects(
     const failure = yield* failureOf(write(target))
     if (failure !== undefined) failures.push(failure)
   }
-  if (failures.length > 0) throw refuse(failures.join(" && "))
+  if (failures.length > 0) throw commandError(failures.join(" && "))
   for (const old of previous.filter((each) => !targets.some((target) => isSameObject(each, target)))) {
     const live = yield* liveObject(cluster, old)
     if (live && !isKept(live)) yield* deleteObject(cluster, old)

@@ -3,7 +3,7 @@ import { goJsonOfType } from "../api/go-json.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 import type { Json } from "../base/json.ts"
 import { print, type Run } from "../command-kit/asks.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { stringAt } from "../command-kit/mutable.ts"
 import { toJson } from "../command-kit/go-template/values.ts"
@@ -16,7 +16,7 @@ export const outputFlag: Flag = { name: "output", short: "o", type: "text" }
 export function formatOf(flags: Flags): "table" | "json" | "yaml" {
   const format = flags.text("output", "table")
   if (format === "table" || format === "json" || format === "yaml") return format
-  throw refuse(`invalid argument "${format}" for "-o, --output" flag: invalid format type`)
+  throw commandError(`invalid argument "${format}" for "-o, --output" flag: invalid format type`)
 }
 
 /** Prints `data` in the `-o` format, and `text` by default. */

@@ -1,8 +1,8 @@
 // Builds a revision that is ready to deploy from a chart and values.
 import { goQuote } from "../api/go-text.ts"
 import type { JsonObject } from "../base/json.ts"
-import { complain, type Run } from "../command-kit/asks.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { printError, type Run } from "../command-kit/asks.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { stringAt } from "../command-kit/mutable.ts"
 import { toJson, type ValueMap } from "../command-kit/go-template/values.ts"
@@ -30,15 +30,15 @@ export const missingDependencies = ({ dependencies, subcharts }: Chart): string[
 
 export function* warnOfSchema(chart: Chart, flags: Flags): Run<void> {
   if (chart.files.has("values.schema.json") && !flags.bool("skip-schema-validation"))
-    yield* complain("Warning: validation against values.schema.json is not simulated\n")
+    yield* printError("Warning: validation against values.schema.json is not simulated\n")
 }
 
 export function* installableChart(reference: string, flags: Flags): Run<Chart> {
   const chart = loadChart(yield* locateChart(reference, flags))
-  if (chart.metadata["type"] === "library") throw refuse("library charts are not installable")
+  if (chart.metadata["type"] === "library") throw commandError("library charts are not installable")
   const missing = missingDependencies(chart)
   if (missing.length > 0)
-    throw refuse(
+    throw commandError(
       `an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: ${missing.join(", ")}`,
     )
   yield* warnOfSchema(chart, flags)
@@ -47,7 +47,7 @@ export function* installableChart(reference: string, flags: Flags): Run<Chart> {
 
 export function checkReleaseName(name: string): void {
   if (isReleaseName(name)) return
-  throw refuse(
+  throw commandError(
     `release name check failed: release name ${goQuote(name)}: invalid release name, must match regex ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$ and the length must not be longer than 53`,
   )
 }
@@ -65,7 +65,7 @@ export function* renderChart({ chart, values, release, flags, cluster }: Request
   const capabilities = cluster ? yield* capabilitiesOf(cluster) : offlineCapabilities(flags)
   const required = stringAt(chart.metadata, "kubeVersion")
   if (required !== "" && !satisfies(capabilities.kubeVersion, required))
-    throw refuse(
+    throw commandError(
       `chart requires kubeVersion: ${required} which is incompatible with Kubernetes ${kubeVersionText(capabilities.kubeVersion)}`,
     )
   const input = { chart: withEnabledSubcharts(chart, values), values, release, capabilities }

@@ -2,7 +2,7 @@
 import type { JsonObject } from "../base/json.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import { instantNow, type Run } from "../command-kit/asks.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { own, stringAt, valueAt } from "../command-kit/mutable.ts"
 import type { Cluster } from "./cluster.ts"
 import { liveObject, type Target } from "./objects.ts"
@@ -27,9 +27,9 @@ function condition(object: JsonObject, type: string): unknown {
 const holds = (object: JsonObject, type: string): boolean => stringAt(condition(object, type), "status") === "True"
 
 /** The first status count that is below `desired`. */
-function shortOf(object: JsonObject, wanted: number, fields: Readonly<Record<string, string>>): Pending | undefined {
-  const short = Object.entries(fields).find(([, field]) => count(object, field) < wanted)
-  return short && inProgress(`${short[0]}: ${count(object, short[1])}/${wanted}`)
+function shortOf(object: JsonObject, desired: number, fields: Readonly<Record<string, string>>): Pending | undefined {
+  const short = Object.entries(fields).find(([, field]) => count(object, field) < desired)
+  return short && inProgress(`${short[0]}: ${count(object, short[1])}/${desired}`)
 }
 
 function surplus(object: JsonObject): Pending | undefined {
@@ -136,7 +136,7 @@ export function* waitFor(cluster: Cluster, targets: readonly Target[], goal: Goa
         ({ target: { type, namespace, name }, status, message }) =>
           `resource ${type.kind}/${namespace}/${name} ${goal === "deleted" ? "still exists" : "not ready"}. status: ${status}, message: ${message}`,
       )
-      throw refuse([...lines, ...(hasFailed ? [] : ["context deadline exceeded"])].join("\n"))
+      throw commandError([...lines, ...(hasFailed ? [] : ["context deadline exceeded"])].join("\n"))
     }
     remaining = pending.map(({ target }) => target)
     yield { type: "sleep", micros: Math.min(pollInterval(waited), timeout - waited) as Micros }

@@ -2,7 +2,7 @@
 import { byText } from "../api/go-json.ts"
 import type { Json } from "../base/json.ts"
 import { instantNow, type Run } from "../command-kit/asks.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { deepCopy, own } from "../command-kit/mutable.ts"
 import { baseName } from "../command-kit/paths.ts"
 import { ExecutionError, TemplateSet } from "../command-kit/go-template/execute.ts"
@@ -68,14 +68,14 @@ export function* render(input: RenderInput): Run<FileTree> {
       return renderOnce(input, { ...templateFunctions(now, seed), lookup, ...(input.linting ? lenient : {}) })
     } catch (error) {
       if (error instanceof LookupNeeded && input.lookup) found.set(error.key.join(" "), yield* input.lookup(error.key))
-      else if (error instanceof TemplateError) throw refuse(explain(error))
+      else if (error instanceof TemplateError) throw commandError(explain(error))
       // A dictionary that contains itself exhausts the stack, and a runaway loop the length of a string.
       else if (error instanceof RangeError || (error instanceof Error && error.name === "InternalError"))
-        throw refuse("a template built a value that is circular or too large")
+        throw commandError("a template built a value that is circular or too large")
       else throw error
     }
   }
-  throw refuse(`more than ${lookupsMax} lookups are not simulated`)
+  throw commandError(`more than ${lookupsMax} lookups are not simulated`)
 }
 
 interface TemplateFile {

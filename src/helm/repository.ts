@@ -2,7 +2,7 @@
 import { goQuote } from "../api/go-text.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 import { isUrl, readFile, readVariable, type Run } from "../command-kit/asks.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { stringAt } from "../command-kit/mutable.ts"
 import { writeFile } from "../command-kit/write-file.ts"
@@ -50,7 +50,7 @@ const chartNames = (): string => [...new Set(builtInCharts.map(({ name }) => nam
 
 export function requireBuiltIn(url: string, name = "orrery"): void {
   if (url.replace(/\/$/, "") === builtInUrl) return
-  throw refuse(
+  throw commandError(
     `${url} is not simulated: the laptop has no internet access.\nThe built-in repository has the charts ${chartNames()}. To use it, run:\n  helm repo add ${name} ${builtInUrl}`,
   )
 }
@@ -78,7 +78,7 @@ export function* writeRepositories(repositories: readonly Repository[]): Run<voi
 export function matchesVersion({ version }: { readonly version: string }, constraint: string): boolean {
   const parsed = parseVersion(version)
   const result = parsed && satisfies(parsed, constraint || "*")
-  if (result === undefined) throw refuse(`improper constraint: ${constraint}`)
+  if (result === undefined) throw commandError(`improper constraint: ${constraint}`)
   return result
 }
 
@@ -86,10 +86,10 @@ export function matchesVersion({ version }: { readonly version: string }, constr
 export function downloadChart(repository: string, name: string, constraint: string): FileTree {
   const versions = builtInCharts.filter((chart) => chart.name === name)
   if (versions.length === 0)
-    throw refuse(`the chart ${goQuote(name)} is not simulated: the built-in repository has ${chartNames()}`)
+    throw commandError(`the chart ${goQuote(name)} is not simulated: the built-in repository has ${chartNames()}`)
   const found = versions.find((chart) => matchesVersion(chart, constraint))
   if (found) return starterChart(found)
-  throw refuse(
+  throw commandError(
     `chart ${goQuote(name)} matching ${constraint} not found in ${repository} index. (try 'helm repo update'): no chart version found for ${name}-${constraint}`,
   )
 }
@@ -112,9 +112,9 @@ export function* remoteChart(reference: string, flags: Flags): Run<FileTree> {
   }
   const [, repositoryName, name] = /^([^/]+)\/(.+)$/.exec(reference) ?? []
   if (repositoryName === undefined || name === undefined)
-    throw refuse(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`)
+    throw commandError(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`)
   const repository = (yield* readRepositories()).find((each) => each.name === repositoryName)
-  if (!repository) throw refuse(`repo ${repositoryName} not found`)
+  if (!repository) throw commandError(`repo ${repositoryName} not found`)
   requireBuiltIn(repository.url, repositoryName)
   return downloadChart(repositoryName, name, version)
 }
@@ -124,6 +124,6 @@ export function* locateChart(reference: string, flags: Flags): Run<FileTree> {
   const local =
     flags.given("repo") || reference.includes("://") || reference === "" ? undefined : yield* readChartFiles(reference)
   if (local) return local
-  if (/^[./]/.test(reference)) throw refuse(`path ${goQuote(reference)} not found`)
+  if (/^[./]/.test(reference)) throw commandError(`path ${goQuote(reference)} not found`)
   return yield* remoteChart(reference, flags)
 }

@@ -19,7 +19,7 @@ const comparable = ({
   prerelease,
 }: Version): Parameters<typeof compareVersions>[0] => ({
   numbers: [BigInt(major), BigInt(minor), BigInt(patch)],
-  early: prerelease === "" ? [] : prerelease.split("."),
+  prerelease: prerelease === "" ? [] : prerelease.split("."),
 })
 
 const compare = (a: Version, b: Version): number => compareVersions(comparable(a), comparable(b))

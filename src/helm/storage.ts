@@ -7,7 +7,7 @@ import { seconds } from "../base/time.ts"
 import { instantNow, type Run } from "../command-kit/asks.ts"
 import { compiledIn } from "../kubectl/discovery.ts"
 import { withContext } from "../command-kit/error-context.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { stringAt } from "../command-kit/mutable.ts"
 import { bytesAsText, gunzip, gzip, textAsBytes } from "./archive.ts"
 import { unlessMissing, type Cluster } from "./cluster.ts"
@@ -79,7 +79,7 @@ export const isReleaseName = (name: string): boolean =>
   name.length <= 53 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name)
 
 export function* historyOf(cluster: Cluster, name: string): Run<Release[]> {
-  if (!isReleaseName(name)) throw refuse(`release name is invalid: ${name}`)
+  if (!isReleaseName(name)) throw commandError(`release name is invalid: ${name}`)
   return yield* withContext(
     "query: failed to query with labels",
     listReleases(cluster, cluster.namespace, `name=${name}`),
@@ -91,7 +91,7 @@ export const notFound = "release: not found"
 /** A revision of a release; the latest for 0. */
 export function* findRelease(cluster: Cluster, name: string, revision = 0): Run<Release> {
   const release = (yield* historyOf(cluster, name)).findLast(({ version }) => revision === 0 || version === revision)
-  if (!release) throw refuse(notFound)
+  if (!release) throw commandError(notFound)
   return release
 }
 

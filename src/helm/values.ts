@@ -1,7 +1,7 @@
 // Where values come from and how they are merged. https://helm.sh/docs/chart_template_guide/values_files/
 import { goQuote } from "../api/go-text.ts"
 import { isUrl, readFile, type Run } from "../command-kit/asks.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 import { deepCopy, own, put, valueAt } from "../command-kit/mutable.ts"
 import { isList, isMap, withFloats, type Value, type ValueMap } from "../command-kit/go-template/values.ts"
@@ -33,7 +33,7 @@ export const asValues = (json: ValueMap): ValueMap => withFloats(json) as ValueM
 function* readText(path: string): Run<string> {
   const text = yield* readFile(path)
   if (typeof text === "string") return text
-  throw refuse(isUrl(path) ? "values from a URL are not simulated" : `open ${path}: ${text.problem}`)
+  throw commandError(isUrl(path) ? "values from a URL are not simulated" : `open ${path}: ${text.problem}`)
 }
 
 /** The values of `-f` and the `--set` flags. */
@@ -52,7 +52,7 @@ export function* userValues({ flags, stdin }: Invocation): Run<ValueMap> {
   return values
 }
 
-const malformed = (flag: SetFlag, reason: string): Error => refuse(`failed parsing --${flag} data: ${reason}`)
+const malformed = (flag: SetFlag, reason: string): Error => commandError(`failed parsing --${flag} data: ${reason}`)
 const unescaped = (text: string): string => text.replaceAll(/\\(.)/gs, "$1")
 
 /** Splits at the commas that are neither escaped nor inside a list or JSON value. */

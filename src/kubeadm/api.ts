@@ -5,8 +5,8 @@ import { listAt, nameOf, textAt } from "../base/json-path.ts"
 import type { JsonObject } from "../base/json.ts"
 import { millis, minutes, seconds, type Micros } from "../base/time.ts"
 import { kubeconfigPath } from "../config/kubeadm/kubeconfigs.ts"
-import { Client, isMissing, type Attempt } from "../kubectl/client.ts"
-import { CommandError, refuse, type Trouble } from "../command-kit/errors.ts"
+import { Client, isNotFound, type Attempt } from "../kubectl/client.ts"
+import { CommandError, commandError, type Failure } from "../command-kit/errors.ts"
 import { Flags, type Flag } from "../command-kit/flags.ts"
 import { connect, type Connection } from "../kubectl/kubeconfig.ts"
 import { readVariable, type Request } from "../terminal/asks.ts"
@@ -45,7 +45,7 @@ export class Api {
   /** Undefined if the object does not exist. */
   *find(path: string): Step<JsonObject | undefined> {
     const result = yield* this.#request("GET", path)
-    return !result.ok && isMissing(result.trouble) ? undefined : bodyOf(result)
+    return !result.ok && isNotFound(result.failure) ? undefined : bodyOf(result)
   }
 
   *list(path: string): Step<readonly JsonObject[]> {
@@ -77,28 +77,28 @@ export class Api {
     for (;;) {
       const result = yield* this.#client.attempt(method, path, body, contentType)
       if (result.ok) return result
-      if (!isTransient(result.trouble) || (yield* now()) + retryInterval > deadline)
-        return { ok: false, trouble: inGoWords(result.trouble, method, path) }
+      if (!isTransient(result.failure) || (yield* now()) + retryInterval > deadline)
+        return { ok: false, failure: inGoWords(result.failure, method, path) }
       yield { type: "sleep", micros: retryInterval }
     }
   }
 }
 
-const isTransient = (trouble: Trouble): boolean =>
+const isTransient = (trouble: Failure): boolean =>
   trouble.type === "unreachable" || (trouble.type === "status" && (trouble.status.code ?? 0) >= 500)
 
 const isTaken = (result: Attempt): boolean =>
-  !result.ok && result.trouble.type === "status" && result.trouble.status.reason === "AlreadyExists"
+  !result.ok && result.failure.type === "status" && result.failure.status.reason === "AlreadyExists"
 
 /** kubeadm prints a network error as Go's HTTP client reports it, without kubectl's advice. */
-function inGoWords(trouble: Trouble, method: string, path: string): Trouble {
+function inGoWords(trouble: Failure, method: string, path: string): Failure {
   if (trouble.type !== "unreachable") return trouble
   const verb = method.charAt(0) + method.slice(1).toLowerCase()
   return { type: "text", message: `${verb} "${trouble.server}${path}": ${trouble.error.message}` }
 }
 
 function bodyOf(result: Attempt): JsonObject {
-  if (!result.ok) throw new CommandError([result.trouble])
+  if (!result.ok) throw new CommandError([result.failure])
   return result.body as JsonObject
 }
 
@@ -137,6 +137,6 @@ export const isReady = (object: JsonObject | undefined): boolean =>
 /** The value under a key of a ConfigMap in `kube-system`. */
 export function* storedText(api: Api, name: string, key: string): Step<string> {
   const text = textAt(yield* api.get(configMapPath("kube-system", name)), "data", key)
-  if (text === "") throw refuse(`unexpected error when reading ${name} ConfigMap: ${key} key value pair missing`)
+  if (text === "") throw commandError(`unexpected error when reading ${name} ConfigMap: ${key} key value pair missing`)
   return text
 }

@@ -4,7 +4,7 @@ import { humanDuration } from "../base/duration.ts"
 import { formatTime, type Instant } from "../base/instant.ts"
 import type { Micros } from "../base/time.ts"
 import { certificatePath, type AuthorityName } from "../config/kubeadm/certificates.ts"
-import { CommandError, refuse } from "../command-kit/errors.ts"
+import { CommandError, commandError } from "../command-kit/errors.ts"
 import { dateText } from "../shell/commands/clock.ts"
 import { instantNow, print } from "../terminal/asks.ts"
 import { apiFrom, kubeconfigFlag, userKubeconfig } from "./api.ts"
@@ -75,7 +75,7 @@ const renewCommand: Command = {
     const names = ["all", ...renewables.map(({ name }) => name)]
     if (!names.includes(which) || call.args.length > 1) {
       const problem = which === "" ? "subcommand is required" : `invalid subcommand: ${goQuote(call.args.join(" "))}`
-      throw refuse(`${problem}\nAvailable Commands: ${names.join(", ")}`)
+      throw commandError(`${problem}\nAvailable Commands: ${names.join(", ")}`)
     }
     for (const each of yield* managedCertificates(call, "renew")) {
       if (which !== "all" && which !== each.name) continue

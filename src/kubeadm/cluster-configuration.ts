@@ -2,7 +2,7 @@
 // https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/
 import { goQuote } from "../api/go-text.ts"
 import { toYaml } from "../api/yaml-writer.ts"
-import { complaint } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-words.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { parseAddress, parseCidr } from "../base/cidr.ts"
 import { listAt, textAt } from "../base/json-path.ts"
@@ -17,7 +17,7 @@ import {
   type Component,
   type NodeSettings,
 } from "../config/kubeadm/settings.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { storedText, type Api } from "./api.ts"
 import { say, wrap, type Step } from "./command.ts"
 
@@ -102,10 +102,12 @@ export function releaseFrom(text: string): Release {
   const release = parseRelease(text)
   if (release) return release
   if (/^v?\d+\.\d+\.\d+/.test(text))
-    throw refuse(`version ${goQuote(text)} is not simulated: name a release such as ${formatRelease(simulatedRelease)}`)
+    throw commandError(
+      `version ${goQuote(text)} is not simulated: name a release such as ${formatRelease(simulatedRelease)}`,
+    )
   if (/^(stable|latest|ci)/.test(text))
-    throw refuse(`version labels such as ${goQuote(text)} are not simulated: name a release`)
-  throw refuse(
+    throw commandError(`version labels such as ${goQuote(text)} are not simulated: name a release`)
+  throw commandError(
     `version ${goQuote(text)} doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
   )
 }
@@ -114,10 +116,11 @@ export function releaseFrom(text: string): Release {
 export function endpointFrom(text: string): string {
   const [address = "", port = String(apiServerPort), ...rest] = text.split(":")
   if (parseAddress(address)?.family !== 4 || rest.length > 0)
-    throw refuse(
+    throw commandError(
       `the endpoint ${goQuote(text)} is not simulated: use an IPv4 address, as the machines have no DNS names`,
     )
-  if (port !== String(apiServerPort)) throw refuse(`API server ports other than ${apiServerPort} are not simulated`)
+  if (port !== String(apiServerPort))
+    throw commandError(`API server ports other than ${apiServerPort} are not simulated`)
   return address
 }
 
@@ -127,10 +130,10 @@ const nodePrefix = 24
 export function podSubnetFrom(text: string): string {
   const cidr = parseCidr(text)
   const invalid = `networking.podSubnet: Invalid value: ${goQuote(text)}`
-  if (!cidr) throw refuse(`${invalid}: couldn't parse subnet`)
-  if (cidr.family !== 4) throw refuse("IPv6 Pod networks are not simulated")
+  if (!cidr) throw commandError(`${invalid}: couldn't parse subnet`)
+  if (cidr.family !== 4) throw commandError("IPv6 Pod networks are not simulated")
   if (cidr.prefix > nodePrefix)
-    throw refuse(
+    throw commandError(
       `${invalid}: the size of pod subnet with mask ${cidr.prefix} is smaller than the size of node subnet with mask ${nodePrefix}`,
     )
   return text
@@ -139,12 +142,12 @@ export function podSubnetFrom(text: string): string {
 /** Reads a ClusterConfiguration. A field that would have no effect here is refused unless it has its default value. */
 export function parseClusterConfiguration(text: string, defaultRelease: Release): ClusterConfiguration {
   const { documents, problem } = readDocuments(text)
-  if (problem) throw refuse(complaint(problem))
+  if (problem) throw commandError(formatYamlError(problem))
   const objects = documents.flatMap(({ value }) => (isObject(value) ? [value] : []))
   const other = objects.find((each) => each["kind"] !== "ClusterConfiguration" || each["apiVersion"] !== apiVersion)
   const [document] = objects
   if (other || !document)
-    throw refuse(
+    throw commandError(
       `configuration other than a ClusterConfiguration of ${apiVersion} is not simulated: use flags for the rest`,
     )
   const given = <T>(read: (text: string) => T, otherwise: T, ...path: readonly string[]): T =>
@@ -169,7 +172,7 @@ export function parseClusterConfiguration(text: string, defaultRelease: Release)
   const { kubernetesVersion: _version, controlPlaneEndpoint: _endpoint, ...rest } = document
   const ignored = firstDifference(rest, documentOf(cluster), [])
   if (ignored)
-    throw refuse(`the ClusterConfiguration's ${ignored.join(".")} is not valid, or this value is not simulated`)
+    throw commandError(`the ClusterConfiguration's ${ignored.join(".")} is not valid, or this value is not simulated`)
   return cluster
 }
 

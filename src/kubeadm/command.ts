@@ -1,9 +1,9 @@
 import { millis, type Micros } from "../base/time.ts"
 import { klogLine } from "../config/klog.ts"
-import { CommandError, reasonText, refuse } from "../command-kit/errors.ts"
+import { CommandError, reasonText, commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { tabulate } from "../command-kit/tabwriter.ts"
-import { complain, instantNow, print } from "../terminal/asks.ts"
+import { printError, instantNow, print } from "../terminal/asks.ts"
 import type { NetworkRun } from "../terminal/network/asks.ts"
 import { prompt } from "../node-shell/node-program.ts"
 import type { NodeFacts } from "../node-shell/operations.ts"
@@ -33,7 +33,7 @@ export const say = (...lines: readonly string[]): Step => print(lines.map((line)
 
 /** A warning in klog's format. `source` is the place in kubeadm's source that it names. */
 export function* warn(source: string, message: string): Step {
-  yield* complain(`${klogLine("W", yield* instantNow(), processId, `${source}] ${message}`)}\n`)
+  yield* printError(`${klogLine("W", yield* instantNow(), processId, `${source}] ${message}`)}\n`)
 }
 
 const processId = 2048
@@ -44,7 +44,7 @@ export const table = (rows: readonly (readonly string[])[]): string =>
     { minWidth: 10, padding: 3 },
   )
 
-export const messageOf = (error: CommandError): string => error.troubles.map(reasonText).join("\n")
+export const messageOf = (error: CommandError): string => error.failures.map(reasonText).join("\n")
 
 /** Runs a step and returns its error, if it fails. */
 export function* attempt<T>(step: Step<T>): Step<T | CommandError> {
@@ -59,7 +59,7 @@ export function* attempt<T>(step: Step<T>): Step<T | CommandError> {
 /** Puts `context` before the message of a step that fails, as Go's errors.Wrap does. */
 export function* wrap<T>(context: string, step: Step<T>): Step<T> {
   const result = yield* attempt(step)
-  if (result instanceof CommandError) throw refuse(`${context}: ${messageOf(result)}`)
+  if (result instanceof CommandError) throw commandError(`${context}: ${messageOf(result)}`)
   return result
 }
 
@@ -82,7 +82,8 @@ export function* retry<T>(timeout: Micros, step: () => Step<T>, interval = milli
 
 export function* confirm(action: string): Step {
   const answer = yield* prompt(`[${action}] Are you sure you want to proceed? [y/N]: `)
-  if (!/^y(es)?$/i.test(answer ?? "")) throw refuse("won't proceed; the user didn't answer (Y|y) in order to continue")
+  if (!/^y(es)?$/i.test(answer ?? ""))
+    throw commandError("won't proceed; the user didn't answer (Y|y) in order to continue")
 }
 
 export function* randomText(alphabet: string, length: number): Step<string> {

@@ -1,4 +1,4 @@
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 import { say, type Command } from "./command.ts"
 import { configFlag, configurationFrom } from "./init.ts"
@@ -23,7 +23,7 @@ const pull: Command = {
     const cluster = yield* configurationFrom(call)
     checkPublished(cluster.release)
     for (const image of imagesOf(call, cluster)) {
-      if (!(yield* pullImage(image))) throw refuse(pullFailure(image))
+      if (!(yield* pullImage(image))) throw commandError(pullFailure(image))
       yield* say(`[config/images] Pulled ${image}`)
     }
   },

@@ -15,7 +15,7 @@ import {
 } from "../config/kubeadm/certificates.ts"
 import { kubeconfigFiles, kubeconfigPath, type KubeconfigName } from "../config/kubeadm/kubeconfigs.ts"
 import { pkiDirectory, type ClusterSettings, type NodeSettings } from "../config/kubeadm/settings.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { instantNow } from "../terminal/asks.ts"
 import { apiFrom } from "./api.ts"
 import { randomText, say, wrap, type Step } from "./command.ts"
@@ -51,7 +51,7 @@ export function* readAuthority(name: AuthorityName): Step<KeyPair> {
   const context = `couldn't load CA certificate ${displayName(name)}`
   const certificate = yield* wrap(context, read(certificatePath(name)))
   if (!readCertificate(certificate))
-    throw refuse(`${context}: data does not contain any valid RSA or ECDSA certificates`)
+    throw commandError(`${context}: data does not contain any valid RSA or ECDSA certificates`)
   return { certificate, key: yield* wrap(context, read(keyPath(name))) }
 }
 
@@ -79,7 +79,7 @@ function* ensureLeaf(name: LeafName, cluster: ClusterSettings, node: NodeSetting
   const existing = yield* readIfPresent(certificatePath(name))
   if (existing !== undefined && (yield* exists(keyPath(name)))) {
     if (!isSignedBy(existing, readCertificate(authority.certificate)?.publicKey ?? ""))
-      throw refuse(
+      throw commandError(
         `[certs] certificate ${name} not signed by CA certificate ${signer}: x509: certificate signed by unknown authority`,
       )
     return yield* say(`[certs] Using existing ${name} certificate and key on disk`)
@@ -101,7 +101,7 @@ export function* ensureKubeconfig(name: KubeconfigName, cluster: ClusterSettings
   const authority = yield* readAuthority("ca")
   if (yield* exists(path)) {
     if ((yield* apiFrom(path)).connection.endpoint.authority !== authority.certificate)
-      throw refuse(`a kubeconfig file "${path}" exists already but has got the wrong CA cert`)
+      throw commandError(`a kubeconfig file "${path}" exists already but has got the wrong CA cert`)
     return yield* say(`[kubeconfig] Using existing kubeconfig file: "${path}"`)
   }
   // The kubelet of a control plane node uses the API server of that node.

@@ -1,7 +1,7 @@
 // Which container runtime a run of kubeadm uses.
 import { instanceConfigPath } from "../config/kubeadm/kubelet-files.ts"
 import { endpointOf, runtimeNames } from "../config/runtimes.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flags } from "../command-kit/flags.ts"
 import { onNode } from "../node-shell/operations.ts"
 import type { Command, Step } from "./command.ts"
@@ -21,7 +21,7 @@ export function* selectRuntime({ name, flags: known }: Command, flags: Flags): S
 function* detect(mustBeUnique: boolean): Step<string> {
   const found = (yield* onNode("listeningRuntimes")).map(endpointOf)
   if (found.length > 1 && mustBeUnique)
-    throw refuse(
+    throw commandError(
       `found multiple CRI endpoints on the host. Please define which one do you wish to use by setting the 'criSocket' field in the kubeadm configuration file: ${found.join(", ")}\nNote: that field is not simulated. Use --cri-socket.`,
     )
   return found.at(-1) ?? endpointOf(runtimeNames[0])

@@ -7,7 +7,7 @@ import { fromBase64 } from "../base/base64.ts"
 import { listAt, textAt } from "../base/json-path.ts"
 import { isObject, type JsonObject } from "../base/json.ts"
 import { minutes, seconds } from "../base/time.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Endpoint } from "../terminal/asks.ts"
 import { Api, configMapPath } from "./api.ts"
 import { retry, wrap, type Step } from "./command.ts"
@@ -35,15 +35,17 @@ export function* discover({
   const clusterInfo = yield* signedClusterInfo({ server, insecure: true }, token)
   const kubeconfig = textAt(clusterInfo, "data", "kubeconfig")
   if (textAt(clusterInfo, "data", signatureKeyPrefix + token.id) !== signWithToken(kubeconfig, token))
-    throw refuse("failed to verify JWS signature of received cluster info object, can't trust this API Server")
+    throw commandError("failed to verify JWS signature of received cluster info object, can't trust this API Server")
   const parsed = readDocuments(kubeconfig).documents[0]?.value
   const [cluster] = isObject(parsed) ? listAt(parsed, "clusters") : []
-  if (!cluster) throw refuse("couldn't parse the kubeconfig file in the cluster-info ConfigMap")
+  if (!cluster) throw commandError("couldn't parse the kubeconfig file in the cluster-info ConfigMap")
   const authority = fromBase64(textAt(cluster, "cluster", "certificate-authority-data"))
   if (pins.length > 0) {
     const pin = publicKeyPin(authority)
     if (!pins.some((each) => each.toLowerCase() === pin))
-      throw refuse(`cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${pin}" are pinned`)
+      throw commandError(
+        `cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${pin}" are pinned`,
+      )
     // Only a server that holds a certificate from that CA can answer this second request.
     yield* signedClusterInfo({ server, authority }, token)
   }
@@ -54,12 +56,12 @@ function validatePin(pin: string): void {
   const lead = "invalid discovery token CA certificate hash"
   const [format, hash] = pin.split(":")
   if (hash === undefined)
-    throw refuse(`${lead}: invalid hash, expected "format:hex-value". Known format(s) are: sha256`)
+    throw commandError(`${lead}: invalid hash, expected "format:hex-value". Known format(s) are: sha256`)
   if (format?.toLowerCase() !== "sha256")
-    throw refuse(`${lead}: unknown hash format ${goQuote(format ?? "")}. Known format(s) are: sha256`)
+    throw commandError(`${lead}: unknown hash format ${goQuote(format ?? "")}. Known format(s) are: sha256`)
   const bytes = Math.floor(hash.length / 2)
   if (bytes !== 32)
-    throw refuse(`${lead}: invalid hash ${goQuote(pin)}, expected a 32 byte SHA-256 hash, found ${bytes} bytes`)
+    throw commandError(`${lead}: invalid hash ${goQuote(pin)}, expected a 32 byte SHA-256 hash, found ${bytes} bytes`)
 }
 
 /** Reads `cluster-info` anonymously, until the bootstrap signer has signed it with the token. */
@@ -69,7 +71,7 @@ function signedClusterInfo(endpoint: Endpoint, { id }: TokenString): Step<JsonOb
   function* fetchSigned(): Step<JsonObject> {
     const clusterInfo = yield* wrap("failed to request the cluster-info ConfigMap", api.get(path))
     if (textAt(clusterInfo, "data", signatureKeyPrefix + id) !== "") return clusterInfo
-    throw refuse(`could not find a JWS signature in the cluster-info ConfigMap for token ID "${id}"`)
+    throw commandError(`could not find a JWS signature in the cluster-info ConfigMap for token ID "${id}"`)
   }
   return retry(discoveryTimeout, fetchSigned, discoveryInterval)
 }

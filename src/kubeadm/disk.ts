@@ -1,6 +1,6 @@
 // The files that kubeadm reads and writes on its node.
 import { isPrivateHostFile } from "../containers/files/host-files.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { readFile, readFolder, type FileProblem } from "../terminal/asks.ts"
 import { onNode } from "../node-shell/operations.ts"
 import type { Step } from "./command.ts"
@@ -15,7 +15,7 @@ export function* readIfPresent(path: string): Step<string | undefined> {
 
 export function* read(path: string): Step<string> {
   const text = yield* readFile(path)
-  if (typeof text !== "string") throw refuse(`open ${path}: ${text.problem}`)
+  if (typeof text !== "string") throw commandError(`open ${path}: ${text.problem}`)
   return text
 }
 
@@ -32,7 +32,7 @@ export function* namesIn(folder: string): Step<readonly string[]> {
 export function* write(files: Readonly<Record<string, string>>): Step {
   for (const [path, text] of Object.entries(files)) {
     const failure = (yield { type: "keep", path, text }) as FileProblem | null
-    if (failure) throw refuse(`open ${path}: ${failure.problem}`)
+    if (failure) throw commandError(`open ${path}: ${failure.problem}`)
     if (isPrivateHostFile(path)) yield* onNode("makePrivate", path)
   }
   yield* onNode("syncDisk")

@@ -6,7 +6,7 @@ import { manifestFile } from "../config/kubeadm/manifests.ts"
 import type { ClusterSettings, NodeSettings } from "../config/kubeadm/settings.ts"
 import { isFailure, type Connection, type Failure } from "../etcdctl/connection.ts"
 import { addLearner, promoteLearner, removeMemberAt, whyUnhealthy } from "../etcdctl/membership.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Api } from "./api.ts"
 import { retry, say, wrap, type Step } from "./command.ts"
 import { write } from "./disk.ts"
@@ -21,20 +21,20 @@ function* connect(api: Api): Step<Connection> {
   const endpoints = (yield* componentPods(api, "etcd"))
     .map((pod) => textAt(pod, "metadata", "annotations", "kubeadm.kubernetes.io/etcd.advertise-client-urls"))
     .filter(Boolean)
-  if (endpoints.length === 0) throw refuse("could not retrieve the list of etcd endpoints")
+  if (endpoints.length === 0) throw commandError("could not retrieve the list of etcd endpoints")
   const client = "etcd/healthcheck-client"
   return { endpoints, cacert: certificatePath("etcd/ca"), cert: certificatePath(client), key: keyPath(client) }
 }
 
 function* orFail<T extends object>(call: Step<T | Failure>): Step<T> {
   const result = yield* call
-  if (isFailure(result)) throw refuse(result.error)
+  if (isFailure(result)) throw commandError(result.error)
   return result
 }
 
 function* checkHealth(connection: Connection): Step {
   const problem = yield* whyUnhealthy(connection)
-  if (problem !== undefined) throw refuse(problem)
+  if (problem !== undefined) throw commandError(problem)
 }
 
 export function* checkEtcd(api: Api): Step {

@@ -1,9 +1,9 @@
 import { goQuote } from "../api/go-text.ts"
 import { formatRelease, latestOf, olderReleaseNote, simulatedRelease } from "../base/release.ts"
 import { defaultSettings } from "../config/kubeadm/settings.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
-import { complain } from "../terminal/asks.ts"
+import { printError } from "../terminal/asks.ts"
 import { kubeconfigFlag } from "./api.ts"
 import {
   defaultConfiguration,
@@ -51,12 +51,12 @@ export function* configurationFrom({ flags, node }: Call): Step<ClusterConfigura
   const latest = latestOf(own.minor) ?? own
   if (flags.given("config")) {
     const mixed = configurationFlags.map(({ name }) => name).filter((name) => flags.given(name))
-    if (mixed.length > 0) throw refuse(`can not mix '--config' with arguments [${mixed.join(" ")}]`)
+    if (mixed.length > 0) throw commandError(`can not mix '--config' with arguments [${mixed.join(" ")}]`)
     const path = flags.text("config")
     return parseClusterConfiguration(yield* wrap(`unable to read config from ${goQuote(path)} `, read(path)), latest)
   }
   if (flags.text("service-cidr", defaultSettings.serviceSubnet) !== defaultSettings.serviceSubnet)
-    throw refuse(`a --service-cidr other than ${defaultSettings.serviceSubnet} is not simulated`)
+    throw commandError(`a --service-cidr other than ${defaultSettings.serviceSubnet} is not simulated`)
   return {
     ...defaultConfiguration(flags.given("kubernetes-version") ? releaseFrom(flags.text("kubernetes-version")) : latest),
     ...(flags.given("control-plane-endpoint") && {
@@ -106,11 +106,11 @@ const init: Command = {
   *run(call) {
     const skipped = call.flags.list("skip-phases")
     const unknown = skipped.find((name) => !initPhases.some((each) => isNamed(each, name)))
-    if (unknown !== undefined) throw refuse(`invalid phase name: ${unknown}`)
+    if (unknown !== undefined) throw commandError(`invalid phase name: ${unknown}`)
     const prepared = yield* prepare(call)
     const { release } = prepared.cluster
     yield* say(`[init] Using Kubernetes version: ${formatRelease(release)}`)
-    if (release.minor !== simulatedRelease.minor) yield* complain(`Note: ${olderReleaseNote}.\n`)
+    if (release.minor !== simulatedRelease.minor) yield* printError(`Note: ${olderReleaseNote}.\n`)
     yield* runPhases(
       initPhases.filter((each) => !skipped.some((name) => isNamed(each, name))),
       prepared,
@@ -127,7 +127,9 @@ const initPhase: Command = {
     const name = call.args.join("/")
     const phases = initPhases.filter((each) => each.name === name || `${parentOf(each)}/all` === name)
     if (phases.length === 0)
-      throw refuse(`specify one of these phases: ${initPhases.map((each) => each.name.replace("/", " ")).join(", ")}`)
+      throw commandError(
+        `specify one of these phases: ${initPhases.map((each) => each.name.replace("/", " ")).join(", ")}`,
+      )
     yield* runPhases(phases, yield* prepare(call))
   },
 }

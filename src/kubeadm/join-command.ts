@@ -1,6 +1,6 @@
 import { formatToken, type TokenString } from "../api/bootstrap-token.ts"
 import { decodeCertificate, digest } from "../api/x509/certificates.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Endpoint } from "../terminal/asks.ts"
 
 const hexOf = (bytes: string): string =>
@@ -10,7 +10,7 @@ const hexOf = (bytes: string): string =>
 export function publicKeyPin(certificate: string): string {
   const publicKey = decodeCertificate(certificate)?.publicKey
   if (publicKey === undefined)
-    throw refuse("failed to parse CA certificate: data does not contain any valid RSA or ECDSA certificates")
+    throw commandError("failed to parse CA certificate: data does not contain any valid RSA or ECDSA certificates")
   return `sha256:${hexOf(digest(publicKey))}`
 }
 

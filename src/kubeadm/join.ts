@@ -5,7 +5,7 @@ import { minutes, seconds } from "../base/time.ts"
 import { certificatePath } from "../config/kubeadm/certificates.ts"
 import { kubeconfigPath, kubeconfigText } from "../config/kubeadm/kubeconfigs.ts"
 import { apiServerPort, kubernetesDirectory, pkiDirectory } from "../config/kubeadm/settings.ts"
-import { CommandError, refuse } from "../command-kit/errors.ts"
+import { CommandError, commandError } from "../command-kit/errors.ts"
 import { manifestsFolder } from "../kubelet/static-pods/static-pods.ts"
 import { onNode } from "../node-shell/operations.ts"
 import { Api, apiFrom, isReady, storedText } from "./api.ts"
@@ -85,18 +85,19 @@ Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
 
 function discoveryOf({ flags, args: [endpoint] }: Call): Discovery {
   const field = "discovery.bootstrapToken"
-  if (!flags.given("token")) throw refuse('discovery: Invalid value: "": bootstrapToken or file must be set')
+  if (!flags.given("token")) throw commandError('discovery: Invalid value: "": bootstrapToken or file must be set')
   const token = parseToken(flags.text("token"))
   if (!token)
-    throw refuse(`${field}.token: Invalid value: ${goQuote(flags.text("token"))}: the bootstrap token is invalid`)
-  if (endpoint === undefined) throw refuse(`${field}.apiServerEndpoint: Required value: APIServerEndpoint is not set`)
+    throw commandError(`${field}.token: Invalid value: ${goQuote(flags.text("token"))}: the bootstrap token is invalid`)
+  if (endpoint === undefined)
+    throw commandError(`${field}.apiServerEndpoint: Required value: APIServerEndpoint is not set`)
   if (!endpoint.includes(":"))
-    throw refuse(
+    throw commandError(
       `${field}.apiServerEndpoint: Invalid value: ${goQuote(endpoint)}: address ${endpoint}: missing port in address`,
     )
   const pins = flags.list("discovery-token-ca-cert-hash")
   if (pins.length === 0 && !flags.bool("discovery-token-unsafe-skip-ca-verification"))
-    throw refuse(
+    throw commandError(
       `${field}.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue`,
     )
   if (flags.given("certificate-key"))
@@ -135,7 +136,7 @@ function* preflight(call: Call, discovery: Discovery): Step<Joining> {
 function* checkCanHostControlPlane({ flags }: Call, cluster: ClusterConfiguration): Step {
   function* check(): Step {
     if (cluster.controlPlaneEndpoint === "")
-      throw refuse(
+      throw commandError(
         "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address",
       )
     if (!flags.given("certificate-key"))
@@ -144,7 +145,7 @@ function* checkCanHostControlPlane({ flags }: Call, cluster: ClusterConfiguratio
   }
   const result = yield* attempt(check())
   if (result instanceof CommandError)
-    throw refuse(`
+    throw commandError(`
 One or more conditions for hosting a new control plane instance is not satisfied.
 
 ${messageOf(result)}
@@ -159,7 +160,7 @@ Please ensure that:
 function* bootstrapKubelet({ api, token, node, kubeletConfiguration }: Joining): Step {
   const existing = yield* wrap(`cannot get Node "${node.name}"`, api.find(`/api/v1/nodes/${node.name}`))
   if (isReady(existing))
-    throw refuse(
+    throw commandError(
       `a Node with name "${node.name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     )
   const { server, authority = "" } = api.connection.endpoint
@@ -175,7 +176,7 @@ function* waitForBootstrap(): Step {
   yield* onNode("remove", bootstrapKubeconfig)
   if (!(result instanceof CommandError)) return
   yield* say(kubeletHelp)
-  throw refuse("failed while waiting for TLS bootstrap: context deadline exceeded")
+  throw commandError("failed while waiting for TLS bootstrap: context deadline exceeded")
 }
 
 function* prepareControlPlane({ api, flags, node, cluster }: Joining): Step {

@@ -1,7 +1,7 @@
 import { goQuote } from "../api/go-text.ts"
-import { CommandError, refuse } from "../command-kit/errors.ts"
+import { CommandError, commandError } from "../command-kit/errors.ts"
 import { parseFlags, type Flag } from "../command-kit/flags.ts"
-import { complain } from "../terminal/asks.ts"
+import { printError } from "../terminal/asks.ts"
 import type { CallProgram } from "../terminal/machine.ts"
 import { nodeProgram } from "../node-shell/node-program.ts"
 import type { NodeFacts } from "../node-shell/operations.ts"
@@ -58,7 +58,7 @@ export const kubeadmWith = (addons: Addons): CallProgram =>
   nodeProgram("kubeadm", function* ({ argv }, node) {
     const result = yield* attempt(run(argv, node, addons))
     if (!(result instanceof CommandError)) return 0
-    yield* complain(`error: ${messageOf(result)}\n`)
+    yield* printError(`error: ${messageOf(result)}\n`)
     return 1
   })
 
@@ -69,7 +69,7 @@ function* run(argv: readonly string[], node: NodeFacts, addons: Addons): Step {
   const helpWords = ["help", "--help", "-h"]
   const words = argv.filter((word) => !helpWords.includes(word))
   const other = otherCommands.find((name) => startsWith(words, name))
-  if (other !== undefined) throw refuse(`kubeadm ${other} is not simulated`)
+  if (other !== undefined) throw commandError(`kubeadm ${other} is not simulated`)
   const command = commands.findLast(({ name }) => startsWith(words, name))
   if (!command) return yield* listCommands(words)
   if (words.length < argv.length) return yield* showHelp(command)
@@ -77,11 +77,12 @@ function* run(argv: readonly string[], node: NodeFacts, addons: Addons): Step {
   const rest = words.slice(command.name.split(" ").length)
   const named = rest.map((word) => (word.startsWith("-o") ? "output" : (/^--([^=]+)/.exec(word)?.[1] ?? "")))
   const unsupported = named.find((name) => otherFlags.includes(name) && !known.some((flag) => flag.name === name))
-  if (unsupported !== undefined) throw refuse(`the flag --${unsupported} of kubeadm ${command.name} is not simulated`)
+  if (unsupported !== undefined)
+    throw commandError(`the flag --${unsupported} of kubeadm ${command.name} is not simulated`)
   const { flags, args } = parseFlags(rest, known)
   if (command.usage === undefined && args[0] !== undefined)
-    throw refuse(`unknown command ${goQuote(args[0])} for "kubeadm ${command.name}"`)
-  if (flags.given("v")) yield* complain("Note: kubeadm's verbose logs are not simulated.\n")
+    throw commandError(`unknown command ${goQuote(args[0])} for "kubeadm ${command.name}"`)
+  if (flags.given("v")) yield* printError("Note: kubeadm's verbose logs are not simulated.\n")
   yield* selectRuntime(command, flags)
   yield* command.run({ flags, args, node, addons })
 }
@@ -89,7 +90,7 @@ function* run(argv: readonly string[], node: NodeFacts, addons: Addons): Step {
 function* listCommands(words: readonly string[]): Step {
   const group = commands.filter(({ name }) => words.every((word, i) => name.split(" ")[i] === word))
   if (group.length === 0)
-    throw refuse(`unknown command ${goQuote(words.join(" "))} for "kubeadm"\nSee 'kubeadm --help'`)
+    throw commandError(`unknown command ${goQuote(words.join(" "))} for "kubeadm"\nSee 'kubeadm --help'`)
   const width = Math.max(...group.map(({ name }) => name.length))
   yield* say(
     "Usage:\n  kubeadm [command]\n\nAvailable Commands:",

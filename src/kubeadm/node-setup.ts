@@ -11,9 +11,9 @@ import {
   kubeletStartFiles,
   runtimeEndpointFiles,
 } from "../config/kubeadm/kubelet-files.ts"
-import { manifestFile, type Plane } from "../config/kubeadm/manifests.ts"
+import { manifestFile, type ManifestSettings } from "../config/kubeadm/manifests.ts"
 import type { Component, NodeSettings } from "../config/kubeadm/settings.ts"
-import { CommandError, refuse } from "../command-kit/errors.ts"
+import { CommandError, commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { onNode } from "../node-shell/operations.ts"
 import { Api } from "./api.ts"
@@ -38,10 +38,10 @@ export function checkNodeFlags(flags: Flags, { name, address }: NodeSettings): v
   }
   for (const [flag, values] of Object.entries(accepted))
     if (flags.given(flag) && !values.includes(flags.text(flag)))
-      throw refuse(`a value of --${flag} other than ${values[0]} is not simulated on this machine`)
+      throw commandError(`a value of --${flag} other than ${values[0]} is not simulated on this machine`)
 }
 
-export function* writeControlPlaneManifest(component: Component, plane: Plane): Step {
+export function* writeControlPlaneManifest(component: Component, plane: ManifestSettings): Step {
   yield* say(`[control-plane] Creating static Pod manifest for "${component}"`)
   yield* write(manifestFile(component, plane))
 }
@@ -66,7 +66,7 @@ export function* startKubelet(configuration: string): Step {
 
 function* processAnswers(process: string, url: string): Step {
   if (((yield* onNode("uptimeOf", process)) ?? 0) >= settledUptime) return
-  throw refuse(`Get "${url}": dial tcp ${/\/\/([^/]+)/.exec(url)?.[1]}: connect: connection refused`)
+  throw commandError(`Get "${url}": dial tcp ${/\/\/([^/]+)/.exec(url)?.[1]}: connect: connection refused`)
 }
 
 function* since(start: Micros): Step<string> {
@@ -93,7 +93,7 @@ export function* waitForKubelet(): Step {
   if (!(result instanceof CommandError))
     return yield* say(`[kubelet-check] The kubelet is healthy after ${yield* since(start)}`)
   yield* say(`[kubelet-check] The kubelet is not healthy after ${yield* since(start)}`, kubeletHelp)
-  throw refuse(
+  throw commandError(
     `failed while waiting for the kubelet to start: The HTTP call equal to 'curl -sSL ${url}' returned error: ${messageOf(result)}`,
   )
 }
@@ -130,7 +130,7 @@ export function* waitForControlPlane({ address }: NodeSettings): Step {
     yield* say(`[control-plane-check] ${name} is ${failed ? "not " : ""}healthy after ${yield* since(start)}`)
     if (!failed) continue
     yield* say(controlPlaneHelp(yield* onNode("endpointInUse")))
-    throw refuse(
+    throw commandError(
       `failed while waiting for the control plane to start: ${name} check failed at ${url}: ${messageOf(result)}`,
     )
   }

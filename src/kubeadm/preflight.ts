@@ -6,9 +6,9 @@ import { imageOf, manifestPath } from "../config/kubeadm/manifests.ts"
 import { pauseImage } from "../config/runtimes.ts"
 import type { Component } from "../config/kubeadm/settings.ts"
 import { validationError } from "../containers/runtime/connection.ts"
-import { CommandError, refuse } from "../command-kit/errors.ts"
+import { CommandError, commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
-import { complain } from "../terminal/asks.ts"
+import { printError } from "../terminal/asks.ts"
 import { onNode, type NodeFacts } from "../node-shell/operations.ts"
 import { settingsOf, type ClusterConfiguration } from "./cluster-configuration.ts"
 import { attempt, retry, say, type Call, type Step } from "./command.ts"
@@ -31,12 +31,12 @@ export function* report(findings: readonly Finding[], { flags }: Call): Step {
     some.map(({ check, message }) => `\t[${level} ${check}]: ${message}\n`).join("")
   const fatal = findings.filter(isFatal)
   const warnings = findings.filter((finding) => !isFatal(finding))
-  yield* complain(lines("WARNING", warnings))
+  yield* printError(lines("WARNING", warnings))
   if (fatal.length === 0) return
-  yield* complain(
+  yield* printError(
     `[preflight] Some fatal errors occurred:\n${lines("ERROR", fatal)}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\`\n`,
   )
-  throw refuse("preflight checks failed")
+  throw commandError("preflight checks failed")
 }
 
 const findingIf = (condition: boolean, check: string, message: string): readonly Finding[] =>
@@ -121,7 +121,7 @@ export function* localEtcdChecks({ externalEtcd }: ClusterConfiguration): Step<r
 export function checkSupported(release: Release, kubeadm: Release): void {
   const oldest = { minor: kubeadm.minor - 1, patch: 0 }
   if (compareReleases(release, oldest) < 0)
-    throw refuse(
+    throw commandError(
       `this version of kubeadm only supports deploying clusters with the control plane version >= ${formatRelease(oldest).slice(1)}. Current version: ${formatRelease(release)}`,
     )
 }
@@ -144,7 +144,7 @@ export function* pullImage(image: string): Step<boolean> {
   if (yield* onNode("hasImage", image)) return true
   yield* onNode("pullImage", image)
   function* isPulled(): Step {
-    if (!(yield* onNode("hasImage", image))) throw refuse("not pulled yet")
+    if (!(yield* onNode("hasImage", image))) throw commandError("not pulled yet")
   }
   return !((yield* attempt(retry(pullTimeout, isPulled, millis(200)))) instanceof CommandError)
 }
@@ -164,7 +164,7 @@ export function* pullImages(call: Call, cluster: ClusterConfiguration, prefix = 
 export function checkPublished(release: Release): void {
   if (release.patch <= (latestOf(release.minor)?.patch ?? -1)) return
   const latest = availableMinors.flatMap((minor) => latestOf(minor) ?? []).map(formatRelease)
-  throw refuse(
+  throw commandError(
     `the release ${formatRelease(release)} is not simulated; the latest patch releases are ${latest.join(", ")}`,
   )
 }

@@ -11,7 +11,7 @@ import {
   type LeafName,
 } from "../config/kubeadm/certificates.ts"
 import { kubeconfigPath, type KubeconfigName } from "../config/kubeadm/kubeconfigs.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { instantNow } from "../terminal/asks.ts"
 import type { Step } from "./command.ts"
 import { displayName, readAuthority } from "./credentials.ts"
@@ -63,7 +63,7 @@ export function* certificateIn(path: string): Step<Certificate | undefined> {
   if (text === undefined) return undefined
   const certificate = readCertificate(isKubeconfig(path) ? bytesIn(embeddedCertificate.exec(text)?.[0] ?? "") : text)
   if (certificate) return certificate
-  throw refuse(
+  throw commandError(
     isKubeconfig(path)
       ? `kubeConfig file ${path} does not have an embedded client certificate`
       : `couldn't load the certificate file ${path}: error reading ${path}: data does not contain any valid RSA or ECDSA certificates`,

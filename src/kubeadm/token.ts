@@ -14,7 +14,7 @@ import type { ApiObject } from "../api/meta.ts"
 import { shortHumanDuration } from "../base/duration.ts"
 import { formatTime, instant, type Instant } from "../base/instant.ts"
 import { minutes, type Micros } from "../base/time.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { instantNow, print } from "../terminal/asks.ts"
 import { apiFrom, kubeconfigFlag, secretsPath, userKubeconfig } from "./api.ts"
 import { nodeTokenGroup } from "./cluster-objects.ts"
@@ -36,7 +36,7 @@ export function* generateToken(): Step<TokenString> {
 export function* givenOrNewToken(text: string): Step<TokenString> {
   if (text === "") return yield* generateToken()
   const token = parseToken(text)
-  if (!token) throw refuse(`the bootstrap token ${goQuote(text)} was not of the form ${goQuote(tokenPattern)}`)
+  if (!token) throw commandError(`the bootstrap token ${goQuote(text)} was not of the form ${goQuote(tokenPattern)}`)
   return token
 }
 
@@ -69,7 +69,7 @@ const create: Command = {
   ],
   *run({ flags, args }) {
     if (flags.given("certificate-key") && !flags.bool("print-join-command"))
-      throw refuse("cannot use --certificate-key without --print-join-command")
+      throw commandError("cannot use --certificate-key without --print-join-command")
     const token: BootstrapToken = {
       ...(yield* givenOrNewToken(args[0] ?? "")),
       description: flags.text("description"),
@@ -80,7 +80,7 @@ const create: Command = {
     validate(token)
     const api = yield* apiFrom(yield* userKubeconfig(flags))
     if (yield* api.find(`${secretsPath}/${tokenSecretName(token.id)}`))
-      throw refuse(`a token with id "${token.id}" already exists`)
+      throw commandError(`a token with id "${token.id}" already exists`)
     yield* wrap(
       `failed to create or update bootstrap token with name ${tokenSecretName(token.id)}`,
       api.createOrUpdate(tokenSecret(token)),
@@ -95,14 +95,14 @@ const create: Command = {
 function validate({ usages, groups }: BootstrapToken): void {
   const otherUsages = usages.filter((usage) => !tokenUsages.includes(usage))
   if (otherUsages.length > 0)
-    throw refuse(
+    throw commandError(
       `invalid bootstrap token usage string: ${otherUsages.join(",")}, valid usage options: signing,authentication`,
     )
   if (groups.length > 0 && !usages.includes("authentication"))
-    throw refuse('token groups cannot be specified unless --usages includes "authentication"')
+    throw commandError('token groups cannot be specified unless --usages includes "authentication"')
   const otherGroup = groups.find((group) => !extraGroupPattern.test(group))
   if (otherGroup !== undefined)
-    throw refuse(
+    throw commandError(
       String.raw`bootstrap group ${goQuote(otherGroup)} is invalid (must match \Asystem:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]\z)`,
     )
 }
@@ -138,14 +138,14 @@ const remove: Command = {
   flags: [kubeconfigFlag],
   *run({ flags, args }) {
     if (args.length === 0)
-      throw refuse(
+      throw commandError(
         `missing argument; 'token delete' is missing token of form ${goQuote(tokenPattern)} or ${goQuote(idPattern)}`,
       )
     const api = yield* apiFrom(yield* userKubeconfig(flags))
     for (const text of args) {
       const id = /^[a-z0-9]{6}$/.test(text) ? text : parseToken(text)?.id
       if (id === undefined)
-        throw refuse(`given token didn't match pattern ${goQuote(tokenPattern)} or ${goQuote(idPattern)}`)
+        throw commandError(`given token didn't match pattern ${goQuote(tokenPattern)} or ${goQuote(idPattern)}`)
       yield* wrap(`failed to delete bootstrap token "${id}"`, api.once.delete(`${secretsPath}/${tokenSecretName(id)}`))
       yield* say(`bootstrap token "${id}" deleted`)
     }

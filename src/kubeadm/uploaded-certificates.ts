@@ -6,7 +6,7 @@ import { base64OfBytes, bytesIn } from "../base/base64.ts"
 import { nameOf, textAt } from "../base/json-path.ts"
 import { minutes } from "../base/time.ts"
 import { pkiDirectory } from "../config/kubeadm/settings.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { secretsPath, type Api } from "./api.ts"
 import type { ClusterConfiguration } from "./cluster-configuration.ts"
 import { uploadedCertificatesAccess } from "./cluster-objects.ts"
@@ -34,9 +34,10 @@ export const generateCertificateKey = (): Step<string> => randomText("0123456789
 
 export function validateCertificateKey(key: string, field: string): void {
   const lead = `${field}: Invalid value: ${JSON.stringify(key)}`
-  if (!/^([\da-f]{2})*$/i.test(key)) throw refuse(`${lead}: certificate key decoding error: not a hexadecimal string`)
+  if (!/^([\da-f]{2})*$/i.test(key))
+    throw commandError(`${lead}: certificate key decoding error: not a hexadecimal string`)
   if (key.length !== 2 * keyBytes)
-    throw refuse(
+    throw commandError(
       `${lead}: invalid certificate key size ${key.length / 2}, the key must be an AES key of size ${keyBytes}`,
     )
 }
@@ -56,7 +57,7 @@ function decrypt(encoded: string, key: string): string {
   const bytes = mask(bytesIn(encoded), key)
   const text = bytes.slice(tagBytes)
   if (bytes.startsWith(tagOf(text))) return text
-  throw refuse("error decoding secret data with provided key: cipher: message authentication failed")
+  throw commandError("error decoding secret data with provided key: cipher: message authentication failed")
 }
 
 /** The Secret's owner is a bootstrap token: when the token cleaner deletes that, the garbage collector deletes the Secret. */
@@ -87,7 +88,7 @@ export function* downloadCertificates(api: Api, key: string, cluster: ClusterCon
   yield* say(`[download-certs] Downloading the certificates in Secret "${secretName}" in the "kube-system" Namespace`)
   const secret = yield* api.find(`${secretsPath}/${secretName}`)
   if (!secret)
-    throw refuse(
+    throw commandError(
       `error downloading the secret: Secret "${secretName}" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`,
     )
   const files = sharedFiles(cluster).map(

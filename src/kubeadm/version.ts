@@ -1,7 +1,7 @@
 import { toYaml } from "../api/yaml-writer.ts"
 import { formatRelease } from "../base/release.ts"
 import { versionInfo } from "../kubectl/commands/version.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { say, type Command } from "./command.ts"
 
 export const version: Command = {
@@ -15,7 +15,7 @@ export const version: Command = {
     if (output === "short") return yield* say(formatRelease(release))
     if (output === "json") return yield* say(JSON.stringify({ clientVersion }, null, 2))
     if (output === "yaml") return yield* say(toYaml({ clientVersion }))
-    if (output !== "") throw refuse(`invalid output format: ${output}`)
+    if (output !== "") throw commandError(`invalid output format: ${output}`)
     const { major, minor, ...build } = clientVersion
     const emulation = { emulationMajor: "", emulationMinor: "", minCompatibilityMajor: "", minCompatibilityMinor: "" }
     const fields = Object.entries({ major, minor, ...emulation, ...build }).map(

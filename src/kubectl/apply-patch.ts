@@ -24,10 +24,10 @@ export function withoutNulls(value: Json): Json {
  * it has none.
  */
 export function patchFor(kind: ResourceType, current: JsonObject, modified: JsonObject): JsonObject | string {
-  const note = lastApplied(current) ?? "{}"
+  const annotation = lastApplied(current) ?? "{}"
   const failed = (why: string): string =>
-    `creating patch with:\noriginal:\n${note}\nmodified:\n${goJson(modified)}\n\ncurrent:\n${goJson(current)}\n\nfor: ${why}`
-  const original = objectIn(note)
+    `creating patch with:\noriginal:\n${annotation}\nmodified:\n${goJson(modified)}\n\ncurrent:\n${goJson(current)}\n\nfor: ${why}`
+  const original = parseObject(annotation)
   if (!original) return failed("invalid JSON document")
   const schema = schemaOf(kind)
   if (schema === "") return mergeThreeWayJson(original, modified, current)
@@ -40,9 +40,9 @@ export function patchFor(kind: ResourceType, current: JsonObject, modified: Json
 }
 
 /** Parses a last-applied annotation, which any client may have written. Undefined if it is not a JSON object. */
-function objectIn(note: string): JsonObject | undefined {
+function parseObject(annotation: string): JsonObject | undefined {
   try {
-    const value = (JSON.parse(note) ?? {}) as Json
+    const value = (JSON.parse(annotation) ?? {}) as Json
     return isObject(value) ? value : undefined
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
@@ -64,6 +64,6 @@ export const patched = (kind: ResourceType, current: JsonObject, patch: JsonObje
 /** Formats an object's identity as upstream's resource.Info.String does. */
 export function describeTarget({ kind, namespace, name }: Manifest): string {
   const version = apiVersionOf(kind.group, kind.version)
-  const lead = kind.group === "" ? `/${version}` : version
-  return `Resource: "${lead}, Resource=${kind.plural}", GroupVersionKind: "${lead}, Kind=${kind.kind}"\nName: "${name}", Namespace: "${namespace}"`
+  const prefix = kind.group === "" ? `/${version}` : version
+  return `Resource: "${prefix}, Resource=${kind.plural}", GroupVersionKind: "${prefix}, Kind=${kind.kind}"\nName: "${name}", Namespace: "${namespace}"`
 }

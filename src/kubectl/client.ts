@@ -8,22 +8,22 @@ import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import { streamProtocol } from "../net/exec.ts"
 import type { HttpResponse } from "../net/http.ts"
-import { complain, type Outcome, type Request, type Run } from "../command-kit/asks.ts"
-import { CommandError, type Trouble } from "../command-kit/errors.ts"
+import { printError, type Outcome, type Request, type Run } from "../command-kit/asks.ts"
+import { CommandError, type Failure } from "../command-kit/errors.ts"
 import type { Connection } from "./kubeconfig.ts"
 
 export type Query = Parameters<typeof queryText>[0]
-export type Attempt = { readonly ok: true; readonly body: Json } | { readonly ok: false; readonly trouble: Trouble }
+export type Attempt = { readonly ok: true; readonly body: Json } | { readonly ok: false; readonly failure: Failure }
 
 /** Options for getting one object. */
-export interface Wanted {
+export interface GetOptions {
   readonly accept?: string
   readonly query?: Query
   readonly subresource?: string
 }
 
 /** The page size of list requests. */
-const chunk = 500
+const pageSize = 500
 
 /** The API client of one command. Prints each server warning once and converts error responses to failures. */
 export class Client {
@@ -50,7 +50,7 @@ export class Client {
     const location = "error" in outcome || outcome.status !== 301 ? undefined : outcome.headers["location"]
     // The proxy subresources redirect to the same path with a trailing slash.
     if (method === "GET" && location?.startsWith("/") && location !== path) return yield* this.attempt(method, location)
-    return yield* this.#judge(outcome)
+    return yield* this.#toAttempt(outcome)
   }
 
   /** Sends another program's request with this client's credentials. */
@@ -71,18 +71,18 @@ export class Client {
 
   /** Sends a GET with the given Accept header. Errors are returned, not thrown. */
   *fetch(path: string, accept: string): Run<Attempt> {
-    return yield* this.#judge((yield { type: "http", request: this.#request("GET", path, { accept }) }) as Outcome)
+    return yield* this.#toAttempt((yield { type: "http", request: this.#request("GET", path, { accept }) }) as Outcome)
   }
 
   /** Opens a stream and returns its initial response. A command can have only one stream open. */
   *watch(path: string, accept = "application/json"): Run<Attempt> {
-    return yield* this.#judge((yield { type: "watch", request: this.#request("GET", path, { accept }) }) as Outcome)
+    return yield* this.#toAttempt((yield { type: "watch", request: this.#request("GET", path, { accept }) }) as Outcome)
   }
 
   /** Opens a bidirectional stream. Input is sent with the "upload" effect. */
   *upgrade(path: string): Run<Attempt> {
     const request = this.#request("POST", path, {})
-    return yield* this.#judge(
+    return yield* this.#toAttempt(
       (yield {
         type: "watch",
         request: { ...request, headers: { ...request.headers, upgrade: streamProtocol } },
@@ -114,21 +114,21 @@ export class Client {
     }
   }
 
-  *#judge(outcome: Outcome): Run<Attempt> {
+  *#toAttempt(outcome: Outcome): Run<Attempt> {
     if ("error" in outcome)
       return {
         ok: false,
-        trouble: { type: "unreachable", server: this.#connection.endpoint.server, error: outcome.error },
+        failure: { type: "unreachable", server: this.#connection.endpoint.server, error: outcome.error },
       }
     yield* this.#warn(outcome)
     const { status, body } = outcome
-    return status < 400 ? { ok: true, body } : { ok: false, trouble: { type: "status", status: statusOf(outcome) } }
+    return status < 400 ? { ok: true, body } : { ok: false, failure: { type: "status", status: statusOf(outcome) } }
   }
 
   /** Sends a request and throws a CommandError if it fails. */
   *send(method: Request["method"], path: string, body?: Json, contentType?: string): Run<Json> {
     const attempt = yield* this.attempt(method, path, body, contentType)
-    if (!attempt.ok) throw new CommandError([attempt.trouble])
+    if (!attempt.ok) throw new CommandError([attempt.failure])
     return attempt.body
   }
 
@@ -140,14 +140,14 @@ export class Client {
     kind: ResourceType,
     namespace: string,
     name: string,
-    { accept = "application/json", query = {}, subresource = "" }: Wanted = {},
+    { accept = "application/json", query = {}, subresource = "" }: GetOptions = {},
   ): Run<Attempt> {
-    const unsayable = whyNoName(name)
-    if (unsayable) return { ok: false, trouble: unsayable }
+    const nameError = validateName(name)
+    if (nameError) return { ok: false, failure: nameError }
     const attempt = yield* this.fetch(objectPath(kind, namespace, name, subresource) + queryText(query), accept)
-    if (attempt.ok || !isMissing(attempt.trouble) || !kind.namespaced || namespace === "default") return attempt
-    const home = yield* this.attempt("GET", `/api/v1/namespaces/${encodeURIComponent(namespace)}`)
-    return !home.ok && isMissing(home.trouble) ? home : attempt
+    if (attempt.ok || !isNotFound(attempt.failure) || !kind.namespaced || namespace === "default") return attempt
+    const namespaceResult = yield* this.attempt("GET", `/api/v1/namespaces/${encodeURIComponent(namespace)}`)
+    return !namespaceResult.ok && isNotFound(namespaceResult.failure) ? namespaceResult : attempt
   }
 
   /** Lists all objects of a kind, page by page. An empty namespace means all namespaces. */
@@ -163,14 +163,14 @@ export class Client {
   *pages(kind: ResourceType, namespace: string, query: Query, accept = "application/json"): Run<readonly Json[]> {
     const pages: Json[] = []
     for (let from: string | undefined; ;) {
-      const answer = yield* this.fetch(
+      const response = yield* this.fetch(
         collectionPath(kind, namespace) +
-          queryText({ limit: chunk, ...query, ...(from === undefined ? {} : { continue: from }) }),
+          queryText({ limit: pageSize, ...query, ...(from === undefined ? {} : { continue: from }) }),
         accept,
       )
-      if (!answer.ok) throw new CommandError([whatWasSought(answer.trouble, kind, query)])
-      pages.push(answer.body)
-      from = (answer.body as unknown as List<ApiObject>).metadata.continue || undefined
+      if (!response.ok) throw new CommandError([withListContext(response.failure, kind, query)])
+      pages.push(response.body)
+      from = (response.body as unknown as List<ApiObject>).metadata.continue || undefined
       if (from === undefined) return pages
     }
   }
@@ -179,7 +179,7 @@ export class Client {
     for (const [, quoted = '""'] of (headers["warning"] ?? "").matchAll(/299 \S+ ("(?:[^"\\]|\\.)*")/g)) {
       if (this.#warned.has(quoted)) continue
       this.#warned.add(quoted)
-      yield* complain(`Warning: ${JSON.parse(quoted) as string}\n`)
+      yield* printError(`Warning: ${JSON.parse(quoted) as string}\n`)
     }
   }
 }
@@ -188,7 +188,7 @@ export class Client {
  * Validates a name for use in a request path. An empty name would address the whole collection. Upstream: client-go's
  * Request.Name.
  */
-export function whyNoName(name: string): Trouble | undefined {
+export function validateName(name: string): Failure | undefined {
   if (name === "") return { type: "text", message: "resource name may not be empty" }
   const reasons = isPathSegment(name)
   return reasons.length === 0
@@ -197,23 +197,23 @@ export function whyNoName(name: string): Trouble | undefined {
 }
 
 /** Adds the resource and the selectors to the error of a list request. */
-function whatWasSought(
-  trouble: Trouble,
+function withListContext(
+  failure: Failure,
   { group, version, plural }: ResourceType,
   { labelSelector = "", fieldSelector = "" }: Query,
-): Trouble {
-  if (trouble.type !== "status" || (trouble.status.reason !== "BadRequest" && trouble.status.reason !== "NotFound"))
-    return trouble
+): Failure {
+  if (failure.type !== "status" || (failure.status.reason !== "BadRequest" && failure.status.reason !== "NotFound"))
+    return failure
   const what = `"${group}/${version}, Resource=${plural}"`
   const selected = `Unable to find ${what} that match label selector ${goQuote(String(labelSelector))}, field selector ${goQuote(String(fieldSelector))}`
-  const lead = labelSelector === "" && fieldSelector === "" ? `Unable to list ${what}` : selected
-  return { type: "status", status: { ...trouble.status, message: `${lead}: ${trouble.status.message ?? ""}` } }
+  const prefix = labelSelector === "" && fieldSelector === "" ? `Unable to list ${what}` : selected
+  return { type: "status", status: { ...failure.status, message: `${prefix}: ${failure.status.message ?? ""}` } }
 }
 
-export const isMissing = (trouble: Trouble): boolean =>
-  trouble.type === "status" && trouble.status.reason === "NotFound"
-export const isConflict = (trouble: Trouble): boolean =>
-  trouble.type === "status" && trouble.status.reason === "Conflict"
+export const isNotFound = (failure: Failure): boolean =>
+  failure.type === "status" && failure.status.reason === "NotFound"
+export const isConflict = (failure: Failure): boolean =>
+  failure.type === "status" && failure.status.reason === "Conflict"
 
 /** The Status of an error response. Synthesizes one if the body is not a Status. */
 function statusOf({ status, body }: HttpResponse): Status {

@@ -79,7 +79,7 @@ export const flagsNotSimulated: readonly string[] = [
 ]
 
 /** Hints that are appended to the error for some of the flags that are not simulated. */
-export const insteadOfFlag: Readonly<Record<string, string>> = {
+export const flagHints: Readonly<Record<string, string>> = {
   as: "RBAC is not enforced, so every authenticated user has full access",
   applyset: "use --prune with a label selector",
 }
@@ -100,5 +100,5 @@ export const selectorFlag: Flag = { name: "selector", short: "l", type: "text" }
 export const printFlagsOf = ({ flags }: Command): readonly Flag[] =>
   flags.some(({ name }) => name === "output") ? [{ name: "show-managed-fields", type: "bool" }] : []
 export const outputFlag: Flag = { name: "output", short: "o", type: "text" }
-export const dryRunFlag: Flag = { name: "dry-run", type: "text", lone: "unchanged" }
+export const dryRunFlag: Flag = { name: "dry-run", type: "text", noOptDefault: "unchanged" }
 export const allFlag: Flag = { name: "all", type: "bool" }

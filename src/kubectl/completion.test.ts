@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { builtinRegistry } from "../api/kinds/index.ts"
-import { completions, type Surroundings } from "./completion.ts"
+import { completions, type CompletionContext } from "./completion.ts"
 
 const objects: Readonly<Record<string, readonly string[]>> = {
   "pods default": ["web-1", "web-2"],
@@ -9,7 +9,7 @@ const objects: Readonly<Record<string, readonly string[]>> = {
   "deployments default": ["web"],
   "namespaces ": ["default", "shop"],
 }
-const around: Surroundings = {
+const ctx: CompletionContext = {
   namespace: "default",
   types: { ...builtinRegistry, all: builtinRegistry.kinds },
   names: ({ plural }, namespace) => objects[`${plural} ${namespace}`] ?? [],
@@ -20,7 +20,7 @@ const around: Surroundings = {
 
 function after(line: string): readonly string[] {
   const words = line.split(" ")
-  return completions(words.slice(0, -1), words.at(-1) ?? "", around).map(({ text }) => text)
+  return completions(words.slice(0, -1), words.at(-1) ?? "", ctx).map(({ text }) => text)
 }
 
 test.each([
@@ -52,4 +52,4 @@ test.each([
 ] as const)("completes kubectl %s to %j", (line, texts) => expect(after(line)).toEqual(texts))
 
 test("labels resource type completions with their kind", () =>
-  expect(completions(["get"], "replicas", around)).toEqual([{ text: "replicasets", what: "ReplicaSet" }]))
+  expect(completions(["get"], "replicas", ctx)).toEqual([{ text: "replicasets", what: "ReplicaSet" }]))

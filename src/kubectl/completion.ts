@@ -11,7 +11,7 @@ export interface Candidate {
 }
 
 /** The data about the cluster and the local files that completion needs. */
-export interface Surroundings {
+export interface CompletionContext {
   readonly types: ServedTypes
   /** The namespace of the kubeconfig's context. */
   readonly namespace: string
@@ -22,7 +22,7 @@ export interface Surroundings {
   /** The contexts of the kubeconfig. */
   readonly contexts: () => readonly string[]
   /** The file paths that start with the typed prefix. */
-  readonly paths: (written: string) => readonly string[]
+  readonly paths: (prefix: string) => readonly string[]
 }
 
 /** Flags whose value is a file. */
@@ -41,7 +41,7 @@ const fileFlags: readonly string[] = [
 const pods: readonly string[] = ["logs", "exec", "attach", "port-forward"]
 const nodes: readonly string[] = ["cordon", "uncordon", "drain"]
 /** Commands whose first argument is a context. */
-const contextual: readonly string[] = [
+const contextCommands: readonly string[] = [
   "config use-context",
   "config use",
   "config delete-context",
@@ -50,7 +50,7 @@ const contextual: readonly string[] = [
   "config get-contexts",
 ]
 /** Commands that take a resource type followed by names. */
-const typed: readonly string[] = [
+const resourceCommands: readonly string[] = [
   "get",
   "describe",
   "delete",
@@ -77,55 +77,56 @@ const typed: readonly string[] = [
 const outputs = ["json", "yaml", "name", "wide", "jsonpath=", "custom-columns=", "go-template="]
 
 /** The completions for `current`, the word being typed after `kubectl` and `words`. */
-export function completions(words: readonly string[], current: string, around: Surroundings): readonly Candidate[] {
-  const { command, args, flags, wants } = read(words)
-  const namespace = flags.get("namespace") ?? around.namespace
-  if (wants) return matching(current, valuesOf(wants, current, namespace, args, around))
+export function completions(words: readonly string[], current: string, ctx: CompletionContext): readonly Candidate[] {
+  const { command, args, flags, pendingFlag } = read(words)
+  const namespace = flags.get("namespace") ?? ctx.namespace
+  if (pendingFlag) return matching(current, valuesOf(pendingFlag, current, namespace, args, ctx))
   const assigned = /^(--[a-z-]+=)(.*)$/.exec(current)
   if (assigned)
     return valuesAfter(assigned[1] ?? "", assigned[2] ?? "", command, (flag) =>
-      valuesOf(flag, assigned[2] ?? "", namespace, args, around),
+      valuesOf(flag, assigned[2] ?? "", namespace, args, ctx),
     )
   if (current.startsWith("-")) return matching(current, flagsOf(command))
   if (!command) return matching(current, nextWords(args))
   return matching(current, [
     ...nextWords([...command.name.split(" "), ...args]),
-    ...argumentsOf(command.name, args, current, namespace, around),
+    ...argumentsOf(command.name, args, current, namespace, ctx),
   ])
 }
 
-interface ReadSoFar {
+interface ParsedWords {
   readonly command: Command | undefined
   /** The positional arguments after the command's name. */
   readonly args: readonly string[]
   readonly flags: ReadonlyMap<string, string>
   /** The flag whose value comes next. */
-  readonly wants: Flag | undefined
+  readonly pendingFlag: Flag | undefined
 }
 
-function read(words: readonly string[]): ReadSoFar {
+function read(words: readonly string[]): ParsedWords {
   const plain: string[] = []
   const flags = new Map<string, string>()
-  let wants: Flag | undefined
+  let pendingFlag: Flag | undefined
   for (const word of words) {
     const known = [...commonFlags, ...(commandOf(plain)?.flags ?? commands.flatMap((command) => command.flags))]
     const [name, value] =
       word.startsWith("--") && word.includes("=")
         ? [word.slice(0, word.indexOf("=")), word.slice(word.indexOf("=") + 1)]
         : [word, undefined]
-    if (wants) {
-      flags.set(wants.name, word)
-      wants = undefined
+    if (pendingFlag) {
+      flags.set(pendingFlag.name, word)
+      pendingFlag = undefined
     } else if (word.startsWith("-")) {
       const flag = known.find(
         (each) => name === `--${each.name}` || (each.short !== undefined && name === `-${each.short}`),
       )
       if (flag && value !== undefined) flags.set(flag.name, value)
-      wants = flag && value === undefined && flag.type !== "bool" && flag.lone === undefined ? flag : undefined
+      pendingFlag =
+        flag && value === undefined && flag.type !== "bool" && flag.noOptDefault === undefined ? flag : undefined
     } else plain.push(word)
   }
   const command = commandOf(plain)
-  return { command, args: plain.slice(command?.name.split(" ").length ?? 0), flags, wants }
+  return { command, args: plain.slice(command?.name.split(" ").length ?? 0), flags, pendingFlag }
 }
 
 /** The longest command name that these words start with. */
@@ -147,28 +148,30 @@ function nextWords(words: readonly string[]): readonly Candidate[] {
 function flagsOf(command: Command | undefined): readonly Candidate[] {
   const all = [...(command?.flags ?? []), ...commonFlags]
   return all
-    .map(({ name, type, lone }) => ({ text: `--${name}${type === "bool" || lone !== undefined ? "" : "="}` }))
+    .map(({ name, type, noOptDefault }) => ({
+      text: `--${name}${type === "bool" || noOptDefault !== undefined ? "" : "="}`,
+    }))
     .toSorted((a, b) => (a.text < b.text ? -1 : 1))
 }
 
 function valuesAfter(
   start: string,
-  written: string,
+  prefix: string,
   command: Command | undefined,
   values: (flag: Flag) => readonly Candidate[],
 ): readonly Candidate[] {
   const flag = [...(command?.flags ?? []), ...commonFlags].find(({ name }) => `--${name}=` === start)
-  return flag ? matching(written, values(flag)).map((each) => ({ ...each, text: start + each.text })) : []
+  return flag ? matching(prefix, values(flag)).map((each) => ({ ...each, text: start + each.text })) : []
 }
 
 function valuesOf(
   flag: Flag,
-  written: string,
+  prefix: string,
   namespace: string,
   args: readonly string[],
-  { types, names, containers, contexts, paths }: Surroundings,
+  { types, names, containers, contexts, paths }: CompletionContext,
 ): readonly Candidate[] {
-  if (fileFlags.includes(flag.name)) return paths(written).map((text) => ({ text }))
+  if (fileFlags.includes(flag.name)) return paths(prefix).map((text) => ({ text }))
   const namespaces = types.byName("namespaces")
   if (flag.name === "namespace" && namespaces) return names(namespaces, "").map((text) => ({ text }))
   if (flag.name === "context") return contexts().map((text) => ({ text }))
@@ -183,18 +186,18 @@ function argumentsOf(
   args: readonly string[],
   current: string,
   namespace: string,
-  around: Surroundings,
+  ctx: CompletionContext,
 ): readonly Candidate[] {
-  const { types, names } = around
+  const { types, names } = ctx
   const namesOf = (type: ResourceType | undefined, before = ""): readonly Candidate[] =>
     type ? names(type, type.namespaced ? namespace : "").map((text) => ({ text: before + text })) : []
-  if (contextual.includes(command)) return args.length === 0 ? around.contexts().map((text) => ({ text })) : []
+  if (contextCommands.includes(command)) return args.length === 0 ? ctx.contexts().map((text) => ({ text })) : []
   const slash = current.indexOf("/")
   if (slash >= 0) return namesOf(types.byName(current.slice(0, slash)), current.slice(0, slash + 1))
   if (pods.includes(command)) return args.length === 0 ? namesOf(types.byName("pods")) : []
   if (nodes.includes(command)) return namesOf(types.byName("nodes"))
   if (command === "set image" && args.length > 0 && (args.length > 1 || args[0]?.includes("/"))) return []
-  if (!typed.includes(command)) return []
+  if (!resourceCommands.includes(command)) return []
   const [first] = args
   if (first === undefined)
     return types.all

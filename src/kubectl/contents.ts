@@ -2,7 +2,7 @@ import { isEnvironmentName } from "../api/names.ts"
 import { goQuote } from "../api/go-text.ts"
 import { readFile, readFolder, type FileContent, type FileProblem, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 
 /** The flags that supply the data of `kubectl create configmap` and `secret generic`. */
@@ -19,13 +19,13 @@ export type Add = (key: string, value: FileContent) => void
 /** Rejects data sources that cannot be combined. */
 export function checkContents({ flags }: Call): void {
   if (flags.list("from-env-file").length > 0 && flags.list("from-file").length + flags.list("from-literal").length > 0)
-    throw refuse("from-env-file cannot be combined with from-file or from-literal")
+    throw commandError("from-env-file cannot be combined with from-file or from-literal")
 }
 
 /** Splits `key=value`. Upstream: util.ParseLiteralSource. */
 export function parseLiteral(source: string): readonly [key: string, value: string] {
   const equals = source.indexOf("=")
-  if (equals <= 0) throw refuse(`invalid literal source ${source}, expected key=value`)
+  if (equals <= 0) throw commandError(`invalid literal source ${source}, expected key=value`)
   return [source.slice(0, equals), source.slice(equals + 1)]
 }
 
@@ -43,8 +43,8 @@ export function* addFiles(sources: readonly string[], add: Add): Run<void> {
       continue
     }
     const names = yield* readFolder(path)
-    if (!Array.isArray(names)) throw refuse(`error reading ${path}: ${text.problem}`)
-    if (source.includes("=")) throw refuse("cannot give a key name for a directory path")
+    if (!Array.isArray(names)) throw commandError(`error reading ${path}: ${text.problem}`)
+    if (source.includes("=")) throw commandError("cannot give a key name for a directory path")
     for (const name of names as readonly string[]) {
       const own = name.endsWith("/") ? undefined : yield* readExact(`${path.replace(/\/$/, "")}/${name}`)
       if (own !== undefined && isContent(own)) add(name, own)
@@ -60,10 +60,10 @@ const isContent = (read: FileContent | FileProblem): read is FileContent => type
 
 function parseFileSource(source: string): readonly [key: string, path: string] {
   const [key = "", path = "", ...more] = source.split("=")
-  if (more.length > 0) throw refuse("key names or file paths cannot contain '='")
+  if (more.length > 0) throw commandError("key names or file paths cannot contain '='")
   if (!source.includes("=")) return [source.replace(/\/+$/, "").split("/").at(-1) ?? "", source]
-  if (key === "") throw refuse(`key name for file path ${path} missing`)
-  if (path === "") throw refuse(`file path for key name ${key} missing`)
+  if (key === "") throw commandError(`key name for file path ${path} missing`)
+  if (path === "") throw commandError(`file path for key name ${key} missing`)
   return [key, path]
 }
 
@@ -75,7 +75,7 @@ export function* addEnvironmentFiles(sources: readonly string[], what: string, a
   for (const path of sources) {
     const text = yield* readFile(path)
     if (typeof text !== "string")
-      throw refuse(
+      throw commandError(
         text.problem === "is a directory" || Array.isArray(yield* readFolder(path))
           ? `env ${what} file cannot be a directory`
           : `error reading ${path}: ${text.problem}`,
@@ -86,7 +86,7 @@ export function* addEnvironmentFiles(sources: readonly string[], what: string, a
       const equals = line.indexOf("=")
       const key = equals < 0 ? line : line.slice(0, equals)
       const reasons = isEnvironmentName(key)
-      if (reasons.length > 0) throw refuse(`${goQuote(key)} is not a valid key name: ${reasons.join(";")}`)
+      if (reasons.length > 0) throw commandError(`${goQuote(key)} is not a valid key name: ${reasons.join(";")}`)
       add(key, equals < 0 ? (((yield { type: "variable", name: key }) as string | null) ?? "") : line.slice(equals + 1))
     }
   }

@@ -22,7 +22,7 @@ export class Discovery {
   readonly #client: Client
   #types: ServedTypes | undefined
   /** Whether the types came from an earlier command's cache. */
-  #remembered = false
+  #isCached = false
 
   constructor(client: Client) {
     this.#client = client
@@ -31,26 +31,26 @@ export class Discovery {
   *types(): Run<ServedTypes> {
     if (this.#types) return this.#types
     const known = (yield { type: "recall", key: this.#key }) as readonly ResourceType[] | null
-    if (known === null) return yield* this.#ask()
-    this.#remembered = true
+    if (known === null) return yield* this.#refresh()
+    this.#isCached = true
     return (this.#types = { ...nameTypes(known), all: known })
   }
 
   /** Searches the types with `lookup`. If cached types have no match, refetches them and searches again. */
-  *find<T>(look: (types: ServedTypes) => T | undefined): Run<T | undefined> {
-    const found = look(yield* this.types())
-    if (found !== undefined || !this.#remembered) return found
-    return look(yield* this.#ask())
+  *find<T>(lookup: (types: ServedTypes) => T | undefined): Run<T | undefined> {
+    const found = lookup(yield* this.types())
+    if (found !== undefined || !this.#isCached) return found
+    return lookup(yield* this.#refresh())
   }
 
   get #key(): string {
     return `discovery ${this.#client.server}`
   }
 
-  *#ask(): Run<ServedTypes> {
-    const all = yield* served(this.#client)
+  *#refresh(): Run<ServedTypes> {
+    const all = yield* fetchTypes(this.#client)
     yield { type: "remember", key: this.#key, value: all as unknown as Json }
-    this.#remembered = false
+    this.#isCached = false
     return (this.#types = { ...nameTypes(all), all })
   }
 }
@@ -59,16 +59,16 @@ export class Discovery {
  * Fetches all served types, each group's preferred version first. Without aggregated discovery, requests each group
  * version separately.
  */
-function* served(client: Client): Run<readonly ResourceType[]> {
+function* fetchTypes(client: Client): Run<readonly ResourceType[]> {
   const all: ResourceType[] = []
   for (const root of ["/api", "/apis"]) {
     const attempt = yield* client.fetch(root, aggregatedType)
-    if (!attempt.ok) throw new CommandError([attempt.trouble])
-    const answer = attempt.body as JsonObject
+    if (!attempt.ok) throw new CommandError([attempt.failure])
+    const response = attempt.body as JsonObject
     all.push(
-      ...(answer["kind"] === "APIGroupDiscoveryList"
-        ? aggregated(answer as unknown as Aggregated)
-        : yield* oneByOne(client, root, answer)),
+      ...(response["kind"] === "APIGroupDiscoveryList"
+        ? aggregated(response as unknown as Aggregated)
+        : yield* legacyDiscovery(client, root, response)),
     )
   }
   return all
@@ -141,12 +141,12 @@ interface Listed {
   }[]
 }
 
-function* oneByOne(client: Client, root: string, answer: JsonObject): Run<ResourceType[]> {
+function* legacyDiscovery(client: Client, root: string, response: JsonObject): Run<ResourceType[]> {
   const groups =
     root === "/api"
-      ? [{ group: "", versions: (answer["versions"] ?? []) as readonly string[] }]
+      ? [{ group: "", versions: (response["versions"] ?? []) as readonly string[] }]
       : (
-          (answer["groups"] ?? []) as unknown as readonly { name: string; versions: readonly { version: string }[] }[]
+          (response["groups"] ?? []) as unknown as readonly { name: string; versions: readonly { version: string }[] }[]
         ).map(({ name, versions }) => ({ group: name, versions: versions.map(({ version }) => version) }))
   const all: ResourceType[] = []
   for (const { group, versions } of groups) {

@@ -5,7 +5,7 @@ import type { Json } from "../base/json.ts"
 import type { Outcome, Request } from "../command-kit/asks.ts"
 import { runAgainst } from "./drive.ts"
 
-const answer = (status: number, body: Json): Outcome => ({ status, headers: {}, body })
+const response = (status: number, body: Json): Outcome => ({ status, headers: {}, body })
 
 describe("kubectl, run synchronously", () => {
   it("sends requests to the handler and collects the output", () => {
@@ -13,15 +13,15 @@ describe("kubectl, run synchronously", () => {
     const store = (request: Request): Outcome => {
       sent.push(request)
       return request.method === "GET"
-        ? answer(404, notFound({ group: "", resource: "configmaps" }, "a") as unknown as Json)
-        : answer(201, request.body as Json)
+        ? response(404, notFound({ group: "", resource: "configmaps" }, "a") as unknown as Json)
+        : response(201, request.body as Json)
     }
-    const said = runAgainst(
+    const result = runAgainst(
       { argv: ["apply", "-f-"], stdin: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: null}" },
       store,
       instant(0),
     )
-    expect(said).toEqual({
+    expect(result).toEqual({
       stdout: "configmap/a created\n",
       stderr: "",
       exit: 0,
@@ -31,7 +31,7 @@ describe("kubectl, run synchronously", () => {
       "GET /api/v1/namespaces/default/configmaps/a",
       "POST /api/v1/namespaces/default/configmaps?fieldManager=kubectl-client-side-apply&fieldValidation=Strict",
     ])
-    const note =
+    const annotation =
       '{"apiVersion":"v1","data":null,"kind":"ConfigMap","metadata":{"annotations":{},"name":"a","namespace":"default"}}\n'
     expect(sent[1]?.body).toEqual({
       apiVersion: "v1",
@@ -39,18 +39,18 @@ describe("kubectl, run synchronously", () => {
       metadata: {
         name: "a",
         namespace: "default",
-        annotations: { "kubectl.kubernetes.io/last-applied-configuration": note },
+        annotations: { "kubectl.kubernetes.io/last-applied-configuration": annotation },
       },
     })
   })
 
-  const settings = (note: string): Json => ({
+  const settings = (annotation: string): Json => ({
     apiVersion: "v1",
     kind: "ConfigMap",
     metadata: {
       name: "a",
       namespace: "default",
-      annotations: { "kubectl.kubernetes.io/last-applied-configuration": note },
+      annotations: { "kubectl.kubernetes.io/last-applied-configuration": annotation },
     },
   })
 
@@ -111,15 +111,15 @@ describe("kubectl, run synchronously", () => {
       "{}",
       "error: no objects passed to apply\n",
     ],
-  ])("rejects %s and sends no writes", (_, argv, stdin, note, stderr) => {
+  ])("rejects %s and sends no writes", (_, argv, stdin, annotation, stderr) => {
     const written: string[] = []
     const store = ({ method, path }: Request): Outcome => {
       if (method !== "GET") written.push(`${method} ${path}`)
-      return answer(200, settings(note))
+      return response(200, settings(annotation))
     }
-    const said = runAgainst({ argv, stdin }, store, instant(0))
-    expect(said.exit).toBe(1)
-    expect(said.stderr).toContain(stderr)
+    const result = runAgainst({ argv, stdin }, store, instant(0))
+    expect(result.exit).toBe(1)
+    expect(result.stderr).toContain(stderr)
     expect(written).toEqual([])
   })
 
@@ -129,15 +129,15 @@ describe("kubectl, run synchronously", () => {
   ])("retries apply on conflict: %i conflicts end with exit code %i after %i tries", (conflicts, exit, tries) => {
     let patches = 0
     const store = ({ method }: Request): Outcome => {
-      if (method !== "PATCH" || ++patches > conflicts) return answer(200, settings("{}"))
-      return answer(409, conflict({ group: "", resource: "configmaps" }, "a") as unknown as Json)
+      if (method !== "PATCH" || ++patches > conflicts) return response(200, settings("{}"))
+      return response(409, conflict({ group: "", resource: "configmaps" }, "a") as unknown as Json)
     }
-    const said = runAgainst(
+    const result = runAgainst(
       { argv: ["apply", "-f-"], stdin: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {b: c}}" },
       store,
       instant(0),
     )
-    expect([said.exit, patches]).toEqual([exit, tries])
+    expect([result.exit, patches]).toEqual([exit, tries])
   })
 
   it("rollout undo restores a revision's template and annotations, and keeps the Deployment's own annotations", () => {
@@ -168,7 +168,7 @@ describe("kubectl, run synchronously", () => {
     const sent: Json[] = []
     const store = ({ method, path, body }: Request): Outcome => {
       if (method === "PATCH") sent.push(body as Json)
-      return answer(200, path.includes("replicasets") ? { metadata: {}, items: [set(1), set(2)] } : deployment)
+      return response(200, path.includes("replicasets") ? { metadata: {}, items: [set(1), set(2)] } : deployment)
     }
     expect(runAgainst({ argv: ["rollout", "undo", "deploy/web"] }, store, instant(0)).stdout).toBe(
       "deployment.apps/web rolled back\n",

@@ -1,14 +1,14 @@
 import type { ApiObject } from "../api/meta.ts"
 import type { JsonObject } from "../base/json.ts"
-import { complain, type Run } from "../command-kit/asks.ts"
+import { printError, type Run } from "../command-kit/asks.ts"
 import type { Attempt } from "./client.ts"
 import type { Call } from "./command.ts"
-import { CommandError, refuse, type Trouble } from "../command-kit/errors.ts"
+import { CommandError, commandError, type Failure } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 import { readManifests } from "./manifests.ts"
 import { objectPath, queryText } from "../api/path.ts"
 import { dryRunOf, type DryRun } from "./output.ts"
-import { chosen, type Target } from "./targets.ts"
+import { selectTargets, type Target } from "./targets.ts"
 
 /** An object that a command operates on, as fetched from the server. */
 export interface Subject extends Target {
@@ -23,25 +23,25 @@ export interface Subject extends Target {
 export function* eachSubject(
   call: Call,
   args: readonly string[],
-  work: (subject: Subject) => Run<Trouble | undefined>,
-  alone: "names" | "all of a kind" = "names",
+  work: (subject: Subject) => Run<Failure | undefined>,
+  bareKind: "names" | "all of a kind" = "names",
 ): Run<void> {
-  const troubles: Trouble[] = []
-  for (const target of yield* sought(call, args, troubles, alone)) {
+  const failures: Failure[] = []
+  for (const target of yield* resolveTargets(call, args, failures, bareKind)) {
     const found: Attempt = target.object
       ? { ok: true, body: target.object as unknown as JsonObject }
       : yield* call.client.get(target.kind, target.namespace, target.name)
-    const trouble = found.ok ? yield* work({ ...target, object: found.body as unknown as ApiObject }) : found.trouble
-    if (trouble) troubles.push(trouble)
+    const failure = found.ok ? yield* work({ ...target, object: found.body as unknown as ApiObject }) : found.failure
+    if (failure) failures.push(failure)
   }
-  if (troubles.length > 0) throw new CommandError(troubles)
+  if (failures.length > 0) throw new CommandError(failures)
 }
 
 /** Like {@link eachSubject}, but prints a notice if no objects match. */
 export function* eachSubjectOrNone(
   call: Call,
   args: readonly string[],
-  work: (subject: Subject) => Run<Trouble | undefined>,
+  work: (subject: Subject) => Run<Failure | undefined>,
 ): Run<void> {
   let count = 0
   yield* eachSubject(
@@ -53,7 +53,7 @@ export function* eachSubjectOrNone(
     },
     "all of a kind",
   )
-  if (count === 0) yield* complain(`No resources found in ${call.namespace} namespace.\n`)
+  if (count === 0) yield* printError(`No resources found in ${call.namespace} namespace.\n`)
 }
 
 /**
@@ -63,7 +63,7 @@ export function* eachSubjectOrNone(
 export function* allSubjects(
   call: Call,
   args: readonly string[],
-  alone: "names" | "all of a kind" = "names",
+  bareKind: "names" | "all of a kind" = "names",
 ): Run<readonly Subject[]> {
   const subjects: Subject[] = []
   yield* eachSubject(
@@ -74,7 +74,7 @@ export function* allSubjects(
       subjects.push(subject)
       return undefined
     },
-    alone,
+    bareKind,
   )
   return subjects
 }
@@ -89,10 +89,10 @@ export const localFlag: Flag = { name: "local", type: "bool" }
 /** The objects exactly as the `-f` manifests define them. With `--local`, no server is contacted. */
 export function* localSubjects(call: Call, args: readonly string[]): Run<readonly Subject[]> {
   if (dryRunOf(call) === "server")
-    throw refuse("cannot specify --local and --dry-run=server - did you mean --dry-run=client?")
-  if (args.length > 0 || !call.flags.given("filename")) throw refuse(localOnly)
-  const { manifests, troubles } = yield* readManifests(call, true)
-  if (troubles.length > 0) throw new CommandError(troubles)
+    throw commandError("cannot specify --local and --dry-run=server - did you mean --dry-run=client?")
+  if (args.length > 0 || !call.flags.given("filename")) throw commandError(localOnly)
+  const { manifests, failures } = yield* readManifests(call, true)
+  if (failures.length > 0) throw new CommandError(failures)
   return manifests.map(({ kind, namespace, name, object }) => ({
     kind,
     namespace,
@@ -105,33 +105,35 @@ export function* localSubjects(call: Call, args: readonly string[]): Run<readonl
 export function* eachOrLocal(
   call: Call,
   args: readonly string[],
-  work: (subject: Subject) => Run<Trouble | undefined>,
+  work: (subject: Subject) => Run<Failure | undefined>,
 ): Run<void> {
   if (!call.flags.bool("local")) return yield* eachSubject(call, args, work)
-  const troubles: Trouble[] = []
+  const failures: Failure[] = []
   for (const subject of yield* localSubjects(call, args)) {
-    const trouble = yield* work(subject)
-    if (trouble) troubles.push(trouble)
+    const failure = yield* work(subject)
+    if (failure) failures.push(failure)
   }
-  if (troubles.length > 0) throw new CommandError(troubles)
+  if (failures.length > 0) throw new CommandError(failures)
 }
 
 export const fieldManagerFlag: Flag = { name: "field-manager", type: "text" }
 
-type Sought = Target & { readonly object?: ApiObject }
+type ResolvedTarget = Target & { readonly object?: ApiObject }
 
-function* sought(
+function* resolveTargets(
   call: Call,
   args: readonly string[],
-  troubles: Trouble[],
-  alone: "names" | "all of a kind",
-): Run<readonly Sought[]> {
+  failures: Failure[],
+  bareKind: "names" | "all of a kind",
+): Run<readonly ResolvedTarget[]> {
   if (!call.flags.given("filename"))
-    return yield* chosen(call.flags.bool("all-namespaces") ? { ...call, namespace: "" } : call, args, alone)
+    return yield* selectTargets(call.flags.bool("all-namespaces") ? { ...call, namespace: "" } : call, args, bareKind)
   if (args.length > 0)
-    throw refuse("when paths, URLs, or stdin is provided as input, you may not specify a resource by arguments as well")
+    throw commandError(
+      "when paths, URLs, or stdin is provided as input, you may not specify a resource by arguments as well",
+    )
   const read = yield* readManifests(call)
-  troubles.push(...read.troubles)
+  failures.push(...read.failures)
   return read.manifests.map(({ kind, namespace, name }) => ({ kind, namespace, name }))
 }
 

@@ -4,20 +4,20 @@ import { definitionOf, patchSchemaOf } from "../api/schema/definition.ts"
 import { groupResourceText, type ApiObject } from "../api/meta.ts"
 import { goQuote } from "../api/go-text.ts"
 import { readDocuments } from "../api/yaml.ts"
-import { complaint } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-words.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../base/json.ts"
-import { complain, type Run } from "../command-kit/asks.ts"
+import { printError, type Run } from "../command-kit/asks.ts"
 import type { Attempt } from "./client.ts"
 import type { Call } from "./command.ts"
 import { builtIn } from "./discovery.ts"
 import { merge, strategic, type Subject } from "./each.ts"
-import { CommandError, listedText, refuse, type Trouble } from "../command-kit/errors.ts"
+import { CommandError, messageForError, commandError, type Failure } from "../command-kit/errors.ts"
 import { report } from "./output.ts"
 import { goJsonIndented } from "../api/go-json.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 
 /** The options of an edit session. */
-export interface Editing {
+export interface EditOptions {
   /** The comment at the top of the file. */
   readonly header: string
   /** Sends an edited object. `patch` holds the changes. */
@@ -42,34 +42,34 @@ interface Round {
  * Opens objects in an editor and sends the changes. An invalid file is reopened with the errors at the top, until it is
  * valid or is saved unchanged. Upstream: kubectl's editor package.
  */
-export function* editSubjects(call: Call, subjects: readonly Subject[], editing: Editing): Run<void> {
+export function* editSubjects(call: Call, subjects: readonly Subject[], options: EditOptions): Run<void> {
   const isJson = call.flags.text("output") === "json"
   const original = textOf(subjects, isJson)
   let [text, reasons] = [original, [] as readonly Reason[]]
   for (;;) {
     const file = `/tmp/kubectl-edit-${(yield { type: "draw", purpose: "temporary file", below: 2_147_483_647 }) as number}.${isJson ? "json" : "yaml"}`
-    const given = `${isJson ? "" : headerOf(editing.header, reasons)}${text}`
+    const given = `${isJson ? "" : headerOf(options.header, reasons)}${text}`
     const edited = (yield { type: "edit", name: file, text: given }) as string | null
     if (edited === null && reasons.length > 0)
-      throw yield* kept(file, given, { type: "text", message: "Edit cancelled, no valid changes were saved." })
-    if (edited === null) throw refuse("unable to launch the editor: none is available")
+      throw yield* preserveFile(file, given, { type: "text", message: "Edit cancelled, no valid changes were saved." })
+    if (edited === null) throw commandError("unable to launch the editor: none is available")
     if (reasons.length > 0 && sameText(given, edited))
-      throw yield* kept(file, edited, { type: "text", message: "Edit cancelled, no valid changes were saved." })
-    if (sameText(original, edited)) return yield* complain("Edit cancelled, no changes made.\n")
+      throw yield* preserveFile(file, edited, { type: "text", message: "Edit cancelled, no valid changes were saved." })
+    if (sameText(original, edited)) return yield* printError("Edit cancelled, no changes made.\n")
     if (!edited.split("\n").some((line) => line.trim() !== "" && !line.trim().startsWith("#")))
-      return yield* complain("Edit cancelled, saved file was empty.\n")
+      return yield* printError("Edit cancelled, saved file was empty.\n")
     text = withoutComments(edited)
     const read = objectsIn(edited, subjects)
     if ("problem" in read) {
       reasons = [read.problem]
       const [first] = subjects
-      if (first) yield* complain(`error: ${shownName(first)} is invalid\n`)
+      if (first) yield* printError(`error: ${shownName(first)} is invalid\n`)
       continue
     }
-    const round = yield* sendRound(call, subjects, read.objects, editing, file, edited)
+    const round = yield* sendRound(call, subjects, read.objects, options, file, edited)
     if (round.retryable > 0 || round.missing > 0) {
-      yield* keep(file, edited)
-      yield* complain(
+      yield* saveFile(file, edited)
+      yield* printError(
         round.retryable > 0
           ? `You can run \`kubectl replace -f ${file}\` to try this update again.\n`
           : `The edits you made on deleted resources have been saved to ${goQuote(file)}\n`,
@@ -82,14 +82,14 @@ export function* editSubjects(call: Call, subjects: readonly Subject[], editing:
 }
 
 function textOf(subjects: readonly Subject[], isJson: boolean): string {
-  const objects = subjects.map(({ object }) => bare(object as unknown as JsonObject))
+  const objects = subjects.map(({ object }) => stripManagedFields(object as unknown as JsonObject))
   const whole: Json =
     objects.length === 1 ? (objects[0] as JsonObject) : { apiVersion: "v1", items: objects, kind: "List", metadata: {} }
   return isJson ? `${goJsonIndented(whole)}\n` : toYaml(whole)
 }
 
 /** Removes managedFields, which users do not edit. */
-function bare(object: JsonObject): JsonObject {
+function stripManagedFields(object: JsonObject): JsonObject {
   if (!isObject(object["metadata"])) return object
   const { managedFields: _hidden, ...metadata } = object["metadata"]
   return { ...object, metadata }
@@ -131,7 +131,7 @@ function objectsIn(
   const invalid = (why: string): { readonly problem: Reason } => ({
     problem: { head, details: [`<nil>: Invalid value: "The edited file failed validation": ${why}`] },
   })
-  if (problem) return invalid(complaint(problem))
+  if (problem) return invalid(formatYamlError(problem))
   const objects = documents.flatMap(({ value }) =>
     isObject(value) && Array.isArray(value["items"]) ? (value["items"] as readonly Json[]) : [value],
   )
@@ -146,7 +146,7 @@ function* sendRound(
   call: Call,
   subjects: readonly Subject[],
   edited: readonly JsonObject[],
-  editing: Editing,
+  options: EditOptions,
   file: string,
   text: string,
 ): Run<Round> {
@@ -155,8 +155,11 @@ function* sendRound(
   for (const object of edited) {
     const subject = subjects.find((each) => each.object.metadata.uid === (object as unknown as ApiObject).metadata.uid)
     if (!subject)
-      throw yield* kept(file, text, { type: "text", message: `no original object found for ${JSON.stringify(object)}` })
-    const before = bare(subject.object as unknown as JsonObject)
+      throw yield* preserveFile(file, text, {
+        type: "text",
+        message: `no original object found for ${JSON.stringify(object)}`,
+      })
+    const before = stripManagedFields(subject.object as unknown as JsonObject)
     if (equalJson(before, object)) {
       yield* report(call, subject.kind, object, "skipped")
       continue
@@ -166,30 +169,33 @@ function* sendRound(
       ["apiVersion", "kind"].some((field) => field in patch) ||
       (isObject(patch["metadata"]) && "name" in patch["metadata"])
     )
-      throw yield* kept(file, text, { type: "text", message: "At least one of apiVersion, kind and name was changed" })
-    const answer = yield* editing.send(subject, object, patch, contentType)
-    if (answer.ok) yield* report(call, subject.kind, answer.body as JsonObject, "edited")
+      throw yield* preserveFile(file, text, {
+        type: "text",
+        message: "At least one of apiVersion, kind and name was changed",
+      })
+    const response = yield* options.send(subject, object, patch, contentType)
+    if (response.ok) yield* report(call, subject.kind, response.body as JsonObject, "edited")
     else {
-      const { trouble } = answer
-      const reason = trouble.type === "status" ? trouble.status.reason : undefined
+      const { failure } = response
+      const reason = failure.type === "status" ? failure.status.reason : undefined
       if (reason === "Invalid")
-        reasons.push({ head: `${shownName(subject)} was not valid`, details: causesOf(trouble) })
+        reasons.push({ head: `${shownName(subject)} was not valid`, details: causesOf(failure) })
       else if (reason === "NotFound") missing++
       else retryable++
-      yield* complain(
-        `error: ${shownName(subject)} ${reason === "Invalid" ? "is invalid" : reason === "NotFound" ? "could not be found on the server" : `could not be patched: ${messageOf(trouble)}`}\n`,
+      yield* printError(
+        `error: ${shownName(subject)} ${reason === "Invalid" ? "is invalid" : reason === "NotFound" ? "could not be found on the server" : `could not be patched: ${messageOf(failure)}`}\n`,
       )
     }
   }
   return { reasons, retryable, missing }
 }
 
-const messageOf = (trouble: Trouble): string =>
-  trouble.type === "status" ? (trouble.status.message ?? "") : listedText(trouble)
+const messageOf = (failure: Failure): string =>
+  failure.type === "status" ? (failure.status.message ?? "") : messageForError(failure)
 
-const causesOf = (trouble: Trouble): readonly string[] =>
-  trouble.type === "status"
-    ? (trouble.status.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
+const causesOf = (failure: Failure): readonly string[] =>
+  failure.type === "status"
+    ? (failure.status.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
     : []
 
 function difference(
@@ -205,12 +211,12 @@ function difference(
   }
 }
 
-function* keep(file: string, text: string): Run<boolean> {
+function* saveFile(file: string, text: string): Run<boolean> {
   return ((yield { type: "keep", path: file, text }) as unknown) === null
 }
 
 /** Saves a copy of the edited file, prints its path, and returns the error to throw. */
-function* kept(file: string, text: string, trouble: Trouble): Run<CommandError> {
-  if (yield* keep(file, text)) yield* complain(`A copy of your changes has been stored to ${goQuote(file)}\n`)
-  return new CommandError([trouble])
+function* preserveFile(file: string, text: string, failure: Failure): Run<CommandError> {
+  if (yield* saveFile(file, text)) yield* printError(`A copy of your changes has been stored to ${goQuote(file)}\n`)
+  return new CommandError([failure])
 }

@@ -1,11 +1,11 @@
 import { textAt } from "../base/json-path.ts"
 import { milliValue, parseQuantity, wholeValue } from "../base/quantity.ts"
 import type { JsonObject } from "../base/json.ts"
-import { complain, type Run } from "../command-kit/asks.ts"
+import { printError, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
 import { fromBase64 } from "../base/base64.ts"
 import { compiledIn } from "./discovery.ts"
-import { listedText } from "../command-kit/errors.ts"
+import { messageForError } from "../command-kit/errors.ts"
 import type { Subject } from "./each.ts"
 import { byText } from "../api/go-json.ts"
 
@@ -25,7 +25,7 @@ export function referenceText(source: JsonObject): string {
 export class Resolver {
   readonly #call: Call
   readonly #subject: Subject
-  readonly #wrong = new Map<string, string[]>()
+  readonly #failures = new Map<string, string[]>()
   failed = false
 
   constructor(call: Call, subject: Subject) {
@@ -38,17 +38,17 @@ export class Resolver {
     const found = yield* this.#lookUp(source, container)
     if (typeof found === "string") return found
     this.failed = true
-    this.#wrong.set(found.why, [...(this.#wrong.get(found.why) ?? []), name])
+    this.#failures.set(found.why, [...(this.#failures.get(found.why) ?? []), name])
     return undefined
   }
 
   /** Prints and clears the failures recorded for one container. */
-  *complain(): Run<void> {
-    const lines = [...this.#wrong].map(
+  *printErrors(): Run<void> {
+    const lines = [...this.#failures].map(
       ([why, names]) => `error retrieving reference for ${names.toSorted(byText).join(", ")}: ${why}\n`,
     )
-    for (const line of lines.toSorted(byText)) yield* complain(line)
-    this.#wrong.clear()
+    for (const line of lines.toSorted(byText)) yield* printError(line)
+    this.#failures.clear()
   }
 
   *#lookUp(source: JsonObject, container: JsonObject): Run<string | { readonly why: string }> {
@@ -66,7 +66,9 @@ export class Resolver {
   *#keyOf(kind: string, words: string, name: string, key: string): Run<string | { readonly why: string }> {
     const found = yield* this.#call.client.get(compiledIn("v1", kind), this.#call.namespace, name)
     if (!found.ok)
-      return { why: found.trouble.type === "status" ? (found.trouble.status.message ?? "") : listedText(found.trouble) }
+      return {
+        why: found.failure.type === "status" ? (found.failure.status.message ?? "") : messageForError(found.failure),
+      }
     const { data = {} } = found.body as unknown as { readonly data?: Readonly<Record<string, string>> }
     const value = Object.hasOwn(data, key) ? data[key] : undefined
     if (value === undefined) return { why: `key ${key} not found in ${words} ${name}` }

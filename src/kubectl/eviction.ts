@@ -4,22 +4,22 @@ import type { JsonObject } from "../base/json.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import { goQuote } from "../api/go-text.ts"
 import { parseInstant } from "../base/instant.ts"
-import { complain, instantNow, print, type Run } from "../command-kit/asks.ts"
-import { isMissing } from "./client.ts"
+import { printError, instantNow, print, type Run } from "../command-kit/asks.ts"
+import { isNotFound } from "./client.ts"
 import type { Call } from "./command.ts"
 import { compiledIn } from "./discovery.ts"
-import { listedText, type Trouble } from "../command-kit/errors.ts"
+import { messageForError, type Failure } from "../command-kit/errors.ts"
 import { dryRunOf } from "./output.ts"
 import { pause } from "./waiting.ts"
 
 const kind = compiledIn("v1", "Pod")
 
 /** The intervals for retrying a refused eviction, and for polling a Pod until it is gone. */
-const againEvery = seconds(5)
-const lookEvery = seconds(1)
+const retryInterval = seconds(5)
+const pollInterval = seconds(1)
 
 /** A Pod that is being removed, with its next step and when that is due. */
-interface Leaving {
+interface PendingPod {
   readonly pod: Pod
   readonly next: "evict" | "look"
   readonly at: number
@@ -38,71 +38,73 @@ export function* removePods(call: Call, pods: readonly Pod[], timeout: Micros): 
     if (why !== undefined) return [why]
     if (dryRunOf(call) === "server") return []
   }
-  const troubles: string[] = []
-  let leaving: readonly Leaving[] = pods.map((pod) => ({ pod, next: deletes ? "look" : "evict", at: start }))
-  for (let late = false; leaving.length > 0;) {
+  const failures: string[] = []
+  let pending: readonly PendingPod[] = pods.map((pod) => ({ pod, next: deletes ? "look" : "evict", at: start }))
+  for (let timedOut = false; pending.length > 0;) {
     const now = yield* instantNow()
-    late ||= now >= end
-    const rest: Leaving[] = []
-    for (const each of leaving) {
-      if (each.at > now && !late) rest.push(each)
+    timedOut ||= now >= end
+    const rest: PendingPod[] = []
+    for (const each of pending) {
+      if (each.at > now && !timedOut) rest.push(each)
       else {
         const step =
-          each.next === "evict" ? yield* evict(call, each.pod, late, timeout) : yield* look(call, each.pod, late)
-        if (typeof step === "string") troubles.push(step)
+          each.next === "evict"
+            ? yield* evict(call, each.pod, timedOut, timeout)
+            : yield* checkDeleted(call, each.pod, timedOut)
+        if (typeof step === "string") failures.push(step)
         else if (step) rest.push({ ...step, at: now + step.after })
       }
     }
-    leaving = rest
+    pending = rest
     const left = Math.min(end, ...rest.map(({ at }) => at)) - (yield* instantNow())
-    if (rest.length > 0 && left > 0) late ||= !(yield* pause(left as Micros))
+    if (rest.length > 0 && left > 0) timedOut ||= !(yield* pause(left as Micros))
   }
-  return troubles
+  return failures
 }
 
 /** A Pod's next step and the delay before it. */
-type Step = Omit<Leaving, "at"> & { readonly after: number }
+type Step = Omit<PendingPod, "at"> & { readonly after: number }
 
-function* evict(call: Call, pod: Pod, late: boolean, timeout: Micros): Run<Step | string | undefined> {
+function* evict(call: Call, pod: Pod, timedOut: boolean, timeout: Micros): Run<Step | string | undefined> {
   const { name, namespace = "" } = pod.metadata
   const dry = dryRunOf(call) === "server"
   yield* print(`evicting pod ${namespace}/${name}${dry ? " (server dry run)" : ""}\n`)
   const failed = (why: string): string => `error when evicting pods/${goQuote(name)} -n ${goQuote(namespace)}: ${why}`
-  if (late) return failed(`global timeout reached: ${timeout / 1_000_000}s`)
+  if (timedOut) return failed(`global timeout reached: ${timeout / 1_000_000}s`)
   const eviction: JsonObject = {
     kind: "Eviction",
     apiVersion: "policy/v1",
     metadata: { name, namespace },
     deleteOptions: deleteOptions(call),
   }
-  const answer = yield* call.client.attempt("POST", objectPath(kind, namespace, name, "eviction"), eviction)
-  if (answer.ok) return dry ? undefined : { pod, next: "look", after: 0 }
-  if (isMissing(answer.trouble)) return undefined
-  const why = textOf(answer.trouble)
-  if (isTerminating(answer.trouble)) {
+  const response = yield* call.client.attempt("POST", objectPath(kind, namespace, name, "eviction"), eviction)
+  if (response.ok) return dry ? undefined : { pod, next: "look", after: 0 }
+  if (isNotFound(response.failure)) return undefined
+  const why = textOf(response.failure)
+  if (isTerminating(response.failure)) {
     if (pod.metadata.deletionTimestamp) return { pod, next: "look", after: 0 }
-    yield* complain(
+    yield* printError(
       `error when evicting pod ${goQuote(name)} from terminating namespace ${goQuote(namespace)} (will retry after 5s): ${why}\n`,
     )
-  } else if (answer.trouble.type === "status" && answer.trouble.status.code === 429)
-    yield* complain(
+  } else if (response.failure.type === "status" && response.failure.status.code === 429)
+    yield* printError(
       `error when evicting pods/${goQuote(name)} -n ${goQuote(namespace)} (will retry after 5s): ${why}\n`,
     )
   else return failed(why)
   const fresh = yield* call.client.attempt("GET", objectPath(kind, namespace, name))
-  return { pod: fresh.ok ? (fresh.body as unknown as Pod) : pod, next: "evict", after: againEvery }
+  return { pod: fresh.ok ? (fresh.body as unknown as Pod) : pod, next: "evict", after: retryInterval }
 }
 
-const textOf = (trouble: Trouble): string =>
-  trouble.type === "status" ? (trouble.status.message ?? "") : listedText(trouble)
+const textOf = (failure: Failure): string =>
+  failure.type === "status" ? (failure.status.message ?? "") : messageForError(failure)
 
-const isTerminating = (trouble: Trouble): boolean =>
-  trouble.type === "status" &&
-  trouble.status.reason === "Forbidden" &&
-  (trouble.status.details?.causes ?? []).some(({ reason }) => reason === "NamespaceTerminating")
+const isTerminating = (failure: Failure): boolean =>
+  failure.type === "status" &&
+  failure.status.reason === "Forbidden" &&
+  (failure.status.details?.causes ?? []).some(({ reason }) => reason === "NamespaceTerminating")
 
 function deleteOptions(call: Call): JsonObject {
-  const period = call.flags.whole("grace-period", -1)
+  const period = call.flags.int("grace-period", -1)
   return {
     ...(period >= 0 ? { gracePeriodSeconds: period } : {}),
     ...(dryRunOf(call) === "server" ? { dryRun: ["All"] } : {}),
@@ -114,45 +116,45 @@ function* deleteAll(call: Call, pods: readonly Pod[]): Run<string | undefined> {
   for (const {
     metadata: { name, namespace = "" },
   } of pods) {
-    const answer = yield* call.client.attempt("DELETE", objectPath(kind, namespace, name), {
+    const response = yield* call.client.attempt("DELETE", objectPath(kind, namespace, name), {
       kind: "DeleteOptions",
       apiVersion: "v1",
       ...deleteOptions(call),
     })
-    if (!answer.ok && !isMissing(answer.trouble)) return textOf(answer.trouble)
+    if (!response.ok && !isNotFound(response.failure)) return textOf(response.failure)
   }
   return undefined
 }
 
-function* look(call: Call, pod: Pod, late: boolean): Run<Step | string | undefined> {
+function* checkDeleted(call: Call, pod: Pod, timedOut: boolean): Run<Step | string | undefined> {
   const { name, namespace = "", uid } = pod.metadata
   const deletes = call.flags.bool("disable-eviction")
   const failed = (why: string): string =>
     deletes
       ? why
       : `error when waiting for pod ${goQuote(name)} in namespace ${goQuote(namespace)} to terminate: ${why}`
-  if (late)
+  if (timedOut)
     return failed(deletes ? `global timeout reached: ${call.flags.text("timeout")}` : "context deadline exceeded")
-  const answer = yield* call.client.attempt("GET", objectPath(kind, namespace, name))
-  const found = answer.ok ? (answer.body as unknown as Pod) : undefined
-  if (!answer.ok && !isMissing(answer.trouble)) {
+  const response = yield* call.client.attempt("GET", objectPath(kind, namespace, name))
+  const found = response.ok ? (response.body as unknown as Pod) : undefined
+  if (!response.ok && !isNotFound(response.failure)) {
     yield* print(`pod/${name} ${deletes ? "deletion" : "eviction"} failed\n`)
-    return failed(textOf(answer.trouble))
+    return failed(textOf(response.failure))
   }
   if (!found || found.metadata.uid !== uid) {
     yield* print(`pod/${name} ${deletes ? "deleted" : "evicted"}\n`)
     return undefined
   }
-  const skipAfter = call.flags.whole("skip-wait-for-delete-timeout", 0)
-  if (isLongGone(found, skipAfter, yield* instantNow())) {
+  const skipAfter = call.flags.int("skip-wait-for-delete-timeout", 0)
+  if (shouldSkipWait(found, skipAfter, yield* instantNow())) {
     yield* print(`pod ${goQuote(name)} has DeletionTimestamp older than ${skipAfter} seconds, skipping\n`)
     return undefined
   }
-  return { pod, next: "look", after: lookEvery }
+  return { pod, next: "look", after: pollInterval }
 }
 
 /** Whether a Pod's deletionTimestamp is more than `seconds` in the past, so that drain skips waiting for it. */
-export function isLongGone({ metadata }: Pod, seconds: number, now: number): boolean {
+export function shouldSkipWait({ metadata }: Pod, seconds: number, now: number): boolean {
   const deleted = parseInstant(metadata.deletionTimestamp ?? "")
   return seconds > 0 && deleted !== undefined && (now - deleted) / 1_000_000 >= seconds + 1
 }

@@ -2,7 +2,7 @@ import type { ResourceType } from "../api/resource-type.ts"
 import type { ApiObject } from "../api/meta.ts"
 import { goQuote } from "../api/go-text.ts"
 import type { Labels, SelectorObject } from "../api/selectors.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 
 /** The fields that `expose` reads from a Pod, a Service or a workload with a Pod template. */
 interface Exposable extends ApiObject {
@@ -28,18 +28,19 @@ export const canBeExposed = ({ kind, group }: Pick<ResourceType, "kind" | "group
 export function podLabelsOf(object: ApiObject): Labels {
   const { kind, metadata, spec } = object as Exposable
   if (kind === "Pod") {
-    if (Object.keys(metadata.labels ?? {}).length === 0) throw refuse("the pod has no labels and cannot be exposed")
+    if (Object.keys(metadata.labels ?? {}).length === 0)
+      throw commandError("the pod has no labels and cannot be exposed")
     return metadata.labels ?? {}
   }
   if (kind === "Service" || kind === "ReplicationController") {
-    if (kind === "Service" && !spec?.selector) throw refuse("the service has no pod selector set")
+    if (kind === "Service" && !spec?.selector) throw commandError("the service has no pod selector set")
     return (spec?.selector ?? {}) as Labels
   }
   const { matchLabels = {}, matchExpressions = [] } = (spec?.selector ?? {}) as SelectorObject
   if (Object.keys(matchLabels).length === 0)
-    throw refuse(`invalid ${kind.toLowerCase()}: no selectors, therefore cannot be exposed`)
+    throw commandError(`invalid ${kind.toLowerCase()}: no selectors, therefore cannot be exposed`)
   if (matchExpressions.length > 0)
-    throw refuse(
+    throw commandError(
       `couldn't convert expressions - ${goQuote(`[${matchExpressions.map(({ key, operator, values = [] }) => `{Key:${key} Operator:${operator} Values:[${values.join(" ")}]}`).join(" ")}]`)} to map-based selector format`,
     )
   return matchLabels

@@ -3,7 +3,7 @@ import type { Json, JsonObject } from "../base/json.ts"
 import type { Run } from "../command-kit/asks.ts"
 import { dryRunFlag, outputFlag, type Call } from "./command.ts"
 import { compiledIn } from "./discovery.ts"
-import { CommandError, misuse, refuse, wrapped } from "../command-kit/errors.ts"
+import { CommandError, usageError, commandError, wrapFailure } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 import { withLastAppliedOfType } from "./last-applied.ts"
 import { dryRunOf, report } from "./output.ts"
@@ -23,14 +23,15 @@ export const generatorFlags: readonly Flag[] = [
 /** The single NAME argument of a `kubectl create` command. Arguments after `--` do not count. */
 export function oneName({ command, args, dash = args.length }: Call): string {
   const [name = ""] = args
-  if (dash !== 1) throw misuse(command, `exactly one NAME is required, got ${dash}`)
+  if (dash !== 1) throw usageError(command, `exactly one NAME is required, got ${dash}`)
   return name
 }
 
 /** Throws if any of these flags is missing. Upstream: cobra's required flags. */
 export function requireFlags({ flags }: Call, ...names: readonly string[]): void {
   const missing = names.filter((name) => !flags.given(name))
-  if (missing.length > 0) throw refuse(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`)
+  if (missing.length > 0)
+    throw commandError(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`)
 }
 
 /** The metadata of a generated object. It includes the namespace only if `--namespace` was given. */
@@ -45,7 +46,7 @@ export const inKeyOrder = (map: Readonly<Record<string, Json>>): JsonObject =>
   Object.fromEntries(Object.entries(map).toSorted(([a], [b]) => byText(a, b)))
 
 /** Drops the fields that are undefined, empty strings or empty lists. */
-export const filled = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
+export const omitEmpty = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([key, value]) =>
       value === undefined || value === "" || (Array.isArray(value) && value.length === 0) ? [] : [[key, value]],
@@ -53,25 +54,25 @@ export const filled = (fields: Readonly<Record<string, Json | undefined>>): Json
   )
 
 /** Options for creating a generated object. */
-export interface Making {
+export interface CreateOptions {
   /** The prefix for errors ("failed to create deployment: "). Without it, the server's error is printed unchanged. */
-  readonly failing?: string
+  readonly errorPrefix?: string
   readonly done?: string
   readonly manager?: string
 }
 
 /** A created object, and the field order in which to print it. */
-interface Made {
+interface Created {
   readonly object: JsonObject
   readonly order: FieldOrder
 }
 
 /** Creates a generated object, whose fields must be in the order of its Go type. Prints nothing. */
-export function* sendMade(
+export function* sendGenerated(
   call: Call,
   object: JsonObject,
-  { failing = "", manager = "kubectl-create" }: Making = {},
-): Run<Made> {
+  { errorPrefix = "", manager = "kubectl-create" }: CreateOptions = {},
+): Run<Created> {
   const kind = compiledIn(object["apiVersion"] as string, object["kind"] as string)
   const dryRun = dryRunOf(call)
   const validation = manager === "kubectl-create" ? { fieldValidation: fieldValidation(call) } : {}
@@ -82,13 +83,14 @@ export function* sendMade(
     fieldManager: call.flags.text("field-manager", manager),
     ...validation,
   })
-  const answer = yield* call.client.attempt("POST", collectionPath(kind, call.namespace) + query, body)
-  if (!answer.ok) throw new CommandError([failing === "" ? answer.trouble : wrapped(answer.trouble, failing)])
-  return { object: answer.body as JsonObject, order: "by name" }
+  const response = yield* call.client.attempt("POST", collectionPath(kind, call.namespace) + query, body)
+  if (!response.ok)
+    throw new CommandError([errorPrefix === "" ? response.failure : wrapFailure(response.failure, errorPrefix)])
+  return { object: response.body as JsonObject, order: "by name" }
 }
 
 /** Reports that an object was created, or prints it in the `-o` format. */
-export function* tellMade(call: Call, { object, order }: Made, done = "created"): Run<void> {
+export function* reportCreated(call: Call, { object, order }: Created, done = "created"): Run<void> {
   yield* report(
     call,
     compiledIn(object["apiVersion"] as string, object["kind"] as string),
@@ -100,6 +102,6 @@ export function* tellMade(call: Call, { object, order }: Made, done = "created")
 }
 
 /** Creates a generated object and reports it. */
-export function* createMade(call: Call, object: JsonObject, making: Making = {}): Run<void> {
-  yield* tellMade(call, yield* sendMade(call, object, making), making.done)
+export function* createGenerated(call: Call, object: JsonObject, options: CreateOptions = {}): Run<void> {
+  yield* reportCreated(call, yield* sendGenerated(call, object, options), options.done)
 }

@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { textAt } from "../base/json-path.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 
 export const impersonationFlags: readonly Flag[] = [
@@ -23,7 +23,7 @@ export function impersonationHeaders(
   const groups = flags.given("as-group") ? flags.list("as-group") : strings(user?.["as-groups"])
   const extra = extraOf(flags, user?.["as-user-extra"])
   if (name === "" && (uid !== "" || groups.length > 0 || extra.length > 0))
-    throw refuse(`requesting uid, groups or user-extra for ${userName} without impersonating a user`)
+    throw commandError(`requesting uid, groups or user-extra for ${userName} without impersonating a user`)
   const headers: Record<string, string> = {}
   const add = (header: string, value: string): void => {
     if (value !== "") headers[header] = header in headers ? `${headers[header]}, ${value}` : value
@@ -42,7 +42,8 @@ function extraOf(flags: Flags, configured: Json | undefined): readonly (readonly
     )
   return flags.list("as-user-extra").map((pair) => {
     const [, key, value = ""] = /^([^=]+)=(.*)$/.exec(pair) ?? []
-    if (key === undefined) throw refuse(`--as-user-extra must have the form key=value, not ${JSON.stringify(pair)}`)
+    if (key === undefined)
+      throw commandError(`--as-user-extra must have the form key=value, not ${JSON.stringify(pair)}`)
     return [key, value]
   })
 }

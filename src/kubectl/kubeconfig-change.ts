@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from "../base/json.ts"
 import type { FileProblem, Run } from "../command-kit/asks.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { namedIn, sections, type ConfigFile, type Kubeconfig, type Named, type Section } from "./kubeconfig.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 
@@ -25,7 +25,7 @@ export function fileToChange({ files }: Kubeconfig): ConfigFile {
  */
 export function* changeEntries(kubeconfig: Kubeconfig, changes: readonly Change[]): Run<void> {
   for (const file of kubeconfig.files) {
-    const own = changes.filter((change) => homeOf(kubeconfig, change) === file)
+    const own = changes.filter((change) => fileDefining(kubeconfig, change) === file)
     if (own.length > 0) yield* write(file.path, own.reduce(changed, file.config))
   }
 }
@@ -33,13 +33,13 @@ export function* changeEntries(kubeconfig: Kubeconfig, changes: readonly Change[
 /** Sets the current context, or unsets it if `name` is "". */
 export function* changeCurrent(kubeconfig: Kubeconfig, name: string): Run<void> {
   if (name === kubeconfig.currentContext) return
-  const said = kubeconfig.files.filter(({ config }) => (config["current-context"] ?? "") !== "")
-  for (const { path, config } of name === "" ? said : [said[0] ?? fileToChange(kubeconfig)])
+  const withCurrentContext = kubeconfig.files.filter(({ config }) => (config["current-context"] ?? "") !== "")
+  for (const { path, config } of name === "" ? withCurrentContext : [withCurrentContext[0] ?? fileToChange(kubeconfig)])
     yield* write(path, { ...config, "current-context": name })
 }
 
 /** The file that defines an entry, or that a new entry is written to. */
-export function homeOf(kubeconfig: Kubeconfig, { section, name }: Omit<Change, "value">): ConfigFile {
+export function fileDefining(kubeconfig: Kubeconfig, { section, name }: Omit<Change, "value">): ConfigFile {
   return (
     kubeconfig.files.find(({ config }) => namedIn(config, section).some((each) => each.name === name)) ??
     fileToChange(kubeconfig)
@@ -52,12 +52,12 @@ function changed(config: JsonObject, { section, name, value }: Change): JsonObje
 }
 
 function* write(path: string, config: JsonObject): Run<void> {
-  const problem = (yield { type: "keep", path, text: toYaml(inForm(config)) }) as FileProblem | null
-  if (problem) throw refuse(`open ${path}: ${problem.problem}`)
+  const problem = (yield { type: "keep", path, text: toYaml(normalize(config)) }) as FileProblem | null
+  if (problem) throw commandError(`open ${path}: ${problem.problem}`)
 }
 
 /** Normalizes a kubeconfig as kubectl writes it: entries sorted by name, and all standard fields present. */
-function inForm(config: JsonObject): JsonObject {
+function normalize(config: JsonObject): JsonObject {
   const listed = (section: Section): JsonObject => ({ [section]: entries(section, namedIn(config, section), required) })
   const { preferences: _none, ...rest } = config
   return {
@@ -71,13 +71,13 @@ function inForm(config: JsonObject): JsonObject {
   }
 }
 
-type Form = Readonly<Record<Section, readonly string[]>>
+type FieldsBySection = Readonly<Record<Section, readonly string[]>>
 
 /** Fields that are written even if they are empty. */
-const required: Form = { clusters: ["server"], contexts: ["cluster", "user"], users: [] }
+const required: FieldsBySection = { clusters: ["server"], contexts: ["cluster", "user"], users: [] }
 
 /** The field order of the Go types. */
-const inOrder: Form = {
+const fieldOrder: FieldsBySection = {
   clusters: [
     "server",
     "tls-server-name",
@@ -103,7 +103,7 @@ const inOrder: Form = {
   ],
 }
 
-function entries(section: Section, all: readonly Named<JsonObject>[], form: Form): Json {
+function entries(section: Section, all: readonly Named<JsonObject>[], form: FieldsBySection): Json {
   if (all.length === 0) return null
   const filled = (value: JsonObject): JsonObject => ({
     ...Object.fromEntries(
@@ -123,9 +123,9 @@ export function asObject({ clusters, users, contexts, currentContext }: Omit<Kub
   return {
     kind: "Config",
     apiVersion: "v1",
-    clusters: entries("clusters", clusters, inOrder),
-    users: entries("users", users, inOrder),
-    contexts: entries("contexts", contexts, inOrder),
+    clusters: entries("clusters", clusters, fieldOrder),
+    users: entries("users", users, fieldOrder),
+    contexts: entries("contexts", contexts, fieldOrder),
     "current-context": currentContext,
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { instant } from "../base/instant.ts"
 import type { JsonObject } from "../base/json.ts"
-import { stillStore } from "../testing/still-store.ts"
+import { snapshotServer } from "../testing/still-store.ts"
 import type { Request } from "../command-kit/asks.ts"
 import { runAgainst } from "./drive.ts"
 
@@ -26,7 +26,7 @@ const config: JsonObject = {
 /** The path, endpoint and credentials of a command's first Pod request, or its error output. */
 function sent(words: string, files: Readonly<Record<string, string>> = {}, kubeconfig: JsonObject = config): unknown {
   const requests: Request[] = []
-  const store = stillStore([])
+  const store = snapshotServer([])
   const { stderr } = runAgainst(
     {
       argv: ["get", "pods", "web", ...words.split(" ").filter(Boolean)],
@@ -128,7 +128,7 @@ describe("kubectl's connection settings", () => {
     ["--user nobody", 'error: auth info "nobody" does not exist\n'],
     ["--kubeconfig nofile", "error: stat nofile: no such file or directory\n"],
     ["--context plugged", 'error: authentication with "exec" is not simulated: use a token or a client certificate\n'],
-  ])("reject %s", (words, said) => {
-    expect(sent(words)).toBe(said)
+  ])("reject %s", (words, stderr) => {
+    expect(sent(words)).toBe(stderr)
   })
 })

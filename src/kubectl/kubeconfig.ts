@@ -1,6 +1,6 @@
 import { goQuote } from "../api/go-text.ts"
 import { readDocuments } from "../api/yaml.ts"
-import { complaint } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-words.ts"
 import { decodeBase64 } from "../api/schema/scalars.ts"
 import { decodeCertificate, publicKeyOf } from "../api/x509/certificates.ts"
 import { parseDuration } from "../base/duration.ts"
@@ -8,7 +8,7 @@ import { micros, seconds, type Micros } from "../base/time.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { readFile, type Endpoint, type Run } from "../command-kit/asks.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
-import { CommandError, refuse } from "../command-kit/errors.ts"
+import { CommandError, commandError } from "../command-kit/errors.ts"
 import { impersonationFlags, impersonationHeaders } from "./impersonation.ts"
 import { defaultPaths, resolvePath } from "./kubeconfig-paths.ts"
 
@@ -78,10 +78,10 @@ export function* readKubeconfig(flags: Flags, toChange = false): Run<Kubeconfig>
       files.push({ path, config: {} })
     else
       throw explicit === ""
-        ? refuse(`error loading config file ${goQuote(path)}: open ${path}: ${text.problem}`)
-        : refuse(`stat ${path}: ${text.problem}`)
+        ? commandError(`error loading config file ${goQuote(path)}: open ${path}: ${text.problem}`)
+        : commandError(`stat ${path}: ${text.problem}`)
   }
-  const all = (list: Section): Named<JsonObject>[] => firsts(files.flatMap(({ config }) => namedIn(config, list)))
+  const all = (list: Section): Named<JsonObject>[] => uniqueByName(files.flatMap(({ config }) => namedIn(config, list)))
   const current = files
     .map(({ config }) => config["current-context"])
     .find((name) => typeof name === "string" && name !== "")
@@ -106,15 +106,15 @@ export function withResolvedPaths(kubeconfig: Kubeconfig): Kubeconfig {
         return { name, value: { ...value, ...paths } }
       }),
     )
-  return { ...kubeconfig, clusters: firsts(resolved("clusters")), users: firsts(resolved("users")) }
+  return { ...kubeconfig, clusters: uniqueByName(resolved("clusters")), users: uniqueByName(resolved("users")) }
 }
 
 function parse(path: string, text: string): JsonObject {
   const { documents, problem } = readDocuments(text)
-  if (problem) throw refuse(`error loading config file ${goQuote(path)}: ${complaint(problem)}`)
+  if (problem) throw commandError(`error loading config file ${goQuote(path)}: ${formatYamlError(problem)}`)
   const value = documents[0]?.value ?? {}
   if (!isObject(value))
-    throw refuse(
+    throw commandError(
       `error loading config file ${goQuote(path)}: couldn't get version/kind; json parse error: json: cannot unmarshal into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
     )
   return value
@@ -134,7 +134,7 @@ export function namedIn(config: JsonObject, list: Section): Named<JsonObject>[] 
   })
 }
 
-const firsts = (all: readonly Named<JsonObject>[]): Named<JsonObject>[] =>
+const uniqueByName = (all: readonly Named<JsonObject>[]): Named<JsonObject>[] =>
   all.filter(({ name }, i) => all.findIndex((other) => other.name === name) === i)
 const find = (all: readonly Named<JsonObject>[], name: string): JsonObject | undefined =>
   all.find((each) => each.name === name)?.value
@@ -143,10 +143,10 @@ export const textIn = (value: JsonObject | undefined, name: string): string =>
   typeof value?.[name] === "string" ? value[name] : ""
 
 /** The server to use if none is configured. Upstream: clientcmd's default cluster. */
-const nowhere = "http://localhost:8080"
+const defaultServer = "http://localhost:8080"
 
 /** The placeholder connection for commands that need no server. */
-export const unconnected: Connection = { endpoint: { server: nowhere }, headers: {}, namespace: "default" }
+export const unconnected: Connection = { endpoint: { server: defaultServer }, headers: {}, namespace: "default" }
 
 /**
  * Resolves the connection from the flags and the kubeconfig. Flags take precedence. Upstream: clientcmd's
@@ -167,7 +167,7 @@ export function* connect(flags: Flags): Run<Connection> {
     ])
   const cluster = chosen(config.clusters, flags.text("cluster"), textIn(context, "cluster"), "cluster")
   const user = chosen(config.users, flags.text("user"), textIn(context, "user"), "user")
-  const server = flags.text("server") || textIn(cluster, "server") || nowhere
+  const server = flags.text("server") || textIn(cluster, "server") || defaultServer
   const endpoint = yield* endpointOf(flags, server, cluster, user)
   return {
     endpoint,
@@ -184,10 +184,10 @@ export function* connect(flags: Flags): Run<Connection> {
 }
 
 /** A plain number means seconds, and 0 means no timeout. Upstream: ParseTimeout. */
-function timeoutOf(said: string): Micros {
-  const length = /^\d+$/.test(said) ? seconds(Number(said)) : parseDuration(said)
+function timeoutOf(text: string): Micros {
+  const length = /^\d+$/.test(text) ? seconds(Number(text)) : parseDuration(text)
   if (length === undefined)
-    throw refuse(
+    throw commandError(
       "Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)",
     )
   return length
@@ -201,7 +201,7 @@ function chosen(
 ): JsonObject | undefined {
   const found = find(all, flag || ofContext)
   if (flag !== "" && !found)
-    throw refuse(
+    throw commandError(
       what === "cluster" ? `no server found for cluster ${goQuote(flag)}` : `auth info ${goQuote(flag)} does not exist`,
     )
   return found
@@ -215,7 +215,7 @@ function* endpointOf(
 ): Run<Endpoint> {
   const unsupported = ["proxy-url", "tls-server-name"].find((field) => textIn(cluster, field) !== "")
   if (unsupported !== undefined)
-    throw refuse(`the kubeconfig field "${unsupported}" is not supported: remove it, or use the real kubectl`)
+    throw commandError(`the kubeconfig field "${unsupported}" is not supported: remove it, or use the real kubectl`)
   const insecure = flags.bool("insecure-skip-tls-verify", cluster?.["insecure-skip-tls-verify"] === true)
   const authority = yield* pem(
     flags.text("certificate-authority") || textIn(cluster, "certificate-authority"),
@@ -234,7 +234,7 @@ function* endpointOf(
   )
   const [certified, held] = [decodeCertificate(cert ?? "")?.publicKey, publicKeyOf(key ?? "")]
   if (cert !== undefined && key !== undefined && certified !== held && held !== undefined)
-    throw refuse(
+    throw commandError(
       certified
         ? "tls: private key does not match public key"
         : "tls: failed to find any PEM data in certificate input",
@@ -255,7 +255,7 @@ function* pem(path: string, data: string, what: string): Run<string | undefined>
   if (path === "") return undefined
   const text = yield* readFile(path)
   if (typeof text === "string") return text
-  throw refuse(`unable to read ${what} ${path} for the kubeconfig: open ${path}: ${text.problem}`)
+  throw commandError(`unable to read ${what} ${path} for the kubeconfig: open ${path}: ${text.problem}`)
 }
 
 function* credentials(flags: Flags, user: JsonObject | undefined): Run<Readonly<Record<string, string>>> {
@@ -268,9 +268,9 @@ function* credentials(flags: Flags, user: JsonObject | undefined): Run<Readonly<
   const read = path === "" ? "" : yield* readFile(path)
   const token = flags.text("token") || textIn(user, "token") || (typeof read === "string" ? read.trim() : "")
   if (token !== "") return { authorization: `Bearer ${token}` }
-  if (typeof read !== "string") throw refuse(`open ${path}: ${read.problem}`)
+  if (typeof read !== "string") throw commandError(`open ${path}: ${read.problem}`)
   const [name, password] = [textIn(user, "username"), textIn(user, "password")]
   if (name !== "" || password !== "")
-    throw refuse("basic authentication is not simulated: use a token or a client certificate")
+    throw commandError("basic authentication is not simulated: use a token or a client certificate")
   return {}
 }

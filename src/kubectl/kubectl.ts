@@ -1,11 +1,11 @@
 import { simulatedRelease, type Release } from "../base/release.ts"
 import { goQuote } from "../api/go-text.ts"
-import { complain, print, type Run } from "../command-kit/asks.ts"
+import { printError, print, type Run } from "../command-kit/asks.ts"
 import { Client } from "./client.ts"
 import {
   commonFlags,
   flagsNotSimulated,
-  insteadOfFlag,
+  flagHints,
   printFlagsOf,
   shortFlagsNotSimulated,
   type Call,
@@ -13,10 +13,10 @@ import {
 } from "./command.ts"
 import { commands } from "./commands/index.ts"
 import { Discovery } from "./discovery.ts"
-import { CommandError, complaintText, refuse } from "../command-kit/errors.ts"
+import { CommandError, formatFailures, commandError } from "../command-kit/errors.ts"
 import { parseFlags } from "../command-kit/flags.ts"
 import { kustomizationAsFilename } from "./kustomize/command.ts"
-import { adviseOnDryRun } from "./output.ts"
+import { warnOfDeprecatedDryRun } from "./output.ts"
 import { connect, unconnected } from "./kubeconfig.ts"
 import { commandHelp, groupHelp, optionsHelp } from "./help/usage.ts"
 
@@ -42,7 +42,7 @@ export function* kubectl(args: KubectlArgs): Run<number> {
     return 0
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
-    yield* complain(complaintText(error.troubles))
+    yield* printError(formatFailures(error.failures))
     return error.exit
   }
 }
@@ -53,9 +53,9 @@ function* callOf(
   rest: readonly string[],
 ): Run<Call> {
   const { flags, args, dash } = readFlags(command, rest)
-  yield* adviseOnDryRun(flags)
-  if (flags.whole("v", 0) > 5) throw refuse("-v above 5, which shows requests, is not simulated")
-  const said = flags.text("namespace")
+  yield* warnOfDeprecatedDryRun(flags)
+  if (flags.int("v", 0) > 5) throw commandError("-v above 5, which shows requests, is not simulated")
+  const given = flags.text("namespace")
   // A command's own flags shadow connection flags of the same name, such as `create rolebinding --user`.
   const connection = command.local
     ? unconnected
@@ -70,8 +70,8 @@ function* callOf(
     release,
     discovery: new Discovery(client),
     client,
-    namespace: said || connection.namespace,
-    enforceNamespace: said !== "",
+    namespace: given || connection.namespace,
+    enforceNamespace: given !== "",
   }
 }
 
@@ -88,12 +88,12 @@ function readFlags(command: Command, rest: readonly string[]): ReturnType<typeof
     .map(named)
     .find((name) => name !== undefined && flagsNotSimulated.includes(name))
   if (other !== undefined)
-    throw refuse(`the flag --${other} is not simulated${other in insteadOfFlag ? `: ${insteadOfFlag[other]}` : ""}`)
+    throw commandError(`the flag --${other} is not simulated${other in flagHints ? `: ${flagHints[other]}` : ""}`)
   try {
     return parseFlags(rest, [...command.flags, ...printFlagsOf(command), ...commonFlags])
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
-    throw refuse(`${complaintText(error.troubles).trimEnd()}\nSee 'kubectl ${command.name} --help' for usage.`)
+    throw commandError(`${formatFailures(error.failures).trimEnd()}\nSee 'kubectl ${command.name} --help' for usage.`)
   }
 }
 
@@ -111,7 +111,7 @@ function commandOf(argv: readonly string[]): { readonly command: Command; readon
     throw new CommandError([
       { type: "text", message: `Error: flags cannot be placed before plugin name: ${first}`, bare: true },
     ])
-  const places = wordPlaces(argv)
+  const places = commandWordPositions(argv)
   const words = places.map((place) => argv[place] as string)
   for (let count = places.length; count > 0; count--) {
     const name = words.slice(0, count).join(" ")
@@ -120,22 +120,22 @@ function commandOf(argv: readonly string[]): { readonly command: Command; readon
     if (membersOf(name).length === 0) continue
     const other = words[count]
     if (other !== undefined)
-      throw refuse(`unknown command ${goQuote(other)}\nSee 'kubectl ${name} -h' for help and examples`)
+      throw commandError(`unknown command ${goQuote(other)}\nSee 'kubectl ${name} -h' for help and examples`)
     throw new CommandError([{ type: "text", message: groupHelp(name, commands), bare: true }])
   }
-  throw refuse(unknownCommand(words[0] ?? ""))
+  throw commandError(unknownCommand(words[0] ?? ""))
 }
 
 /** The help text, if the arguments request help. */
 function helpFor(argv: readonly string[]): string | undefined {
   const dash = argv.indexOf("--")
-  const said = dash < 0 ? argv : argv.slice(0, dash)
-  const asks = said.some((word) => word === "--help" || word === "-h")
-  const plain = said.filter((word) => word !== "--help" && word !== "-h")
-  const words = wordPlaces(plain).map((place) => plain[place] as string)
+  const given = dash < 0 ? argv : argv.slice(0, dash)
+  const hasHelpFlag = given.some((word) => word === "--help" || word === "-h")
+  const plain = given.filter((word) => word !== "--help" && word !== "-h")
+  const words = commandWordPositions(plain).map((place) => plain[place] as string)
   if (words.length === 0 && plain.length === 0) return groupHelp("", commands)
   if (words[0] === "options" && words.length === 1) return optionsHelp()
-  if (!asks && words[0] !== "help") return undefined
+  if (!hasHelpFlag && words[0] !== "help") return undefined
   const about = words[0] === "help" ? words.slice(1) : words
   for (let count = about.length; count > 0; count--) {
     const name = about.slice(0, count).join(" ")
@@ -147,8 +147,8 @@ function helpFor(argv: readonly string[]): string | undefined {
 }
 
 /** The subcommands of a group. */
-const membersOf = (lead: string): string[] =>
-  commands.flatMap(({ name }) => (name.startsWith(`${lead} `) ? [name.slice(lead.length + 1)] : []))
+const membersOf = (prefix: string): string[] =>
+  commands.flatMap(({ name }) => (name.startsWith(`${prefix} `) ? [name.slice(prefix.length + 1)] : []))
 
 /** The global flags that take the next argument as their value. They may appear anywhere. */
 const beforeCommand = commonFlags.flatMap(({ name, short, type }) =>
@@ -156,7 +156,7 @@ const beforeCommand = commonFlags.flatMap(({ name, short, type }) =>
 )
 
 /** The positions of the first three arguments that are neither flags nor the values of global flags. */
-function wordPlaces(argv: readonly string[]): number[] {
+function commandWordPositions(argv: readonly string[]): number[] {
   const places: number[] = []
   for (let i = 0; i < argv.length && places.length < 3; i++) {
     const word = argv[i] as string

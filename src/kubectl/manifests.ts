@@ -4,12 +4,12 @@ import { matches } from "../api/selectors.ts"
 import { parseLabelSelector } from "../api/label-parser.ts"
 import { failure } from "../api/status.ts"
 import { readDocuments } from "../api/yaml.ts"
-import { complaint } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-words.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { isUrl, readFile, readFolder, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
 import { compiledTypes } from "./discovery.ts"
-import { CommandError, listedText, refuse, type Trouble } from "../command-kit/errors.ts"
+import { CommandError, messageForError, commandError, type Failure } from "../command-kit/errors.ts"
 import { buildKustomization } from "./kustomize/build.ts"
 
 /** An object read from a manifest, with its type and namespace resolved. */
@@ -27,7 +27,7 @@ export interface Manifest {
 export interface Manifests {
   readonly manifests: readonly Manifest[]
   /** Errors for documents that could not be read or have an unknown kind. The other manifests are still usable. */
-  readonly troubles: readonly Trouble[]
+  readonly failures: readonly Failure[]
 }
 
 /**
@@ -36,18 +36,18 @@ export interface Manifests {
  */
 export function* readManifests(call: Call, local = false): Run<Manifests> {
   const manifests: Manifest[] = []
-  const troubles: Trouble[] = []
+  const failures: Failure[] = []
   for (const { source, text } of yield* sourcesOf(call)) {
     const { documents, problem } = readDocuments(text)
     const ofStdin = (index: number): number | undefined => (source === stdin ? index : undefined)
     const failed = function* (index: number, message: string): Run<void> {
-      troubles.push({ type: "text", message })
-      yield* tell(ofStdin(index), { type: "text", message })
+      failures.push({ type: "text", message })
+      yield* reportDocument(ofStdin(index), { type: "text", message })
     }
     const invalid =
       call.flags.text("validate", "true") === "false"
         ? -1
-        : documents.findIndex(({ value }) => whyInvalid(value) !== undefined)
+        : documents.findIndex(({ value }) => validateTypeMeta(value) !== undefined)
     const readable = invalid < 0 ? documents : documents.slice(0, invalid)
     for (const [index, { value }] of readable.entries()) {
       for (const item of itemsOf(value)) {
@@ -58,24 +58,31 @@ export function* readManifests(call: Call, local = false): Run<Manifests> {
       }
     }
     if (invalid >= 0) {
-      const why = whyInvalid(documents[invalid]?.value ?? null) ?? ""
+      const why = validateTypeMeta(documents[invalid]?.value ?? null) ?? ""
       yield* failed(
         invalid,
         `error validating ${goQuote(source)}: error validating data: ${why}; if you choose to ignore these errors, turn validation off with --validate=false`,
       )
     } else if (problem)
-      yield* failed(documents.length, `error parsing ${source}: error converting YAML to JSON: ${complaint(problem)}`)
+      yield* failed(
+        documents.length,
+        `error parsing ${source}: error converting YAML to JSON: ${formatYamlError(problem)}`,
+      )
   }
-  return { manifests, troubles }
+  return { manifests, failures }
 }
 
 const stdin = "STDIN"
 
 /** Reports the result for a document of standard input. */
-export function* tell(document: number | undefined, trouble: Trouble | null): Run<void> {
+export function* reportDocument(document: number | undefined, problem: Failure | null): Run<void> {
   if (document === undefined) return
   const status =
-    trouble === null ? null : trouble.type === "status" ? trouble.status : failure(400, undefined, listedText(trouble))
+    problem === null
+      ? null
+      : problem.type === "status"
+        ? problem.status
+        : failure(400, undefined, messageForError(problem))
   yield { type: "document", index: document, status }
 }
 
@@ -86,17 +93,17 @@ interface Source {
 
 function* sourcesOf(call: Call): Run<readonly Source[]> {
   const sources: Source[] = []
-  const troubles: Trouble[] = []
+  const failures: Failure[] = []
   for (const name of call.flags.list("filename")) {
     try {
       if (call.flags.given("kustomize")) sources.push({ source: name, text: yield* buildKustomization(name) })
-      else sources.push(...(name === "-" ? [{ source: stdin, text: call.stdin ?? "" }] : yield* below(call, name)))
+      else sources.push(...(name === "-" ? [{ source: stdin, text: call.stdin ?? "" }] : yield* expandPath(call, name)))
     } catch (error) {
       if (!(error instanceof CommandError)) throw error
-      troubles.push(...error.troubles)
+      failures.push(...error.failures)
     }
   }
-  if (troubles.length > 0) throw new CommandError(troubles)
+  if (failures.length > 0) throw new CommandError(failures)
   return sources
 }
 
@@ -104,19 +111,19 @@ function* sourcesOf(call: Call): Run<readonly Source[]> {
  * Reads a file, a URL, or the manifest files in a directory. `-R` includes subdirectories. Upstream:
  * resource.ExpandPathsToFileVisitors.
  */
-function* below(call: Call, path: string): Run<readonly Source[]> {
+function* expandPath(call: Call, path: string): Run<readonly Source[]> {
   const text = yield* readFile(path)
   if (typeof text === "string") return [{ source: path, text }]
-  if (isUrl(path)) throw refuse(`unable to read URL ${goQuote(path)}, ${text.problem}`)
+  if (isUrl(path)) throw commandError(`unable to read URL ${goQuote(path)}, ${text.problem}`)
   const names = yield* readFolder(path)
-  if (!Array.isArray(names)) throw refuse(`the path ${goQuote(path)} does not exist`)
+  if (!Array.isArray(names)) throw commandError(`the path ${goQuote(path)} does not exist`)
   const inside = (name: string): string => `${path.replace(/\/$/, "")}/${name}`
   const found: Source[] = []
   for (const name of names as readonly string[]) {
     if (!name.endsWith("/")) {
       const own = isManifestName(name) ? yield* readFile(inside(name)) : undefined
       if (typeof own === "string") found.push({ source: inside(name), text: own })
-    } else if (call.flags.bool("recursive")) found.push(...(yield* below(call, inside(name.slice(0, -1)))))
+    } else if (call.flags.bool("recursive")) found.push(...(yield* expandPath(call, inside(name.slice(0, -1)))))
   }
   return found
 }
@@ -125,7 +132,7 @@ function* below(call: Call, path: string): Run<readonly Source[]> {
 const isManifestName = (name: string): boolean => /\.(json|yaml|yml)$/.test(name) && !name.startsWith("._")
 
 /** Client-side validation: an object without `apiVersion` and `kind` cannot be validated by any server. */
-function whyInvalid(value: Json): string | undefined {
+function validateTypeMeta(value: Json): string | undefined {
   if (!isObject(value)) return "invalid object to validate"
   const missing = ["apiVersion", "kind"]
     .filter((field) => typeof value[field] !== "string" || value[field] === "")
@@ -180,7 +187,7 @@ function selected({ flags }: Call, { object }: Manifest): boolean {
   const text = flags.text("selector")
   if (text === "") return true
   const selector = parseLabelSelector(text)
-  if (!selector.ok) throw refuse(`the provided selector ${goQuote(text)} is not valid: ${selector.error}`)
+  if (!selector.ok) throw commandError(`the provided selector ${goQuote(text)} is not valid: ${selector.error}`)
   const labels = isObject(object["metadata"]) ? object["metadata"]["labels"] : undefined
   return matches(selector.value, isObject(labels) ? (labels as Record<string, string>) : undefined)
 }

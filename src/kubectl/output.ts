@@ -1,10 +1,10 @@
 import { formatMicroTime } from "../base/instant.ts"
 import type { GroupKind } from "../api/meta.ts"
 import type { Json, JsonObject } from "../base/json.ts"
-import { complain, instantNow, print, type Run } from "../command-kit/asks.ts"
+import { printError, instantNow, print, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "../command-kit/errors.ts"
-import { printerOf, printed, type FieldOrder } from "./printers.ts"
+import { commandError } from "../command-kit/errors.ts"
+import { printerOf, printResult, type FieldOrder } from "./printers.ts"
 
 export type DryRun = "none" | "client" | "server"
 
@@ -12,36 +12,38 @@ export type DryRun = "none" | "client" | "server"
  * The `--dry-run` values from before server-side dry run, which many tutorials still use. Upstream: GetDryRunStrategy;
  * `line` is the source line of its warning.
  */
-const formerly: Readonly<Record<string, { readonly means: DryRun; readonly line: number; readonly what: string }>> = {
+const deprecatedDryRunValues: Readonly<
+  Record<string, { readonly means: DryRun; readonly line: number; readonly what: string }>
+> = {
   unchanged: { means: "client", line: 719, what: "--dry-run is deprecated" },
   true: { means: "client", line: 733, what: "--dry-run=true is deprecated (boolean value)" },
   false: { means: "none", line: 736, what: "--dry-run=false is deprecated (boolean value)" },
 }
 
-const former = ({ flags }: Pick<Call, "flags">): (typeof formerly)[string] | undefined => {
-  const said = flags.text("dry-run")
-  return Object.hasOwn(formerly, said) ? formerly[said] : undefined
+const deprecatedDryRun = ({ flags }: Pick<Call, "flags">): (typeof deprecatedDryRunValues)[string] | undefined => {
+  const value = flags.text("dry-run")
+  return Object.hasOwn(deprecatedDryRunValues, value) ? deprecatedDryRunValues[value] : undefined
 }
 
 /** Parses `--dry-run`. */
 export function dryRunOf({ flags }: Call): DryRun {
-  const said = flags.text("dry-run", "none")
-  const old = former({ flags })
+  const value = flags.text("dry-run", "none")
+  const old = deprecatedDryRun({ flags })
   if (old) return old.means
-  if (said === "none" || said === "client" || said === "server") return said
-  throw refuse(`Invalid dry-run value (${said}). Must be "none", "server", or "client".`)
+  if (value === "none" || value === "client" || value === "server") return value
+  throw commandError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`)
 }
 
 /** Logs a warning if `--dry-run` has a deprecated value. */
-export function* adviseOnDryRun(flags: Call["flags"]): Run<void> {
-  const old = former({ flags })
+export function* warnOfDeprecatedDryRun(flags: Call["flags"]): Run<void> {
+  const old = deprecatedDryRun({ flags })
   if (old) yield* logWarning(`helpers.go:${old.line}`, `${old.what} and can be replaced with --dry-run=${old.means}.`)
 }
 
 /** Prints a warning in the format of klog. `source` is the file and line that the real kubectl names. */
 export function* logWarning(source: string, message: string): Run<void> {
   const [, month, day, clock] = /^\d+-(\d\d)-(\d\d)T([\d:.]+)Z$/.exec(formatMicroTime(yield* instantNow())) ?? []
-  yield* complain(`W${month}${day} ${clock}    1204 ${source}] ${message}\n`)
+  yield* printError(`W${month}${day} ${clock}    1204 ${source}] ${message}\n`)
 }
 
 const dryRunWords: Readonly<Record<DryRun, string>> = { none: "", client: " (dry run)", server: " (server dry run)" }
@@ -63,7 +65,7 @@ export function* report(
   const { name = "<unknown>" } = (object["metadata"] ?? {}) as { name?: string }
   if (output === "") yield* print(`${shownName(kind, name)} ${done}${dryRunWords[dryRun]}\n`)
   else if (output === "name") yield* print(`${shownName(kind, name)}\n`)
-  else yield* printed((yield* printerOf(call, { order }))(object))
+  else yield* printResult((yield* printerOf(call, { order }))(object))
 }
 
 /** Wraps objects in a `List`, to print them as one document. */

@@ -9,7 +9,7 @@ import { readDocuments } from "../api/yaml.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import type { Call } from "./command.ts"
 import { compiledIn } from "./discovery.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 
 export const overrideFlags: readonly Flag[] = [
@@ -23,7 +23,7 @@ export function overridden({ flags }: Call, object: JsonObject): JsonObject {
   if (text === "") return object
   const schema = compiledIn(object["apiVersion"] as string, object["kind"] as string).schema
   const read = decodeObject(schema, patched(object, text, flags.text("override-type", "merge"), schema))
-  if (!read.ok) throw refuse(read.error)
+  if (!read.ok) throw commandError(read.error)
   return read.value.value as unknown as JsonObject
 }
 
@@ -32,25 +32,25 @@ function patched(object: JsonObject, text: string, type: string, schema: string)
   const patch = documents[0]?.value ?? null
   try {
     if (type === "json" && Array.isArray(patch)) return applyJsonPatch(object, patch)
-    if (problem || !isObject(patch)) throw refuse("Invalid JSON Patch")
+    if (problem || !isObject(patch)) throw commandError("Invalid JSON Patch")
     if (type === "merge") return applyMerge(object, patch)
     if (type === "strategic")
       return applyStrategic({ ...object }, { ...patch }, patchSchemaOf(definitionOf(schema))) as Json
   } catch (error) {
-    if (error instanceof PatchError) throw refuse(error.message)
+    if (error instanceof PatchError) throw commandError(error.message)
     throw error
   }
-  throw refuse(`invalid override type: ${goQuote(type)}`)
+  throw commandError(`invalid override type: ${goQuote(type)}`)
 }
 
 /** Reads "a=b,c=d". Upstream: generate.ParseLabels. */
 export function labelsFrom(text: string): Readonly<Record<string, Json>> {
-  if (text === "") throw refuse("no label spec passed")
+  if (text === "") throw commandError("no label spec passed")
   return Object.fromEntries(
     text.split(",").map((pair) => {
       const [key = "", value = "", ...more] = pair.split("=")
-      if (!pair.includes("=") || more.length > 0) throw refuse(`unexpected label spec: ${pair}`)
-      if (key === "") throw refuse("unexpected empty label key")
+      if (!pair.includes("=") || more.length > 0) throw commandError(`unexpected label spec: ${pair}`)
+      if (key === "") throw commandError("unexpected empty label key")
       return [key, value]
     }),
   )

@@ -1,4 +1,4 @@
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 
 /** Parsed arguments that set (`key=value`) or remove (`key-`) entries of a map. */
 export interface Pairs {
@@ -20,14 +20,14 @@ function pairsOf(words: readonly string[], what: string): Pairs {
   const set: Record<string, string> = {}
   const removed: string[] = []
   for (const word of words) {
-    if (!isPair(word)) throw refuse(`all resources must be specified before ${what} changes: ${word}`)
+    if (!isPair(word)) throw commandError(`all resources must be specified before ${what} changes: ${word}`)
     const equals = word.indexOf("=")
     if (equals > 0) set[word.slice(0, equals)] = word.slice(equals + 1)
     else removed.push(word.slice(0, -1))
   }
   const both = removed.filter((key) => Object.hasOwn(set, key))
   if (both.length > 0)
-    throw refuse(
+    throw commandError(
       what === "label"
         ? "can not both modify and remove a label in the same command"
         : `can not both modify and remove the following ${what}(s) in the same command: ${both.join(", ")}`,
@@ -38,6 +38,6 @@ function pairsOf(words: readonly string[], what: string): Pairs {
 /** Parses `KEY=VALUE… KEY-…` without resources before them. Upstream: cmdutil.ParsePairs. */
 export function parsePairs(words: readonly string[], what: string, removes: boolean): Pairs {
   const wrong = words.find((word) => word.indexOf("=") <= 0 && !(removes && word.endsWith("-") && word.length > 1))
-  if (wrong !== undefined) throw refuse(`invalid ${what} format: ${wrong}`)
+  if (wrong !== undefined) throw commandError(`invalid ${what} format: ${wrong}`)
   return pairsOf(words, what)
 }

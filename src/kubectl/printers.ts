@@ -2,7 +2,7 @@ import { goQuote } from "../api/go-text.ts"
 import type { Json } from "../base/json.ts"
 import { print, readFile, type Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { withoutManagedFields } from "../base/managed-fields.ts"
 import {
   columnsOfFile,
@@ -16,7 +16,7 @@ import { goText } from "../api/go-values.ts"
 import { GoTemplate } from "../command-kit/go-template/execute.ts"
 import { TemplateError } from "../command-kit/go-template/nodes.ts"
 import { goJson, goJsonIndented, goJsonOfTypeIndented, sorted } from "../api/go-json.ts"
-import { JsonPath, whyNotExecuted } from "../api/jsonpath/evaluate.ts"
+import { JsonPath, executionErrorText } from "../api/jsonpath/evaluate.ts"
 import { JsonPathError } from "../api/jsonpath/nodes.ts"
 import { toKyaml } from "./print/kyaml.ts"
 import { withNullFields } from "../api/schema/null-fields.ts"
@@ -36,15 +36,15 @@ export type Printer = (object: Json) => Printed
  */
 export type FieldOrder = "of the type" | "by name"
 
-interface Choices {
+interface PrinterOptions {
   readonly order?: FieldOrder
   /** The formats that this command supports, if they differ from the common ones. */
   readonly formats?: readonly string[]
   /** The format to use without `-o`. By default, `--template` on its own is a Go template. */
-  readonly otherwise?: string
+  readonly defaultFormat?: string
 }
 
-const formatsOfAll: readonly string[] = [
+const commonFormats: readonly string[] = [
   "go-template",
   "go-template-file",
   "json",
@@ -61,7 +61,7 @@ const formatsOfAll: readonly string[] = [
 export const formatsOfGet: readonly string[] = [
   "custom-columns",
   "custom-columns-file",
-  ...formatsOfAll.slice(0, -1),
+  ...commonFormats.slice(0, -1),
   "wide",
   "yaml",
 ]
@@ -70,16 +70,16 @@ export const formatsOfGet: readonly string[] = [
  * Builds the printer for `-o` and `--template`. Tables and names are not handled here, because they need the kind.
  * Upstream: cli-runtime's PrintFlags.
  */
-export function* printerOf(call: Call, choices: Choices = {}): Run<Printer> {
-  const printer = yield* printerFor(call, choices)
+export function* printerOf(call: Call, options: PrinterOptions = {}): Run<Printer> {
+  const printer = yield* printerFor(call, options)
   return (object) => printer(withNullFields(object))
 }
 
 function* printerFor(
   call: Call,
-  { order = "by name", formats = formatsOfAll, otherwise = "go-template" }: Choices,
+  { order = "by name", formats = commonFormats, defaultFormat = "go-template" }: PrinterOptions,
 ): Run<Printer> {
-  const { format, argument } = asked(call, otherwise)
+  const { format, argument } = parseOutputFlag(call, defaultFormat)
   const template = argument || call.flags.text("template")
   // Templates see managedFields; JSON and YAML show them only on request.
   const shown = (object: Json): Json => (call.flags.bool("show-managed-fields") ? object : withoutManagedFields(object))
@@ -111,11 +111,11 @@ function* printerFor(
     case "custom-columns":
     case "custom-columns-file":
       return customPrinter(
-        yield* columnsAsked(template, format === "custom-columns-file"),
+        yield* readColumns(template, format === "custom-columns-file"),
         !call.flags.bool("no-headers"),
       )
   }
-  throw refuse(
+  throw commandError(
     `unable to match a printer suitable for the output format ${goQuote(call.flags.text("output"))}, allowed formats are: ${formats.join(",")}`,
   )
 }
@@ -133,9 +133,12 @@ const withArgument: readonly string[] = [
 ]
 
 /** Splits a value such as "jsonpath={.kind}" into the format and its argument. */
-function asked({ flags }: Call, otherwise: string): { readonly format: string; readonly argument: string } {
+function parseOutputFlag(
+  { flags }: Call,
+  defaultFormat: string,
+): { readonly format: string; readonly argument: string } {
   const output = flags.text("output")
-  if (output === "") return { format: otherwise, argument: "" }
+  if (output === "") return { format: defaultFormat, argument: "" }
   const equals = output.indexOf("=")
   const format = output.slice(0, equals)
   return equals > 0 && withArgument.includes(format)
@@ -144,18 +147,18 @@ function asked({ flags }: Call, otherwise: string): { readonly format: string; r
 }
 
 function* templateText(template: string, isFile: boolean): Run<string> {
-  if (template === "") throw refuse("template format specified but no template given")
+  if (template === "") throw commandError("template format specified but no template given")
   return isFile ? yield* contentsOf(template, "--template ", "\n") : template
 }
 
 function* contentsOf(path: string, what: string, end: string): Run<string> {
   const text = yield* readFile(path)
-  if (typeof text !== "string") throw refuse(`error reading ${what}${path}, open ${path}: ${text.problem}${end}`)
+  if (typeof text !== "string") throw commandError(`error reading ${what}${path}, open ${path}: ${text.problem}${end}`)
   return text
 }
 
 function jsonPathPrinter(template: string, allowMissingKeys: boolean, asJson: boolean): Printer {
-  const path = reading(
+  const path = parseOrFail(
     () => new JsonPath(template, { allowMissingKeys, asJson }),
     JsonPathError,
     (why) => `error parsing jsonpath ${template}, ${why}\n`,
@@ -165,13 +168,13 @@ function jsonPathPrinter(template: string, allowMissingKeys: boolean, asJson: bo
       return { text: path.text(object) }
     } catch (error) {
       if (!(error instanceof JsonPathError)) throw error
-      return { text: "", problem: whyNotExecuted(template, error.message, object) }
+      return { text: "", problem: executionErrorText(template, error.message, object) }
     }
   }
 }
 
 function goTemplatePrinter(template: string, allowMissingKeys: boolean): Printer {
-  const read = reading(
+  const read = parseOrFail(
     () => new GoTemplate(template, { allowMissingKeys }),
     TemplateError,
     (why) => `error parsing template ${template}, ${why}\n`,
@@ -185,10 +188,10 @@ function goTemplatePrinter(template: string, allowMissingKeys: boolean): Printer
   }
 }
 
-function* columnsAsked(spec: string, isFile: boolean): Run<readonly CustomColumn[]> {
-  if (spec === "") throw refuse("custom-columns format specified but no custom columns given")
+function* readColumns(spec: string, isFile: boolean): Run<readonly CustomColumn[]> {
+  if (spec === "") throw commandError("custom-columns format specified but no custom columns given")
   const text = isFile ? yield* contentsOf(spec, "template ", "\n") : spec
-  return reading(
+  return parseOrFail(
     () => (isFile ? columnsOfFile(text) : columnsOfSpec(text)),
     ColumnsError,
     (why) => why,
@@ -208,17 +211,21 @@ function customPrinter(columns: readonly CustomColumn[], headers: boolean): Prin
 /**
  * Runs a parser on command-line input. Converts an error of the given class to a CommandError with a formatted message.
  */
-export function reading<T>(read: () => T, Wrong: new (message: string) => Error, words: (why: string) => string): T {
+export function parseOrFail<T>(
+  read: () => T,
+  ErrorClass: new (message: string) => Error,
+  formatMessage: (why: string) => string,
+): T {
   try {
     return read()
   } catch (error) {
-    if (!(error instanceof Wrong)) throw error
-    throw refuse(words(error.message))
+    if (!(error instanceof ErrorClass)) throw error
+    throw commandError(formatMessage(error.message))
   }
 }
 
 /** Prints the text, and then throws if there was a problem. */
-export function* printed({ text, problem }: Printed): Run<void> {
+export function* printResult({ text, problem }: Printed): Run<void> {
   yield* print(text)
-  if (problem !== undefined) throw refuse(problem)
+  if (problem !== undefined) throw commandError(problem)
 }

@@ -4,7 +4,7 @@ import type { ResourceType } from "../api/resource-type.ts"
 import type { JsonObject } from "../base/json.ts"
 import type { Run } from "../command-kit/asks.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 import { lastAppliedAnnotation } from "./last-applied.ts"
 import { logWarning, report, type DryRun } from "./output.ts"
@@ -31,15 +31,15 @@ const defaultAllowlist: readonly string[] = [
 
 export function checkPruneFlags({ flags }: Call): void {
   const hasSelector = flags.text("selector") !== ""
-  if (flags.bool("all") && hasSelector) throw refuse("cannot set --all and --selector at the same time")
+  if (flags.bool("all") && hasSelector) throw commandError("cannot set --all and --selector at the same time")
   if (!flags.bool("prune")) return
-  if (flags.bool("force")) throw refuse("--force cannot be used with --prune")
+  if (flags.bool("force")) throw commandError("--force cannot be used with --prune")
   if (!flags.bool("all") && !hasSelector)
-    throw refuse(
+    throw commandError(
       "all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector",
     )
   if (flags.bool("server-side"))
-    throw refuse("--prune is in alpha and doesn't currently work on objects created by server-side apply")
+    throw commandError("--prune is in alpha and doesn't currently work on objects created by server-side apply")
 }
 
 /** The kinds to prune, namespaced ones first. */
@@ -49,10 +49,10 @@ export function* prunableKinds(call: Call): Run<readonly ResourceType[]> {
   for (const name of given.length > 0 ? given : defaultAllowlist) {
     const [group, version, kind, ...rest] = name.split("/")
     if (kind === undefined || rest.length > 0)
-      throw refuse(`invalid GroupVersionKind format: ${name}, please follow <group/version/kind>`)
+      throw commandError(`invalid GroupVersionKind format: ${name}, please follow <group/version/kind>`)
     const apiVersion = group === "core" || group === "" ? `${version}` : `${group}/${version}`
     const found = yield* call.discovery.find((types) => types.byKind(apiVersion, kind))
-    if (!found) throw refuse(`no matches for kind "${kind}" in version "${apiVersion}"`)
+    if (!found) throw commandError(`no matches for kind "${kind}" in version "${apiVersion}"`)
     kinds.push(found)
   }
   return kinds.toSorted((a, b) => Number(b.namespaced) - Number(a.namespaced))

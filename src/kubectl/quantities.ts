@@ -1,14 +1,14 @@
 import { parseQuantity } from "../base/quantity.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 
 /** Parses `cpu=1,memory=64Mi`. Quantities are not canonicalized. */
 export function quantitiesOf(text: string, why: (wrong: string) => string): Readonly<Record<string, string>> {
   const found: Record<string, string> = {}
   for (const pair of text === "" ? [] : text.split(",")) {
     const [name = "", amount = "", ...more] = pair.split("=")
-    if (!pair.includes("=") || more.length > 0) throw refuse(why(pair))
+    if (!pair.includes("=") || more.length > 0) throw commandError(why(pair))
     if (!parseQuantity(amount))
-      throw refuse("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'")
+      throw commandError("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'")
     found[name] = amount
   }
   return found

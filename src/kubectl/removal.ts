@@ -4,15 +4,15 @@ import { goQuote } from "../api/go-text.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import { instantNow, print, week, type Run } from "../command-kit/asks.ts"
-import { whyNoName } from "./client.ts"
+import { validateName } from "./client.ts"
 import type { Call } from "./command.ts"
-import { CommandError, refuse, withSource, type Trouble } from "../command-kit/errors.ts"
+import { CommandError, commandError, withSource, type Failure } from "../command-kit/errors.ts"
 import { shownName, type DryRun } from "./output.ts"
 import type { Target } from "./targets.ts"
 import { untilGone } from "./waiting.ts"
 
 /** Options for deleting objects. */
-export interface Removal {
+export interface DeleteSettings {
   readonly dryRun: DryRun
   /** Negative to use the object's own grace period. */
   readonly gracePeriod: number
@@ -26,21 +26,21 @@ export function propagationOf(cascade: string): string {
   if (cascade === "background" || cascade === "true") return "Background"
   if (cascade === "foreground") return "Foreground"
   if (cascade === "orphan" || cascade === "false") return "Orphan"
-  throw refuse(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`)
+  throw commandError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`)
 }
 
 /** An object to delete, and the manifest that named it. */
-export type Doomed = Target & { readonly source: string; readonly document: number | undefined }
+export type DeleteTarget = Target & { readonly source: string; readonly document: number | undefined }
 
 /** Deletes one object and reports it. Returns its UID if the response includes it. */
 export function* remove(
   call: Call,
-  target: Doomed,
-  settings: Removal,
-): Run<{ readonly uid?: string } | { readonly trouble: Trouble }> {
+  target: DeleteTarget,
+  settings: DeleteSettings,
+): Run<{ readonly uid?: string } | { readonly failure: Failure }> {
   const { kind, namespace, name } = target
-  const unsayable = whyNoName(name)
-  if (unsayable) return { trouble: withSource(unsayable, "deleting", target.source) }
+  const nameError = validateName(name)
+  if (nameError) return { failure: withSource(nameError, "deleting", target.source) }
   if (settings.dryRun !== "client") {
     const options: JsonObject = {
       ...(settings.gracePeriod >= 0 ? { gracePeriodSeconds: settings.gracePeriod } : {}),
@@ -48,17 +48,17 @@ export function* remove(
       ...(settings.dryRun === "server" ? { dryRun: ["All"] } : {}),
     }
     const query = settings.dryRun === "server" ? queryText({ dryRun: "All" }) : ""
-    const answer = yield* call.client.attempt("DELETE", objectPath(kind, namespace, name) + query, {
+    const response = yield* call.client.attempt("DELETE", objectPath(kind, namespace, name) + query, {
       kind: "DeleteOptions",
       apiVersion: "v1",
       ...options,
     })
-    if (!answer.ok) return { trouble: withSource(answer.trouble, "deleting", target.source) }
-    yield* say(call, target, settings)
-    const uid = uidOf(answer.body)
+    if (!response.ok) return { failure: withSource(response.failure, "deleting", target.source) }
+    yield* reportDeleted(call, target, settings)
+    const uid = uidOf(response.body)
     return uid === undefined ? {} : { uid }
   }
-  yield* say(call, target, settings)
+  yield* reportDeleted(call, target, settings)
   return {}
 }
 
@@ -69,7 +69,11 @@ function uidOf(body: Json): string | undefined {
 
 const dryRunWords: Readonly<Record<DryRun, string>> = { none: "", client: " (dry run)", server: " (server dry run)" }
 
-function* say({ flags }: Call, { kind, namespace, name }: Target, { gracePeriod, dryRun, quiet }: Removal): Run<void> {
+function* reportDeleted(
+  { flags }: Call,
+  { kind, namespace, name }: Target,
+  { gracePeriod, dryRun, quiet }: DeleteSettings,
+): Run<void> {
   if (quiet) return
   if (flags.text("output") === "name") return yield* print(`${shownName(kind, name)}\n`)
   const what = kind.group ? `${kind.kind.toLowerCase()}.${kind.group}` : kind.kind.toLowerCase()
@@ -86,14 +90,14 @@ export function* waitForRemoval(
   gone: readonly { readonly target: Target; readonly uid: string | undefined }[],
 ): Run<void> {
   const end = (yield* instantNow()) + (timeout === 0 ? week : timeout)
-  const late: Trouble[] = []
+  const timeouts: Failure[] = []
   for (const { target, uid } of gone) {
     const left = (end - (yield* instantNow())) as Micros
     if (yield* untilGone(call, target, uid, left)) continue
-    late.push({
+    timeouts.push({
       type: "text",
       message: `timed out waiting for the condition on ${groupResourceText({ group: target.kind.group, resource: target.kind.plural })}/${target.name}`,
     })
   }
-  if (late.length > 0) throw new CommandError(late)
+  if (timeouts.length > 0) throw new CommandError(timeouts)
 }

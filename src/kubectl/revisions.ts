@@ -76,8 +76,8 @@ function ofReplicaSet(replicaSet: ReplicaSet): Revision[] {
   ]
 }
 
-function ofControllerRevision(schema: string, object: ApiObject, kept: ControllerRevision): Revision {
-  const { revision, metadata, data } = kept
+function ofControllerRevision(schema: string, object: ApiObject, controllerRevision: ControllerRevision): Revision {
+  const { revision, metadata, data } = controllerRevision
   const patch = isObject(data) ? data : {}
   const restored = applyStrategic({ ...object }, { ...patch }, patchSchemaOf(definitionOf(schema))) as {
     spec?: { template?: PodTemplate }
@@ -88,7 +88,7 @@ function ofControllerRevision(schema: string, object: ApiObject, kept: Controlle
     template: restored.spec?.template ?? {},
     annotations: metadata.annotations ?? {},
     patch,
-    object: { ...kept, apiVersion: "apps/v1", kind: "ControllerRevision" } as unknown as JsonObject,
+    object: { ...controllerRevision, apiVersion: "apps/v1", kind: "ControllerRevision" } as unknown as JsonObject,
   }
 }
 
@@ -111,7 +111,7 @@ export function noVisitor({ kind, group }: { readonly kind: string; readonly gro
 }
 
 /** The Deployment's own annotations that a rollback leaves as they are. */
-export const staysOnRollback = [
+export const annotationsKeptOnRollback = [
   "kubectl.kubernetes.io/last-applied-configuration",
   revisionAnnotation,
   "deployment.kubernetes.io/revision-history",

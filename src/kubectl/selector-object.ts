@@ -2,13 +2,13 @@ import { parseLabelSelector } from "../api/label-parser.ts"
 import type { Requirement } from "../api/selectors.ts"
 import { goQuote } from "../api/go-text.ts"
 import type { JsonObject } from "../base/json.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { inKeyOrder } from "./generate.ts"
 
 /** Parses a selector string into a LabelSelector object. Upstream: metav1.ParseToLabelSelector. */
 export function selectorObject(text: string): JsonObject {
   const parsed = parseLabelSelector(text)
-  if (!parsed.ok) throw refuse(`couldn't parse the selector string ${goQuote(text)}: ${parsed.error}`)
+  if (!parsed.ok) throw commandError(`couldn't parse the selector string ${goQuote(text)}: ${parsed.error}`)
   const labels = parsed.value.filter(isExact).map(({ key, values }) => [key, values[0] ?? ""] as const)
   const others = parsed.value.filter((requirement) => !isExact(requirement))
   return {
@@ -29,6 +29,6 @@ const operators: Readonly<Record<string, string>> = {
 
 function expression({ key, operator, values }: Requirement): JsonObject {
   const known = operators[operator]
-  if (known === undefined) throw refuse(`${goQuote(operator)} isn't supported in label selectors`)
+  if (known === undefined) throw commandError(`${goQuote(operator)} isn't supported in label selectors`)
   return { key, operator: known, ...(values.length > 0 ? { values } : {}) }
 }

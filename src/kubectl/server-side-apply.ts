@@ -2,10 +2,10 @@ import { difference, leaf, readFieldSet, setOfPaths, union } from "../api/field-
 import type { ApiObject, ManagedFieldsEntry } from "../api/meta.ts"
 import { objectPath, queryText } from "../api/path.ts"
 import { equalJson, type Json, type JsonObject } from "../base/json.ts"
-import { complain, type Run } from "../command-kit/asks.ts"
-import { isConflict, whyNoName, type Attempt } from "./client.ts"
+import { printError, type Run } from "../command-kit/asks.ts"
+import { isConflict, validateName, type Attempt } from "./client.ts"
 import type { Call } from "./command.ts"
-import { reasonText, refuse, type Trouble } from "../command-kit/errors.ts"
+import { reasonText, commandError, type Failure } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 import { lastAppliedAnnotation } from "./last-applied.ts"
 import type { Manifest } from "./manifests.ts"
@@ -23,7 +23,7 @@ const defaultManager = "kubectl"
 
 export function isServerSide({ flags }: Call): boolean {
   if (flags.bool("force-conflicts") && !flags.bool("server-side"))
-    throw refuse("--force-conflicts only works with --server-side")
+    throw commandError("--force-conflicts only works with --server-side")
   return flags.bool("server-side")
 }
 
@@ -41,8 +41,8 @@ function pathOf(call: Call, { kind, namespace, name }: Manifest, query: Paramete
 
 /** Sends one apply patch. */
 export function* sendApply(call: Call, manifest: Manifest, options: WriteOptions): Run<Attempt> {
-  const trouble = whyNoName(manifest.name)
-  if (trouble) return { ok: false, trouble }
+  const failure = validateName(manifest.name)
+  if (failure) return { ok: false, failure }
   const query = { ...options, fieldManager: applyManagerOf(call), force: String(call.flags.bool("force-conflicts")) }
   return yield* call.client.attempt("PATCH", pathOf(call, manifest, query), manifest.object, applyType)
 }
@@ -62,30 +62,30 @@ See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`
 /** Applies an object, and takes over the fields of an earlier client-side apply. */
 export function* applyServerSide(call: Call, manifest: Manifest, options: WriteOptions): Run<Attempt> {
   const applied = yield* sendApply(call, manifest, options)
-  if (!applied.ok && isConflict(applied.trouble))
-    return { ok: false, trouble: { type: "text", message: `${reasonText(applied.trouble)}\n${conflictAdvice}` } }
+  if (!applied.ok && isConflict(applied.failure))
+    return { ok: false, failure: { type: "text", message: `${reasonText(applied.failure)}\n${conflictAdvice}` } }
   if (!applied.ok) return applied
   const kept = yield* keepLastApplied(call, manifest, applied.body, options)
   if (!kept.ok) {
-    yield* warn(`failed to migrate ${lastAppliedAnnotation} for Server-Side Apply`, kept.trouble)
+    yield* warn(`failed to migrate ${lastAppliedAnnotation} for Server-Side Apply`, kept.failure)
     return applied
   }
   const migrated = yield* migrateOwners(call, manifest, kept.body, options)
   if (!migrated) return kept
   if (!migrated.ok) {
-    yield* warn("server rejected managed fields migration to Server-Side Apply", migrated.trouble)
+    yield* warn("server rejected managed fields migration to Server-Side Apply", migrated.failure)
     return kept
   }
   // The second apply removes the fields that the manifest no longer has.
   const again = yield* sendApply(call, manifest, options)
   if (again.ok) return again
-  yield* warn("failed to re-apply configuration after performing Server-Side Apply migration", again.trouble)
+  yield* warn("failed to re-apply configuration after performing Server-Side Apply migration", again.failure)
   return migrated
 }
 
-const warn = (what: string, trouble: Trouble): Run<void> =>
-  complain(
-    `Warning: ${what}. This is non-fatal and will be retried next time you apply. Error: ${reasonText(trouble)}\n`,
+const warn = (what: string, failure: Failure): Run<void> =>
+  printError(
+    `Warning: ${what}. This is non-fatal and will be retried next time you apply. Error: ${reasonText(failure)}\n`,
   )
 
 const annotationPath = setOfPaths(["metadata", "annotations", lastAppliedAnnotation])
@@ -128,7 +128,7 @@ function* migrateOwners(call: Call, manifest: Manifest, first: Json, options: Wr
     ]
     const path = pathOf(call, manifest, { ...options, fieldManager })
     const sent = yield* call.client.attempt("PATCH", path, patch, "application/json-patch+json")
-    if (sent.ok || !isConflict(sent.trouble) || attempt === migrationAttemptsMax) return sent
+    if (sent.ok || !isConflict(sent.failure) || attempt === migrationAttemptsMax) return sent
     const fresh = yield* call.client.get(manifest.kind, manifest.namespace, manifest.name)
     if (!fresh.ok) return fresh
     object = fresh.body

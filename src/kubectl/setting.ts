@@ -13,7 +13,7 @@ import {
   strategic,
   type Subject,
 } from "./each.ts"
-import { CommandError, listedText, refuse, wrapped, type Trouble } from "../command-kit/errors.ts"
+import { CommandError, messageForError, commandError, wrapFailure, type Failure } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 import { dryRunOf, report } from "./output.ts"
 import { podSpecPath } from "./pod-templates.ts"
@@ -34,16 +34,16 @@ export const setFlags: readonly Flag[] = [
 export function* setSubjects(call: Call, resources: readonly string[]): Run<readonly Subject[]> {
   const { flags } = call
   if (flags.bool("all") && flags.text("selector") !== "")
-    throw refuse("cannot set --all and --selector at the same time")
+    throw commandError("cannot set --all and --selector at the same time")
   return flags.bool("local") ? yield* localSubjects(call, resources) : yield* allSubjects(call, resources)
 }
 
 /** Describes how a `kubectl set` command changes objects. */
-export interface Setting {
+export interface SetOptions {
   /** The action to report, such as "image updated". */
   readonly done: string
   /** The prefix for server errors. Without it, they are printed unchanged. */
-  readonly failing?: string
+  readonly errorPrefix?: string
   /** Whether to send the patch even if it is empty. */
   readonly always?: boolean
   /** Returns the updated object, or undefined to skip it. Throws a CommandError if the change is not possible. */
@@ -51,20 +51,20 @@ export interface Setting {
 }
 
 /** Patches each object with its changes. A failure does not stop the others. */
-export function* setEach(call: Call, subjects: readonly Subject[], setting: Setting): Run<void> {
-  const troubles: Trouble[] = []
-  for (const subject of subjects) troubles.push(...(yield* setOne(call, subject, setting)))
-  if (troubles.length > 0) throw new CommandError(troubles)
+export function* setEach(call: Call, subjects: readonly Subject[], options: SetOptions): Run<void> {
+  const failures: Failure[] = []
+  for (const subject of subjects) failures.push(...(yield* setOne(call, subject, options)))
+  if (failures.length > 0) throw new CommandError(failures)
 }
 
 function* setOne(
   call: Call,
   subject: Subject,
-  { change, done, failing, always = false }: Setting,
-): Run<readonly Trouble[]> {
+  { change, done, errorPrefix, always = false }: SetOptions,
+): Run<readonly Failure[]> {
   const { kind } = subject
   const before = asTyped(kind, subject.object as unknown as JsonObject)
-  const after = attempted(subject, () => change(before, subject))
+  const after = tryChange(subject, () => change(before, subject))
   if (!after || Array.isArray(after)) return after ?? []
   const patch = differenceOf(subject, before, after as JsonObject)
   if (Object.keys(patch).length === 0 && !always) return []
@@ -72,25 +72,25 @@ function* setOne(
     yield* report(call, kind, after as JsonObject, done)
     return []
   }
-  const answer = yield* patchSubject(call, subject, patch, strategic, dryRunOf(call))
-  if (!answer.ok) return [failing === undefined ? answer.trouble : wrapped(answer.trouble, failing)]
-  yield* report(call, kind, answer.body as JsonObject, done)
+  const response = yield* patchSubject(call, subject, patch, strategic, dryRunOf(call))
+  if (!response.ok) return [errorPrefix === undefined ? response.failure : wrapFailure(response.failure, errorPrefix)]
+  yield* report(call, kind, response.body as JsonObject, done)
   return []
 }
 
 /** Runs a change and returns its result, or its failures prefixed with the object's name. */
-function attempted(
+function tryChange(
   { kind, name }: Subject,
   change: () => JsonObject | undefined,
-): JsonObject | readonly Trouble[] | undefined {
+): JsonObject | readonly Failure[] | undefined {
   try {
     return change()
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
-    return error.troubles.map((trouble): Trouble =>
-      trouble.type === "text" && trouble.message.startsWith("error: ")
-        ? trouble
-        : { type: "text", message: `error: ${kind.plural}/${name} ${listedText(trouble)}\n` },
+    return error.failures.map((failure): Failure =>
+      failure.type === "text" && failure.message.startsWith("error: ")
+        ? failure
+        : { type: "text", message: `error: ${kind.plural}/${name} ${messageForError(failure)}\n` },
     )
   }
 }
@@ -112,7 +112,8 @@ export function withPodSpec(
   change: (spec: JsonObject) => JsonObject,
 ): JsonObject {
   const path = podSpecPath(kind)
-  if (!path) throw refuse(`the object is not a pod or does not have a pod template: *${kind.version}.${kind.kind}`)
+  if (!path)
+    throw commandError(`the object is not a pod or does not have a pod template: *${kind.version}.${kind.kind}`)
   const inside = (value: JsonObject, [field, ...more]: readonly string[]): JsonObject => {
     if (field === undefined) return change(value)
     const inner = value[field]
@@ -137,7 +138,7 @@ export const containerNames = (spec: JsonObject): readonly string[] =>
   )
 
 /** Whether a name matches a pattern with `*` wildcards. */
-export const fits = (name: string, pattern: string): boolean =>
+export const matchesWildcard = (name: string, pattern: string): boolean =>
   new RegExp(
     `^${pattern
       .split("*")

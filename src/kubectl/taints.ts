@@ -1,6 +1,6 @@
 import { goQuote } from "../api/go-text.ts"
 import { isLabelValue, isQualifiedName } from "../api/names.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 
 /** A taint, as it appears in a Node's spec. */
 export interface Taint {
@@ -28,9 +28,9 @@ export function parseTaints(words: readonly string[]): TaintChanges {
       continue
     }
     const taint = parseTaint(word)
-    if (taint.effect === "") throw refuse(`invalid taint spec: ${word}`)
+    if (taint.effect === "") throw commandError(`invalid taint spec: ${word}`)
     if (added.some((own) => same(own, taint)))
-      throw refuse(
+      throw commandError(
         `duplicated taints with the same key and effect: {${taint.key} ${taint.value ?? ""} ${taint.effect} <nil>}`,
       )
     added.push(taint)
@@ -41,11 +41,11 @@ export function parseTaints(words: readonly string[]): TaintChanges {
 const same = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect === b.effect
 
 function parseTaint(text: string): Taint {
-  const wrong = (why: string): Error => refuse(`invalid taint spec: ${text}${why}`)
+  const wrong = (why: string): Error => commandError(`invalid taint spec: ${text}${why}`)
   const [first = "", effect, ...more] = text.split(":")
   if (more.length > 0) throw wrong("")
   if (effect !== undefined && !effects.includes(effect))
-    throw refuse(`invalid taint effect: ${effect}, unsupported taint effect`)
+    throw commandError(`invalid taint effect: ${effect}, unsupported taint effect`)
   const [key = "", value = "", ...others] = effect === undefined ? [first] : first.split("=")
   if (others.length > 0) throw wrong("")
   for (const reasons of [isLabelValue(value), isQualifiedName(key)])

@@ -4,10 +4,10 @@ import type { ApiObject } from "../api/meta.ts"
 import type { Run } from "../command-kit/asks.ts"
 import type { Query } from "./client.ts"
 import type { Call } from "./command.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 
 /** The resources on a command line: objects by name, or whole kinds, which a selector may filter. */
-export type Named =
+export type ResourceArgs =
   | { readonly type: "objects"; readonly objects: readonly Target[] }
   | { readonly type: "kinds"; readonly kinds: readonly ResourceType[] }
   | { readonly type: "nothing" }
@@ -19,7 +19,7 @@ export interface Target {
   readonly name: string
 }
 
-const nothingNamed = `You must provide one or more resources by argument or filename.
+const missingResourceMessage = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'
@@ -27,7 +27,7 @@ Example resource specifications include:
    '<resource>'`
 
 /** Reads `pods`, `pods,services`, `pod web`, `pod/web svc/web`, `all`. Upstream: the resource builder's ResourceTypeOrNameArgs. */
-export function* named(call: Call, args: readonly string[]): Run<Named> {
+export function* parseResourceArgs(call: Call, args: readonly string[]): Run<ResourceArgs> {
   const [types = "", ...names] = args
   if (args.length === 0) return { type: "nothing" }
   if (args.some((arg) => arg.includes("/"))) return { type: "objects", objects: yield* pairs(call, args) }
@@ -45,25 +45,25 @@ function* pairs(call: Call, args: readonly string[]): Run<readonly Target[]> {
 function* pair(call: Call, arg: string): Run<Target> {
   const [type = "", name = "", ...more] = arg.split("/")
   if (!arg.includes("/"))
-    throw refuse(
+    throw commandError(
       "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
     )
-  if (more.length > 0) throw refuse("arguments in resource/name form may not have more than one slash")
+  if (more.length > 0) throw commandError("arguments in resource/name form may not have more than one slash")
   if (type === "" || name === "" || type.includes(","))
-    throw refuse("arguments in resource/name form must have a single resource and name")
+    throw commandError("arguments in resource/name form must have a single resource and name")
   return targetOf(call, yield* kindOf(call, type), name)
 }
 
 function targetOf(call: Call, kind: ResourceType, name: string): Target {
   if (kind.namespaced && call.namespace === "")
-    throw refuse("a resource cannot be retrieved by name across all namespaces")
+    throw commandError("a resource cannot be retrieved by name across all namespaces")
   return { kind, namespace: kind.namespaced ? call.namespace : "", name }
 }
 
 /** Resolves any of a resource's names to its type. */
 export function* kindOf({ discovery }: Call, name: string): Run<ResourceType> {
   const kind = yield* discovery.find((types) => types.byName(name.toLowerCase()))
-  if (!kind) throw refuse(noSuchType(name))
+  if (!kind) throw commandError(noSuchType(name))
   return kind
 }
 
@@ -81,8 +81,8 @@ function* kindsOf(call: Call, types: string): Run<readonly ResourceType[]> {
 }
 
 /** The kinds that the command line names. Throws if it names nothing. */
-export function kindsNamed(what: Exclude<Named, { readonly type: "objects" }>): readonly ResourceType[] {
-  if (what.type === "nothing") throw refuse(nothingNamed)
+export function kindsNamed(what: Exclude<ResourceArgs, { readonly type: "objects" }>): readonly ResourceType[] {
+  if (what.type === "nothing") throw commandError(missingResourceMessage)
   return what.kinds
 }
 
@@ -93,33 +93,33 @@ export const selectorQuery = ({ flags }: Call): Query => ({
 })
 
 /** Whether objects are chosen by a selector or `--all` rather than by name. */
-export const selects = ({ flags }: Call): boolean =>
+export const usesSelector = ({ flags }: Call): boolean =>
   flags.bool("all") || flags.text("selector") !== "" || flags.text("field-selector") !== ""
 
 /**
  * The targets of a mutating command: the named objects, or those of the named kinds that match its selectors or
  * `--all`. Only targets that came from a list request include their object.
  */
-export function* chosen(
+export function* selectTargets(
   call: Call,
   args: readonly string[],
-  alone: "names" | "all of a kind" = "names",
+  bareKind: "names" | "all of a kind" = "names",
 ): Run<readonly (Target & { readonly object?: ApiObject })[]> {
-  const what = yield* named(call, args)
-  if (selects(call)) {
+  const what = yield* parseResourceArgs(call, args)
+  if (usesSelector(call)) {
     if (what.type === "objects")
-      throw refuse(
+      throw commandError(
         args.some((arg) => arg.includes("/"))
           ? "selectors and the all flag cannot be used when passing resource/name arguments"
           : "name cannot be provided when a selector is specified",
       )
-    if (what.type === "nothing") throw refuse("at least one resource must be specified to use a selector")
+    if (what.type === "nothing") throw commandError("at least one resource must be specified to use a selector")
     return yield* listed(call, what.kinds)
   }
   if (what.type === "objects") return what.objects
   const kinds = kindsNamed(what)
-  if (alone === "all of a kind") return yield* listed(call, kinds)
-  throw refuse("resource(s) were provided, but no name was specified")
+  if (bareKind === "all of a kind") return yield* listed(call, kinds)
+  throw commandError("resource(s) were provided, but no name was specified")
 }
 
 function* listed(

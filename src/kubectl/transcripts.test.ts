@@ -1,6 +1,6 @@
 import { describe, test } from "vitest"
 import { expectKnownFailures } from "../testing/known-failures.ts"
-import { agrees, readTranscripts, Recorded, type Step } from "../testing/kubectl-transcripts.ts"
+import { matchesRecording, readTranscripts, Recorded, type Step } from "../testing/kubectl-transcripts.ts"
 import { commands } from "./commands/index.ts"
 
 const failingFile = new URL("transcripts-failing.txt", import.meta.url)
@@ -18,7 +18,7 @@ const transcripts = readTranscripts()
 const shown = process.env["ORRERY_SHOW"]
 
 /** Replays the transcripts. Returns the IDs of the steps whose output differs from the recording. */
-function played(): { readonly wrong: string[]; readonly compared: number } {
+function replay(): { readonly wrong: string[]; readonly compared: number } {
   if (!transcripts) return { wrong: [], compared: 0 }
   const recorded = new Recorded(transcripts)
   const wrong: string[] = []
@@ -29,12 +29,17 @@ function played(): { readonly wrong: string[]; readonly compared: number } {
     scene = step.scene
     if (!isKnown(step)) continue
     compared++
-    const said = recorded.run(step.command, step.stdin)
-    if (said.exit === step.exit && agrees(said.stdout, step.stdout) && agrees(said.stderr, step.stderr)) continue
+    const actual = recorded.run(step.command, step.stdin)
+    if (
+      actual.exit === step.exit &&
+      matchesRecording(actual.stdout, step.stdout) &&
+      matchesRecording(actual.stderr, step.stderr)
+    )
+      continue
     wrong.push(step.id)
     if (shown && step.id.match(shown))
       console.log(
-        `## ${step.id} ${step.command}\n${said.stdout}ERR ${said.stderr}exit ${said.exit}\n---- recorded\n${step.stdout}ERR ${step.stderr}exit ${step.exit}`,
+        `## ${step.id} ${step.command}\n${actual.stdout}ERR ${actual.stderr}exit ${actual.exit}\n---- recorded\n${step.stdout}ERR ${step.stderr}exit ${step.exit}`,
       )
   }
   return { wrong, compared }
@@ -45,7 +50,7 @@ describe("the recorded commands of kubectl 1.36", () => {
     test.skip("need transcripts/kubectl-1.36.json: set ORRERY_SHARED to the folder that holds transcripts/", () => {})
   else
     test("produce identical output, except for those on the list of known failures, which gives reasons and only shrinks", () => {
-      const { wrong, compared } = played()
+      const { wrong, compared } = replay()
       console.log(`${compared - wrong.length} of ${compared} recorded commands agree`)
       expectKnownFailures(failingFile, wrong)
     }, 60_000)

@@ -1,10 +1,10 @@
 import { collectionPath, queryText } from "../api/path.ts"
 import type { ApiObject, List, WatchEvent } from "../api/meta.ts"
 import { seconds, type Micros } from "../base/time.ts"
-import { instantNow, nextOf, week, type Run, type Told } from "../command-kit/asks.ts"
+import { instantNow, nextOf, week, type Run, type WatchBatch } from "../command-kit/asks.ts"
 import type { Attempt } from "./client.ts"
 import type { Call } from "./command.ts"
-import { CommandError, type Trouble } from "../command-kit/errors.ts"
+import { CommandError, type Failure } from "../command-kit/errors.ts"
 import type { Target } from "./targets.ts"
 
 /** Handles each watch event of a wait. Returning `true` ends the wait. */
@@ -14,8 +14,8 @@ export type Until = (event: WatchEvent) => Run<boolean>
  * The initial and maximum delay of the exponential backoff for reopening a broken watch. Upstream: client-go's
  * reflector.
  */
-const again = seconds(1)
-const againMax = seconds(30)
+const initialBackoff = seconds(1)
+const maxBackoff = seconds(30)
 
 /** The deadline of a stream that is opened now, according to `--request-timeout`. */
 export function* endOfStream({ client }: Call): Run<number> {
@@ -23,22 +23,22 @@ export function* endOfStream({ client }: Call): Run<number> {
 }
 
 /** The next events of a stream; "over" if it has ended or the deadline has passed. */
-export function* nextBefore(end: number): Run<Told> {
+export function* nextBefore(end: number): Run<WatchBatch> {
   const left = end - (yield* instantNow())
-  const told = left > 0 ? yield* nextOf(left as Micros) : "over"
-  return told.length === 0 ? "over" : told
+  const events = left > 0 ? yield* nextOf(left as Micros) : "over"
+  return events.length === 0 ? "over" : events
 }
 
 /**
  * Watches one object from a resourceVersion until `until` returns true. Reopens the watch if it ends or breaks, and
  * relists if the version has expired. Returns false on timeout, or if the environment does not support watches.
  */
-export function* follow(call: Call, target: Target, from: string, within: Micros, until: Until): Run<boolean> {
+export function* watchUntil(call: Call, target: Target, from: string, within: Micros, until: Until): Run<boolean> {
   const end = (yield* instantNow()) + within
-  let patience: number = again
+  let backoff: number = initialBackoff
   for (let version: string | undefined = from; ;) {
     if (version === undefined) {
-      const seen: Seen | Unseen = yield* lookAt(call, target)
+      const seen: CurrentState | ListFailure = yield* relist(call, target)
       if ("event" in seen && (yield* until(seen.event))) return true
       version = seen.version
     }
@@ -46,39 +46,39 @@ export function* follow(call: Call, target: Target, from: string, within: Micros
       const head = yield* call.client.watch(watchPath(target, version))
       if (isStatus(head, 405)) return false
       if (head.ok) {
-        patience = again
-        const told: boolean | Lost = yield* listen(end, version, until)
-        if (typeof told === "boolean") return yield* stop(told)
-        version = told.version
+        backoff = initialBackoff
+        const events: boolean | WatchEnded = yield* readWatch(end, version, until)
+        if (typeof events === "boolean") return yield* stop(events)
+        version = events.version
       } else if (isStatus(head, 410)) version = undefined
     }
     const left = end - (yield* instantNow())
     if (left <= 0) return false
-    yield { type: "sleep", micros: Math.min(patience, left) as Micros }
-    patience = Math.min(patience * 2, againMax)
+    yield { type: "sleep", micros: Math.min(backoff, left) as Micros }
+    backoff = Math.min(backoff * 2, maxBackoff)
   }
 }
 
 const isStatus = (attempt: Attempt, code: number): boolean =>
-  !attempt.ok && attempt.trouble.type === "status" && attempt.trouble.status.code === code
+  !attempt.ok && attempt.failure.type === "status" && attempt.failure.status.code === code
 
 const watchPath = ({ kind, namespace, name }: Target, version: string): string =>
   collectionPath(kind, namespace) +
   queryText({ fieldSelector: `metadata.name=${name}`, resourceVersion: version, watch: true })
 
 /** A watch that has ended, and the resourceVersion to resume from, if any. */
-interface Lost {
+interface WatchEnded {
   readonly version: string | undefined
 }
 
 /** Reads a watch until `until` returns true (true), the deadline passes (false), or the watch ends. */
-function* listen(end: number, from: string, until: Until): Run<boolean | Lost> {
+function* readWatch(end: number, from: string, until: Until): Run<boolean | WatchEnded> {
   for (let version = from; ;) {
     const left = end - (yield* instantNow())
     if (left <= 0) return false
-    const told = yield* nextOf(left as Micros)
-    if (told === "over") return { version }
-    for (const event of told) {
+    const events = yield* nextOf(left as Micros)
+    if (events === "over") return { version }
+    for (const event of events) {
       if (event.type === "ERROR") return { version: undefined }
       version = event.object.metadata.resourceVersion ?? version
       if (event.type !== "BOOKMARK" && (yield* until(event))) return true
@@ -87,22 +87,22 @@ function* listen(end: number, from: string, until: Until): Run<boolean | Lost> {
 }
 
 /** An object's current state, as a MODIFIED or DELETED event. */
-interface Seen {
+interface CurrentState {
   readonly event: WatchEvent
   readonly version: string
 }
 
-interface Unseen {
+interface ListFailure {
   readonly version: undefined
-  readonly trouble: Trouble
+  readonly failure: Failure
 }
 
-function* lookAt({ client }: Call, { kind, namespace, name }: Target): Run<Seen | Unseen> {
+function* relist({ client }: Call, { kind, namespace, name }: Target): Run<CurrentState | ListFailure> {
   const now = yield* client.attempt(
     "GET",
     collectionPath(kind, namespace) + queryText({ fieldSelector: `metadata.name=${name}` }),
   )
-  if (!now.ok) return { version: undefined, trouble: now.trouble }
+  if (!now.ok) return { version: undefined, failure: now.failure }
   const {
     items: [object],
     metadata,
@@ -140,8 +140,8 @@ export function* untilGone(call: Call, target: Target, uid: string | undefined, 
   const isGone = function* ({ type, object }: WatchEvent): Run<boolean> {
     return type === "DELETED" || (uid !== undefined && object.metadata.uid !== uid)
   }
-  const now = yield* lookAt(call, target)
-  if ("trouble" in now) throw new CommandError([now.trouble])
+  const now = yield* relist(call, target)
+  if ("failure" in now) throw new CommandError([now.failure])
   if (yield* isGone(now.event)) return true
-  return within > 0 && (yield* follow(call, target, now.version, within, isGone))
+  return within > 0 && (yield* watchUntil(call, target, now.version, within, isGone))
 }

@@ -5,7 +5,7 @@ import { bytesIn } from "../base/base64.ts"
 import { nameOf, textAt } from "../base/json-path.ts"
 import { isObject } from "../base/json.ts"
 import { minutes, plus, seconds, type Micros } from "../base/time.ts"
-import { ask, switchToCertificate, type Heard } from "../client/api-client.ts"
+import { sendRequest, switchToCertificate, type ApiReply } from "../client/api-client.ts"
 import { structured } from "../config/klog.ts"
 import { kubeletClientPath } from "../config/kubeadm/kubeconfigs.ts"
 import type { Context } from "../sim/types.ts"
@@ -35,22 +35,22 @@ export function scheduleRotation({ config, client }: KubeletState, context: Cont
 }
 
 /** Creates the CertificateSigningRequest, or reads it again. */
-export function rotationTurn(state: KubeletState, context: Context): void {
+export function pollRotation(state: KubeletState, context: Context): void {
   state.rotation ??= Object.freeze({
     key: newKey(`${context.hostName}/${context.draw("client key", 2 ** 30)}`),
     request: "",
   })
-  ask(context, state.net, state.client, state.asker, certificateCall(context, state.rotation), rotationTag)
+  sendRequest(context, state.net, state.client, state.requester, certificateCall(context, state.rotation), rotationTag)
 }
 
-export function hearRotation(state: KubeletState, context: Context, heard: Heard): void {
+export function onRotationResponse(state: KubeletState, context: Context, event: ApiReply): void {
   const { rotation } = state
   if (!rotation) return
-  const body = okBody(heard)
+  const body = okBody(event)
   const request = isObject(body) ? body : undefined
   const certificate = bytesIn(textAt(request, "status", "certificate"))
   if (certificate === "") {
-    const hasFailed = logFailure(context, request, heard)
+    const hasFailed = logFailure(context, request, event)
     state.rotation = Object.freeze({ ...rotation, request: hasFailed ? "" : nameOf(request) })
     return turnAt(context, plus(context.now, pollPeriod))
   }

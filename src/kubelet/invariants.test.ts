@@ -10,9 +10,9 @@ import { Lab } from "../testing/lab.ts"
 import { checkAdmission, checkStatusChange } from "./invariants.ts"
 import type { KubeletState } from "./kubelet-state.ts"
 import type { PodActions } from "./kuberuntime/pod-plan.ts"
-import { turnDriver } from "./pod-workers/sync-driver.ts"
+import { syncDriver } from "./pod-workers/sync-driver.ts"
 import { syncPod } from "./pod-workers/sync-pod.ts"
-import type { View } from "./pod-workers/sync-requests.ts"
+import type { SyncView } from "./pod-workers/sync-requests.ts"
 
 afterEach(() => vi.restoreAllMocks())
 
@@ -34,7 +34,7 @@ const podWith = (initContainers: readonly JsonObject[]): JsonObject => ({
 
 function start(...initContainers: readonly JsonObject[]): Lab {
   const lab = new Lab(1, { nodes: 1 })
-  lab.ask("POST", "/api/v1/namespaces/default/pods", podWith(initContainers))
+  lab.request("POST", "/api/v1/namespaces/default/pods", podWith(initContainers))
   lab.run(seconds(60))
   return lab
 }
@@ -45,12 +45,12 @@ const webOf = (lab: Lab): Pod =>
 
 /** Every sync of the Pod "web" takes these actions too. */
 function plantActions(actions: Partial<PodActions>): void {
-  vi.spyOn(turnDriver.bodies, "sync").mockImplementation(function* (args) {
+  vi.spyOn(syncDriver.bodies, "sync").mockImplementation(function* (args) {
     const sync = syncPod(args as never)
     let step = sync.next()
     while (!step.done) {
       const result: unknown = yield step.value
-      const view = result as Partial<View> | null
+      const view = result as Partial<SyncView> | null
       const isWeb = view?.actions && view.pod?.metadata.name === "web"
       step = sync.next((isWeb ? { ...view, actions: { ...view.actions, ...actions } } : result) as never)
     }

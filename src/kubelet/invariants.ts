@@ -9,7 +9,7 @@ import type { Context } from "../sim/types.ts"
 import { admittedPods } from "./allocation/allocation.ts"
 import type { KubeletState } from "./kubelet-state.ts"
 import { isCritical } from "./lifecycle/pod-admission.ts"
-import { isEnded } from "./status/pod-status.ts"
+import { isTerminalPhase } from "./status/pod-status.ts"
 
 /** A container starts only if no instance of it is running, and only in its turn after the init containers. */
 export function checkContainerStart({ metadata, spec }: Pod, runtime: RuntimePod, name: string): void {
@@ -39,7 +39,7 @@ const statusesOf = ({ initContainerStatuses = [], containerStatuses = [] }: PodS
 
 /** A terminal phase is final, and restart counts do not fall. */
 export function checkStatusChange(uid: string, before: PodStatus, after: PodStatus, runtime: RuntimePod): void {
-  assert(!isEnded(before.phase) || isEnded(after.phase), "a Pod leaves a terminal phase", uid)
+  assert(!isTerminalPhase(before.phase) || isTerminalPhase(after.phase), "a Pod leaves a terminal phase", uid)
   const statuses = statusesOf(after)
   for (const { name, restartCount, containerID } of statusesOf(before)) {
     const count = statuses.find((each) => each.name === name)?.restartCount ?? restartCount

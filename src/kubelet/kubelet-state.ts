@@ -2,7 +2,7 @@ import type { Json, JsonObject } from "../base/json.ts"
 import type { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
 import type { ApiObject } from "../api/meta.ts"
-import type { ApiClient, Asker, Heard } from "../client/api-client.ts"
+import type { ApiClient, Requester, ApiReply } from "../client/api-client.ts"
 import type { EventDraft } from "../client/event-correlation.ts"
 import { record, type Recorder } from "../client/event-recorder.ts"
 import { logWarning } from "./journal.ts"
@@ -19,7 +19,7 @@ export interface KubeletState {
   readonly config: KubeletConfig
   readonly net: Sockets
   readonly client: ApiClient
-  readonly asker: Asker
+  readonly requester: Requester
   /** Watches the kubelet's own Node. */
   readonly nodes: Informer
   /** Watches all Services, for the containers' Service environment variables. */
@@ -61,7 +61,7 @@ export interface LeaseLoop {
   /** The request in flight, if any. */
   call: "get" | "node" | "create" | "update" | undefined
   /** The event that started the loop, recorded as the cause of every renewal. */
-  began: EventId
+  cause: EventId
   /** Update attempts in this renewal, and (`waits`) back-offs before reading the Lease again. */
   tries: number
   waits: number
@@ -86,7 +86,7 @@ export interface StatusLoop {
   delay: number
   busy: boolean
   /** Whether to check the status again when the request in flight completes. */
-  again: boolean
+  recheck: boolean
 }
 
 /** The state of the kubelet's connection to its container runtime. */
@@ -101,7 +101,7 @@ export interface RuntimeLink {
 }
 
 /** Records an Event about the kubelet's own Node. It has no uid, because the Node may not exist yet. */
-export function tellEvent(
+export function recordNodeEvent(
   state: KubeletState,
   context: Context,
   reason: string,
@@ -118,14 +118,14 @@ export function recordEvent({ net, client, events }: KubeletState, context: Cont
 }
 
 /** Records the Events that a kubelet emits when it first sets its pressure conditions. */
-export function tellPressures(state: KubeletState, context: Context): void {
+export function recordNoPressureEvents(state: KubeletState, context: Context): void {
   for (const reason of ["NodeHasSufficientMemory", "NodeHasNoDiskPressure", "NodeHasSufficientPID"])
-    tellEvent(state, context, reason)
+    recordNodeEvent(state, context, reason)
 }
 
 /** The body of a successful response, or undefined. */
-export const okBody = (heard: Heard): Json | undefined =>
-  heard.type === "answer" && heard.response.status < 300 ? heard.response.body : undefined
+export const okBody = (event: ApiReply): Json | undefined =>
+  event.type === "answer" && event.response.status < 300 ? event.response.body : undefined
 
 /** A new private key, and the name of its CertificateSigningRequest once that exists. */
 export type PendingCertificate = Pick<TlsBootstrap, "key" | "request">

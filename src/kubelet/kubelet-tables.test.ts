@@ -8,16 +8,16 @@ import { readTable, type Case } from "../testing/tables.ts"
 import { containerStatuses } from "./status/container-statuses.ts"
 import { killGraceSeconds, podGraceSeconds } from "./lifecycle/grace-period.ts"
 import { podActions } from "./kuberuntime/pod-actions.ts"
-import { containersReady, initialized, podReady, readyToStart, type Finding } from "./status/pod-conditions.ts"
+import { containersReady, initialized, podReady, readyToStart, type ConditionState } from "./status/pod-conditions.ts"
 import type { Kill, PodActions } from "./kuberuntime/pod-plan.ts"
 import { podPhase, type Phase } from "./status/pod-phase.ts"
-import { endedStatus, podStatus } from "./status/pod-status.ts"
+import { terminalStatus, podStatus } from "./status/pod-status.ts"
 import { portOf, urlOf } from "./prober/target.ts"
 import { resyncWait } from "./pod-workers/resync.ts"
 import { allContainersRestart, anyRegularStarted, sidecarsOf } from "./kuberuntime/restart-policy.ts"
 import type { RuntimeContainer } from "../containers/runtime/records.ts"
 import { pendingResizes } from "./kuberuntime/resize-actions.ts"
-import { isCritical, whyPortTaken, whyRefused, whyWrongSystem } from "./lifecycle/pod-admission.ts"
+import { isCritical, whyPortTaken, whyRefused, whyWrongOs } from "./lifecycle/pod-admission.ts"
 import { whyNotNonRoot } from "./kuberuntime/security-context.ts"
 import type { Node } from "../api/kinds/core/node.ts"
 import { instanceOf } from "./server/container-logs.ts"
@@ -44,7 +44,7 @@ interface ActionCase {
 }
 
 /** The container hashes of upstream's test Pods, inferred from the rows in which nothing changed. */
-const learnt = new Map<string, number>()
+const inferredHashes = new Map<string, number>()
 
 /**
  * The rows have no probe results. Failures are inferred from the expected kill messages; other probes count as
@@ -52,58 +52,65 @@ const learnt = new Map<string, number>()
  */
 function actionsCase(value: Record<string, never>): Pair {
   const { arguments: given, results } = value as unknown as ActionCase
-  const [wanted] = results
+  const [expected] = results
   const kills = (
-    (wanted["ContainersToKill"] as { $map: [string, { message: string; reason: string; name: string }][] } | undefined)
-      ?.$map ?? []
+    (
+      expected["ContainersToKill"] as
+        | { $map: [string, { message: string; reason: string; name: string }][] }
+        | undefined
+    )?.$map ?? []
   ).map(([id, kill]) => ({ id, ...kill }))
   const failed = (probe: string) => (id: string) =>
     kills.some((kill) => kill.id === id && kill.message.includes(`failed ${probe} probe`))
       ? ("failure" as const)
-      : unseen(wanted, given, probe)
+      : defaultProbeResult(expected, given, probe)
   const pod = podOf(given.pod)
-  const know = {
+  const facts = {
     liveness: failed("liveness"),
     startup: failed("startup"),
     changed: ({ name, image }: Container, { asked }: { asked: string }) =>
-      image === "foo-image" || (learnt.get(name) !== undefined && String(learnt.get(name)) !== asked),
+      image === "foo-image" || (inferredHashes.get(name) !== undefined && String(inferredHashes.get(name)) !== asked),
   }
-  const actions = podActions(pod, runtimeOf(given.podStatus), know, given.restartAllContainers ?? false)
-  return { actual: comparable(actions), expected: comparable(fromTable(wanted, kills)) }
+  const actions = podActions(pod, runtimeOf(given.podStatus), facts, given.restartAllContainers ?? false)
+  return { actual: comparable(actions), expected: comparable(fromTable(expected, kills)) }
 }
 
 /** If a sidecar with a startup probe is running and the row expects nothing to start, the probe has no result yet. */
-function unseen(wanted: Record<string, unknown>, given: ActionCase["arguments"], probe: string): "success" | undefined {
+function defaultProbeResult(
+  expected: Record<string, unknown>,
+  given: ActionCase["arguments"],
+  probe: string,
+): "success" | undefined {
   const waits =
     probe === "startup" &&
-    ((wanted["InitContainersToStart"] as number[] | undefined) ?? []).length === 0 &&
-    wanted["ContainersToStart"] instanceof Array &&
-    wanted["ContainersToStart"].length === 0 &&
-    wanted["KillPod"] === false
+    ((expected["InitContainersToStart"] as number[] | undefined) ?? []).length === 0 &&
+    expected["ContainersToStart"] instanceof Array &&
+    expected["ContainersToStart"].length === 0 &&
+    expected["KillPod"] === false
   return waits && (given.podStatus.ContainerStatuses ?? []).every(({ Name }) => Name.startsWith("restartable"))
     ? undefined
     : "success"
 }
 
 function fromTable(
-  wanted: Record<string, unknown>,
+  expected: Record<string, unknown>,
   kills: readonly { id: string; message: string; reason: string }[],
 ): PodActions {
-  const numbers = (key: string): number[] => (wanted[key] as number[] | undefined) ?? []
-  const resets = (wanted["ContainersToReset"] as { containerID: string; kill: boolean }[] | undefined) ?? []
+  const numbers = (key: string): number[] => (expected[key] as number[] | undefined) ?? []
+  const resets = (expected["ContainersToReset"] as { containerID: string; kill: boolean }[] | undefined) ?? []
   return {
-    killPod: wanted["KillPod"] === true,
-    createSandbox: wanted["CreateSandbox"] === true,
-    sandboxId: (wanted["SandboxID"] as string | undefined) ?? "",
-    attempt: Number(wanted["Attempt"] ?? 0),
+    killPod: expected["KillPod"] === true,
+    createSandbox: expected["CreateSandbox"] === true,
+    sandboxId: (expected["SandboxID"] as string | undefined) ?? "",
+    attempt: Number(expected["Attempt"] ?? 0),
     initToStart: numbers("InitContainersToStart"),
     toStart: numbers("ContainersToStart"),
     ephemeralToStart: numbers("EphemeralContainersToStart"),
     toKill: kills as unknown as Kill[],
     toReset: resets.map(({ containerID, kill }) => ({ id: containerID, kill }) as never),
-    ...(wanted["UpdatePodResources"] === true ||
-    wanted["UpdatePodLevelResources"] === true ||
-    Object.keys((wanted["ContainersToUpdate"] as object | undefined) ?? {}).length > 0
+    ...(expected["UpdatePodResources"] === true ||
+    expected["UpdatePodLevelResources"] === true ||
+    Object.keys((expected["ContainersToUpdate"] as object | undefined) ?? {}).length > 0
       ? { resize: true }
       : {}),
   }
@@ -145,15 +152,15 @@ function phaseCase(value: Record<string, never>): Pair {
 
 interface ConditionCase {
   readonly containerStatuses?: readonly ContainerStatus[]
-  readonly conditions?: readonly Finding[]
+  readonly conditions?: readonly ConditionState[]
   readonly podPhase: Phase
   readonly spec: PodSpec
-  readonly expectReady: Finding
-  readonly expected: Finding
+  readonly expectReady: ConditionState
+  readonly expected: ConditionState
 }
 
 const conditionCase =
-  (of: (row: ConditionCase, pod: Pod) => Finding): Runner =>
+  (of: (row: ConditionCase, pod: Pod) => ConditionState): Runner =>
   (value) => {
     const row = value as unknown as ConditionCase
     const pod = podOf({ spec: row.spec })
@@ -201,7 +208,7 @@ function wholeStatusCase(value: Record<string, never>): Pair {
     previousStatus: PodStatus
     isPodTerminal: boolean
     expected: PodStatus
-    expectedPodReadyToStartContainersCondition: Finding
+    expectedPodReadyToStartContainersCondition: ConditionState
   }
   const times: string[] = []
   const runtime = runtimeOf(row.currentStatus, times)
@@ -355,7 +362,7 @@ const predicatesCase: Runner = (value) => {
 }
 
 const systemCase: Runner = ({ pod, expectRejection }) => ({
-  actual: whyWrongSystem(podOf(pod ?? {})) !== undefined,
+  actual: whyWrongOs(podOf(pod ?? {})) !== undefined,
   expected: expectRejection,
 })
 
@@ -391,14 +398,14 @@ const runners: Readonly<Record<string, Runner>> = {
     initialized(pod, row.containerStatuses, row.podPhase),
   ),
   TestGeneratePodReadyToStartContainersCondition: (value) => {
-    const row = value as unknown as { pod: Partial<Pod>; status: TablePodStatus; expected: Finding }
+    const row = value as unknown as { pod: Partial<Pod>; status: TablePodStatus; expected: ConditionState }
     return { actual: readyToStart(podOf(row.pod), runtimeOf(row.status)).status, expected: row.expected.status }
   },
   TestConvertToAPIContainerStatuses: statusesCase,
   Test_generateAPIPodStatus: wholeStatusCase,
   TestTerminatePod_EnsurePodPhaseIsTerminal: (value) => {
     const row = value as unknown as { status: PodStatus; wantStatus: PodStatus }
-    return { actual: endedStatus(row.status, podOf({})).phase, expected: row.wantStatus.phase }
+    return { actual: terminalStatus(row.status, podOf({})).phase, expected: row.wantStatus.phase }
   },
   TestHasAnyRegularContainerStarted: (value) => {
     const row = value as unknown as { spec: PodSpec; statuses: ContainerStatus[]; expectStarted: boolean }
@@ -535,7 +542,7 @@ function resizeCase(value: Record<string, never>): Pair {
   return { actual: pendingResizes(podOf({ spec: { containers } }), runtime).length > 0, expected: row.expectHasResize }
 }
 
-function learnHashes(cases: readonly Case[]): void {
+function inferHashes(cases: readonly Case[]): void {
   const counts = new Map<string, number>()
   for (const { value } of cases)
     for (const { Name, Hash, State } of (value as unknown as Partial<ActionCase>)?.arguments?.podStatus
@@ -544,7 +551,8 @@ function learnHashes(cases: readonly Case[]): void {
       const key = `${Name}=${Hash}`
       const count = (counts.get(key) ?? 0) + 1
       counts.set(key, count)
-      if (count > (counts.get(`${Name}=${learnt.get(Name)}`) ?? 0) || !learnt.has(Name)) learnt.set(Name, Hash)
+      if (count > (counts.get(`${Name}=${inferredHashes.get(Name)}`) ?? 0) || !inferredHashes.has(Name))
+        inferredHashes.set(Name, Hash)
     }
 }
 
@@ -553,7 +561,7 @@ const listFile = new URL("kubelet-failing.txt", import.meta.url)
 describe("upstream's kubelet test tables", () => {
   const cases = tables.flatMap((name) => readTable(name) ?? [])
   test.skipIf(cases.length === 0)("pass for all rows except the known failures, whose list may only shrink", () => {
-    learnHashes(cases.filter(({ test: name }) => name?.startsWith("TestComputePodActions")))
+    inferHashes(cases.filter(({ test: name }) => name?.startsWith("TestComputePodActions")))
     const failing = cases
       .filter((item) => {
         const run = runners[item.test ?? ""]

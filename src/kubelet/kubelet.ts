@@ -1,36 +1,49 @@
 import { deepFreeze } from "../base/freeze.ts"
 import { formatRelease } from "../base/release.ts"
 import { millis, seconds, type Micros } from "../base/time.ts"
-import { apiClient, asker, hear, withCredentials, type Asker, type Heard } from "../client/api-client.ts"
-import { hearRecorder, isRecorderTag, recorder, recorderTurn } from "../client/event-recorder.ts"
-import { concerns, follow, hearInformer, informer } from "../client/informer.ts"
+import {
+  apiClient,
+  requester,
+  receiveReplies,
+  withCredentials,
+  type Requester,
+  type ApiReply,
+} from "../client/api-client.ts"
+import { onRecorderReply, isRecorderTag, recorder, onRecorderTimer } from "../client/event-recorder.ts"
+import { isForInformer, startInformer, onInformerInput, informer } from "../client/informer.ts"
 import { cniFolder } from "../config/cni.ts"
 import { installedPackage } from "../config/packages.ts"
 import { noSockets } from "../net/sockets.ts"
 import { noticeOf, processWatch, type Body, type Context, type FileChanged, type Program } from "../sim/types.ts"
 import { log } from "./journal.ts"
-import { tellEvent, type KubeletState } from "./kubelet-state.ts"
-import { askLease, hearLease, newLeaseLoop } from "./node-status/lease-loop.ts"
+import { recordNodeEvent, type KubeletState } from "./kubelet-state.ts"
+import { renewLease, onLeaseResponse, newLeaseLoop } from "./node-status/lease-loop.ts"
 import type { KubeletConfig } from "./node-status/node-status.ts"
-import { followPods, onPodsBody, onPodsHeard, openPods } from "./pod-workers/pods.ts"
+import { watchPods, onPodsBody, onPodsApiEvent, openPods } from "./pod-workers/pods.ts"
 import {
   beginRegistration,
-  hearRegistration,
+  onRegistrationResponse,
   isRegistrationTag,
   newRegistration,
-  registrationTurn,
+  attemptRegistration,
 } from "./node-status/registration.ts"
-import { settleMirrors } from "./static-pods/mirror-pods.ts"
+import { syncMirrors } from "./static-pods/mirror-pods.ts"
 import { findRuntime, isVersion, newRuntimeLink } from "./kuberuntime/runtime-client.ts"
 import { onServed, openServer } from "./server/server.ts"
 import { noServer } from "./server/state.ts"
-import { onVolumesBody, onVolumesHeard } from "./volumes/csi-reconciler.ts"
+import { onVolumesBody, onVolumesApiEvent } from "./volumes/csi-reconciler.ts"
 import { retryMounts } from "./volumes/retry-mounts.ts"
 import { newVolumeManager } from "./volumes/state.ts"
 import { openManifests } from "./static-pods/static-pods.ts"
-import { hearStatus, newStatusLoop, nodeChanged, statusChanged, statusTurn } from "./node-status/status-loop.ts"
-import { bootstrapTag, bootstrapTurn, hearBootstrap, pendingBootstrap } from "./tls-bootstrap.ts"
-import { hearRotation, rotationTag, rotationTurn, scheduleRotation } from "./certificate-rotation.ts"
+import {
+  onStatusResponse,
+  newStatusLoop,
+  nodeChanged,
+  statusChanged,
+  syncNodeStatus,
+} from "./node-status/status-loop.ts"
+import { bootstrapTag, pollBootstrap, onBootstrapResponse, pendingBootstrap } from "./tls-bootstrap.ts"
+import { onRotationResponse, rotationTag, pollRotation, scheduleRotation } from "./certificate-rotation.ts"
 import { onEvictionBody, startEvictionManager } from "./eviction/eviction-manager.ts"
 import { exitWithoutRuntime, startService } from "./service.ts"
 
@@ -38,8 +51,8 @@ import { exitWithoutRuntime, startService } from "./service.ts"
 const startupMicros = millis(100)
 
 /** The kubelet's client: 50 QPS with a burst of 100. Events have a separate rate limit. */
-const askerOf = (name: string): Asker =>
-  asker({
+const requesterOf = (name: string): Requester =>
+  requester({
     name: "kubelet",
     user: { name: `system:node:${name}`, groups: ["system:nodes", "system:authenticated"] },
     qps: 50,
@@ -66,18 +79,18 @@ export const kubelet: Program<KubeletState> = {
     return newKubelet(context, { ...config, version })
   },
   handle(state, body, context) {
-    const said = hear(context, state.net, state.client, body)
-    if (!said) return onTimer(state, context, body)
-    for (const heard of said.heard) onHeard(state, context, heard)
-    for (const delivery of said.others) onServed(state, context, delivery)
+    const received = receiveReplies(context, state.net, state.client, body)
+    if (!received) return onTimer(state, context, body)
+    for (const event of received.replies) onApiEvent(state, context, event)
+    for (const delivery of received.others) onServed(state, context, delivery)
   },
 }
 
 function newKubelet(context: Context, config: KubeletConfig): KubeletState {
   const name = context.hostName
-  const own = askerOf(name)
+  const own = requesterOf(name)
   const bootstrap = pendingBootstrap(context, config)
-  const itself = {
+  const ownNode = {
     group: "",
     version: "v1",
     plural: "nodes",
@@ -88,10 +101,10 @@ function newKubelet(context: Context, config: KubeletConfig): KubeletState {
     config: deepFreeze(config),
     net: noSockets(),
     client: withCredentials(apiClient([config.server], config.limited), config.credentials, own.user),
-    asker: own,
-    nodes: informer("nodes", itself, own),
+    requester: own,
+    nodes: informer("nodes", ownNode, own),
     services: informer("services", { group: "", version: "v1", plural: "services", namespaced: true }, own),
-    events: recorder("kubelet", name, asker({ ...own, name: "kubelet-events", program: "kubelet" })),
+    events: recorder("kubelet", name, requester({ ...own, name: "kubelet-events", program: "kubelet" })),
     lease: newLeaseLoop(),
     registration: newRegistration(),
     status: newStatusLoop(),
@@ -108,19 +121,19 @@ function newKubelet(context: Context, config: KubeletConfig): KubeletState {
 function onTimer(state: KubeletState, context: Context, body: Body): void {
   switch (body.type) {
     case "kubelet/begin":
-      return state.bootstrap ? bootstrapTurn(state, context, state.bootstrap) : findRuntime(context)
+      return state.bootstrap ? pollBootstrap(state, context, state.bootstrap) : findRuntime(context)
     case "kubelet/no runtime":
       return exitWithoutRuntime(context, state.config)
     case "kubelet/rotate":
-      return rotationTurn(state, context)
+      return pollRotation(state, context)
     case "kubelet/lease":
-      return askLease(state, context)
+      return renewLease(state, context)
     case "kubelet/register":
-      return registrationTurn(state, context, body)
+      return attemptRegistration(state, context, body)
     case "kubelet/status":
-      return statusTurn(state, context)
+      return syncNodeStatus(state, context)
     case "recorder/again":
-      return recorderTurn(context, state.net, state.client, state.events)
+      return onRecorderTimer(context, state.net, state.client, state.events)
     default:
       if (body.type === "file/changed" && (body as FileChanged).file.startsWith(cniFolder))
         return statusChanged(state, context)
@@ -129,37 +142,38 @@ function onTimer(state: KubeletState, context: Context, body: Body): void {
       if (onVolumesBody(state, context, body)) return
       if (onEvictionBody(state, context, body) || onPodsBody(state, context, body)) return
       for (const own of [state.nodes, state.services])
-        if (concerns(own, body)) hearInformer(context, state.net, state.client, own, body)
+        if (isForInformer(own, body)) onInformerInput(context, state.net, state.client, own, body)
   }
 }
 
 /** Starts the kubelet's loops once the runtime has responded. */
 function begin(state: KubeletState, context: Context): void {
   context.cancel("kubelet/begin")
-  follow(context, state.net, state.client, state.nodes)
-  follow(context, state.net, state.client, state.services)
+  startInformer(context, state.net, state.client, state.nodes)
+  startInformer(context, state.net, state.client, state.services)
   startEvictionManager(state, context)
   openManifests(state, context)
-  followPods(state, context)
-  tellEvent(state, context, "Starting", "Starting kubelet.")
-  askLease(state, context)
+  watchPods(state, context)
+  recordNodeEvent(state, context, "Starting", "Starting kubelet.")
+  renewLease(state, context)
   beginRegistration(state, context)
   scheduleRotation(state, context)
 }
 
-function onHeard(state: KubeletState, context: Context, heard: Heard): void {
-  if (state.bootstrap && heard.tag === bootstrapTag) return hearBootstrap(state, context, state.bootstrap, heard)
-  if (heard.tag === rotationTag) return hearRotation(state, context, heard)
-  if (concerns(state.nodes, heard)) {
-    const changes = hearInformer(context, state.net, state.client, state.nodes, heard)
+function onApiEvent(state: KubeletState, context: Context, event: ApiReply): void {
+  if (state.bootstrap && event.tag === bootstrapTag) return onBootstrapResponse(state, context, state.bootstrap, event)
+  if (event.tag === rotationTag) return onRotationResponse(state, context, event)
+  if (isForInformer(state.nodes, event)) {
+    const changes = onInformerInput(context, state.net, state.client, state.nodes, event)
     if (changes.length > 0) nodeChanged(state, context)
     retryMounts(state, context)
     // Mirror Pods can only be created once the Node exists.
-    if (changes.some(({ before }) => !before)) settleMirrors(state, context)
-  } else if (concerns(state.services, heard)) hearInformer(context, state.net, state.client, state.services, heard)
-  else if (isRecorderTag(heard.tag)) hearRecorder(context, state.net, state.client, state.events, heard)
-  else if (isRegistrationTag(heard.tag)) hearRegistration(state, context, heard, heard.tag)
-  else if (onVolumesHeard(state, context, heard) || onPodsHeard(state, context, heard)) return
-  else if (heard.tag === "status") hearStatus(state, context, heard)
-  else hearLease(state, context, heard)
+    if (changes.some(({ before }) => !before)) syncMirrors(state, context)
+  } else if (isForInformer(state.services, event))
+    onInformerInput(context, state.net, state.client, state.services, event)
+  else if (isRecorderTag(event.tag)) onRecorderReply(context, state.net, state.client, state.events, event)
+  else if (isRegistrationTag(event.tag)) onRegistrationResponse(state, context, event, event.tag)
+  else if (onVolumesApiEvent(state, context, event) || onPodsApiEvent(state, context, event)) return
+  else if (event.tag === "status") onStatusResponse(state, context, event)
+  else onLeaseResponse(state, context, event)
 }

@@ -6,7 +6,7 @@ import { base64, bytesIn } from "../base/base64.ts"
 import { listAt, nameOf, textAt } from "../base/json-path.ts"
 import { isObject, type JsonObject } from "../base/json.ts"
 import { millis, plus, seconds, type Micros } from "../base/time.ts"
-import { ask, asker, switchToCertificate, type Heard } from "../client/api-client.ts"
+import { sendRequest, requester, switchToCertificate, type ApiReply } from "../client/api-client.ts"
 import { structured } from "../config/klog.ts"
 import { kubeletCredentialFiles } from "../config/kubeadm/kubeconfigs.ts"
 import type { Context } from "../sim/types.ts"
@@ -41,8 +41,8 @@ export function pendingBootstrap(
 }
 
 /** Creates the CertificateSigningRequest, or reads it again. */
-export function bootstrapTurn(state: KubeletState, context: Context, bootstrap: TlsBootstrap): void {
-  const bearer = asker({
+export function pollBootstrap(state: KubeletState, context: Context, bootstrap: TlsBootstrap): void {
+  const bearer = requester({
     name: "kubelet-bootstrap",
     program: "kubelet",
     user: { name: "", groups: [] },
@@ -50,7 +50,7 @@ export function bootstrapTurn(state: KubeletState, context: Context, bootstrap: 
     qps: 5,
     burst: 10,
   })
-  ask(context, state.net, state.client, bearer, certificateCall(context, bootstrap), bootstrapTag)
+  sendRequest(context, state.net, state.client, bearer, certificateCall(context, bootstrap), bootstrapTag)
 }
 
 export const certificateCall = ({ hostName }: Context, { key, request }: PendingCertificate) =>
@@ -78,8 +78,13 @@ function signingRequest(node: string, key: string): JsonObject {
 /**
  * Handles a response about the CertificateSigningRequest. The `kubelet/begin` timer then continues startup or retries.
  */
-export function hearBootstrap(state: KubeletState, context: Context, bootstrap: TlsBootstrap, heard: Heard): void {
-  const body = okBody(heard)
+export function onBootstrapResponse(
+  state: KubeletState,
+  context: Context,
+  bootstrap: TlsBootstrap,
+  event: ApiReply,
+): void {
+  const body = okBody(event)
   const request = isObject(body) ? body : undefined
   const certificate = bytesIn(textAt(request, "status", "certificate"))
   if (certificate !== "") {
@@ -89,7 +94,7 @@ export function hearBootstrap(state: KubeletState, context: Context, bootstrap: 
     switchToCertificate(context, state.net, state.client, certificate)
     return context.disk.sync({ type: "kubelet/begin" })
   }
-  const hasFailed = logFailure(context, request, heard)
+  const hasFailed = logFailure(context, request, event)
   state.bootstrap = Object.freeze({
     ...bootstrap,
     request: hasFailed ? "" : nameOf(request),
@@ -100,18 +105,18 @@ export function hearBootstrap(state: KubeletState, context: Context, bootstrap: 
 }
 
 /** Logs a request that was refused or could not be made, and returns whether a new one is needed. */
-export function logFailure(context: Context, request: JsonObject | undefined, heard: Heard): boolean {
+export function logFailure(context: Context, request: JsonObject | undefined, event: ApiReply): boolean {
   const refusal = listAt(request, "status", "conditions").find(({ type }) => type === "Denied" || type === "Failed")
   if (request && !refusal) return false
   const err = refusal
     ? `certificate signing request is ${textAt(refusal, "type").toLowerCase()}, reason: ${textAt(refusal, "reason")}, message: ${textAt(refusal, "message")}`
-    : `cannot create certificate signing request: ${errorOf(heard)}`
+    : `cannot create certificate signing request: ${errorOf(event)}`
   const message = "Failed while requesting a signed certificate from the control plane"
   log(context, "E", structured("certificate_manager.go:596", message, { err }))
   return true
 }
 
-function errorOf(heard: Heard): string {
-  if (heard.type === "failed") return heard.error.message
-  return heard.type === "answer" && isObject(heard.response.body) ? textAt(heard.response.body, "message") : ""
+function errorOf(event: ApiReply): string {
+  if (event.type === "failed") return event.error.message
+  return event.type === "answer" && isObject(event.response.body) ? textAt(event.response.body, "message") : ""
 }

@@ -12,7 +12,7 @@ import { operatorTool } from "./operator-tool.ts"
 const home = "/home/learner"
 
 /** The initial state of a new shell. */
-const fresh: Shell = {
+const initialShell: Shell = {
   variables: {
     HOME: home,
     USER: "learner",
@@ -31,7 +31,7 @@ const fresh: Shell = {
 }
 
 const onNodes = "run it on a node: use ssh NODE, or choose Open a shell in the node's menu"
-const elsewhere: Readonly<Record<string, string>> = {
+const missingProgramHints: Readonly<Record<string, string>> = {
   docker: "use kubectl run, or crictl on a node",
   podman: "use kubectl run, or crictl on a node",
   crictl: onNodes,
@@ -61,7 +61,7 @@ const elsewhere: Readonly<Record<string, string>> = {
 
 /** The machine on which the learner works. */
 export const laptop: Machine = {
-  shell: () => fresh,
+  shell: () => initialShell,
   files: filesOn,
   commands: {
     ...networkCommands,
@@ -74,7 +74,9 @@ export const laptop: Machine = {
     operator: { run: operatorTool },
     ...networkPrograms,
   },
-  absent: Object.fromEntries(Object.entries(elsewhere).map(([name, where]) => [name, `not on this laptop: ${where}`])),
+  absent: Object.fromEntries(
+    Object.entries(missingProgramHints).map(([name, where]) => [name, `not on this laptop: ${where}`]),
+  ),
 }
 
 /** The laptop's terminal. Its commands run in shells and reach the cluster over the network. */

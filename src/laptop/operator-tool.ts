@@ -6,7 +6,7 @@ import type { JsonObject } from "../base/json.ts"
 import { operatorImage } from "../containers/images/operator.ts"
 import type { ProgramArgs } from "../terminal/machine.ts"
 import { print, readFile, type Run } from "../command-kit/asks.ts"
-import { refuse } from "../command-kit/errors.ts"
+import { commandError } from "../command-kit/errors.ts"
 import { runTool, type Invocation, type Tool } from "../command-kit/subcommands.ts"
 
 const mountPath = "/app"
@@ -37,11 +37,13 @@ function manifestsOf(name: string, filename: string, source: string): readonly J
 function* manifests({ args: [path = ""] }: Invocation): Run<void> {
   const filename = path.slice(path.lastIndexOf("/") + 1)
   const name = /^(.*)\.m?js$/.exec(filename)?.[1]
-  if (name === undefined) throw refuse(`${path}: expected a JavaScript file, such as my-operator.js`)
+  if (name === undefined) throw commandError(`${path}: expected a JavaScript file, such as my-operator.js`)
   if (isLabel(name).length > 0)
-    throw refuse(`${path}: the objects are named after the file, so use up to 63 lowercase letters, digits and hyphens`)
+    throw commandError(
+      `${path}: the objects are named after the file, so use up to 63 lowercase letters, digits and hyphens`,
+    )
   const source = yield* readFile(path)
-  if (typeof source !== "string") throw refuse(`open ${path}: ${source.problem}`)
+  if (typeof source !== "string") throw commandError(`open ${path}: ${source.problem}`)
   yield* print(manifestsOf(name, filename, source).map(toYaml).join("---\n"))
 }
 

@@ -13,7 +13,7 @@ const topology = { ...defaultTopology, nodes: 1 }
 class Laptop {
   readonly world: World
   #entered = 0
-  readonly #heard: TerminalOutput[] = []
+  readonly #outputs: TerminalOutput[] = []
 
   constructor() {
     this.world = new World(openCluster(topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true }).setup)
@@ -22,7 +22,7 @@ class Laptop {
 
   run(forSeconds: number): void {
     this.world.run((this.world.now + seconds(forSeconds)) as Micros)
-    this.#heard.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
+    this.#outputs.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
   }
 
   input(host: HostId, body: object): void {
@@ -36,8 +36,8 @@ class Laptop {
     return run
   }
 
-  said(run: string): string {
-    return this.#heard
+  output(run: string): string {
+    return this.#outputs
       .map((output) =>
         output.run !== run
           ? ""
@@ -52,10 +52,10 @@ class Laptop {
       .join("")
   }
 
-  ask(line: string, stdin?: string, within = 10): string {
+  exec(line: string, stdin?: string, within = 10): string {
     const run = this.enter(line, stdin)
     this.run(within)
-    return this.said(run)
+    return this.output(run)
   }
 }
 
@@ -67,77 +67,77 @@ describe("the laptop's terminal", () => {
   it("applies a manifest over the network and reports the result of each document", () => {
     const laptop = new Laptop()
     const text = `${settings}---\napiVersion: v1\nkind: Nonsense\nmetadata: {name: x}\n---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 99999}]}\n`
-    expect(laptop.ask("kubectl apply -f -", text)).toBe(
+    expect(laptop.exec("kubectl apply -f -", text)).toBe(
       "#1 bad\nconfigmap/settings created\n#0 good\n#2 bad\n" +
         'resource mapping not found for name: "x" namespace: "" from "STDIN": no matches for kind "Nonsense" in version "v1"\nensure CRDs are installed first\n' +
         'Error from server (Invalid): error when creating "STDIN": Service "web" is invalid: [spec.ports[0].port: Invalid value: 99999: must be between 1 and 65535, inclusive, spec.ports[0].targetPort: Invalid value: 99999: must be between 1 and 65535, inclusive]\n' +
         "exit 1",
     )
-    expect(laptop.ask("kubectl apply -f -", settings)).toBe("configmap/settings unchanged\n#0 good\nexit 0")
-    expect(laptop.ask("kubectl apply -f -", settings.replace("'1'", "'2'"))).toBe(
+    expect(laptop.exec("kubectl apply -f -", settings)).toBe("configmap/settings unchanged\n#0 good\nexit 0")
+    expect(laptop.exec("kubectl apply -f -", settings.replace("'1'", "'2'"))).toBe(
       "configmap/settings configured\n#0 good\nexit 0",
     )
   })
 
   it("waits until a deleted object is gone, unless it is interrupted", () => {
     const laptop = new Laptop()
-    laptop.ask("kubectl apply -f -", pod)
+    laptop.exec("kubectl apply -f -", pod)
     const run = laptop.enter("kubectl delete pod web")
     laptop.run(2)
-    expect(laptop.said(run)).toBe('pod "web" deleted from default namespace\n')
+    expect(laptop.output(run)).toBe('pod "web" deleted from default namespace\n')
     laptop.run(8)
-    expect(laptop.said(run)).toBe('pod "web" deleted from default namespace\nexit 0')
-    laptop.ask("kubectl apply -f -", pod)
+    expect(laptop.output(run)).toBe('pod "web" deleted from default namespace\nexit 0')
+    laptop.exec("kubectl apply -f -", pod)
     const other = laptop.enter("kubectl delete -f -", pod)
     laptop.run(2)
     laptop.input(laptopOf(topology), { type: "terminal/interrupt", run: other })
     laptop.run(1)
-    expect(laptop.said(other)).toBe('pod "web" deleted from default namespace\n#0 good\nexit 130')
+    expect(laptop.output(other)).toBe('pod "web" deleted from default namespace\n#0 good\nexit 130')
   })
 
   it("patches, changes an image, follows the rollout, and undoes it", () => {
     const laptop = new Laptop()
     const deployment =
       "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  replicas: 1\n  selector: {matchLabels: {app: web}}\n  template:\n    metadata: {labels: {app: web}}\n    spec: {containers: [{name: web, image: 'nginx:1.27'}]}\n"
-    laptop.ask("kubectl apply -f -", deployment)
-    expect(laptop.ask('kubectl patch deployment web -p \'{"spec":{"replicas":2}}\'')).toBe(
+    laptop.exec("kubectl apply -f -", deployment)
+    expect(laptop.exec('kubectl patch deployment web -p \'{"spec":{"replicas":2}}\'')).toBe(
       "deployment.apps/web patched\nexit 0",
     )
-    expect(laptop.ask("kubectl set image deploy/web web=nginx:1.28", undefined, 0.2)).toBe(
+    expect(laptop.exec("kubectl set image deploy/web web=nginx:1.28", undefined, 0.2)).toBe(
       "deployment.apps/web image updated\nexit 0",
     )
-    const followed = laptop.ask("kubectl rollout status deploy/web", undefined, 60)
+    const followed = laptop.exec("kubectl rollout status deploy/web", undefined, 60)
     expect(followed).toMatch(
       /^Waiting for deployment "web" rollout to finish: \d out of 2 new replicas have been updated\.\.\.\n/,
     )
     expect(followed).toMatch(/deployment "web" successfully rolled out\nexit 0$/)
-    expect(laptop.ask("kubectl rollout history deploy web")).toBe(
+    expect(laptop.exec("kubectl rollout history deploy web")).toBe(
       "deployment.apps/web \nREVISION  CHANGE-CAUSE\n1         <none>\n2         <none>\n\nexit 0",
     )
-    expect(laptop.ask("kubectl rollout undo deploy web")).toMatch(
+    expect(laptop.exec("kubectl rollout undo deploy web")).toMatch(
       /^Warning: resource deployments\/web was previously managed with 'kubectl apply'\. .*\ndeployment\.apps\/web rolled back\nexit 0$/,
     )
-    expect(laptop.ask("kubectl rollout status deploy/web --timeout=1m", undefined, 60)).toMatch(
+    expect(laptop.exec("kubectl rollout status deploy/web --timeout=1m", undefined, 60)).toMatch(
       /successfully rolled out\nexit 0$/,
     )
-    expect(laptop.ask("kubectl get pods -l app=web --no-headers")).toMatch(
+    expect(laptop.exec("kubectl get pods -l app=web --no-headers")).toMatch(
       /^(web-\w+-\w+ +1\/1 +Running +0 +\S+\n){2}exit 0$/,
     )
-    expect(laptop.ask("kubectl describe pod -l app=web")).toContain("Image:          nginx:1.27")
+    expect(laptop.exec("kubectl describe pod -l app=web")).toContain("Image:          nginx:1.27")
   })
 
   it("prints the shell's and kubectl's errors for invalid input", () => {
     const laptop = new Laptop()
-    expect(laptop.ask("lss -l", undefined, 1)).toBe("bash: lss: command not found\nexit 127")
-    expect(laptop.ask("", undefined, 1)).toBe("exit 0")
-    expect(laptop.ask("kubectl 'x", undefined, 1)).toBe("bash: syntax error: unterminated single quote\nexit 2")
-    expect(laptop.ask("kubectl delet x", undefined, 1)).toBe(
+    expect(laptop.exec("lss -l", undefined, 1)).toBe("bash: lss: command not found\nexit 127")
+    expect(laptop.exec("", undefined, 1)).toBe("exit 0")
+    expect(laptop.exec("kubectl 'x", undefined, 1)).toBe("bash: syntax error: unterminated single quote\nexit 2")
+    expect(laptop.exec("kubectl delet x", undefined, 1)).toBe(
       'error: unknown command "delet" for "kubectl"\n\nDid you mean this?\n\tdelete\nexit 1',
     )
-    expect(laptop.ask("kubectl delete pod x --frce", undefined, 1)).toBe(
+    expect(laptop.exec("kubectl delete pod x --frce", undefined, 1)).toBe(
       "error: unknown flag: --frce\nSee 'kubectl delete --help' for usage.\nexit 1",
     )
-    expect(laptop.ask("kubectl apply -f - --context x", "", 1)).toBe(
+    expect(laptop.exec("kubectl apply -f - --context x", "", 1)).toBe(
       "Error in configuration: context was not found for specified context: x\nexit 1",
     )
   })
@@ -146,18 +146,18 @@ describe("the laptop's terminal", () => {
     const laptop = new Laptop()
     laptop.input(1 as HostId, { type: "process/stop", process: "kube-apiserver" })
     laptop.run(5)
-    expect(laptop.ask("kubectl delete pod x")).toBe(
+    expect(laptop.exec("kubectl delete pod x")).toBe(
       "The connection to the server 10.0.0.10:6443 was refused - did you specify the right host or port?\nexit 1",
     )
     laptop.input(1 as HostId, { type: "host/crash" })
-    expect(laptop.ask("kubectl delete pod x", undefined, 40)).toBe(
+    expect(laptop.exec("kubectl delete pod x", undefined, 40)).toBe(
       "Unable to connect to the server: dial tcp 10.0.0.10:6443: i/o timeout\nexit 1",
     )
   })
 
   it("keeps waiting through an API server outage and sees later changes", () => {
     const laptop = new Laptop()
-    laptop.ask(
+    laptop.exec(
       "kubectl apply -f -",
       pod.replace("metadata: {name: web}", "metadata: {name: web, finalizers: [example.com/hold]}"),
     )
@@ -167,32 +167,32 @@ describe("the laptop's terminal", () => {
     laptop.run(300)
     laptop.input(1 as HostId, { type: "process/start", process: "kube-apiserver" })
     laptop.run(10)
-    expect(laptop.ask('kubectl patch pod web --type=merge -p \'{"metadata":{"finalizers":null}}\'')).toBe(
+    expect(laptop.exec('kubectl patch pod web --type=merge -p \'{"metadata":{"finalizers":null}}\'')).toBe(
       "pod/web patched\nexit 0",
     )
     laptop.run(40)
-    expect(laptop.said(waits)).toBe('pod "web" deleted from default namespace\nexit 0')
+    expect(laptop.output(waits)).toBe('pod "web" deleted from default namespace\nexit 0')
   })
 
   it("limits the number of concurrent commands and reports when it is reached", () => {
     const laptop = new Laptop()
-    laptop.ask(
+    laptop.exec(
       "kubectl apply -f -",
       pod.replace("metadata: {name: web}", "metadata: {name: web, finalizers: [example.com/hold]}"),
     )
     for (let i = 0; i < 100; i++) laptop.enter("kubectl delete pod web")
     laptop.run(10)
-    expect(laptop.ask("kubectl get pods")).toBe(
+    expect(laptop.exec("kubectl get pods")).toBe(
       "bash: fork: Resource temporarily unavailable (100 commands are running)\nexit 254",
     )
   })
 
   it("ends watches and log streams at --request-timeout", () => {
     const laptop = new Laptop()
-    expect(laptop.ask("kubectl get cm -w --request-timeout=3s")).toMatch(
+    expect(laptop.exec("kubectl get cm -w --request-timeout=3s")).toMatch(
       /^NAME +DATA +AGE\nkube-root-ca.crt +1 +\w+\nexit 0$/,
     )
-    laptop.ask("kubectl run web --image=nginx", "", 20)
-    expect(laptop.ask("kubectl logs -f web --request-timeout=3")).toMatch(/exit 0$/)
+    laptop.exec("kubectl run web --image=nginx", "", 20)
+    expect(laptop.exec("kubectl logs -f web --request-timeout=3")).toMatch(/exit 0$/)
   })
 })

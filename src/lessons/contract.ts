@@ -13,14 +13,14 @@ export interface Value {
 }
 
 /** An inline Markdown element of a lesson. It never contains anything that the page would execute. */
-export type Word =
+export type Inline =
   | string
   | Value
-  | { readonly type: "strong" | "emphasis"; readonly words: readonly Word[] }
+  | { readonly type: "strong" | "emphasis"; readonly words: readonly Inline[] }
   | { readonly type: "code"; readonly text: Template }
   | { readonly type: "image"; readonly source: string; readonly alt: string }
   /** `to` is a URL, a mark ("#before"), a pane ("view:terminal"), a view ("diagram:pod") or a term ("glossary:pod"). */
-  | { readonly type: "link"; readonly to: string; readonly words: readonly Word[] }
+  | { readonly type: "link"; readonly to: string; readonly words: readonly Inline[] }
 
 /** The panes beside the diagram that a lesson can link to. */
 export const views = ["details", "editor", "objects", "events", "terminal", "traffic", "compare", "outline"] as const
@@ -53,11 +53,11 @@ export interface CodeBlock {
 }
 
 export type Block =
-  | { readonly type: "paragraph" | "heading"; readonly words: readonly Word[] }
+  | { readonly type: "paragraph" | "heading"; readonly words: readonly Inline[] }
   | { readonly type: "list"; readonly ordered: boolean; readonly items: readonly (readonly Block[])[] }
   | CodeBlock
   /** Rows of cells; the first row is the header. */
-  | { readonly type: "table"; readonly rows: readonly (readonly (readonly Word[])[])[] }
+  | { readonly type: "table"; readonly rows: readonly (readonly (readonly Inline[])[])[] }
   | { readonly type: "quote"; readonly blocks: readonly Block[] }
 
 /** One step of a lesson. Steps are shown in order. */
@@ -83,7 +83,7 @@ export type Step = {
   | {
       readonly type: "spotlight"
       readonly on: Template
-      readonly wish: Wish | undefined
+      readonly wish: SuggestedAction | undefined
       readonly blocks: readonly Block[]
     }
   /** A goal for the learner to reach, with increasingly specific hints. */
@@ -100,7 +100,7 @@ export type Step = {
  * A button on a highlighted element: its label, and the kubectl command that it runs. Without a command, an object
  * opens its "Why?" explanation and a machine's component opens its menu.
  */
-export interface Wish {
+export interface SuggestedAction {
   readonly words: string
   readonly line: Template | undefined
 }
@@ -112,7 +112,7 @@ export interface Prediction {
   /** Empty if the answer is a number. */
   readonly choices: readonly {
     readonly id: string
-    readonly words: readonly Word[]
+    readonly words: readonly Inline[]
     readonly feedback?: readonly Block[]
   }[]
   /** The unit of a numeric answer: "seconds", "Pods". */

@@ -1,14 +1,14 @@
 import { isObject, type Json } from "../base/json.ts"
 import { optional, record } from "../base/shape/record.ts"
-import { oneOf, text, truth, whole } from "../base/shape/scalars.ts"
+import { oneOf, text, booleanShape, integerShape } from "../base/shape/scalars.ts"
 import { dictionary, list, type Shape, type Shaped } from "../base/shape/shape.ts"
 import type { Recap } from "./recap.ts"
 import { version1StepIds } from "./step-ids.ts"
 
 const name = /^[\w-]{1,60}$/
 const byPosition = <T>(shape: Shape<T>) => dictionary(shape, { name: /^\d{1,3}$/, max: 1_000 })
-const wallMillis = whole(0, 8_640_000_000_000_000)
-const count = whole(0, Number.MAX_SAFE_INTEGER)
+const wallMillis = integerShape(0, 8_640_000_000_000_000)
+const count = integerShape(0, Number.MAX_SAFE_INTEGER)
 
 /** The longest value of an expression that is saved. */
 export const valueMax = 2_000
@@ -21,7 +21,7 @@ const journey = record({
   /** The fingerprint of the goals and timeline that the cluster was last given. */
   script: optional(text({ max: 100 })),
   walk: record({
-    open: whole(0, 1_000),
+    open: integerShape(0, 1_000),
     past: byPosition(oneOf("done", "skipped")),
     guesses: dictionary(text({ max: 100 }), { name, max: 100 }),
     values: byPosition(dictionary(text({ max: valueMax }), { name: /^[^]{1,500}$/, max: 100 })),
@@ -30,7 +30,7 @@ const journey = record({
   /** Simulated microseconds that each run step took. */
   lasted: byPosition(count),
   /** The number of hints opened, by goal. */
-  hints: dictionary(whole(0, 100), { name, max: 100 }),
+  hints: dictionary(integerShape(0, 100), { name, max: 100 }),
   /** The simulated time and the branch at which the current step opened. */
   checkpoint: optional(record({ at: count, branch: count })),
   /** When the lesson was last opened. */
@@ -42,12 +42,12 @@ const journey = record({
 const recap = record({
   lesson: text({ max: 60 }),
   prediction: text({ max: 60 }),
-  remembered: whole(0, 10),
+  remembered: integerShape(0, 10),
   dueAt: wallMillis,
   askedAt: wallMillis,
 })
 
-const scenarioResult = record({ passed: truth, points: count, pointsMax: count, endedAt: wallMillis })
+const scenarioResult = record({ passed: booleanShape, points: count, pointsMax: count, endedAt: wallMillis })
 
 /** A learner's progress in one lesson. */
 export type Journey = Shaped<typeof journey>
@@ -97,7 +97,7 @@ export function readProgress(content: string): ProgressRead | { readonly error: 
       const found = shape.problems(entry, `${field}.${key}`)
       problems.push(...found.map(({ path, message }) => `${path}: ${message}`))
       return found.every(({ message }) => message.startsWith("unknown field"))
-        ? [[key, shape.take(entry)] as const]
+        ? [[key, shape.parse(entry)] as const]
         : []
     })
   }

@@ -1,12 +1,12 @@
 import type { Lesson } from "./contract.ts"
 import { stepIds } from "./step-ids.ts"
-import { waits, type Walk } from "./walk.ts"
+import { waits, type LessonState } from "./walk.ts"
 
 /** The part of a learner's progress that refers to steps. */
 interface StepProgress {
   /** The id of the step at each position when this was saved. */
   readonly steps?: readonly string[]
-  readonly walk: Walk
+  readonly walk: LessonState
   readonly lasted: Readonly<Record<number, number>>
 }
 

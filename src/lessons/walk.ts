@@ -2,7 +2,7 @@ import type { Expression, Lesson, Prediction, Step } from "./contract.ts"
 import { expressionsOf } from "./expressions.ts"
 
 /** A learner's position in a lesson, as plain data that the browser stores. */
-export interface Walk {
+export interface LessonState {
   /** The number of open steps. The last one may be waiting for the learner. */
   readonly open: number
   /** The interactive steps that are finished, by index. */
@@ -22,20 +22,20 @@ export type Effect =
   /** Evaluates the step's expressions now. The results are stored with {@link withValues}. */
   | { readonly type: "ask"; readonly step: number; readonly expressions: readonly Expression[] }
 
-export type Walked = readonly [walk: Walk, effects: readonly Effect[]]
+export type Transition = readonly [walk: LessonState, effects: readonly Effect[]]
 
-const notBegun: Walk = { open: 0, past: {}, guesses: {}, values: {} }
+const initialState: LessonState = { open: 0, past: {}, guesses: {}, values: {} }
 
 /** Opens the first steps, up to one that waits for the learner. */
-export const begin = (lesson: Lesson): Walked => goOn(lesson, notBegun)
+export const begin = (lesson: Lesson): Transition => advance(lesson, initialState)
 
 /** Continues saved progress: evaluates what the open steps still lack, and opens more if no step is waiting. */
-export function resume(lesson: Lesson, walk: Walk): Walked {
-  const missing = lesson.steps.slice(0, walk.open).flatMap((opened, step): Effect[] => {
-    const expressions = expressionsOf(opened, lesson).filter((each) => walk.values[step]?.[each] === undefined)
+export function resume(lesson: Lesson, state: LessonState): Transition {
+  const missing = lesson.steps.slice(0, state.open).flatMap((opened, step): Effect[] => {
+    const expressions = expressionsOf(opened, lesson).filter((each) => state.values[step]?.[each] === undefined)
     return expressions.length > 0 ? [{ type: "ask", step, expressions }] : []
   })
-  const [next, effects] = goOn(lesson, walk)
+  const [next, effects] = advance(lesson, state)
   return [next, [...missing, ...effects]]
 }
 
@@ -43,23 +43,23 @@ export function resume(lesson: Lesson, walk: Walk): Walked {
 export const waits = ({ type }: Step): boolean => type === "predict" || type === "run" || type === "check"
 
 /** The index of the waiting step; undefined at the end of the lesson. */
-export function waiting({ steps }: Lesson, { open, past }: Walk): number | undefined {
+export function waiting({ steps }: Lesson, { open, past }: LessonState): number | undefined {
   const last = open - 1
   const step = steps[last]
   return step && waits(step) && past[last] === undefined ? last : undefined
 }
 
 /** Whether all steps are open and none is waiting. */
-export const isAtEnd = (lesson: Lesson, walk: Walk): boolean =>
-  walk.open === lesson.steps.length && waiting(lesson, walk) === undefined
+export const isAtEnd = (lesson: Lesson, state: LessonState): boolean =>
+  state.open === lesson.steps.length && waiting(lesson, state) === undefined
 
 /** Records the learner's guess. It may be changed while the step waits, or right after. */
-export function guess(lesson: Lesson, walk: Walk, step: number, answer: string): Walked {
+export function guess(lesson: Lesson, state: LessonState, step: number, answer: string): Transition {
   const prediction = lesson.steps[step]
-  if (prediction?.type !== "predict") return [walk, []]
-  const [next, effects] = leave(
+  if (prediction?.type !== "predict") return [state, []]
+  const [next, effects] = finishStep(
     lesson,
-    { ...walk, guesses: { ...walk.guesses, [prediction.id]: answer } },
+    { ...state, guesses: { ...state.guesses, [prediction.id]: answer } },
     step,
     "done",
   )
@@ -67,44 +67,48 @@ export function guess(lesson: Lesson, walk: Walk, step: number, answer: string):
 }
 
 /** Finishes the waiting step and opens the steps after it. */
-export function leave(lesson: Lesson, walk: Walk, step: number, how: "done" | "skipped"): Walked {
-  if (waiting(lesson, walk) !== step) return [walk, []]
-  return goOn(lesson, { ...walk, past: { ...walk.past, [step]: how } })
+export function finishStep(lesson: Lesson, state: LessonState, step: number, how: "done" | "skipped"): Transition {
+  if (waiting(lesson, state) !== step) return [state, []]
+  return advance(lesson, { ...state, past: { ...state.past, [step]: how } })
 }
 
 /** Stores the values that a step's expressions had when it opened. */
-export const told = (walk: Walk, step: number, values: Readonly<Record<Expression, string>>): Walk => ({
-  ...walk,
-  values: { ...walk.values, [step]: { ...walk.values[step], ...values } },
+export const withValues = (
+  state: LessonState,
+  step: number,
+  values: Readonly<Record<Expression, string>>,
+): LessonState => ({
+  ...state,
+  values: { ...state.values, [step]: { ...state.values[step], ...values } },
 })
 
-function goOn(lesson: Lesson, walk: Walk): Walked {
+function advance(lesson: Lesson, state: LessonState): Transition {
   const effects: Effect[] = []
-  let open = walk.open
-  while (open < lesson.steps.length && waiting(lesson, { ...walk, open }) === undefined) {
+  let open = state.open
+  while (open < lesson.steps.length && waiting(lesson, { ...state, open }) === undefined) {
     const step = lesson.steps[open] as Step
     if (step.type === "mark") effects.push({ type: "mark", id: step.id })
     const expressions = expressionsOf(step, lesson)
     if (expressions.length > 0) effects.push({ type: "ask", step: open, expressions })
     open++
   }
-  return [{ ...walk, open }, effects]
+  return [{ ...state, open }, effects]
 }
 
 /** Whether a step is hidden because it explains a goal that the learner skipped. */
-export const isVoid = ({ steps }: Lesson, { past }: Walk, step: Step): boolean =>
+export const isHidden = ({ steps }: Lesson, { past }: LessonState, step: Step): boolean =>
   step.type === "explain" &&
   steps.some((each, i) => each.type === "check" && each.goal === step.for && past[i] === "skipped")
 
 export type Verdict = "right" | "near" | "wrong"
 
 /** The tolerances for a numeric guess, as fractions of the correct value. */
-const off = { right: 0.15, near: 0.5 } as const
+const tolerance = { right: 0.15, near: 0.5 } as const
 
 /** The result of a prediction; undefined until it is explained, or if there was no guess. */
 export function verdictIn(
   { steps }: Lesson,
-  { guesses, values, open }: Walk,
+  { guesses, values, open }: LessonState,
   id: string,
 ):
   | { readonly prediction: Prediction; readonly guess: string; readonly truth: string; readonly verdict: Verdict }
@@ -124,5 +128,5 @@ export function verdictOf({ choices }: Pick<Prediction, "choices">, answer: stri
   if (choices.length > 0) return answer === truth ? "right" : "wrong"
   const [given, right] = [Number(answer), Number(truth)]
   const distance = Math.abs(given - right) / Math.max(Math.abs(right), 1)
-  return distance <= off.right ? "right" : distance <= off.near ? "near" : "wrong"
+  return distance <= tolerance.right ? "right" : distance <= tolerance.near ? "near" : "wrong"
 }

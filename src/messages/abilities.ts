@@ -1,4 +1,4 @@
-import type { Ability, Finding } from "../resilience/failure-impact/contract.ts"
+import type { Capability, Finding } from "../resilience/failure-impact/contract.ts"
 
 /** The result of each test of a cluster capability. */
 const found: Readonly<Record<Finding["say"], string>> = {
@@ -27,7 +27,7 @@ const found: Readonly<Record<Finding["say"], string>> = {
   "names/nothing": "There is no client to test DNS from.",
 }
 
-const names: Readonly<Record<Ability, string>> = {
+const names: Readonly<Record<Capability, string>> = {
   reads: "Reads",
   writes: "Writes",
   scheduling: "Scheduling",

@@ -23,7 +23,7 @@ import { savedWork } from "./saved-work.ts"
 import { scenario } from "./scenario.ts"
 import { share } from "./share.ts"
 import { age, machine, processState, status } from "./status.ts"
-import { storyTitles } from "./stories.ts"
+import { explanationTitles } from "./stories.ts"
 import { terminal } from "./terminal.ts"
 import { branches, time, timeline, undo } from "./time.ts"
 import { topology } from "./topology.ts"
@@ -83,7 +83,7 @@ export const en = {
   terminal,
   topology,
   traffic,
-  why: { ...whyMessages, ...storyTitles },
+  why: { ...whyMessages, ...explanationTitles },
   help,
   glossary: glossaryLabels,
   action,

@@ -3,17 +3,17 @@ import { describe, expect, it } from "vitest"
 import { minutes, seconds } from "../base/time.ts"
 import { swarm } from "../swarm/swarm.ts"
 import type { Evidence } from "../sim/types.ts"
-import { Witness } from "../testing/causes.ts"
+import { EventRecorder } from "../testing/causes.ts"
 import { Lab, nginx } from "../testing/lab.ts"
 import { en } from "./en.ts"
 import { evidenceLines } from "./evidence.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { sayLine } from "./say.ts"
+import { formatLine } from "./say.ts"
 
 openCatalogue()
 
 /** Keys that are built at run time, and a node registration step whose name looks like a key. */
-const madeUp = ["serviceaccount/missing", "root-ca-certificate-publisher/missing"]
+const computedKeys = ["serviceaccount/missing", "root-ca-certificate-publisher/missing"]
 const steps = ["kubelet/csinode"]
 
 const lines: Readonly<Record<string, string>> = en.line
@@ -24,15 +24,15 @@ const keyIn = ({ say, about = {} }: Pick<Evidence, "say" | "about">): string =>
  * Problems with the messages for these decisions: a missing message, or a placeholder that the decision does not
  * supply.
  */
-function faults(evidence: Iterable<Evidence>): readonly string[] {
+function messageProblems(evidence: Iterable<Evidence>): readonly string[] {
   const found = new Set<string>()
   for (const { say, about = {} } of evidence) {
-    const words = lines[keyIn({ say, about })] ?? lines[say]
+    const template = lines[keyIn({ say, about })] ?? lines[say]
     // Decisions with their own event line get their values from linesOfDecision.
-    if (words === undefined && !Object.keys(lines).some((key) => key.startsWith(`${say}_`)))
+    if (template === undefined && !Object.keys(lines).some((key) => key.startsWith(`${say}_`)))
       found.add(`${say} has no words`)
-    if (words !== undefined && say in evidenceLines)
-      for (const [, slot = ""] of words.matchAll(/{{(\w+)}}/g))
+    if (template !== undefined && say in evidenceLines)
+      for (const [, slot = ""] of template.matchAll(/{{(\w+)}}/g))
         if (!(slot in about)) found.add(`${say} does not say its ${slot}`)
   }
   return [...found].sort()
@@ -51,24 +51,24 @@ const sources = (folder: string): readonly string[] =>
 describe("decision messages", () => {
   it("exist for exactly the keys that components emit", () => {
     const text = ["autoscaler", "controllers", "scheduler", "client", "apiserver", "kubelet", "operator", "sim"]
-      .flatMap((room) => sources(`src/${room}`))
+      .flatMap((folder) => sources(`src/${folder}`))
       .join("\n")
       .replaceAll(/^ *(?:\/\*)?\*.*$|\/\/.*$/gm, "")
-    const parts = [
+    const components = [
       ...new Set([...Object.keys(evidenceLines), "taint-eviction/x"].map((key) => key.slice(0, key.indexOf("/")))),
     ]
     const quoted = new Set([...text.matchAll(/"([a-z-]+\/[a-z-]+)"/g)].map(([, key = ""]) => key))
     const bodies = new Set(
       [...text.matchAll(/(?:type: |case |type === |\| )"([a-z-]+\/[a-z-]+)"/g)].map(([, key = ""]) => key),
     )
-    const said = [...quoted, ...madeUp].filter(
-      (key) => parts.includes(key.slice(0, key.indexOf("/"))) && !bodies.has(key) && !steps.includes(key),
+    const emitted = [...quoted, ...computedKeys].filter(
+      (key) => components.includes(key.slice(0, key.indexOf("/"))) && !bodies.has(key) && !steps.includes(key),
     )
     const known = Object.keys(en.line).map((key) => key.replace(/_.*/, ""))
-    expect(said.filter((key) => !known.includes(key))).toEqual([])
+    expect(emitted.filter((key) => !known.includes(key))).toEqual([])
     expect(
       [...new Set(Object.keys(evidenceLines).map((key) => key.replace(/_.*/, "")))].filter(
-        (key) => !said.includes(key),
+        (key) => !emitted.includes(key),
       ),
     ).toEqual([])
   })
@@ -77,27 +77,27 @@ describe("decision messages", () => {
     const evidence: Evidence[] = []
     for (const seed of [1, 2, 3]) swarm(seed, { explained: (_, each) => void evidence.push(each) })
     expect(new Set(evidence.map(({ say }) => say)).size).toBeGreaterThan(25)
-    expect(faults(evidence)).toEqual([])
+    expect(messageProblems(evidence)).toEqual([])
   }, 120_000)
 
   it("match the expected wording", () => {
     const lab = new Lab(1, { nodes: 2, profile: 1 })
-    const witness = new Witness(lab.world)
-    lab.ask("POST", "/apis/apps/v1/namespaces/default/deployments", nginx("nginx:1.27", 2))
+    const witness = new EventRecorder(lab.world)
+    lab.request("POST", "/apis/apps/v1/namespaces/default/deployments", nginx("nginx:1.27", 2))
     lab.run(seconds(30))
-    lab.ask("POST", "/api/v1/namespaces/default/pods", {
+    lab.request("POST", "/api/v1/namespaces/default/pods", {
       apiVersion: "v1",
       kind: "Pod",
       metadata: { name: "typo" },
       spec: { containers: [{ name: "typo", image: "nginx:does-not-exist" }] },
     })
-    lab.ask("POST", "/api/v1/namespaces/default/pods", {
+    lab.request("POST", "/api/v1/namespaces/default/pods", {
       apiVersion: "v1",
       kind: "Pod",
       metadata: { name: "loop" },
       spec: { containers: [{ name: "loop", image: "busybox", command: ["false"] }] },
     })
-    lab.ask("POST", "/api/v1/namespaces/default/pods", {
+    lab.request("POST", "/api/v1/namespaces/default/pods", {
       apiVersion: "v1",
       kind: "Pod",
       metadata: { name: "huge" },
@@ -106,12 +106,12 @@ describe("decision messages", () => {
     lab.run(minutes(1))
     lab.fault(3, "host/crash")
     lab.run(minutes(7))
-    expect(faults(witness.evidence)).toEqual([])
+    expect(messageProblems(witness.evidence)).toEqual([])
     const first = new Map<string, string>()
     for (const { say, about = {} } of witness.evidence) {
       const key = keyIn({ say, about })
       if (say in evidenceLines && !first.has(key))
-        first.set(key, sayLine({ say, about: about as Record<string, string | number> }).what)
+        first.set(key, formatLine({ say, about: about as Record<string, string | number> }).what)
     }
     expect([...first.values()].join("\n")).toMatchInlineSnapshot(`
       "The Deployment controller found no ReplicaSet for the Pod template of web, so it created web-nht5hfxd6d (revision 1, replicas: 2).

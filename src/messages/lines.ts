@@ -1,11 +1,11 @@
 import { evidenceLines } from "./evidence.ts"
-import { storyLines } from "./stories.ts"
+import { explanationLines } from "./stories.ts"
 import { requestLines } from "./requests.ts"
 import { gatewayLines } from "./network.ts"
 import { whyNotLines } from "./why.ts"
 
 /** The actor that each line about objects or the laptop is attributed to. */
-const objectNoticed = {
+const objectActors = {
   "http/request": "{{client}}",
   "http/request_unnamed": "An API client",
   "terminal/line": "You",
@@ -123,14 +123,14 @@ const faultLines = {
 } as const
 
 /** The actor that fault lines are attributed to. */
-const faultNoticed = Object.fromEntries(
+const faultActors = Object.fromEntries(
   Object.keys(faultLines)
     .filter((say) => !say.startsWith("play/goal"))
     .map((say) => [say, "The scenario"]),
 ) as { readonly [K in keyof typeof faultLines]?: "The scenario" }
 
 /** Lines about the user's inputs to a scenario. */
-const playNoticed = {
+const scenarioActors = {
   "play/start": "You",
   "play/mark": "You",
   "play/answer": "You",
@@ -144,7 +144,7 @@ const playNoticed = {
   "play/end": "You",
 } as const
 
-const playLines = {
+const scenarioLines = {
   "play/start": "started a lesson or scenario.",
   "play/mark": "reached a checkpoint.",
   "play/answer": "submitted an answer.",
@@ -159,7 +159,7 @@ const playLines = {
 } as const
 
 /** Lines about simulated user traffic. */
-const trafficNoticed = { "traffic/start": "You", "traffic/stop": "You", "traffic/rate": "You" } as const
+const trafficActors = { "traffic/start": "You", "traffic/stop": "You", "traffic/rate": "You" } as const
 
 const trafficLines = {
   "traffic/start": "started sending {{rate}} req/s to {{target}}.",
@@ -168,7 +168,7 @@ const trafficLines = {
 } as const
 
 /** Lines about adding and removing machines. */
-const topologyNoticed = {
+const topologyActors = {
   "topology/add-node": "You",
   "topology/remove-node": "You",
   "topology/remove-zone": "You",
@@ -184,11 +184,11 @@ const topologyLines = {
 
 /** The component that each event log line is attributed to. */
 export const noticed = {
-  ...topologyNoticed,
-  ...trafficNoticed,
-  ...objectNoticed,
-  ...playNoticed,
-  ...faultNoticed,
+  ...topologyActors,
+  ...trafficActors,
+  ...objectActors,
+  ...scenarioActors,
+  ...faultActors,
   "node/unknown": "Node lifecycle controller",
   "node/not-ready": "kubelet",
   "node/ready": "kubelet",
@@ -228,7 +228,7 @@ export const line = {
   ...topologyLines,
   ...trafficLines,
   ...objectLines,
-  ...playLines,
+  ...scenarioLines,
   ...faultLines,
   "control-plane/up": "The control plane is up.",
   "host/crash": "crashed the machine {{host}}.",
@@ -267,5 +267,5 @@ export const line = {
   ...whyNotLines,
   ...gatewayLines,
   ...requestLines,
-  ...storyLines,
+  ...explanationLines,
 } as const

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest"
-import type { Said } from "../why/said.ts"
+import type { Message } from "../why/said.ts"
 import { builtinRegistry } from "../api/kinds/index.ts"
 import { faultKinds, faults } from "../scenarios/faults/index.ts"
 import { en } from "./en.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { lineText, speak } from "./say.ts"
+import { lineText, setLanguage } from "./say.ts"
 
 openCatalogue()
-const line = (say: string, about: Said["about"], tone: Said["tone"] = "normal"): Said => ({
+const line = (say: string, about: Message["about"], tone: Message["tone"] = "normal"): Message => ({
   say,
   about,
   subject: "",
@@ -34,11 +34,11 @@ test('lines name the responsible component, and address the user as "You"', () =
 })
 
 test("lines use singular and plural correctly in every context", () => {
-  const ready = (about: Said["about"]): string => lineText(line("service/endpoints", { service: "web", ...about }))
+  const ready = (about: Message["about"]): string => lineText(line("service/endpoints", { service: "web", ...about }))
   expect(ready({ count: 1 })).toBe("EndpointSlice controller: Service web has 1 ready endpoint.")
   expect(ready({ count: 2 })).toMatch(/ 2 ready endpoints\.$/)
   expect(ready({ count: 0, context: "none" })).toMatch(/has no ready endpoints/)
-  const few = (about: Said["about"]): string => lineText(line("replicaset/too-few", { name: "web-1", ...about }))
+  const few = (about: Message["about"]): string => lineText(line("replicaset/too-few", { name: "web-1", ...about }))
   expect(few({ count: 1, missing: 1, context: "first" })).toMatch(/has 0 of 1 desired Pod,/)
   expect(few({ count: 3, missing: 1, present: 2, context: "one" })).toMatch(
     /has 2 of 3 desired Pods, .*creating one\.$/,
@@ -55,7 +55,7 @@ test("a line without a message falls back to its key and values", () => {
 })
 
 test("a language without a catalogue falls back to English", () => {
-  expect(speak("tlh")).toBe("en")
+  expect(setLanguage("tlh")).toBe("en")
   expect(lineText(line("host/crash", { host: "node-2" }, "learner"))).toBe("You crashed the machine node-2.")
 })
 

@@ -22,7 +22,7 @@ test("a Forbidden request stops at authorization, which names the binding that n
     roleRef: { kind: "ClusterRole", name: "view" },
     subjects: [{ kind: "ServiceAccount", name: "robot" }],
   })
-  world.ask("GET", pods, undefined, undefined, { "impersonate-user": "system:serviceaccount:ci:robot" })
+  world.request("GET", pods, undefined, undefined, { "impersonate-user": "system:serviceaccount:ci:robot" })
   expect(latestStages(world)).toMatchObject({
     authorization: [
       "refused",
@@ -39,12 +39,12 @@ test("validation and admission are told apart", () => {
   const labels = { "pod-security.kubernetes.io/enforce": "baseline" }
   world.object("PATCH", "/api/v1/namespaces/default", { metadata: { labels } }, "application/merge-patch+json")
   const spec = { hostPID: true, containers: [{ name: "a", image: "nginx" }] }
-  world.ask("POST", pods, { metadata: { name: "Bad_Name" }, spec })
+  world.request("POST", pods, { metadata: { name: "Bad_Name" }, spec })
   expect(latestStages(world)).toMatchObject({
     validation: ["refused", expect.stringContaining("metadata.name")],
     "validating-admission": ["unreached"],
   })
-  world.ask("POST", pods, { metadata: { name: "a" }, spec })
+  world.request("POST", pods, { metadata: { name: "a" }, spec })
   expect(latestStages(world)).toMatchObject({
     "mutating-admission": ["passed", expect.stringMatching(/^ServiceAccount, .* changed the object\.$/)],
     validation: ["passed"],

@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import { viewHosts } from "../bridge/observers/host-view.ts"
-import { StoryScript } from "../testing/story-script.ts"
+import { WhyScript } from "../testing/story-script.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { storyText } from "./story-text.ts"
+import { explanationText } from "./story-text.ts"
 
 openCatalogue()
 
 /** Runs a script of actions and questions, and returns the explanations as text. Times are simulated seconds. */
-const told = (manifests: Readonly<Record<string, JsonObject>>, script: string): string =>
-  new StoryScript(manifests, viewHosts)
-    .play(script)
-    .map((story) => storyText(story, (at) => (at / 1e6).toFixed(1).padStart(6)))
+const explanationsOf = (manifests: Readonly<Record<string, JsonObject>>, script: string): string =>
+  new WhyScript(manifests, viewHosts)
+    .execute(script)
+    .map((story) => explanationText(story, (at) => (at / 1e6).toFixed(1).padStart(6)))
     .join("\n\n")
 
 const container = (more: JsonObject = {}): JsonObject => ({ name: "web", image: "nginx:1.27", ...more })
@@ -44,7 +44,7 @@ const service: JsonObject = {
 describe("why", () => {
   it("explains the replacement of a deleted Pod", () => {
     expect(
-      told(
+      explanationsOf(
         { web: deployment("web") },
         `
       apply web
@@ -81,7 +81,7 @@ describe("why", () => {
       tolerationSeconds: 30,
     }))
     expect(
-      told(
+      explanationsOf(
         {
           web: deployment("web", {
             pod: { tolerations, nodeSelector: { "kubernetes.io/hostname": "node-2" } },
@@ -146,7 +146,7 @@ describe("why", () => {
 
   it("explains a Pod that is Pending because no node has enough cpu", () => {
     expect(
-      told(
+      explanationsOf(
         { big: deployment("big", { replicas: 1, container: { resources: { requests: { cpu: "6" } } } }) },
         `
       apply big
@@ -190,7 +190,7 @@ describe("why", () => {
 
   it("explains a Pod that is Pending because of a taint", () => {
     expect(
-      told(
+      explanationsOf(
         { web: deployment("web", { replicas: 1, pod: { nodeSelector: { "kubernetes.io/hostname": "node-1" } } }) },
         `
       kubectl cordon node-1
@@ -221,7 +221,7 @@ describe("why", () => {
 
   it("explains a misspelled image", () => {
     expect(
-      told(
+      explanationsOf(
         { web: deployment("web", { replicas: 1, container: { image: "ngnix:1.27" } }) },
         `
       apply web
@@ -256,7 +256,7 @@ describe("why", () => {
 
   it("explains a crash loop", () => {
     expect(
-      told(
+      explanationsOf(
         {
           web: deployment("web", {
             replicas: 1,
@@ -299,7 +299,7 @@ describe("why", () => {
 
   it("explains a stuck rollout", () => {
     expect(
-      told(
+      explanationsOf(
         { web: deployment("web", { spec: { progressDeadlineSeconds: 30 } }) },
         `
       apply web
@@ -331,7 +331,7 @@ describe("why", () => {
 
   it("explains an endpoint that is not ready", () => {
     expect(
-      told(
+      explanationsOf(
         {
           service,
           web: deployment("web", {
@@ -396,7 +396,7 @@ describe("why", () => {
       metadata: { name: "held", namespace: "shop", finalizers: ["example.com/hold"] },
     }
     expect(
-      told(
+      explanationsOf(
         { held, shop: { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } } },
         `
       apply shop
@@ -435,7 +435,7 @@ describe("why", () => {
 
   it("explains the controller manager regaining leadership after a restart", () => {
     expect(
-      told(
+      explanationsOf(
         {},
         `
       kill kube-controller-manager on control-plane

@@ -1,5 +1,5 @@
 /** The question that each chain of an explanation answers. Used by the page and the CLI. */
-export const storyTitles = {
+export const explanationTitles = {
   going: "Why is it being deleted?",
   state: "Why is it in this state?",
   placed: "Why on this node?",
@@ -11,7 +11,7 @@ export const storyTitles = {
 } as const
 
 /** Sentences that occur only in explanations, not in the event log. */
-export const storyLines = {
+export const explanationLines = {
   "why/made": "{{kind}} {{name}} created.",
   "why/changed": "{{kind}} {{name}} updated.",
   "why/asked": "The spec of {{kind}} {{name}} changed.",

@@ -1,16 +1,16 @@
 import type { Micros } from "../base/time.ts"
-import type { Reason, Story } from "../why/contract.ts"
+import type { Reason, Explanation } from "../why/contract.ts"
 import { lineText, textOf } from "./say.ts"
 
 /** Formats an explanation as text: each chain under its question, and each sentence after its time. */
-export function storyText({ chains, waits }: Story, timeOf: (at: Micros) => string): string {
-  const told = chains.flatMap(({ asks, sentences }) => [
-    textOf(asks),
+export function explanationText({ chains, blockers }: Explanation, timeOf: (at: Micros) => string): string {
+  const formatted = chains.flatMap(({ titleKey, sentences }) => [
+    textOf(titleKey),
     ...sentences.map((sentence) => `  ${timeOf(sentence.at)}  ${oneLine(sentence)}`),
   ])
   return [
-    ...told,
-    ...(waits.length > 0 ? [textOf("why>waits"), ...waits.flatMap((wait) => reasonLines(wait, "  "))] : []),
+    ...formatted,
+    ...(blockers.length > 0 ? [textOf("why>waits"), ...blockers.flatMap((wait) => reasonLines(wait, "  "))] : []),
   ].join("\n")
 }
 
@@ -21,4 +21,4 @@ function reasonLines(reason: Reason, indent: string): readonly string[] {
   ]
 }
 
-const oneLine = (said: Parameters<typeof lineText>[0]): string => lineText(said).replace(/\s*\n\s*/g, " ")
+const oneLine = (message: Parameters<typeof lineText>[0]): string => lineText(message).replace(/\s*\n\s*/g, " ")

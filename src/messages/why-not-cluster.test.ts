@@ -3,21 +3,24 @@ import { viewHosts } from "../bridge/observers/host-view.ts"
 import { minutes, seconds } from "../base/time.ts"
 import { deployments, Lab, nginx } from "../testing/lab.ts"
 import type { Reason } from "../why/contract.ts"
-import { seenIn } from "../why/not/seen.ts"
-import { waitsOf } from "../why/not/waits.ts"
+import { clusterSnapshot } from "../why/not/seen.ts"
+import { blockersOf } from "../why/not/waits.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { sayLine } from "./say.ts"
+import { formatLine } from "./say.ts"
 
 openCatalogue()
 
-const told = (reasons: readonly Reason[], depth = 0): readonly string[] =>
-  reasons.flatMap((reason) => [`${"  ".repeat(depth)}${sayLine(reason).what}`, ...told(reason.reasons, depth + 1)])
+const formatReasons = (reasons: readonly Reason[], depth = 0): readonly string[] =>
+  reasons.flatMap((reason) => [
+    `${"  ".repeat(depth)}${formatLine(reason).what}`,
+    ...formatReasons(reason.reasons, depth + 1),
+  ])
 
 /** The reasons found in a running cluster, with random name suffixes and times masked. */
 function why(lab: Lab, key: string): readonly string[] {
   const [kernel] = lab.world.kernels
   if (!kernel) return []
-  return told(waitsOf(key, seenIn(kernel, viewHosts(kernel)))).map((line) =>
+  return formatReasons(blockersOf(key, clusterSnapshot(kernel, viewHosts(kernel)))).map((line) =>
     line
       .replaceAll(/-[bcdfghjklmnpqrstvwxz2456789]{8,10}\b/g, "-#")
       .replaceAll(/-[bcdfghjklmnpqrstvwxz2456789]{5}\b/g, "-…")
@@ -35,7 +38,7 @@ const pods = "/api/v1/namespaces/default/pods"
 
 test("an oversized Pod gets the scheduler's summary, and each node's rejection with its plugin", () => {
   const lab = new Lab()
-  lab.ask("POST", pods, big)
+  lab.request("POST", pods, big)
   lab.run(seconds(3))
   expect(why(lab, "pods/default/big")).toEqual([
     expect.stringMatching(/^The scheduler found no node for big: 0\/4 nodes are available: .*3 Insufficient cpu/),
@@ -46,10 +49,10 @@ test("an oversized Pod gets the scheduler's summary, and each node's rejection w
 
 test("a Deployment is traced to a misspelled image, while its old Pods remain", () => {
   const lab = new Lab()
-  lab.ask("POST", deployments, nginx())
+  lab.request("POST", deployments, nginx())
   lab.run(seconds(15))
   expect(why(lab, "deployments/default/web")).toEqual([])
-  lab.ask("PATCH", `${deployments}/web`, {
+  lab.request("PATCH", `${deployments}/web`, {
     spec: { template: { spec: { containers: [{ name: "nginx", image: "ngnix:1.27" }] } } },
   })
   lab.run(seconds(40))
@@ -65,8 +68,8 @@ test("a Deployment is traced to a misspelled image, while its old Pods remain", 
 
 test("a Service is traced to a crashed machine, through endpoint, Pod, kubelet and Lease", () => {
   const lab = new Lab()
-  lab.ask("POST", deployments, nginx())
-  lab.ask("POST", "/api/v1/namespaces/default/services", {
+  lab.request("POST", deployments, nginx())
+  lab.request("POST", "/api/v1/namespaces/default/services", {
     apiVersion: "v1",
     kind: "Service",
     metadata: { name: "web" },
@@ -86,18 +89,18 @@ test("a Service is traced to a crashed machine, through endpoint, Pod, kubelet a
 
 test("names the finalizer that blocks a namespace, and a stopped scheduler", () => {
   const lab = new Lab()
-  lab.ask("POST", "/api/v1/namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } })
+  lab.request("POST", "/api/v1/namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } })
   lab.run(seconds(2))
-  lab.ask("POST", "/api/v1/namespaces/shop/configmaps", {
+  lab.request("POST", "/api/v1/namespaces/shop/configmaps", {
     apiVersion: "v1",
     kind: "ConfigMap",
     metadata: { name: "a", finalizers: ["example.com/keep"] },
   })
   lab.run(seconds(2))
-  lab.ask("DELETE", "/api/v1/namespaces/shop")
+  lab.request("DELETE", "/api/v1/namespaces/shop")
   lab.fault(1, "process/stop", "kube-scheduler")
   lab.run(seconds(20))
-  lab.ask("POST", pods, big)
+  lab.request("POST", pods, big)
   lab.run(seconds(2))
   expect(why(lab, "namespaces/shop")).toEqual([
     "1 object is still in shop.",
@@ -112,8 +115,8 @@ test("names the finalizer that blocks a namespace, and a stopped scheduler", () 
 
 test("a scheduler without its ClusterRoleBinding gets the refusing stage and the missing permission", () => {
   const lab = new Lab()
-  lab.ask("DELETE", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:kube-scheduler")
-  lab.ask("POST", pods, { ...big, spec: { containers: [{ name: "main", image: "nginx" }] } })
+  lab.request("DELETE", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:kube-scheduler")
+  lab.request("POST", pods, { ...big, spec: { containers: [{ name: "main", image: "nginx" }] } })
   lab.run(seconds(3))
   expect(why(lab, "pods/default/big")).toEqual([
     "The request by system:kube-scheduler to create pods/binding was refused at authorization.",

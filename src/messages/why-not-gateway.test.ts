@@ -2,9 +2,9 @@ import { expect, test } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import { gatewayDefinitions } from "../cluster/addons/gateway-crds.ts"
-import { waitsOf } from "../why/not/waits.ts"
+import { blockersOf } from "../why/not/waits.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { sayLine } from "./say.ts"
+import { formatLine } from "./say.ts"
 
 openCatalogue()
 
@@ -25,7 +25,7 @@ function whyRoute(parentRef: JsonObject, conditions?: readonly JsonObject[]): re
     const status = { acceptedNames: spec.names, conditions: [{ type: "Established", status: "True" }] }
     objects[`customresourcedefinitions/${metadata.name}`] = { ...definition, status }
   }
-  return waitsOf(`httproutes.${group}/shop/site`, {
+  return blockersOf(`httproutes.${group}/shop/site`, {
     now: 0 as Micros,
     epochMicros: 0,
     machines: [],
@@ -34,7 +34,7 @@ function whyRoute(parentRef: JsonObject, conditions?: readonly JsonObject[]): re
     decision: () => undefined,
     refusal: () => undefined,
     isTerminated: () => false,
-  }).map((reason) => sayLine(reason).what)
+  }).map((reason) => formatLine(reason).what)
 }
 
 test("a route that omits its Gateway's namespace gets a hint where the Gateway is", () => {

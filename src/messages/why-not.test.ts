@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import { seconds, type Micros } from "../base/time.ts"
-import type { KeptDecision } from "../scheduler/decisions.ts"
+import type { DecisionRecord } from "../scheduler/decisions.ts"
 import type { Reason } from "../why/contract.ts"
-import type { MachineSeen, ProcessSeen, Seen } from "../why/not/seen.ts"
+import type { MachineState, ProcessState, ClusterSnapshot } from "../why/not/seen.ts"
 import { keyOf } from "../why/not/situation.ts"
-import { waitsOf } from "../why/not/waits.ts"
+import { blockersOf } from "../why/not/waits.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { sayLine } from "./say.ts"
+import { formatLine } from "./say.ts"
 
 openCatalogue()
 
@@ -16,12 +16,12 @@ const epochMicros = Date.parse("2026-01-01T12:00:00Z") * 1000
 const now = seconds(600)
 const at = (clock: string): string => `2026-01-01T12:${clock}Z`
 
-const process = (name: string, rest: Partial<ProcessSeen> = {}): ProcessSeen => ({
+const process = (name: string, rest: Partial<ProcessState> = {}): ProcessState => ({
   name,
   condition: "running",
   ...rest,
 })
-const controlPlane = (change: Readonly<Record<string, Partial<ProcessSeen>>> = {}): MachineSeen => ({
+const controlPlane = (change: Readonly<Record<string, Partial<ProcessState>>> = {}): MachineState => ({
   name: "control-plane",
   condition: "up",
   cut: false,
@@ -31,7 +31,7 @@ const controlPlane = (change: Readonly<Record<string, Partial<ProcessSeen>>> = {
       ["kube-controller-manager", "kube-scheduler"].map((name) => process(name, { leads: true, ...change[name] })),
     ),
 })
-const worker = (rest: Partial<MachineSeen> = {}): MachineSeen => ({
+const worker = (rest: Partial<MachineState> = {}): MachineState => ({
   name: "node-1",
   condition: "up",
   cut: false,
@@ -41,11 +41,11 @@ const worker = (rest: Partial<MachineSeen> = {}): MachineSeen => ({
 
 interface Scene {
   readonly objects: readonly JsonObject[]
-  readonly machines?: readonly MachineSeen[]
-  readonly decision?: Partial<KeptDecision>
+  readonly machines?: readonly MachineState[]
+  readonly decision?: Partial<DecisionRecord>
 }
 
-function seen({ objects, machines = [controlPlane(), worker()], decision }: Scene): Seen {
+function snapshotOf({ objects, machines = [controlPlane(), worker()], decision }: Scene): ClusterSnapshot {
   const all = new Map([...world, ...objects].map((object) => [keyOf(object), object]))
   return {
     now,
@@ -72,22 +72,22 @@ function seen({ objects, machines = [controlPlane(), worker()], decision }: Scen
         totals: [],
         rejections: {},
         ...decision,
-      } as KeptDecision),
+      } as DecisionRecord),
   }
 }
 
 /** Formats a tree of reasons as indented lines, each with its start time and sentence. */
-function told(reasons: readonly Reason[], depth = 0): readonly string[] {
+function formatReasons(reasons: readonly Reason[], depth = 0): readonly string[] {
   return reasons.flatMap((reason) => {
-    const { who, what } = sayLine(reason)
+    const { who, what } = formatLine(reason)
     return [
       `${"  ".repeat(depth)}${reason.since === undefined ? "" : `${reason.since / 1_000_000} s: `}${who}${what}`,
-      ...told(reason.reasons, depth + 1),
+      ...formatReasons(reason.reasons, depth + 1),
     ]
   })
 }
 
-const why = (key: string, scene: Scene): readonly string[] => told(waitsOf(key, seen(scene)))
+const why = (key: string, scene: Scene): readonly string[] => formatReasons(blockersOf(key, snapshotOf(scene)))
 
 const lease = (namespace: string, name: string, renewTime: string, holderIdentity = name): JsonObject => ({
   apiVersion: "coordination.k8s.io/v1",
@@ -162,7 +162,7 @@ const unbound = (rest: JsonObject = {}, status: JsonObject = {}): JsonObject =>
 const readyPod = (name = "web-1"): JsonObject =>
   pod({ name, status: { phase: "Running", conditions: [{ type: "Ready", status: "True" }] } })
 const owner = (uid: string): JsonObject => ({ ownerReferences: [{ uid, controller: true, blockOwnerDeletion: true }] })
-const going = (clock: string, rest: JsonObject = {}): JsonObject => ({ deletionTimestamp: at(clock), ...rest })
+const deleting = (clock: string, rest: JsonObject = {}): JsonObject => ({ deletionTimestamp: at(clock), ...rest })
 
 type Case = readonly [what: string, key: string, scene: Scene, lines: readonly string[]]
 const webPod = "pods/default/web-1"
@@ -778,7 +778,7 @@ const workloads: readonly Case[] = [
 const shop = (rest: JsonObject = {}): JsonObject => ({
   apiVersion: "v1",
   kind: "Namespace",
-  metadata: { name: "shop", ...going("09:00") },
+  metadata: { name: "shop", ...deleting("09:00") },
   ...rest,
 })
 const others: readonly Case[] = [
@@ -790,7 +790,7 @@ const others: readonly Case[] = [
         {
           apiVersion: "v1",
           kind: "ConfigMap",
-          metadata: { name: "a", namespace: "default", ...going("09:00", { finalizers: ["example.com/keep"] }) },
+          metadata: { name: "a", namespace: "default", ...deleting("09:00", { finalizers: ["example.com/keep"] }) },
         },
       ],
     },
@@ -803,8 +803,8 @@ const others: readonly Case[] = [
     "replicasets/default/web-b",
     {
       objects: [
-        replicaSet("web-b", 2, {}, going("09:00", { finalizers: ["foregroundDeletion"] })),
-        pod({ metadata: { ...owner("web-b"), ...going("10:05", { deletionGracePeriodSeconds: 30 }) } }),
+        replicaSet("web-b", 2, {}, deleting("09:00", { finalizers: ["foregroundDeletion"] })),
+        pod({ metadata: { ...owner("web-b"), ...deleting("10:05", { deletionGracePeriodSeconds: 30 }) } }),
       ],
     },
     [
@@ -816,14 +816,14 @@ const others: readonly Case[] = [
   [
     "a Pod whose grace period is over",
     webPod,
-    { objects: [pod({ metadata: going("09:59", { deletionGracePeriodSeconds: 30 }) })] },
+    { objects: [pod({ metadata: deleting("09:59", { deletionGracePeriodSeconds: 30 }) })] },
     ["569 s: The grace period of web-1 has expired. The kubelet on node-1 is killing its containers."],
   ],
   [
     "a Pod whose kubelet does not answer",
     webPod,
     {
-      objects: [pod({ metadata: going("09:40", { deletionGracePeriodSeconds: 30 }) })],
+      objects: [pod({ metadata: deleting("09:40", { deletionGracePeriodSeconds: 30 }) })],
       machines: [controlPlane(), worker({ cut: true })],
     },
     [
@@ -841,7 +841,7 @@ const others: readonly Case[] = [
         {
           apiVersion: "v1",
           kind: "ConfigMap",
-          metadata: { name: "a", namespace: "shop", ...going("09:00", { finalizers: ["example.com/keep"] }) },
+          metadata: { name: "a", namespace: "shop", ...deleting("09:00", { finalizers: ["example.com/keep"] }) },
         },
       ],
     },
@@ -950,4 +950,4 @@ it("lists a limited number of reasons and counts the rest", () => {
 })
 
 it("reports times in simulated time", () =>
-  expect(waitsOf(webPod, seen({ objects: [unbound()] }))[0]?.since).toBe(seconds(20) satisfies Micros))
+  expect(blockersOf(webPod, snapshotOf({ objects: [unbound()] }))[0]?.since).toBe(seconds(20) satisfies Micros))

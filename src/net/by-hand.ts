@@ -1,6 +1,6 @@
 import type { Context } from "../sim/types.ts"
 import { setRoutes, setTables } from "./host-network.ts"
-import { tellLocally, type LocalNews } from "./local.ts"
+import { notifyLocally, type LocalNotification } from "./local.ts"
 import type { Tables } from "./netfilter.ts"
 import type { Route } from "./places.ts"
 
@@ -15,16 +15,16 @@ export const routesNotice = "notice/routes"
 /** Applies a manual change to the host's netfilter rules, and sends the notification. */
 export function changeTables(context: Context, tables: Tables): void {
   setTables(context, tables)
-  tell(context, "tables/changed", tablesNotice)
+  notify(context, "tables/changed", tablesNotice)
 }
 
 /** Applies a manual change to the host's routing table, and sends the notification. */
 export function changeRoutes(context: Context, routes: readonly Route[]): void {
   setRoutes(context, routes)
-  tell(context, "routes/changed", routesNotice)
+  notify(context, "routes/changed", routesNotice)
 }
 
-function tell(context: Context, type: string, binding: string): void {
-  const news: LocalNews = { type, binding }
-  tellLocally(context, news)
+function notify(context: Context, type: string, binding: string): void {
+  const notification: LocalNotification = { type, binding }
+  notifyLocally(context, notification)
 }

@@ -3,10 +3,10 @@ import type { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
 import type { Context } from "../sim/types.ts"
 import { track } from "./conntrack.ts"
-import { networkOf, newFlow, type FlowState, type Tracked } from "./host-network.ts"
+import { networkOf, newFlow, type FlowState, type TrackedFlow } from "./host-network.ts"
 
 const place = { address: "10.0.0.1", port: 80 }
-const entry = (state: FlowState, since: number): Tracked => ({
+const entry = (state: FlowState, since: number): TrackedFlow => ({
   protocol: "tcp",
   source: "10.0.0.2",
   to: place,
@@ -18,7 +18,7 @@ const entry = (state: FlowState, since: number): Tracked => ({
 
 it("keeps tracking an open connection among many short flows, and does not reuse its port", () => {
   const host = { host: 1, stack: {} } as Context
-  const tracked: Table<number, Tracked> = networkOf(host).tracked
+  const tracked: Table<number, TrackedFlow> = networkOf(host).tracked
   const long = newFlow(host)
   track(tracked, long, entry("open", 0))
   for (let i = 1; i <= 30_000; i++) {

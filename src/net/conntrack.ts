@@ -1,6 +1,6 @@
 import type { Table } from "../base/table.ts"
 import type { Context } from "../sim/types.ts"
-import { networkOf, type FlowState, type Tracked } from "./host-network.ts"
+import { networkOf, type FlowState, type TrackedFlow } from "./host-network.ts"
 
 /** Linux tracks 262,144 flows. A learner only looks at the most recent. */
 const trackedMax = 1_000
@@ -9,7 +9,7 @@ const trackedMax = 1_000
  * Tracks a flow. When the table is full, evicts the oldest flows, and open connections last, as Linux spares "assured"
  * flows.
  */
-export function track(tracked: Table<number, Tracked>, flow: number, entry: Tracked): void {
+export function track(tracked: Table<number, TrackedFlow>, flow: number, entry: TrackedFlow): void {
   tracked.set(flow, entry)
   if (tracked.size <= 2 * trackedMax) return
   const byAge = [...tracked.entries()].toSorted(
@@ -26,7 +26,7 @@ export function noteFlow(context: Context, flow: number, state: FlowState): void
 }
 
 /** How long Linux tracks a flow in each state, in seconds (nf_conntrack_*_timeout). */
-const timeouts: Readonly<Record<Tracked["protocol"], Readonly<Record<FlowState, number>>>> = {
+const timeouts: Readonly<Record<TrackedFlow["protocol"], Readonly<Record<FlowState, number>>>> = {
   tcp: { asked: 120, open: 432_000, over: 120, refused: 10 },
   udp: { asked: 30, open: 120, over: 30, refused: 30 },
 }
@@ -35,7 +35,9 @@ const timeouts: Readonly<Record<Tracked["protocol"], Readonly<Record<FlowState, 
 const silenceMax = 30
 
 /** The flows that have not timed out, with their remaining seconds. */
-export function flowsOn(context: Context): readonly (Tracked & { readonly flow: number; readonly seconds: number })[] {
+export function flowsOn(
+  context: Context,
+): readonly (TrackedFlow & { readonly flow: number; readonly seconds: number })[] {
   return [...networkOf(context).tracked.entries()].flatMap(([flow, entry]) => {
     const age = Math.floor((context.now - entry.since) / 1_000_000)
     const seconds = timeouts[entry.protocol][entry.state] - (entry.state === "open" ? age % silenceMax : age)

@@ -1,8 +1,8 @@
 import type { Json } from "../base/json.ts"
 import type { ActorId, Body, Context } from "../sim/types.ts"
 import { newFlow, ownAddress, type Endpoint } from "./host-network.ts"
-import { onwardOf, redirected, sendBack, sendTo, type Passage } from "./passage.ts"
-import { wayOf, type Way } from "./ways.ts"
+import { decideForwarding, redirected, sendBack, sendTo, type PacketHeader } from "./passage.ts"
+import { routePacket, type RoutingResult } from "./ways.ts"
 
 /** A datagram. It may be silently lost, duplicated or reordered. */
 export interface Datagram extends Body {
@@ -13,7 +13,7 @@ export interface Datagram extends Body {
   /** The flow's number; see {@link PacketHeader}. */
   readonly flow: number
   /** Absent in a reply, which is addressed directly to the sending process. */
-  readonly passage?: Passage
+  readonly passage?: PacketHeader
 }
 
 /** An ICMP error for a datagram sent to a port with no listener. It may be lost too. */
@@ -29,72 +29,77 @@ export const isDatagram = (body: Body): body is Datagram => body.type === "datag
 export const isDatagramRefused = (body: Body): body is DatagramRefused => body.type === "datagram/refused"
 
 /** Sends a datagram to a port of an address, through this host's rules and routes. `from` is the sender's own address where it is not the host's. */
-export const sendDatagram = (context: Context, address: string, port: number, payload: Json, from?: string): Way =>
-  send(context, { protocol: "udp", address, port }, payload, from)
+export const sendDatagram = (
+  context: Context,
+  address: string,
+  port: number,
+  payload: Json,
+  from?: string,
+): RoutingResult => send(context, { protocol: "udp", address, port }, payload, from)
 
 /**
  * Sends an ICMP echo, as ping does. No process listens for it, so a "refused" reply means that the address is
  * reachable.
  */
-export const sendEcho = (context: Context, address: string, payload: Json, from?: string): Way =>
+export const sendEcho = (context: Context, address: string, payload: Json, from?: string): RoutingResult =>
   send(context, { protocol: "icmp", address, port: 0 }, payload, from)
 
-function send(context: Context, to: Endpoint, payload: Json, from?: string): Way {
+function send(context: Context, to: Endpoint, payload: Json, from?: string): RoutingResult {
   const flow = newFlow(context)
-  const way = wayOf(context, flow, from ?? ownAddress(context), to)
-  if (way.type === "rejected")
+  const route = routePacket(context, flow, from ?? ownAddress(context), to)
+  if (route.type === "rejected")
     context.send(
       context.self,
       context.incarnation,
       (context.now + 40) as Context["now"],
       refused(to.port, payload, true),
     )
-  if (way.type !== "to") return way
+  if (route.type !== "to") return route
   const datagram: Datagram = {
     type: "datagram",
     source: context.self,
-    port: way.to.port,
+    port: route.to.port,
     payload,
     flow,
-    passage: { to: way.to, client: way.source, flow, incarnation: context.incarnation, via: [] },
+    passage: { to: route.to, client: route.source, flow, incarnation: context.incarnation, via: [] },
   }
-  sendTo(context, way.host, datagram, 1, 0, [from ?? way.source, way.to.address])
-  return way
+  sendTo(context, route.host, datagram, 1, 0, [from ?? route.source, route.to.address])
+  return route
 }
 
 /** Replies to the sender of a datagram, through the hosts that forwarded it. */
-export function answerDatagram(context: Context, { source, port, flow, passage }: Datagram, payload: Json): void {
-  const answer: Datagram = { type: "datagram", source: context.self, port, payload, flow }
+export function replyToDatagram(context: Context, { source, port, flow, passage }: Datagram, payload: Json): void {
+  const reply: Datagram = { type: "datagram", source: context.self, port, payload, flow }
   sendBack(
     context,
     source,
     passage ?? { incarnation: 0, flow, via: [] },
-    answer,
+    reply,
     0,
     passage && [passage.to.address, passage.client],
   )
 }
 
 /** Handles a datagram that no local process listens for. It is forwarded by rules and routes, refused or dropped. */
-export function passDatagramOn(stack: Context, datagram: Datagram): void {
+export function forwardDatagram(stack: Context, datagram: Datagram): void {
   const { passage, source, payload, port } = datagram
   if (!passage) return
-  const onward = onwardOf(stack, passage)
-  if (onward.type === "admitted")
+  const decision = decideForwarding(stack, passage)
+  if (decision.type === "admitted")
     return stack.send(
       stack.self,
       0,
       (stack.now + 1) as Context["now"],
-      { ...datagram, passage: onward.passage } satisfies Datagram as Body,
+      { ...datagram, passage: decision.passage } satisfies Datagram as Body,
     )
-  if (onward.type === "refused" || onward.type === "rejected")
-    return sendBack(stack, source, passage, refused(port, payload, onward.type === "rejected"), 0, [
+  if (decision.type === "refused" || decision.type === "rejected")
+    return sendBack(stack, source, passage, refused(port, payload, decision.type === "rejected"), 0, [
       passage.to.address,
       passage.client,
     ])
-  if (onward.type !== "on") return stack.lost(source, datagram)
-  const passed: Datagram = { ...datagram, port: onward.passage.to.port, passage: onward.passage }
-  sendTo(stack, onward.host, passed, 1, 0, redirected(passage, onward.passage))
+  if (decision.type !== "on") return stack.lost(source, datagram)
+  const passed: Datagram = { ...datagram, port: decision.passage.to.port, passage: decision.passage }
+  sendTo(stack, decision.host, passed, 1, 0, redirected(passage, decision.passage))
 }
 
 const refused = (port: number, payload: Json, rejected: boolean): Body & DatagramRefused => ({

@@ -1,19 +1,19 @@
 import { millis, seconds, type Micros } from "../base/time.ts"
 import type { ActorId, Body, Context } from "../sim/types.ts"
 import { newFlow, type Endpoint } from "./host-network.ts"
-import type { LocalAsk } from "./local.ts"
-import { onwardOf, redirected, sendBack, sendTo, type Passage, type Step } from "./passage.ts"
+import type { LocalRequest } from "./local.ts"
+import { decideForwarding, redirected, sendBack, sendTo, type PacketHeader, type Hop } from "./passage.ts"
 import type { PolicyDrop } from "./policy-rules.ts"
 import type { NetError } from "./sockets.ts"
-import { wayOf, type Way } from "./ways.ts"
+import { routePacket, type RoutingResult } from "./ways.ts"
 
 /**
  * A short TCP exchange, with the handshake and the request modelled as one message and the response as another. The
  * request takes three one-way trips, and the response one. It reaches the port's listener like a {@link LocalRequest},
  * and the listener replies with {@link respondToExchange}.
  */
-export interface Exchange extends LocalAsk {
-  readonly passage: Passage
+export interface Exchange extends LocalRequest {
+  readonly passage: PacketHeader
 }
 
 /**
@@ -24,20 +24,20 @@ export interface ExchangeFailed extends Body {
   readonly type: "exchange/failed"
   readonly tag: string
   readonly error: NetError
-  readonly passed?: Passed
+  readonly passed?: RequestPath
 }
 
 /** The path that a request took, included in every response. `steps` is present only for traced requests. */
-export interface Passed extends Pick<Passage, "to" | "client" | "flow" | "via" | "steps"> {
+export interface RequestPath extends Pick<PacketHeader, "to" | "client" | "flow" | "via" | "steps"> {
   /** The responding process and its incarnation. Undefined if the host's network stack responded. */
   readonly server?: { readonly actor: ActorId; readonly incarnation: number }
 }
 
 /** The path of an established connection that is kept open. */
-export type Connected = Passed & Required<Pick<Passed, "server">>
+export type OpenConnection = RequestPath & Required<Pick<RequestPath, "server">>
 
 /** Tells the client to retransmit a dropped SYN. Pass it to {@link retryOpen}. */
-export interface OpenAgain extends Body {
+export interface RetryOpen extends Body {
   readonly type: "exchange/again"
   readonly ask: Body & { readonly tag: string }
   readonly source: string
@@ -48,7 +48,7 @@ export interface OpenAgain extends Body {
   /** Set if a NetworkPolicy dropped the last attempt. It is for explanations: a real client only sees a timeout. */
   readonly dropped?: { readonly at: Micros; readonly by: PolicyDrop }
   /** The route of the last attempt, if it left this host. Connection tracking keeps its endpoint. */
-  readonly way?: Way
+  readonly way?: RoutingResult
 }
 
 export const isExchange = (body: Body): body is Exchange => "passage" in body && "binding" in body
@@ -69,10 +69,10 @@ export function exchange(
   context: Context,
   source: string,
   to: Endpoint,
-  ask: Body & { readonly tag: string },
+  request: Body & { readonly tag: string },
   traced = false,
-): Way {
-  return open(context, { source, to, ask, flow: newFlow(context), tries: 0, traced })
+): RoutingResult {
+  return open(context, { source, to, ask: request, flow: newFlow(context), tries: 0, traced })
 }
 
 /**
@@ -80,48 +80,65 @@ export function exchange(
  * opened, even if the rules have changed. If the server has exited, the client gets a reset. A request dropped by a
  * partition is not retransmitted.
  */
-export function exchangeAlong(
+export function exchangeOnConnection(
   context: Context,
-  { to, client, flow, via, server }: Connected,
-  ask: Body & { readonly tag: string },
+  { to, client, flow, via, server }: OpenConnection,
+  request: Body & { readonly tag: string },
   traced = false,
 ): void {
-  const steps: Pick<Passage, "steps"> = traced
+  const steps: Pick<PacketHeader, "steps"> = traced
     ? { steps: [{ host: context.host, at: context.now, to, chains: [] }] }
     : {}
-  const passage: Passage = { to, client, flow, incarnation: context.incarnation, via, established: true, ...steps }
-  const asked: Exchange = { ...ask, binding: bindingOf(to), from: context.self, passage }
-  sendBack(context, server.actor, { incarnation: server.incarnation, flow, via: via.toReversed() }, asked, dataFirst, [
-    client,
-    to.address,
-  ])
+  const header: PacketHeader = { to, client, flow, incarnation: context.incarnation, via, established: true, ...steps }
+  const incoming: Exchange = { ...request, binding: bindingOf(to), from: context.self, passage: header }
+  sendBack(
+    context,
+    server.actor,
+    { incarnation: server.incarnation, flow, via: via.toReversed() },
+    incoming,
+    dataFirst,
+    [client, to.address],
+  )
 }
 
 const bindingOf = ({ protocol, address, port }: Endpoint): string => `${protocol}/${address}:${port}`
 
 /** Retransmits the SYN. */
-export const openAgain = (context: Context, again: OpenAgain): Way => open(context, again)
+export const retryOpen = (context: Context, retry: RetryOpen): RoutingResult => open(context, retry)
 
-function open(context: Context, { source, to, ask, flow, tries, traced, way: tracked }: Omit<OpenAgain, "type">): Way {
-  const way = tracked ?? wayOf(context, flow, source, to)
-  const opening: Pick<Passage, "opening"> = context.firstRelease ? {} : { opening: { source, to, tries, way } }
-  if (way.type === "rejected") fail(context, context.self, context.incarnation, ask.tag, refusedBy(to), 40 as Micros)
-  else if (way.type === "unreachable")
-    fail(context, context.self, context.incarnation, ask.tag, noRoute(to), unreachableMicros)
-  else if (way.type === "lost" && way.drop)
-    retransmit(context, context.self, context.incarnation, way.drop, { ask, source, to, flow, tries, traced })
-  else if (
-    way.type === "to" &&
-    !sendTo(context, way.host, exchangeOf(context, way, ask, flow, traced, opening), 3, synFirst, [
+function open(
+  context: Context,
+  { source, to, ask: request, flow, tries, traced, way: tracked }: Omit<RetryOpen, "type">,
+): RoutingResult {
+  const route = tracked ?? routePacket(context, flow, source, to)
+  const opening: Pick<PacketHeader, "opening"> = context.firstRelease
+    ? {}
+    : { opening: { source, to, tries, way: route } }
+  if (route.type === "rejected")
+    fail(context, context.self, context.incarnation, request.tag, refusedBy(to), 40 as Micros)
+  else if (route.type === "unreachable")
+    fail(context, context.self, context.incarnation, request.tag, noRoute(to), unreachableMicros)
+  else if (route.type === "lost" && route.drop)
+    retransmit(context, context.self, context.incarnation, route.drop, {
+      ask: request,
       source,
-      way.to.address,
+      to,
+      flow,
+      tries,
+      traced,
+    })
+  else if (
+    route.type === "to" &&
+    !sendTo(context, route.host, exchangeOf(context, route, request, flow, traced, opening), 3, synFirst, [
+      source,
+      route.to.address,
     ]) &&
     tries < triesMax
   ) {
-    const again: OpenAgain = { type: "exchange/again", ask, source, to, flow, tries: tries + 1, traced }
-    context.round(`exchange/${ask.tag}`, (context.now + synFirst * (1 << tries)) as Micros, again)
+    const retry: RetryOpen = { type: "exchange/again", ask: request, source, to, flow, tries: tries + 1, traced }
+    context.backgroundTimer(`exchange/${request.tag}`, (context.now + synFirst * (1 << tries)) as Micros, retry)
   }
-  return way
+  return route
 }
 
 /** Has the client send its SYN again after TCP's backoff. The host that dropped it schedules this, which saves a timer for every connection. */
@@ -130,23 +147,23 @@ function retransmit(
   client: ActorId,
   incarnation: number,
   by: PolicyDrop,
-  attempt: Omit<OpenAgain, "type">,
+  attempt: Omit<RetryOpen, "type">,
 ): void {
   const { tries } = attempt
   if (tries >= triesMax) return
-  const again: OpenAgain = { ...attempt, type: "exchange/again", tries: tries + 1, dropped: { at: context.now, by } }
-  context.send(client, incarnation, (context.now + synFirst * (1 << tries)) as Micros, again)
+  const retry: RetryOpen = { ...attempt, type: "exchange/again", tries: tries + 1, dropped: { at: context.now, by } }
+  context.send(client, incarnation, (context.now + synFirst * (1 << tries)) as Micros, retry)
 }
 
 function exchangeOf(
   context: Context,
-  { to, source, chains }: Extract<Way, { type: "to" }>,
-  ask: Body & { readonly tag: string },
+  { to, source, chains }: Extract<RoutingResult, { type: "to" }>,
+  request: Body & { readonly tag: string },
   flow: number,
   traced: boolean,
-  opening: Pick<Passage, "opening">,
+  opening: Pick<PacketHeader, "opening">,
 ): Exchange {
-  const passage: Passage = {
+  const header: PacketHeader = {
     to,
     client: source,
     flow,
@@ -155,10 +172,10 @@ function exchangeOf(
     ...opening,
     ...(traced ? { steps: [stepOf(context, to, chains)] } : {}),
   }
-  return { ...ask, binding: bindingOf(to), from: context.self, passage }
+  return { ...request, binding: bindingOf(to), from: context.self, passage: header }
 }
 
-const stepOf = ({ host, now }: Context, to: Endpoint, chains: readonly string[]): Step => ({
+const stepOf = ({ host, now }: Context, to: Endpoint, chains: readonly string[]): Hop => ({
   host,
   at: now,
   to,
@@ -166,22 +183,22 @@ const stepOf = ({ host, now }: Context, to: Endpoint, chains: readonly string[])
 })
 
 /** Sends the response to an exchange. */
-export function answerExchange(
+export function respondToExchange(
   context: Context,
   { from, passage }: Pick<Exchange, "from" | "passage">,
   body: Body,
 ): void {
-  const here: Pick<Passage, "steps"> = passage.steps
+  const here: Pick<PacketHeader, "steps"> = passage.steps
     ? { steps: [...passage.steps, stepOf(context, passage.to, [])] }
     : {}
-  const answer: Body & { readonly passed: Passed } = {
+  const response: Body & { readonly passed: RequestPath } = {
     ...body,
-    passed: { ...passedOf(passage), ...here, server: { actor: context.self, incarnation: context.incarnation } },
+    passed: { ...pathOf(passage), ...here, server: { actor: context.self, incarnation: context.incarnation } },
   }
-  sendBack(context, from, passage, answer, dataFirst, [passage.to.address, passage.client])
+  sendBack(context, from, passage, response, dataFirst, [passage.to.address, passage.client])
 }
 
-const passedOf = ({ to, client, flow, via, steps }: Passage): Passed => ({
+const pathOf = ({ to, client, flow, via, steps }: PacketHeader): RequestPath => ({
   to,
   client,
   flow,
@@ -210,34 +227,34 @@ export const resetExchange = (
   )
 
 /** Handles an exchange that no local process listens for. It is forwarded by rules and routes, refused or dropped. */
-export function passOn(stack: Context, asked: Exchange): void {
-  const { passage, from, tag } = asked
-  if (passage.established) return resetExchange(stack, asked)
-  const onward = onwardOf(stack, passage)
-  if (onward.type === "admitted")
+export function forwardExchange(stack: Context, incoming: Exchange): void {
+  const { passage, from, tag } = incoming
+  if (passage.established) return resetExchange(stack, incoming)
+  const decision = decideForwarding(stack, passage)
+  if (decision.type === "admitted")
     return stack.send(
       stack.self,
       0,
       (stack.now + 1) as Micros,
-      { ...asked, passage: onward.passage } satisfies Exchange as Body,
+      { ...incoming, passage: decision.passage } satisfies Exchange as Body,
     )
-  if (onward.type === "refused" || onward.type === "rejected") return refuseExchange(stack, asked)
-  if (onward.type === "unreachable")
+  if (decision.type === "refused" || decision.type === "rejected") return refuseExchange(stack, incoming)
+  if (decision.type === "unreachable")
     return fail(stack, from, passage.incarnation, tag, noRoute(passage.to), unreachableMicros, passage)
-  if (onward.type === "lost" && onward.drop && passage.opening)
-    retransmit(stack, from, passage.incarnation, onward.drop, {
+  if (decision.type === "lost" && decision.drop && passage.opening)
+    retransmit(stack, from, passage.incarnation, decision.drop, {
       ...passage.opening,
-      ask: asked,
+      ask: incoming,
       flow: passage.flow,
       traced: passage.steps !== undefined,
     })
-  if (onward.type !== "on") return stack.lost(from, asked)
-  const { to } = onward.passage
-  const steps: Pick<Passage, "steps"> = passage.steps
-    ? { steps: [...passage.steps, stepOf(stack, to, onward.chains)] }
+  if (decision.type !== "on") return stack.lost(from, incoming)
+  const { to } = decision.passage
+  const steps: Pick<PacketHeader, "steps"> = passage.steps
+    ? { steps: [...passage.steps, stepOf(stack, to, decision.chains)] }
     : {}
-  const passed: Exchange = { ...asked, binding: bindingOf(to), passage: { ...onward.passage, ...steps } }
-  sendTo(stack, onward.host, passed, 3, synFirst, redirected(passage, onward.passage))
+  const passed: Exchange = { ...incoming, binding: bindingOf(to), passage: { ...decision.passage, ...steps } }
+  sendTo(stack, decision.host, passed, 3, synFirst, redirected(passage, decision.passage))
 }
 
 /** Replies with "connection refused". */
@@ -255,11 +272,11 @@ const noRoute = ({ address, port }: Endpoint): NetError => ({
   message: `dial tcp ${address}:${port}: connect: no route to host`,
 })
 
-const failure = (tag: string, error: NetError, passage?: Passage): ExchangeFailed => ({
+const failure = (tag: string, error: NetError, header?: PacketHeader): ExchangeFailed => ({
   type: "exchange/failed",
   tag,
   error,
-  ...(passage ? { passed: passedOf(passage) } : {}),
+  ...(header ? { passed: pathOf(header) } : {}),
 })
 
 const fail = (
@@ -269,5 +286,5 @@ const fail = (
   tag: string,
   error: NetError,
   after: Micros,
-  passage?: Passage,
-): void => context.send(to, incarnation, (context.now + after) as Micros, failure(tag, error, passage))
+  header?: PacketHeader,
+): void => context.send(to, incarnation, (context.now + after) as Micros, failure(tag, error, header))

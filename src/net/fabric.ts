@@ -1,12 +1,12 @@
 import { deepFreeze } from "../base/freeze.ts"
 import type { Table } from "../base/table.ts"
 import type { Body, Context, Event, Fabric, HostId, PowerChanged, State } from "../sim/types.ts"
-import { isDatagram, passDatagramOn } from "./datagram.ts"
-import { isExchange, passOn, resetExchange } from "./exchange.ts"
+import { isDatagram, forwardDatagram } from "./datagram.ts"
+import { isExchange, forwardExchange, resetExchange } from "./exchange.ts"
 import type { HostNetwork } from "./host-network.ts"
 import { isLocal, refuseLocally } from "./local.ts"
-import { isPassing, passFrame, passOpening } from "./between.ts"
-import { isRelay, namesOf, passBack } from "./passage.ts"
+import { isForwardedPacket, forwardFrame, forwardOpen } from "./between.ts"
+import { isRelay, bindingNamesOf, forwardReply } from "./passage.ts"
 import {
   addPlace,
   defaultLatencies,
@@ -56,7 +56,7 @@ function applyInput(state: State, body: Body): boolean {
 const localNames = (binding: string): readonly string[] =>
   binding.startsWith("tcp/") ? [binding, binding.replace(/:\d+$/, ":*")] : [binding]
 
-const nobody: readonly string[] = Object.freeze([])
+const noBindings: readonly string[] = Object.freeze([])
 
 function bindingsOf(host: HostId, state: State, body: Body, stack: State): readonly string[] {
   const passage = isPacket(body)
@@ -66,12 +66,12 @@ function bindingsOf(host: HostId, state: State, body: Body, stack: State): reado
     : isExchange(body) || isDatagram(body)
       ? body.passage
       : undefined
-  if (!passage) return isLocal(body) ? localNames(body.binding) : nobody
+  if (!passage) return isLocal(body) ? localNames(body.binding) : noBindings
   // If the host filters traffic to this address, deliver to its network stack first, so that the rules are applied.
   const { network } = stack as { readonly network?: HostNetwork }
   return network && !passage.admitted && isFiltered(network, passage.to.address)
-    ? nobody
-    : namesOf(state as FabricState, host, passage.to)
+    ? noBindings
+    : bindingNamesOf(state as FabricState, host, passage.to)
 }
 
 /**
@@ -80,13 +80,13 @@ function bindingsOf(host: HostId, state: State, body: Body, stack: State): reado
  */
 function refuse(stack: Context, event: Event): void {
   const { body } = event
-  if (isRelay(body)) return passBack(stack, body)
-  if (isExchange(body)) return passOn(stack, body)
-  if (isDatagram(body)) return passDatagramOn(stack, body)
+  if (isRelay(body)) return forwardReply(stack, body)
+  if (isExchange(body)) return forwardExchange(stack, body)
+  if (isDatagram(body)) return forwardDatagram(stack, body)
   if (isLocal(body)) return refuseLocally(stack, body)
-  if (isPassing(body)) return passFrame(stack, body)
+  if (isForwardedPacket(body)) return forwardFrame(stack, body)
   if (!isPacket(body) || body.frame.type === "close") return
-  if (body.frame.type === "open") return passOpening(stack, body, body.frame.passage)
+  if (body.frame.type === "open") return forwardOpen(stack, body, body.frame.passage)
   sendClose(stack, body.connection, body.source, body.sourceIncarnation, {
     code: "reset",
     message: `read tcp ${placeOf(stack).name}: connection reset by peer`,
@@ -101,5 +101,5 @@ function ended(stack: Context, state: State): void {
   if (net) closeAll(stack, net)
   // kindnet fails open: while its agent is not running, packets bypass the policies.
   if ("networkPolicies" in state) setPolicyFilter(stack, undefined)
-  for (const ask of unanswered?.values() ?? []) if (isExchange(ask)) resetExchange(stack, ask)
+  for (const request of unanswered?.values() ?? []) if (isExchange(request)) resetExchange(stack, request)
 }

@@ -29,7 +29,7 @@ export interface PortMapping {
   readonly containerPort: number
 }
 
-type Place = Pick<Endpoint, "address" | "port">
+type SocketAddress = Pick<Endpoint, "address" | "port">
 
 /** In order: waiting for a reply, established, finished, and refused. */
 export type FlowState = "asked" | "open" | "over" | "refused"
@@ -38,11 +38,11 @@ export type FlowState = "asked" | "open" | "over" | "refused"
  * A conntrack entry for a flow that started on this host or was forwarded by it. `to` is the original destination, and
  * `target` the destination after NAT.
  */
-export interface Tracked {
+export interface TrackedFlow {
   readonly protocol: Exclude<Protocol, "icmp">
   readonly source: string
-  readonly to: Place
-  readonly target: Place
+  readonly to: SocketAddress
+  readonly target: SocketAddress
   /** The source address after NAT. */
   readonly seen: string
   readonly state: FlowState
@@ -68,7 +68,7 @@ export interface HostNetwork {
   /** When each source was last added to an iptables `recent` list, by "NAME SOURCE". */
   readonly recent: Table<string, Micros>
   /** Connection tracking: flows by their numbers (conntrack.ts). */
-  readonly tracked: Table<number, Tracked>
+  readonly tracked: Table<number, TrackedFlow>
   /** The source port of the next flow that begins here. */
   nextPort: number
 }
@@ -112,12 +112,12 @@ export function setRoutes(context: Context, routes: readonly Route[]): void {
 /** Adds a route, replacing any route to the same CIDR. */
 export function setRoute(context: Context, route: Route): void {
   const block = blockOf(route.to)
-  if (block) networkOf(context).routes.set(placeOf(block), deepFreeze(route))
+  if (block) networkOf(context).routes.set(routeKeyOf(block), deepFreeze(route))
 }
 
 export function removeRoute(context: Context, to: string): void {
   const block = blockOf(to)
-  if (block) networkOf(context).routes.delete(placeOf(block))
+  if (block) networkOf(context).routes.delete(routeKeyOf(block))
 }
 
 export function setTables(context: Context, tables: Tables): void {
@@ -156,12 +156,12 @@ export function routeFor(routes: HostNetwork["routes"], address: string): Route 
   let longest = routes.last()
   while (number !== undefined && longest) {
     const { size, prefix } = blockOf(longest[1].to) as Block
-    const route = routes.get(placeOf({ prefix, from: number - (number % size) }))
+    const route = routes.get(routeKeyOf({ prefix, from: number - (number % size) }))
     if (route) return route
-    longest = routes.atOrBelow(placeOf({ prefix, from: 0 }) - 1)
+    longest = routes.atOrBelow(routeKeyOf({ prefix, from: 0 }) - 1)
   }
   return undefined
 }
 
 /** A route's key in the table, which sorts by prefix length and then by address. */
-const placeOf = ({ prefix, from }: Pick<Block, "prefix" | "from">): number => prefix * 2 ** 32 + from
+const routeKeyOf = ({ prefix, from }: Pick<Block, "prefix" | "from">): number => prefix * 2 ** 32 + from

@@ -60,7 +60,7 @@ type Tag =
   | { readonly type: "relayed"; readonly client: Handle }
   | { readonly type: "check"; readonly connection: string }
 
-type OwnBody =
+type TimerBody =
   | { readonly type: "balancer/check"; readonly server: number }
   | { readonly type: "balancer/check-connect"; readonly connection: string }
   | { readonly type: "balancer/connect"; readonly client: string }
@@ -111,7 +111,7 @@ export const loadBalancer: Program<LoadBalancerState> = {
   },
   handle(state, body, context) {
     const deliveries = receive(context, state.net, body)
-    if (!deliveries) return onOwn(state, context, body as OwnBody & Body)
+    if (!deliveries) return onTimer(state, context, body as TimerBody & Body)
     for (const delivery of deliveries) onDelivery(state, context, delivery)
   },
 }
@@ -123,14 +123,14 @@ export const loadBalancer: Program<LoadBalancerState> = {
 const isUp = (health: number): boolean => health >= rise
 
 /** A server's health after a check. */
-export function healthAfter(health: number, well: boolean): number {
-  if (well) return isUp(health + 1) ? rise + fall - 1 : health + 1
+export function healthAfter(health: number, healthy: boolean): number {
+  if (healthy) return isUp(health + 1) ? rise + fall - 1 : health + 1
   return health > rise ? health - 1 : 0
 }
 
 const keyOf = ({ connection, stream: number }: Handle): string => `${connection}/${number}`
 
-function onOwn(state: LoadBalancerState, context: Context, body: OwnBody): void {
+function onTimer(state: LoadBalancerState, context: Context, body: TimerBody): void {
   const isOpening = (connection: string): boolean => state.net.connections.get(connection)?.state === "opening"
   if (body.type === "balancer/check") return beginCheck(state, context, body.server)
   if (body.type === "balancer/check-connect")
@@ -140,7 +140,7 @@ function onOwn(state: LoadBalancerState, context: Context, body: OwnBody): void 
 }
 
 const armCheck = (context: Context, server: number, at: Micros): void =>
-  context.round(`check/${server}`, at, { type: "balancer/check", server } as Body)
+  context.backgroundTimer(`check/${server}`, at, { type: "balancer/check", server } as Body)
 
 function beginCheck(state: LoadBalancerState, context: Context, server: number): void {
   const connection = dial(context, state.net, state.servers[server] ?? "", state.port)
@@ -148,18 +148,18 @@ function beginCheck(state: LoadBalancerState, context: Context, server: number):
   const tag: Tag = { type: "check", connection }
   call(context, state.net, connection, check, Object.freeze(tag), checkTimeout)
   // A check that cannot connect fails at the end of its interval.
-  context.round(`check-connect/${server}`, plus(context.now, checkEvery), {
+  context.backgroundTimer(`check-connect/${server}`, plus(context.now, checkEvery), {
     type: "balancer/check-connect",
     connection,
   } as Body)
 }
 
-function onChecked(state: LoadBalancerState, context: Context, connection: string, well: boolean): void {
+function onChecked(state: LoadBalancerState, context: Context, connection: string, healthy: boolean): void {
   const server = state.checks.get(connection)
   if (server === undefined) return
   state.checks.delete(connection)
   hangUp(context, state.net, connection)
-  state.health = Object.freeze(state.health.map((health, i) => (i === server ? healthAfter(health, well) : health)))
+  state.health = Object.freeze(state.health.map((health, i) => (i === server ? healthAfter(health, healthy) : health)))
   context.cancel(`check-connect/${server}`)
   armCheck(context, server, plus(context.now, checkEvery))
 }
@@ -215,8 +215,8 @@ function connect(
 ): Pair | undefined {
   const { servers, health } = state
   const turns = servers.map((_, i) => (state.turn + i) % servers.length)
-  const well = turns.filter((i) => isUp(health[i] ?? 0))
-  const chosen = well.find((i) => i !== avoided) ?? well[0]
+  const healthy = turns.filter((i) => isUp(health[i] ?? 0))
+  const chosen = healthy.find((i) => i !== avoided) ?? healthy[0]
   if (chosen === undefined) {
     close(state, context, client)
     return undefined
@@ -243,18 +243,18 @@ function redial(state: LoadBalancerState, context: Context, client: string, { co
   state.clientOf.delete(connection)
   hangUp(context, state.net, connection)
   if (tries >= triesMax) return close(state, context, client)
-  const said = state.open.values(`${client}/`, `${client}0`).toSorted((a, b) => a.client.stream - b.client.stream)
+  const pending = state.open.values(`${client}/`, `${client}0`).toSorted((a, b) => a.client.stream - b.client.stream)
   const pair = connect(state, context, client, tries + 1, server)
-  if (pair) for (const each of said) relay(state, context, each.client, each.payload, pair.connection)
+  if (pair) for (const each of pending) relay(state, context, each.client, each.payload, pair.connection)
 }
 
-const notTaken: readonly NetError["code"][] = ["refused", "unreachable"]
+const connectErrors: readonly NetError["code"][] = ["refused", "unreachable"]
 
 function onBroken(state: LoadBalancerState, context: Context, connection: string, error: NetError): void {
   if (state.checks.has(connection)) return onChecked(state, context, connection, false)
   const client = state.clientOf.get(connection)
   const pair = client === undefined ? undefined : state.pairs.get(client)
-  if (client !== undefined && pair && notTaken.includes(error.code)) return redial(state, context, client, pair)
+  if (client !== undefined && pair && connectErrors.includes(error.code)) return redial(state, context, client, pair)
   close(state, context, client ?? connection, error.code === "tls" ? error : undefined)
 }
 

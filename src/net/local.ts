@@ -5,7 +5,7 @@ import { actorId, type ActorId, type Body, type Context } from "../sim/types.ts"
  * A request to the process on the same host that has bound a name, such as a Pod's address and port. It stays on the
  * host and takes one event. If the name is not bound, the sender gets {@link LocalRefused}.
  */
-export interface LocalAsk extends Body {
+export interface LocalRequest extends Body {
   readonly binding: string
   readonly from: ActorId
   readonly tag: string
@@ -17,23 +17,23 @@ export interface LocalRefused extends Body {
 }
 
 /** A notification for the process that has bound a name. It is dropped if the name is not bound. */
-export interface LocalNews extends Body {
+export interface LocalNotification extends Body {
   readonly binding: string
 }
 
-export const isLocal = (body: Body): body is LocalAsk | LocalNews => "binding" in body
+export const isLocal = (body: Body): body is LocalRequest | LocalNotification => "binding" in body
 
 /** Sends a local request. It arrives after `micros`, which can model the time that the operation takes. */
-export function askLocally(context: Context, ask: LocalAsk, micros = 1): void {
-  context.send(actorId(context.host, 0), 0, (context.now + micros) as Micros, ask)
+export function requestLocally(context: Context, request: LocalRequest, micros = 1): void {
+  context.send(actorId(context.host, 0), 0, (context.now + micros) as Micros, request)
 }
 
-export function tellLocally(context: Context, news: LocalNews): void {
-  context.send(actorId(context.host, 0), 0, (context.now + 1) as Micros, news)
+export function notifyLocally(context: Context, notification: LocalNotification): void {
+  context.send(actorId(context.host, 0), 0, (context.now + 1) as Micros, notification)
 }
 
 /** The host's reply when the name is not bound. */
-export function refuseLocally(stack: Context, body: LocalAsk | LocalNews): void {
+export function refuseLocally(stack: Context, body: LocalRequest | LocalNotification): void {
   if (!("from" in body)) return
   const refused: LocalRefused = { type: "local/refused", tag: body.tag }
   stack.send(body.from, 0, (stack.now + 1) as Micros, refused)

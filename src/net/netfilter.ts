@@ -76,7 +76,7 @@ export interface Packet {
 }
 
 /** The host state that rules can query. */
-export interface Around {
+export interface HostEnvironment {
   readonly now: Micros
   readonly isLocal: (address: string) => boolean
   /** Returns true with the given probability. */
@@ -95,7 +95,7 @@ export interface Verdict {
   readonly chains: readonly string[]
 }
 
-const ends: readonly Target["type"][] = ["drop", "reject"]
+const blockingTargets: readonly Target["type"][] = ["drop", "reject"]
 
 /**
  * Whether user-written rules may block packets to this host's processes. Only then is every packet checked, including
@@ -104,7 +104,8 @@ const ends: readonly Target["type"][] = ["drop", "reject"]
 export function isGuarded({ filter, policies = {} }: Tables): boolean {
   const own = Object.entries(filter).filter(([chain]) => !chain.startsWith("KUBE-"))
   return (
-    Object.keys(policies).length > 0 || own.some(([, rules]) => rules.some(({ target }) => ends.includes(target.type)))
+    Object.keys(policies).length > 0 ||
+    own.some(([, rules]) => rules.some(({ target }) => blockingTargets.includes(target.type)))
   )
 }
 
@@ -124,90 +125,90 @@ export function walk(
   chains: Chains,
   start: string,
   packet: Packet,
-  around: Around,
+  host: HostEnvironment,
   marked = false,
   policy: "accept" | "drop" = "accept",
 ): Verdict {
-  const course: Course = {
+  const traversal: Traversal = {
     packet,
-    around,
+    host,
     source: numberOf(packet.source),
     destination: numberOf(packet.destination),
-    asked: 0,
+    ruleCount: 0,
     type: policy,
     to: undefined,
     marked,
     masquerade: false,
     chains: [],
   }
-  through(linked(chains).get(start), course, 0)
+  runChain(linked(chains).get(start), traversal, 0)
   return {
-    type: course.type,
-    to: course.to,
-    marked: course.marked,
-    masquerade: course.masquerade,
-    chains: course.chains,
+    type: traversal.type,
+    to: traversal.to,
+    marked: traversal.marked,
+    masquerade: traversal.masquerade,
+    chains: traversal.chains,
   }
 }
 
 /** The state of one packet's traversal, including the verdict so far. */
-type Course = { -readonly [K in keyof Verdict]: Verdict[K] } & {
+type Traversal = { -readonly [K in keyof Verdict]: Verdict[K] } & {
   readonly chains: string[]
   readonly packet: Packet
-  readonly around: Around
+  readonly host: HostEnvironment
   readonly source: number | undefined
   readonly destination: number | undefined
   /** The number of rules evaluated so far. */
-  asked: number
+  ruleCount: number
 }
 
 /** Runs one chain. Returns whether a rule in it, or in a chain that it jumps to, reached a verdict. */
-function through(chain: Chain | undefined, course: Course, depth: number): boolean {
+function runChain(chain: Chain | undefined, traversal: Traversal, depth: number): boolean {
   if (!chain || depth > depthMax) return false
-  course.chains.push(chain.name)
+  traversal.chains.push(chain.name)
   const { byAddress, others } = (chain.index ??= indexOf(chain))
-  for (const rule of byAddress.get(course.destination) ?? others) {
-    if (++course.asked > rulesMax) return decide(course, "drop")
-    if (!matches(rule, course)) continue
-    if (rule.remember !== undefined) course.around.remember(rule.remember, course.packet.source)
+  for (const rule of byAddress.get(traversal.destination) ?? others) {
+    if (++traversal.ruleCount > rulesMax) return decide(traversal, "drop")
+    if (!matches(rule, traversal)) continue
+    if (rule.remember !== undefined) traversal.host.remember(rule.remember, traversal.packet.source)
     const { target } = rule
     if (target.type === "return") return false
-    if (target.type === "jump" ? through(rule.next, course, depth + 1) : obey(target, course)) return true
+    if (target.type === "jump" ? runChain(rule.next, traversal, depth + 1) : applyTarget(target, traversal)) return true
   }
   return false
 }
 
 /** Applies a target, and returns whether it ends the traversal. */
-function obey(target: Target, course: Course): boolean {
+function applyTarget(target: Target, traversal: Traversal): boolean {
   if (target.type === "mark" || target.type === "unmark") {
-    course.marked = target.type === "mark"
+    traversal.marked = target.type === "mark"
     return false
   }
-  if (target.type === "dnat") course.to = { address: target.address, port: target.port }
-  course.masquerade = target.type === "masquerade"
-  return decide(course, target.type === "drop" || target.type === "reject" ? target.type : "accept")
+  if (target.type === "dnat") traversal.to = { address: target.address, port: target.port }
+  traversal.masquerade = target.type === "masquerade"
+  return decide(traversal, target.type === "drop" || target.type === "reject" ? target.type : "accept")
 }
 
-function decide(course: Course, type: Verdict["type"]): true {
-  course.type = type
+function decide(traversal: Traversal, type: Verdict["type"]): true {
+  traversal.type = type
   return true
 }
 
-function matches(rule: LinkedRule, { packet, around, source, destination, marked }: Course): boolean {
+function matches(rule: LinkedRule, { packet, host, source, destination, marked }: Traversal): boolean {
   if (rule.protocol !== undefined && rule.protocol !== packet.protocol) return false
   if (rule.port !== undefined && rule.port !== packet.port) return false
-  if (rule.destination && !lies(destination, rule.destination)) return false
-  if (rule.source && !lies(source, rule.source)) return false
-  if (rule.notSource && lies(source, rule.notSource)) return false
-  if (rule.destinationLocal && !around.isLocal(packet.destination)) return false
-  if (rule.sourceLocal && !around.isLocal(packet.source)) return false
+  if (rule.destination && !isInBlock(destination, rule.destination)) return false
+  if (rule.source && !isInBlock(source, rule.source)) return false
+  if (rule.notSource && isInBlock(source, rule.notSource)) return false
+  if (rule.destinationLocal && !host.isLocal(packet.destination)) return false
+  if (rule.sourceLocal && !host.isLocal(packet.source)) return false
   if (rule.marked !== undefined && rule.marked !== marked) return false
   if (rule.state !== undefined && rule.state !== (packet.established ? "RELATED,ESTABLISHED" : "NEW")) return false
   if (rule.recent) {
-    const at = around.remembered(rule.recent.name, packet.source)
-    if (at === undefined || around.now - at > rule.recent.seconds * 1_000_000) return false
+    const at = host.remembered(rule.recent.name, packet.source)
+    if (at === undefined || host.now - at > rule.recent.seconds * 1_000_000) return false
   }
-  return rule.probability === undefined || around.chance(rule.probability)
+  return rule.probability === undefined || host.chance(rule.probability)
 }
 
 export interface Block {
@@ -227,7 +228,7 @@ export const blockOf = memoised((cidr): Block | undefined => {
 /** Parses an IPv4 address into a number. Returns undefined for invalid input. */
 export const numberOf = memoised((address) => (address.includes("/") ? undefined : blockOf(address)?.from))
 
-const lies = (address: number | undefined, { from, size }: Block): boolean =>
+const isInBlock = (address: number | undefined, { from, size }: Block): boolean =>
   address !== undefined && address >= from && address < from + size
 
 /** A chain prepared for traversal. */

@@ -5,11 +5,11 @@ import { networkOf, type Endpoint } from "./host-network.ts"
 import { stackOf, type FabricState } from "./places.ts"
 import { isFiltered } from "./policy-filter.ts"
 import type { PolicyDrop } from "./policy-rules.ts"
-import { judge, type Addresses } from "./rules.ts"
-import { isLoopback, wayOf, type Way } from "./ways.ts"
+import { sampleLink, type Addresses } from "./rules.ts"
+import { isLoopback, routePacket, type RoutingResult } from "./ways.ts"
 
 /** The addressing that travels with a packet, so that hosts can forward it and route the reply back. */
-export interface Passage {
+export interface PacketHeader {
   readonly to: Endpoint
   /** The source address that the receiver sees. */
   readonly client: string
@@ -20,7 +20,7 @@ export interface Passage {
   /** The hosts that replies must pass through, nearest to the receiver first. */
   readonly via: readonly HostId[]
   /** The hops so far, for a traced request. */
-  readonly steps?: readonly Step[]
+  readonly steps?: readonly Hop[]
   /** The packet belongs to an open connection. If its server has exited, no other process may respond. */
   readonly established?: true
   /** The receiving host's rules have accepted the packet, so they are not checked again. */
@@ -34,11 +34,11 @@ interface Opening {
   readonly source: string
   readonly to: Endpoint
   readonly tries: number
-  readonly way: Way
+  readonly way: RoutingResult
 }
 
 /** One hop of a traced request: the host, the time, the destination after NAT, and the chains traversed. */
-export interface Step {
+export interface Hop {
   readonly host: HostId
   readonly at: Micros
   readonly to: Endpoint
@@ -58,10 +58,10 @@ export interface Relay extends Body {
 export const isRelay = (body: Body): body is Relay => body.type === "relay"
 
 /** The hop limit, which ends routing loops like an IP packet's TTL. */
-const passedMax = 8
+const hopsMax = 8
 
 /** The binding names under which a process on this host may be listening for an endpoint. */
-export function namesOf(
+export function bindingNamesOf(
   { places }: FabricState,
   host: HostId,
   { protocol, address, port }: Endpoint,
@@ -76,10 +76,10 @@ export function namesOf(
 }
 
 /** The forwarding decision for a packet that was not delivered to a local process. */
-export type Onward =
-  | { readonly type: "on"; readonly host: HostId; readonly passage: Passage; readonly chains: readonly string[] }
+export type ForwardingDecision =
+  | { readonly type: "on"; readonly host: HostId; readonly passage: PacketHeader; readonly chains: readonly string[] }
   /** The packet is for a local process, and has now passed the host's rules. */
-  | { readonly type: "admitted"; readonly passage: Passage }
+  | { readonly type: "admitted"; readonly passage: PacketHeader }
   /**
    * The packet is for this host but has no listener ("refused"), or a rule rejected it. Either way, the sender is
    * refused.
@@ -92,32 +92,32 @@ export type Onward =
  * Runs an incoming packet through a host's rules and routes. If the host rewrites its source or destination, replies
  * must return through this host.
  */
-export function onwardOf(stack: Context, passage: Passage): Onward {
-  const { to, client, via, flow } = passage
-  const way: Way = wayOf(stack, flow, client, to, { passing: true })
-  if (way.type === "lost" && way.drop) return { type: "lost", drop: way.drop }
-  if (way.type !== "to") return { type: way.type }
-  const isChanged = way.to.address !== to.address || way.to.port !== to.port
-  if (way.host === stack.host && !isChanged)
-    return isFiltered(networkOf(stack), to.address) && !passage.admitted
-      ? { type: "admitted", passage: { ...passage, admitted: true } }
+export function decideForwarding(stack: Context, header: PacketHeader): ForwardingDecision {
+  const { to, client, via, flow } = header
+  const route: RoutingResult = routePacket(stack, flow, client, to, { passing: true })
+  if (route.type === "lost" && route.drop) return { type: "lost", drop: route.drop }
+  if (route.type !== "to") return { type: route.type }
+  const isChanged = route.to.address !== to.address || route.to.port !== to.port
+  if (route.host === stack.host && !isChanged)
+    return isFiltered(networkOf(stack), to.address) && !header.admitted
+      ? { type: "admitted", passage: { ...header, admitted: true } }
       : { type: "refused" }
-  if (via.length >= passedMax) return { type: "lost" }
+  if (via.length >= hopsMax) return { type: "lost" }
   return {
     type: "on",
-    host: way.host,
-    chains: way.chains,
+    host: route.host,
+    chains: route.chains,
     passage: {
-      ...passage,
-      to: way.to,
-      client: way.source,
-      via: way.masqueraded || isChanged ? [stack.host, ...via] : via,
+      ...header,
+      to: route.to,
+      client: route.source,
+      via: route.masqueraded || isChanged ? [stack.host, ...via] : via,
     },
   }
 }
 
 /** The addresses of a forwarded packet if NAT changed its destination. Otherwise rules between Pods have seen it already. */
-export const redirected = (before: Passage, after: Passage): Addresses | undefined =>
+export const redirected = (before: PacketHeader, after: PacketHeader): Addresses | undefined =>
   before.to.address === after.to.address ? undefined : [after.client, after.to.address]
 
 /**
@@ -132,7 +132,7 @@ export function sendTo(
   resendMicros: number,
   addresses?: Addresses,
 ): boolean {
-  const verdict = judge(context, host, addresses)
+  const verdict = sampleLink(context, host, addresses)
   if (verdict.type === "drop" || (verdict.losses > 0 && resendMicros === 0)) {
     context.lost(stackOf(host), body)
     return false
@@ -148,13 +148,13 @@ export function sendTo(
 export function sendBack(
   context: Context,
   to: ActorId,
-  { incarnation, flow, via }: Pick<Passage, "incarnation" | "flow" | "via">,
+  { incarnation, flow, via }: Pick<PacketHeader, "incarnation" | "flow" | "via">,
   body: Body,
   resendMicros: number,
   addresses?: Addresses,
 ): void {
   const next = via[0]
-  const verdict = judge(context, next ?? hostOf(to), addresses)
+  const verdict = sampleLink(context, next ?? hostOf(to), addresses)
   if (verdict.type === "drop" || (verdict.losses > 0 && resendMicros === 0)) return context.lost(to, body)
   const at = (context.now +
     verdict.micros +
@@ -165,7 +165,7 @@ export function sendBack(
 }
 
 /** Forwards a reply on an intermediate host. */
-export function passBack(stack: Context, { for: to, incarnation, flow, via, body }: Relay): void {
+export function forwardReply(stack: Context, { for: to, incarnation, flow, via, body }: Relay): void {
   noteFlow(stack, flow, "over")
   sendBack(stack, to, { incarnation, flow, via }, body, 0)
 }

@@ -3,8 +3,8 @@ import { deepFreeze } from "../base/freeze.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import { actorId, type Body, type Context, type HostId, type HostSpec, type Program } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
-import { answerDatagram, isDatagram, isDatagramRefused, sendDatagram } from "./datagram.ts"
-import { answerExchange, exchange, isExchange, openAgain, type ExchangeFailed, type OpenAgain } from "./exchange.ts"
+import { replyToDatagram, isDatagram, isDatagramRefused, sendDatagram } from "./datagram.ts"
+import { respondToExchange, exchange, isExchange, retryOpen, type ExchangeFailed, type RetryOpen } from "./exchange.ts"
 import { fabric } from "./fabric.ts"
 import {
   addInterface,
@@ -20,7 +20,7 @@ import type { Chains, Rule } from "./netfilter.ts"
 import type { Route, Rule as Fault } from "./places.ts"
 
 /** Makes a test process run a callback. */
-interface Told extends Body {
+interface RunCallback extends Body {
   readonly do: (context: Context) => void
 }
 
@@ -28,7 +28,7 @@ interface Peer {
   got: readonly (readonly [at: Micros, what: string])[]
 }
 
-const hear = (state: Peer, context: Context, what: string): void =>
+const record = (state: Peer, context: Context, what: string): void =>
   void (state.got = Object.freeze([...state.got, Object.freeze([context.now, what] as const)]))
 
 /** Serves TCP port 80 and UDP port 53 on its Pod's address, and responds with its name. */
@@ -42,18 +42,18 @@ const pod: Program<Peer> = {
     return { got: [] }
   },
   handle(state, body, context) {
-    if (body.type === "do") (body as Told).do(context)
+    if (body.type === "do") (body as RunCallback).do(context)
     else if (isExchange(body)) {
-      hear(state, context, `asked by ${body.passage.client}`)
-      answerExchange(context, body, { type: "answer", tag: body.tag, by: context.name } as Body)
-    } else if (isDatagram(body) && body.passage) answerDatagram(context, body, context.name)
-    else hear(state, context, wordsOf(context, body))
+      record(state, context, `asked by ${body.passage.client}`)
+      respondToExchange(context, body, { type: "answer", tag: body.tag, by: context.name } as Body)
+    } else if (isDatagram(body) && body.passage) replyToDatagram(context, body, context.name)
+    else record(state, context, summaryOf(context, body))
   },
 }
 
-function wordsOf(context: Context, body: Body): string {
+function summaryOf(context: Context, body: Body): string {
   if (body.type === "exchange/again") {
-    openAgain(context, body as OpenAgain)
+    retryOpen(context, body as RetryOpen)
     return "again"
   }
   if (body.type === "exchange/failed") return (body as ExchangeFailed).error.message
@@ -100,17 +100,17 @@ class Network {
     return this
   }
 
-  ask(index: number, address: string, port = 80, source = `10.244.${index}.2`): readonly string[] {
-    const before = this.heard(index).length
+  request(index: number, address: string, port = 80, source = `10.244.${index}.2`): readonly string[] {
+    const before = this.received(index).length
     this.on(index, (context) =>
       exchange(context, source, { protocol: "tcp", address, port }, { type: "ask", tag: "t" } as Body & {
         tag: string
       }),
     )
-    return this.heard(index).slice(before)
+    return this.received(index).slice(before)
   }
 
-  heard(index: number): readonly string[] {
+  received(index: number): readonly string[] {
     const { got } = (this.world.kernels[0]?.hosts[index - 1]?.actors[1]?.state as Peer | undefined) ?? { got: [] }
     return got.map(([, what]) => what)
   }
@@ -175,24 +175,24 @@ function chainsFor(endpoints: readonly string[], nodePort?: number): { readonly 
 describe("packets between Pods", () => {
   it("are routed to a Pod on another node, which sees the client's address", () => {
     const net = new Network()
-    expect(net.ask(1, "10.244.2.2")).toEqual(["answer of pod-2"])
-    expect(net.heard(2)).toEqual(["asked by 10.244.1.2"])
+    expect(net.request(1, "10.244.2.2")).toEqual(["answer of pod-2"])
+    expect(net.received(2)).toEqual(["asked by 10.244.1.2"])
   })
 
   it("stay on the node if the destination Pod is local", () =>
-    expect(new Network().ask(2, "10.244.2.2")).toEqual(["asked by 10.244.2.2", "answer of pod-2"]))
+    expect(new Network().request(2, "10.244.2.2")).toEqual(["asked by 10.244.2.2", "answer of pod-2"]))
 
   it("are refused by a closed port, cannot reach an unused address, and are lost without a route", () => {
     const net = new Network()
-    expect(net.ask(1, "10.244.2.2", 81)).toEqual(["dial tcp 10.244.2.2:81: connect: connection refused"])
-    expect(net.ask(1, "10.244.1.9")).toEqual(["dial tcp 10.244.1.9:80: connect: no route to host"])
-    expect(net.ask(1, "10.244.2.9")).toEqual(["dial tcp 10.244.2.9:80: connect: no route to host"])
+    expect(net.request(1, "10.244.2.2", 81)).toEqual(["dial tcp 10.244.2.2:81: connect: connection refused"])
+    expect(net.request(1, "10.244.1.9")).toEqual(["dial tcp 10.244.1.9:80: connect: no route to host"])
+    expect(net.request(1, "10.244.2.9")).toEqual(["dial tcp 10.244.2.9:80: connect: no route to host"])
     net.on(1, (context) => setRoutes(context, routesOf(1).slice(0, 1)))
-    expect(net.ask(1, "10.244.2.2")).toEqual([])
+    expect(net.request(1, "10.244.2.2")).toEqual([])
   })
 
   it("take the most specific route, and the next one when it is removed", () => {
-    const ways = (net: Network): readonly (string | undefined)[] => {
+    const routesTaken = (net: Network): readonly (string | undefined)[] => {
       const found: (string | undefined)[] = []
       net.on(
         1,
@@ -210,14 +210,14 @@ describe("packets between Pods", () => {
         setRoute(context, { to, via: "10.0.16.2", device: "eth0" }),
       ),
     )
-    expect(ways(net)).toEqual(["10.244.2.0/24", "10.244.0.0/16", "10.0.0.0/8", undefined])
+    expect(routesTaken(net)).toEqual(["10.244.2.0/24", "10.244.0.0/16", "10.0.0.0/8", undefined])
     net.on(1, (context) => removeRoute(context, "10.244.2.0/24"))
-    expect(ways(net)).toEqual(["10.244.0.0/16", "10.244.0.0/16", "10.0.0.0/8", undefined])
+    expect(routesTaken(net)).toEqual(["10.244.0.0/16", "10.244.0.0/16", "10.0.0.0/8", undefined])
   })
 
   it("cannot reach a Pod whose sandbox is gone, even if its process is still running", () => {
     const net = new Network().on(2, (context) => void removeInterface(context, "10.244.2.2"))
-    expect(net.ask(1, "10.244.2.2", 81)).toEqual(["dial tcp 10.244.2.2:81: connect: no route to host"])
+    expect(net.request(1, "10.244.2.2", 81)).toEqual(["dial tcp 10.244.2.2:81: connect: no route to host"])
   })
 
   it("retransmit the SYN during a partition", () => {
@@ -231,10 +231,10 @@ describe("packets between Pods", () => {
           tag: "p",
         } as Body & { tag: string }),
     )
-    expect(net.heard(1)).toEqual(["again", "again", "again"])
+    expect(net.received(1)).toEqual(["again", "again", "again"])
     net.world.input(0 as never, { type: "net/unrule", id: "f" } as Body)
     net.world.run((net.world.now + seconds(10)) as Micros)
-    expect(net.heard(1).at(-1)).toBe("dial tcp 10.0.16.2:81: connect: connection refused")
+    expect(net.received(1).at(-1)).toBe("dial tcp 10.0.16.2:81: connect: connection refused")
   })
 })
 
@@ -242,7 +242,7 @@ describe("netfilter rules", () => {
   it("spread a Service's traffic about evenly over its endpoints", () => {
     const net = new Network()
     net.on(1, (context) => setTables(context, chainsFor(["10.244.1.2", "10.244.2.2"])))
-    const answers = Array.from({ length: 60 }, () => net.ask(1, "10.96.0.9").at(-1))
+    const answers = Array.from({ length: 60 }, () => net.request(1, "10.96.0.9").at(-1))
     const away = answers.filter((answer) => answer === "answer of pod-2").length
     expect(away).toBeGreaterThan(15)
     expect(away).toBeLessThan(45)
@@ -253,26 +253,26 @@ describe("netfilter rules", () => {
     const net = new Network().on(1, (context) =>
       setTables(context, { nat: {}, filter: { FORWARD: [round], ROUND: Array.from({ length: 10 }, () => round) } }),
     )
-    expect(net.ask(1, "10.244.2.2")).toEqual([])
+    expect(net.request(1, "10.244.2.2")).toEqual([])
   })
 
   it("reject a connection at once if a Service has no endpoints", () => {
     const net = new Network().on(1, (context) => setTables(context, chainsFor([])))
-    expect(net.ask(1, "10.96.0.9")).toEqual(["dial tcp 10.96.0.9:80: connect: connection refused"])
+    expect(net.request(1, "10.96.0.9")).toEqual(["dial tcp 10.96.0.9:80: connect: connection refused"])
   })
 
   it("forward a NodePort to a Pod on another node with masquerading, and route the reply back", () => {
     const net = new Network().on(1, (context) => setTables(context, chainsFor(["10.244.2.2"], 30080)))
-    expect(net.ask(3, "10.0.16.1", 30080, "10.0.16.3")).toEqual(["answer of pod-2"])
-    expect(net.heard(2)).toEqual(["asked by 10.0.16.1"])
-    expect(net.ask(3, "10.0.16.1", 30081, "10.0.16.3")).toEqual([
+    expect(net.request(3, "10.0.16.1", 30080, "10.0.16.3")).toEqual(["answer of pod-2"])
+    expect(net.received(2)).toEqual(["asked by 10.0.16.1"])
+    expect(net.request(3, "10.0.16.1", 30081, "10.0.16.3")).toEqual([
       "dial tcp 10.0.16.1:30081: connect: connection refused",
     ])
   })
 
   it("apply to traffic routed through the node", () => {
     const net = new Network().on(1, (context) => setTables(context, chainsFor(["10.244.2.2"])))
-    expect(net.ask(3, "10.96.0.9", 80, "10.0.16.3")).toEqual(["answer of pod-2"])
+    expect(net.request(3, "10.96.0.9", 80, "10.0.16.3")).toEqual(["answer of pod-2"])
   })
 
   it("are lost when the machine restarts", () => {
@@ -291,5 +291,5 @@ it("a datagram gets a reply, is refused by a closed port, and is lost at an unus
     ["10.244.2.9", 53],
   ] as const)
     net.on(1, (context) => sendDatagram(context, address, port, "who", "10.244.1.2"))
-  expect(net.heard(1)).toEqual(['name: "pod-2"', "port unreachable"])
+  expect(net.received(1)).toEqual(['name: "pod-2"', "port unreachable"])
 })

@@ -14,7 +14,7 @@ export interface ResolverConfig {
 
 /** Linux queries each server twice, with a five-second timeout. */
 export const attempts = 2
-export const patienceSeconds = 5
+export const timeoutSeconds = 5
 const serversMax = 3
 const ndotsMax = 15
 
@@ -51,7 +51,7 @@ export function inHosts(text: string, name: string): string | undefined {
 export type RecordType = "A" | "AAAA" | "CNAME" | "SRV"
 
 /** A DNS query, sent as a datagram's payload. */
-export interface Question extends JsonObject {
+export interface DnsQuery extends JsonObject {
   readonly id: number
   readonly name: string
   readonly type: RecordType | "PTR" | "HINFO"
@@ -60,7 +60,7 @@ export interface Question extends JsonObject {
 }
 
 /** A DNS response. An existing name with no matching records is also NOERROR. */
-export interface Answer extends JsonObject {
+export interface DnsResponse extends JsonObject {
   readonly id: number
   readonly name: string
   readonly code: "NOERROR" | "NXDOMAIN" | "SERVFAIL" | "REFUSED"
@@ -74,13 +74,13 @@ export interface Answer extends JsonObject {
 }
 
 /** Whether a resolver stops at this answer, instead of trying the next search domain. */
-export const hasRecords = ({ addresses, leads, services }: Answer): boolean =>
+export const hasRecords = ({ addresses, leads, services }: DnsResponse): boolean =>
   addresses.length > 0 || leads !== undefined || services !== undefined
 
-export const isAnswer = (payload: Json): payload is Answer =>
+export const isDnsResponse = (payload: Json): payload is DnsResponse =>
   isObject(payload) && typeof payload["code"] === "string" && Array.isArray(payload["addresses"])
 
-export const isQuestion = (payload: Json): payload is Question =>
+export const isDnsQuery = (payload: Json): payload is DnsQuery =>
   isObject(payload) &&
   typeof payload["name"] === "string" &&
   typeof payload["type"] === "string" &&

@@ -8,7 +8,7 @@ import {
   pingAfter,
   pingTimeout,
   put,
-  quietMin,
+  activityPrecision,
   retry,
   sendClose,
   serverIdleMax,
@@ -20,7 +20,7 @@ import {
   type Packet,
   type Sockets,
 } from "./sockets.ts"
-import { letsOn } from "./ways.ts"
+import { acceptsEstablished } from "./ways.ts"
 import { handshakeFailure } from "./tls.ts"
 import { instantAt, type Instant } from "../base/instant.ts"
 
@@ -106,8 +106,8 @@ export function cancel(context: Context, net: Sockets, handle: Handle): void {
 }
 
 /** Cancels all calls and streams whose tag matches. */
-export function cancelWhere(context: Context, net: Sockets, isMeant: (tag: unknown) => boolean): void {
-  for (const own of net.calls.values()) if (isMeant(own.tag)) cancel(context, net, own)
+export function cancelWhere(context: Context, net: Sockets, matches: (tag: unknown) => boolean): void {
+  for (const own of net.calls.values()) if (matches(own.tag)) cancel(context, net, own)
 }
 
 /** Sends a response. For a stream this is the head, and "more" keeps it open. */
@@ -199,19 +199,20 @@ function onPacket(context: Context, net: Sockets, packet: Packet): readonly Deli
       })
     return []
   }
-  if (!hears(context, net, connection)) return []
+  if (!acceptsInput(context, net, connection)) return []
   if (frame.type === "accept")
     return onAccept(context, net, packet, { ...connection, lastReadAt: context.now, via: frame.via })
-  if (context.now >= connection.lastReadAt + quietMin) put(net, { ...connection, lastReadAt: context.now })
+  if (context.now >= connection.lastReadAt + activityPrecision) put(net, { ...connection, lastReadAt: context.now })
   return onFrame(context, net, packet, frame)
 }
 
 /** Whether this host's rules accept incoming packets on a connection. */
-function hears(context: Context, net: Sockets, connection: Connection): boolean {
-  const { role, client, target, deaf } = connection
+function acceptsInput(context: Context, net: Sockets, connection: Connection): boolean {
+  const { role, client, target, inputDropped } = connection
   const isClient = role === "client"
-  if (!deaf && letsOn(context, false, isClient ? target : client, isClient ? client : target)) return true
-  if (!deaf) put(net, { ...connection, deaf: true })
+  if (!inputDropped && acceptsEstablished(context, false, isClient ? target : client, isClient ? client : target))
+    return true
+  if (!inputDropped) put(net, { ...connection, inputDropped: true })
   return false
 }
 
@@ -219,7 +220,7 @@ function onOpen(
   context: Context,
   net: Sockets,
   packet: Packet,
-  { passage, tls }: Extract<Frame, { type: "open" }>,
+  { passage: header, tls }: Extract<Frame, { type: "open" }>,
 ): readonly Delivery[] {
   const { connection: id, source, sourceIncarnation } = packet
   const {
@@ -227,7 +228,7 @@ function onOpen(
     client,
     flow,
     via,
-  } = passage
+  } = header
   if (net.connections.has(id)) return []
   const served = net.tls?.[port]
   const failure = served && handshakeFailure(served, tls, instantAt(context.epochMicros as Instant, context.now))
@@ -245,7 +246,7 @@ function onOpen(
     client: { address: client, port: sourcePortOf(flow) },
     target: { address, port },
     via,
-    passedAs: flow,
+    forwardedFlow: flow,
     ...(tls ? { tls } : {}),
     peer: source,
     peerIncarnation: sourceIncarnation,
@@ -255,7 +256,7 @@ function onOpen(
     blocked: [],
     retries: 0,
   })
-  context.round(`idle/${id}`, (context.now + serverIdleMax) as Micros, netTimer("net/idle", id))
+  context.backgroundTimer(`idle/${id}`, (context.now + serverIdleMax) as Micros, netTimer("net/idle", id))
   transmit(context, net, id, { type: "accept", via: via.toReversed() })
   return []
 }
@@ -274,7 +275,11 @@ function onAccept(context: Context, net: Sockets, packet: Packet, connection: Co
     retries: 0,
   })
   for (const { frame, causes } of waiting) context.onBehalf(causes, () => transmit(context, net, connection.id, frame))
-  context.round(`idle/${connection.id}`, (context.now + pingAfter) as Micros, netTimer("net/idle", connection.id))
+  context.backgroundTimer(
+    `idle/${connection.id}`,
+    (context.now + pingAfter) as Micros,
+    netTimer("net/idle", connection.id),
+  )
   return []
 }
 
@@ -302,13 +307,13 @@ function onFrame(context: Context, net: Sockets, packet: Packet, frame: Frame): 
     case "response":
     case "chunk":
     case "end":
-      return onAnswer(context, net, frame)
+      return onReplyFrame(context, net, frame)
     default:
       return []
   }
 }
 
-function onAnswer(context: Context, net: Sockets, frame: Extract<Frame, { stream: number }>): readonly Delivery[] {
+function onReplyFrame(context: Context, net: Sockets, frame: Extract<Frame, { stream: number }>): readonly Delivery[] {
   const { stream: number } = frame
   const waiting = net.calls.get(number)
   if (!waiting) return []
@@ -371,13 +376,21 @@ function onIdle(context: Context, net: Sockets, connection: Connection): readonl
   }
   if (role === "server") return broken(context, net, id, { code: "timeout", message: "read: connection timed out" })
   transmit(context, net, id, { type: "ping" })
-  context.round(`ping/${id}`, (context.now + pingTimeout) as Micros, netTimer("net/ping", id, undefined, context.now))
+  context.backgroundTimer(
+    `ping/${id}`,
+    (context.now + pingTimeout) as Micros,
+    netTimer("net/ping", id, undefined, context.now),
+  )
   return []
 }
 
 function rearm(context: Context, { id, role, lastReadAt }: Connection): readonly Delivery[] {
   const wait = role === "client" ? pingAfter : serverIdleMax
-  context.round(`idle/${id}`, Math.max(context.now + 1, lastReadAt + wait) as Micros, netTimer("net/idle", id))
+  context.backgroundTimer(
+    `idle/${id}`,
+    Math.max(context.now + 1, lastReadAt + wait) as Micros,
+    netTimer("net/idle", id),
+  )
   return []
 }
 

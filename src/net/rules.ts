@@ -3,7 +3,7 @@ import type { Context, HostId } from "../sim/types.ts"
 import { fabricOf, latencyBetween, type FabricState, type Rule } from "./places.ts"
 
 /** Whether a message is delivered, and with what delay. */
-export type Verdict =
+export type LinkOutcome =
   | { readonly type: "pass"; readonly micros: Micros; readonly losses: number; readonly duplicateMicros?: Micros }
   | { readonly type: "drop"; readonly rule: string }
 
@@ -20,7 +20,7 @@ const lossesMax = 10
  * Decides a message's fate when it is sent, using the sender's random streams. Returns the hop's latency and the number
  * of lost attempts, or that it is dropped. Connections retransmit after a loss; datagrams do not.
  */
-export function judge(context: Context, to: HostId, addresses?: Addresses): Verdict {
+export function sampleLink(context: Context, to: HostId, addresses?: Addresses): LinkOutcome {
   const state = fabricOf(context)
   const { floor, typical } = latencyBetween(state, context.host, to)
   let micros = typical > floor ? floor + context.draw("latency", 2 * (typical - floor) + 1) : floor
@@ -75,7 +75,7 @@ function isEnd(state: FabricState, end: readonly string[], host: HostId): boolea
 }
 
 /** Whether a partition currently drops messages from one host to another. Used by the diagram. */
-export function isCut(state: FabricState, from: HostId, to: HostId): boolean {
+export function isPartitioned(state: FabricState, from: HostId, to: HostId): boolean {
   for (const { effect } of matching(state, from, to)) if (effect.type === "partition") return true
   return false
 }

@@ -3,10 +3,10 @@ import { millis, seconds, type Micros } from "../base/time.ts"
 import { hostOf, type ActorId, type Body, type Context, type EventId, type HostId } from "../sim/types.ts"
 import { newFlow, ownAddress, sourcePortOf, type Endpoint } from "./host-network.ts"
 import { noteFlow } from "./conntrack.ts"
-import type { Passage } from "./passage.ts"
+import type { PacketHeader } from "./passage.ts"
 import { stackOf } from "./places.ts"
-import { judge } from "./rules.ts"
-import { letsOn, wayOf } from "./ways.ts"
+import { sampleLink } from "./rules.ts"
+import { acceptsEstablished, routePacket } from "./ways.ts"
 import type { ClientTls, ServerTls } from "./tls.ts"
 
 /** Why a connection or call failed, with the message that a Go client would print. */
@@ -17,7 +17,7 @@ export interface NetError {
 
 /** The unit of data on a connection. `stream` numbers the client's calls, as in HTTP/2. */
 export type Frame =
-  | { readonly type: "open"; readonly passage: Passage; readonly tls?: ClientTls }
+  | { readonly type: "open"; readonly passage: PacketHeader; readonly tls?: ClientTls }
   /** `via` lists the intermediate hosts, nearest first. */
   | { readonly type: "accept"; readonly via: readonly HostId[] }
   | { readonly type: "request"; readonly stream: number; readonly payload: unknown }
@@ -53,13 +53,13 @@ export interface Connection {
   /** The conntrack flow number on the client's host. 0 at the server's end. */
   readonly flow: number
   /** The client's address and the destination after NAT, as seen from this end. */
-  readonly client: Place
-  readonly target: Place
+  readonly client: SocketAddress
+  readonly target: SocketAddress
   /** The intermediate hosts that apply NAT, nearest first, and the connection's flow number on those hosts. */
   readonly via: readonly HostId[]
-  readonly passedAs: number
+  readonly forwardedFlow: number
   /** A rule has dropped an incoming frame. Later frames are dropped too, because TCP delivers in order. */
-  readonly deaf?: true
+  readonly inputDropped?: true
   /** The client's TLS settings from the handshake. */
   readonly tls?: ClientTls
   readonly peer: ActorId
@@ -74,7 +74,7 @@ export interface Connection {
   readonly retries: number
 }
 
-type Place = Pick<Endpoint, "address" | "port">
+type SocketAddress = Pick<Endpoint, "address" | "port">
 
 export interface Blocked {
   readonly frame: Frame
@@ -82,7 +82,7 @@ export interface Blocked {
 }
 
 /** A frame being forwarded through intermediate hosts. */
-export interface Passing extends Body {
+export interface ForwardedPacket extends Body {
   readonly type: "passing"
   readonly packet: Packet
   readonly for: ActorId
@@ -149,7 +149,7 @@ const dialTimeout = seconds(30)
 export const pingAfter = seconds(30)
 export const pingTimeout = seconds(15)
 /** The precision of a connection's activity timestamps, so that its record is not replaced for every frame. */
-export const quietMin = millis(500)
+export const activityPrecision = millis(500)
 /** Go's server-side TCP keep-alive: 15 s idle and 9 probes of 15 s; live clients send a ping long before. */
 export const serverIdleMax = seconds(150)
 /** A local rule rejects almost immediately. An unused on-link address is reported after three seconds. */
@@ -180,9 +180,9 @@ export function dial(
   const id = `${context.self}.${context.incarnation}.${net.next++}`
   const flow = newFlow(context)
   const own = source ?? ownAddress(context)
-  const way = wayOf(context, flow, own, { protocol: "tcp", address, port })
-  const target = way.type === "to" ? { address: way.to.address, port: way.to.port } : { address, port }
-  const peer = way.type === "to" ? stackOf(way.host) : (0 as ActorId)
+  const route = routePacket(context, flow, own, { protocol: "tcp", address, port })
+  const target = route.type === "to" ? { address: route.to.address, port: route.to.port } : { address, port }
+  const peer = route.type === "to" ? stackOf(route.host) : (0 as ActorId)
   put(net, {
     id,
     role: "client",
@@ -190,10 +190,10 @@ export function dial(
     address,
     port,
     flow,
-    client: { address: way.type === "to" ? way.source : own, port: sourcePortOf(flow) },
+    client: { address: route.type === "to" ? route.source : own, port: sourcePortOf(flow) },
     target,
     via: [],
-    passedAs: flow,
+    forwardedFlow: flow,
     ...(tls ? { tls: Object.freeze({ serverName: address, ...tls }) } : {}),
     peer,
     peerIncarnation: 0,
@@ -204,18 +204,18 @@ export function dial(
     retries: 0,
   })
   context.timer(`dial/${id}`, (context.now + dialTimeout) as Micros, { type: "net/dial", connection: id } as Body)
-  if (way.type === "to") knock(context, net, id)
-  else if (way.type !== "lost")
+  if (route.type === "to") sendSyn(context, net, id)
+  else if (route.type !== "lost")
     context.timer(
       `dial/${id}`,
-      (context.now + (way.type === "rejected" ? rejectedMicros : unreachableMicros)) as Micros,
-      { type: `net/${way.type}`, connection: id } as Body,
+      (context.now + (route.type === "rejected" ? rejectedMicros : unreachableMicros)) as Micros,
+      { type: `net/${route.type}`, connection: id } as Body,
     )
   return id
 }
 
 /** Sends the SYN, and retransmits it after 1, 3, 7 … s until there is a reply, as TCP does. */
-function knock(context: Context, net: Sockets, id: string): void {
+function sendSyn(context: Context, net: Sockets, id: string): void {
   const connection = net.connections.get(id)
   if (!connection) return
   const { client, target, flow, tls } = connection
@@ -250,8 +250,8 @@ export function transmit(context: Context, net: Sockets, id: string, frame: Fram
   const arrival = post(context, connection, frame)
   if (arrival !== undefined) {
     // Latency within a host is constant, so frames cannot be reordered.
-    const isNear = connection.via.length === 0 && hostOf(connection.peer) === context.host
-    if (!isNear || context.now >= connection.lastSentAt + quietMin)
+    const isSameHost = connection.via.length === 0 && hostOf(connection.peer) === context.host
+    if (!isSameHost || context.now >= connection.lastSentAt + activityPrecision)
       put(net, { ...connection, arrivalFloor: arrival, lastSentAt: context.now })
     return
   }
@@ -282,7 +282,7 @@ export function retry(context: Context, net: Sockets, id: string): "open" | "giv
   if (!connection) return "open"
   let { arrivalFloor } = connection
   if (connection.state === "opening") {
-    knock(context, net, id)
+    sendSyn(context, net, id)
     return "open"
   }
   for (let sent = 0; sent < connection.blocked.length; sent++) {
@@ -326,12 +326,12 @@ function post(context: Context, connection: Connection, frame: Frame): Micros | 
     sentAt: context.now,
     frame,
   }
-  const { role, client, target, via, peer, peerIncarnation, passedAs } = connection
+  const { role, client, target, via, peer, peerIncarnation, forwardedFlow } = connection
   const next = via[0]
   const isClient = role === "client"
   const verdict =
-    frame.type === "open" || letsOn(context, true, isClient ? client : target, isClient ? target : client)
-      ? judge(
+    frame.type === "open" || acceptsEstablished(context, true, isClient ? client : target, isClient ? target : client)
+      ? sampleLink(
           context,
           next ?? hostOf(peer),
           isClient ? [client.address, target.address] : [target.address, client.address],
@@ -350,9 +350,9 @@ function post(context: Context, connection: Connection, frame: Frame): Micros | 
       packet,
       for: peer,
       incarnation: peerIncarnation,
-      flow: passedAs,
+      flow: forwardedFlow,
       via: via.slice(1),
-    } satisfies Passing as Body)
+    } satisfies ForwardedPacket as Body)
   return at
 }
 
@@ -368,7 +368,7 @@ export function sendClose(
   error: NetError,
   notBefore = 0 as Micros,
 ): void {
-  const verdict = judge(stack, hostOf(to))
+  const verdict = sampleLink(stack, hostOf(to))
   if (verdict.type === "drop") return
   const packet: Packet = {
     type: "packet",

@@ -1,13 +1,13 @@
 import type { Context, HostId } from "../sim/types.ts"
 import { track } from "./conntrack.ts"
 import { networkOf, ownAddress, remember, routeFor, type Endpoint, type HostNetwork } from "./host-network.ts"
-import { walk, type Around, type Packet } from "./netfilter.ts"
+import { walk, type HostEnvironment, type Packet } from "./netfilter.ts"
 import { hostAt } from "./places.ts"
 import { policyDropOf } from "./policy-filter.ts"
 import type { PolicyDrop } from "./policy-rules.ts"
 
 /** The result of routing the first packet of a flow on this host. */
-export type Way =
+export type RoutingResult =
   | {
       readonly type: "to"
       /** The next host, which may be this one. */
@@ -33,13 +33,13 @@ export type Way =
  * order, and tracks the flow. `passing` means that it comes from another host. Packets from a Pod sandbox enter the
  * same way; all others originate on the host.
  */
-export function wayOf(
+export function routePacket(
   context: Context,
   flow: number,
   source: string,
   to: Endpoint,
   { passing = false }: { readonly passing?: boolean } = {},
-): Way {
+): RoutingResult {
   const network = networkOf(context)
   const arrives = passing || network.interfaces.has(source)
   const own = ownAddress(context)
@@ -49,8 +49,8 @@ export function wayOf(
   if (isLoopback(to.address) && !mapped)
     return { type: "to", host: context.host, to, source, masqueraded: false, chains: [] }
   const packet: Packet = { protocol: to.protocol, source, destination: to.address, port: to.port }
-  const around = aroundOf(context, network, own)
-  const nat = walk(network.tables.nat, arrives ? "PREROUTING" : "OUTPUT", packet, around)
+  const environment = environmentOf(context, network, own)
+  const nat = walk(network.tables.nat, arrives ? "PREROUTING" : "OUTPUT", packet, environment)
   const target: Endpoint = nat.to ? { protocol: to.protocol, ...nat.to } : (mapped ?? to)
   const route = target.address === own ? undefined : routeFor(network.routes, target.address)
   // A sandbox is reached through the route for its CIDR. On a host with no routes at all, it is always reachable.
@@ -59,14 +59,14 @@ export function wayOf(
     (network.interfaces.has(target.address) && (route ? route.via === undefined : network.routes.size === 0))
   const after: Packet = { ...packet, destination: target.address, port: target.port }
   const hook = !arrives ? "OUTPUT" : target.address === own ? "INPUT" : "FORWARD"
-  const filter = walk(network.tables.filter, hook, after, around, nat.marked, network.tables.policies?.[hook])
+  const filter = walk(network.tables.filter, hook, after, environment, nat.marked, network.tables.policies?.[hook])
   const chains = [...nat.chains, ...filter.chains]
   if (filter.type !== "accept") return { type: filter.type === "reject" ? "rejected" : "lost", chains }
   if (!isOwn && route && route.via === undefined) return { type: "unreachable", chains }
   const drop = network.policyFilter && policyDropOf(context, own, source, target)
   if (drop) return { type: "lost", chains, drop }
   const host = isOwn ? context.host : hostAt(context, route?.via ?? target.address)
-  const leaving = walk(network.tables.nat, "POSTROUTING", after, around, nat.marked)
+  const leaving = walk(network.tables.nat, "POSTROUTING", after, environment, nat.marked)
   const seen = leaving.masquerade ? own : source
   // Track a forwarded flow only if its replies must return through this host.
   if (to.protocol !== "icmp" && (!passing || target !== to || seen !== source))
@@ -94,11 +94,16 @@ export function wayOf(
  * Whether this host's filter table accepts an outgoing or incoming packet of an open flow. The nat table applies only
  * to first packets.
  */
-export function letsOn(context: Context, leaves: boolean, from: Place, to: Place): boolean {
+export function acceptsEstablished(
+  context: Context,
+  isOutgoing: boolean,
+  from: SocketAddress,
+  to: SocketAddress,
+): boolean {
   const network = networkOf(context)
   if (!network.guarded || isLoopback(to.address) || isLoopback(from.address)) return true
   const own = ownAddress(context)
-  const hook = (leaves ? from : to).address !== own ? "FORWARD" : leaves ? "OUTPUT" : "INPUT"
+  const hook = (isOutgoing ? from : to).address !== own ? "FORWARD" : isOutgoing ? "OUTPUT" : "INPUT"
   const packet: Packet = {
     protocol: "tcp",
     source: from.address,
@@ -107,8 +112,14 @@ export function letsOn(context: Context, leaves: boolean, from: Place, to: Place
     established: true,
   }
   return (
-    walk(network.tables.filter, hook, packet, aroundOf(context, network, own), false, network.tables.policies?.[hook])
-      .type === "accept"
+    walk(
+      network.tables.filter,
+      hook,
+      packet,
+      environmentOf(context, network, own),
+      false,
+      network.tables.policies?.[hook],
+    ).type === "accept"
   )
 }
 
@@ -124,11 +135,11 @@ function hostPortTarget({ interfaces }: HostNetwork, to: Endpoint): Endpoint | u
   return undefined
 }
 
-type Place = Pick<Endpoint, "address" | "port">
+type SocketAddress = Pick<Endpoint, "address" | "port">
 
 export const isLoopback = (address: string): boolean => address.startsWith("127.")
 
-function aroundOf(context: Context, network: HostNetwork, own: string): Around {
+function environmentOf(context: Context, network: HostNetwork, own: string): HostEnvironment {
   return {
     now: context.now,
     isLocal: (address) => address === own || isLoopback(address),

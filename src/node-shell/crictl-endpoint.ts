@@ -5,7 +5,7 @@ import { readDocuments } from "../api/yaml.ts"
 import { refusal, success, type Result } from "../base/result.ts"
 import { crictlConfigPath, endpointOf, runtimeAt, runtimes, type RuntimeName } from "../config/runtimes.ts"
 import { connectionError, validationError } from "../containers/runtime/connection.ts"
-import type { Here } from "../terminal/machine.ts"
+import type { TerminalCommandContext } from "../terminal/machine.ts"
 
 const endpointKey = "runtime-endpoint"
 const containerdDefault = `unix://${runtimes.containerd.socket}`
@@ -19,7 +19,7 @@ export function splitEndpoint(args: readonly string[]): { readonly given?: strin
   return value === undefined ? { given: args[1] ?? "", words: args.slice(2) } : { given: value, words: args.slice(1) }
 }
 
-function configuredEndpoint({ files }: Here): Result<string> {
+function configuredEndpoint({ files }: TerminalCommandContext): Result<string> {
   const read = readDocuments(files.read(crictlConfigPath) ?? "")
   if (read.problem) return refusal(`load config file: ${crictlConfigPath}: ${read.problem.message}`)
   const settings = read.documents[0]?.value
@@ -29,7 +29,7 @@ function configuredEndpoint({ files }: Here): Result<string> {
 /** The flag overrides the environment, which overrides the file. Without any, the known sockets are tried in turn. */
 export function connect(
   given: string | undefined,
-  here: Here,
+  here: TerminalCommandContext,
 ): Result<{ readonly runtime: RuntimeName; readonly warning: string }> {
   const { context, env } = here
   const configured = configuredEndpoint(here)
@@ -44,7 +44,7 @@ export function connect(
 }
 
 /** `crictl config`, for the endpoint. Returns what it prints. */
-export function configure(args: readonly string[], here: Here): Result<string> {
+export function configure(args: readonly string[], here: TerminalCommandContext): Result<string> {
   const [first = "", second = ""] = args
   if (first === "--get" && second === endpointKey) {
     const configured = configuredEndpoint(here)

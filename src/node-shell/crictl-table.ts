@@ -12,7 +12,7 @@ export function table(rows: readonly (readonly string[])[], minWidth = 20): stri
 const [minute, hour, day] = [60, 3_600, 86_400]
 
 /** Formats an age as Docker does. */
-export function agoWords(micros: number): string {
+export function formatAgo(micros: number): string {
   const seconds = Math.floor(micros / 1_000_000)
   const hours = Math.floor(seconds / hour + 0.5)
   if (seconds < 1) return "Less than a second ago"
@@ -24,7 +24,7 @@ export function agoWords(micros: number): string {
 }
 
 /** Formats a size in decimal units, with three significant digits. */
-export function sizeWords(bytes: number): string {
+export function formatSize(bytes: number): string {
   const units = ["B", "kB", "MB", "GB", "TB"]
   let [size, unit] = [bytes, 0]
   for (; size >= 1_000 && unit < units.length - 1; unit++) size /= 1_000

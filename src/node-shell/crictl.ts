@@ -3,8 +3,8 @@ import type { Json } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import { queryText } from "../api/path.ts"
 import { formatMicroTime, instantAt, type Instant } from "../base/instant.ts"
-import type { LocalNews } from "../net/local.ts"
-import { done, type Done } from "../shell/commands/contract.ts"
+import type { LocalNotification } from "../net/local.ts"
+import { done, type CommandResult } from "../shell/commands/contract.ts"
 import { actorId, type Context } from "../sim/types.ts"
 import type { TerminalCommand } from "../terminal/machine.ts"
 import { compiled } from "../shell/commands/patterns.ts"
@@ -12,7 +12,7 @@ import { quoted } from "../shell/quote.ts"
 import { readLog } from "../containers/log-lines.ts"
 import { runtimes, type RuntimeName } from "../config/runtimes.ts"
 import { familiarName } from "../containers/runtime/errors.ts"
-import { criSockets, type RuntimeAsk } from "../containers/runtime/cri.ts"
+import { criSockets, type RuntimeRequest } from "../containers/runtime/cri.ts"
 import {
   imagesIn,
   kubeletRuntime,
@@ -23,16 +23,16 @@ import {
 } from "../containers/runtime/records.ts"
 import { configure, connect, splitEndpoint } from "./crictl-endpoint.ts"
 import { streamProgram } from "./crictl-streams.ts"
-import { agoWords, sizeWords, table } from "./crictl-table.ts"
+import { formatAgo, formatSize, table } from "./crictl-table.ts"
 
 /** A container with the Pod that it belongs to. */
-interface Found {
+interface PodContainer {
   readonly uid: string
   readonly container: RuntimeContainer
   readonly sandbox: Sandbox | undefined
 }
 
-type Subcommand = (args: readonly string[], context: Context, runtime: RuntimeName) => Done
+type Subcommand = (args: readonly string[], context: Context, runtime: RuntimeName) => CommandResult
 
 /** The crictl command. It reads the runtime's state directly from disk, and sends CRI calls to change it. */
 export const crictl: TerminalCommand = (all, here) => {
@@ -43,7 +43,7 @@ export const crictl: TerminalCommand = (all, here) => {
     return printed.ok ? done(0, printed.value) : failed(printed.error)
   }
   const subcommand = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined
-  const instead = Object.hasOwn(elsewhere, name) ? elsewhere[name] : undefined
+  const instead = Object.hasOwn(unsimulatedHints, name) ? unsimulatedHints[name] : undefined
   if (instead !== undefined) return failed(`crictl ${name} is not simulated: ${instead}`)
   if (!subcommand)
     return failed(
@@ -57,7 +57,7 @@ export const crictl: TerminalCommand = (all, here) => {
   return result.type === "done" ? { ...result, errors: connection.value.warning + result.errors } : result
 }
 
-const elsewhere: Readonly<Record<string, string>> = {
+const unsimulatedHints: Readonly<Record<string, string>> = {
   attach: "use kubectl attach, from the laptop",
   rm: "the kubelet garbage-collects exited containers",
   rmi: "pulled images remain cached on the node",
@@ -67,13 +67,13 @@ const elsewhere: Readonly<Record<string, string>> = {
   info: "see crictl version",
 }
 
-const failed = (why: string): Done => done(1, "", `FATA[0000] ${why}\n`)
+const failed = (why: string): CommandResult => done(1, "", `FATA[0000] ${why}\n`)
 
-const shortId = (id: string): string => bare(id).slice(0, 13)
-const bare = (id: string): string => id.replace(/^.*:\/\//, "")
+const shortId = (id: string): string => withoutScheme(id).slice(0, 13)
+const withoutScheme = (id: string): string => id.replace(/^.*:\/\//, "")
 
 /** Newest first. */
-const containersOn = ({ disk }: Context, runtime: RuntimeName): readonly Found[] =>
+const containersOn = ({ disk }: Context, runtime: RuntimeName): readonly PodContainer[] =>
   podsIn(disk, runtime)
     .flatMap(([uid, { containers, sandboxes }]) =>
       containers.map((container) => ({ uid, container, sandbox: sandboxes[0] })),
@@ -89,11 +89,11 @@ const sandboxesOn = (
     .toSorted((a, b) => b.sandbox.createdAt - a.sandbox.createdAt)
 
 /** Splits arguments into flags and positional arguments. Returns an error for a flag that is not simulated. */
-function read(
+function parseArgs(
   args: readonly string[],
   known: readonly string[],
   valued: readonly string[] = [],
-): { readonly flags: ReadonlyMap<string, string>; readonly rest: readonly string[] } | Done {
+): { readonly flags: ReadonlyMap<string, string>; readonly rest: readonly string[] } | CommandResult {
   const flags = new Map<string, string>()
   const rest: string[] = []
   for (let i = 0; i < args.length; i++) {
@@ -106,13 +106,13 @@ function read(
   return { flags, rest }
 }
 
-const isDone = (value: object): value is Done => "type" in value
+const isDone = (value: object): value is CommandResult => "type" in value
 
 /** Finds the newest container whose ID has this prefix. Names do not match. */
-function containerAt(context: Context, runtime: RuntimeName, id: string | undefined): Found | Done {
+function containerAt(context: Context, runtime: RuntimeName, id: string | undefined): PodContainer | CommandResult {
   if (id === undefined) return failed("ID cannot be empty")
   return (
-    containersOn(context, runtime).find(({ container }) => bare(container.id).startsWith(id)) ??
+    containersOn(context, runtime).find(({ container }) => withoutScheme(container.id).startsWith(id)) ??
     failed(`could not find container "${id}": rpc error: code = NotFound desc = container "${id}": not found`)
   )
 }
@@ -128,26 +128,26 @@ const states: Readonly<Record<RuntimeContainer["state"], string>> = {
 const matches = (text: string, pattern: string | undefined): boolean =>
   pattern === undefined || (compiled(pattern, 0)?.matcher(text).find() ?? false)
 
-function ps(args: readonly string[], context: Context, runtime: RuntimeName): Done {
-  const given = read(args, ["-a", "--all", "-q", "--quiet"], ["--name", "--pod", "-p", "--state", "-s"])
+function ps(args: readonly string[], context: Context, runtime: RuntimeName): CommandResult {
+  const given = parseArgs(args, ["-a", "--all", "-q", "--quiet"], ["--name", "--pod", "-p", "--state", "-s"])
   if (isDone(given)) return given
   const { flags } = given
   const flag = (...names: readonly string[]): string | undefined =>
     names.map((name) => flags.get(name)).find((value) => value !== undefined)
   const [name, pod, state] = [flag("--name"), flag("--pod", "-p"), flag("--state", "-s")?.toLowerCase()]
-  const isWanted = ({ container, sandbox }: Found): boolean =>
+  const matchesFilters = ({ container, sandbox }: PodContainer): boolean =>
     (state === undefined
       ? flag("-a", "--all") !== undefined || container.state === "running"
       : container.state === state) &&
     matches(container.name, name) &&
     (pod === undefined || (sandbox?.id.startsWith(pod) ?? false))
-  const found = containersOn(context, runtime).filter(isWanted)
+  const found = containersOn(context, runtime).filter(matchesFilters)
   if (flag("-q", "--quiet") !== undefined)
-    return done(0, found.map(({ container }) => `${bare(container.id)}\n`).join(""))
+    return done(0, found.map(({ container }) => `${withoutScheme(container.id)}\n`).join(""))
   const rows = found.map(({ container, sandbox }) => [
     shortId(container.id),
     digestOf(container.imageRef),
-    agoWords(context.now - container.createdAt),
+    formatAgo(context.now - container.createdAt),
     states[container.state],
     container.name,
     String(container.restartCount),
@@ -163,8 +163,8 @@ function ps(args: readonly string[], context: Context, runtime: RuntimeName): Do
 
 const digestOf = (reference: string): string => reference.replace(/^.*sha256:/, "").slice(0, 13)
 
-function pods(args: readonly string[], context: Context, runtime: RuntimeName): Done {
-  const given = read(args, ["-q", "--quiet"], ["--name", "--namespace"])
+function pods(args: readonly string[], context: Context, runtime: RuntimeName): CommandResult {
+  const given = parseArgs(args, ["-q", "--quiet"], ["--name", "--namespace"])
   if (isDone(given)) return given
   const { flags } = given
   const found = sandboxesOn(context, runtime).filter(
@@ -173,7 +173,7 @@ function pods(args: readonly string[], context: Context, runtime: RuntimeName): 
   if (flags.has("-q") || flags.has("--quiet")) return done(0, found.map(({ sandbox }) => `${sandbox.id}\n`).join(""))
   const rows = found.map(({ sandbox }) => [
     shortId(sandbox.id),
-    agoWords(context.now - sandbox.createdAt),
+    formatAgo(context.now - sandbox.createdAt),
     sandbox.ready ? "Ready" : "NotReady",
     sandbox.name,
     sandbox.namespace,
@@ -183,8 +183,8 @@ function pods(args: readonly string[], context: Context, runtime: RuntimeName): 
   return done(0, table([["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"], ...rows]))
 }
 
-function images(args: readonly string[], { disk }: Context, runtime: RuntimeName): Done {
-  const given = read(args, ["-q", "--quiet"])
+function images(args: readonly string[], { disk }: Context, runtime: RuntimeName): CommandResult {
+  const given = parseArgs(args, ["-q", "--quiet"])
   if (isDone(given)) return given
   const rows = imagesIn(disk, runtime).map(([full, { sizeBytes, digest }]) => {
     const tag = /:([^/:@]+)$/.exec(full)?.[1]
@@ -192,7 +192,7 @@ function images(args: readonly string[], { disk }: Context, runtime: RuntimeName
       (runtime === "docker" ? familiarName(full) : full).replace(/(@.*|:[^/:]+)$/, ""),
       tag ?? "<none>",
       digest.replace("sha256:", "").slice(0, 13),
-      sizeWords(sizeBytes),
+      formatSize(sizeBytes),
     ]
   })
   return done(
@@ -207,10 +207,10 @@ function images(args: readonly string[], { disk }: Context, runtime: RuntimeName
 
 const timeAt = ({ epochMicros }: Context, at: Micros | undefined): string =>
   at === undefined ? "0001-01-01T00:00:00Z" : formatMicroTime(instantAt(epochMicros as Instant, at))
-const json = (value: Json): Done => done(0, `${JSON.stringify(value, null, 2)}\n`)
+const json = (value: Json): CommandResult => done(0, `${JSON.stringify(value, null, 2)}\n`)
 
 /** Prints a container's CRI ContainerStatus. */
-function inspect([id]: readonly string[], context: Context, runtime: RuntimeName): Done {
+function inspect([id]: readonly string[], context: Context, runtime: RuntimeName): CommandResult {
   const found = containerAt(context, runtime, id)
   if (isDone(found)) return found
   const { container, sandbox, uid } = found
@@ -225,7 +225,7 @@ function inspect([id]: readonly string[], context: Context, runtime: RuntimeName
       createdAt: timeAt(context, container.createdAt),
       exitCode: container.exitCode,
       finishedAt: timeAt(context, container.finishedAt),
-      id: bare(container.id),
+      id: withoutScheme(container.id),
       image: { image: container.image },
       imageRef: container.imageRef,
       labels,
@@ -238,7 +238,7 @@ function inspect([id]: readonly string[], context: Context, runtime: RuntimeName
   })
 }
 
-function inspectp([id = ""]: readonly string[], context: Context, runtime: RuntimeName): Done {
+function inspectp([id = ""]: readonly string[], context: Context, runtime: RuntimeName): CommandResult {
   const found = id === "" ? undefined : sandboxesOn(context, runtime).find(({ sandbox }) => sandbox.id.startsWith(id))
   if (!found) return sandboxNotFound(id)
   const { sandbox, uid } = found
@@ -256,20 +256,20 @@ function inspectp([id = ""]: readonly string[], context: Context, runtime: Runti
 /**
  * Kills containers immediately, as crictl does without a timeout. The kubelet then applies the Pod's restart policy.
  */
-function stop(args: readonly string[], context: Context, runtime: RuntimeName): Done {
-  const given = read(args, [])
+function stop(args: readonly string[], context: Context, runtime: RuntimeName): CommandResult {
+  const given = parseArgs(args, [])
   if (isDone(given)) return given
   const found = (given.rest.length === 0 ? [undefined] : given.rest).map((id) => containerAt(context, runtime, id))
   const problem = found.find((each) => isDone(each))
   if (problem) return problem
-  const running = found as readonly Found[]
+  const running = found as readonly PodContainer[]
   for (const { uid, container } of running)
-    tell(context, runtime, { type: "cri/StopContainer", uid, ids: [container.id], force: true })
+    sendToRuntime(context, runtime, { type: "cri/StopContainer", uid, ids: [container.id], force: true })
   return done(0, given.rest.map((id) => `${id}\n`).join(""))
 }
 
-function tell(context: Context, runtime: RuntimeName, ask: RuntimeAsk, afterMicros = 1): void {
-  const call: LocalNews & RuntimeAsk = { ...ask, binding: criSockets[runtime] }
+function sendToRuntime(context: Context, runtime: RuntimeName, request: RuntimeRequest, afterMicros = 1): void {
+  const call: LocalNotification & RuntimeRequest = { ...request, binding: criSockets[runtime] }
   context.send(actorId(context.host, 0), 0, (context.now + afterMicros) as Micros, call)
 }
 
@@ -280,7 +280,7 @@ const stopMicros = 10
 const endSandboxes =
   (removes: boolean): Subcommand =>
   (args, context, runtime) => {
-    const given = read(args, removes ? ["-a", "--all", "-f", "--force", "-af", "-fa"] : [])
+    const given = parseArgs(args, removes ? ["-a", "--all", "-f", "--force", "-af", "-fa"] : [])
     if (isDone(given)) return given
     const has = (...names: readonly string[]): boolean => [...names, "-af", "-fa"].some((name) => given.flags.has(name))
     const known = sandboxesOn(context, runtime)
@@ -294,13 +294,23 @@ const endSandboxes =
       return failed(`pod sandbox "${running.sandbox.id}" is running, please stop it first`)
     // Only a Pod's newest sandbox has containers.
     for (const { uid, pod } of found.filter(({ sandbox, pod: { sandboxes } }) => sandbox === sandboxes[0])) {
-      tell(context, runtime, { type: "cri/StopContainer", uid, ids: pod.containers.map(({ id }) => id), force: true })
-      tell(context, runtime, { type: removes ? "cri/RemovePodSandbox" : "cri/StopPodSandbox", uid }, stopMicros)
+      sendToRuntime(context, runtime, {
+        type: "cri/StopContainer",
+        uid,
+        ids: pod.containers.map(({ id }) => id),
+        force: true,
+      })
+      sendToRuntime(
+        context,
+        runtime,
+        { type: removes ? "cri/RemovePodSandbox" : "cri/StopPodSandbox", uid },
+        stopMicros,
+      )
     }
     return done(0, found.map(({ sandbox }) => `${removes ? "Removed" : "Stopped"} sandbox ${sandbox.id}\n`).join(""))
   }
 
-const sandboxNotFound = (id: string): Done =>
+const sandboxNotFound = (id: string): CommandResult =>
   failed(
     id === ""
       ? "ID cannot be empty"
@@ -308,10 +318,10 @@ const sandboxNotFound = (id: string): Done =>
   )
 
 /** Streams go through the kubelet here, so they reach only the containers of its runtime. */
-const noStream = (): Done => failed("streaming from a runtime that the kubelet does not use is not simulated")
+const noStream = (): CommandResult => failed("streaming from a runtime that the kubelet does not use is not simulated")
 
-function logs(args: readonly string[], context: Context, runtime: RuntimeName): Done {
-  const given = read(args, ["-t", "--timestamps", "-f", "--follow"], ["--tail", "--since"])
+function logs(args: readonly string[], context: Context, runtime: RuntimeName): CommandResult {
+  const given = parseArgs(args, ["-t", "--timestamps", "-f", "--follow"], ["--tail", "--since"])
   if (isDone(given)) return given
   const { flags, rest } = given
   const found = containerAt(context, runtime, rest[0])
@@ -320,9 +330,9 @@ function logs(args: readonly string[], context: Context, runtime: RuntimeName): 
   const [tail, since] = [flags.get("--tail"), parseDuration(flags.get("--since") ?? "")]
   if (followed && runtime !== kubeletRuntime(context.disk)) return noStream()
   if (followed && found.container.state === "running")
-    return joined(
+    return runStream(
       "logs",
-      `/containerLogs/${placeOf(found)}${queryText({ follow: true, tailLines: tail, sinceSeconds: since === undefined ? undefined : Math.round(since / 1e6), timestamps: flags.has("-t") || flags.has("--timestamps") || undefined })}`,
+      `/containerLogs/${containerPathOf(found)}${queryText({ follow: true, tailLines: tail, sinceSeconds: since === undefined ? undefined : Math.round(since / 1e6), timestamps: flags.has("-t") || flags.has("--timestamps") || undefined })}`,
     )
   const { text } = readLog(context.disk, found.container.id, context.epochMicros, {
     timestamps: flags.has("-t") || flags.has("--timestamps"),
@@ -333,20 +343,20 @@ function logs(args: readonly string[], context: Context, runtime: RuntimeName): 
 }
 
 /** The container's path in the kubelet's API. */
-const placeOf = ({ sandbox, container }: Found): string =>
+const containerPathOf = ({ sandbox, container }: PodContainer): string =>
   `${sandbox?.namespace ?? ""}/${sandbox?.name ?? ""}/${container.name}`
 
 /** Hands over to the streaming helper, which keeps running. */
-const joined = (...words: readonly string[]): Done => ({
+const runStream = (...words: readonly string[]): CommandResult => ({
   type: "script",
   text: quoted([streamProgram, ...words]),
   parameters: ["bash"],
 })
 
 /** Runs a command in a container. Everything after the container ID belongs to the command. */
-function exec(args: readonly string[], context: Context, runtime: RuntimeName): Done {
+function exec(args: readonly string[], context: Context, runtime: RuntimeName): CommandResult {
   const at = args.findIndex((arg) => !arg.startsWith("-"))
-  const given = read(args.slice(0, at < 0 ? args.length : at), [
+  const given = parseArgs(args.slice(0, at < 0 ? args.length : at), [
     "-i",
     "-t",
     "-it",
@@ -375,7 +385,7 @@ function exec(args: readonly string[], context: Context, runtime: RuntimeName): 
     ...(reads ? ["input=true"] : []),
     ...(tty ? ["tty=true"] : []),
   ]
-  return joined("exec", `/exec/${placeOf(found)}?${query.join("&")}`, ...(reads ? [tty ? "-it" : "-i"] : []))
+  return runStream("exec", `/exec/${containerPathOf(found)}?${query.join("&")}`, ...(reads ? [tty ? "-it" : "-i"] : []))
 }
 
 const subcommands: Readonly<Record<string, Subcommand>> = {

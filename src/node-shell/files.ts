@@ -1,11 +1,11 @@
 import { cniFolder } from "../config/cni.ts"
-import { tellLocally, type LocalNews } from "../net/local.ts"
+import { notifyLocally, type LocalNotification } from "../net/local.ts"
 import type { FileSystem } from "../shell/commands/contract.ts"
 import { noticeOf, type Context, type FileChanged } from "../sim/types.ts"
-import { fileSystem, normal } from "../containers/files/filesystem.ts"
+import { fileSystem, normalizePath } from "../containers/files/filesystem.ts"
 import type { Mount } from "../containers/files/mounts.ts"
 import { writingThrough } from "../containers/files/remote-volumes.ts"
-import { seenFrom } from "../containers/files/working-directory.ts"
+import { withWorkingDirectory } from "../containers/files/working-directory.ts"
 import { isTree } from "../containers/files/tree.ts"
 import { guarded } from "../containers/files/guarded.ts"
 import { fileClock, systemFiles } from "../containers/files/host-files.ts"
@@ -32,24 +32,24 @@ export function nodeFiles(context: Context, directory: string): FileSystem {
   const files = context.firstRelease
     ? fileSystem(view)
     : guarded(fileSystem(view), view, { user: rootUser, terminationLog: "" })
-  const telling = (path: string, problem: string | undefined): string | undefined => {
-    if (problem === undefined) tellOf(context, normal(absolute(directory, path)))
+  const notifying = (path: string, problem: string | undefined): string | undefined => {
+    if (problem === undefined) notifyKubelet(context, normalizePath(absolute(directory, path)))
     return problem
   }
-  const seen = seenFrom(files, directory)
+  const seen = withWorkingDirectory(files, directory)
   return {
     ...seen,
-    write: (path, text) => telling(path, seen.write(path, text)),
-    remove: (path) => telling(path, seen.remove(path)),
+    write: (path, text) => notifying(path, seen.write(path, text)),
+    remove: (path) => notifying(path, seen.remove(path)),
   }
 }
 
 /** Notifies the kubelet of a change in its manifest directory or the CNI configuration directory, as inotify would. */
-function tellOf(context: Context, file: string): void {
+function notifyKubelet(context: Context, file: string): void {
   const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`)
   const manifests = watchedFolder(context.disk)
   const folder = isWithin(manifests, file) ? manifests : [manifests, cniFolder].find((each) => isWithin(file, each))
   if (folder === undefined) return
-  const told: FileChanged & LocalNews = { type: "file/changed", file, binding: noticeOf(folder) }
-  tellLocally(context, told)
+  const notice: FileChanged & LocalNotification = { type: "file/changed", file, binding: noticeOf(folder) }
+  notifyLocally(context, notice)
 }

@@ -2,7 +2,7 @@ import { formatTime, instantAt, parseInstant, type Instant } from "../base/insta
 import type { Micros } from "../base/time.ts"
 import { done } from "../shell/commands/contract.ts"
 import type { Context, ProcessFacts } from "../sim/types.ts"
-import type { Here, TerminalCommand } from "../terminal/machine.ts"
+import type { TerminalCommandContext, TerminalCommand } from "../terminal/machine.ts"
 import { journalOf } from "../kubelet/journal.ts"
 import { clockText } from "./clock.ts"
 import { exitErrorOf, pidOf, unitFileOf, unitsOf } from "./processes.ts"
@@ -14,13 +14,13 @@ interface Entry {
 }
 
 /** Short flags that are accepted and ignored, such as -e (jump to the end), -x (explanations) and -b (this boot). */
-const taken = "exbaq"
+const ignoredFlags = "exbaq"
 
 /**
  * Prints the logs of the machine's services, and systemd's last action on each. `-f` polls every second from a cursor.
  */
 export const journalctl: TerminalCommand = (args, here) => {
-  const given = read(args)
+  const given = parseOptions(args)
   if (typeof given === "string") return done(1, "", `journalctl: ${given}\n`)
   const { units, lines, reverse, follows, cursor } = given
   if (follows)
@@ -48,9 +48,9 @@ export const journalctl: TerminalCommand = (args, here) => {
 }
 
 /** Each `journalctl -f` gets its own cursor file. */
-const cursorFile = ({ context }: Here): string => `/run/journal-cursor-${context.now}`
+const cursorFile = ({ context }: TerminalCommandContext): string => `/run/journal-cursor-${context.now}`
 
-interface Asked {
+interface Options {
   readonly units: readonly string[]
   readonly lines: number | undefined
   readonly reverse: boolean
@@ -79,9 +79,9 @@ function timeOf(text: string, { epochMicros, now }: Context): Micros | undefined
 }
 
 /** Parses the flags, including combined ones ("-xeu kubelet"). Returns an error message if they are invalid. */
-function read(args: readonly string[]): Asked | string {
+function parseOptions(args: readonly string[]): Options | string {
   const units: string[] = []
-  let asked: Asked = {
+  let options: Options = {
     units,
     lines: undefined,
     reverse: false,
@@ -122,23 +122,23 @@ function read(args: readonly string[]): Asked | string {
         return rest === "" ? (words.shift() ?? "") : rest
       }
       if (letter === "u") units.push(value().replace(/\.service$/, ""))
-      else if (letter === "n") asked = { ...asked, lines: Number(value()) || 0 }
-      else if (letter === "c") asked = { ...asked, cursor: value() }
-      else if (letter === "S") asked = { ...asked, since: value() }
-      else if (letter === "U") asked = { ...asked, until: value() }
-      else if (letter === "f") asked = { ...asked, follows: true }
-      else if (letter === "r") asked = { ...asked, reverse: true }
-      else if (!taken.includes(letter)) return `the option -${letter} is not simulated`
+      else if (letter === "n") options = { ...options, lines: Number(value()) || 0 }
+      else if (letter === "c") options = { ...options, cursor: value() }
+      else if (letter === "S") options = { ...options, since: value() }
+      else if (letter === "U") options = { ...options, until: value() }
+      else if (letter === "f") options = { ...options, follows: true }
+      else if (letter === "r") options = { ...options, reverse: true }
+      else if (!ignoredFlags.includes(letter)) return `the option -${letter} is not simulated`
     }
   }
-  return asked
+  return options
 }
 
 function entriesOf(unit: ProcessFacts, context: Context): readonly Entry[] {
   if (unit.life === 0) return []
-  const line = (at: Micros, who: string, text: string): Entry => ({
+  const line = (at: Micros, source: string, text: string): Entry => ({
     at,
-    text: `${clockText("%b %d %T", context, at)} ${context.hostName} ${who}: ${text}`,
+    text: `${clockText("%b %d %T", context, at)} ${context.hostName} ${source}: ${text}`,
   })
   const own = journalOf(context.disk, unit.name).map(({ at, level, life, text }) => {
     if (level === "systemd") return line(at, "systemd[1]", text)

@@ -1,11 +1,11 @@
 import { formatRelease } from "../base/release.ts"
-import { complain, print } from "../terminal/asks.ts"
+import { printError, print } from "../terminal/asks.ts"
 import { nodeProgram } from "./node-program.ts"
 
 /** `kubelet --version`: the installed binary's version, which the running kubelet has only after a restart. */
 export const kubeletCommand = nodeProgram("kubelet", function* ({ argv }, { packages }) {
   if (argv.join(" ") !== "--version") {
-    yield* complain("kubelet: only --version is simulated in a shell; use systemctl to run the kubelet\n")
+    yield* printError("kubelet: only --version is simulated in a shell; use systemctl to run the kubelet\n")
     return 1
   }
   yield* print(`Kubernetes ${formatRelease(packages.kubelet.release)}\n`)

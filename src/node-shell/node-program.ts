@@ -1,4 +1,4 @@
-import { complain, print } from "../terminal/asks.ts"
+import { printError, print } from "../terminal/asks.ts"
 import type { CallProgram, ProgramArgs } from "../terminal/machine.ts"
 import type { NetworkRun } from "../terminal/network/asks.ts"
 import { onNode, type NodeFacts } from "./operations.ts"
@@ -14,7 +14,7 @@ export const nodeProgram = (
   *run(args) {
     const node = yield* onNode("facts")
     if (node.hasKubeadm) return yield* run(args, node)
-    yield* complain(`bash: ${name}: ${absent}\n`)
+    yield* printError(`bash: ${name}: ${absent}\n`)
     return commandNotFound
   },
 })

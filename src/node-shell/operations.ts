@@ -22,11 +22,11 @@ import {
   type RuntimePackage,
 } from "../config/runtimes.ts"
 import { connectionError, unitCondition } from "../containers/runtime/connection.ts"
-import { criSockets, type RuntimeAsk } from "../containers/runtime/cri.ts"
+import { criSockets, type RuntimeRequest } from "../containers/runtime/cri.ts"
 import { imageIn, podsIn } from "../containers/runtime/records.ts"
 import type { KubeletConfig } from "../kubelet/node-status/node-status.ts"
 import { ownAddress } from "../net/host-network.ts"
-import { tellLocally, type LocalNews } from "../net/local.ts"
+import { notifyLocally, type LocalNotification } from "../net/local.ts"
 import { actorId, type Body, type Context } from "../sim/types.ts"
 import type { NetworkRun } from "../terminal/network/asks.ts"
 import { nodeFiles } from "./files.ts"
@@ -96,13 +96,13 @@ const operations = {
   },
 }
 
-function tellRuntime(context: Context, ask: RuntimeAsk): void {
-  const call: LocalNews & RuntimeAsk & { readonly tag: string } = {
+function tellRuntime(context: Context, ask: RuntimeRequest): void {
+  const call: LocalNotification & RuntimeRequest & { readonly tag: string } = {
     ...ask,
     binding: criSockets[runtimeInUse(context)],
     tag: "",
   }
-  tellLocally(context, call)
+  notifyLocally(context, call)
 }
 
 type Operations = typeof operations

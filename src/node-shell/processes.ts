@@ -54,13 +54,13 @@ export const unitFileOf = (name: string): UnitFile =>
   (Object.hasOwn(unitFiles, name) ? unitFiles[name] : undefined) ?? plainUnit(name)
 
 /** Whether a process is hidden from listings: this console, and the agents that set up the cluster and scenarios. */
-const isAside = ({ name }: ProcessFacts): boolean => ["node-shell", "scenario-agent", "kubeadm"].includes(name)
+const isHidden = ({ name }: ProcessFacts): boolean => ["node-shell", "scenario-agent", "kubeadm"].includes(name)
 
 /** The machine's systemd units, including those that are installed but were never started. */
 export function unitsOf({ processes, machines, host, disk }: Context): readonly ProcessFacts[] {
   const packaged = (machines[host - 1]?.spec.units ?? []).filter(({ installedIf }) => installedIf !== undefined)
   const absent = packaged.filter(({ installedIf = "" }) => disk.read(installedIf) === undefined)
-  const started = processes.filter((process) => process.parent === undefined && !isAside(process))
+  const started = processes.filter((process) => process.parent === undefined && !isHidden(process))
   const unstarted = packaged
     .filter(({ name }) => !started.some((process) => process.name === name))
     .map(({ name, config }): ProcessFacts => ({
@@ -78,7 +78,7 @@ export function unitsOf({ processes, machines, host, disk }: Context): readonly 
 
 /** The running processes, except hidden ones. */
 export const runningOn = ({ processes }: Pick<Context, "processes">): readonly ProcessFacts[] =>
-  processes.filter((process) => process.condition !== "ended" && !isAside(process))
+  processes.filter((process) => process.condition !== "ended" && !isHidden(process))
 
 /** A restarted unit gets a new PID. */
 export const pidOf = ({ id, life }: Pick<ProcessFacts, "id" | "life">): number =>

@@ -25,7 +25,7 @@ const full: Listing = {
     `root     ${pid(pidOf(process))} ${pid(parentOf(process, context))}  - ${started(process, context)} ?               - ${commandOf(process, context)}`,
 }
 
-const used: Listing = {
+const withUsage: Listing = {
   head: "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND",
   row: (process, context) =>
     `root     ${pid(pidOf(process))}    -    -      -     - ?        ${process.condition === "hung" ? "T   " : "S   "} ${started(process, context)}      - ${commandOf(process, context)}`,
@@ -38,19 +38,19 @@ const listings: Readonly<Record<string, Listing>> = {
   "-ef": full,
   "-eF": full,
   "-f": full,
-  aux: used,
-  "-aux": used,
-  auxw: used,
-  auxww: used,
+  aux: withUsage,
+  "-aux": withUsage,
+  auxw: withUsage,
+  auxww: withUsage,
   "-efww": full,
   ax: plain,
 }
 
 /** Lists the machine's processes. */
 export const ps: TerminalCommand = (args, { context }) => {
-  const asked = args.join(" ")
-  const listing = Object.hasOwn(listings, asked) ? listings[asked] : undefined
-  if (!listing) return done(1, "", `ps: ${asked} is not simulated; use ps -ef or ps aux\n`)
+  const options = args.join(" ")
+  const listing = Object.hasOwn(listings, options) ? listings[options] : undefined
+  if (!listing) return done(1, "", `ps: ${options} is not simulated; use ps -ef or ps aux\n`)
   return done(
     0,
     [listing.head, ...runningOn(context).map((process) => listing.row(process, context))]

@@ -11,10 +11,10 @@ import { readLog } from "../containers/log-lines.ts"
 import { dockerDown, unitCondition } from "../containers/runtime/connection.ts"
 import { familiarName } from "../containers/runtime/errors.ts"
 import { imagesIn, podsIn, type RuntimeContainer } from "../containers/runtime/records.ts"
-import { done, type Done } from "../shell/commands/contract.ts"
+import { done, type CommandResult } from "../shell/commands/contract.ts"
 import type { Context } from "../sim/types.ts"
 import type { TerminalCommand } from "../terminal/machine.ts"
-import { agoWords, sizeWords, table } from "./crictl-table.ts"
+import { formatAgo, formatSize, table } from "./crictl-table.ts"
 
 const commandNotFound = 127
 const shortIdLength = 12
@@ -32,7 +32,7 @@ interface Listed {
   readonly name: string
 }
 
-const notSimulated = (what: string): Done =>
+const notSimulated = (what: string): CommandResult =>
   done(1, "", `docker: ${what} is not simulated; use ps [-a] [-q], images [-q] or logs CONTAINER\n`)
 
 /** Whether a command belongs to a package that the node does not have. Profile 1 has containerd without a package. */
@@ -53,14 +53,14 @@ export const docker: TerminalCommand = ([verb = "", ...args], { context }) => {
   return condition === "running" ? subcommand(args, context) : done(1, "", `${dockerDown}\n`)
 }
 
-const upFor = ({ now }: Context, since: number): string => `Up ${agoWords(now - since).replace(/ ago$/, "")}`
+const upFor = ({ now }: Context, since: number): string => `Up ${formatAgo(now - since).replace(/ ago$/, "")}`
 
 function statusOf(
   { state, exitCode, createdAt, startedAt = createdAt, finishedAt = createdAt }: RuntimeContainer,
   context: Context,
 ): string {
   if (state === "running") return upFor(context, startedAt)
-  return state === "created" ? "Created" : `Exited (${exitCode}) ${agoWords(context.now - finishedAt)}`
+  return state === "created" ? "Created" : `Exited (${exitCode}) ${formatAgo(context.now - finishedAt)}`
 }
 
 function commandOf({ process }: RuntimeContainer, { processes }: Context): string {
@@ -96,9 +96,9 @@ const containersOf = (context: Context): readonly Listed[] =>
     })
     .toSorted((a, b) => b.createdAt - a.createdAt)
 
-const lines = (words: readonly string[]): Done => done(0, words.map((word) => `${word}\n`).join(""))
+const lines = (words: readonly string[]): CommandResult => done(0, words.map((word) => `${word}\n`).join(""))
 
-function ps(args: readonly string[], context: Context): Done {
+function ps(args: readonly string[], context: Context): CommandResult {
   const other = args.find((arg) => !/^(-[aq]+|--all|--quiet)$/.test(arg))
   if (other !== undefined) return notSimulated(`ps ${other}`)
   const [all, quiet] = [/^-q?a|--all/, /^-a?q|--quiet/].map((flag) => args.some((arg) => flag.test(arg)))
@@ -108,7 +108,7 @@ function ps(args: readonly string[], context: Context): Done {
     id.slice(0, shortIdLength),
     image,
     JSON.stringify(command),
-    agoWords(context.now - createdAt),
+    formatAgo(context.now - createdAt),
     status,
     "",
     name,
@@ -117,7 +117,7 @@ function ps(args: readonly string[], context: Context): Done {
   return done(0, table([head, ...rows], columnWidth))
 }
 
-function images(args: readonly string[], { disk }: Context): Done {
+function images(args: readonly string[], { disk }: Context): CommandResult {
   const other = args.find((arg) => arg !== "-q" && arg !== "--quiet")
   if (other !== undefined) return notSimulated(`images ${other}`)
   const rows = imagesIn(disk, "docker").map(([full, { digest, sizeBytes }]) => [
@@ -125,13 +125,13 @@ function images(args: readonly string[], { disk }: Context): Done {
     /^[^@]*:([^/:@]+)$/.exec(full)?.[1] ?? "<none>",
     digest.replace("sha256:", "").slice(0, shortIdLength),
     "N/A",
-    sizeWords(sizeBytes),
+    formatSize(sizeBytes),
   ])
   if (args.length > 0) return lines(rows.map(([, , id = ""]) => id))
   return done(0, table([["REPOSITORY", "TAG", "IMAGE ID", "CREATED", "SIZE"], ...rows], columnWidth))
 }
 
-function logs(args: readonly string[], context: Context): Done {
+function logs(args: readonly string[], context: Context): CommandResult {
   const [wanted = ""] = args
   if (args.length !== 1 || wanted.startsWith("-")) return notSimulated("this form of logs")
   if (wanted === "") return done(1, "", "invalid container name or ID: value is empty\n")
@@ -141,7 +141,11 @@ function logs(args: readonly string[], context: Context): Done {
   return done(0, readLog(context.disk, `docker://${found.id}`, context.epochMicros, {}).text)
 }
 
-const subcommands: Readonly<Record<string, (args: readonly string[], context: Context) => Done>> = { ps, images, logs }
+const subcommands: Readonly<Record<string, (args: readonly string[], context: Context) => CommandResult>> = {
+  ps,
+  images,
+  logs,
+}
 
 export const containerdCommand: TerminalCommand = (args, { context }) => {
   if (isUninstalled("containerd", context)) return done(commandNotFound, "", "bash: containerd: command not found\n")

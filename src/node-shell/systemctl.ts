@@ -1,8 +1,8 @@
 import { unreachable } from "../base/assert.ts"
 import { millis } from "../base/time.ts"
-import { done, type Done } from "../shell/commands/contract.ts"
+import { done, type CommandResult } from "../shell/commands/contract.ts"
 import { actorId, disabledKey, type Body, type Context, type ProcessFacts } from "../sim/types.ts"
-import type { Here, TerminalCommand } from "../terminal/machine.ts"
+import type { TerminalCommandContext, TerminalCommand } from "../terminal/machine.ts"
 import { agoText, clockText } from "./clock.ts"
 import { commandOf, exitErrorOf, pidOf, unitFileOf, unitsOf } from "./processes.ts"
 import { ignoredSettingsNote } from "./runtime-commands.ts"
@@ -28,7 +28,7 @@ type Verb = (typeof verbs)[number]
 type UnitVerb = Exclude<Verb, "list-units" | "daemon-reload">
 
 /** The accepted flags. Except for --now, they affect only how output is displayed. */
-const taken: readonly string[] = [
+const acceptedFlags: readonly string[] = [
   "--no-pager",
   "-l",
   "--full",
@@ -42,12 +42,12 @@ const taken: readonly string[] = [
 
 /** Starts, stops and shows the machine's systemd services. */
 export const systemctl: TerminalCommand = (args, here) => {
-  const other = args.find((arg) => arg.startsWith("-") && !taken.includes(arg))
+  const other = args.find((arg) => arg.startsWith("-") && !acceptedFlags.includes(arg))
   if (other !== undefined) return done(1, "", `systemctl: the option ${other} is not simulated\n`)
   const [verb = "list-units", ...names] = args.filter((arg) => !arg.startsWith("-"))
   if (!verbs.some((known) => known === verb))
     return done(1, "", `systemctl: the command ${verb} is not simulated; supported commands: ${verbs.join(", ")}\n`)
-  if (verb === "list-units") return listed(here.context)
+  if (verb === "list-units") return listUnits(here.context)
   if (verb === "daemon-reload") {
     daemonReload(here.context)
     return done(0)
@@ -56,11 +56,13 @@ export const systemctl: TerminalCommand = (args, here) => {
   const otherType = names.find((name) => /\.(socket|timer|target|mount|path|slice)$/.test(name))
   if (otherType !== undefined)
     return done(1, "", `systemctl: ${otherType}: units other than services are not simulated\n`)
-  const did = names.map((name) => one(verb as UnitVerb, name.replace(/\.service$/, ""), here, args.includes("--now")))
-  const failed = did.find(({ code }) => code !== 0)
+  const result = names.map((name) =>
+    runOnUnit(verb as UnitVerb, name.replace(/\.service$/, ""), here, args.includes("--now")),
+  )
+  const failed = result.find(({ code }) => code !== 0)
   const all = {
-    output: did.map(({ output }) => output).join(verb === "status" ? "\n" : ""),
-    errors: did.map(({ errors }) => errors).join(""),
+    output: result.map(({ output }) => output).join(verb === "status" ? "\n" : ""),
+    errors: result.map(({ errors }) => errors).join(""),
   }
   // systemctl waits for its jobs, so they must be finished when the command exits.
   const isJob = !failed && ["start", "stop", "restart", "enable", "disable"].includes(verb)
@@ -78,28 +80,28 @@ const reloadWarning = (context: Context, name: string): string =>
     ? `Warning: The unit file, source configuration file or drop-ins of ${name}.service changed on disk. Run 'systemctl daemon-reload' to reload units.\n`
     : ""
 
-type Did = Pick<Extract<Done, { readonly type: "done" }>, "code" | "output" | "errors">
+type UnitResult = Pick<Extract<CommandResult, { readonly type: "done" }>, "code" | "output" | "errors">
 
-const did = (code: number, output = "", errors = ""): Did => ({ code, output, errors })
+const result = (code: number, output = "", errors = ""): UnitResult => ({ code, output, errors })
 
-function one(verb: UnitVerb, name: string, { context }: Here, now: boolean): Did {
+function runOnUnit(verb: UnitVerb, name: string, { context }: TerminalCommandContext, now: boolean): UnitResult {
   const unit = unitsOf(context).find((each) => each.name === name)
-  if (!unit) return absent(verb, name)
+  if (!unit) return unitNotFound(verb, name)
   switch (verb) {
     case "status":
-      return did(unit.condition === "ended" ? 3 : 0, statusOf(unit, context))
+      return result(unit.condition === "ended" ? 3 : 0, statusOf(unit, context))
     case "is-active":
-      return did(unit.condition === "ended" ? 3 : 0, `${stateOf(unit).active}\n`)
+      return result(unit.condition === "ended" ? 3 : 0, `${stateOf(unit).active}\n`)
     case "is-enabled":
-      return did(isEnabled(context, name) ? 0 : 1, `${enablement(context, name)}\n`)
+      return result(isEnabled(context, name) ? 0 : 1, `${enablement(context, name)}\n`)
     case "enable":
     case "disable":
       context.disk.write(disabledKey(name), verb === "disable")
       context.disk.sync({ type: "node-shell/synced" })
-      if (now) tellInit(context, verb === "enable" ? "process/start" : "process/stop", name)
-      return did(0)
+      if (now) sendToInit(context, verb === "enable" ? "process/start" : "process/stop", name)
+      return result(0)
     case "cat":
-      return did(
+      return result(
         0,
         unitFilesOnDisk(context, name)
           .map(({ path, text }) => `# ${path}\n${text}`)
@@ -107,12 +109,12 @@ function one(verb: UnitVerb, name: string, { context }: Here, now: boolean): Did
       )
     case "start":
     case "stop":
-      if ((verb === "start") === (unit.condition === "ended")) tellInit(context, `process/${verb}`, name)
-      return did(0)
+      if ((verb === "start") === (unit.condition === "ended")) sendToInit(context, `process/${verb}`, name)
+      return result(0)
     case "restart":
-      tellInit(context, "process/stop", name)
-      tellInit(context, "process/start", name, 2)
-      return did(0)
+      sendToInit(context, "process/stop", name)
+      sendToInit(context, "process/start", name, 2)
+      return result(0)
     default:
       return unreachable(verb)
   }
@@ -121,17 +123,17 @@ function one(verb: UnitVerb, name: string, { context }: Here, now: boolean): Did
 const isEnabled = ({ disk }: Context, name: string): boolean => disk.read(disabledKey(name)) !== true
 const enablement = (context: Context, name: string): string => (isEnabled(context, name) ? "enabled" : "disabled")
 
-function absent(verb: Verb, name: string): Did {
+function unitNotFound(verb: Verb, name: string): UnitResult {
   const unit = `${name}.service`
-  if (verb === "status") return did(4, "", `Unit ${unit} could not be found.\n`)
-  if (verb === "is-active") return did(4, "inactive\n")
-  if (verb === "is-enabled") return did(4, "not-found\n")
-  if (verb === "cat") return did(1, "", `No files found for ${unit}.\n`)
-  return did(5, "", `Failed to ${verb} ${unit}: Unit ${unit} not ${verb === "stop" ? "loaded" : "found"}.\n`)
+  if (verb === "status") return result(4, "", `Unit ${unit} could not be found.\n`)
+  if (verb === "is-active") return result(4, "inactive\n")
+  if (verb === "is-enabled") return result(4, "not-found\n")
+  if (verb === "cat") return result(1, "", `No files found for ${unit}.\n`)
+  return result(5, "", `Failed to ${verb} ${unit}: Unit ${unit} not ${verb === "stop" ? "loaded" : "found"}.\n`)
 }
 
 /** Sends a start or stop request to the machine's init. */
-function tellInit(context: Context, type: string, process: string, after = 1): void {
+function sendToInit(context: Context, type: string, process: string, after = 1): void {
   context.send(actorId(context.host, 0), 0, (context.now + after) as Context["now"], { type, process } as Body)
 }
 
@@ -143,7 +145,7 @@ const stateOf = ({ condition, stopped }: ProcessFacts): { readonly active: strin
       ? { active: "inactive", sub: "dead" }
       : { active: "activating", sub: "auto-restart" }
 
-const placeOf = (name: string): string => `/usr/lib/systemd/system/${name}.service`
+const unitPathOf = (name: string): string => `/usr/lib/systemd/system/${name}.service`
 
 /** As `systemctl status` prints it, without the figures that are not simulated: tasks, memory and CPU. */
 function statusOf(unit: ProcessFacts, context: Context): string {
@@ -158,10 +160,10 @@ function statusOf(unit: ProcessFacts, context: Context): string {
       ? loaded.filter((path) => path.endsWith(".conf"))
       : dropIn === undefined
         ? []
-        : [`${placeOf(name)}.d/${dropIn}`]
+        : [`${unitPathOf(name)}.d/${dropIn}`]
   const lines = [
     `${active === "inactive" ? "○" : "●"} ${name}.service - ${description}`,
-    `     Loaded: loaded (${loaded.find((path) => path.endsWith(".service")) ?? placeOf(name)}; ${enablement(context, name)}; preset: enabled)`,
+    `     Loaded: loaded (${loaded.find((path) => path.endsWith(".service")) ?? unitPathOf(name)}; ${enablement(context, name)}; preset: enabled)`,
     ...dropIns.map(
       (path, i) => `${i === 0 ? "    Drop-In: " : " ".repeat(13)}${path.replace(/\/(?=[^/]*$)/, "\n             └─")}`,
     ),
@@ -183,10 +185,10 @@ function statusOf(unit: ProcessFacts, context: Context): string {
 
 const unitText = (name: string): string => {
   const { description, docs, command } = unitFileOf(name)
-  return `# ${placeOf(name)}\n[Unit]\nDescription=${description}\nDocumentation=${docs}\n\n[Service]\nExecStart=${command}\nRestart=always\n\n[Install]\nWantedBy=multi-user.target\n`
+  return `# ${unitPathOf(name)}\n[Unit]\nDescription=${description}\nDocumentation=${docs}\n\n[Service]\nExecStart=${command}\nRestart=always\n\n[Install]\nWantedBy=multi-user.target\n`
 }
 
-function listed(context: Context): Done {
+function listUnits(context: Context): CommandResult {
   const rows = unitsOf(context)
     .filter(({ condition, stopped }) => condition !== "ended" || !stopped)
     .map((unit) => ({ unit: `${unit.name}.service`, ...stateOf(unit), description: unitFileOf(unit.name).description }))

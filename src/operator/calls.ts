@@ -3,7 +3,7 @@ import { collectionPath, objectPath, queryText } from "../api/path.ts"
 import { textAt } from "../base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { refusal, success, type Result } from "../base/result.ts"
-import type { Ask } from "../client/api-client.ts"
+import type { RequestOptions } from "../client/api-client.ts"
 import { typeIn, type Resource, type TypeMeta } from "./resources.ts"
 
 const signatures = {
@@ -112,7 +112,7 @@ function eventCall(about: Call, uid: string, args: readonly (Json | undefined)[]
 export const namespaceOf = ({ method, namespace }: Call, { namespaced }: Resource, caller: Caller): string =>
   !namespaced ? "" : namespace || (method === "list" ? "" : caller.namespace)
 
-export function requestOf(call: Call, resource: Resource, caller: Caller): Ask {
+export function requestOf(call: Call, resource: Resource, caller: Caller): RequestOptions {
   const { method, name, body = {}, labelSelector } = call
   const namespace = namespaceOf(call, resource, caller)
   const [collection, path] = [collectionPath(resource, namespace), objectPath(resource, namespace, name)]

@@ -1,8 +1,8 @@
 import { formatTime, instantAt, type Instant } from "../base/instant.ts"
 import { textAt } from "../base/json-path.ts"
 import { isObject, type JsonObject } from "../base/json.ts"
-import type { Heard } from "../client/api-client.ts"
-import { exitWith, say } from "../containers/programs/contract.ts"
+import type { ApiReply } from "../client/api-client.ts"
+import { exitWith, writeOutput } from "../containers/programs/contract.ts"
 import type { Context } from "../sim/types.ts"
 import type { OperatorState } from "./state.ts"
 
@@ -13,7 +13,11 @@ export const clockOf = ({ epochMicros, now }: Context): Instant => instantAt(epo
 
 export function log({ config, current }: OperatorState, context: Context, level: string, text: string): void {
   const shown = text.length > maxLineLength ? `${text.slice(0, maxLineLength)}… (truncated)` : text
-  say(context, config, `${formatTime(clockOf(context))} ${level} ${current ? `[${current.key}] ` : ""}${shown}\n`)
+  writeOutput(
+    context,
+    config,
+    `${formatTime(clockOf(context))} ${level} ${current ? `[${current.key}] ` : ""}${shown}\n`,
+  )
 }
 
 /** Logs an error and ends the process. */
@@ -52,11 +56,11 @@ export interface Failure {
   readonly reason: string
 }
 
-export function failureOf(heard: Heard): Failure | undefined {
-  if (heard.type === "failed")
-    return { message: `cannot reach the API server: ${heard.error.message}`, code: 0, reason: "" }
-  if (heard.type !== "answer" || heard.response.status < 300) return undefined
-  const { status: code, body } = heard.response
+export function failureOf(event: ApiReply): Failure | undefined {
+  if (event.type === "failed")
+    return { message: `cannot reach the API server: ${event.error.message}`, code: 0, reason: "" }
+  if (event.type !== "answer" || event.response.status < 300) return undefined
+  const { status: code, body } = event.response
   const status = isObject(body) ? body : undefined
   return { message: textAt(status, "message") || `HTTP ${code}`, code, reason: textAt(status, "reason") }
 }

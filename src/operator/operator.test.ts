@@ -9,8 +9,8 @@ import type { Kernel } from "../sim/kernel.ts"
 import { actorId, type Body } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 import { runCase } from "../testing/case-runner.ts"
-import { Past } from "../why/past.ts"
-import { storyOf } from "../why/story.ts"
+import { TracedWorld } from "../why/past.ts"
+import { explain } from "../why/story.ts"
 import type { OperatorState } from "./state.ts"
 
 const lessonFile = (path: string): string => readFileSync(new URL(`../../lessons/${path}`, import.meta.url), "utf8")
@@ -130,10 +130,10 @@ describe("an operator's history", () => {
     enterLines(world)
     world.run(seconds(70))
     const kernel = world.kernels[0] as Kernel
-    const responses = () => (kernel.overlook("operator")[0] as OperatorState).current?.responses.length
+    const responses = () => (kernel.inspect("operator")[0] as OperatorState).current?.responses.length
     while (responses() !== 1) expect(world.step(end)).toBeDefined()
     world.run((world.now + 1) as Micros)
-    const moment = world.moment()
+    const moment = world.checkpoint()
     world.run(end)
     const resumed = new World(setup, { from: moment })
     resumed.run(end)
@@ -142,10 +142,12 @@ describe("an operator's history", () => {
   })
 
   it("explains a write by its line of code and the change that triggered it", () => {
-    const past = new Past(setup)
+    const past = new TracedWorld(setup)
     enterLines(past.world)
     past.run(end)
-    const story = JSON.stringify(past.tell(storyOf({ type: "object", key: "deployments/default/shop" }, past.scene)))
+    const story = JSON.stringify(
+      past.runQuery(explain({ type: "object", key: "deployments/default/shop" }, past.facts)),
+    )
     expect(story).toMatch(/"operator\/write".*"sites.js:11".*"websites.example.com\/default\/shop".*kubectl apply/)
   })
 })

@@ -3,7 +3,7 @@
 import { deepFreeze } from "../base/freeze.ts"
 import { Table } from "../base/table.ts"
 import { millis, minutes, plus } from "../base/time.ts"
-import { apiClient, asker, hear } from "../client/api-client.ts"
+import { apiClient, requester, receiveReplies } from "../client/api-client.ts"
 import { addDue, emptyQueue } from "../client/workqueue.ts"
 import { fileOf, type ProcessConfig } from "../containers/programs/contract.ts"
 import { noSockets } from "../net/sockets.ts"
@@ -47,7 +47,7 @@ export const operator: Program<OperatorState> = {
       namespace: fileOf(context, config, `${accountDirectory}/namespace`) ?? "",
       net: noSockets(),
       client: apiClient([`${host}:${port}`], true, config.address),
-      asker: asker({ name, user: noCertificate, ...rateLimit }),
+      asker: requester({ name, user: noCertificate, ...rateLimit }),
       watch: undefined,
       resources: new Table(),
       informers: {},
@@ -70,7 +70,7 @@ export const operator: Program<OperatorState> = {
       addDue(state.queue, context.now)
       reconcileNext(state, context)
     }
-    for (const event of hear(context, state.net, state.client, body)?.heard ?? [body]) {
+    for (const event of receiveReplies(context, state.net, state.client, body)?.replies ?? [body]) {
       if (!("tag" in event)) onInformerEvent(state, context, event)
       else if (event.tag === watchDiscoveryTag) onDiscovery(state, context, event)
       else if (event.tag === callTag || event.tag === callDiscoveryTag) onResponse(state, context, event)
@@ -84,9 +84,9 @@ export const operator: Program<OperatorState> = {
 function reloadToken(state: OperatorState, context: Context): void {
   const token = fileOf(context, state.config, `${accountDirectory}/token`)
   if (token === undefined || token === state.asker.token) return
-  state.asker = asker({ ...state.asker, token })
+  state.asker = requester({ ...state.asker, token })
   for (const [key, informer] of Object.entries(state.informers))
-    state.informers[key] = { ...informer, asker: state.asker }
+    state.informers[key] = { ...informer, requester: state.asker }
 }
 
 /** Evaluates the file, and starts to watch what it exports as `watch`. */
@@ -106,6 +106,6 @@ function load(state: OperatorState, context: Context): void {
   if (!watch.ok) return crash(state, context, watch.error)
   state.watch = deepFreeze(watch.value)
   log(state, context, "INFO", `Starting controller ${state.name}`)
-  context.round("sync-timeout", plus(context.now, cacheSyncTimeout), { type: "operator/sync-timeout" })
+  context.backgroundTimer("sync-timeout", plus(context.now, cacheSyncTimeout), { type: "operator/sync-timeout" })
   discover(state, context)
 }

@@ -5,7 +5,7 @@ import { deepFreeze } from "../base/freeze.ts"
 import { formatTime } from "../base/instant.ts"
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { millis, plus, type Micros } from "../base/time.ts"
-import { ask, type Heard } from "../client/api-client.ts"
+import { sendRequest, type ApiReply } from "../client/api-client.ts"
 import { addWithin, backOff, done, forget, nextDue, take } from "../client/workqueue.ts"
 import { nothing, type Body, type Context, type Read } from "../sim/types.ts"
 import { namespaceOf, parseCall, requestOf, type Call, type Caller } from "./calls.ts"
@@ -47,7 +47,7 @@ export function scheduleWork(state: OperatorState, context: Context): void {
   const at = Math.max(due, context.now + 1) as Micros
   if ((context.armed("work") ?? Infinity) <= at) return
   // A retry or a requeue can repeat forever, so the page does not follow it as an effect of the learner's action.
-  if (due > context.now) context.round("work", at, { type: "operator/work" })
+  if (due > context.now) context.backgroundTimer("work", at, { type: "operator/work" })
   else context.timer("work", at, { type: "operator/work" })
 }
 
@@ -104,7 +104,7 @@ function send(state: OperatorState, context: Context, { key, place, read }: Reco
   const { net, client, asker } = state
   const resource = state.resources.get(typeKey(call.type))
   if (!resource)
-    return ask(
+    return sendRequest(
       context,
       net,
       client,
@@ -130,19 +130,19 @@ function send(state: OperatorState, context: Context, { key, place, read }: Reco
       read: isKnown ? read : [...read, target],
     })
   }
-  ask(context, net, client, asker, requestOf(call, resource, caller), callTag)
+  sendRequest(context, net, client, asker, requestOf(call, resource, caller), callTag)
 }
 
 const isWrite = ({ method }: Call): boolean => method !== "get" && method !== "list" && method !== "event"
 
 /** Handles the response to the pending call, or to the discovery request before it. */
-export function onResponse(state: OperatorState, context: Context, heard: Heard): void {
+export function onResponse(state: OperatorState, context: Context, event: ApiReply): void {
   const reconcile = state.current
   const call = reconcile?.call
   if (!reconcile || !call) return
-  const failure = failureOf(heard)
-  const body = heard.type === "answer" ? heard.response.body : null
-  if (heard.tag === callDiscoveryTag) {
+  const failure = failureOf(event)
+  const body = event.type === "answer" ? event.response.body : null
+  if (event.tag === callDiscoveryTag) {
     const resource = resourceIn(body, call.type)
     const noMatch = { message: noMatches(call.type), code: 0, reason: "" }
     if (!resource)

@@ -1,5 +1,5 @@
 import type { Table } from "../base/table.ts"
-import type { ApiClient, Asker } from "../client/api-client.ts"
+import type { ApiClient, Requester } from "../client/api-client.ts"
 import type { Informer } from "../client/informer.ts"
 import type { Workqueue } from "../client/workqueue.ts"
 import type { ProcessConfig } from "../containers/programs/contract.ts"
@@ -30,7 +30,7 @@ export interface OperatorState {
   readonly namespace: string
   readonly net: Sockets
   readonly client: ApiClient
-  asker: Asker
+  asker: Requester
   watch: WatchSpec | undefined
   /** Both by `typeKey`. */
   readonly resources: Table<string, Resource>

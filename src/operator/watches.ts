@@ -2,8 +2,15 @@
 import { controllerOf, type ApiObject } from "../api/meta.ts"
 import { deepFreeze } from "../base/freeze.ts"
 import { plus, seconds } from "../base/time.ts"
-import { ask, type Heard } from "../client/api-client.ts"
-import { concerns, follow, hearInformer, informer, type Change, type Informer } from "../client/informer.ts"
+import { sendRequest, type ApiReply } from "../client/api-client.ts"
+import {
+  isForInformer,
+  startInformer,
+  onInformerInput,
+  informer,
+  type Change,
+  type Informer,
+} from "../client/informer.ts"
 import { add } from "../client/workqueue.ts"
 import type { Body, Context } from "../sim/types.ts"
 import { failureOf, log } from "./log.ts"
@@ -30,15 +37,15 @@ export function discover(state: OperatorState, context: Context): void {
   const type = undiscovered(state)
   if (!type) return
   const request = { method: "GET", path: discoveryPath(type.apiVersion) } as const
-  ask(context, state.net, state.client, state.asker, request, watchDiscoveryTag)
+  sendRequest(context, state.net, state.client, state.asker, request, watchDiscoveryTag)
 }
 
-export function onDiscovery(state: OperatorState, context: Context, heard: Heard): void {
+export function onDiscovery(state: OperatorState, context: Context, event: ApiReply): void {
   const type = undiscovered(state)
   if (!type) return
-  const resource = heard.type === "answer" ? resourceIn(heard.response.body, type) : undefined
+  const resource = event.type === "answer" ? resourceIn(event.response.body, type) : undefined
   if (!resource) {
-    const failure = failureOf(heard)
+    const failure = failureOf(event)
     const reason =
       failure && failure.code !== 404
         ? failure.message
@@ -53,17 +60,17 @@ export function onDiscovery(state: OperatorState, context: Context, heard: Heard
   state.resources.set(key, deepFreeze(resource))
   state.informers[key] = created
   log(state, context, "INFO", `Starting to watch ${type.kind}${isScoped ? ` in namespace ${state.namespace}` : ""}`)
-  follow(context, state.net, state.client, created)
+  startInformer(context, state.net, state.client, created)
   discover(state, context)
 }
 
 /** Hands a response or a timer to the informer that it is for. */
-export function onInformerEvent(state: OperatorState, context: Context, event: Heard | Body): void {
-  const source = Object.values(state.informers).find((each) => concerns(each, event))
+export function onInformerEvent(state: OperatorState, context: Context, event: ApiReply | Body): void {
+  const source = Object.values(state.informers).find((each) => isForInformer(each, event))
   if (!source) return
   const failure = "tag" in event ? failureOf(event) : undefined
   if (failure) log(state, context, "ERROR", `Failed to watch ${source.name.split("/").at(-1)}: ${failure.message}`)
-  for (const change of hearInformer(context, state.net, state.client, source, event)) enqueue(state, source, change)
+  for (const change of onInformerInput(context, state.net, state.client, source, event)) enqueue(state, source, change)
   if (state.started || unsynced(state).length > 0) return
   state.started = true
   context.cancel("sync-timeout")

@@ -1,7 +1,7 @@
 import type { Micros } from "../base/time.ts"
 import type { NetworkFacts } from "./network.ts"
 import type { StageReport } from "../why/request.ts"
-import type { Said } from "../why/said.ts"
+import type { Message } from "../why/said.ts"
 
 /** An object's status at a glance. */
 export type Look = "ready" | "starting" | "notReady" | "failed" | "unknown" | "terminating" | "completed"
@@ -262,7 +262,7 @@ export interface VolumeDetail {
 }
 
 export interface SequenceView {
-  readonly actions: readonly { readonly number: number; readonly at: Micros; readonly line: Said }[]
+  readonly actions: readonly { readonly number: number; readonly at: Micros; readonly line: Message }[]
   readonly action: number | undefined
   readonly messages: readonly SequenceMessage[]
   /** Whether the action caused more messages than are listed. */

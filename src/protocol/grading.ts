@@ -1,4 +1,4 @@
-import type { Scenario } from "../cluster/scenario-file.ts"
+import type { ScenarioFile } from "../cluster/scenario-file.ts"
 import type { ExamFeature } from "../scenarios/exam.ts"
 import type { Saved } from "./time.ts"
 
@@ -11,7 +11,7 @@ export interface ExamView {
 }
 
 /** The response to a `result` request; undefined outside an exam. */
-export interface ResultAnswer {
+export interface ResultResponse {
   readonly type: "result"
   readonly id: number
   readonly result: ExamResult | undefined
@@ -36,7 +36,7 @@ export type Submission = { readonly file: string } & ({ readonly text: string } 
 /** A built-in drill or exam as a release of Orrery had it. */
 export interface ReleasedScenario {
   readonly release: string
-  readonly scenario: Scenario
+  readonly scenario: ScenarioFile
 }
 
 /** The versions of one built-in drill or exam. */
@@ -55,7 +55,7 @@ export const archivePath = (name: string): string => `scenario-archive/${name}.j
 /** Asks a worker for one {@link Grade}. It needs no open cluster. */
 export interface GradeRequest {
   readonly type: "grade"
-  readonly scenario: Scenario
+  readonly scenario: ScenarioFile
   /** That of the built-in scenario with the same name, if there is one. */
   readonly archive?: ScenarioArchive | undefined
   readonly submission: Submission

@@ -1,11 +1,11 @@
 import type { JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
-import type { FileProblem, Scenario } from "../cluster/scenario-file.ts"
+import type { FileProblem, ScenarioFile } from "../cluster/scenario-file.ts"
 import type { Saved } from "./time.ts"
 import type { Block, Files, Lesson, Library, Problem } from "../lessons/contract.ts"
 
 /** Requests about lessons and scenarios. They do not need an open world. */
-export type LessonOrder =
+export type LessonRequest =
   /** Finds the lessons and drills among imported files; answered by {@link Listed}. */
   | { readonly type: "lesson/list"; readonly id: number; readonly files: Files }
   /** Parses a lesson's folder; answered by {@link LessonRead}. */
@@ -22,7 +22,7 @@ export type LessonOrder =
    */
   | { readonly type: "scenario/write"; readonly id: number; readonly saved: Saved; readonly from: Micros | undefined }
 
-export type LessonAnswer = Listed | LessonRead | ScenarioRead | ScenarioWritten | Debriefed | FaultsListed
+export type LessonResponse = Listed | LessonRead | ScenarioRead | ScenarioWritten | Debriefed | FaultsListed
 
 /** A kind of fault, as the page needs it to offer injecting one. */
 export interface FaultFacts {
@@ -31,7 +31,7 @@ export interface FaultFacts {
    * The kind of target: machines with one of `roles`, images or Pods. "nothing" means that it applies everywhere and
    * takes no target.
    */
-  readonly hits: "machines" | "images" | "pods" | "nothing"
+  readonly targets: "machines" | "images" | "pods" | "nothing"
   readonly roles: readonly string[]
   /** JSON Schema of each of its settings, by name. */
   readonly settings: JsonObject
@@ -50,7 +50,7 @@ export interface Listed {
 }
 
 /** A scenario run in a form that can be started again: its cluster, script and seed. */
-export interface Staged {
+export interface ScenarioSetup {
   readonly name: string
   readonly cluster: JsonObject
   readonly script: JsonObject
@@ -62,15 +62,15 @@ export interface ScenarioWritten {
   readonly id: number
   readonly text: string
   /** The number of actions that a scenario cannot express. */
-  readonly left: number
+  readonly omitted: number
   /** The scenario that is running in the recording, if any. */
-  readonly staged: Staged | undefined
+  readonly setup: ScenarioSetup | undefined
 }
 
 export interface ScenarioRead {
   readonly type: "scenario/read"
   readonly id: number
-  readonly scenario: Scenario | undefined
+  readonly scenario: ScenarioFile | undefined
   /** If it cannot be parsed, every problem with its line and field. */
   readonly problems: readonly FileProblem[]
 }

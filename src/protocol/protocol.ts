@@ -2,14 +2,14 @@ import type { JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import type { TerminalOutput } from "../shell/terminal.ts"
 import type { Question } from "../why/contract.ts"
-import type { Said } from "../why/said.ts"
-import type { LessonAnswer, LessonOrder } from "./lesson.ts"
-import type { Evaluated, PlayOrder, PlayView, Reached } from "./scenario.ts"
-import type { ExamView, ResultAnswer } from "./grading.ts"
+import type { Message } from "../why/said.ts"
+import type { LessonResponse, LessonRequest } from "./lesson.ts"
+import type { Evaluated, ScenarioRequest, ScenarioRunView, Reached } from "./scenario.ts"
+import type { ExamView, ResultResponse } from "./grading.ts"
 import type { Refused } from "./refusal.ts"
-import type { SurveyAnswer, SurveyOrder } from "./survey.ts"
+import type { FailureImpactResponse, FailureImpactRequest } from "./survey.ts"
 import type { TrafficInput, TrafficView } from "./traffic.ts"
-import type { Compared, Explained, Opened, Run, SavedAnswer, Shared, Source, TimelineView } from "./time.ts"
+import type { Compared, Explained, Opened, FastForward, SaveResponse, Shared, Source, TimelineView } from "./time.ts"
 import type { DiagramData, DiagramRequest, Look } from "./diagram.ts"
 
 export type { Look } from "./diagram.ts"
@@ -19,7 +19,7 @@ export type { TerminalOutput } from "../shell/terminal.ts"
  * A request from the page to the engine. The page sends one `frame` request per animation frame, with at most one in
  * flight. Other requests show their effect in a later frame.
  */
-export type Order =
+export type WorkerRequest =
   /**
    * Opens a new world. `start` is the time to fast-forward to, by default one minute. `workers` overrides the number of
    * workers, which does not affect the history.
@@ -28,7 +28,7 @@ export type Order =
       readonly type: "boot"
       readonly seed: number
       readonly topology: JsonObject
-      readonly start?: Run
+      readonly start?: FastForward
       readonly workers?: number
     }
   /**
@@ -66,10 +66,10 @@ export type Order =
   | { readonly type: "act"; readonly action: Action; readonly follow?: boolean }
   /** Starts or stops following the effects of the learner's last action. */
   | { readonly type: "follow"; readonly on: boolean }
-  | SurveyOrder
-  | TerminalOrder
-  | PlayOrder
-  | LessonOrder
+  | FailureImpactRequest
+  | TerminalRequest
+  | ScenarioRequest
+  | LessonRequest
   /** Completes the word before the cursor in a shell. It reads the current state and is not recorded. */
   | {
       readonly type: "complete"
@@ -96,7 +96,7 @@ export type Order =
   | { readonly type: "frame"; readonly watch: readonly string[]; readonly diagram?: DiagramRequest | undefined }
 
 /** Terminal actions, which are recorded as inputs. `run` identifies a command line in the output. */
-export type TerminalOrder =
+export type TerminalRequest =
   /**
    * Runs a command line on the laptop, or on the console of `host`. `shell` names a shell that keeps its variables,
    * directory and aliases; without it a fresh one is used. `stdin` is the complete standard input; without it the
@@ -181,7 +181,7 @@ export interface Frame {
   /** Whether the engine is fast-forwarding. */
   readonly skipping: boolean
   /** The speed recently achieved, in simulated seconds per wall second. */
-  readonly reached: number
+  readonly actualSpeed: number
   readonly eventsHandled: number
   /** The items that changed. A world's first frames carry all of them. */
   readonly hosts: readonly HostView[]
@@ -199,11 +199,11 @@ export interface Frame {
   /** The laptop's files that changed. */
   readonly files?: readonly FileChange[]
   readonly hops: readonly Hop[]
-  readonly lines: readonly Line[]
+  readonly lines: readonly EventLogLine[]
   /** Changes in the simulated user traffic. */
   readonly traffic: TrafficView | undefined
   /** The scenario run, if it changed; null if there no longer is one. */
-  readonly play: PlayView | null | undefined
+  readonly scenarioRun: ScenarioRunView | null | undefined
   /** Set in every frame of an exam. */
   readonly exam?: ExamView
   /** Keys of deleted items: "nodes/node-1", "pods/default/web-5d7f-x2k", or "hosts/node-1" for a machine. */
@@ -212,7 +212,7 @@ export interface Frame {
   readonly branch: number
   readonly end: Micros
   /** The lines and marks sent so far belong to another branch: clear them before adding these. */
-  readonly retold: boolean
+  readonly resetLines: boolean
   /** Set when the timeline changed, at most a few times a second. */
   readonly timeline: TimelineView | undefined
   /**
@@ -299,7 +299,7 @@ export interface ProcessView {
   /** The watch key of its leader election Lease ("leases/kube-system/kube-scheduler"), if it has one. */
   readonly lease?: string
   /** It runs in a container. The kubelet restarts it, so it cannot be kept stopped from the page. */
-  readonly contained?: true
+  readonly inContainer?: true
 }
 
 /** A Node and its Lease, as the API reports them. */
@@ -317,7 +317,7 @@ export interface NodeView {
    * The kubelet's last heartbeat (Lease renewal or status update), its last Lease renewal and the grace period, in
    * simulated time.
    */
-  readonly heardAt: Micros | undefined
+  readonly lastHeartbeatAt: Micros | undefined
   readonly renewedAt: Micros | undefined
   readonly graceMicros: Micros
   readonly conditions: readonly ConditionView[]
@@ -373,7 +373,7 @@ export interface ResourceView {
   /** A Service's endpoints, from its EndpointSlices. */
   readonly endpoints?: readonly EndpointView[]
   /** A Service's endpoint addresses that are not Pods, such as the API servers behind "kubernetes". */
-  readonly podless?: readonly string[]
+  readonly nonPodAddresses?: readonly string[]
 }
 
 export interface EndpointView {
@@ -421,7 +421,7 @@ export interface Hop {
 }
 
 /** A line of the event log, with an ID and a time. */
-export interface Line extends Said {
+export interface EventLogLine extends Message {
   readonly id: number
   readonly at: Micros
   /** The event whose handling caused this line, where "why?" starts; 0 if there is none. */
@@ -513,7 +513,7 @@ export interface Arrived {
   readonly type: "arrived"
 }
 
-export type Answer =
+export type WorkerResponse =
   | Booted
   | Opened
   | Frame
@@ -523,24 +523,24 @@ export type Answer =
   | Completed
   | Explained
   | Compared
-  | SurveyAnswer
+  | FailureImpactResponse
   | Failed
   | Replaced
   | Arrived
   | Refused
   | Recorded
-  | SavedAnswer
-  | ResultAnswer
+  | SaveResponse
+  | ResultResponse
   | Shared
   | Reached
   | Evaluated
-  | LessonAnswer
+  | LessonResponse
 
 /** The page's interface to the engine. */
 export interface EngineHandle {
-  order(order: Exclude<Order, { type: "frame" }>): void
+  send(request: Exclude<WorkerRequest, { type: "frame" }>): void
   /** Requests the next frame. Does nothing while a request is in flight. */
-  ask(watch: readonly string[], diagram?: DiagramRequest): void
-  listen(listener: (answer: Answer) => void): () => void
+  requestFrame(watch: readonly string[], diagram?: DiagramRequest): void
+  listen(listener: (response: WorkerResponse) => void): () => void
   close(): void
 }

@@ -10,6 +10,6 @@ export interface ManifestTestRequest {
   readonly seeds: number
 }
 
-export type ManifestTestAnswer =
+export type ManifestTestResponse =
   | { readonly type: "progress"; readonly done: number; readonly total: number }
   | { readonly type: "result"; readonly result: Result<Report> }

@@ -1,16 +1,16 @@
 import type { Micros } from "../base/time.ts"
-import type { Asked } from "../scenarios/ask.ts"
-import type { PlayInput } from "../scenarios/inputs.ts"
+import type { ExpressionResult } from "../scenarios/ask.ts"
+import type { ScenarioInput } from "../scenarios/inputs.ts"
 
-export type { Asked } from "../scenarios/ask.ts"
-export type { PlayInput } from "../scenarios/inputs.ts"
+export type { ExpressionResult } from "../scenarios/ask.ts"
+export type { ScenarioInput } from "../scenarios/inputs.ts"
 export type { TaskListView, TaskReview, TaskView } from "../scenarios/task-view.ts"
-export type { PlayView } from "../scenarios/view.ts"
+export type { ScenarioRunView } from "../scenarios/view.ts"
 
 /** Requests about running scenarios and lessons. */
-export type PlayOrder =
+export type ScenarioRequest =
   /** Sends an input to the scenario runner. It is recorded. */
-  | { readonly type: "play"; readonly input: PlayInput }
+  | { readonly type: "play"; readonly input: ScenarioInput }
   /**
    * Runs until an expression is true, for `within` at most, then pauses. Runs at `speed`, or else at full speed.
    * Answered by {@link Reached}, and not recorded.
@@ -37,5 +37,5 @@ export interface Evaluated {
   readonly type: "evaluated"
   readonly id: number
   /** In the order of the request's expressions. */
-  readonly values: readonly Asked[]
+  readonly values: readonly ExpressionResult[]
 }

@@ -1,13 +1,13 @@
 import type { Micros } from "../base/time.ts"
 import type { Finding, Findings } from "../resilience/failure-impact/contract.ts"
-import type { Part } from "../resilience/failure-impact/parts.ts"
+import type { Outage } from "../resilience/failure-impact/parts.ts"
 
-export { abilities } from "../resilience/failure-impact/contract.ts"
+export { capabilities } from "../resilience/failure-impact/contract.ts"
 export type { Finding, Findings }
 
 /** Which capabilities work while a component is down or, without a component, in the cluster's current state. */
-export interface Survey {
-  readonly part: Pick<Part, "name" | "host" | "how" | "micros"> | undefined
+export interface FailureImpact {
+  readonly component: Pick<Outage, "name" | "host" | "how" | "micros"> | undefined
   readonly findings: Findings
 }
 
@@ -16,20 +16,20 @@ export interface Survey {
  * one component at a time, each starting from the time of "first". "none" ends the series. `address` is that of a
  * Service with Pods.
  */
-export interface SurveyOrder {
+export interface FailureImpactRequest {
   readonly type: "survey"
   readonly id: number
   readonly of: "now" | "first" | "next" | "none"
   readonly address?: string
   /** With "first": the name of the only component to take down. */
-  readonly part?: string
+  readonly component?: string
 }
 
 /** The result is undefined if no component is left, or if the request was abandoned. */
-export interface SurveyAnswer {
+export interface FailureImpactResponse {
   readonly type: "surveyed"
   readonly id: number
   /** The simulated time that the measurement started from. */
   readonly at: Micros
-  readonly survey: Survey | undefined
+  readonly impact: FailureImpact | undefined
 }

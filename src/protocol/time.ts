@@ -2,8 +2,8 @@ import type { JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import type { OutcomeDifference } from "../cluster/outcomes.ts"
 import type { Saved as Session } from "../sim/recording.ts"
-import type { Story } from "../why/contract.ts"
-import type { FlowCourse } from "./traffic.ts"
+import type { Explanation } from "../why/contract.ts"
+import type { TrafficSeries } from "./traffic.ts"
 
 export { epochMicros, headStart } from "../cluster/epoch.ts"
 export { firstProfile, latestProfile } from "../cluster/profile-ids.ts"
@@ -13,7 +13,7 @@ export type { SavedBranch } from "../sim/recording.ts"
 export type Saved = Session<string>
 
 /** A run at full speed. */
-export interface Run {
+export interface FastForward {
   readonly until: Micros
   /** Whether to keep playing at the learner's speed after arriving. */
   readonly resume: boolean
@@ -26,7 +26,7 @@ export interface TimelineView {
   readonly activity: { readonly widthMicros: number; readonly counts: readonly number[] }
   readonly ready: Curve
   /** How many event lines were dropped, and up to what time. Seeking before that time takes longer. */
-  readonly forgotten: { readonly until: Micros; readonly lines: number } | undefined
+  readonly dropped: { readonly until: Micros; readonly lines: number } | undefined
 }
 
 export interface BranchView {
@@ -44,7 +44,7 @@ export interface Curve {
   readonly values: readonly number[]
 }
 
-export interface SavedAnswer {
+export interface SaveResponse {
   readonly type: "saved"
   readonly id: number
   readonly saved: Saved
@@ -83,7 +83,7 @@ export interface Opened {
 export interface Explained {
   readonly type: "explained"
   readonly id: number
-  readonly story: Story | undefined
+  readonly explanation: Explanation | undefined
 }
 
 /** Two branches at the same simulated time. The current branch is first. */
@@ -100,7 +100,7 @@ export interface Compared {
   readonly ready: readonly [Curve, Curve]
   readonly ends: readonly [Micros, Micros]
   /** The user traffic on both branches. */
-  readonly traffic: readonly [readonly FlowCourse[], readonly FlowCourse[]]
+  readonly traffic: readonly [readonly TrafficSeries[], readonly TrafficSeries[]]
 }
 
 /**

@@ -24,7 +24,7 @@ export interface FlowView extends FlowSpec {
   /** Requests that were not sent, because too many were open. */
   readonly unsent: number
   /** Whether this replaces everything sent earlier about the flow. */
-  readonly whole: boolean
+  readonly reset: boolean
   /** The spans not sent before, oldest first. */
   readonly spans: readonly SpanView[]
   /** The most recent traced requests, and the last failed request of each kind. */
@@ -79,7 +79,7 @@ export interface PathView {
 }
 
 /** A traffic flow on one branch, as a time series with one point per second. */
-export interface FlowCourse {
+export interface TrafficSeries {
   readonly id: string
   readonly target: string
   readonly sent: number

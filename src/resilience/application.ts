@@ -5,7 +5,7 @@ import type { ApiObject } from "../api/meta.ts"
 import { allowsManyNodes } from "../api/rules/csi.ts"
 import type { Claim } from "../api/rules/volume-matching.ts"
 import { fromMap, matches } from "../api/selectors.ts"
-import type { Stage } from "../cluster/stage.ts"
+import type { HeadlessCluster } from "../cluster/stage.ts"
 
 /** A Deployment, StatefulSet or DaemonSet. */
 export type Workload = ApiObject & {
@@ -30,21 +30,24 @@ export interface Target {
 }
 
 /** The objects of some kinds that do not belong to the cluster itself. */
-export function ownObjects<T extends ApiObject>(stage: Stage, ...kinds: readonly string[]): readonly T[] {
-  const { store } = stage.sight
+export function ownObjects<T extends ApiObject>(stage: HeadlessCluster, ...kinds: readonly string[]): readonly T[] {
+  const { store } = stage.reader
   return kinds
     .map((name) => builtinRegistry.byName(name))
     .flatMap((kind) => (kind && store?.objects(kind)) ?? [])
     .filter(({ metadata }) => !metadata.namespace?.startsWith("kube-")) as readonly ApiObject[] as readonly T[]
 }
 
-export const podsIn = (stage: Stage): readonly Pod[] => ownObjects(stage, "pods")
+export const podsIn = (stage: HeadlessCluster): readonly Pod[] => ownObjects(stage, "pods")
 
-export const workloadsIn = (stage: Stage): readonly Workload[] =>
+export const workloadsIn = (stage: HeadlessCluster): readonly Workload[] =>
   ownObjects(stage, "deployments.apps", "statefulsets.apps", "daemonsets.apps")
 
 /** The Services that can be tested, and why the others cannot. */
-export function targetsIn(stage: Stage): { readonly targets: readonly Target[]; readonly skipped: readonly string[] } {
+export function targetsIn(stage: HeadlessCluster): {
+  readonly targets: readonly Target[]
+  readonly skipped: readonly string[]
+} {
   const workloads = workloadsIn(stage)
   const targets: Target[] = []
   const skipped: string[] = []
@@ -68,7 +71,7 @@ export function targetsIn(stage: Stage): { readonly targets: readonly Target[]; 
   return { targets, skipped }
 }
 
-function diskOf({ metadata: { namespace }, spec }: Workload, stage: Stage): Target["disk"] {
+function diskOf({ metadata: { namespace }, spec }: Workload, stage: HeadlessCluster): Target["disk"] {
   const names = (spec.template.spec.volumes ?? []).map((volume) => volume.persistentVolumeClaim?.claimName)
   const claims = ownObjects<Claim>(stage, "persistentvolumeclaims").filter(
     ({ metadata }) => metadata.namespace === namespace && names.includes(metadata.name),

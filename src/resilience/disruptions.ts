@@ -1,7 +1,7 @@
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { groupBy } from "../base/group.ts"
 import { minutes, type Micros } from "../base/time.ts"
-import type { Stage } from "../cluster/stage.ts"
+import type { HeadlessCluster } from "../cluster/stage.ts"
 import { ownObjects, podsIn, workloadsIn } from "./application.ts"
 import type { DisruptionName } from "./report.ts"
 
@@ -11,7 +11,7 @@ export interface Disruption {
   /** How long traffic is measured from its start. */
   readonly duration: Micros
   /** The disruption's action: a command on the laptop, or machines that lose power. */
-  plan(stage: Stage): { readonly command?: string; readonly crashes?: readonly string[] }
+  plan(stage: HeadlessCluster): { readonly command?: string; readonly crashes?: readonly string[] }
 }
 
 /** Long enough for a node to be declared lost, for the default five-minute toleration, and for replacements to start. */
@@ -60,7 +60,7 @@ export const disruptions: readonly Disruption[] = [
 const nodeOf = ({ spec }: Pod): string => spec.nodeName ?? ""
 
 /** The node or zone that runs most of the application's Pods. */
-function busiest(stage: Stage, placeOf: (pod: Pod) => string): string {
+function busiest(stage: HeadlessCluster, placeOf: (pod: Pod) => string): string {
   const zones = workerZones(stage)
   const onWorkers = podsIn(stage).filter((pod) => zones.has(nodeOf(pod)))
   const [most] = [...groupBy(onWorkers, placeOf)].toSorted(([, a], [, b]) => b.length - a.length)
@@ -68,7 +68,7 @@ function busiest(stage: Stage, placeOf: (pod: Pod) => string): string {
 }
 
 /** The zone of each worker node. */
-const workerZones = (stage: Stage): ReadonlyMap<string, string> =>
+const workerZones = (stage: HeadlessCluster): ReadonlyMap<string, string> =>
   new Map(
     ownObjects(stage, "nodes")
       .filter(({ metadata }) => metadata.labels?.["node-role.kubernetes.io/control-plane"] === undefined)

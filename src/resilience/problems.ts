@@ -2,8 +2,8 @@
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { controllerOf, type ApiObject } from "../api/meta.ts"
 import { outOfServiceTaint } from "../api/rules/csi.ts"
-import type { Stage } from "../cluster/stage.ts"
-import { isSet } from "../scenarios/setting.ts"
+import type { HeadlessCluster } from "../cluster/stage.ts"
+import { areWorkloadsReady } from "../scenarios/setting.ts"
 import { ownObjects, podsIn, type Target } from "./application.ts"
 import type { DisruptionName } from "./report.ts"
 
@@ -18,7 +18,7 @@ interface Outcome {
 
 type Event = ApiObject & { readonly message?: string; readonly involvedObject: { readonly uid?: string } }
 
-export function problemsAfter(stage: Stage, outcome: Outcome): readonly string[] {
+export function problemsAfter(stage: HeadlessCluster, outcome: Outcome): readonly string[] {
   const pods = podsIn(stage)
   return [
     ...commandProblems(outcome),
@@ -35,13 +35,15 @@ function commandProblems({ commandProblem }: Outcome): readonly string[] {
   return commandProblem === "" ? [] : [`The command failed: ${commandProblem.split("\n")[0]}`]
 }
 
-function rolloutProblems({ sight: { store } }: Stage, { targets }: Outcome): readonly string[] {
+function rolloutProblems({ reader: { store } }: HeadlessCluster, { targets }: Outcome): readonly string[] {
   const untested = targets.flatMap(({ name, workload }) => {
     if (workload && workload.spec.updateStrategy?.type !== "OnDelete") return []
     const why = workload ? "its update strategy is OnDelete" : "it has no Deployment, StatefulSet or DaemonSet"
     return [`The rollout replaced no Pod of Service ${name}: ${why}.`]
   })
-  return store && !isSet(store) ? [...untested, "The rollout had not finished when the measurement ended."] : untested
+  return store && !areWorkloadsReady(store)
+    ? [...untested, "The rollout had not finished when the measurement ended."]
+    : untested
 }
 
 function schedulingProblems(pods: readonly Pod[]): readonly string[] {
@@ -53,7 +55,7 @@ function schedulingProblems(pods: readonly Pod[]): readonly string[] {
   return reasons === undefined ? [] : [`A replacement Pod could not be scheduled: ${reasons}`]
 }
 
-function attachProblems(pods: readonly Pod[], stage: Stage, { disruption }: Outcome): readonly string[] {
+function attachProblems(pods: readonly Pod[], stage: HeadlessCluster, { disruption }: Outcome): readonly string[] {
   const pending = new Set(pods.flatMap(({ metadata, status }) => (status.phase === "Pending" ? [metadata.uid] : [])))
   const isBlocked = ownObjects<Event>(stage, "events").some(
     ({ message, involvedObject }) => message?.startsWith("Multi-Attach error") && pending.has(involvedObject.uid),

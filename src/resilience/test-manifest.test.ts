@@ -40,7 +40,7 @@ it("explains why a single replica is lost with its node, and links to the first 
   const { branches, branch: _, now, ...recording } = loss!.losses[1]!.moment
   const world = replay({ ...recording, inputs: branches[0]!.inputs }, now)
   if ("error" in world) throw new Error(world.error)
-  const [traffic] = world.kernels[0]!.overlook("traffic") as TrafficState[]
+  const [traffic] = world.kernels[0]!.inspect("traffic") as TrafficState[]
   // The run ends with the first second that has a failure, and a second has 10 requests.
   expect(now % 1_000_000).toBe(0)
   expect(traffic?.flows["service-1"]?.failed).toBeGreaterThan(0)

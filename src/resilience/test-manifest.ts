@@ -2,10 +2,10 @@ import { isReady } from "../api/kinds/core/pod/types.ts"
 import { groupBy } from "../base/group.ts"
 import { refusal, success, type Result } from "../base/result.ts"
 import { minutes, seconds } from "../base/time.ts"
-import { boot, type Stage } from "../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../cluster/stage.ts"
 import { defaultTopology, type Topology } from "../cluster/topology.ts"
 import { standIn } from "../containers/images/index.ts"
-import { isSet } from "../scenarios/setting.ts"
+import { areWorkloadsReady } from "../scenarios/setting.ts"
 import { podsIn, targetsIn, type Target } from "./application.ts"
 import { disruptions, type Disruption } from "./disruptions.ts"
 import type { DisruptionResult, Loss, Report } from "./report.ts"
@@ -47,7 +47,7 @@ export function testManifest(manifest: string, { seeds, only, onProgress }: Test
 }
 
 interface Serving {
-  readonly stage: Stage
+  readonly stage: HeadlessCluster
   readonly targets: ReadonlyMap<string, Target>
   readonly limits: readonly string[]
 }
@@ -62,7 +62,7 @@ function deploy(manifest: string, seed: number): Result<Serving> {
     return refusal(["The manifest needs a Service with a selector, to send the traffic to.", ...skipped].join("\n"))
   stage.run(seconds(10))
   if (podsIn(stage).length > podsMax) return refusal(`The test takes at most ${podsMax} Pods. Lower the replicas.`)
-  const isRunning = (): boolean => stage.sight.store !== undefined && isSet(stage.sight.store)
+  const isRunning = (): boolean => stage.reader.store !== undefined && areWorkloadsReady(stage.reader.store)
   if (!stage.runUntil(isRunning, minutes(5), seconds(1))) return refusal(whyNotRunning(stage))
   stage.run(seconds(10))
 
@@ -92,7 +92,7 @@ function deploy(manifest: string, seed: number): Result<Serving> {
   return success({ stage, targets, limits: [...untested, ...warnings, ...imageLimits(stage)] })
 }
 
-function whyNotRunning(stage: Stage): string {
+function whyNotRunning(stage: HeadlessCluster): string {
   const pod = podsIn(stage).find((each) => !isReady(each) && each.status.phase !== "Succeeded")
   const scope = pod ? `-n ${pod.metadata.namespace}` : "-A"
   const { output } = stage.command(
@@ -101,7 +101,7 @@ function whyNotRunning(stage: Stage): string {
   return `The application was not ready after five minutes, without any disruption:\n${output.trim()}`
 }
 
-function imageLimits(stage: Stage): readonly string[] {
+function imageLimits(stage: HeadlessCluster): readonly string[] {
   const images = podsIn(stage).flatMap(({ spec }) => (spec.containers ?? []).map(({ image = "" }) => image))
   return [
     ...[...new Set(images.filter(standIn))].map(

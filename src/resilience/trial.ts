@@ -1,6 +1,6 @@
 import { millis, seconds, type Micros } from "../base/time.ts"
 import { savedAt } from "../cluster/recording/saved-at.ts"
-import type { Stage } from "../cluster/stage.ts"
+import type { HeadlessCluster } from "../cluster/stage.ts"
 import type { FlowState } from "../traffic/memory.ts"
 import { podsIn, type Target } from "./application.ts"
 import { causeOf, explain } from "./causes.ts"
@@ -23,7 +23,7 @@ const samplePeriod = millis(100)
 const endOfSecond = (at: Micros): Micros => seconds(Math.floor(at / seconds(1)) + 1)
 
 /** Disrupts a cluster that is serving traffic. `targets` are by the id of their flow. */
-export function runTrial(stage: Stage, disruption: Disruption, targets: ReadonlyMap<string, Target>): Trial {
+export function runTrial(stage: HeadlessCluster, disruption: Disruption, targets: ReadonlyMap<string, Target>): Trial {
   const original = podsIn(stage)
   const { command, crashes = [] } = disruption.plan(stage)
   const flowOf = (id: string): FlowState => stage.flows[id] as FlowState
@@ -52,7 +52,7 @@ export function runTrial(stage: Stage, disruption: Disruption, targets: Readonly
 
   const end = (stage.now + disruption.duration) as Micros
   const result = command ? stage.start(command) : undefined
-  for (const node of crashes) stage.handle(node, { type: "host/crash" })
+  for (const node of crashes) stage.sendToHost(node, { type: "host/crash" })
   while (stage.now < end) {
     stage.run(samplePeriod)
     for (const [id, target] of targets) attributeFailures(id, target)

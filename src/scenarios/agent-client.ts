@@ -8,7 +8,7 @@ import {
   type AgentResult,
   type AgentTask,
 } from "./agent-protocol.ts"
-import { sampleKey, type Performance } from "./performance.ts"
+import { sampleKey, type RunState } from "./performance.ts"
 
 const samplePeriod = seconds(1)
 const replyTimeout = plus(probeTimeoutMicros as Micros, millis(100))
@@ -27,13 +27,13 @@ export function callAgent(context: Context, machine: string, id: string, task: A
   if (host !== undefined) context.send(actorId(host, 0), 0, plus(context.now, millis(1)), deepFreeze(request))
   const error = host === undefined ? `there is no machine ${machine}` : `${machine} is powered off or frozen`
   const timeout: AgentReply = { type: "agent/reply", id, result: { error } }
-  context.round(`agent/${id}`, plus(context.now, replyTimeout), timeout)
+  context.backgroundTimer(`agent/${id}`, plus(context.now, replyTimeout), timeout)
 }
 
 /** The latest result of a task, or undefined before the first. The task repeats for as long as this is called. */
 export function sample(
   context: Context,
-  { samples }: Performance,
+  { samples }: RunState,
   machine: string,
   task: AgentTask,
 ): AgentResult | undefined {
@@ -49,13 +49,13 @@ export function sample(
 }
 
 /** Cancels the timeout of a call, and stores the result if it is a sample. */
-export function receiveReply(context: Context, { samples }: Performance, { id, result }: AgentReply): void {
+export function receiveReply(context: Context, { samples }: RunState, { id, result }: AgentReply): void {
   context.cancel(`agent/${id}`)
   if (samples.has(id)) samples.set(id, deepFreeze({ result, repliedAt: context.now }))
 }
 
 /** Drops samples that no expression refreshes any more, so that a later goal is not judged on an old result. */
-export function expireSamples({ now }: Context, { samples }: Performance): void {
+export function expireSamples({ now }: Context, { samples }: RunState): void {
   for (const key of samples.keys()) {
     const repliedAt = samples.get(key)?.repliedAt
     if (repliedAt !== undefined && now > repliedAt + 1.5 * samplePeriod) samples.delete(key)

@@ -1,18 +1,18 @@
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../base/json.ts"
-import { Theatre } from "../cluster/theatre.ts"
+import { BatchRunner } from "../cluster/theatre.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import { shop } from "../testing/play-script.ts"
-import type { PlayView } from "./view.ts"
+import type { ScenarioRunView } from "./view.ts"
 
-const theatre = new Theatre(defaultTopology)
+const runner = new BatchRunner(defaultTopology)
 const named = (prefix: string, parts: readonly JsonObject[]): readonly JsonObject[] =>
   parts.map((part, i) => ({ name: `${prefix}-${i}`, ...part }))
-const play = (timeline: readonly JsonObject[], ...goals: readonly JsonObject[]): PlayView =>
-  theatre.play(
+const runScenario = (timeline: readonly JsonObject[], ...goals: readonly JsonObject[]): ScenarioRunView =>
+  runner.run(
     { manifests: [{ name: "shop.yaml", text: shop }], timeline: named("cue", timeline), goals: named("goal", goals) },
     1,
-  ).play
+  ).scenarioRun
 
 const ready = "get('Deployment', 'web').status.readyReplicas"
 const crash = { kind: "NodeCrash", target: { names: ["node-2"] } }
@@ -43,7 +43,7 @@ describe("an Always goal", () => {
     ],
   ])("%s", (_, kubectl, expected, state, evidence) => {
     expect(
-      play([{ at: "2s", do: { kubectl } }], { mode: "Always", within: "10s", expect: expected }).goals,
+      runScenario([{ at: "2s", do: { kubectl } }], { mode: "Always", within: "10s", expect: expected }).goals,
     ).toMatchObject([{ state, evidence }])
   })
 
@@ -52,13 +52,13 @@ describe("an Always goal", () => {
     ["1h", "failed"],
   ])("tolerates an etcd outage but needs a value at its end: after a crash of %s it has %s", (duration, status) => {
     const timeline = [{ at: "2s", fault: { ...crash, target: { names: ["control-plane"] }, duration } }]
-    expect(play(timeline, { mode: "Always", within: "30s", expect: `${ready} >= 1` }).status).toBe(status)
+    expect(runScenario(timeline, { mode: "Always", within: "30s", expect: `${ready} >= 1` }).status).toBe(status)
   })
 })
 
 describe("an Always goal on traffic", () => {
-  const run = (expected: string, more: JsonObject = {}): PlayView =>
-    theatre.play(
+  const run = (expected: string, more: JsonObject = {}): ScenarioRunView =>
+    runner.run(
       {
         manifests: [{ name: "shop.yaml", text: shop }],
         traffic: [{ name: "users", to: "svc/web", rps: 5 }],
@@ -66,7 +66,7 @@ describe("an Always goal on traffic", () => {
         ...more,
       },
       1,
-    ).play
+    ).scenarioRun
 
   test("is not decided by the first few requests", () => {
     expect(run("traffic('users').succeeded >= 5").status).toBe("passed")
@@ -86,7 +86,11 @@ describe("a scenario run", () => {
     "continues until a fault has taken effect, even if all other goals are decided after %s",
     (time) => {
       expect(
-        play([{ at: "5s", fault: crash }], { mode: "Never", expect: "node('node-2').ready == 'Unknown'" }, after(time)),
+        runScenario(
+          [{ at: "5s", fault: crash }],
+          { mode: "Never", expect: "node('node-2').ready == 'Unknown'" },
+          after(time),
+        ),
       ).toMatchObject({ status: "failed", why: "goal-0" })
     },
   )
@@ -96,7 +100,7 @@ describe("a scenario run", () => {
     ["2h", "failed"],
   ])("waits for the end of a fault only if it is short: after one of %s it has %s", (duration, status) => {
     expect(
-      play(
+      runScenario(
         [{ at: "5s", fault: { ...crash, duration } }],
         { mode: "AtEnd", expect: "node('node-2').ready == 'True'" },
         after("1s"),
@@ -112,7 +116,8 @@ describe("a fault", () => {
       { at: "5s", do: { kubectl: "delete pods --all" } },
     ]
     expect(
-      play(timeline, { expect: "elapsed > duration('60s') && endpoints('web').ready == 1", within: "70s" }).status,
+      runScenario(timeline, { expect: "elapsed > duration('60s') && endpoints('web').ready == 1", within: "70s" })
+        .status,
     ).toBe("passed")
   })
 
@@ -122,7 +127,7 @@ describe("a fault", () => {
       { at: "5s", fault: { kind: "ZoneOutage", target: { zones: ["zone-b"] }, duration: "5s" } },
     ]
     expect(
-      play(
+      runScenario(
         timeline,
         { expect: "lease('node-2').age > duration('70s')", within: "80s" },
         { expect: "elapsed > duration('80s') && node('node-2').ready == 'True'", within: "2m" },
@@ -134,7 +139,7 @@ describe("a fault", () => {
     { ...crash, target: { names: ["node-2", "nod-3"] } },
     { ...crash, kind: "Partition", with: { to: ["nod-3"] } },
   ])("$kind with an unknown machine marks the run as broken", (fault) => {
-    expect(play([{ at: "1s", fault }], { expect: "false", within: "5s" })).toMatchObject({
+    expect(runScenario([{ at: "1s", fault }], { expect: "false", within: "5s" })).toMatchObject({
       status: "broken",
       why: "cue-0: there is no machine nod-3",
     })

@@ -18,7 +18,7 @@ export const examShape = described(
 
 /** The features that a valid script allows in an exam. */
 export function allowedFeatures(script: JsonObject): readonly ExamFeature[] {
-  const { allow = [] } = examShape.take(script["exam"] ?? {})
+  const { allow = [] } = examShape.parse(script["exam"] ?? {})
   const needsDiagram = allow.some((feature) => feature === "why" || feature === "machines" || feature === "instructor")
   return needsDiagram && !allow.includes("diagram") ? [...allow, "diagram"] : allow
 }

@@ -19,7 +19,7 @@ export interface GoalState {
   readonly evidence: string
 }
 
-export const untouched: GoalState = Object.freeze({
+export const initialGoalState: GoalState = Object.freeze({
   state: "waiting",
   openedAt: undefined,
   holdsSince: undefined,
@@ -44,12 +44,12 @@ export const opened = (goal: GoalState, now: Micros): GoalState =>
  * held from the start, it passes only at its deadline, if it has one. `Always` and `Never` fail at the first violation,
  * and pass at their deadline or at the end of the run.
  */
-export function look(goal: Goal, before: GoalState, holds: Holds, now: Micros): GoalState {
+export function advanceGoal(goal: Goal, before: GoalState, holds: Holds, now: Micros): GoalState {
   const state = opened(before, now)
   if (isDecided(state) || state.openedAt === undefined) return before
-  const isOver = goal.within !== undefined && now >= plus(state.openedAt, goal.within)
+  const isPastDeadline = goal.within !== undefined && now >= plus(state.openedAt, goal.within)
   if (goal.mode === "AtEnd") return state
-  if (goal.mode !== "Eventually") return guard(goal, state, holds, isOver, now)
+  if (goal.mode !== "Eventually") return advanceInvariant(goal, state, holds, isPastDeadline, now)
   const holdsSince = holds === true ? (state.holdsSince ?? now) : undefined
   const broken = state.broken || holds !== true
   const next: GoalState =
@@ -58,22 +58,29 @@ export function look(goal: Goal, before: GoalState, holds: Holds, now: Micros): 
   const inTime =
     holdsSince !== undefined && (goal.within === undefined || holdsSince <= plus(state.openedAt, goal.within))
   const isStable = holdsSince !== undefined && now >= plus(holdsSince, goal.stable)
-  if (inTime && isStable && (next.broken || isOver || goal.within === undefined)) return decided(next, "passed", now)
-  return isOver && !inTime ? decided(next, "failed", now) : next
+  if (inTime && isStable && (next.broken || isPastDeadline || goal.within === undefined))
+    return decided(next, "passed", now)
+  return isPastDeadline && !inTime ? decided(next, "failed", now) : next
 }
 
 /**
  * Evaluates an `Always` or `Never` goal. It may wait for its objects to exist, but it fails if it loses its value or
  * has none at its deadline.
  */
-function guard({ mode }: Goal, before: GoalState, holds: Holds, isOver: boolean, now: Micros): GoalState {
+function advanceInvariant(
+  { mode }: Goal,
+  before: GoalState,
+  holds: Holds,
+  isPastDeadline: boolean,
+  now: Micros,
+): GoalState {
   if (holds === (mode === "Never") || (holds === undefined && before.judged)) return decided(before, "failed", now)
   const state = typeof holds === "boolean" && !before.judged ? { ...before, judged: true } : before
-  return isOver ? decided(state, typeof holds === "boolean" ? "passed" : "failed", now) : state
+  return isPastDeadline ? decided(state, typeof holds === "boolean" ? "passed" : "failed", now) : state
 }
 
 /** Decides an undecided goal at the end of the run. An `Always` or `Never` goal that never opened passes. */
-export function last({ mode }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
+export function finalizeGoal({ mode }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
   const isPassed =
     mode === "AtEnd"
       ? holds === true
@@ -81,8 +88,8 @@ export function last({ mode }: Goal, state: GoalState, holds: Holds, now: Micros
   return decided(state, isPassed ? "passed" : "failed", now)
 }
 
-const decided = (state: GoalState, how: "passed" | "failed", now: Micros): GoalState => ({
+const decided = (state: GoalState, outcome: "passed" | "failed", now: Micros): GoalState => ({
   ...state,
-  state: how,
+  state: outcome,
   decidedAt: now,
 })

@@ -5,37 +5,42 @@ import type { TrafficInput } from "../traffic/flows.ts"
 import { trafficOf } from "../traffic/place.ts"
 import { sample } from "./agent-client.ts"
 import { sampledFunctions, samplePending } from "./conditions/sampled.ts"
-import type { Deed } from "./faults/fault.ts"
-import type { Scene } from "./conditions/scene.ts"
-import type { Sight, StoreSight } from "./conditions/sight.ts"
-import { sceneOf, type Performance } from "./performance.ts"
+import type { FaultInput } from "./faults/fault.ts"
+import type { EvalContext } from "./conditions/scene.ts"
+import type { ClusterReader, EtcdReader } from "./conditions/sight.ts"
+import { evalContextOf, type RunState } from "./performance.ts"
 import { valueIn } from "./conditions/vocabulary.ts"
-import type { Play } from "./script/play.ts"
-import type { Condition, Words } from "./script/reader.ts"
+import type { Scenario } from "./script/play.ts"
+import type { Condition, TextTemplate } from "./script/reader.ts"
 import { noteMatch, noteResult } from "./warnings.ts"
 
 /** Everything that the scenario runner needs to handle one event. */
-export interface Hand {
+export interface RunContext {
   readonly context: Context
-  readonly performance: Performance
-  readonly play: Play
-  readonly sight: Sight
-  readonly scene: Scene
+  readonly runState: RunState
+  readonly scenario: Scenario
+  readonly reader: ClusterReader
+  readonly evalContext: EvalContext
 }
 
-export const handOf = (context: Context, performance: Performance, play: Play, sight: Sight): Hand => ({
+export const runContextOf = (
+  context: Context,
+  runState: RunState,
+  scenario: Scenario,
+  reader: ClusterReader,
+): RunContext => ({
   context,
-  performance,
-  play,
-  sight,
-  scene: sceneOf(performance, sight, (machine, task) => sample(context, performance, machine, task)),
+  runState,
+  scenario,
+  reader,
+  evalContext: evalContextOf(runState, reader, (machine, task) => sample(context, runState, machine, task)),
 })
 
 /** An input that is sent from inside a world arrives one millisecond later: see `Context.send`. */
-const deedMicros = 1_000 as Micros
+const inputDelayMicros = 1_000 as Micros
 
-export function act({ context }: Pick<Hand, "context">, { to, body }: Deed): void {
-  context.send(to, 0, plus(context.now, deedMicros), Object.freeze(body))
+export function sendInput({ context }: Pick<RunContext, "context">, { to, body }: FaultInput): void {
+  context.send(to, 0, plus(context.now, inputDelayMicros), Object.freeze(body))
 }
 
 interface LineOptions {
@@ -45,110 +50,115 @@ interface LineOptions {
 }
 
 /** Runs a command in the laptop's terminal, or in the root shell of `host`. The runner is notified when it ends. */
-export function enter(
-  at: Pick<Hand, "context" | "performance">,
+export function startCommand(
+  ctx: Pick<RunContext, "context" | "runState">,
   name: string,
   line: string,
   { stdin, shell, host }: LineOptions = {},
 ): void {
   const input: TerminalInput = {
     type: "terminal/line",
-    run: lineName(at.performance, name),
+    run: lineName(ctx.runState, name),
     line,
-    by: at.context.self,
+    by: ctx.context.self,
     ...(stdin === undefined ? {} : { stdin }),
-    ...(shell === undefined ? {} : { shell: lineName(at.performance, shell) }),
+    ...(shell === undefined ? {} : { shell: lineName(ctx.runState, shell) }),
   }
-  act(at, { to: host === undefined ? actorId(at.context.host, 1) : actorId(host, 0), body: input as Body })
+  sendInput(ctx, { to: host === undefined ? actorId(ctx.context.host, 1) : actorId(host, 0), body: input as Body })
 }
 
-export function toTraffic(at: Hand, body: TrafficInput): void {
-  const to = trafficOf(at.context.machines)
-  if (to !== undefined) act(at, { to, body: body as Body })
+export function sendTraffic(ctx: RunContext, body: TrafficInput): void {
+  const to = trafficOf(ctx.context.machines)
+  if (to !== undefined) sendInput(ctx, { to, body: body as Body })
 }
 
 /** Ends the run with this outcome. */
-export function close({ performance, context }: Hand, how: "passed" | "failed" | "broken", why: string): void {
-  performance.act = how
-  performance.why = why
-  performance.endedAt = context.now
+export function endRun({ runState, context }: RunContext, outcome: "passed" | "failed" | "broken", why: string): void {
+  runState.phase = outcome
+  runState.why = why
+  runState.endedAt = context.now
 }
 
-export const lineName = ({ number }: Performance, name: string): string => `play/${number}/${name}`
+export const lineName = ({ number }: RunState, name: string): string => `play/${number}/${name}`
 
 /** Records why a step that has run did not work. */
-export function reportProblem({ performance }: Hand, step: string, problem: string): void {
-  const state = performance.cues.get(step)
-  if (state) performance.cues.set(step, Object.freeze({ ...state, problem }))
+export function reportProblem({ runState }: RunContext, step: string, problem: string): void {
+  const state = runState.steps.get(step)
+  if (state) runState.steps.set(step, Object.freeze({ ...state, problem }))
 }
 
 /** A condition's cached result, and the inputs that it was computed from. */
-interface Answer {
+interface CachedResult {
   /** The etcd revision up to which changes have been checked. */
   revision: number
   readonly traffic: object
-  readonly memory: number
+  readonly version: number
   /** The etcd key prefixes that the condition read. */
-  readonly places: readonly string[]
+  readonly prefixes: readonly string[]
   readonly isTimed: boolean
   readonly holds: boolean | undefined
   readonly error: string | undefined
 }
 
 /** The variables and functions whose value can change with time alone. */
-const timed: readonly string[] = ["elapsed", "since", "lease", "events", ...Object.keys(sampledFunctions)]
+const timeDependent: readonly string[] = ["elapsed", "since", "lease", "events", ...Object.keys(sampledFunctions)]
 
 /** Whether a condition holds; undefined where it has no value. */
-export const holds = (at: Hand, condition: Condition): boolean | undefined => evaluate(at, condition).holds
+export const holds = (ctx: RunContext, condition: Condition): boolean | undefined => evaluate(ctx, condition).holds
 
 /** Whether a result is missing only because a file, log or probe is being read for the first time. */
-export const isPending = ({ error }: Pick<Answer, "error">): boolean => error === samplePending
+export const isPending = ({ error }: Pick<CachedResult, "error">): boolean => error === samplePending
 
 /** The value or error of a condition. It is evaluated again only when what it reads may have changed. */
 export function evaluate(
-  { context, performance, play, scene, sight }: Hand,
+  { context, runState, scenario, evalContext, reader }: RunContext,
   condition: Condition,
-): Pick<Answer, "holds" | "error"> {
-  let answers = context.scratch.get("answers") as Map<Condition, Answer> | undefined
-  if (!answers) context.scratch.set("answers", (answers = new Map()))
-  const before = answers.get(condition)
-  if (before && !isNews(condition, before, performance, sight)) return before
-  const places: string[] = []
-  const watched: Scene = {
-    ...scene,
-    onSelect: (sought, found) => noteMatch(performance, condition.path, sought, found),
-    sight: { ...sight, store: sight.store && noting(sight.store, places) },
+): Pick<CachedResult, "holds" | "error"> {
+  let cache = context.scratch.get("answers") as Map<Condition, CachedResult> | undefined
+  if (!cache) context.scratch.set("answers", (cache = new Map()))
+  const before = cache.get(condition)
+  if (before && !isStale(condition, before, runState, reader)) return before
+  const prefixes: string[] = []
+  const watched: EvalContext = {
+    ...evalContext,
+    onSelect: (sought, found) => noteMatch(runState, condition.path, sought, found),
+    reader: { ...reader, store: reader.store && trackingReads(reader.store, prefixes) },
   }
-  const result = condition.run(watched, valueIn(scene), play.fuel)
-  const answer: Answer = {
-    revision: sight.store?.revision ?? 0,
-    traffic: performance.traffic,
-    memory: performance.memory,
-    places,
-    isTimed: before?.isTimed ?? timed.some((name) => condition.uses.has(name)),
+  const result = condition.run(watched, valueIn(evalContext), scenario.fuel)
+  const cached: CachedResult = {
+    revision: reader.store?.revision ?? 0,
+    traffic: runState.traffic,
+    version: runState.version,
+    prefixes,
+    isTimed: before?.isTimed ?? timeDependent.some((name) => condition.uses.has(name)),
     holds: "value" in result ? result.value === true : undefined,
     error: "error" in result ? result.error : undefined,
   }
-  answers.set(condition, answer)
-  noteResult(performance, condition.path, answer.error)
-  return answer
+  cache.set(condition, cached)
+  noteResult(runState, condition.path, cached.error)
+  return cached
 }
 
 /** Wraps an etcd reader to record the key prefixes that are read. */
-const noting = (store: StoreSight, places: string[]): StoreSight => ({
+const trackingReads = (store: EtcdReader, prefixes: string[]): EtcdReader => ({
   ...store,
   objects: (kind, namespace) => {
-    places.push(store.placeOf(kind, namespace))
+    prefixes.push(store.keyOf(kind, namespace))
     return store.objects(kind, namespace)
   },
   object: (kind, name, namespace) => {
-    places.push(store.placeOf(kind, namespace, name))
+    prefixes.push(store.keyOf(kind, namespace, name))
     return store.object(kind, name, namespace)
   },
 })
 
-function isNews({ uses }: Condition, before: Answer, { memory, traffic }: Performance, { store }: Sight): boolean {
-  if (before.memory !== memory || before.isTimed) return true
+function isStale(
+  { uses }: Condition,
+  before: CachedResult,
+  { version, traffic }: RunState,
+  { store }: ClusterReader,
+): boolean {
+  if (before.version !== version || before.isTimed) return true
   if (before.traffic !== traffic && uses.has("traffic")) return true
   const revision = store?.revision ?? 0
   if (before.revision === revision) return false
@@ -159,7 +169,7 @@ function isNews({ uses }: Condition, before: Answer, { memory, traffic }: Perfor
     before.revision === 0 ||
     revision < before.revision ||
     uses.has("etcd") ||
-    store.hasNews(before.revision, before.places)
+    store.hasChangesSince(before.revision, before.prefixes)
   )
     return true
   before.revision = revision
@@ -167,10 +177,11 @@ function isNews({ uses }: Condition, before: Answer, { memory, traffic }: Perfor
 }
 
 /** The values that a condition currently compares, such as "0.54 > 0.6", or its error. */
-export function evidenceOf({ scene, play }: Hand, condition: Condition): string {
-  const result = condition.run(scene, valueIn(scene), play.fuel)
-  return "error" in result ? result.error : condition.evidence(scene, valueIn(scene), play.fuel)
+export function evidenceOf({ evalContext, scenario }: RunContext, condition: Condition): string {
+  const result = condition.run(evalContext, valueIn(evalContext), scenario.fuel)
+  return "error" in result ? result.error : condition.evidence(evalContext, valueIn(evalContext), scenario.fuel)
 }
 
 /** Renders a template with the current values. */
-export const textOf = ({ scene, play }: Hand, words: Words): string => words.text(scene, valueIn(scene), play.fuel)
+export const textOf = ({ evalContext, scenario }: RunContext, template: TextTemplate): string =>
+  template.text(evalContext, valueIn(evalContext), scenario.fuel)

@@ -9,14 +9,14 @@ const endless = "abcdefghij"
   .reduceRight((inner, name) => `nodes().all(${name}, ${inner})`, "elapsed >= duration('0s')")
 
 it("conditions that are too expensive have no value and do not block the cluster", () => {
-  const stage = boot(defaultTopology)
+  const cluster = boot(defaultTopology)
   const goals = Array.from({ length: 50 }, (_, i) => ({
     name: `goal-${i}`,
     expect: "false",
     unless: Array.from({ length: 20 }, () => ({ when: `!(${endless})`, say: `{{ ${endless} }}`.repeat(5) })),
   }))
-  stage.tell({ type: "play/start", seed: 1, script: { title: "Endless", goals } })
-  stage.run(millis(300))
-  expect(stage.play?.status).toBe("playing")
-  expect(stage.play?.goals.every(({ state, why }) => state === "open" && why === "")).toBe(true)
+  cluster.sendToRunner({ type: "play/start", seed: 1, script: { title: "Endless", goals } })
+  cluster.run(millis(300))
+  expect(cluster.scenarioRun?.status).toBe("playing")
+  expect(cluster.scenarioRun?.goals.every(({ state, why }) => state === "open" && why === "")).toBe(true)
 })

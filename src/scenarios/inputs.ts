@@ -2,7 +2,7 @@ import type { JsonObject } from "../base/json.ts"
 import type { Body } from "../sim/types.ts"
 
 /** An external input to the scenario runner. Recordings store these inputs; all their effects are derived. */
-export type PlayInput =
+export type ScenarioInput =
   /**
    * Starts a scenario, replacing the previous one. A seed other than 0 reseeds the randomness, so the same world and
    * seed give the same run. With `hides`, steps that affect the cluster are revealed only at the end, whatever the
@@ -37,4 +37,5 @@ export type PlayInput =
   /** Ends the run and its active faults. */
   | { readonly type: "play/end" }
 
-export const isPlayInput = (body: Body): body is PlayInput => body.type.startsWith("play/") && body.type !== "play/turn"
+export const isScenarioInput = (body: Body): body is ScenarioInput =>
+  body.type.startsWith("play/") && body.type !== "play/turn"

@@ -5,8 +5,8 @@ import type { Micros } from "../base/time.ts"
 import { percentile } from "../traffic/buckets.ts"
 import type { HostId } from "../sim/types.ts"
 import type { AgentResult, AgentTask } from "./agent-protocol.ts"
-import type { Scene, TrafficSight } from "./conditions/scene.ts"
-import type { Counted, Sight } from "./conditions/sight.ts"
+import type { EvalContext, TrafficStats } from "./conditions/scene.ts"
+import type { FlowCounters, ClusterReader } from "./conditions/sight.ts"
 import type { GoalState } from "./goals.ts"
 
 /** The request counts of a traffic flow since it began. Frozen. */
@@ -19,16 +19,16 @@ interface FlowCount {
 }
 
 /** The state of the scenario runner. */
-export interface DirectorState {
-  performance: Performance | undefined
+export interface RunnerState {
+  runState: RunState | undefined
   /** The number of runs started so far. */
-  plays: number
+  runCount: number
 }
 
-export const noPlay = (): DirectorState => ({ performance: undefined, plays: 0 })
+export const initialRunnerState = (): RunnerState => ({ runState: undefined, runCount: 0 })
 
 /** The state of one scenario run, as plain data. */
-export interface Performance {
+export interface RunState {
   /** The original script, plus the faults that an instructor has added by hand. Frozen. */
   script: JsonObject
   /** Whether steps that affect the cluster are revealed only at the end, whatever the script says. */
@@ -39,7 +39,7 @@ export interface Performance {
    * The setup phases precede the clock's start: manifests are applied one by one, their workloads start, and traffic
    * begins. "broken" means that the script cannot run, and `why` has the reason.
    */
-  act: "manifests" | "workloads" | "services" | "traffic" | "playing" | "passed" | "failed" | "ended" | "broken"
+  phase: "manifests" | "workloads" | "services" | "traffic" | "playing" | "passed" | "failed" | "ended" | "broken"
   why: string
   readonly begunAt: Micros
   /** When the current setup phase began. */
@@ -53,11 +53,11 @@ export interface Performance {
   applied: number
   params: Readonly<Record<string, Json>>
   /** Incremented whenever a field below that conditions can read changes. */
-  memory: number
+  version: number
   readonly marks: Table<string, Micros>
   readonly answers: Table<string, string>
   /** The steps that have run, and the goals that have been evaluated. */
-  readonly cues: Table<string, CueState>
+  readonly steps: Table<string, StepState>
   readonly goals: Table<string, GoalState>
   /** Steps with `every` that have run. `steps` holds their latest run. */
   readonly repeats: Table<string, { readonly firstAt: Micros; readonly runs: number }>
@@ -66,7 +66,7 @@ export interface Performance {
   /** Likely mistakes of the author, by subject; null once the run has disproved one. See warnings.ts. */
   readonly suspicions: Table<string, Problem | null>
   /** The messages for the learner, and the diagram elements to highlight. Frozen. */
-  said: readonly Said[]
+  messages: readonly Message[]
   focus: readonly string[]
   /** True from the start of the clock until `openWhen` holds. */
   isOpening?: boolean
@@ -77,7 +77,7 @@ export interface Performance {
   revealed: boolean
   /** The traffic counts at the latest evaluation, and at the latest mark. */
   traffic: Readonly<Record<string, FlowCount>>
-  before: Readonly<Record<string, FlowCount>>
+  trafficAtMark: Readonly<Record<string, FlowCount>>
 }
 
 interface Sample {
@@ -89,13 +89,13 @@ interface Sample {
 /** Expressions that request the same task on the same machine share one sample. */
 export const sampleKey = (machine: string, task: AgentTask): string => JSON.stringify([machine, task])
 
-export interface Said {
+export interface Message {
   readonly at: Micros
   readonly text: string
 }
 
 /** The state of a timeline step that has run. Frozen. */
-export interface CueState {
+export interface StepState {
   readonly at: Micros
   /** The machines that its fault targets, by ID and by name, and its other targets: images, or a subset of Pods. */
   readonly hosts: readonly HostId[]
@@ -105,7 +105,7 @@ export interface CueState {
    * The things that its fault has acted on: the latest container processes, the deleted Pods, or both ends of a network
    * rule.
    */
-  readonly struck: readonly string[]
+  readonly affected: readonly string[]
   readonly recoversAt: Micros | undefined
   readonly recoveredAt: Micros | undefined
   /** Whether the user ended its fault. */
@@ -117,20 +117,20 @@ export interface CueState {
 }
 
 /** The time at which a mark was set or a step first ran. */
-export const momentOf =
-  ({ marks, repeats, cues }: Performance) =>
+export const timeOf =
+  ({ marks, repeats, steps }: RunState) =>
   (name: string): Micros | undefined =>
-    marks.get(name) ?? repeats.get(name)?.firstAt ?? cues.get(name)?.at
+    marks.get(name) ?? repeats.get(name)?.firstAt ?? steps.get(name)?.at
 
 /** Builds the context in which conditions are evaluated. */
-export function sceneOf(performance: Performance, sight: Sight, sample: Scene["sample"]): Scene {
-  const { startedAt, begunAt, answers, params, traffic, before } = performance
-  const flow = (id: string): TrafficSight | undefined =>
-    Object.hasOwn(traffic, id) && traffic[id] ? sinceThen(traffic[id], before[id]) : undefined
+export function evalContextOf(runState: RunState, reader: ClusterReader, sample: EvalContext["sample"]): EvalContext {
+  const { startedAt, begunAt, answers, params, traffic, trafficAtMark } = runState
+  const flow = (id: string): TrafficStats | undefined =>
+    Object.hasOwn(traffic, id) && traffic[id] ? statsSince(traffic[id], trafficAtMark[id]) : undefined
   return {
-    sight,
+    reader,
     startedAt: startedAt ?? begunAt,
-    momentOf: momentOf(performance),
+    timeOf: timeOf(runState),
     answerTo: (id) => answers.get(id),
     params,
     traffic: flow,
@@ -139,10 +139,10 @@ export function sceneOf(performance: Performance, sight: Sight, sample: Scene["s
 }
 
 /** The current traffic counts. Returns `before` itself if nothing has changed. */
-export function countsNow(before: Performance["traffic"], flows: Sight["traffic"] = {}): Performance["traffic"] {
+export function countsNow(before: RunState["traffic"], flows: ClusterReader["traffic"] = {}): RunState["traffic"] {
   let counts = before
   for (const id of Object.keys(flows)) {
-    const { sent, answered, failed, latencies } = flows[id] as Counted
+    const { sent, answered, failed, latencies } = flows[id] as FlowCounters
     const known = counts[id]
     if (known?.sent !== sent || known.answered !== answered || known.failed !== failed)
       counts = Object.freeze({
@@ -153,7 +153,7 @@ export function countsNow(before: Performance["traffic"], flows: Sight["traffic"
   return counts
 }
 
-function sinceThen(count: FlowCount, before: FlowCount = nothingYet): TrafficSight {
+function statsSince(count: FlowCount, before: FlowCount = zeroCount): TrafficStats {
   const latency = (): Readonly<Record<string, number>> =>
     Object.fromEntries(
       Object.entries(count.latency).flatMap(([slot, answers]) =>
@@ -164,8 +164,8 @@ function sinceThen(count: FlowCount, before: FlowCount = nothingYet): TrafficSig
     sent: count.sent - before.sent,
     succeeded: count.answered - before.answered,
     failed: count.failed - before.failed,
-    within: (permille) => percentile(latency(), permille) ?? (0 as Micros),
+    latencyAt: (permille) => percentile(latency(), permille) ?? (0 as Micros),
   }
 }
 
-const nothingYet: FlowCount = { sent: 0, answered: 0, failed: 0, latency: {} }
+const zeroCount: FlowCount = { sent: 0, answered: 0, failed: 0, latency: {} }

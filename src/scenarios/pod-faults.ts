@@ -4,13 +4,13 @@ import { listAt, textAt } from "../base/json-path.ts"
 import { equalJson, type JsonObject } from "../base/json.ts"
 import type { HostId } from "../sim/types.ts"
 import { hostNamed } from "./agent-client.ts"
-import { podRule, unrule } from "./faults/deeds.ts"
-import type { ContainerFault, Deed, PodFault, PodNetworkFault, Process } from "./faults/fault.ts"
+import { podRule, removeRule } from "./faults/deeds.ts"
+import type { ContainerFault, FaultInput, PodFault, PodNetworkFault, Process } from "./faults/fault.ts"
 import { containersOf, sharesNodeNetwork } from "./faults/pods.ts"
-import { act, enter, lineName, type Hand } from "./hand.ts"
-import type { CueState } from "./performance.ts"
-import type { FaultAct } from "./script/acts.ts"
-import { podsOf, withHeirs } from "./targets.ts"
+import { sendInput, startCommand, lineName, type RunContext } from "./hand.ts"
+import type { StepState } from "./performance.ts"
+import type { FaultAction } from "./script/acts.ts"
+import { podsOf, withReplacements } from "./targets.ts"
 
 /** The maximum number of affected processes that a fault remembers. */
 const struckMax = 500
@@ -18,75 +18,75 @@ const struckMax = 500
 export const nameOf = (pod: JsonObject): string => textAt(pod, "metadata", "name")
 
 /** The machine that a Pod is bound to. */
-export const hostOf = ({ context }: Hand, pod: JsonObject): HostId | undefined =>
+export const hostOf = ({ context }: RunContext, pod: JsonObject): HostId | undefined =>
   hostNamed(context, textAt(pod, "spec", "nodeName"))
 
 /**
  * Applies a fault to the Pods that it targets now. It skips what it has already done, so it can be called on every
  * tick.
  */
-export function strike(at: Hand, step: string, wanted: FaultAct, fault: PodFault): void {
-  const state = at.performance.cues.get(step)
-  if (!state || !at.sight.store) return
-  const { target, settings } = wanted
-  const eligible = podsOf(at, fault, target).filter((pod) => fault.cannot?.(pod, settings) === undefined)
-  const names = withHeirs(state.names, eligible, at.sight.epochMicros + state.at)
+export function injectIntoPods(ctx: RunContext, step: string, action: FaultAction, fault: PodFault): void {
+  const state = ctx.runState.steps.get(step)
+  if (!state || !ctx.reader.store) return
+  const { target, settings } = action
+  const eligible = podsOf(ctx, fault, target).filter((pod) => fault.cannot?.(pod, settings) === undefined)
+  const names = withReplacements(state.names, eligible, ctx.reader.epochMicros + state.at)
   const pods = names.length === 0 ? eligible : eligible.filter((pod) => names.includes(nameOf(pod)))
-  const remember = (struck: readonly string[]): void =>
-    at.performance.cues.set(step, deepFreeze({ ...state, names, struck }))
+  const remember = (affected: readonly string[]): void =>
+    ctx.runState.steps.set(step, deepFreeze({ ...state, names, affected }))
   if ("command" in fault) {
-    enter(at, `${step}/${state.at}`, fault.command(target.namespace ?? "default", pods.map(nameOf), settings))
+    startCommand(ctx, `${step}/${state.at}`, fault.command(target.namespace ?? "default", pods.map(nameOf), settings))
     remember(pods.map(nameOf))
   } else if ("effect" in fault) {
-    const peers = peersOf(at, wanted, fault)
+    const peers = peersOf(ctx, action, fault)
     const from = addressesOf(pods)
     const to = peers ? addressesOf(peers) : ["*"]
     const ends = [from.join(), to.join()]
-    if (equalJson(ends, state.struck)) return
-    act(at, podRule({ id: lineName(at.performance, step), from, to, effect: fault.effect(settings) }))
+    if (equalJson(ends, state.affected)) return
+    sendInput(ctx, podRule({ id: lineName(ctx.runState, step), from, to, effect: fault.effect(settings) }))
     remember(ends)
   } else {
     const fresh = pods
-      .flatMap((pod) => running(at, pod, fault, settings))
-      .filter((process) => !state.struck.includes(process))
-    for (const process of fresh) act(at, fault.strike(processOf(process), settings))
-    if (fresh.length > 0) remember([...state.struck, ...fresh].slice(-struckMax))
+      .flatMap((pod) => running(ctx, pod, fault, settings))
+      .filter((process) => !state.affected.includes(process))
+    for (const process of fresh) sendInput(ctx, fault.inject(processOf(process), settings))
+    if (fresh.length > 0) remember([...state.affected, ...fresh].slice(-struckMax))
   }
 }
 
 /** The inputs that undo {@link injectIntoPods}. */
 export function release(
-  at: Hand,
+  ctx: RunContext,
   step: string,
-  { struck }: CueState,
+  { affected }: StepState,
   fault: PodFault,
   settings: unknown,
-): readonly Deed[] {
+): readonly FaultInput[] {
   if ("command" in fault) return []
-  if ("effect" in fault) return unrule({ id: lineName(at.performance, step) })
-  return struck.flatMap((process) => fault.release?.(processOf(process), settings) ?? [])
+  if ("effect" in fault) return removeRule({ id: lineName(ctx.runState, step) })
+  return affected.flatMap((process) => fault.release?.(processOf(process), settings) ?? [])
 }
 
 /** The Pods at the other end of a network fault; undefined if it applies to all traffic. */
 export function peersOf(
-  at: Hand,
-  { target, settings }: FaultAct,
+  ctx: RunContext,
+  { target, settings }: FaultAction,
   fault: PodNetworkFault,
 ): readonly JsonObject[] | undefined {
   const { peers, peerNamespace } = settings as { readonly peers?: string; readonly peerNamespace?: string }
   if (peers === undefined && peerNamespace === undefined) return undefined
   const namespace = peerNamespace ?? target.namespace ?? "default"
-  return podsOf(at, fault, { selector: peers ?? "", namespace }).filter((pod) => sharesNodeNetwork(pod) === undefined)
+  return podsOf(ctx, fault, { selector: peers ?? "", namespace }).filter((pod) => sharesNodeNetwork(pod) === undefined)
 }
 
 const addressesOf = (pods: readonly JsonObject[]): readonly string[] =>
   pods.map((pod) => textAt(pod, "status", "podIP")).filter((address) => address !== "")
 
 /** The containers of a Pod that have run for long enough, each as "HOST PROCESS CONTAINER-ID". */
-function running(at: Hand, pod: JsonObject, fault: ContainerFault, settings: unknown): readonly string[] {
-  const host = hostOf(at, pod)
+function running(ctx: RunContext, pod: JsonObject, fault: ContainerFault, settings: unknown): readonly string[] {
+  const host = hostOf(ctx, pod)
   if (host === undefined) return []
-  const now = at.sight.epochMicros + at.context.now
+  const now = ctx.reader.epochMicros + ctx.context.now
   const chosen = containersOf(pod).filter((container) => fault.selects?.(container, settings) ?? true)
   return listAt(pod, "status", "containerStatuses").flatMap((status) => {
     const since = parseInstant(textAt(status, "state", "running", "startedAt"))

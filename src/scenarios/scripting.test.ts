@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import { seconds } from "../base/time.ts"
-import { boot, type Stage } from "../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../cluster/stage.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import { runScript } from "../testing/fault-lab.ts"
 import { shop } from "../testing/play-script.ts"
@@ -30,7 +30,7 @@ const cluster = boot(defaultTopology)
 cluster.enter("kubectl apply -f -", manifest)
 cluster.run(seconds(30))
 
-const run = (steps: readonly JsonObject[], goal: JsonObject): Stage => runScript(cluster, steps, goal)
+const run = (steps: readonly JsonObject[], goal: JsonObject): HeadlessCluster => runScript(cluster, steps, goal)
 
 describe("a goal", () => {
   test.each([
@@ -45,7 +45,7 @@ describe("a goal", () => {
     "http('client', 'web').body.contains('nginx') && http('client', 'http://web/no').status == 404",
     "http('client', 'wep').error == 'Could not resolve host: wep'",
   ])("reads %s", (expression) => {
-    expect(run([], { expect: expression, mode: "Always", within: "1s" }).play?.goals).toMatchObject([
+    expect(run([], { expect: expression, mode: "Always", within: "1s" }).scenarioRun?.goals).toMatchObject([
       { state: "passed" },
     ])
   })
@@ -57,19 +57,21 @@ describe("a goal", () => {
     [{ run: { node: "node-2", line: "hostname > /tmp/a" } }, "file('node/node-2', '/tmp/a').text == 'node-2\\n'"],
     [{ kubectl: "scale deployment/web --replicas=0" }, "!reaches('client', 'web')"],
   ])("passes only after step %#", (action, expression) => {
-    const { play } = run([{ at: "3s", do: action }], { expect: expression })
-    expect(play).toMatchObject({ status: "passed", cues: [{ problem: "" }] })
-    expect(play?.goals[0]?.decidedAt).toBeGreaterThan(play?.cues[0]?.at ?? Infinity)
+    const { scenarioRun: scenario } = run([{ at: "3s", do: action }], { expect: expression })
+    expect(scenario).toMatchObject({ status: "passed", cues: [{ problem: "" }] })
+    expect(scenario?.goals[0]?.decidedAt).toBeGreaterThan(scenario?.cues[0]?.at ?? Infinity)
   })
 
   test("is not violated while a new Pod is probed for the first time", () => {
     const goal = { mode: "Always", within: "20s", expect: "pods('app=web').all(p, !p.ready || reaches(p.name, 'web'))" }
-    expect(run([{ at: "2s", do: { kubectl: "scale deployment/web --replicas=4" } }], goal).play?.status).toBe("passed")
+    expect(run([{ at: "2s", do: { kubectl: "scale deployment/web --replicas=4" } }], goal).scenarioRun?.status).toBe(
+      "passed",
+    )
   })
 })
 
 test("a lesson's text reads logs without a goal", () => {
-  expect(cluster.ask("logs('client:side')")).toMatchObject({ value: "started\n" })
+  expect(cluster.evaluate("logs('client:side')")).toMatchObject({ value: "started\n" })
 })
 
 describe("a step", () => {
@@ -82,7 +84,7 @@ describe("a step", () => {
       { at: "0s", fault: { kind: "NodeCrash", target: { names: ["node-2"] } } },
       { at: "1s", do: { run: { node, line: "cat /no" } } },
     ]
-    expect(run(steps, { expect: "elapsed > duration('5s')" }).play?.cues[1]?.problem).toContain(problem)
+    expect(run(steps, { expect: "elapsed > duration('5s')" }).scenarioRun?.cues[1]?.problem).toContain(problem)
   })
 
   test.each([
@@ -92,7 +94,7 @@ describe("a step", () => {
   ])("with every and %j runs %i times", (trigger, times) => {
     const step = { ...trigger, every: "2s", do: { run: "echo x >> count; sleep 3" } }
     const stage = run([step], { expect: "since('step-0') > duration('7s')" })
-    expect(stage.ask("file('laptop', 'count').text")).toMatchObject({ value: "x\n".repeat(times) })
+    expect(stage.evaluate("file('laptop', 'count').text")).toMatchObject({ value: "x\n".repeat(times) })
   })
 })
 
@@ -121,10 +123,10 @@ describe("warnings", () => {
 })
 
 describe("the start of a scenario", () => {
-  const started = (script: JsonObject): Stage => {
+  const started = (script: JsonObject): HeadlessCluster => {
     const stage = cluster.fork()
-    stage.tell({ type: "play/start", script, seed: 1 })
-    stage.runUntil(() => stage.play?.status !== "setting", seconds(200))
+    stage.sendToRunner({ type: "play/start", script, seed: 1 })
+    stage.runUntil(() => stage.scenarioRun?.status !== "setting", seconds(200))
     return stage
   }
 
@@ -133,12 +135,12 @@ describe("the start of a scenario", () => {
     ["false", 120],
   ])("waits for openWhen: %s", (openWhen, wait) => {
     const stage = started({ openWhen })
-    expect((stage.now - (stage.play?.startedAt ?? 0)) / seconds(1)).toBeCloseTo(wait, 0)
+    expect((stage.now - (stage.scenarioRun?.startedAt ?? 0)) / seconds(1)).toBeCloseTo(wait, 0)
   })
 
   test("opens at a pause, which would otherwise stop the clock behind the notice", () => {
     const stage = started({ openWhen: "false", timeline: [{ name: "look", at: "3s", do: { pause: true } }] })
-    expect(stage.now - (stage.play?.startedAt ?? 0)).toBeLessThan(seconds(4))
+    expect(stage.now - (stage.scenarioRun?.startedAt ?? 0)).toBeLessThan(seconds(4))
   })
 
   test("starts each request stream after its Service's rules", () => {
@@ -150,6 +152,6 @@ describe("the start of a scenario", () => {
         { name: "few", to: "svc/store", rps: 1 },
       ],
     })
-    expect(stage.sight.traffic).toMatchObject({ many: { failed: 0 }, few: { failed: 0 } })
+    expect(stage.reader.traffic).toMatchObject({ many: { failed: 0 }, few: { failed: 0 } })
   })
 })

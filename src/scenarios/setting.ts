@@ -1,5 +1,5 @@
 import { kinds } from "./conditions/objects.ts"
-import type { StoreSight } from "./conditions/sight.ts"
+import type { EtcdReader } from "./conditions/sight.ts"
 import { builtinRegistry } from "../api/kinds/index.ts"
 import type { ApiObject } from "../api/meta.ts"
 import { listAt, numberAt, textAt } from "../base/json-path.ts"
@@ -16,22 +16,22 @@ const deployments = named("deployments.apps")
  * Whether the applied workloads are up: every Deployment is fully rolled out and available, and every Pod is ready or
  * has succeeded.
  */
-export function isSet(store: StoreSight): boolean {
-  const own = (kind: Kind): readonly JsonObject[] =>
+export function areWorkloadsReady(store: EtcdReader): boolean {
+  const userObjects = (kind: Kind): readonly JsonObject[] =>
     store
       .objects(kind)
-      .filter(isOwn)
+      .filter(isUserObject)
       .map((object) => object as unknown as JsonObject)
-  return deployments.flatMap(own).every(isAvailable) && own(kinds.pods).every(isDone)
+  return deployments.flatMap(userObjects).every(isAvailable) && userObjects(kinds.pods).every(isReadyOrSucceeded)
 }
 
-const isOwn = ({ metadata }: ApiObject): boolean => !systemNamespaces.includes(metadata.namespace ?? "")
+const isUserObject = ({ metadata }: ApiObject): boolean => !systemNamespaces.includes(metadata.namespace ?? "")
 
 const isAvailable = (deployment: JsonObject): boolean =>
   numberAt(deployment, "status", "observedGeneration") === numberAt(deployment, "metadata", "generation") &&
   numberAt(deployment, "status", "availableReplicas") === numberAt(deployment, "spec", "replicas") &&
   numberAt(deployment, "status", "updatedReplicas") === numberAt(deployment, "spec", "replicas")
 
-const isDone = (pod: JsonObject): boolean =>
+const isReadyOrSucceeded = (pod: JsonObject): boolean =>
   textAt(pod, "status", "phase") === "Succeeded" ||
   listAt(pod, "status", "conditions").some(({ type, status }) => type === "Ready" && status === "True")

@@ -1,5 +1,5 @@
 import type { Micros } from "../base/time.ts"
-import type { Performance } from "./performance.ts"
+import type { RunState } from "./performance.ts"
 import type { Task, TaskList } from "./script/tasks.ts"
 import { deadlineOf } from "./tasks.ts"
 
@@ -24,20 +24,20 @@ export interface TaskReview extends Pick<Task, "explanation" | "solution"> {
 }
 
 /** The current state of the tasks. */
-export const viewTaskList = (performance: Performance, list: TaskList): TaskListView => ({
-  tasks: list.tasks.map((task) => viewTask(performance, task)),
-  deadline: deadlineOf(performance, list),
-  submittedAt: performance.submittedAt,
+export const viewTaskList = (runState: RunState, list: TaskList): TaskListView => ({
+  tasks: list.tasks.map((task) => viewTask(runState, task)),
+  deadline: deadlineOf(runState, list),
+  submittedAt: runState.submittedAt,
   passPercent: list.passPercent,
 })
 
-function viewTask({ goals, act }: Performance, { explanation, solution, checks: written, ...task }: Task): TaskView {
+function viewTask({ goals, phase }: RunState, { explanation, solution, checks: written, ...task }: Task): TaskView {
   const checks = written.map(({ text, goal: { name, points } }) => ({
     text,
     points,
     passed: goals.get(name)?.state === "passed",
   }))
-  const isGraded = act === "passed" || act === "failed"
+  const isGraded = phase === "passed" || phase === "failed"
   return {
     ...task,
     pointsMax: checks.reduce((sum, { points }) => sum + points, 0),

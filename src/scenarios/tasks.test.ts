@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import { seconds } from "../base/time.ts"
-import { boot, type Stage } from "../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../cluster/stage.ts"
 import { defaultTopology } from "../cluster/topology.ts"
-import { readPlay } from "./script/play.ts"
+import { readScenario } from "./script/play.ts"
 
 const task = (name: string, condition: string, points: number): JsonObject => ({
   name,
@@ -17,9 +17,9 @@ const tasks = [
 ]
 const cluster = boot({ ...defaultTopology, nodes: 1 })
 
-function start(): Stage {
+function start(): HeadlessCluster {
   const stage = cluster.fork()
-  stage.tell({ type: "play/start", script: { minutes: 1, passPercent: 66, tasks } })
+  stage.sendToRunner({ type: "play/start", script: { minutes: 1, passPercent: 66, tasks } })
   stage.run(seconds(1))
   return stage
 }
@@ -28,20 +28,20 @@ test("only the state at the time limit counts", () => {
   const stage = start()
   stage.enter("kubectl create namespace shop; touch answer")
   stage.run(seconds(50))
-  expect(stage.play?.taskList?.tasks[0]).toMatchObject({ points: undefined, review: undefined })
+  expect(stage.scenarioRun?.taskList?.tasks[0]).toMatchObject({ points: undefined, review: undefined })
   stage.enter("rm answer")
   stage.run(seconds(15))
-  expect(stage.play).toMatchObject({ status: "passed", points: 2, pointsMax: 3 })
+  expect(stage.scenarioRun).toMatchObject({ status: "passed", points: 2, pointsMax: 3 })
 })
 
 test("an early submission is graded after the cluster has settled, and can miss the pass mark", () => {
   const stage = start()
   stage.enter("touch answer")
-  stage.tell({ type: "play/submit" })
+  stage.sendToRunner({ type: "play/submit" })
   stage.run(seconds(29))
-  expect(stage.play?.status).toBe("playing")
+  expect(stage.scenarioRun?.status).toBe("playing")
   stage.run(seconds(5))
-  expect(stage.play).toMatchObject({ status: "failed", taskList: { tasks: [{ points: 0 }, { points: 1 }] } })
+  expect(stage.scenarioRun).toMatchObject({ status: "failed", taskList: { tasks: [{ points: 0 }, { points: 1 }] } })
 })
 
 test.each<[JsonObject, string]>([
@@ -51,5 +51,5 @@ test.each<[JsonObject, string]>([
   [{ minutes: 1, tasks: [...tasks, ...tasks.slice(1)] }, "tasks[2].name"],
   [{ minutes: 1, tasks: [task("a", "1", 1)] }, "tasks[0].checks[0].expect"],
 ])("invalid script %# is refused", (script, path) => {
-  expect(readPlay(script)).toMatchObject({ problems: [{ path }] })
+  expect(readScenario(script)).toMatchObject({ problems: [{ path }] })
 })

@@ -1,8 +1,8 @@
 // Grades the tasks of a timed scenario. No check is evaluated before that, so a long exam costs no more than its cluster.
 import { plus, seconds, type Micros } from "../base/time.ts"
-import { isDecided, last, untouched } from "./goals.ts"
-import { close, evaluate, evidenceOf, isPending, type Hand } from "./hand.ts"
-import type { Performance } from "./performance.ts"
+import { isDecided, finalizeGoal, initialGoalState } from "./goals.ts"
+import { endRun, evaluate, evidenceOf, isPending, type RunContext } from "./hand.ts"
+import type { RunState } from "./performance.ts"
 import type { TaskList } from "./script/tasks.ts"
 
 /** After an early submission, the last commands get this long to take effect. */
@@ -13,32 +13,32 @@ const samplingTime = seconds(3)
 const samplingMax = seconds(15)
 
 /** When the time is up. */
-export const deadlineOf = ({ begunAt, startedAt = begunAt }: Performance, { timeLimit }: TaskList): Micros =>
+export const deadlineOf = ({ begunAt, startedAt = begunAt }: RunState, { timeLimit }: TaskList): Micros =>
   plus(startedAt, timeLimit)
 
 /** When grading begins. */
-export function gradingTime(performance: Performance, list: TaskList): Micros {
-  const { submittedAt = Infinity } = performance
-  return Math.min(deadlineOf(performance, list), submittedAt + settlingTime) as Micros
+export function gradingTime(runState: RunState, list: TaskList): Micros {
+  const { submittedAt = Infinity } = runState
+  return Math.min(deadlineOf(runState, list), submittedAt + settlingTime) as Micros
 }
 
 /** Decides the checks that can be decided now, and ends the run once all are. */
-export function gradeTasks(at: Hand, list: TaskList): void {
-  const { performance, play, context } = at
-  const elapsed = context.now - gradingTime(performance, list)
+export function gradeTasks(ctx: RunContext, list: TaskList): void {
+  const { runState, scenario, context } = ctx
+  const elapsed = context.now - gradingTime(runState, list)
   if (elapsed < 0) return
-  const stateOf = (name: string) => performance.goals.get(name) ?? untouched
-  for (const goal of play.goals.filter(({ name }) => !isDecided(stateOf(name)))) {
-    const answer = evaluate(at, goal.expect)
+  const stateOf = (name: string) => runState.goals.get(name) ?? initialGoalState
+  for (const goal of scenario.goals.filter(({ name }) => !isDecided(stateOf(name)))) {
+    const answer = evaluate(ctx, goal.expect)
     if (elapsed < (isPending(answer) ? samplingMax : samplingTime)) continue
-    const decided = last(goal, untouched, answer.holds, context.now)
-    performance.goals.set(goal.name, Object.freeze({ ...decided, evidence: evidenceOf(at, goal.expect) }))
+    const decided = finalizeGoal(goal, initialGoalState, answer.holds, context.now)
+    runState.goals.set(goal.name, Object.freeze({ ...decided, evidence: evidenceOf(ctx, goal.expect) }))
   }
-  if (!play.goals.every(({ name }) => isDecided(stateOf(name)))) return
-  const failed = play.goals.filter(({ name }) => stateOf(name).state === "failed")
-  const [lost, total] = [pointsOf(failed), pointsOf(play.goals)]
+  if (!scenario.goals.every(({ name }) => isDecided(stateOf(name)))) return
+  const failed = scenario.goals.filter(({ name }) => stateOf(name).state === "failed")
+  const [lost, total] = [pointsOf(failed), pointsOf(scenario.goals)]
   const isPassed = 100 * (total - lost) >= list.passPercent * total
-  close(at, isPassed ? "passed" : "failed", isPassed ? "" : (failed[0]?.name ?? ""))
+  endRun(ctx, isPassed ? "passed" : "failed", isPassed ? "" : (failed[0]?.name ?? ""))
 }
 
-const pointsOf = (goals: Hand["play"]["goals"]): number => goals.reduce((sum, { points }) => sum + points, 0)
+const pointsOf = (goals: RunContext["scenario"]["goals"]): number => goals.reduce((sum, { points }) => sum + points, 0)

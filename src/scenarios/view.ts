@@ -1,21 +1,21 @@
 import type { Json } from "../base/json.ts"
 import { plus, type Micros } from "../base/time.ts"
-import type { DirectorState } from "./performance.ts"
-import { isDecided, untouched, type GoalState } from "./goals.ts"
-import type { Performance, Said } from "./performance.ts"
-import { touchesCluster, type Act } from "./script/acts.ts"
+import type { RunnerState } from "./performance.ts"
+import { isDecided, initialGoalState, type GoalState } from "./goals.ts"
+import type { RunState, Message } from "./performance.ts"
+import { touchesCluster, type Action } from "./script/acts.ts"
 import type { Goal } from "./script/goal.ts"
-import { readPlay, type Cue, type Play } from "./script/play.ts"
+import { readScenario, type TimelineStep, type Scenario } from "./script/play.ts"
 import { viewTaskList, type TaskListView } from "./task-view.ts"
 
 /**
  * How much of a scenario's hidden steps the learner may see: none ("down"), those revealed at the end of the run
  * ("over"), or all ("lifted"). Rewinding does not hide them again.
  */
-export type Curtain = "down" | "over" | "lifted"
+export type RevealLevel = "down" | "over" | "lifted"
 
 /** The learner's view of a scenario run. It leaves out hidden steps. */
-export interface PlayView {
+export interface ScenarioRunView {
   /** The run's sequence number in this world. */
   readonly number: number
   /** Whether the run belongs to a lesson. Its goals then make little sense without the lesson's text. */
@@ -37,14 +37,14 @@ export interface PlayView {
   readonly goals: readonly GoalView[]
   /** Only in a timed scenario, whose `goals` are the checks of these tasks. */
   readonly taskList?: TaskListView
-  readonly cues: readonly CueView[]
+  readonly cues: readonly StepView[]
   /**
    * Whether the script has steps that are currently hidden. It is true even before they run, so it does not give away
    * their timing.
    */
   readonly hides: boolean
-  readonly curtain: Curtain
-  readonly said: readonly Said[]
+  readonly curtain: RevealLevel
+  readonly said: readonly Message[]
   readonly focus: readonly string[]
   /** When a step last requested a pause. */
   readonly pausedAt: Micros | undefined
@@ -63,10 +63,10 @@ export interface GoalView extends Pick<Goal, "name" | "mode" | "text" | "within"
   readonly evidence: string
 }
 
-export interface CueView {
+export interface StepView {
   readonly name: string
   /** The fault's kind, or the type of any other action. */
-  readonly act: Exclude<Act["type"], "fault"> | Extract<Act, { readonly type: "fault" }>["kind"]
+  readonly act: Exclude<Action["type"], "fault"> | Extract<Action, { readonly type: "fault" }>["kind"]
   readonly at: Micros
   readonly recoversAt: Micros | undefined
   readonly recoveredAt: Micros | undefined
@@ -92,65 +92,79 @@ export interface HintView {
  * The learner's current view of the run; undefined before the first one. `known` is what the learner had already seen
  * of this run before rewinding.
  */
-export function viewPlay({ performance }: DirectorState, now: Micros, known: Curtain = "down"): PlayView | undefined {
-  const read = performance && readPlay(performance.script)
+export function viewScenarioRun(
+  { runState }: RunnerState,
+  now: Micros,
+  known: RevealLevel = "down",
+): ScenarioRunView | undefined {
+  const read = runState && readScenario(runState.script)
   if (!read) return undefined
-  const curtain =
-    performance.revealed || known === "lifted" ? "lifted" : performance.endedAt === undefined ? known : "over"
-  return viewOf(performance, "play" in read ? read.play : nothing, now, curtain)
+  const revealLevel =
+    runState.revealed || known === "lifted" ? "lifted" : runState.endedAt === undefined ? known : "over"
+  return viewOf(runState, "play" in read ? read.play : emptyScenario, now, revealLevel)
 }
 
-const nothing: Pick<Play, "title" | "description" | "debrief" | "goals" | "cues" | "hints" | "params" | "taskList"> = {
+const emptyScenario: Pick<
+  Scenario,
+  "title" | "description" | "debrief" | "goals" | "steps" | "hints" | "params" | "taskList"
+> = {
   title: "",
   description: "",
   debrief: "",
   goals: [],
-  cues: [],
+  steps: [],
   hints: [],
   params: [],
   taskList: undefined,
 }
 
-function statusOf({ act, isOpening }: Performance): PlayView["status"] {
-  if (act === "manifests" || act === "workloads" || act === "services" || act === "traffic") return "setting"
-  return act === "playing" && isOpening ? "setting" : act
+function statusOf({ phase, isOpening }: RunState): ScenarioRunView["status"] {
+  if (phase === "manifests" || phase === "workloads" || phase === "services" || phase === "traffic") return "setting"
+  return phase === "playing" && isOpening ? "setting" : phase
 }
 
-function viewOf(performance: Performance, play: typeof nothing, now: Micros, curtain: Curtain): PlayView {
-  const { number, why, begunAt, startedAt, endedAt, marks, answers, said, focus, pausedAt, params } = performance
-  const told = play.cues.filter((cue) => isTold(performance, curtain, cue))
-  const goals = play.goals.map((goal) => viewGoal(goal, performance.goals.get(goal.name) ?? untouched))
-  const taken = play.hints.filter((_, i) => performance.hints.includes(i))
+function viewOf(
+  runState: RunState,
+  scenario: typeof emptyScenario,
+  now: Micros,
+  revealLevel: RevealLevel,
+): ScenarioRunView {
+  const { number, why, begunAt, startedAt, endedAt, marks, answers, messages, focus, pausedAt, params } = runState
+  const visible = scenario.steps.filter((step) => isVisible(runState, revealLevel, step))
+  const goals = scenario.goals.map((goal) => viewGoal(goal, runState.goals.get(goal.name) ?? initialGoalState))
+  const taken = scenario.hints.filter((_, i) => runState.hints.includes(i))
   const passed = goals.filter(({ state }) => state === "passed")
   const sum = (list: readonly { readonly points: number }[]): number =>
     list.reduce((total, { points }) => total + points, 0)
   return {
     number,
-    isOfLesson: "lesson" in performance.script,
-    title: play.title,
-    description: play.description,
-    ...(curtain === "down" || play.debrief === "" ? {} : { debrief: play.debrief }),
-    status: statusOf(performance),
+    isOfLesson: "lesson" in runState.script,
+    title: scenario.title,
+    description: scenario.description,
+    ...(revealLevel === "down" || scenario.debrief === "" ? {} : { debrief: scenario.debrief }),
+    status: statusOf(runState),
     why,
     begunAt,
     startedAt,
     endedAt,
     params: Object.fromEntries(
-      Object.entries(params).filter(([name]) => !play.cues.some((cue) => mentions(cue, name) && !told.includes(cue))),
+      Object.entries(params).filter(
+        ([name]) => !scenario.steps.some((step) => mentions(step, name) && !visible.includes(step)),
+      ),
     ),
     marks: [...marks.entries()].map(([name, at]) => ({ name, at })),
     answers: Object.fromEntries(answers.entries()),
     goals,
-    ...(play.taskList && { taskList: viewTaskList(performance, play.taskList) }),
-    cues: told.flatMap((cue) => viewCue(performance, cue)),
-    hides: told.length < play.cues.length,
-    curtain,
-    said,
+    ...(scenario.taskList && { taskList: viewTaskList(runState, scenario.taskList) }),
+    cues: visible.flatMap((step) => viewStep(runState, step)),
+    hides: visible.length < scenario.steps.length,
+    curtain: revealLevel,
+    said: messages,
     focus,
     pausedAt,
-    hints: play.hints.flatMap((hint, i): HintView[] =>
-      isOffered(performance, play, i, now)
-        ? [{ hint: i, goal: hint.goal, cost: hint.cost, text: performance.hints.includes(i) ? hint.text : undefined }]
+    hints: scenario.hints.flatMap((hint, i): HintView[] =>
+      isOffered(runState, scenario, i, now)
+        ? [{ hint: i, goal: hint.goal, cost: hint.cost, text: runState.hints.includes(i) ? hint.text : undefined }]
         : [],
     ),
     points: Math.max(0, sum(passed) - taken.reduce((total, { cost }) => total + cost, 0)),
@@ -164,14 +178,14 @@ const viewGoal = (
 ): GoalView => ({ name, mode, text, within, stable, points, state, openedAt, holdsSince, decidedAt, why, evidence })
 
 /** The view of a step; empty if it has not run yet. */
-function viewCue({ cues }: Performance, { name, act }: Cue): readonly CueView[] {
-  const state = cues.get(name)
+function viewStep({ steps }: RunState, { name, action }: TimelineStep): readonly StepView[] {
+  const state = steps.get(name)
   if (!state) return []
   const { at, recoversAt, recoveredAt, machines, line, problem, endedByUser = false } = state
   return [
     {
       name,
-      act: act.type === "fault" ? act.kind : act.type,
+      act: action.type === "fault" ? action.kind : action.type,
       at,
       recoversAt,
       recoveredAt,
@@ -184,28 +198,28 @@ function viewCue({ cues }: Performance, { name, act }: Cue): readonly CueView[] 
 }
 
 /** Whether the learner may see a step: always, once the run has ended, or once everything has been revealed. */
-function isTold({ hides }: Performance, curtain: Curtain, { reveal, act }: Cue): boolean {
-  const isOpen = reveal === "Always" && !(hides && touchesCluster(act))
-  return curtain === "lifted" || isOpen || (reveal !== "Never" && curtain === "over")
+function isVisible({ hides }: RunState, revealLevel: RevealLevel, { reveal, action }: TimelineStep): boolean {
+  const isOpen = reveal === "Always" && !(hides && touchesCluster(action))
+  return revealLevel === "lifted" || isOpen || (reveal !== "Never" && revealLevel === "over")
 }
 
 /** Whether a step's target uses the parameter, so that the parameter's value would give the step away. */
-function mentions({ act }: Cue, param: string): boolean {
-  return act.type === "fault" && (act.target.names ?? []).some(({ uses }) => uses.has(param))
+function mentions({ action }: TimelineStep, param: string): boolean {
+  return action.type === "fault" && (action.target.names ?? []).some(({ uses }) => uses.has(param))
 }
 
 /** A goal's hints are offered in order, each after its own delay. */
 function isOffered(
-  { hints, startedAt, goals }: Performance,
-  play: Pick<Play, "hints">,
+  { hints, startedAt, goals }: RunState,
+  scenario: Pick<Scenario, "hints">,
   index: number,
   now: Micros,
 ): boolean {
-  const hint = play.hints[index]
+  const hint = scenario.hints[index]
   if (!hint || startedAt === undefined) return false
   if (hints.includes(index)) return true
-  const goal = hint.goal === undefined ? undefined : (goals.get(hint.goal) ?? untouched)
+  const goal = hint.goal === undefined ? undefined : (goals.get(hint.goal) ?? initialGoalState)
   const since = goal ? goal.openedAt : startedAt
-  const earlier = play.hints.some((other, i) => i < index && other.goal === hint.goal && !hints.includes(i))
+  const earlier = scenario.hints.some((other, i) => i < index && other.goal === hint.goal && !hints.includes(i))
   return !earlier && !(goal && isDecided(goal)) && since !== undefined && now >= plus(since, hint.after)
 }

@@ -1,7 +1,7 @@
 import { deepFreeze } from "../base/freeze.ts"
-import type { Asker } from "../client/api-client.ts"
+import type { Requester } from "../client/api-client.ts"
 
-export const asker: Asker = deepFreeze({
+export const schedulerRequester: Requester = deepFreeze({
   name: "kube-scheduler",
   user: { name: "system:kube-scheduler", groups: ["system:authenticated"] },
   qps: 50,

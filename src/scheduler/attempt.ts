@@ -11,7 +11,7 @@ export interface Attempt {
 }
 
 /** The outcome of the PreFilter phase: the filter state and any restriction on nodes, or a rejection for all nodes. */
-export type Begun =
+export type PreFilterOutcome =
   | {
       readonly type: "attempt"
       readonly attempt: Attempt
@@ -20,7 +20,7 @@ export type Begun =
     }
   | { readonly type: "rejected"; readonly rejection: Rejection; readonly by: readonly string[] }
 
-export function begin(plugins: readonly Plugin[], pod: Pod, snapshot: Snapshot): Begun {
+export function runPreFilters(plugins: readonly Plugin[], pod: Pod, snapshot: Snapshot): PreFilterOutcome {
   const states = new Map<string, unknown>()
   let nodes: readonly string[] | undefined
   const narrowedBy: string[] = []
@@ -64,15 +64,15 @@ function rejectionOn({ pod, plugins, states }: Attempt, node: NodeInfo): Rejecti
  * Runs the filters for a node. The Pod must fit with the nominated Pods of equal or higher priority, and also without
  * them, since they may be scheduled elsewhere.
  */
-export function whyNotOn(attempt: Attempt, node: NodeInfo, snapshot: Snapshot): Rejection | undefined {
+export function runFilters(attempt: Attempt, node: NodeInfo, snapshot: Snapshot): Rejection | undefined {
   const { pod } = attempt
-  const ahead = snapshot
+  const nominated = snapshot
     .nominatedOn(node.name)
     .filter((other) => other.pod.metadata.uid !== pod.metadata.uid && priorityOf(other.pod) >= priorityOf(pod))
-  if (ahead.length === 0) return rejectionOn(attempt, node)
-  const beside = whatIf(attempt, node)
-  for (const other of ahead) beside.add(other)
-  return beside.rejection() ?? rejectionOn(attempt, node)
+  if (nominated.length === 0) return rejectionOn(attempt, node)
+  const withNominated = whatIf(attempt, node)
+  for (const other of nominated) withNominated.add(other)
+  return withNominated.rejection() ?? rejectionOn(attempt, node)
 }
 
 export const priorityOf = ({ spec }: Pod): number => spec.priority ?? 0
@@ -94,6 +94,6 @@ export function whatIf(attempt: Attempt, from: NodeInfo, snapshot?: Snapshot): W
     remove: (pod) => change(pod, -1),
     add: (pod) => change(pod, 1),
     rejection: () =>
-      snapshot ? whyNotOn({ ...attempt, states }, node, snapshot) : rejectionOn({ ...attempt, states }, node),
+      snapshot ? runFilters({ ...attempt, states }, node, snapshot) : rejectionOn({ ...attempt, states }, node),
   }
 }

@@ -54,16 +54,16 @@ function setInfo({ infos }: Cluster, info: NodeInfo): void {
 }
 
 function nodesOf({ infos, zones }: Cluster): readonly NodeInfo[] {
-  const had = lists.get(infos)
-  if (had?.zones === zones) return had.nodes
-  const names = inTurn(zones)
+  const cached = lists.get(infos)
+  if (cached?.zones === zones) return cached.nodes
+  const names = interleaveZones(zones)
   const nodes = names.map((name) => infos.get(name) ?? emptyNode(name))
   lists.set(infos, { zones, nodes, places: new Map(names.map((name, i) => [name, i])) })
   return nodes
 }
 
 /** Interleaves the zones' nodes, so that a search that stops early still covers all zones. */
-function inTurn(zones: readonly Zone[]): readonly string[] {
+function interleaveZones(zones: readonly Zone[]): readonly string[] {
   const longest = Math.max(0, ...zones.map(({ nodes }) => nodes.length))
   return Array.from({ length: longest }, (_, i) => zones.flatMap(({ nodes }) => nodes[i] ?? [])).flat()
 }
@@ -150,17 +150,17 @@ export function assume(cluster: Cluster, pod: Pod, node: string): void {
 
 /** Removes an assumed or bound Pod. */
 export function forget(cluster: Cluster, uid: string): void {
-  lift(cluster, uid)
+  removeFromNode(cluster, uid)
   cluster.assumed.delete(uid)
 }
 
 function place(cluster: Cluster, pod: Pod, node: string): void {
-  lift(cluster, uidOf(pod))
+  removeFromNode(cluster, uidOf(pod))
   setInfo(cluster, withPod(cluster.infos.get(node) ?? emptyNode(node), podInfo(pod)))
   cluster.placed.set(uidOf(pod), node)
 }
 
-function lift(cluster: Cluster, uid: string): void {
+function removeFromNode(cluster: Cluster, uid: string): void {
   const info = cluster.infos.get(cluster.placed.get(uid) ?? "")
   cluster.placed.delete(uid)
   if (!info) return

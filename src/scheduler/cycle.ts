@@ -1,6 +1,6 @@
 import type { Pod } from "../api/kinds/core/pod/types.ts"
-import { begin, whatIf, whyNotOn, type Attempt } from "./attempt.ts"
-import { reject, type FailedTry, type Plugin, type Profile, type Rejection, type Snapshot } from "./framework.ts"
+import { runPreFilters, whatIf, runFilters, type Attempt } from "./attempt.ts"
+import { reject, type FailedAttempt, type Plugin, type Profile, type Rejection, type Snapshot } from "./framework.ts"
 import { fitMessage, type Diagnosis } from "./messages.ts"
 import type { NodeInfo } from "./node-info.ts"
 
@@ -34,7 +34,7 @@ export interface Decision {
   readonly startIndex: number
 }
 
-export interface Chance {
+export interface RandomSource {
   /** A random integer in [0, below) from the stream named `purpose`. */
   draw(purpose: string, below: number): number
 }
@@ -43,7 +43,7 @@ export interface Chance {
  * After a PreFilter rejection, upstream's first PostFilter plugin fails to find its cycle state, and the cycle ends
  * with this error.
  */
-const notBegun = "not found"
+const missingStateError = "not found"
 const noNodes = "no nodes available to schedule pods"
 const feasibleMin = 100
 const percentageMin = 5
@@ -56,7 +56,13 @@ export function feasibleNodesToFind(nodes: number, percentage = 0): number {
 }
 
 /** Runs a scheduling cycle for a Pod. Pure: the same snapshot, start index and random draws give the same decision. */
-export function decide(profile: Profile, pod: Pod, snapshot: Snapshot, startIndex: number, chance: Chance): Decision {
+export function decide(
+  profile: Profile,
+  pod: Pod,
+  snapshot: Snapshot,
+  startIndex: number,
+  random: RandomSource,
+): Decision {
   const undecided: Decision = {
     node: undefined,
     feasible: [],
@@ -71,29 +77,29 @@ export function decide(profile: Profile, pod: Pod, snapshot: Snapshot, startInde
   }
   const all = snapshot.nodes.length
   if (all === 0) return { ...undecided, message: noNodes, nominated: "" }
-  const begun = begin(profile.plugins, pod, snapshot)
-  if (begun.type === "rejected") {
-    const { rejection, by } = begun
+  const preFiltered = runPreFilters(profile.plugins, pod, snapshot)
+  if (preFiltered.type === "rejected") {
+    const { rejection, by } = preFiltered
     return {
       ...undecided,
       message: fitMessage({
         nodes: all,
         rejections: new Map(),
-        beforehand: rejection.reasons.join(", "),
-        afterwards: notBegun,
+        preFilterMessage: rejection.reasons.join(", "),
+        postFilterMessage: missingStateError,
       }),
       rejectedBy: by,
     }
   }
-  const { attempt, nodes: names, narrowedBy } = begun
+  const { attempt, nodes: names, narrowedBy } = preFiltered
   const reserved = nominatedNode(attempt, snapshot)
   if (reserved) return { ...undecided, node: reserved.name, feasible: [reserved.name] }
   const nodes = names ? names.flatMap((name) => snapshot.node(name) ?? []).filter(({ node }) => node) : snapshot.nodes
   const { fitting, rejections } = filterNodes(attempt, nodes, snapshot, startIndex)
   const next = (startIndex + fitting.length + rejections.size) % all
   const rejectedBy = [...new Set([...narrowedBy, ...[...rejections.values()].map(({ plugin }) => plugin)])].sort()
-  const looked = { ...undecided, rejections, rejectedBy, startIndex: next }
-  if (fitting.length > 0) return { ...looked, ...choose(profile, pod, fitting, snapshot, chance) }
+  const filtered = { ...undecided, rejections, rejectedBy, startIndex: next }
+  if (fitting.length > 0) return { ...filtered, ...choose(profile, pod, fitting, snapshot, random) }
   const others = names
     ? {
         others: reject(
@@ -103,7 +109,7 @@ export function decide(profile: Profile, pod: Pod, snapshot: Snapshot, startInde
         ),
       }
     : {}
-  return { ...looked, ...makeRoom(profile, attempt, snapshot, { nodes: all, rejections, ...others }, chance) }
+  return { ...filtered, ...runPostFilters(profile, attempt, snapshot, { nodes: all, rejections, ...others }, random) }
 }
 
 /**
@@ -111,7 +117,7 @@ export function decide(profile: Profile, pod: Pod, snapshot: Snapshot, startInde
  */
 function nominatedNode(attempt: Attempt, snapshot: Snapshot): NodeInfo | undefined {
   const node = snapshot.node(attempt.pod.status?.nominatedNodeName ?? "")
-  return node?.node && !whyNotOn(attempt, node, snapshot) ? node : undefined
+  return node?.node && !runFilters(attempt, node, snapshot) ? node : undefined
 }
 
 function filterNodes(
@@ -125,7 +131,7 @@ function filterNodes(
   const rejections = new Map<string, Rejection>()
   for (let i = 0; i < nodes.length && fitting.length < enough; i++) {
     const node = nodes[(startIndex + i) % nodes.length] as NodeInfo
-    const rejection = whyNotOn(attempt, node, snapshot)
+    const rejection = runFilters(attempt, node, snapshot)
     if (rejection) rejections.set(node.name, rejection)
     else fitting.push(node)
   }
@@ -138,7 +144,7 @@ function choose(
   pod: Pod,
   fitting: readonly NodeInfo[],
   snapshot: Snapshot,
-  chance: Chance,
+  random: RandomSource,
 ): Pick<Decision, "node" | "feasible" | "scores" | "totals"> {
   const feasible = Object.freeze(fitting.map(({ name }) => name))
   if (feasible.length === 1) return { node: feasible[0], feasible, scores: [], totals: [] }
@@ -149,7 +155,7 @@ function choose(
   const most = Math.max(...totals)
   const best = feasible.filter((_, i) => totals[i] === most)
   return {
-    node: best[best.length > 1 ? chance.draw("tie", best.length) : 0],
+    node: best[best.length > 1 ? random.draw("tie", best.length) : 0],
     feasible,
     scores,
     totals: Object.freeze(totals),
@@ -173,37 +179,37 @@ function scoresOf(
 }
 
 /** Runs the PostFilter plugins until one nominates a node. If none does, their reasons are appended to the message. */
-function makeRoom(
+function runPostFilters(
   { plugins }: Profile,
   attempt: Attempt,
   snapshot: Snapshot,
   diagnosis: Diagnosis,
-  chance: Chance,
+  random: RandomSource,
 ): Pick<Decision, "message" | "nominated" | "victims" | "rejections"> {
   const { rejections, others } = diagnosis
-  const failed: FailedTry = {
+  const failed: FailedAttempt = {
     pod: attempt.pod,
     snapshot,
-    rejectionOf: (node) => rejections.get(node) ?? others ?? unlooked,
-    begin: (node) => whatIf(attempt, node, snapshot),
-    draw: (below) => chance.draw("preemption", below),
+    rejectionOf: (node) => rejections.get(node) ?? others ?? notEvaluated,
+    dryRun: (node) => whatIf(attempt, node, snapshot),
+    draw: (below) => random.draw("preemption", below),
   }
-  const words: string[] = []
+  const reasons: string[] = []
   let nominated: string | undefined
   for (const plugin of plugins) {
     const result = plugin.postFilter?.(failed)
     if (result?.type === "nominate")
       return { message: fitMessage(diagnosis), nominated: result.node, victims: result.victims, rejections }
     if (!result) continue
-    words.push(result.why)
+    reasons.push(result.why)
     if (result.giveUp) nominated = ""
   }
   return {
-    message: fitMessage({ ...diagnosis, ...(words.length > 0 ? { afterwards: words.join(", ") } : {}) }),
+    message: fitMessage({ ...diagnosis, ...(reasons.length > 0 ? { postFilterMessage: reasons.join(", ") } : {}) }),
     nominated,
     victims: [],
     rejections,
   }
 }
 
-const unlooked = reject("", "UnschedulableAndUnresolvable")
+const notEvaluated = reject("", "UnschedulableAndUnresolvable")

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest"
 import { deepFreeze } from "../base/freeze.ts"
 import type { Node } from "../api/kinds/core/node.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
-import { repelling, untoleratedTaint } from "../api/rules/tolerations.ts"
+import { schedulingEffects, untoleratedTaint } from "../api/rules/tolerations.ts"
 import {
   assume,
   emptyCluster,
@@ -129,7 +129,9 @@ describe("for any cluster and Pods", () => {
           expect(placed.length).toBeLessThanOrEqual(allocatable["pods"] ?? 0)
           expect(new Set(ports.map(({ port }) => port)).size).toBe(ports.length)
           for (const { pod } of placed)
-            expect(untoleratedTaint(node?.spec?.taints ?? [], pod.spec.tolerations ?? [], repelling)).toBeUndefined()
+            expect(
+              untoleratedTaint(node?.spec?.taints ?? [], pod.spec.tolerations ?? [], schedulingEffects),
+            ).toBeUndefined()
           if (node?.spec?.unschedulable) expect(placed).toEqual([])
         }
       }),
@@ -196,9 +198,9 @@ describe("for any cluster and Pods", () => {
           ]
           const cluster = emptyCluster()
           for (const node of nodes) setNode(cluster, node)
-          const { node: room } = schedule(cluster, vip)
-          if (room === undefined) return
-          nominate(cluster, vip, room)
+          const { node: nominatedNode } = schedule(cluster, vip)
+          if (nominatedNode === undefined) return
+          nominate(cluster, vip, nominatedNode)
           const { node } = schedule(cluster, other, (below) => Math.min(draw, below - 1))
           if (node === undefined) return
           assume(cluster, other, node)
@@ -208,9 +210,9 @@ describe("for any cluster and Pods", () => {
               deepFreeze({
                 ...vip,
                 spec: { ...vip.spec, topologySpreadConstraints: [] },
-                status: { nominatedNodeName: room },
+                status: { nominatedNodeName: nominatedNode },
               }),
-            ).node === room
+            ).node === nominatedNode
           expect(stillFits || (other.spec.priority ?? 0) > (vip.spec.priority ?? 0)).toBe(true)
         },
       ),
@@ -256,19 +258,19 @@ describe("for any cluster and Pods", () => {
             pods.delete(of)
           }
         }
-        const anew = emptyCluster()
-        for (const node of nodes.values()) setNode(anew, node)
-        for (const pod of pods.values()) setPod(anew, pod)
+        const rebuilt = emptyCluster()
+        for (const node of nodes.values()) setNode(rebuilt, node)
+        for (const pod of pods.values()) setPod(rebuilt, pod)
         const summary = (of: Cluster): unknown =>
           of.infos.values().map(({ name, allocatable, requested, weights, ports, pods: placed }) => ({
             name,
             allocatable,
-            requested: sum(requested),
-            weights: sum(weights),
+            requested: nonZero(requested),
+            weights: nonZero(weights),
             ports: ports.length,
             pods: placed.map(({ pod }) => String(pod.metadata.uid)).sort(),
           }))
-        expect(summary(cluster)).toEqual(summary(anew))
+        expect(summary(cluster)).toEqual(summary(rebuilt))
         expect(
           snapshotOf(cluster, () => [])
             .nodes.map(({ name }) => name)
@@ -280,5 +282,5 @@ describe("for any cluster and Pods", () => {
 })
 
 /** Drops zero amounts, which are equivalent to absent ones. */
-const sum = (amounts: Readonly<Record<string, number>>): unknown =>
+const nonZero = (amounts: Readonly<Record<string, number>>): unknown =>
   Object.fromEntries(Object.entries(amounts).filter(([, amount]) => amount !== 0))

@@ -5,7 +5,7 @@ import type { Node } from "../api/kinds/core/node.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { emptyCluster, setNode, setPod, snapshotOf, type Cluster } from "./cluster.ts"
 import { decide } from "./cycle.ts"
-import { keep, noDecisions, type KeptDecision } from "./decisions.ts"
+import { recordDecision, noDecisions, type DecisionRecord } from "./decisions.ts"
 import { defaultProfile } from "./profile.ts"
 
 const nodeOf = (name: string, cpu: string, spec: object = {}): Node =>
@@ -37,9 +37,9 @@ function clusterOf(nodes: readonly Node[], placed: readonly Pod[] = []): Cluster
 }
 
 /** Schedules a Pod and returns the record of the decision. */
-function keptOf(cluster: Cluster, pod: Pod): KeptDecision {
+function recordOf(cluster: Cluster, pod: Pod): DecisionRecord {
   const decisions = noDecisions()
-  keep(
+  recordDecision(
     decisions,
     "u",
     "shop/web",
@@ -52,13 +52,13 @@ function keptOf(cluster: Cluster, pod: Pod): KeptDecision {
       { draw: () => 0 },
     ),
   )
-  return decisions.byPod.get("u") as KeptDecision
+  return decisions.byPod.get("u") as DecisionRecord
 }
 
 describe("a decision record", () => {
   test("has the feasible nodes with each plugin's scores, and the rejected nodes with their reasons", () => {
     const tainted = { taints: [{ key: "db", value: "x", effect: "NoSchedule" }] }
-    const { node, feasible, scores, totals, rejections } = keptOf(
+    const { node, feasible, scores, totals, rejections } = recordOf(
       clusterOf([nodeOf("small", "2"), nodeOf("big", "8"), nodeOf("full", "1"), nodeOf("tainted", "8", tainted)]),
       podOf("web", "1500m"),
     )
@@ -83,7 +83,7 @@ describe("a decision record", () => {
 
   test("has the nominated node and the preemption victims", () => {
     const low = deepFreeze({ ...podOf("low", "3"), spec: { ...podOf("low", "3").spec, nodeName: "node-1" } })
-    const { node, nominated, victims, message, rejections } = keptOf(
+    const { node, nominated, victims, message, rejections } = recordOf(
       clusterOf([nodeOf("node-1", "4")], [low]),
       podOf("vip", "2", { priority: 1_000 }),
     )
@@ -113,7 +113,7 @@ test("preemption evicts only the lower-priority Pod that violates the preemptor'
       metadata: { name, namespace: "shop", uid: name, labels: { app: name } },
       spec: { ...podOf(name, "1").spec, nodeName: "node-1" },
     })
-  const { nominated, victims, message } = keptOf(
+  const { nominated, victims, message } = recordOf(
     clusterOf([nodeOf("node-1", "4")], [placed("db"), placed("cache")]),
     podOf("vip", "1", { priority: 1_000, affinity: apart }),
   )
@@ -133,10 +133,10 @@ test("a Pod's new decision replaces its previous one, and the oldest record is d
     0,
     { draw: () => 0 },
   )
-  for (let i = 0; i < 300; i++) keep(decisions, `u${i}`, `shop/web-${i}`, i as Micros, decision)
+  for (let i = 0; i < 300; i++) recordDecision(decisions, `u${i}`, `shop/web-${i}`, i as Micros, decision)
   expect([decisions.byPod.size, decisions.byPod.has("u43"), decisions.byPod.has("u44")]).toEqual([256, false, true])
-  keep(decisions, "u44", "shop/web-44", 1_000 as Micros, decision)
+  recordDecision(decisions, "u44", "shop/web-44", 1_000 as Micros, decision)
   expect([decisions.byPod.size, decisions.byPod.get("u44")]).toMatchObject([256, { at: 1_000 }])
-  keep(decisions, "u300", "shop/web-300", 1_001 as Micros, decision)
+  recordDecision(decisions, "u300", "shop/web-300", 1_001 as Micros, decision)
   expect([decisions.byPod.has("u44"), decisions.byPod.has("u45")]).toEqual([true, false])
 })

@@ -5,13 +5,13 @@ import type { Rejection } from "./framework.ts"
 
 /** Recent scheduling decisions, kept for explanations: the latest one for each Pod uid. */
 export interface Decisions {
-  readonly byPod: Table<string, KeptDecision>
+  readonly byPod: Table<string, DecisionRecord>
   readonly order: Table<number, string>
   next: number
 }
 
 /** A scheduling decision with all its scores and rejections. */
-export interface KeptDecision {
+export interface DecisionRecord {
   readonly number: number
   readonly at: Micros
   /** "namespace/name" */
@@ -26,18 +26,18 @@ export interface KeptDecision {
   readonly rejections: Readonly<Record<string, Rejection>>
 }
 
-const keptMax = 256
+const recordsMax = 256
 
 export const noDecisions = (): Decisions => ({ byPod: new Table(), order: new Table(), next: 0 })
 
 /** Records a decision in place of the Pod's previous one, and drops the oldest record if there are too many. */
-export function keep(decisions: Decisions, uid: string, pod: string, at: Micros, decision: Decision): void {
+export function recordDecision(decisions: Decisions, uid: string, pod: string, at: Micros, decision: Decision): void {
   const { node = "", message, nominated = "", victims, feasible, scores, totals, rejections } = decision
-  const had = decisions.byPod.get(uid)
-  if (had) decisions.order.delete(had.number)
+  const previous = decisions.byPod.get(uid)
+  if (previous) decisions.order.delete(previous.number)
   const number = decisions.next++
   // The long lists are frozen where they are built. Deep-freezing them again would cost more than the decision itself.
-  const kept: KeptDecision = {
+  const record: DecisionRecord = {
     number,
     at,
     pod,
@@ -50,10 +50,10 @@ export function keep(decisions: Decisions, uid: string, pod: string, at: Micros,
     scores: Object.freeze(scores.map((each) => Object.freeze(each))),
     rejections: Object.freeze(Object.fromEntries(rejections)),
   }
-  decisions.byPod.set(uid, Object.freeze(kept))
+  decisions.byPod.set(uid, Object.freeze(record))
   decisions.order.set(number, uid)
   const oldest = decisions.order.first()
-  if (decisions.order.size <= keptMax || !oldest) return
+  if (decisions.order.size <= recordsMax || !oldest) return
   decisions.order.delete(oldest[0])
   decisions.byPod.delete(oldest[1])
 }

@@ -1,49 +1,50 @@
 import { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
-import type { Duties } from "../client/candidate.ts"
-import { hearRecorder, isRecorderTag } from "../client/event-recorder.ts"
-import { hearSeries, isSeriesTag, seriesRecorder } from "../client/event-series.ts"
-import { concerns, follow, hearInformer } from "../client/informer.ts"
-import { asker } from "./asker.ts"
+import type { LeaderCallbacks } from "../client/candidate.ts"
+import { onRecorderReply, isRecorderTag } from "../client/event-recorder.ts"
+import { onSeriesReply, isSeriesTag, seriesRecorder } from "../client/event-series.ts"
+import { isForInformer, startInformer, onInformerInput } from "../client/informer.ts"
+import { schedulerRequester } from "./asker.ts"
 import type { Context } from "../sim/types.ts"
 import { emptyCluster } from "./cluster.ts"
 import { noDecisions } from "./decisions.ts"
 import { isWriteTag } from "./pod-writes.ts"
 import { emptyQueue } from "./queue.ts"
 import type { SchedulerState, Scheduling } from "./scheduler-state.ts"
-import { isTurn, onTurn, onWritten, work } from "./scheduling.ts"
+import { isSchedulerTimer, onSchedulerTimer, onWriteResponse, scheduleNext } from "./scheduling.ts"
 import { newInformers, onChanges } from "./watching.ts"
 
 /**
  * While it is the leader, the scheduler watches Pods and Nodes and schedules one Pod at a time. Binding is
  * asynchronous: the Pod is assumed on its node immediately.
  */
-export const duties: Duties<SchedulerState> = {
+export const leaderCallbacks: LeaderCallbacks<SchedulerState> = {
   begin(elected, context) {
     const { net, client, informers } = Object.assign(elected, newScheduling(context))
-    for (const each of Object.values(informers)) follow(context, net, client, each)
+    for (const each of Object.values(informers)) startInformer(context, net, client, each)
   },
 
   onTimer(state, context, body) {
-    if (isTurn(body)) return onTurn(state, context, body)
+    if (isSchedulerTimer(body)) return onSchedulerTimer(state, context, body)
     for (const each of Object.values(state.informers))
-      if (concerns(each, body)) hearInformer(context, state.net, state.client, each, body)
+      if (isForInformer(each, body)) onInformerInput(context, state.net, state.client, each, body)
   },
 
-  onHeard(state, context, heard) {
+  onReply(state, context, event) {
     const { net, client, informers } = state
-    if (isRecorderTag(heard.tag)) return hearRecorder(context, net, client, state.events, heard)
-    if (isSeriesTag(heard.tag)) return hearSeries(context, net, client, state.series, heard)
-    if (isWriteTag(heard.tag)) return onWritten(state, context, heard.tag, heard)
+    if (isRecorderTag(event.tag)) return onRecorderReply(context, net, client, state.events, event)
+    if (isSeriesTag(event.tag)) return onSeriesReply(context, net, client, state.series, event)
+    if (isWriteTag(event.tag)) return onWriteResponse(state, context, event.tag, event)
     for (const [name, each] of Object.entries(informers))
-      if (concerns(each, heard)) onChanges(state, context, name, hearInformer(context, net, client, each, heard))
+      if (isForInformer(each, event))
+        onChanges(state, context, name, onInformerInput(context, net, client, each, event))
     state.ready ||= Object.values(informers).every(({ synced }) => synced)
-    work(state, context)
+    scheduleNext(state, context)
   },
 }
 
 const newScheduling = ({ hostName, firstRelease }: Context): Scheduling => ({
-  series: seriesRecorder("default-scheduler", `default-scheduler-${hostName}`, asker),
+  series: seriesRecorder("default-scheduler", `default-scheduler-${hostName}`, schedulerRequester),
   informers: newInformers(firstRelease),
   cluster: emptyCluster(),
   queue: emptyQueue(),

@@ -43,7 +43,7 @@ export type Source =
   | "poddisruptionbudgets"
 
 /** The action type of a cluster event. One update may have several. */
-export type Action =
+export type ActionType =
   | "add"
   | "delete"
   | "update"
@@ -59,40 +59,40 @@ export type Action =
   | "claims"
 
 /** A change in the cluster that may make a pending Pod schedulable. "any" matches every change. */
-export type Happening =
-  | { readonly on: "pods"; readonly action: Action; readonly before?: Pod; readonly after?: Pod }
-  | { readonly on: "nodes"; readonly action: Action; readonly before?: Node; readonly after?: Node }
+export type ClusterEvent =
+  | { readonly on: "pods"; readonly action: ActionType; readonly before?: Pod; readonly after?: Pod }
+  | { readonly on: "nodes"; readonly action: ActionType; readonly before?: Node; readonly after?: Node }
   /** PersistentVolumes and their claims. */
   | { readonly on: "storage"; readonly action: "add" | "update" }
   | { readonly on: "anything"; readonly action: "any" }
 
 /** An event that requeues the Pods that a plugin rejected, if `helps` is absent or returns true. */
-export type Wake =
+export type QueueingHint =
   | {
       readonly on: "pods"
-      readonly actions: readonly Action[]
+      readonly actions: readonly ActionType[]
       helps?(pod: Pod, before: Pod | undefined, after: Pod | undefined, snapshot: Snapshot): boolean
     }
   | {
       readonly on: "nodes"
-      readonly actions: readonly Action[]
+      readonly actions: readonly ActionType[]
       helps?(pod: Pod, before: Node | undefined, after: Node | undefined, snapshot: Snapshot): boolean
     }
-  | { readonly on: "storage"; readonly actions: readonly Action[]; readonly helps?: undefined }
+  | { readonly on: "storage"; readonly actions: readonly ActionType[]; readonly helps?: undefined }
 
 /** The result of PreFilter: the state for Filter and optionally a subset of nodes, a skip, or a rejection. */
-export type PreFiltered<State> =
+export type PreFilterResult<State> =
   | { readonly type: "go"; readonly state: State; readonly nodes?: readonly string[] }
   | { readonly type: "skip" }
   | { readonly type: "reject"; readonly rejection: Rejection }
 
 /** A failed scheduling attempt, as passed to PostFilter plugins. */
-export interface FailedTry {
+export interface FailedAttempt {
   readonly pod: Pod
   readonly snapshot: Snapshot
   rejectionOf(node: string): Rejection
   /** Starts a dry run on a copy of the node, to test whether the Pod fits once other Pods are removed or added. */
-  begin(node: NodeInfo): WhatIf
+  dryRun(node: NodeInfo): WhatIf
   /** A random integer in [0, below) from the scheduler's stream. */
   draw(below: number): number
 }
@@ -105,7 +105,7 @@ export interface WhatIf {
 }
 
 /** The result of PostFilter: a nominated node and its victims, or why there is none. */
-export type PostFiltered =
+export type PostFilterResult =
   | { readonly type: "nominate"; readonly node: string; readonly victims: readonly Pod[] }
   | {
       readonly type: "no"
@@ -121,7 +121,7 @@ export interface Write {
 }
 
 /** The fields of a queued Pod that determine its order. */
-export interface InLine {
+export interface QueuedPodInfo {
   readonly priority: number
   /** When it was added, in microseconds. */
   readonly since: number
@@ -135,14 +135,14 @@ export interface InLine {
 export interface Plugin<Filtering = unknown, Scoring = unknown> {
   readonly name: string
   /** A sort key for the queue. The lowest key is scheduled first. */
-  queueSort?(waiting: InLine): string
+  queueSort?(waiting: QueuedPodInfo): string
   /** Why a Pod may not enter the queue yet. */
   preEnqueue?(pod: Pod): Rejection | undefined
-  preFilter?(pod: Pod, snapshot: Snapshot): PreFiltered<Filtering>
+  preFilter?(pod: Pod, snapshot: Snapshot): PreFilterResult<Filtering>
   filter?(pod: Pod, node: NodeInfo, state: Filtering): Rejection | undefined
   /** The filter state after adding (1) or removing (−1) another Pod on a node. */
   changeState?(state: Filtering, pod: Pod, other: PodInfo, node: Node, by: 1 | -1): Filtering
-  postFilter?(failed: FailedTry): PostFiltered
+  postFilter?(failed: FailedAttempt): PostFilterResult
   preScore?(pod: Pod, nodes: readonly NodeInfo[], snapshot: Snapshot): { readonly state: Scoring } | "skip"
   score?(pod: Pod, node: NodeInfo, state: Scoring, snapshot: Snapshot): number
   /** Scales the scores of all nodes to 0…100. */
@@ -154,7 +154,7 @@ export interface Plugin<Filtering = unknown, Scoring = unknown> {
   preBindError?(pod: Pod, node: string, snapshot: Snapshot): string | undefined
   bind?(pod: Pod, node: string): Write
   /** The events that may make a Pod schedulable after this plugin rejected it. */
-  readonly wokenBy?: readonly Wake[]
+  readonly wokenBy?: readonly QueueingHint[]
 }
 
 export const scoreMax = 100
@@ -167,11 +167,11 @@ export const reject = (plugin: string, code: Rejection["code"], ...reasons: stri
   Object.freeze({ code, reasons: Object.freeze(reasons), plugin })
 
 /** Scales scores relative to the highest, optionally reversed. Upstream: helper.DefaultNormalizeScore. */
-export function inProportion(scores: readonly number[], reverse: boolean): readonly number[] {
-  const most = Math.max(0, ...scores)
-  if (most === 0) return reverse ? scores.map(() => scoreMax) : scores
+export function defaultNormalizeScore(scores: readonly number[], reverse: boolean): readonly number[] {
+  const highest = Math.max(0, ...scores)
+  if (highest === 0) return reverse ? scores.map(() => scoreMax) : scores
   return scores.map((score) => {
-    const share = Math.trunc((scoreMax * score) / most)
+    const share = Math.trunc((scoreMax * score) / highest)
     return reverse ? scoreMax - share : share
   })
 }

@@ -2,14 +2,14 @@ import { equalJson, type Json } from "../base/json.ts"
 import type { Node } from "../api/kinds/core/node.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { podRequests } from "../api/rules/pod-requests.ts"
-import type { Action, Happening, Plugin, Snapshot } from "./framework.ts"
+import type { ActionType, ClusterEvent, Plugin, Snapshot } from "./framework.ts"
 
 const same = (a: unknown, b: unknown): boolean => a === b || equalJson((a ?? null) as Json, (b ?? null) as Json)
 
 /** The action types of a node update. A heartbeat has none. */
-export function nodeActions(before: Node, after: Node): readonly Action[] {
+export function nodeActions(before: Node, after: Node): readonly ActionType[] {
   const conditions = ({ status }: Node): unknown => (status?.conditions ?? []).map(({ type, status: is }) => [type, is])
-  const found: Action[] = []
+  const found: ActionType[] = []
   if (
     Boolean(before.spec?.unschedulable) !== Boolean(after.spec?.unschedulable) ||
     !same(before.spec?.taints, after.spec?.taints)
@@ -23,8 +23,8 @@ export function nodeActions(before: Node, after: Node): readonly Action[] {
 }
 
 /** The action types of a Pod update; "update" if no specific type applies. */
-export function podActions(before: Pod, after: Pod): readonly Action[] {
-  const found: Action[] = []
+export function podActions(before: Pod, after: Pod): readonly ActionType[] {
+  const found: ActionType[] = []
   if (!same(before.metadata.labels, after.metadata.labels)) found.push("pod labels")
   if (shrank(before, after)) found.push("scaled down")
   if ((before.spec.schedulingGates?.length ?? 0) > 0 && (after.spec.schedulingGates?.length ?? 0) === 0)
@@ -36,8 +36,8 @@ export function podActions(before: Pod, after: Pod): readonly Action[] {
 
 function shrank(before: Pod, after: Pod): boolean {
   if (before.spec === after.spec && before.status === after.status) return false
-  const [had, has] = [podRequests(before, { allocated: true }), podRequests(after, { allocated: true })]
-  return Object.entries(had).some(([name, amount]) => amount > (has[name] ?? 0))
+  const [oldRequests, newRequests] = [podRequests(before, { allocated: true }), podRequests(after, { allocated: true })]
+  return Object.entries(oldRequests).some(([name, amount]) => amount > (newRequests[name] ?? 0))
 }
 
 /** Whether an event may make a Pod schedulable, according to the queueing hints of the plugins that rejected it. */
@@ -45,26 +45,26 @@ export function mayHelp(
   plugins: readonly Plugin[],
   rejectedBy: readonly string[],
   pod: Pod,
-  happening: Happening,
+  event: ClusterEvent,
   snapshot: Snapshot,
 ): boolean {
-  if (happening.on === "anything") return true
-  return plugins.some((plugin) => rejectedBy.includes(plugin.name) && wakes(plugin, pod, happening, snapshot))
+  if (event.on === "anything") return true
+  return plugins.some((plugin) => rejectedBy.includes(plugin.name) && hintsMatch(plugin, pod, event, snapshot))
 }
 
-function wakes(
+function hintsMatch(
   { wokenBy }: Plugin,
   pod: Pod,
-  happening: Exclude<Happening, { on: "anything" }>,
+  event: Exclude<ClusterEvent, { on: "anything" }>,
   snapshot: Snapshot,
 ): boolean {
   // A plugin without queueing hints requeues its Pods on every event.
   if (!wokenBy) return true
-  return wokenBy.some((wake) => {
-    if (!wake.actions.includes(happening.action)) return false
-    if (wake.on === "storage") return happening.on === "storage"
-    if (wake.on === "pods")
-      return happening.on === "pods" && (wake.helps?.(pod, happening.before, happening.after, snapshot) ?? true)
-    return happening.on === "nodes" && (wake.helps?.(pod, happening.before, happening.after, snapshot) ?? true)
+  return wokenBy.some((hint) => {
+    if (!hint.actions.includes(event.action)) return false
+    if (hint.on === "storage") return event.on === "storage"
+    if (hint.on === "pods")
+      return event.on === "pods" && (hint.helps?.(pod, event.before, event.after, snapshot) ?? true)
+    return event.on === "nodes" && (hint.helps?.(pod, event.before, event.after, snapshot) ?? true)
   })
 }

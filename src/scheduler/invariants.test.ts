@@ -7,7 +7,7 @@ import { Lab } from "../testing/lab.ts"
 import { checkPlacement } from "./invariants.ts"
 import type { NodeInfo } from "./node-info.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
-import { look } from "./watching.ts"
+import { takeSnapshot } from "./watching.ts"
 
 const pod = (name: string, cpu: string, spec: JsonObject = {}): JsonObject => ({
   apiVersion: "v1",
@@ -17,7 +17,7 @@ const pod = (name: string, cpu: string, spec: JsonObject = {}): JsonObject => ({
 })
 
 function create(lab: Lab, object: JsonObject): void {
-  lab.ask("POST", "/api/v1/namespaces/default/pods", object)
+  lab.request("POST", "/api/v1/namespaces/default/pods", object)
   lab.run(seconds(20))
 }
 
@@ -26,7 +26,7 @@ function start(): { readonly lab: Lab; readonly scheduler: SchedulerState } {
   const lab = new Lab(1, { nodes: 1 })
   lab.run(seconds(20))
   create(lab, pod("first", "3"))
-  return { lab, scheduler: lab.world.kernels[0]?.overlook("kube-scheduler")[0] as SchedulerState }
+  return { lab, scheduler: lab.world.kernels[0]?.inspect("kube-scheduler")[0] as SchedulerState }
 }
 
 function corruptNode({ cluster }: SchedulerState, change: (info: NodeInfo) => Partial<NodeInfo>): void {
@@ -51,7 +51,7 @@ test("stops before it assumes a Pod that does not fit", () => {
 test("stops before it assumes a Pod on a node that a filter rejects", () => {
   const { scheduler } = start()
   const picky = pod("picky", "10m", { nodeSelector: { disk: "ssd" } }) as unknown as Pod
-  expect(() => checkPlacement(look(scheduler), picky, "node-1")).toThrow("a filter rejects")
+  expect(() => checkPlacement(takeSnapshot(scheduler), picky, "node-1")).toThrow("a filter rejects")
 })
 
 test("stops when a pending Pod has been lost from every queue", () => {

@@ -1,7 +1,7 @@
 // The scheduler's invariants, checked in strict runs only. They are about its own cache, so they hold however stale that is.
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { assert } from "../base/assert.ts"
-import { begin, whyNotOn } from "./attempt.ts"
+import { runPreFilters, runFilters } from "./attempt.ts"
 import type { Cluster } from "./cluster.ts"
 import type { Snapshot } from "./framework.ts"
 import { podInfo, portsConflict, type PodInfo } from "./node-info.ts"
@@ -48,18 +48,18 @@ export function checkPlacement(snapshot: Snapshot, pod: Pod, node: string): void
   const hasConflict = ports.some((port) => info.ports.some((taken) => portsConflict(port, taken)))
   assert(!hasConflict, "a Pod is assumed on a node where its host port is taken", name)
 
-  const begun = begin(defaultProfile.plugins, pod, snapshot)
+  const begun = runPreFilters(defaultProfile.plugins, pod, snapshot)
   const passes =
-    begun.type === "attempt" && (begun.nodes?.includes(node) ?? true) && !whyNotOn(begun.attempt, info, snapshot)
+    begun.type === "attempt" && (begun.nodes?.includes(node) ?? true) && !runFilters(begun.attempt, info, snapshot)
   assert(passes, "a Pod is assumed on a node that a filter rejects", name)
 }
 
 /** Between decisions, a pending Pod is either assumed or in exactly one of the active, backoff and unschedulable queues. */
-export function checkQueue({ entries, line, backoff, unschedulable }: Queue, { assumed }: Cluster): void {
-  const queuedCount = line.size + backoff.size + unschedulable.size
+export function checkQueue({ entries, active, backoff, unschedulable }: Queue, { assumed }: Cluster): void {
+  const queuedCount = active.size + backoff.size + unschedulable.size
   assert(queuedCount <= entries.size, "the scheduler's queues hold more Pods than are pending")
   if (entries.size > scannedEntriesMax) return
-  const queued = [...line.values(), ...backoff.values(), ...unschedulable.keys()]
+  const queued = [...active.values(), ...backoff.values(), ...unschedulable.keys()]
   const distinct = new Set(queued)
   assert(distinct.size === queued.length, "a Pod is in two of the scheduler's queues")
   for (const { uid, key } of entries.values()) {

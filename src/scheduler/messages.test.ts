@@ -40,7 +40,7 @@ const podOf = (spec: object = {}, requests: object = {}): Pod =>
   }) as unknown as Pod
 
 /** Schedules the Pods in order, and returns the FailedScheduling message of the last. */
-function said(cluster: Cluster, ...pods: Pod[]): string {
+function messageFor(cluster: Cluster, ...pods: Pod[]): string {
   let message = ""
   for (const pod of pods) {
     const decision = decide(
@@ -84,57 +84,57 @@ const port = { containers: [{ name: "c", image: "nginx", ports: [{ containerPort
 test.each([
   [
     "more CPU than any node has",
-    said(clusterOf(), podOf({}, { cpu: "100" })),
+    messageFor(clusterOf(), podOf({}, { cpu: "100" })),
     `0/3 nodes are available: 3 Insufficient cpu. ${unhelpful}`,
   ],
   [
     "too much of two resources",
-    said(clusterOf(), podOf({}, { cpu: "100", memory: "1Ti" })),
+    messageFor(clusterOf(), podOf({}, { cpu: "100", memory: "1Ti" })),
     `0/3 nodes are available: 3 Insufficient cpu, 3 Insufficient memory. ${unhelpful}`,
   ],
   [
     "a device that no node has",
-    said(clusterOf(), podOf({}, { "nvidia.com/gpu": "1" })),
+    messageFor(clusterOf(), podOf({}, { "nvidia.com/gpu": "1" })),
     `0/3 nodes are available: 3 Insufficient nvidia.com/gpu. ${unhelpful}`,
   ],
   [
     "more storage",
-    said(clusterOf(), podOf({}, { "ephemeral-storage": "1Ti" })),
+    messageFor(clusterOf(), podOf({}, { "ephemeral-storage": "1Ti" })),
     `0/3 nodes are available: 3 Insufficient ephemeral-storage. ${unhelpful}`,
   ],
   [
     "a label that no node has",
-    said(clusterOf(), podOf({ nodeSelector: { disk: "fast" } })),
+    messageFor(clusterOf(), podOf({ nodeSelector: { disk: "fast" } })),
     `0/3 nodes are available: 3 node(s) didn't match Pod's node affinity/selector. ${unhelpful}`,
   ],
   [
     "one node's label, and more than it has",
-    said(clusterOf(), podOf({ nodeSelector: { "kubernetes.io/hostname": "node-1" } }, { cpu: "100" })),
+    messageFor(clusterOf(), podOf({ nodeSelector: { "kubernetes.io/hostname": "node-1" } }, { cpu: "100" })),
     `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) didn't match Pod's node affinity/selector. ${unhelpful}`,
   ],
   [
     "spread over zones of which two are cordoned",
-    said(clusterOf([cordoned, cordoned, {}]), podOf(zoneSpread), podOf(zoneSpread)),
+    messageFor(clusterOf([cordoned, cordoned, {}]), podOf(zoneSpread), podOf(zoneSpread)),
     "0/3 nodes are available: 1 node(s) didn't match pod topology spread constraints, 2 node(s) were unschedulable. no new claims to deallocate, preemption: 0/3 nodes are available: 1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling.",
   ],
   [
     "two cordoned, the third too small",
-    said(clusterOf([cordoned, cordoned, {}]), podOf({}, { cpu: "100" })),
+    messageFor(clusterOf([cordoned, cordoned, {}]), podOf({}, { cpu: "100" })),
     `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable. ${unhelpful}`,
   ],
   [
     "spread over a label that no node has",
-    said(clusterOf(), podOf(noKey)),
+    messageFor(clusterOf(), podOf(noKey)),
     `0/3 nodes are available: 3 node(s) didn't match pod topology spread constraints (missing required label). ${unhelpful}`,
   ],
   [
     "a taint on all nodes",
-    said(clusterOf([{ taints: [dedicated] }, { taints: [dedicated] }, { taints: [dedicated] }]), podOf()),
+    messageFor(clusterOf([{ taints: [dedicated] }, { taints: [dedicated] }, { taints: [dedicated] }]), podOf()),
     `0/3 nodes are available: 3 node(s) had untolerated taint(s). ${unhelpful}`,
   ],
   [
     "different taints, the third too small",
-    said(
+    messageFor(
       clusterOf([{ taints: [dedicated] }, { taints: [{ ...dedicated, key: "other" }] }, {}]),
       podOf({}, { cpu: "100" }),
     ),
@@ -142,12 +142,12 @@ test.each([
   ],
   [
     "a port that is taken everywhere",
-    said(clusterOf(), podOf(port), podOf(port), podOf(port), podOf(port)),
+    messageFor(clusterOf(), podOf(port), podOf(port), podOf(port), podOf(port)),
     "0/3 nodes are available: 3 node(s) didn't have free ports for the requested pod ports. no new claims to deallocate, preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod.",
   ],
   [
     "two names that exclude each other",
-    said(
+    messageFor(
       clusterOf(),
       podOf({
         affinity: {
@@ -171,7 +171,7 @@ test.each([
   ],
   [
     "one node by name, which is full",
-    said(
+    messageFor(
       clusterOf(),
       podOf(
         {
@@ -188,8 +188,8 @@ test.each([
     ),
     `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) didn't satisfy plugin(s) [NodeAffinity]. ${unhelpful}`,
   ],
-  ["a Pod that fits", said(clusterOf(), podOf()), ""],
-  ["no node at all", said(emptyCluster(), podOf()), "no nodes available to schedule pods"],
+  ["a Pod that fits", messageFor(clusterOf(), podOf()), ""],
+  ["no node at all", messageFor(emptyCluster(), podOf()), "no nodes available to schedule pods"],
 ])("%s", (_title, got, want) => expect(got).toBe(want))
 
 test("truncates a note to an Event's size limit", () => {

@@ -7,16 +7,16 @@ export interface Diagnosis {
   /** The rejection that applies to the nodes that were not evaluated, if any. */
   readonly others?: Rejection
   /** The PreFilter message, if no node was evaluated. */
-  readonly beforehand?: string
+  readonly preFilterMessage?: string
   /** The PostFilter message. */
-  readonly afterwards?: string
+  readonly postFilterMessage?: string
 }
 
 /** "0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable. …" Upstream: framework.FitError. */
-export function fitMessage({ nodes, rejections, others, beforehand, afterwards }: Diagnosis): string {
+export function fitMessage({ nodes, rejections, others, preFilterMessage, postFilterMessage }: Diagnosis): string {
   const head = `0/${nodes} nodes are available:`
-  const after = afterwards ? ` ${afterwards}` : ""
-  if (beforehand) return `${head} ${beforehand}.${after}`
+  const after = postFilterMessage ? ` ${postFilterMessage}` : ""
+  if (preFilterMessage) return `${head} ${preFilterMessage}.${after}`
   const counts = new Map<string, number>()
   const count = (reason: string, times: number): unknown => counts.set(reason, (counts.get(reason) ?? 0) + times)
   for (const { reasons } of rejections.values()) for (const reason of reasons) count(reason, 1)

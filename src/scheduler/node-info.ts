@@ -95,13 +95,14 @@ export function withPod(info: NodeInfo, added: PodInfo): NodeInfo {
 export function withoutPod(info: NodeInfo, uid: string): NodeInfo {
   // Search from the end, because the newest Pods change most often.
   const place = info.pods.findLastIndex((each) => each.uid === uid)
-  const gone = info.pods[place]
-  if (!gone) return info
-  const ports = gone.ports.length > 0 ? info.pods.flatMap((each) => (each === gone ? [] : each.ports)) : info.ports
+  const removed = info.pods[place]
+  if (!removed) return info
+  const ports =
+    removed.ports.length > 0 ? info.pods.flatMap((each) => (each === removed ? [] : each.ports)) : info.ports
   return deepFreeze({
     ...info,
-    requested: minus(info.requested, gone.requests),
-    weights: minus(info.weights, gone.weights),
+    requested: minus(info.requested, removed.requests),
+    weights: minus(info.weights, removed.weights),
     pods: Object.freeze(info.pods.toSpliced(place, 1)),
     ports,
   })

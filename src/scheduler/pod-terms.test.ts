@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
-import { means, termsOf } from "./pod-terms.ts"
+import { termMatches, termsOf } from "./pod-terms.ts"
 
 const labels = new Map([
   ["shop", { tier: "front" }],
@@ -14,10 +14,10 @@ it.each([
   ["the namespaces that it lists", { namespaces: ["data"] }, ["data"]],
   ["only the namespaces that it selects", { namespaceSelector: { matchLabels: { tier: "back" } } }, ["data"]],
   ["all namespaces", { namespaceSelector: {} }, ["shop", "data"]],
-])("a term matches Pods in %s", (_, where, meant) => {
+])("a term matches Pods in %s", (_, where, expected) => {
   const term = { topologyKey: "zone", labelSelector: { matchLabels: { app: "db" } }, ...where }
   const [near] = termsOf(
     podIn("shop", { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } }),
-  ).near
-  expect(near && ["shop", "data"].filter((namespace) => means(near, podIn(namespace), labels))).toEqual(meant)
+  ).affinity
+  expect(near && ["shop", "data"].filter((namespace) => termMatches(near, podIn(namespace), labels))).toEqual(expected)
 })

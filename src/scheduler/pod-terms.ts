@@ -17,16 +17,16 @@ export interface PodTerm {
 
 /** A Pod's required and preferred Pod affinity and anti-affinity terms. */
 export interface PodTerms {
-  readonly near: readonly PodTerm[]
-  readonly apart: readonly PodTerm[]
-  readonly ratherNear: readonly PodTerm[]
-  readonly ratherApart: readonly PodTerm[]
+  readonly affinity: readonly PodTerm[]
+  readonly antiAffinity: readonly PodTerm[]
+  readonly preferredAffinity: readonly PodTerm[]
+  readonly preferredAntiAffinity: readonly PodTerm[]
 }
 
 type Affinity = NonNullable<PodSpec["affinity"]>
 type Term = NonNullable<NonNullable<Affinity["podAffinity"]>["requiredDuringSchedulingIgnoredDuringExecution"]>[number]
 
-const none: PodTerms = { near: [], apart: [], ratherNear: [], ratherApart: [] }
+const none: PodTerms = { affinity: [], antiAffinity: [], preferredAffinity: [], preferredAntiAffinity: [] }
 
 export const termsOf = (pod: Pod): PodTerms =>
   pod.spec.affinity?.podAffinity || pod.spec.affinity?.podAntiAffinity ? compileTerms(pod) : none
@@ -41,10 +41,10 @@ const compileTerms = derived((pod: Pod): PodTerms => {
       compile(podAffinityTerm, weight),
     )
   return {
-    near: required(podAffinity),
-    apart: required(podAntiAffinity),
-    ratherNear: preferred(podAffinity),
-    ratherApart: preferred(podAntiAffinity),
+    affinity: required(podAffinity),
+    antiAffinity: required(podAntiAffinity),
+    preferredAffinity: preferred(podAffinity),
+    preferredAntiAffinity: preferred(podAntiAffinity),
   }
 })
 
@@ -75,7 +75,7 @@ export type Namespaces = ReadonlyMap<string, Labels>
 export const namespacesIn = (snapshot: Pick<Snapshot, "list">): Namespaces =>
   new Map(snapshot.list("namespaces").map(({ metadata }) => [metadata.name, metadata.labels ?? {}]))
 
-export function means(
+export function termMatches(
   { selector, namespaces, namespaceSelector }: PodTerm,
   { metadata }: Pod,
   labels: Namespaces,
@@ -89,11 +89,11 @@ export function means(
 }
 
 /** Whether all terms match the Pod. An empty list matches nothing. */
-export const allMean = (terms: readonly PodTerm[], pod: Pod, namespaces: Namespaces): boolean =>
-  terms.length > 0 && terms.every((term) => means(term, pod, namespaces))
+export const allTermsMatch = (terms: readonly PodTerm[], pod: Pod, namespaces: Namespaces): boolean =>
+  terms.length > 0 && terms.every((term) => termMatches(term, pod, namespaces))
 
 // Memoized per NodeInfo, which is replaced whenever the node's Pods change.
 /** The node's Pods that have Pod affinity or anti-affinity. */
-export const particularOn = derived(({ pods }: NodeInfo): readonly PodInfo[] =>
+export const podsWithAffinity = derived(({ pods }: NodeInfo): readonly PodInfo[] =>
   pods.filter(({ pod }) => termsOf(pod) !== none),
 )

@@ -2,10 +2,10 @@ import { deepFreeze } from "../base/freeze.ts"
 import type { JsonObject } from "../base/json.ts"
 import { formatTime, instantAt, type Instant } from "../base/instant.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
-import { ask, type Ask } from "../client/api-client.ts"
+import { sendRequest, type RequestOptions } from "../client/api-client.ts"
 import { recordSeries, type SeriesDraft } from "../client/event-series.ts"
 import type { Context } from "../sim/types.ts"
-import { asker } from "./asker.ts"
+import { schedulerRequester } from "./asker.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
 
 /** Identifies the request that a response belongs to. */
@@ -19,11 +19,15 @@ export type WriteTag =
 export const isWriteTag = (tag: unknown): tag is WriteTag =>
   typeof tag === "object" && tag !== null && "scheduling" in tag
 
-export function send({ net, client }: SchedulerState, context: Context, request: Ask, tag: WriteTag): void {
-  ask(context, net, client, asker, request, deepFreeze(tag))
+export function send({ net, client }: SchedulerState, context: Context, request: RequestOptions, tag: WriteTag): void {
+  sendRequest(context, net, client, schedulerRequester, request, deepFreeze(tag))
 }
 
-export function tell({ net, client, series, config }: SchedulerState, context: Context, draft: SeriesDraft): void {
+export function recordEvent(
+  { net, client, series, config }: SchedulerState,
+  context: Context,
+  draft: SeriesDraft,
+): void {
   // Each profile reports under its own name.
   const { schedulerName: controller = series.controller } = (draft.regarding as Pod).spec
   const instance = `${controller}-${context.hostName}`
@@ -37,7 +41,7 @@ const pathOf = ({ metadata: { namespace, name } }: Pod): string => `/api/v1/name
  * Sets the Pod's PodScheduled condition and nominatedNodeName ("" clears it, undefined leaves it). Returns false if
  * nothing needed to change.
  */
-export function sayUnscheduled(
+export function markUnscheduled(
   state: SchedulerState,
   context: Context,
   pod: Pod,
@@ -75,19 +79,19 @@ export function sayUnscheduled(
 }
 
 /** Sets nominatedNodeName on a Pod that must wait for PreBind. */
-export function announce(state: SchedulerState, context: Context, pod: Pod, node: string): void {
+export function setNominatedNode(state: SchedulerState, context: Context, pod: Pod, node: string): void {
   if (pod.status?.nominatedNodeName !== node)
     patchStatus(state, context, pod, { nominatedNodeName: node }, { scheduling: "status" })
 }
 
 /** Clears a Pod's nominatedNodeName. */
-export function denominate(state: SchedulerState, context: Context, pod: Pod): void {
+export function clearNominatedNode(state: SchedulerState, context: Context, pod: Pod): void {
   if (pod.status?.nominatedNodeName)
     patchStatus(state, context, pod, { nominatedNodeName: null }, { scheduling: "status" })
 }
 
 /** Sets the DisruptionTarget condition on a victim before it is deleted. Returns false if it is already set. */
-export function sayDisrupted(
+export function markDisrupted(
   state: SchedulerState,
   context: Context,
   victim: Pod,

@@ -1,10 +1,10 @@
-import type { Heard } from "../client/api-client.ts"
+import type { ApiReply } from "../client/api-client.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import type { Context } from "../sim/types.ts"
 import { priorityOf } from "./attempt.ts"
 import { forgetNomination } from "./cluster.ts"
 import type { Snapshot } from "./framework.ts"
-import { denominate, evict, sayDisrupted, tell, type WriteTag } from "./pod-writes.ts"
+import { clearNominatedNode, evict, markDisrupted, recordEvent, type WriteTag } from "./pod-writes.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
 
 type VictimTag = Extract<WriteTag, { scheduling: "disrupt" | "evict" }>
@@ -13,7 +13,7 @@ type VictimTag = Extract<WriteTag, { scheduling: "disrupt" | "evict" }>
  * Preempts the victims on a node: marks each one, deletes it and records an Event. Lower-priority Pods nominated to the
  * node lose their nomination.
  */
-export function makeLeave(
+export function preemptVictims(
   state: SchedulerState,
   context: Context,
   preemptor: Pod,
@@ -33,12 +33,12 @@ export function makeLeave(
     )
   for (const victim of victims) {
     const tag: VictimTag = { scheduling: "disrupt", preemptor, victim, node }
-    if (!sayDisrupted(state, context, victim, tag)) evict(state, context, victim, { ...tag, scheduling: "evict" })
+    if (!markDisrupted(state, context, victim, tag)) evict(state, context, victim, { ...tag, scheduling: "evict" })
   }
   for (const { pod } of snapshot.nominatedOn(node)) {
     if (priorityOf(pod) >= priorityOf(preemptor)) continue
     forgetNomination(state.cluster, pod.metadata.uid ?? "")
-    denominate(state, context, pod)
+    clearNominatedNode(state, context, pod)
   }
 }
 
@@ -46,13 +46,13 @@ export function makeLeave(
  * Handles a response about a victim. After the last one, the preemptor is "released" to retry once the victims are
  * gone, or retried at once ("again") if they already are or a request failed.
  */
-export function onVictimAnswer(
+export function onVictimResponse(
   state: SchedulerState,
   context: Context,
   tag: VictimTag,
-  heard: Heard,
+  event: ApiReply,
 ): "wait" | "released" | "again" {
-  const status = heard.type === "answer" ? heard.response.status : 0
+  const status = event.type === "answer" ? event.response.status : 0
   const done = status >= 200 && status < 300
   if (done && tag.scheduling === "disrupt") {
     evict(state, context, tag.victim, { ...tag, scheduling: "evict" })
@@ -62,7 +62,7 @@ export function onVictimAnswer(
     const { preemptor, victim, node } = tag
     // In 1.36 the Event has no reference to the preemptor, because the recorder cannot determine the kind of the object
     // that it is given.
-    tell(state, context, {
+    recordEvent(state, context, {
       regarding: victim,
       type: "Normal",
       reason: "Preempted",

@@ -4,10 +4,10 @@ import type { Pod } from "../api/kinds/core/pod/types.ts"
 import type { DisruptionBudget } from "../api/rules/disruption-budgets.ts"
 import { testCases } from "../testing/known-failures.ts"
 import { casesOf, describeTable, type Case } from "../testing/tables.ts"
-import { begin, whatIf } from "./attempt.ts"
+import { runPreFilters, whatIf } from "./attempt.ts"
 import { emptyCluster, setNode, setPod, snapshotOf } from "./cluster.ts"
 import { feasibleNodesToFind } from "./cycle.ts"
-import type { Action, Rejection } from "./framework.ts"
+import type { ActionType, Rejection } from "./framework.ts"
 import { nodeActions, podActions } from "./happenings.ts"
 import { fitMessage, nodesOfCode } from "./messages.ts"
 import { emptyNode, hostPorts, podInfo, withPod, withoutPod, type HostPort } from "./node-info.ts"
@@ -16,7 +16,7 @@ import { nodeAffinity } from "./plugins/node-affinity.ts"
 import { nodeName } from "./plugins/node-name.ts"
 import { nodePorts } from "./plugins/node-ports.ts"
 import { nodeResourcesFit } from "./plugins/node-resources-fit.ts"
-import { spared } from "./plugins/spared.ts"
+import { podsViolatingPdbs } from "./plugins/spared.ts"
 import { backoffDuration, backoffUntil } from "./queue.ts"
 
 type Any = never
@@ -59,7 +59,7 @@ interface Victim {
 }
 
 // Upstream's ActionType bit values.
-const bits: Readonly<Record<number, Action>> = {
+const bits: Readonly<Record<number, ActionType>> = {
   4: "allocatable",
   8: "node labels",
   16: "taints",
@@ -72,7 +72,7 @@ const bits: Readonly<Record<number, Action>> = {
   4096: "claims",
   8188: "update",
 }
-const actionsOf = (events: readonly { readonly ActionType: number }[] = []): (Action | undefined)[] =>
+const actionsOf = (events: readonly { readonly ActionType: number }[] = []): (ActionType | undefined)[] =>
   events.map(({ ActionType }) => bits[ActionType])
 
 /** Nanoseconds. */
@@ -128,9 +128,9 @@ function admission(row: { pod: object; node: object; existingPods?: object[] }):
   const snapshot = snapshotOf(cluster, () => [])
   // As in kubelet admission, run every plugin instead of stopping at the first rejection.
   return [nodeResourcesFit(), nodeAffinity(), nodeName, nodePorts].flatMap((plugin) => {
-    const begun = begin([plugin], podOf(row.pod), snapshot)
-    return begun.type === "attempt"
-      ? (whatIf(begun.attempt, snapshot.node(node.metadata.name) as never).rejection()?.reasons ?? [])
+    const preFiltered = runPreFilters([plugin], podOf(row.pod), snapshot)
+    return preFiltered.type === "attempt"
+      ? (whatIf(preFiltered.attempt, snapshot.node(node.metadata.name) as never).rejection()?.reasons ?? [])
       : []
   })
 }
@@ -177,8 +177,8 @@ const checks: Readonly<Record<string, (row: Any, item: Case) => readonly [got: u
     fitMessage({
       nodes: row.numAllNodes,
       ...rejectionsOf(row.diagnosis.NodeToStatus),
-      beforehand: row.diagnosis.PreFilterMsg,
-      afterwards: row.diagnosis.PostFilterMsg,
+      preFilterMessage: row.diagnosis.PreFilterMsg,
+      postFilterMessage: row.diagnosis.PostFilterMsg,
     }),
     row.wantReasonMsg,
   ],
@@ -232,7 +232,7 @@ const checks: Readonly<Record<string, (row: Any, item: Case) => readonly [got: u
     ]
   },
   TestUpdateUsedPorts_PodRemove: (row: { pod?: object; ports: Any; want: Any }) => {
-    const gone = podInfo(podOf(row.pod))
+    const removed = podInfo(podOf(row.pod))
     const taken = goPorts(row.ports)
     // Here ports belong to Pods, so the ports that the removed Pod does not hold go to a second Pod.
     const left = podInfo(
@@ -243,7 +243,7 @@ const checks: Readonly<Record<string, (row: Any, item: Case) => readonly [got: u
               {
                 name: "c",
                 ports: taken
-                  .filter((port) => !gone.ports.some((own) => portText(own) === portText(port)))
+                  .filter((port) => !removed.ports.some((own) => portText(own) === portText(port)))
                   .map(({ port, protocol, ip }) => ({ hostPort: port, containerPort: port, protocol, hostIP: ip })),
               },
             ],
@@ -253,7 +253,7 @@ const checks: Readonly<Record<string, (row: Any, item: Case) => readonly [got: u
       ),
     )
     return [
-      withoutPod(withPod(withPod(emptyNode("n"), left), gone), "u")
+      withoutPod(withPod(withPod(emptyNode("n"), left), removed), "u")
         .ports.map(portText)
         .sort(),
       goPorts(row.want).map(portText).sort(),
@@ -287,7 +287,7 @@ const checks: Readonly<Record<string, (row: Any, item: Case) => readonly [got: u
     expectedViolating?: Victim[]
   }) => {
     const groups = row.victims.map(({ pods }) => pods.map(({ Pod }) => podOf(Pod)))
-    const found = spared(groups.flat(), row.pdbs)
+    const found = podsViolatingPdbs(groups.flat(), row.pdbs)
     return [
       groups.filter((pods) => pods.some((pod) => found.has(pod))).map(([first]) => first?.metadata.name),
       (row.expectedViolating ?? []).map(({ pods }) => pods[0]?.Pod.metadata.name),
@@ -300,7 +300,7 @@ const checks: Readonly<Record<string, (row: Any, item: Case) => readonly [got: u
 }
 
 /** Upstream tests that do not apply here, with the reason. */
-const aside: Readonly<Record<string, string>> = {
+const skippedTests: Readonly<Record<string, string>> = {
   TestPodGroupEvaluator_SelectVictimsOnDomain: "groups of Pods are behind a gate that is off",
   TestMoreImportantVictim: "its rows are about groups of Pods",
   TestCloudEvent_Match: "event types are strings here, not bit sets with wildcards",
@@ -321,8 +321,8 @@ describeTable("scheduler-queue-and-messages", (cases) => {
   const rows = cases.filter((item) => item.table === undefined)
 
   test("every upstream test is either run or skipped with a reason", () => {
-    const asked = [...Object.keys(checks), ...Object.keys(aside)].toSorted()
-    expect([...new Set(rows.flatMap((item) => item.test ?? []))].toSorted()).toEqual(asked)
+    const covered = [...Object.keys(checks), ...Object.keys(skippedTests)].toSorted()
+    expect([...new Set(rows.flatMap((item) => item.test ?? []))].toSorted()).toEqual(covered)
   })
 
   testCases(

@@ -7,24 +7,24 @@ import { prioritySort } from "./plugins/priority-sort.ts"
 import {
   emptyQueue,
   endBackoffs,
-  enter,
-  failed,
-  isEmptyOfReady,
-  leave,
+  enqueue,
+  markFailed,
+  hasNoReadyPod,
+  removeFromQueue,
   nextBackoff,
   nextOverdue,
   overdue,
   refresh,
-  rejected,
-  release,
+  markRejected,
+  ungate,
   takeNext,
-  wake,
+  requeue,
   type Queue,
   type QueueRules,
 } from "./queue.ts"
 
 const rules: QueueRules = { order: (waiting) => prioritySort.queueSort?.(waiting) ?? "" }
-const because = 1 as EventId
+const cause = 1 as EventId
 const at = (n: number): Micros => seconds(n)
 const pod = (name: string, priority = 0): Pod =>
   ({
@@ -37,7 +37,7 @@ const pod = (name: string, priority = 0): Pod =>
 
 function queueOf(...pods: Pod[]): Queue {
   const queue = emptyQueue()
-  for (const each of pods) enter(queue, rules, each, undefined, at(0), because)
+  for (const each of pods) enqueue(queue, rules, each, undefined, at(0), cause)
   return queue
 }
 
@@ -51,10 +51,10 @@ describe("the scheduling queue", () => {
   test("holds an unschedulable Pod until it is requeued, then skips its back-off if the active queue is empty", () => {
     const queue = queueOf(pod("a"))
     takeNext(queue)
-    rejected(queue, "a", ["NodeAffinity"], at(0.2))
-    expect(isEmptyOfReady(queue)).toBe(true)
-    wake(queue, rules, "a", at(0.5), because)
-    enter(queue, rules, pod("b"), undefined, at(0.5), because)
+    markRejected(queue, "a", ["NodeAffinity"], at(0.2))
+    expect(hasNoReadyPod(queue)).toBe(true)
+    requeue(queue, rules, "a", at(0.5), cause)
+    enqueue(queue, rules, pod("b"), undefined, at(0.5), cause)
     expect([takeNext(queue)?.uid, takeNext(queue)?.uid]).toEqual(["b", "a"])
   })
 
@@ -63,7 +63,7 @@ describe("the scheduling queue", () => {
     const waits: number[] = []
     for (let now = 0, i = 0; i < 6; i++) {
       expect(takeNext(queue)?.attempts).toBe(i + 1)
-      failed(queue, rules, "a", at(now), because)
+      markFailed(queue, rules, "a", at(now), cause)
       expect(takeNext(queue)).toBeUndefined()
       const until = nextBackoff(queue) as number
       waits.push(until / 1_000_000 - now)
@@ -75,25 +75,25 @@ describe("the scheduling queue", () => {
 
   test("does not flush a gated Pod, and activates it once it is ungated and requeued", () => {
     const queue = emptyQueue()
-    enter(
+    enqueue(
       queue,
       rules,
       pod("gated"),
       reject("SchedulingGates", "UnschedulableAndUnresolvable", "waiting"),
       at(0),
-      because,
+      cause,
     )
     expect(overdue(queue, minutes(60))).toEqual([])
     expect(nextOverdue(queue)).toBeUndefined()
-    release(queue, "gated")
-    wake(queue, rules, "gated", at(1), because)
+    ungate(queue, "gated")
+    requeue(queue, rules, "gated", at(1), cause)
     expect(takeNext(queue)?.uid).toBe("gated")
   })
 
   test("retries an unschedulable Pod after five minutes even without an event", () => {
     const queue = queueOf(pod("a"))
     takeNext(queue)
-    rejected(queue, "a", ["NodeAffinity"], at(2))
+    markRejected(queue, "a", ["NodeAffinity"], at(2))
     expect(nextOverdue(queue)).toBe(at(302))
     expect([overdue(queue, at(302)), overdue(queue, at(303))]).toEqual([[], ["a"]])
   })
@@ -101,7 +101,7 @@ describe("the scheduling queue", () => {
   test("reorders a Pod whose priority changed, and drops a deleted one", () => {
     const queue = queueOf(pod("a"), pod("b"), pod("c"))
     refresh(queue, rules, pod("c", 5))
-    leave(queue, "a")
+    removeFromQueue(queue, "a")
     expect([takeNext(queue)?.uid, takeNext(queue)?.uid, takeNext(queue)?.uid]).toEqual(["c", "b", undefined])
   })
 })

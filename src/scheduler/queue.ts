@@ -3,7 +3,7 @@ import { Table } from "../base/table.ts"
 import { minutes, seconds, type Micros } from "../base/time.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import type { EventId } from "../sim/types.ts"
-import type { InLine, Rejection } from "./framework.ts"
+import type { QueuedPodInfo, Rejection } from "./framework.ts"
 
 /**
  * The Pods waiting to be scheduled: active Pods, Pods in back-off, and unschedulable Pods, which wait for a relevant
@@ -13,7 +13,7 @@ import type { InLine, Rejection } from "./framework.ts"
 export interface Queue {
   readonly entries: Table<string, Entry>
   /** The active queue: uids by sort key. */
-  readonly line: Table<string, string>
+  readonly active: Table<string, string>
   /** The back-off queue: uids by sort key, rejected Pods ("0/…") before those that hit an error ("1/…"). */
   readonly backoff: Table<string, string>
   readonly unschedulable: Table<string, Micros>
@@ -21,7 +21,7 @@ export interface Queue {
 }
 
 /** A Pod in the queue, by uid. */
-export interface Entry extends InLine {
+export interface Entry extends QueuedPodInfo {
   /** "namespace/name" */
   readonly key: string
   readonly uid: string
@@ -44,7 +44,7 @@ export interface Entry extends InLine {
 }
 
 export interface QueueRules {
-  order(waiting: InLine): string
+  order(waiting: QueuedPodInfo): string
 }
 
 const backoffFirst = seconds(1)
@@ -55,7 +55,7 @@ export const flushPeriod = seconds(30)
 
 export const emptyQueue = (): Queue => ({
   entries: new Table(),
-  line: new Table(),
+  active: new Table(),
   backoff: new Table(),
   unschedulable: new Table(),
   arrivals: 0,
@@ -88,11 +88,11 @@ export function backoffUntil(
 const second = 1_000_000
 
 /** Adds a new Pod to the active queue, or to the unschedulable Pods if a plugin gates it. */
-export function enter(
+export function enqueue(
   queue: Queue,
   rules: QueueRules,
   pod: Pod,
-  held: Rejection | undefined,
+  gate: Rejection | undefined,
   now: Micros,
   trigger: EventId,
 ): void {
@@ -109,27 +109,27 @@ export function enter(
     timesRejected: 0,
     errors: 0,
     at: now,
-    rejectedBy: held ? [held.plugin] : [],
-    gatedBy: held?.plugin ?? "",
+    rejectedBy: gate ? [gate.plugin] : [],
+    gatedBy: gate?.plugin ?? "",
     trigger,
   }
-  if (held) setAside(queue, entry)
-  else standInLine(queue, rules, entry)
+  if (gate) addUnschedulable(queue, entry)
+  else addActive(queue, rules, entry)
 }
 
 function put(queue: Queue, entry: Entry): void {
   queue.entries.set(entry.uid, deepFreeze(entry))
 }
 
-function setAside(queue: Queue, entry: Entry): void {
+function addUnschedulable(queue: Queue, entry: Entry): void {
   put(queue, { ...entry, where: "unschedulable", order: "" })
   queue.unschedulable.set(entry.uid, entry.at)
 }
 
-function standInLine(queue: Queue, rules: QueueRules, entry: Entry): void {
+function addActive(queue: Queue, rules: QueueRules, entry: Entry): void {
   const order = `${rules.order(entry)}/${digits(entry.arrival)}`
   put(queue, { ...entry, where: "line", order, gatedBy: "" })
-  queue.line.set(order, entry.uid)
+  queue.active.set(order, entry.uid)
 }
 
 function backOff(queue: Queue, rules: QueueRules, entry: Entry, until: Micros): void {
@@ -142,7 +142,7 @@ const digits = (n: number): string => String(n).padStart(16, "0")
 
 /** Pops the next Pod. It stays in flight until {@link markRejected}, {@link markFailed} or {@link removeFromQueue}. */
 export function takeNext(queue: Queue): Entry | undefined {
-  const uid = queue.line.first()?.[1] ?? firstBelow(queue.backoff, "1/")
+  const uid = queue.active.first()?.[1] ?? firstBelow(queue.backoff, "1/")
   const entry = uid === undefined ? undefined : queue.entries.get(uid)
   if (!entry) return undefined
   withdraw(queue, entry)
@@ -156,11 +156,11 @@ function firstBelow(table: Table<string, string>, below: string): string | undef
   return first && first[0] < below ? first[1] : undefined
 }
 
-export const isEmptyOfReady = (queue: Queue): boolean =>
-  queue.line.size === 0 && firstBelow(queue.backoff, "1/") === undefined
+export const hasNoReadyPod = (queue: Queue): boolean =>
+  queue.active.size === 0 && firstBelow(queue.backoff, "1/") === undefined
 
 function withdraw(queue: Queue, { where, order, uid }: Entry): void {
-  if (where === "line") queue.line.delete(order)
+  if (where === "line") queue.active.delete(order)
   else if (where === "backoff") queue.backoff.delete(order)
   else if (where === "unschedulable") queue.unschedulable.delete(uid)
 }
@@ -169,21 +169,34 @@ function withdraw(queue: Queue, { where, order, uid }: Entry): void {
  * Marks a popped Pod as unschedulable, until an event that is relevant to the plugins that rejected it. While `gatedBy`
  * is set, it ignores events.
  */
-export function rejected(queue: Queue, uid: string, rejectedBy: readonly string[], now: Micros, gatedBy = ""): void {
+export function markRejected(
+  queue: Queue,
+  uid: string,
+  rejectedBy: readonly string[],
+  now: Micros,
+  gatedBy = "",
+): void {
   const entry = queue.entries.get(uid)
   if (entry)
-    setAside(queue, { ...entry, rejectedBy, gatedBy, timesRejected: entry.timesRejected + 1, errors: 0, at: now })
+    addUnschedulable(queue, {
+      ...entry,
+      rejectedBy,
+      gatedBy,
+      timesRejected: entry.timesRejected + 1,
+      errors: 0,
+      at: now,
+    })
 }
 
 /** Puts a popped Pod into back-off after an error. */
-export function failed(queue: Queue, rules: QueueRules, uid: string, now: Micros, trigger: EventId): void {
+export function markFailed(queue: Queue, rules: QueueRules, uid: string, now: Micros, trigger: EventId): void {
   const entry = queue.entries.get(uid)
   if (!entry) return
   const again: Entry = { ...entry, rejectedBy: [], gatedBy: "", errors: entry.errors + 1, at: now, trigger }
   backOff(queue, rules, again, backoffUntil(again))
 }
 
-export function leave(queue: Queue, uid: string): void {
+export function removeFromQueue(queue: Queue, uid: string): void {
   const entry = queue.entries.get(uid)
   if (!entry) return
   withdraw(queue, entry)
@@ -196,25 +209,25 @@ export function refresh(queue: Queue, rules: QueueRules, pod: Pod): void {
   const priority = pod.spec.priority ?? 0
   if (!entry || entry.priority === priority) return
   withdraw(queue, entry)
-  if (entry.where === "line") standInLine(queue, rules, { ...entry, priority })
+  if (entry.where === "line") addActive(queue, rules, { ...entry, priority })
   else if (entry.where === "backoff") backOff(queue, rules, { ...entry, priority }, backoffUntil(entry))
-  else if (entry.where === "unschedulable") setAside(queue, { ...entry, priority })
+  else if (entry.where === "unschedulable") addUnschedulable(queue, { ...entry, priority })
   else put(queue, { ...entry, priority })
 }
 
 /** Moves an unschedulable Pod to the active queue, or to the back-off queue if its back-off has not ended. */
-export function wake(queue: Queue, rules: QueueRules, uid: string, now: Micros, trigger: EventId): void {
+export function requeue(queue: Queue, rules: QueueRules, uid: string, now: Micros, trigger: EventId): void {
   const entry = queue.entries.get(uid)
   if (entry?.where !== "unschedulable") return
   withdraw(queue, entry)
   const until = backoffUntil(entry)
   const next: Entry = { ...entry, gatedBy: "", trigger }
   if (until > now) backOff(queue, rules, next, until)
-  else standInLine(queue, rules, next)
+  else addActive(queue, rules, next)
 }
 
 /** Ungates a Pod. It stays unschedulable until a relevant event. */
-export function release(queue: Queue, uid: string): void {
+export function ungate(queue: Queue, uid: string): void {
   const entry = queue.entries.get(uid)
   if (entry) put(queue, { ...entry, gatedBy: "" })
 }
@@ -225,7 +238,7 @@ export function endBackoffs(queue: Queue, rules: QueueRules, now: Micros): void 
     for (const uid of queue.backoff.values(kind, `${kind}${digits(now + 1)}`)) {
       const entry = queue.entries.get(uid) as Entry
       withdraw(queue, entry)
-      standInLine(queue, rules, entry)
+      addActive(queue, rules, entry)
     }
   }
 }

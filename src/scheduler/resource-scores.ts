@@ -3,7 +3,7 @@ import { isExtendedResource, isHugePages } from "../api/rules/resources.ts"
 import { scoreMax } from "./framework.ts"
 import type { NodeInfo } from "./node-info.ts"
 
-export interface WeighedResource {
+export interface WeightedResource {
   readonly name: string
   readonly weight: number
 }
@@ -11,7 +11,7 @@ export interface WeighedResource {
 /** How a node's requested resources determine its score. */
 export interface ScoringStrategy {
   readonly type: "LeastAllocated" | "MostAllocated" | "RequestedToCapacityRatio"
-  readonly resources: readonly WeighedResource[]
+  readonly resources: readonly WeightedResource[]
   readonly requestedToCapacityRatio?: { readonly shape: readonly Point[] }
 }
 
@@ -39,26 +39,26 @@ export interface Allocation {
 }
 
 /** A Pod's requests for the scored resources. */
-export const requestsFor = (requests: Amounts, resources: readonly WeighedResource[]): readonly number[] =>
+export const requestsFor = (requests: Amounts, resources: readonly WeightedResource[]): readonly number[] =>
   resources.map(({ name }) => requests[name] ?? 0)
 
 /** `used` is the total of the node's other Pods. */
 export function allocationOf(
   { allocatable }: NodeInfo,
   requests: readonly number[],
-  resources: readonly WeighedResource[],
+  resources: readonly WeightedResource[],
   used: Amounts,
 ): readonly Allocation[] {
   return resources.map(({ name }, i) => {
-    const wanted = requests[i] as number
+    const requested = requests[i] as number
     // Extended resources that the Pod does not request are excluded from the score.
-    if (wanted === 0 && (isExtendedResource(name) || isHugePages(name))) return nothing
+    if (requested === 0 && (isExtendedResource(name) || isHugePages(name))) return excluded
     const without = used[name] ?? 0
-    return { withPod: without + wanted, without, allocatable: allocatable[name] ?? 0 }
+    return { withPod: without + requested, without, allocatable: allocatable[name] ?? 0 }
   })
 }
 
-const nothing: Allocation = { withPod: 0, without: 0, allocatable: 0 }
+const excluded: Allocation = { withPod: 0, without: 0, allocatable: 0 }
 
 export function strategyScorer({
   type,
@@ -67,11 +67,11 @@ export function strategyScorer({
 }: ScoringStrategy): (allocations: readonly Allocation[]) => number {
   switch (type) {
     case "LeastAllocated":
-      return weighed(resources, ({ withPod, allocatable }) =>
+      return weightedMean(resources, ({ withPod, allocatable }) =>
         withPod > allocatable ? 0 : Math.trunc(((allocatable - withPod) * scoreMax) / allocatable),
       )
     case "MostAllocated":
-      return weighed(resources, ({ withPod, allocatable }) =>
+      return weightedMean(resources, ({ withPod, allocatable }) =>
         Math.trunc((Math.min(withPod, allocatable) * scoreMax) / allocatable),
       )
     default:
@@ -79,15 +79,15 @@ export function strategyScorer({
   }
 }
 
-function weighed(
-  resources: readonly WeighedResource[],
+function weightedMean(
+  resources: readonly WeightedResource[],
   scoreOf: (allocation: Allocation) => number,
 ): (allocations: readonly Allocation[]) => number {
   return (allocations) => {
     let [sum, weights] = [0, 0]
     allocations.forEach((allocation, i) => {
       if (allocation.allocatable === 0) return
-      const { weight } = resources[i] as WeighedResource
+      const { weight } = resources[i] as WeightedResource
       sum += scoreOf(allocation) * weight
       weights += weight
     })
@@ -97,7 +97,7 @@ function weighed(
 
 /** A resource with a score of zero is left out of the weighted mean. */
 function ratioScorer(
-  resources: readonly WeighedResource[],
+  resources: readonly WeightedResource[],
   shape: readonly Point[],
 ): (allocations: readonly Allocation[]) => number {
   const score = brokenLinear(shape.map((point) => ({ ...point, score: point.score * 10 })))
@@ -107,7 +107,7 @@ function ratioScorer(
       if (allocatable === 0) return
       const own = score(withPod > allocatable ? 100 : Math.trunc((withPod * 100) / allocatable))
       if (own <= 0) return
-      const { weight } = resources[i] as WeighedResource
+      const { weight } = resources[i] as WeightedResource
       sum += own * weight
       weights += weight
     })

@@ -7,21 +7,21 @@ import type { ApiObject } from "../api/meta.ts"
 import {
   compilePreferences,
   compileTerms,
-  demandOf,
+  requiredNodeAffinityOf,
   matchesAny,
-  meetsDemand,
+  matchesNodeAffinity,
   preferenceScore,
   termsError,
 } from "../api/rules/node-affinity.ts"
 import { selectorText } from "../api/selectors.ts"
 import { expectKnownFailures } from "../testing/known-failures.ts"
 import { describeTable, type Case } from "../testing/tables.ts"
-import { begin, whatIf } from "./attempt.ts"
+import { runPreFilters, whatIf } from "./attempt.ts"
 import { emptyCluster, setNode, setPod, snapshotOf } from "./cluster.ts"
 import {
-  inProportion,
+  defaultNormalizeScore,
   reject,
-  type FailedTry,
+  type FailedAttempt,
   type Plugin,
   type Rejection,
   type Snapshot,
@@ -47,15 +47,16 @@ import { podTopologySpread, type Spread, type SpreadScores } from "./plugins/pod
 import { prioritySort } from "./plugins/priority-sort.ts"
 import { schedulingGates } from "./plugins/scheduling-gates.ts"
 import { taintToleration } from "./plugins/taint-toleration.ts"
-import { brokenLinear, type Point, type WeighedResource } from "./resource-scores.ts"
+import { brokenLinear, type Point, type WeightedResource } from "./resource-scores.ts"
 import { builtInDefaults, type Constraint } from "./spread-constraints.ts"
 
 // The volume plugins are in volume-tables.test.ts. GetAvoidPodsFromNode reads an obsolete annotation, and the stateless
 // rows only check that the Go function does not mutate its argument.
-const others = ["NodeVolumeLimits", "VolumeBinding", "VolumeRestrictions", "VolumeZone"]
-const beside = ["GetAvoidPodsFromNode", "MatchNodeSelectorTermsStateless"]
+const volumePlugins = ["NodeVolumeLimits", "VolumeBinding", "VolumeRestrictions", "VolumeZone"]
+const skippedExtensionPoints = ["GetAvoidPodsFromNode", "MatchNodeSelectorTermsStateless"]
 const concerns = (item: Case): boolean =>
-  !others.includes(item["plugin"] as string) && !beside.includes(item["extensionPoint"] as string)
+  !volumePlugins.includes(item["plugin"] as string) &&
+  !skippedExtensionPoints.includes(item["extensionPoint"] as string)
 
 type Loose = Record<string, never>
 interface Expected {
@@ -149,7 +150,7 @@ function pluginFor(item: Case): Plugin {
     case "NodeResourcesFit":
       return nodeResourcesFit(args)
     case "NodeResourcesBalancedAllocation":
-      return balancedAllocation(args as { resources?: readonly WeighedResource[] })
+      return balancedAllocation(args as { resources?: readonly WeightedResource[] })
     case "NodePorts":
       return nodePorts
     case "NodeName":
@@ -173,7 +174,7 @@ const statusOf = (rejection: Rejection | undefined): object =>
 function filterResult(item: Case): unknown {
   const { pod, nodes, snapshot, plugin } = given(item)
   const expected = item["expected"] as Expected
-  const begun = begin([plugin], pod, snapshot)
+  const preFiltered = runPreFilters([plugin], pod, snapshot)
   const before = plugin.preFilter?.(pod, snapshot)
   const code =
     before?.type === "skip"
@@ -185,12 +186,12 @@ function filterResult(item: Case): unknown {
   if ("preFilter" in expected) result["preFilter"] = code
   if ("preFilterNodeNames" in expected) result["preFilterNodeNames"] = before?.type === "go" ? before.nodes : undefined
   if ("note" in expected) result["note"] = expected["note"]
-  if (expected.filter && begun.type === "attempt") {
+  if (expected.filter && preFiltered.type === "attempt") {
     // Some rows omit the reasons.
-    const wanted = expected.filter
+    const expectedValues = expected.filter
     result["filter"] = nodes.map(({ metadata }, i) => {
-      const rejection = whatIf(begun.attempt, snapshot.node(metadata.name) as never).rejection()
-      return rejection && !wanted[i]?.reasons ? { code: rejection.code } : statusOf(rejection)
+      const rejection = whatIf(preFiltered.attempt, snapshot.node(metadata.name) as never).rejection()
+      return rejection && !expectedValues[i]?.reasons ? { code: rejection.code } : statusOf(rejection)
     })
   }
   // This repeats the result as numbers that only upstream's internal callers use, so it is not compared.
@@ -272,24 +273,25 @@ function spreadScores(item: Case): unknown {
   )
   if (prepared === "skip" || !prepared) return { preScore: { code: "Skip" } }
   const { constraints, domains, weights, ignored } = prepared.state as SpreadScores
-  const wanted = (item["expected"] as { state: { TopologyNormalizingWeight: number[] } }).state
+  const expectedValues = (item["expected"] as { state: { TopologyNormalizingWeight: number[] } }).state
     .TopologyNormalizingWeight
   const near =
-    weights.length === wanted.length && wanted.every((weight, i) => Math.abs(weight - (weights[i] ?? 0)) < 1e-12)
+    weights.length === expectedValues.length &&
+    expectedValues.every((weight, i) => Math.abs(weight - (weights[i] ?? 0)) < 1e-12)
   return {
     state: {
       Constraints: constraints.map(constraintText),
       IgnoredNodes: { $set: [...ignored].sort() },
-      TopologyNormalizingWeight: near ? wanted : weights,
+      TopologyNormalizingWeight: near ? expectedValues : weights,
       TopologyValueToPodCounts: domains.map((each) => Object.fromEntries(each)),
     },
   }
 }
 
-function failedTry(item: Case, absent: Rejection["code"] = "Unschedulable"): FailedTry {
+function failedAttempt(item: Case, absent: Rejection["code"] = "Unschedulable"): FailedAttempt {
   const { pod, snapshot } = given(item)
   const names = (item["plugins"] ?? []) as string[]
-  const unwilling = item["fakeFilterCode"]
+  const fakeFilters = item["fakeFilterCode"]
     ? [{ name: "fake", filter: () => reject("fake", item["fakeFilterCode"] as "Unschedulable", "injecting failure") }]
     : []
   const never = names.includes("always-false filter")
@@ -300,16 +302,16 @@ function failedTry(item: Case, absent: Rejection["code"] = "Unschedulable"): Fai
       name === "NodeResourcesFit" ? [nodeResourcesFit()] : name === "PodTopologySpread" ? [podTopologySpread()] : [],
     ),
     ...never,
-    ...unwilling,
+    ...fakeFilters,
   ]
-  const begun = begin(plugins, pod, snapshot)
-  if (begun.type !== "attempt") throw new Error("PreFilter rejected the Pod")
+  const preFiltered = runPreFilters(plugins, pod, snapshot)
+  if (preFiltered.type !== "attempt") throw new Error("PreFilter rejected the Pod")
   const statuses = (item["filteredNodesStatuses"] ?? {}) as Record<string, { code: Rejection["code"] }>
   return {
     pod,
     snapshot,
     rejectionOf: (name) => reject("", statuses[name]?.code ?? absent),
-    begin: (node) => whatIf(begun.attempt, node, snapshot),
+    dryRun: (node) => whatIf(preFiltered.attempt, node, snapshot),
     draw: () => 0,
   }
 }
@@ -327,13 +329,13 @@ function preemption(item: Case): unknown {
   })
   switch (item["extensionPoint"]) {
     case "DryRun": {
-      const { candidates } = findCandidates(failedTry(item), (item["pluginArgs"] ?? {}) as object)
+      const { candidates } = findCandidates(failedAttempt(item), (item["pluginArgs"] ?? {}) as object)
       if (item["note"])
         return candidates.length === expected.candidates.length ? expected : { candidates: candidates.map(namesOf) }
       return { candidates: candidates.map(namesOf).sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)) }
     }
     case "SelectCandidate": {
-      const best = cheapest(findCandidates(failedTry(item), {}).candidates)?.node
+      const best = cheapest(findCandidates(failedAttempt(item), {}).candidates)?.node
       return expected.nominatedNodeAnyOf.includes(best ?? "") ? expected : { best }
     }
     case "PodEligible": {
@@ -342,12 +344,12 @@ function preemption(item: Case): unknown {
       return { eligible: whyNotEligible({ pod, snapshot, rejectionOf: () => reject("", code) }) === undefined }
     }
     case "PostFilter": {
-      const result = defaultPreemption().postFilter?.(failedTry(item, "UnschedulableAndUnresolvable"))
+      const result = defaultPreemption().postFilter?.(failedAttempt(item, "UnschedulableAndUnresolvable"))
       if (result?.type === "nominate") return { nominatedNode: result.node, postFilter: { code: "Success" } }
       return { nominatedNode: null, postFilter: { code: "Unschedulable", reasons: [result?.why] } }
     }
     default: {
-      const result = defaultPreemption().postFilter?.(failedTry(item))
+      const result = defaultPreemption().postFilter?.(failedAttempt(item))
       return result?.type === "nominate"
         ? { nominatedNode: result.node, victims: result.victims.map(({ metadata }) => metadata.name).sort() }
         : result
@@ -365,7 +367,7 @@ function helper(item: Case): unknown {
   const expected = item["expected"] as Expected & { values: { p: number; expected: number }[] }
   switch (item["extensionPoint"]) {
     case "NormalizeScore":
-      return { scores: inProportion(input.scores, input.reverse) }
+      return { scores: defaultNormalizeScore(input.scores, input.reverse) }
     case "BrokenLinear": {
       const line = brokenLinear(item["points"] as Point[])
       return { values: expected.values.map(({ p }) => ({ expected: line(p), p })) }
@@ -395,7 +397,7 @@ function nodeAffinityParts(item: Case): unknown {
   const node = item["node"] ? nodeFrom(item["node"]) : undefined
   if (item["extensionPoint"] === "Match") {
     const { pod, nodes } = given(item)
-    return { matches: meetsDemand(demandOf(pod), nodes[0] as Node) }
+    return { matches: matchesNodeAffinity(requiredNodeAffinityOf(pod), nodes[0] as Node) }
   }
   if (item["extensionPoint"] === "Selector") {
     const terms = compileTerms((item["nodeSelector"] as { nodeSelectorTerms?: never[] }).nodeSelectorTerms ?? [])

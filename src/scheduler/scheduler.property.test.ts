@@ -35,7 +35,7 @@ test("despite component crashes, each Pod is bound once, no node is overcommitte
           metadata: { name },
           status: { allocatable: { cpu: "4", memory: "8Gi", pods: "10" } },
         })
-        world.ask("PATCH", `/api/v1/nodes/${name}`, { spec: { taints: null } }, "application/merge-patch+json")
+        world.request("PATCH", `/api/v1/nodes/${name}`, { spec: { taints: null } }, "application/merge-patch+json")
       }
       const watch = world.send("GET", `${pods}?watch=1&resourceVersion=0`)
       steps.forEach((each, i) => {

@@ -5,16 +5,16 @@ import type { ApiWorld } from "../testing/apiserver.ts"
 import {
   addNode,
   addPod,
-  memoryOf,
+  schedulerStateOf,
   nodePath,
   openScheduler,
   podNamed,
   podPath,
-  zoned,
+  addZonedNodes,
 } from "../testing/scheduler-world.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
 
-const stateOf = (world: ApiWorld): SchedulerState => memoryOf(world) as SchedulerState
+const stateOf = (world: ApiWorld): SchedulerState => schedulerStateOf(world) as SchedulerState
 const eventsOf = (
   world: ApiWorld,
 ): readonly { reason: string; note: string; regarding: { name: string }; [field: string]: unknown }[] =>
@@ -35,7 +35,7 @@ const writes = (world: ApiWorld, since: number): readonly string[] =>
 describe("the scheduler on a real API server", () => {
   test("binds a Pod, copies the node's topology labels to it, and records an Event", () => {
     const world = openScheduler()
-    zoned(world)
+    addZonedNodes(world)
     addPod(world, "web")
     world.run(0.05)
     const { spec, metadata, status } = podNamed(world, "web")
@@ -60,20 +60,20 @@ describe("the scheduler on a real API server", () => {
         regarding: { kind: "Pod", name: "web" },
       },
     ])
-    const kept = stateOf(world).decisions.byPod.get(metadata.uid ?? "")
-    expect(kept).toMatchObject({
+    const record = stateOf(world).decisions.byPod.get(metadata.uid ?? "")
+    expect(record).toMatchObject({
       pod: "default/web",
       node: spec.nodeName,
       feasible: ["node-1", "node-2", "node-3"],
       rejections: {},
     })
     expect(stateOf(world).leads).toBe(true)
-    expect(kept?.scores.map(({ plugin }) => plugin)).toContain("NodeResourcesFit")
+    expect(record?.scores.map(({ plugin }) => plugin)).toContain("NodeResourcesFit")
   })
 
   test("leaves an unschedulable Pod pending with upstream's message, and binds it milliseconds after a node gets the label", () => {
     const world = openScheduler()
-    zoned(world)
+    addZonedNodes(world)
     addPod(world, "wants", { nodeSelector: { disk: "fast" } })
     world.run(1)
     const message =
@@ -89,19 +89,24 @@ describe("the scheduler on a real API server", () => {
     ])
     world.run(70)
     expect(eventsOf(world)).toHaveLength(1)
-    world.ask("PATCH", `${nodePath}/node-3`, { metadata: { labels: { disk: "fast" } } }, "application/merge-patch+json")
+    world.request(
+      "PATCH",
+      `${nodePath}/node-3`,
+      { metadata: { labels: { disk: "fast" } } },
+      "application/merge-patch+json",
+    )
     world.run(0.01)
     expect(podNamed(world, "wants").spec.nodeName).toBe("node-3")
   })
 
   test("holds a gated Pod without Events until its gate is removed", () => {
     const world = openScheduler()
-    zoned(world)
+    addZonedNodes(world)
     addPod(world, "gated", { schedulingGates: [{ name: "example.com/wait" }] })
     world.run(1)
     expect(conditionOf(podNamed(world, "gated"), "PodScheduled")?.reason).toBe("SchedulingGated")
     expect(eventsOf(world)).toEqual([])
-    world.ask("PATCH", `${podPath}/gated`, { spec: { schedulingGates: null } }, "application/merge-patch+json")
+    world.request("PATCH", `${podPath}/gated`, { spec: { schedulingGates: null } }, "application/merge-patch+json")
     world.run(0.02)
     expect(podNamed(world, "gated").spec.nodeName).toMatch(/^node-/)
   })
@@ -118,7 +123,7 @@ describe("the scheduler on a real API server", () => {
 
   test("spreads identical Pods and never overcommits a node", () => {
     const world = openScheduler()
-    zoned(world)
+    addZonedNodes(world)
     for (let i = 0; i < 7; i++) addPod(world, `p${i}`, {}, "1900m")
     world.run(1)
     const nodes = Array.from({ length: 7 }, (_, i) => podNamed(world, `p${i}`).spec.nodeName)
@@ -127,14 +132,14 @@ describe("the scheduler on a real API server", () => {
     expect(conditionOf(podNamed(world, "p6"), "PodScheduled")?.message).toBe(
       "0/3 nodes are available: 3 Insufficient cpu. no new claims to deallocate, preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod.",
     )
-    world.ask("DELETE", `${podPath}/p0`, { gracePeriodSeconds: 0 })
+    world.request("DELETE", `${podPath}/p0`, { gracePeriodSeconds: 0 })
     world.run(0.02)
     expect(podNamed(world, "p6").spec.nodeName).toBe(nodes[0])
   })
 
   test("keeps Pods with anti-affinity on separate hosts, and schedules the last one after another is deleted", () => {
     const world = openScheduler()
-    zoned(world)
+    addZonedNodes(world)
     const apart = {
       podAntiAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: "kubernetes.io/hostname", labelSelector: {} }],
@@ -147,14 +152,14 @@ describe("the scheduler on a real API server", () => {
     expect(conditionOf(podNamed(world, "d"), "PodScheduled")?.message).toContain(
       "3 node(s) didn't match pod anti-affinity rules",
     )
-    world.ask("DELETE", `${podPath}/a`, { gracePeriodSeconds: 0 })
+    world.request("DELETE", `${podPath}/a`, { gracePeriodSeconds: 0 })
     world.run(0.02)
     expect(podNamed(world, "d").spec.nodeName).toBe(places[0])
   })
 
   test("preempts for a higher-priority Pod, with requests in upstream's order", () => {
     const world = openScheduler()
-    zoned(world)
+    addZonedNodes(world)
     for (let i = 0; i < 3; i++) addPod(world, `low${i}`, { terminationGracePeriodSeconds: 4 }, "3")
     world.run(0.5)
     const since = world.world.now
@@ -180,15 +185,15 @@ describe("the scheduler on a real API server", () => {
     })
     const low = victim.metadata.name
     // Events are written asynchronously, and may arrive a little later.
-    const did = writes(world, since)
-    expect(did.filter((each) => each !== "event")).toEqual([
+    const requests = writes(world, since)
+    expect(requests.filter((each) => each !== "event")).toEqual([
       "patch pods/status vip",
       `patch pods/status ${low}`,
       `delete pods ${low}`,
     ])
-    expect(did).toHaveLength(5)
+    expect(requests).toHaveLength(5)
     // Act as the victim's kubelet: a terminal phase frees its resources, and the object is deleted later.
-    world.ask(
+    world.request(
       "PATCH",
       `${podPath}/${victim.metadata.name}/status`,
       { status: { phase: "Succeeded" } },
@@ -228,19 +233,19 @@ describe("the scheduler on a real API server", () => {
     ] as const)
       world.send("POST", podPath, { apiVersion: "v1", kind: "Pod", metadata: { name }, spec: spec(cpu) })
     world.run(0.5)
-    const told = world.audit
+    const requests = world.audit
       .filter(
         ({ user, at, resource, verb }) =>
           user === "system:kube-scheduler" && at >= since && resource === "pods" && verb !== "watch",
       )
       .toSorted((a, b) => a.at - b.at)
-    expect(told.map(({ subresource, name }) => `${subresource} ${name}`)).toEqual([
+    expect(requests.map(({ subresource, name }) => `${subresource} ${name}`)).toEqual([
       "status big-1",
       "status big-2",
       "binding small-1",
       "binding small-2",
     ])
-    const [first, second, third, fourth] = told
+    const [first, second, third, fourth] = requests
     expect([
       second && first && second.at > first.answeredAt,
       third && second && third.at > second.answeredAt,
@@ -250,7 +255,7 @@ describe("the scheduler on a real API server", () => {
 
   test("makes no attempts while nothing changes", () => {
     const world = openScheduler()
-    zoned(world)
+    addZonedNodes(world)
     addPod(world, "wants", { nodeSelector: { disk: "fast" } })
     world.run(5)
     const state = stateOf(world)
@@ -263,7 +268,7 @@ describe("the scheduler on a real API server", () => {
   test("the same seed gives the same nodes", () => {
     const nodesOf = (seed: number): unknown => {
       const world = openScheduler(seed)
-      zoned(world)
+      addZonedNodes(world)
       for (let i = 0; i < 9; i++) addPod(world, `p${i}`)
       world.run(1)
       return (world.object("GET", podPath) as unknown as List<ApiObject & Pod>).items.map(({ spec }) => spec.nodeName)
@@ -273,7 +278,7 @@ describe("the scheduler on a real API server", () => {
 
   test("resumes identically from a checkpoint, including bindings in flight and a preemption", () => {
     const world = openScheduler()
-    zoned(world)
+    addZonedNodes(world)
     for (let i = 0; i < 3; i++) addPod(world, `low${i}`, {}, "3")
     world.send("POST", podPath, {
       apiVersion: "v1",
@@ -284,13 +289,13 @@ describe("the scheduler on a real API server", () => {
         containers: [{ name: "c", image: "nginx", resources: { requests: { cpu: "2" } } }],
       },
     })
-    const moments = [2, 3, 3, 4, 8, 20].map((millis) => {
+    const checkpoints = [2, 3, 3, 4, 8, 20].map((millis) => {
       world.run(millis / 1_000)
-      return world.world.moment()
+      return world.world.checkpoint()
     })
     world.run(20)
-    for (const moment of moments) {
-      const fork = world.fork(moment)
+    for (const checkpoint of checkpoints) {
+      const fork = world.fork(checkpoint)
       fork.run(world.world.now)
       expect(fork.hash()).toBe(world.world.hash())
     }

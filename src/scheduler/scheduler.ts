@@ -1,11 +1,11 @@
 import { candidate, type Candidate } from "../client/candidate.ts"
-import { asker } from "./asker.ts"
-import { duties } from "./duties.ts"
+import { schedulerRequester } from "./asker.ts"
+import { leaderCallbacks } from "./duties.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
 
 export const scheduler = candidate(
-  { name: "kube-scheduler", source: "default-scheduler", asker, graceful: true },
-  duties,
+  { name: "kube-scheduler", source: "default-scheduler", requester: schedulerRequester, graceful: true },
+  leaderCallbacks,
 )
 
 /** A leader is ready once its caches have synced. A standby is always ready. */

@@ -2,8 +2,8 @@ import type { ITopologySpreadConstraint } from "kubernetes-models/v1"
 import type { Node } from "../api/kinds/core/node.ts"
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { controllerOf, fieldsOf, type ApiObject } from "../api/meta.ts"
-import { meetsDemand, withLabels, type NodeDemand } from "../api/rules/node-affinity.ts"
-import { repelling, untoleratedTaint } from "../api/rules/tolerations.ts"
+import { matchesNodeAffinity, withLabels, type RequiredNodeAffinity } from "../api/rules/node-affinity.ts"
+import { schedulingEffects, untoleratedTaint } from "../api/rules/tolerations.ts"
 import {
   fromMap,
   fromObject,
@@ -60,9 +60,9 @@ export function constraintsOf(
       .filter(({ whenUnsatisfiable }) => whenUnsatisfiable === sort)
       .map((each) => compileConstraint(each, pod.metadata.labels ?? {}))
   if (own.length > 0) return compile(own)
-  const usual = compile(defaults.constraints)
-  const selector = usual.length > 0 ? siblingsOf(pod, snapshot) : []
-  return selector.length > 0 ? usual.map((constraint) => ({ ...constraint, selector })) : []
+  const compiledDefaults = compile(defaults.constraints)
+  const selector = compiledDefaults.length > 0 ? defaultSelectorOf(pod, snapshot) : []
+  return selector.length > 0 ? compiledDefaults.map((constraint) => ({ ...constraint, selector })) : []
 }
 
 function compileConstraint(
@@ -103,7 +103,7 @@ const owners: Readonly<Record<string, Source>> = {
  * The selector for default spreading, combined from the Services that select the Pod and from its owner. Upstream:
  * helper.DefaultSelector.
  */
-function siblingsOf(pod: Pod, snapshot: Pick<Snapshot, "list">): LabelSelector {
+function defaultSelectorOf(pod: Pod, snapshot: Pick<Snapshot, "list">): LabelSelector {
   const namespace = pod.metadata.namespace ?? ""
   const inNamespace = (source: Source): readonly ApiObject[] =>
     snapshot.list(source).filter(({ metadata }) => (metadata.namespace ?? "") === namespace)
@@ -132,11 +132,12 @@ export function counts(
   { honoursAffinity, honoursTaints }: Constraint,
   pod: Pod,
   node: Node,
-  demand: NodeDemand,
+  demand: RequiredNodeAffinity,
 ): boolean {
-  if (honoursAffinity && !meetsDemand(demand, node)) return false
+  if (honoursAffinity && !matchesNodeAffinity(demand, node)) return false
   return (
-    !honoursTaints || untoleratedTaint(node.spec?.taints ?? [], pod.spec.tolerations ?? [], repelling) === undefined
+    !honoursTaints ||
+    untoleratedTaint(node.spec?.taints ?? [], pod.spec.tolerations ?? [], schedulingEffects) === undefined
   )
 }
 

@@ -4,12 +4,12 @@ import type { Pod } from "../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../api/meta.ts"
 import { informer, objectsOf, type Change, type Informer, type Watched } from "../client/informer.ts"
 import type { Context } from "../sim/types.ts"
-import { asker } from "./asker.ts"
+import { schedulerRequester } from "./asker.ts"
 import { forget, forgetNomination, nominate, removeNode, setNode, setPod, snapshotOf } from "./cluster.ts"
-import type { Happening, Snapshot, Source } from "./framework.ts"
+import type { ClusterEvent, Snapshot, Source } from "./framework.ts"
 import { mayHelp, nodeActions, podActions } from "./happenings.ts"
 import { defaultProfile } from "./profile.ts"
-import { enter, leave, refresh, wake, type QueueRules } from "./queue.ts"
+import { enqueue, removeFromQueue, refresh, requeue, type QueueRules } from "./queue.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
 import { checkNodeInfo } from "./invariants.ts"
 
@@ -48,11 +48,11 @@ export function newInformers(firstRelease: boolean): Readonly<Record<string, Inf
       builtinRegistry.byResource(group, version, plural) && !(firstRelease && name === "csinodes"),
   )
   return Object.fromEntries(
-    served.map(([name, what]) => [name, informer(name, what, { ...asker, name: "shared-informers" })]),
+    served.map(([name, what]) => [name, informer(name, what, { ...schedulerRequester, name: "shared-informers" })]),
   )
 }
 
-export function look({ cluster, informers }: SchedulerState): Snapshot {
+export function takeSnapshot({ cluster, informers }: SchedulerState): Snapshot {
   const snapshot = snapshotOf(cluster, (source) => {
     const found = informers[source]
     return found ? objectsOf<ApiObject>(found) : []
@@ -71,7 +71,7 @@ export function onChanges(state: SchedulerState, context: Context, name: string,
       if (name === "nodes") onNode(state, context, before as Node | undefined, object as Node | undefined)
       else if (name === "pods") onPod(state, context, before as Pod | undefined, object as Pod | undefined)
       else if (isStorage(name, context) && object)
-        happen(state, context, { on: "storage", action: before ? "update" : "add" })
+        requeueOnEvent(state, context, { on: "storage", action: before ? "update" : "add" })
     })
   }
 }
@@ -83,9 +83,10 @@ function onNode(state: SchedulerState, context: Context, before: Node | undefine
   if (after) setNode(state.cluster, after)
   else if (before) removeNode(state.cluster, before.metadata.name)
   if (before && after)
-    for (const action of nodeActions(before, after)) happen(state, context, { on: "nodes", action, before, after })
-  else if (after) happen(state, context, { on: "nodes", action: "add", after })
-  else if (before) happen(state, context, { on: "nodes", action: "delete", before })
+    for (const action of nodeActions(before, after))
+      requeueOnEvent(state, context, { on: "nodes", action, before, after })
+  else if (after) requeueOnEvent(state, context, { on: "nodes", action: "add", after })
+  else if (before) requeueOnEvent(state, context, { on: "nodes", action: "delete", before })
 }
 
 function onPod(state: SchedulerState, context: Context, before: Pod | undefined, after: Pod | undefined): void {
@@ -94,60 +95,60 @@ function onPod(state: SchedulerState, context: Context, before: Pod | undefined,
     onPod(state, context, before, undefined)
     return onPod(state, context, undefined, after)
   }
-  if (after?.spec.nodeName) onPlaced(state, context, before, after)
-  else if (after) onUnplaced(state, context, before, after)
-  else if (before) onGone(state, context, before)
+  if (after?.spec.nodeName) onBoundPod(state, context, before, after)
+  else if (after) onUnboundPod(state, context, before, after)
+  else if (before) onPodDeleted(state, context, before)
   if (context.strict) checkNodeInfo(state.cluster, (after ?? before)?.spec.nodeName ?? "")
 }
 
-function onPlaced(state: SchedulerState, context: Context, before: Pod | undefined, after: Pod): void {
+function onBoundPod(state: SchedulerState, context: Context, before: Pod | undefined, after: Pod): void {
   const { cluster, queue } = state
-  leave(queue, after.metadata.uid ?? "")
+  removeFromQueue(queue, after.metadata.uid ?? "")
   setPod(cluster, after)
-  if (!before?.spec.nodeName) return happen(state, context, { on: "pods", action: "add", after })
-  for (const action of podActions(before, after)) happen(state, context, { on: "pods", action, before, after })
+  if (!before?.spec.nodeName) return requeueOnEvent(state, context, { on: "pods", action: "add", after })
+  for (const action of podActions(before, after)) requeueOnEvent(state, context, { on: "pods", action, before, after })
 }
 
-function onUnplaced(state: SchedulerState, context: Context, before: Pod | undefined, after: Pod): void {
+function onUnboundPod(state: SchedulerState, context: Context, before: Pod | undefined, after: Pod): void {
   const { cluster, queue } = state
   const uid = after.metadata.uid ?? ""
   const ownNames = state.config.schedulerNames ?? [schedulerName]
   if (!ownNames.includes(after.spec.schedulerName ?? schedulerName) || cluster.assumed.has(uid)) return
-  const wished =
+  const nominated =
     after.status?.nominatedNodeName || (before?.status?.nominatedNodeName ? "" : cluster.nominations.get(uid))
-  nominate(cluster, after, wished ?? "")
-  const held = plugins.map((plugin) => plugin.preEnqueue?.(after)).find((rejection) => rejection !== undefined)
+  nominate(cluster, after, nominated ?? "")
+  const gate = plugins.map((plugin) => plugin.preEnqueue?.(after)).find((rejection) => rejection !== undefined)
   const entry = queue.entries.get(uid)
-  if (!entry) return enter(queue, rules, after, held, context.now, context.cause)
+  if (!entry) return enqueue(queue, rules, after, gate, context.now, context.cause)
   refresh(queue, rules, after)
-  if (!before || held || state.preemptions.has(uid)) return
-  const snapshot = look(state)
+  if (!before || gate || state.preemptions.has(uid)) return
+  const snapshot = takeSnapshot(state)
   const helps = podActions(before, after).some((action) =>
     mayHelp(plugins, entry.rejectedBy, after, { on: "pods", action, before, after }, snapshot),
   )
-  if (helps) wake(queue, rules, uid, context.now, context.cause)
+  if (helps) requeue(queue, rules, uid, context.now, context.cause)
 }
 
-function onGone(state: SchedulerState, context: Context, before: Pod): void {
+function onPodDeleted(state: SchedulerState, context: Context, before: Pod): void {
   const { cluster, queue } = state
   const uid = before.metadata.uid ?? ""
-  leave(queue, uid)
+  removeFromQueue(queue, uid)
   state.preemptions.delete(uid)
   const counted = cluster.placed.has(uid) || cluster.nominations.has(uid)
   forget(cluster, uid)
   forgetNomination(cluster, uid)
-  if (counted) happen(state, context, { on: "pods", action: "delete", before })
+  if (counted) requeueOnEvent(state, context, { on: "pods", action: "delete", before })
 }
 
 /** Requeues the unschedulable Pods that an event may make schedulable. */
-export function happen(state: SchedulerState, context: Context, happening: Happening): void {
+export function requeueOnEvent(state: SchedulerState, context: Context, event: ClusterEvent): void {
   const { queue } = state
   if (queue.unschedulable.size === 0) return
-  const snapshot = look(state)
+  const snapshot = takeSnapshot(state)
   for (const uid of queue.unschedulable.keys()) {
     const entry = queue.entries.get(uid)
     const pod = entry && podOf(state, entry.key)
-    if (entry && pod && !entry.gatedBy && mayHelp(plugins, entry.rejectedBy, pod, happening, snapshot))
-      wake(queue, rules, uid, context.now, context.cause)
+    if (entry && pod && !entry.gatedBy && mayHelp(plugins, entry.rejectedBy, pod, event, snapshot))
+      requeue(queue, rules, uid, context.now, context.cause)
   }
 }

@@ -34,7 +34,7 @@ const big = (
 })
 
 /** Opens a raw TLS connection, so that the test controls every byte. */
-async function dialed(): Promise<TLSSocket> {
+async function dial(): Promise<TLSSocket> {
   const socket = connect({ port: serving.port, host: "127.0.0.1", rejectUnauthorized: false })
   socket.on("error", () => {})
   await once(socket, "secureConnect")
@@ -42,18 +42,18 @@ async function dialed(): Promise<TLSSocket> {
 }
 
 /** Reads a connection until it is closed. */
-async function saidBy(socket: Socket): Promise<string> {
-  let said = ""
-  socket.setEncoding("utf8").on("data", (piece: string) => (said += piece))
+async function readUntilClosed(socket: Socket): Promise<string> {
+  let received = ""
+  socket.setEncoding("utf8").on("data", (chunk: string) => (received += chunk))
   await once(socket, "close")
-  return said
+  return received
 }
 
 const head = (method: string, path: string, ...more: readonly string[]): string =>
   [`${method} ${path} HTTP/1.1`, "Host: x", "Authorization: Bearer admin-token", ...more, "", ""].join("\r\n")
 
 /** The parts of the gateway's and the API server's state that these tests inspect. */
-interface Memory {
+interface InspectedState {
   readonly net: { readonly calls: Sized }
   readonly open: Sized
   readonly origins: Sized
@@ -64,9 +64,9 @@ interface Sized {
   readonly size: number
 }
 
-function memoryOf(host: string, name: string): Memory {
+function stateOf(host: string, name: string): InspectedState {
   const actors = serving.cluster.kernel.hosts.find(({ spec }) => spec.name === host)?.actors
-  return actors?.find((actor) => actor?.name === name)?.state as Memory
+  return actors?.find((actor) => actor?.name === name)?.state as InspectedState
 }
 
 /** Waits until no request, connection or buffer remains. */
@@ -74,47 +74,47 @@ async function nothingLeft(): Promise<void> {
   serving.agent.destroy()
   await until(
     "the end of all",
-    () => serving.cluster.open === 0 && serving.served.connections() === 0 && serving.served.door.heldBytes === 0,
+    () => serving.cluster.open === 0 && serving.served.connections() === 0 && serving.served.handler.heldBytes === 0,
   )
-  const [gateway, server] = [memoryOf("laptop", "gateway"), memoryOf("control-plane", "kube-apiserver")]
+  const [gateway, server] = [stateOf("laptop", "gateway"), stateOf("control-plane", "kube-apiserver")]
   await until("the end of all in the world", () =>
     [gateway.open, gateway.net.calls, server.flowOfStream, server.origins].every(({ size }) => size === 0),
   )
 }
 
 /** The number of open watches on the API server. */
-const watches = (): number => memoryOf("control-plane", "kube-apiserver").watchers.byId.size
+const watches = (): number => stateOf("control-plane", "kube-apiserver").watchers.byId.size
 
 it("cleans up after clients that disconnect during a watch, a read or an upload", async () => {
   const before = watches()
   const sockets: TLSSocket[] = []
   for (let i = 0; i < 8; i++) {
-    const [watching, asking, sending] = [await dialed(), await dialed(), await dialed()]
+    const [watching, reading, sending] = [await dial(), await dial(), await dial()]
     watching.write(head("GET", watch))
-    asking.write(head("GET", "/api/v1/configmaps"))
+    reading.write(head("GET", "/api/v1/configmaps"))
     sending.write(
       head("POST", configMaps, "Content-Type: application/json", "Content-Length: 500000") +
         '{"metadata":'.padEnd(100_000),
     )
-    sockets.push(watching, asking, sending)
+    sockets.push(watching, reading, sending)
   }
   await until("the watches", () => watches() === before + 8)
   for (const socket of sockets) socket.destroy()
   await until("the end of the watches", () => watches() === before)
-  expect((await serving.ask("/readyz")).text).toBe("ok")
+  expect((await serving.request("/readyz")).text).toBe("ok")
   await nothingLeft()
 })
 
 it("closes only the watch whose client does not read", async () => {
-  const slow = await dialed()
+  const slow = await dial()
   slow.write(head("GET", watch))
   const quick = await serving.open(watch)
   let read = 0
-  quick.on("data", (piece: Buffer) => (read += piece.length))
+  quick.on("data", (chunk: Buffer) => (read += chunk.length))
   await until("both watches", () => serving.cluster.open === 2)
   slow.pause()
   for (let i = 0; i < 30; i++) {
-    expect((await serving.ask(configMaps, big(`big-${i}`, 900_000))).status).toBe(201)
+    expect((await serving.request(configMaps, big(`big-${i}`, 900_000))).status).toBe(201)
     // On a busy machine the reading client needs time to keep up.
     await until("the quick one to have read it", () => read > (i + 1) * 900_000)
   }
@@ -125,16 +125,16 @@ it("closes only the watch whose client does not read", async () => {
 })
 
 it("closes watches before their combined backlog grows too large", async () => {
-  const slow = await Promise.all([0, 0, 0, 0, 0, 0].map(dialed))
+  const slow = await Promise.all([0, 0, 0, 0, 0, 0].map(dial))
   for (const socket of slow) socket.write(head("GET", watch))
   await until("the watches", () => serving.cluster.open === slow.length)
   for (const socket of slow) socket.pause()
   let most = 0
   for (let i = 0; serving.cluster.open > 0; i++) {
-    expect((await serving.ask(configMaps, big(`big-${i}`, 900_000))).status).toBe(201)
-    most = Math.max(most, serving.served.door.unreadBytes)
+    expect((await serving.request(configMaps, big(`big-${i}`, 900_000))).status).toBe(201)
+    most = Math.max(most, serving.served.handler.unreadBytes)
   }
-  expect(serving.served.door.unreadBytes).toBe(0)
+  expect(serving.served.handler.unreadBytes).toBe(0)
   expect(most).toBeLessThan(limits.heldBytes + slow.length * 1_000_000)
   for (const socket of slow) socket.destroy()
   await nothingLeft()
@@ -144,18 +144,18 @@ it.each([
   ["with a Content-Length", { "content-length": String(4_000_000) }],
   ["in chunks", { "transfer-encoding": "chunked" }],
 ])("rejects an oversized body that is sent %s with a 413", async (_, headers) => {
-  const { status, body, headers: said } = await serving.ask(configMaps, { ...big("giant", 4_000_000), headers })
+  const { status, body, headers: received } = await serving.request(configMaps, { ...big("giant", 4_000_000), headers })
   expect([status, body["reason"], body["message"]]).toEqual([
     413,
     "RequestEntityTooLarge",
     "Request entity too large: limit is 3145728",
   ])
-  expect(said.connection).toBe("close")
+  expect(received.connection).toBe("close")
   await nothingLeft()
 })
 
 it("warns about fields whose names are not valid in a header, and keeps serving", async () => {
-  const { status, headers } = await serving.ask(configMaps, {
+  const { status, headers } = await serving.request(configMaps, {
     method: "POST",
     body: { metadata: { name: "odd" }, "日\u007fé": 1 },
   })
@@ -163,17 +163,17 @@ it("warns about fields whose names are not valid in a header, and keeps serving"
     201,
     String.raw`299 - "unknown field \"日 é\""`,
   ])
-  expect((await serving.ask("/readyz")).status).toBe(200)
+  expect((await serving.request("/readyz")).status).toBe(200)
   await nothingLeft()
 })
 
 it("returns 429 when too many requests are open, and keeps the open ones", async () => {
   const opened = await Promise.all(Array.from({ length: limits.open }, () => serving.open(watch)))
-  const { status, body, headers } = await serving.ask("/readyz")
+  const { status, body, headers } = await serving.request("/readyz")
   expect([status, body["reason"], headers["retry-after"]]).toEqual([429, "TooManyRequests", "1"])
   opened.pop()?.destroy()
   await until("a place", () => serving.cluster.open < limits.open)
-  expect((await serving.ask("/readyz")).status).toBe(200)
+  expect((await serving.request("/readyz")).status).toBe(200)
   for (const each of opened) each.destroy()
   await nothingLeft()
 })
@@ -181,19 +181,19 @@ it("returns 429 when too many requests are open, and keeps the open ones", async
 it("returns 429 to the client whose body exceeds the shared memory limit", async () => {
   const sending =
     head("POST", configMaps, "Content-Type: application/json", "Content-Length: 2500000") + "{".padEnd(2_200_000)
-  const [first, second] = [await dialed(), await dialed()]
+  const [first, second] = [await dial(), await dial()]
   first.write(sending)
-  await until("what is held", () => serving.served.door.heldBytes > 2_000_000)
+  await until("what is held", () => serving.served.handler.heldBytes > 2_000_000)
   second.write(sending)
-  expect(await saidBy(second)).toMatch(/^HTTP\/1\.1 429 [^]*"reason":"TooManyRequests"/)
-  expect((await serving.ask("/readyz")).status).toBe(200)
+  expect(await readUntilClosed(second)).toMatch(/^HTTP\/1\.1 429 [^]*"reason":"TooManyRequests"/)
+  expect((await serving.request("/readyz")).status).toBe(200)
   first.destroy()
-  await until("what is held no more", () => serving.served.door.heldBytes === 0)
+  await until("what is held no more", () => serving.served.handler.heldBytes === 0)
   await nothingLeft()
 })
 
 it("closes connections beyond the limit", async () => {
-  const sockets = await Promise.all(Array.from({ length: limits.connections }, dialed))
+  const sockets = await Promise.all(Array.from({ length: limits.connections }, dial))
   const one = connect({ port: serving.port, host: "127.0.0.1", rejectUnauthorized: false })
   expect(
     await new Promise((resolve) =>
@@ -205,26 +205,26 @@ it("closes connections beyond the limit", async () => {
   ).toBe("closed")
   sockets[0]?.destroy()
   await until("a place", () => serving.served.connections() < limits.connections)
-  expect((await serving.ask("/readyz")).status).toBe(200)
+  expect((await serving.request("/readyz")).status).toBe(200)
   for (const socket of sockets) socket.destroy()
   await nothingLeft()
 })
 
 it("returns 408 for a body that never ends", async () => {
-  const socket = await dialed()
+  const socket = await dial()
   socket.write(head("POST", configMaps, "Content-Type: application/json", "Content-Length: 100") + '{"meta')
-  expect(await saidBy(socket)).toMatch(/^HTTP\/1\.1 408 /)
+  expect(await readUntilClosed(socket)).toMatch(/^HTTP\/1\.1 408 /)
   await nothingLeft()
 })
 
 it("returns 408, 431 and 400 for unfinished, oversized and malformed headers", async () => {
-  const [late, long, garbage] = [await dialed(), await dialed(), await dialed()]
+  const [late, long, garbage] = [await dial(), await dial(), await dial()]
   late.write("GET /readyz HTTP/1.1\r\nHost: x\r\n")
   long.write(head("GET", `/${"x".repeat(limits.headerBytes)}`))
   garbage.write("\0\x01\x02 what is this?\r\n\r\n")
-  expect(await saidBy(late)).toMatch(/^HTTP\/1\.1 408 /)
-  expect(await saidBy(long)).toMatch(/^HTTP\/1\.1 431 /)
-  expect(await saidBy(garbage)).toMatch(/^HTTP\/1\.1 400 /)
+  expect(await readUntilClosed(late)).toMatch(/^HTTP\/1\.1 408 /)
+  expect(await readUntilClosed(long)).toMatch(/^HTTP\/1\.1 431 /)
+  expect(await readUntilClosed(garbage)).toMatch(/^HTTP\/1\.1 400 /)
   await nothingLeft()
 })
 
@@ -235,7 +235,7 @@ it("drops connections that never complete a TLS handshake", async () => {
   garbage.write("\0".repeat(10_000))
   plain.write("GET / HTTP/1.1\r\nHost: x\r\n\r\n")
   await Promise.all([silent, garbage, plain].map((socket) => once(socket.resume(), "close")))
-  expect((await serving.ask("/readyz")).text).toBe("ok")
+  expect((await serving.request("/readyz")).text).toBe("ok")
   await nothingLeft()
 })
 
@@ -245,7 +245,7 @@ it.each<[string, string, number, string]>([
   ["bytes", "\0\xff\xfe", 400, "BadRequest"],
   ["an empty body", "", 400, "BadRequest"],
 ])("returns a Status that rejects %s", async (_, text, code, reason) => {
-  const { status, body } = await serving.ask(configMaps, {
+  const { status, body } = await serving.request(configMaps, {
     method: "POST",
     body: Buffer.from(text, "latin1"),
     headers: { "content-type": "application/json" },
@@ -254,7 +254,7 @@ it.each<[string, string, number, string]>([
 })
 
 it.each([["HEAD"], ["OPTIONS"], ["TRACE"], ["PROPFIND"]])("rejects %s as a real server does", async (method) => {
-  const { status, text } = await serving.ask("/api/v1/namespaces", { method })
+  const { status, text } = await serving.request("/api/v1/namespaces", { method })
   expect(status).toBe(405)
   expect(text === "" || JSON.parse(text).reason).toBe(method === "HEAD" ? true : "MethodNotAllowed")
 })
@@ -268,19 +268,21 @@ it.each([
   ["/apis/apps/v1/namespaces/a/b/c/d/e/f"],
   ["*"],
 ])("returns an error status for the path %s", async (path) => {
-  expect([400, 404, 405, 500]).toContain((await serving.ask(path)).status)
+  expect([400, 404, 405, 500]).toContain((await serving.request(path)).status)
 })
 
 it("rejects unknown tokens, and lets anonymous clients read the version but no resources", async () => {
-  expect((await serving.ask("/api/v1/namespaces", { headers: { authorization: "Bearer guessed" } })).status).toBe(401)
-  expect((await serving.ask("/api/v1/namespaces", { headers: { authorization: "" } })).status).toBe(403)
-  expect((await serving.ask("/version", { headers: { authorization: "" } })).status).toBe(200)
+  expect((await serving.request("/api/v1/namespaces", { headers: { authorization: "Bearer guessed" } })).status).toBe(
+    401,
+  )
+  expect((await serving.request("/api/v1/namespaces", { headers: { authorization: "" } })).status).toBe(403)
+  expect((await serving.request("/version", { headers: { authorization: "" } })).status).toBe(200)
 })
 
 it("pretty-prints responses for curl", async () => {
-  const { text } = await serving.ask("/api/v1", { headers: { "user-agent": "curl/8.5.0" } })
+  const { text } = await serving.request("/api/v1", { headers: { "user-agent": "curl/8.5.0" } })
   expect(text).toMatch(/^\{\n {2}"kind": "APIResourceList",\n/)
   expect(text).toMatch(/\n\}\n$/)
-  expect((await serving.ask("/api/v1?pretty=true")).text).toBe(text)
-  expect((await serving.ask("/version")).text).toMatch(/^\{\n {2}"major": "1",\n[^]*\n\}$/)
+  expect((await serving.request("/api/v1?pretty=true")).text).toBe(text)
+  expect((await serving.request("/version")).text).toMatch(/^\{\n {2}"major": "1",\n[^]*\n\}$/)
 })

@@ -14,7 +14,7 @@ import {
 } from "@kubernetes/client-node"
 import { PassThrough } from "node:stream"
 import { afterEach, beforeEach, expect, it } from "vitest"
-import { layCable } from "./fixtures/breakable-proxy.ts"
+import { startBreakableProxy } from "./fixtures/breakable-proxy.ts"
 import { Serving, until } from "./fixtures/serving.ts"
 
 // Uses the official client library as a third-party program would.
@@ -35,7 +35,7 @@ const namespace = "default"
 const colours = (name: string): V1ConfigMap => ({ metadata: { name }, data: { sky: "blue" } })
 
 /** Starts a ConfigMap informer, and records its events. */
-async function informed(
+async function startInformer(
   of: KubeConfig,
   query = "",
 ): Promise<{ readonly informer: ReturnType<typeof makeInformer<V1ConfigMap>>; readonly seen: readonly string[] }> {
@@ -116,31 +116,31 @@ it("reads and follows a container's log", async () => {
     (await core.readNamespacedPod({ name: "talker", namespace })).status?.phase
   while ((await phase()) !== "Running") await new Promise((resolve) => setTimeout(resolve, 100))
   const followed = new PassThrough()
-  let told = ""
-  followed.setEncoding("utf8").on("data", (piece: string) => (told += piece))
+  let received = ""
+  followed.setEncoding("utf8").on("data", (chunk: string) => (received += chunk))
   await new Log(config).log(namespace, "talker", "talker", followed, { follow: true })
-  await until("the first word", () => told === "one\n")
-  await until("the second word", () => told === "one\ntwo\n")
+  await until("the first word", () => received === "one\n")
+  await until("the second word", () => received === "one\ntwo\n")
   expect(await core.readNamespacedPodLog({ name: "talker", namespace, tailLines: 1 })).toBe("two\n")
   await core.deleteNamespacedPod({ name: "talker", namespace, gracePeriodSeconds: 0 })
   await until("the end of the stream", () => serving.cluster.open === 0)
 })
 
 it("keeps an informer's cache consistent when its connection is cut", async () => {
-  const cable = await layCable(serving.port)
+  const proxy = await startBreakableProxy(serving.port)
   const [cluster] = config.clusters
-  config.clusters = [{ ...(cluster as Cluster), server: `https://127.0.0.1:${cable.port}` }]
+  config.clusters = [{ ...(cluster as Cluster), server: `https://127.0.0.1:${proxy.port}` }]
   await core.createNamespacedConfigMap({ namespace, body: colours("before") })
-  const { informer, seen } = await informed(config)
+  const { informer, seen } = await startInformer(config)
   await until("the first list", () => seen.includes("add before"))
   await until("the watch", () => serving.cluster.open === 1)
-  cable.cut()
+  proxy.cut()
   await core.createNamespacedConfigMap({ namespace, body: colours("after") })
   await core.deleteNamespacedConfigMap({ name: "before", namespace })
   await until("what happened meanwhile", () => seen.includes("add after") && seen.includes("delete before"))
   expect(seen.filter((what) => what.endsWith(" before"))).toEqual(["add before", "delete before"])
   await informer.stop()
-  await cable.end()
+  await proxy.end()
 })
 
 it("keeps an informer's cache consistent when the server ends its watch repeatedly", async () => {
@@ -149,7 +149,7 @@ it("keeps an informer's cache consistent when the server ends its watch repeated
   config = new KubeConfig()
   config.loadFromFile(serving.kubeconfig)
   core = config.makeApiClient(CoreV1Api)
-  const { informer, seen } = await informed(config, "?timeoutSeconds=2")
+  const { informer, seen } = await startInformer(config, "?timeoutSeconds=2")
   await until("the watch", () => serving.cluster.open === 1)
   await core.createNamespacedConfigMap({ namespace, body: colours("first") })
   const from = serving.cluster.now

@@ -1,7 +1,7 @@
 import { createServer, type Server } from "node:https"
 import type { AddressInfo, Socket } from "node:net"
 import type { Certificates } from "./certificates.ts"
-import type { Door } from "./request-handler.ts"
+import type { RequestHandler } from "./request-handler.ts"
 import type { Limits } from "./limits.ts"
 
 /** A listening server. */
@@ -14,11 +14,11 @@ export interface Listening {
 }
 
 /** Interval between checks for timed-out connections. */
-const lookMillis = 1_000
+const checkMillis = 1_000
 
 /** Serves HTTPS on the loopback address only. Rejects if the port is in use. */
 export async function listen(
-  door: Door,
+  handler: RequestHandler,
   { key, certificate }: Certificates,
   port: number,
   limits: Limits,
@@ -31,15 +31,15 @@ export async function listen(
     headersTimeout: limits.headersMillis,
     requestTimeout: limits.requestMillis,
     keepAliveTimeout: limits.idleMillis,
-    connectionsCheckingInterval: Math.min(lookMillis, limits.headersMillis),
+    connectionsCheckingInterval: Math.min(checkMillis, limits.headersMillis),
     // Detects clients whose machine has vanished.
     keepAlive: true,
   }
   const server = createServer(options, (request, response) => {
     // A failure with one client must not affect the others.
-    door.serve(request, response).catch(() => response.destroy())
+    handler.serve(request, response).catch(() => response.destroy())
   })
-  server.on("upgrade", (request, socket, head) => door.upgrade({ request, socket, head }))
+  server.on("upgrade", (request, socket, head) => handler.upgrade({ request, socket, head }))
   server.maxConnections = limits.connections
   const sockets = socketsOf(server)
   await new Promise<void>((resolve, reject) => {
@@ -48,7 +48,7 @@ export async function listen(
   })
   const close = async (): Promise<void> => {
     const closed = new Promise((resolve) => server.close(resolve))
-    await door.close()
+    await handler.close()
     for (const socket of sockets) socket.destroy()
     await closed
   }

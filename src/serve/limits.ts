@@ -26,7 +26,7 @@ export interface Limits {
   readonly idleMillis: number
 }
 
-export const usualLimits: Limits = Object.freeze({
+export const defaultLimits: Limits = Object.freeze({
   bodyBytes: 3 * 1024 * 1024,
   backlogBytes: 4 * 1024 * 1024,
   heldBytes: 256 * 1024 * 1024,

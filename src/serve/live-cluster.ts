@@ -32,7 +32,7 @@ const aheadMax = 1_000_000
 /** The largest lag that the simulation catches up on. A longer one, as after the computer slept, is not made up. */
 const behindMillisMax = 10_000
 /** Longer waits are split into several Node timers. */
-const restMillisMax = 1_000
+const sleepMillisMax = 1_000
 
 /**
  * A cluster that runs in step with the wall clock and serves external requests. It keeps no recording, only the
@@ -112,7 +112,7 @@ export class LiveCluster {
   }
 
   /** Sends a request to the API server, and returns its id for {@link cancel}. */
-  ask(request: Omit<HttpRequest, "user">, listener: Listener): number {
+  request(request: Omit<HttpRequest, "user">, listener: Listener): number {
     const id = this.#next++
     this.#listeners.set(id, listener)
     this.#waiting.add(id)
@@ -162,7 +162,7 @@ export class LiveCluster {
       if (this.#speed === "max" && now > target) this.#pacer.anchor(wall, now)
       else this.#pacer.arrived(wall, now)
       if (this.#phase !== "running") return
-      if (reached) this.#rest()
+      if (reached) this.#sleep()
       else this.wake()
     } catch (error) {
       this.stop()
@@ -181,7 +181,7 @@ export class LiveCluster {
       const events = this.kernel.run((Math.min(limit, this.kernel.nextAt) + 1) as Micros)
       const outputs = this.kernel.takeOutputs()
       this.observer?.ran(events, outputs)
-      this.#tell(outputs as unknown as readonly GatewayOutput[])
+      this.#notifyListeners(outputs as unknown as readonly GatewayOutput[])
       if (performance.now() > end) return false
     }
   }
@@ -193,7 +193,7 @@ export class LiveCluster {
     return this.#waiting.size > 0 ? ((target + aheadMax) as Micros) : target
   }
 
-  #tell(outputs: readonly GatewayOutput[]): void {
+  #notifyListeners(outputs: readonly GatewayOutput[]): void {
     for (const output of outputs) {
       const listener = this.#listeners.get(output.id)
       if (!listener) continue
@@ -205,9 +205,9 @@ export class LiveCluster {
   }
 
   /** Sleeps until the next event is due. */
-  #rest(): void {
+  #sleep(): void {
     const behind = this.kernel.nextAt - this.#limit(this.#pacer.target(performance.now()))
     const millis = Math.ceil(behind / 1_000 / this.speed)
-    this.#timer = setTimeout(() => this.#turn(), Math.min(restMillisMax, Math.max(1, millis)))
+    this.#timer = setTimeout(() => this.#turn(), Math.min(sleepMillisMax, Math.max(1, millis)))
   }
 }

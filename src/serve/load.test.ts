@@ -14,13 +14,13 @@ afterEach(() => serving.stop())
 const configMaps = "/api/v1/namespaces/default/configmaps"
 
 /** Records a watch's events: the type, name and revision of each. */
-class Told {
+class WatchLog {
   readonly events: string[] = []
   #rest = ""
 
   constructor(stream: IncomingMessage) {
-    stream.setEncoding("utf8").on("data", (piece: string) => {
-      const lines = (this.#rest + piece).split("\n")
+    stream.setEncoding("utf8").on("data", (chunk: string) => {
+      const lines = (this.#rest + chunk).split("\n")
       this.#rest = lines.pop() ?? ""
       for (const line of lines)
         this.events.push(
@@ -42,12 +42,12 @@ async function work(client: number): Promise<number> {
     const turn = i % 60
     const done =
       turn === 0
-        ? await serving.ask(configMaps, { method: "POST", body: { metadata: { name }, data: { turn: "0" } } })
+        ? await serving.request(configMaps, { method: "POST", body: { metadata: { name }, data: { turn: "0" } } })
         : turn === 20
-          ? await serving.ask(`${configMaps}/${name}`, { method: "PATCH", body: { data: { turn: String(i) } } })
+          ? await serving.request(`${configMaps}/${name}`, { method: "PATCH", body: { data: { turn: String(i) } } })
           : turn === 40
-            ? await serving.ask(`${configMaps}/${name}`, { method: "DELETE" })
-            : await serving.ask(turn < 40 ? `${configMaps}/${name}` : "/api/v1/namespaces")
+            ? await serving.request(`${configMaps}/${name}`, { method: "DELETE" })
+            : await serving.request(turn < 40 ? `${configMaps}/${name}` : "/api/v1/namespaces")
     expect(done.status).toBe(turn === 0 ? 201 : 200)
     if (turn % 20 === 0) writes++
   }
@@ -67,23 +67,23 @@ it(
   async () => {
     serving = await Serving.start()
     const streams = await Promise.all(Array.from({ length: watches }, () => serving.open(`${configMaps}?watch=true`)))
-    const told = streams.map((stream) => new Told(stream))
+    const logs = streams.map((stream) => new WatchLog(stream))
     const before = heapBytes()
     const writes = (await Promise.all(Array.from({ length: clients }, (_, client) => work(client)))).reduce(
       (sum, each) => sum + each,
       0,
     )
-    await until("the last event", () => told.every(({ events }) => events.length >= writes))
-    const [first] = told as [Told]
+    await until("the last event", () => logs.every(({ events }) => events.length >= writes))
+    const [first] = logs as [WatchLog]
     expect(first.events).toHaveLength(writes)
     const revisions = first.events.map((event) => Number(event.split(" ")[2]))
     expect(revisions.every((revision, i) => i === 0 || revision > (revisions[i - 1] as number))).toBe(true)
-    for (const { events } of told) expect(events.join("\n")).toBe(first.events.join("\n"))
+    for (const { events } of logs) expect(events.join("\n")).toBe(first.events.join("\n"))
     for (const stream of streams) stream.destroy()
     serving.agent.destroy()
     await until(
       "the end of all",
-      () => serving.cluster.open === 0 && serving.served.connections() === 0 && serving.served.door.heldBytes === 0,
+      () => serving.cluster.open === 0 && serving.served.connections() === 0 && serving.served.handler.heldBytes === 0,
     )
     // Allows for the last minutes of history in etcd and the watch caches, and for this test's own data.
     expect(heapBytes() - before).toBeLessThan(watches * writes * 100 + 60_000_000)

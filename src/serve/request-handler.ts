@@ -6,8 +6,8 @@ import type { Status } from "../api/meta.ts"
 import type { GatewayOutput } from "../cluster/gateway.ts"
 import type { HttpRequest, HttpResponse } from "../net/http.ts"
 import type { NetError } from "../net/sockets.ts"
-import { answer, wireHeaders } from "./response.ts"
-import { readBody, type Sent } from "./request-body.ts"
+import { sendResponse, wireHeaders } from "./response.ts"
+import { readBody, type RequestBody } from "./request-body.ts"
 import type { Limits } from "./limits.ts"
 import type { LiveCluster } from "./live-cluster.ts"
 import { jsonOfProtobuf, protobufType } from "./protobuf/object.ts"
@@ -22,7 +22,7 @@ const lingerMillis = 500
 /**
  * Bridges HTTP and the simulation: each client request becomes an input, and the resulting outputs become the response.
  */
-export class Door {
+export class RequestHandler {
   readonly #cluster: LiveCluster
   readonly #limits: Limits
   readonly #token: string
@@ -53,18 +53,20 @@ export class Door {
     request.on("error", () => {})
     response.on("error", () => {})
     const { bodyBytes, heldBytes, open } = this.#limits
-    if (this.#cluster.open >= open || this.#heldBytes > heldBytes) return this.#answer(request, response, tooMany)
-    let sent: Sent
+    if (this.#cluster.open >= open || this.#heldBytes > heldBytes) return this.#respond(request, response, tooMany)
+    let received: RequestBody
     try {
-      sent = await readBody(request, bodyBytes, (bytes) => (this.#heldBytes += bytes) <= heldBytes)
+      received = await readBody(request, bodyBytes, (bytes) => (this.#heldBytes += bytes) <= heldBytes)
     } catch {
       return void response.destroy()
     }
     if (response.destroyed) return
-    if (sent === "no room" || "bytesAtLeast" in sent) hangUpAfter(request, response)
-    if (sent === "no room") return this.#answer(request, response, tooMany)
-    if (!this.#admitToken(request)) return this.#answer(request, response, responseOf(unauthorized()))
-    const id = this.#cluster.ask(requestOf(request, sent), (output) => this.#hear(id, request, response, output))
+    if (received === "no room" || "bytesAtLeast" in received) hangUpAfter(request, response)
+    if (received === "no room") return this.#respond(request, response, tooMany)
+    if (!this.#admitToken(request)) return this.#respond(request, response, responseOf(unauthorized()))
+    const id = this.#cluster.request(requestOf(request, received), (output) =>
+      this.#onOutput(id, request, response, output),
+    )
     // Cancel the request if the client disconnects early.
     response.on("close", () => this.#cluster.cancel(id))
   }
@@ -93,9 +95,9 @@ export class Door {
     await Promise.race([Promise.all(ended), new Promise((resolve) => setTimeout(resolve, lingerMillis))])
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse, said: HttpResponse): Promise<void> {
+  async #respond(request: IncomingMessage, response: ServerResponse, reply: HttpResponse): Promise<void> {
     try {
-      const bytes = await answer(request, response, said)
+      const bytes = await sendResponse(request, response, reply)
       this.#heldBytes += bytes
       response.on("close", () => (this.#heldBytes -= bytes))
     } catch {
@@ -103,13 +105,13 @@ export class Door {
     }
   }
 
-  #hear(id: number, request: IncomingMessage, response: ServerResponse, output: GatewayOutput): void {
+  #onOutput(id: number, request: IncomingMessage, response: ServerResponse, output: GatewayOutput): void {
     if (response.destroyed) return
     switch (output.type) {
       case "http/head":
         return output.more
           ? this.#open(response, output.response)
-          : void this.#answer(request, response, output.response)
+          : void this.#respond(request, response, output.response)
       case "http/chunk":
         for (const item of output.items) response.write(typeof item === "string" ? item : `${jsonText(item)}\n`)
         if (!this.#isTooSlow(response)) return
@@ -121,7 +123,7 @@ export class Door {
         // After a stream has started, the only way to signal an error is to break it.
         return response.headersSent
           ? void response.destroy()
-          : void this.#answer(request, response, refusalFor(output.error))
+          : void this.#respond(request, response, refusalFor(output.error))
       default:
         return unreachable(output)
     }
@@ -159,20 +161,24 @@ export class Door {
  */
 function requestOf(
   { method = "GET", url = "/", headers }: IncomingMessage,
-  sent: Exclude<Sent, string>,
+  received: Exclude<RequestBody, string>,
 ): Omit<HttpRequest, "user"> {
   const common = { method: method as HttpRequest["method"], path: url.startsWith("/") ? url : `/${url}` }
-  if ("bytesAtLeast" in sent)
-    return { ...common, headers: { ...carried(headers), "content-length": String(sent.bytesAtLeast) } }
-  if (sent.bytes.length === 0) return { ...common, headers: carried(headers) }
-  const translated = headers["content-type"]?.startsWith(protobufType) ? jsonOfProtobuf(sent.bytes) : undefined
+  if ("bytesAtLeast" in received)
+    return { ...common, headers: { ...forwardedHeaders(headers), "content-length": String(received.bytesAtLeast) } }
+  if (received.bytes.length === 0) return { ...common, headers: forwardedHeaders(headers) }
+  const translated = headers["content-type"]?.startsWith(protobufType) ? jsonOfProtobuf(received.bytes) : undefined
   if (translated !== undefined)
-    return { ...common, headers: { ...carried(headers), "content-type": "application/json" }, body: translated }
-  return { ...common, headers: carried(headers), body: sent.bytes.toString("utf8") }
+    return {
+      ...common,
+      headers: { ...forwardedHeaders(headers), "content-type": "application/json" },
+      body: translated,
+    }
+  return { ...common, headers: forwardedHeaders(headers), body: received.bytes.toString("utf8") }
 }
 
 /** Hop-by-hop headers, and those that this server handles itself. */
-const ownHeaders: readonly string[] = [
+const localHeaders: readonly string[] = [
   "connection",
   "keep-alive",
   "transfer-encoding",
@@ -183,15 +189,15 @@ const ownHeaders: readonly string[] = [
   "accept-encoding",
 ]
 
-function carried(headers: IncomingHttpHeaders): Readonly<Record<string, string>> {
-  const kept: Record<string, string> = {}
+function forwardedHeaders(headers: IncomingHttpHeaders): Readonly<Record<string, string>> {
+  const forwarded: Record<string, string> = {}
   for (const name in headers) {
     const value = headers[name]
-    if (name === "accept" && wantsDocument(headers.accept)) kept[name] = "application/json"
-    else if (value !== undefined && !ownHeaders.includes(name))
-      kept[name] = typeof value === "string" ? value : value.join(", ")
+    if (name === "accept" && wantsDocument(headers.accept)) forwarded[name] = "application/json"
+    else if (value !== undefined && !localHeaders.includes(name))
+      forwarded[name] = typeof value === "string" ? value : value.join(", ")
   }
-  return kept
+  return forwarded
 }
 
 const responseOf = (status: Status): HttpResponse => {

@@ -12,20 +12,21 @@ const compressedFrom = 128 * 1024
 const compress = promisify(gzip)
 
 /** Sends a complete response, and returns the size of its body in bytes. */
-export async function answer(
+export async function sendResponse(
   request: IncomingMessage,
   response: ServerResponse,
   { status, headers, body }: HttpResponse,
 ): Promise<number> {
   const document = status === 200 && isObject(body) && wantsDocument(request.headers.accept)
   const written = document ? documentInProtobuf(body) : textOf(request, body)
-  const packs = written.length > compressedFrom && /\bgzip\b/.test(String(request.headers["accept-encoding"] ?? ""))
-  const bytes = packs ? await compress(written, { level: constants.Z_BEST_SPEED }) : Buffer.from(written)
+  const shouldCompress =
+    written.length > compressedFrom && /\bgzip\b/.test(String(request.headers["accept-encoding"] ?? ""))
+  const bytes = shouldCompress ? await compress(written, { level: constants.Z_BEST_SPEED }) : Buffer.from(written)
   if (response.destroyed) return 0
   response.writeHead(status, {
     ...wireHeaders(headers),
     ...(document ? documentHeaders : {}),
-    ...(packs ? { "content-encoding": "gzip", vary: "Accept-Encoding" } : {}),
+    ...(shouldCompress ? { "content-encoding": "gzip", vary: "Accept-Encoding" } : {}),
     "content-length": bytes.length,
   })
   response.end(bytes)
@@ -55,7 +56,7 @@ export const wireHeaders = (headers: HttpResponse["headers"]): Readonly<Record<s
 
 /** Whether to pretty-print for a human reader. Upstream: isPrettyPrint. */
 function wantsPretty({ url = "", headers }: IncomingMessage): boolean {
-  const asked = /[?&]pretty(?:=([^&]*))?(?:&|$)/.exec(url)
-  if (asked) return asked[1] !== "false" && asked[1] !== "0"
+  const parameter = /[?&]pretty(?:=([^&]*))?(?:&|$)/.exec(url)
+  if (parameter) return parameter[1] !== "false" && parameter[1] !== "0"
   return /^(?:curl|Wget|Mozilla\/5\.0)/.test(headers["user-agent"] ?? "")
 }

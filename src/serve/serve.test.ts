@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs"
 import { connect } from "node:net"
 import { afterEach, expect, it } from "vitest"
 import { serve } from "./serve.ts"
-import { Serving, textOf, until, type Answered } from "./fixtures/serving.ts"
+import { Serving, textOf, until, type TestResponse } from "./fixtures/serving.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 
 let serving: Serving | undefined
@@ -16,7 +16,7 @@ const configMaps = "/api/v1/namespaces/default/configmaps"
 it("is serving once its kubeconfig exists, and removes the file when it stops", async () => {
   serving = await Serving.start()
   expect(readFileSync(serving.kubeconfig, "utf8")).toContain(`server: https://127.0.0.1:${serving.port}\n`)
-  expect((await serving.ask("/readyz")).text).toBe("ok")
+  expect((await serving.request("/readyz")).text).toBe("ok")
   const { kubeconfig, port } = serving
   await serving.stop()
   serving = undefined
@@ -28,13 +28,13 @@ it("is serving once its kubeconfig exists, and removes the file when it stops", 
 
 it("has no Node and no Pod without workers", async () => {
   serving = await Serving.start({ topology: { nodes: 0 } })
-  expect((await serving.ask("/api/v1/nodes")).body["items"]).toEqual([])
-  expect((await serving.ask("/api/v1/pods")).body["items"]).toEqual([])
+  expect((await serving.request("/api/v1/nodes")).body["items"]).toEqual([])
+  expect((await serving.request("/api/v1/pods")).body["items"]).toEqual([])
 })
 
 it("starts with Ready workers and a clock that matches the wall clock", async () => {
   serving = await Serving.start({ topology: { nodes: 2 } })
-  const { body } = await serving.ask("/api/v1/nodes")
+  const { body } = await serving.request("/api/v1/nodes")
   const items = body["items"] as unknown as {
     metadata: { name: string; creationTimestamp: string }
     status: { conditions: { type: string; status: string }[] }
@@ -45,7 +45,7 @@ it("starts with Ready workers and a clock that matches the wall clock", async ()
     ),
   ).toEqual(["control-plane True", "node-1 True", "node-2 True"])
   const before = Date.now()
-  const { body: made } = await serving.ask("/api/v1/namespaces", {
+  const { body: made } = await serving.request("/api/v1/namespaces", {
     method: "POST",
     body: { metadata: { name: "now" } },
   })
@@ -58,13 +58,13 @@ it("streams a watch as lines of JSON, and ends it when it stops", async () => {
   serving = await Serving.start()
   const watch = await serving.open(`${configMaps}?watch=true`)
   expect(watch.headers["transfer-encoding"]).toBe("chunked")
-  let told = ""
-  watch.setEncoding("utf8").on("data", (piece: string) => (told += piece))
+  let received = ""
+  watch.setEncoding("utf8").on("data", (chunk: string) => (received += chunk))
   let ended = false
   watch.on("close", () => (ended = true)).on("error", () => {})
-  await serving.ask(configMaps, { method: "POST", body: { metadata: { name: "colours" } } })
-  await until("the watch's event", () => told.endsWith("\n"))
-  expect(JSON.parse(told)).toMatchObject({
+  await serving.request(configMaps, { method: "POST", body: { metadata: { name: "colours" } } })
+  await until("the watch's event", () => received.endsWith("\n"))
+  expect(JSON.parse(received)).toMatchObject({
     type: "ADDED",
     object: { kind: "ConfigMap", metadata: { name: "colours" } },
   })
@@ -76,7 +76,7 @@ it("streams a watch as lines of JSON, and ends it when it stops", async () => {
 it("at max speed, runs ahead while a client waits and follows the wall clock otherwise", async () => {
   serving = await Serving.start({ speed: "max" })
   const from = serving.cluster.now
-  await serving.ask(`${configMaps}?watch=true&timeoutSeconds=600`)
+  await serving.request(`${configMaps}?watch=true&timeoutSeconds=600`)
   expect(serving.cluster.now - from).toBeGreaterThan(600_000_000)
   const [wall, now] = [performance.now(), serving.cluster.now]
   await new Promise((resolve) => setTimeout(resolve, 300))
@@ -97,7 +97,7 @@ it("fails if the port is in use", async () => {
 
 it("can be stopped during startup", async () => {
   const stop = new AbortController()
-  const over = serve(
+  const finished = serve(
     {
       topology: { ...defaultTopology, nodes: 200 },
       port: 0,
@@ -108,15 +108,15 @@ it("can be stopped during startup", async () => {
     stop.signal,
   )
   setTimeout(() => stop.abort(), 300)
-  await over
+  await finished
   expect(existsSync("/tmp/never-written")).toBe(false)
 })
 
 it("accepts protobuf bodies from Go clients, and rejects malformed ones", async () => {
   serving = await Serving.start()
   const secret = "azhzAAoMCgJ2MRIGU2VjcmV0EiIKBwoBcxIAGgASDwoIcGFzc3dvcmQSA2FiYxoGT3BhcXVl"
-  const send = (bytes: string): Promise<Answered> =>
-    (serving as Serving).ask("/api/v1/namespaces/default/secrets", {
+  const send = (bytes: string): Promise<TestResponse> =>
+    (serving as Serving).request("/api/v1/namespaces/default/secrets", {
       method: "POST",
       body: Buffer.from(bytes, "base64"),
       headers: {
@@ -135,7 +135,7 @@ it("accepts protobuf bodies from Go clients, and rejects malformed ones", async 
 
 it("serves the OpenAPI v2 document as protobuf", async () => {
   serving = await Serving.start()
-  const { headers, text } = await serving.ask("/openapi/v2", {
+  const { headers, text } = await serving.request("/openapi/v2", {
     headers: { accept: "application/com.github.proto-openapi.spec.v2@v1.0+protobuf" },
   })
   expect(headers["content-type"]).toBe("application/com.github.proto-openapi.spec.v2.v1.0+protobuf")
@@ -145,7 +145,7 @@ it("serves the OpenAPI v2 document as protobuf", async () => {
 it("compresses large responses for clients that accept gzip", async () => {
   serving = await Serving.start()
   for (let i = 0; i < 3; i++)
-    await serving.ask(configMaps, {
+    await serving.request(configMaps, {
       method: "POST",
       body: { metadata: { name: `big-${i}` }, data: { text: "x".repeat(100_000) } },
     })

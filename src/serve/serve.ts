@@ -2,10 +2,10 @@ import { seconds } from "../base/time.ts"
 import { openCluster } from "../cluster/cluster.ts"
 import type { Topology } from "../cluster/topology.ts"
 import { makeCertificates } from "./certificates.ts"
-import { Door } from "./request-handler.ts"
+import { RequestHandler } from "./request-handler.ts"
 import { listen } from "./https-server.ts"
 import { clearKubeconfig, removeKubeconfig, writeKubeconfig } from "./kubeconfig.ts"
-import { usualLimits, type Limits } from "./limits.ts"
+import { defaultLimits, type Limits } from "./limits.ts"
 import { LiveCluster, type Speed } from "./live-cluster.ts"
 import { defaultToken } from "./token.ts"
 
@@ -29,7 +29,7 @@ export interface ServeOptions {
 export interface Served {
   readonly port: number
   readonly cluster: LiveCluster
-  readonly door: Door
+  readonly handler: RequestHandler
   /** How many clients are connected. */
   readonly connections: () => number
 }
@@ -50,25 +50,25 @@ export async function serve(
   { topology, port, speed, kubeconfig, token = defaultToken, limits: own, created, ready }: ServeOptions,
   stop: AbortSignal,
 ): Promise<void> {
-  const over = new Promise<void>((resolve) => stop.addEventListener("abort", () => resolve()))
+  const finished = new Promise<void>((resolve) => stop.addEventListener("abort", () => resolve()))
   let fail: (error: unknown) => void = () => {}
   const failure = new Promise<never>((_, reject) => (fail = reject))
   const { setup } = openCluster(topology, { epochMicros: Date.now() * 1_000 - bootMicros, shards: 1 })
   const cluster = new LiveCluster(setup, speed, fail)
   created?.(cluster)
   const certificates = await makeCertificates()
-  const limits = { ...usualLimits, ...own }
-  const door = new Door(cluster, limits, token)
-  const listening = await listen(door, certificates, port, limits)
+  const limits = { ...defaultLimits, ...own }
+  const handler = new RequestHandler(cluster, limits, token)
+  const listening = await listen(handler, certificates, port, limits)
   const access = { port: listening.port, authority: certificates.authority, token }
   try {
     clearKubeconfig(kubeconfig)
     const started = cluster.boot(readiness(cluster)).then((booted) => {
       if (!booted) return
       writeKubeconfig(kubeconfig, access)
-      ready({ port: listening.port, connections: listening.connections, cluster, door })
+      ready({ port: listening.port, connections: listening.connections, cluster, handler })
     })
-    await Promise.race([over, failure, started.then(() => over)])
+    await Promise.race([finished, failure, started.then(() => finished)])
   } finally {
     removeKubeconfig(kubeconfig, access)
     cluster.stop()
@@ -84,15 +84,15 @@ const behindMicrosMax = seconds(1)
  * up with the wall clock, which advanced during boot. It stops waiting if the gap no longer shrinks.
  */
 function readiness(cluster: LiveCluster): () => boolean {
-  let [ready, asking] = [false, false]
+  let [ready, polling] = [false, false]
   let [goal, behind] = [bootMicros as number, Number.POSITIVE_INFINITY]
   return () => {
     if (!ready && cluster.now > bootMicrosMax)
       throw new Error("the API server is not ready after ten simulated minutes")
-    if (!ready && !asking) {
-      asking = true
-      cluster.ask({ method: "GET", path: "/readyz", headers: {} }, (output) => {
-        asking = false
+    if (!ready && !polling) {
+      polling = true
+      cluster.request({ method: "GET", path: "/readyz", headers: {} }, (output) => {
+        polling = false
         ready = output.type === "http/head" && output.response.status === 200
       })
     }

@@ -1,8 +1,8 @@
 import { unreachable } from "../base/assert.ts"
-import { Fatal, type Sum, type Text } from "./script.ts"
+import { Fatal, type Arithmetic, type Text } from "./script.ts"
 
 /** The shell operations that an arithmetic expression needs. */
-export interface Numbers {
+export interface ArithmeticScope {
   readonly text: (text: Text) => string
   readonly variable: (name: string) => string
   readonly assign: (name: string, value: number) => void
@@ -12,31 +12,34 @@ export interface Numbers {
  * Evaluates an integer arithmetic expression (POSIX shell, section 2.6.4). A non-numeric operand gives NaN. Division by
  * zero exits the shell.
  */
-export function evaluate(sum: Sum, numbers: Numbers): number {
+export function evaluate(sum: Arithmetic, scope: ArithmeticScope): number {
   switch (sum.type) {
     case "value":
-      return numberOf(numbers.text(sum.text), numbers)
+      return numberOf(scope.text(sum.text), scope)
     case "choice":
-      return evaluate(sum.test, numbers) ? evaluate(sum.yes, numbers) : evaluate(sum.no, numbers)
+      return evaluate(sum.test, scope) ? evaluate(sum.yes, scope) : evaluate(sum.no, scope)
     case "unary":
-      return unary(sum, numbers)
+      return unary(sum, scope)
     case "binary":
-      return binary(sum, numbers)
+      return binary(sum, scope)
     default:
       return unreachable(sum)
   }
 }
 
-function numberOf(text: string, numbers: Numbers): number {
+function numberOf(text: string, scope: ArithmeticScope): number {
   const trimmed = text.trim()
   if (trimmed === "") return 0
   if (/^0[0-7]+$/.test(trimmed)) return Number.parseInt(trimmed, 8)
   if (/^(\d+|0[xX][0-9a-fA-F]+)$/.test(trimmed)) return Number(trimmed)
-  return /^[A-Za-z_]\w*$/.test(trimmed) ? Number(numbers.variable(trimmed) || 0) : Number.NaN
+  return /^[A-Za-z_]\w*$/.test(trimmed) ? Number(scope.variable(trimmed) || 0) : Number.NaN
 }
 
-function unary({ operator, prefix, operand, name }: Extract<Sum, { type: "unary" }>, numbers: Numbers): number {
-  const value = evaluate(operand, numbers)
+function unary(
+  { operator, prefix, operand, name }: Extract<Arithmetic, { type: "unary" }>,
+  scope: ArithmeticScope,
+): number {
+  const value = evaluate(operand, scope)
   switch (operator) {
     case "-":
       return -value
@@ -47,7 +50,7 @@ function unary({ operator, prefix, operand, name }: Extract<Sum, { type: "unary"
     case "++":
     case "--": {
       const next = value + (operator === "++" ? 1 : -1)
-      numbers.assign(name, next)
+      scope.assign(name, next)
       return prefix ? next : value
     }
     default:
@@ -57,19 +60,22 @@ function unary({ operator, prefix, operand, name }: Extract<Sum, { type: "unary"
 
 const assigning = /^([-+*/%&|^]|<<|>>)?=$/
 
-function binary({ operator, left, right, name }: Extract<Sum, { type: "binary" }>, numbers: Numbers): number {
-  if (operator === "&&") return evaluate(left, numbers) && evaluate(right, numbers) ? 1 : 0
-  if (operator === "||") return evaluate(left, numbers) || evaluate(right, numbers) ? 1 : 0
+function binary(
+  { operator, left, right, name }: Extract<Arithmetic, { type: "binary" }>,
+  scope: ArithmeticScope,
+): number {
+  if (operator === "&&") return evaluate(left, scope) && evaluate(right, scope) ? 1 : 0
+  if (operator === "||") return evaluate(left, scope) || evaluate(right, scope) ? 1 : 0
   const assigns = assigning.exec(operator)
   if (assigns) {
     const value =
       assigns[1] === undefined
-        ? evaluate(right, numbers)
-        : combine(assigns[1], evaluate(left, numbers), evaluate(right, numbers))
-    numbers.assign(name, value)
+        ? evaluate(right, scope)
+        : combine(assigns[1], evaluate(left, scope), evaluate(right, scope))
+    scope.assign(name, value)
     return value
   }
-  return combine(operator, evaluate(left, numbers), evaluate(right, numbers))
+  return combine(operator, evaluate(left, scope), evaluate(right, scope))
 }
 
 function divisor(value: number): number {

@@ -5,12 +5,12 @@ import { NotSimulated } from "./script.ts"
 const wordsMax = 10_000
 
 /** Bash's brace expansion, which runs before all other expansions: `a{1..3}`, `{x,y}.yaml`. */
-export function unbraced(word: Word): readonly Word[] {
+export function expandBraces(word: Word): readonly Word[] {
   const brace = word.parts?.find(({ type }) => type === "BraceExpansion")
   if (!brace) return [word]
   const [before, after] = [word.text.slice(0, brace.pos - word.pos), word.text.slice(brace.end - word.pos)]
   const choices = sequence(brace.text) ?? alternatives(brace.text.slice(1, -1))
-  const words = choices.flatMap((choice) => wordOf(before + choice + after).flatMap(unbraced))
+  const words = choices.flatMap((choice) => wordOf(before + choice + after).flatMap(expandBraces))
   if (words.length > wordsMax) throw new NotSimulated(word.text)
   return words
 }

@@ -1,17 +1,17 @@
 import { parseOptions } from "./commands/options.ts"
 import { compile } from "./compile.ts"
-import { within } from "./frames.ts"
-import { aliased } from "./lines.ts"
+import { unwindTo } from "./frames.ts"
+import { expandAliases } from "./lines.ts"
 import { singleQuoted } from "./quote.ts"
 import { read } from "./read.ts"
 import type { Script } from "./script.ts"
 import { readSetOptions } from "./set.ts"
-import { absolute, tidy, type Dialect, type Outcome, type ShellFiles, type ShellState } from "./state.ts"
+import { absolute, normalizePath, type Dialect, type Outcome, type ShellFiles, type ShellState } from "./state.ts"
 import { signalName } from "./traps.ts"
 import { assigned, environmentOf, localised, own, unassigned, without } from "./variables.ts"
 
 /** The result of a builtin: it may end the shell, need more input, or have a script run in this shell. */
-type Did =
+type BuiltinResult =
   | { readonly type: "exit"; readonly code: number; readonly state: ShellState }
   | { readonly type: "done"; readonly state: ShellState; readonly outcome: Outcome }
   | { readonly type: "read" }
@@ -23,15 +23,15 @@ type Builtin = (
   state: ShellState,
   files: ShellFiles,
   variables: ShellState["variables"],
-) => Did
+) => BuiltinResult
 
-const done = (state: ShellState, code = 0, output = "", errors = ""): Did => ({
+const done = (state: ShellState, code = 0, output = "", errors = ""): BuiltinResult => ({
   type: "done",
   state,
   outcome: { code, output, errors },
 })
 
-const fails = (state: ShellState, message: string, code = 1): Did =>
+const fails = (state: ShellState, message: string, code = 1): BuiltinResult =>
   done(state, code, "", `${state.dialect}: ${message}\n`)
 
 /** Commands that change the shell itself. */
@@ -64,7 +64,7 @@ const builtins: Readonly<Record<string, Builtin>> = {
   return: ([code], state) => {
     const call = state.frames.findLastIndex(({ type }) => type === "call")
     if (call < 0) return fails(state, "return: can only `return' from a function or sourced script")
-    return done(within(state, call), code === undefined ? state.code : Number(code) & 255)
+    return done(unwindTo(state, call), code === undefined ? state.code : Number(code) & 255)
   },
   trap,
   alias,
@@ -81,13 +81,13 @@ export const isBuiltin = (file: string): boolean => Object.hasOwn(builtins, file
 
 export const builtin: Builtin = ([file = "", ...args], ...rest) => (builtins[file] as Builtin)(args, ...rest)
 
-function run(text: string, parameters: readonly string[], state: ShellState): Did {
-  const body = compile(aliased(text, state.aliases), { dialect: state.dialect, pipes: "together", jobs: true })
+function run(text: string, parameters: readonly string[], state: ShellState): BuiltinResult {
+  const body = compile(expandAliases(text, state.aliases), { dialect: state.dialect, pipes: "together", jobs: true })
   if ("error" in body) return done(state, 2, "", `${body.error}\n`)
   return body.length === 0 ? done(state) : { type: "source", body, parameters }
 }
 
-function source([path, ...parameters]: readonly string[], state: ShellState, files: ShellFiles): Did {
+function source([path, ...parameters]: readonly string[], state: ShellState, files: ShellFiles): BuiltinResult {
   if (path === undefined) return fails(state, "source: filename argument required", 2)
   const text = files.read(absolute(state.directory, path))
   if (text !== undefined) return run(text, parameters, state)
@@ -96,7 +96,7 @@ function source([path, ...parameters]: readonly string[], state: ShellState, fil
     : fails(state, `${path}: No such file or directory`)
 }
 
-function trap(words: readonly string[], state: ShellState): Did {
+function trap(words: readonly string[], state: ShellState): BuiltinResult {
   const [action = "", ...names] = words[0] === "--" ? words.slice(1) : words
   if (names.length === 0 && (action === "" || action === "-p")) {
     const lines = Object.entries(state.traps).map(([name, text]) => `trap -- ${singleQuoted(text)} ${name}\n`)
@@ -115,11 +115,11 @@ function pairOf(word: string): readonly [name: string, value: string | undefined
   return equals < 0 ? [word, undefined] : [word.slice(0, equals), word.slice(equals + 1)]
 }
 
-function alias(words: readonly string[], state: ShellState): Did {
+function alias(words: readonly string[], state: ShellState): BuiltinResult {
   let { aliases } = state
   let [output, errors] = ["", ""]
-  const wanted = words.filter((word) => word !== "-p")
-  for (const [name, value] of (wanted.length > 0 ? wanted : Object.keys(aliases).toSorted()).map(pairOf)) {
+  const operands = words.filter((word) => word !== "-p")
+  for (const [name, value] of (operands.length > 0 ? operands : Object.keys(aliases).toSorted()).map(pairOf)) {
     const known = own(aliases, name)
     if (value !== undefined) aliases = { ...aliases, [name]: value }
     else if (known !== undefined) output += `alias ${name}=${singleQuoted(known)}\n`
@@ -161,7 +161,7 @@ const exportLines = (state: ShellState): string =>
     )
     .join("")
 
-function unset(args: readonly string[], before: ShellState): Did {
+function unset(args: readonly string[], before: ShellState): BuiltinResult {
   const options = parseOptions("unset", args, { flags: "fv" })
   if ("type" in options) return done(before, 2, "", options.errors)
   let state = before
@@ -183,13 +183,13 @@ const cannotEnter: Readonly<
 }
 
 /** `cd`. `cd -` returns to the previous directory. */
-function changeDirectory(args: readonly string[], state: ShellState, files: ShellFiles): Did {
+function changeDirectory(args: readonly string[], state: ShellState, files: ShellFiles): BuiltinResult {
   const [word = "", ...more] = args.filter((arg) => !/^-[LP-]$/.test(arg))
   if (more.length > 0) return fails(state, "cd: too many arguments")
   const before = state.variables["OLDPWD"]
   if (word === "-" && before === undefined) return fails(state, "cd: OLDPWD not set")
   const path = word === "-" ? (before ?? "") : word
-  const directory = path === "" ? (state.variables["HOME"] ?? "/root") : tidy(absolute(state.directory, path))
+  const directory = path === "" ? (state.variables["HOME"] ?? "/root") : normalizePath(absolute(state.directory, path))
   if (!files.isDirectory(directory)) {
     const [code, words] = cannotEnter[state.dialect](path, files.read(directory) !== undefined)
     return done(state, code, "", words)
@@ -198,7 +198,7 @@ function changeDirectory(args: readonly string[], state: ShellState, files: Shel
   return done({ ...state, directory, variables }, 0, word === "-" ? `${directory}\n` : "")
 }
 
-function set(words: readonly string[], state: ShellState): Did {
+function set(words: readonly string[], state: ShellState): BuiltinResult {
   if (words.length === 0) {
     const names = Object.keys(state.variables).filter((name) => /^\w+$/.test(name))
     const lines = names.toSorted().map((name) => `${name}=${singleQuoted(state.variables[name] ?? "")}\n`)

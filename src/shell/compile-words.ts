@@ -7,7 +7,7 @@ import type {
   WordPart,
 } from "unbash"
 import { unreachable } from "../base/assert.ts"
-import { NotSimulated, type Operation, type Part, type Sum, type Text } from "./script.ts"
+import { NotSimulated, type Operation, type Part, type Arithmetic, type Text } from "./script.ts"
 import { descriptorPath } from "./variables.ts"
 
 /** Registers a command substitution, and returns the slot that will hold its output. */
@@ -21,7 +21,7 @@ export function compileWord(word: Word, capture: Capture): Text {
 }
 
 /** Tilde expansion: a leading "~", alone or before a slash, becomes $HOME. */
-export function atHome(text: Text): Text {
+export function expandTilde(text: Text): Text {
   const [first, ...rest] = text
   if (first?.type !== "text" || first.quoted || !(first.text === "~" ? rest.length === 0 : first.text.startsWith("~/")))
     return text
@@ -50,7 +50,7 @@ function compilePart(part: WordPart, capture: Capture, quoted: boolean): readonl
       return [{ type: "captured", slot: capture(part.script), quoted }]
     case "ArithmeticExpansion":
       if (!part.expression) throw new NotSimulated(part.text)
-      return [{ type: "sum", sum: compileSum(part.expression, capture), quoted }]
+      return [{ type: "sum", sum: compileArithmetic(part.expression, capture), quoted }]
     case "ProcessSubstitution":
       // The command runs to its end first; its output is then read like a file.
       if (!part.script || part.operator === ">") throw new NotSimulated(part.text)
@@ -107,7 +107,7 @@ function compileOperation(operation: ParameterOperation, capture: Capture, text:
   throw new NotSimulated(text)
 }
 
-export function compileSum(sum: ArithmeticExpression, capture: Capture): Sum {
+export function compileArithmetic(sum: ArithmeticExpression, capture: Capture): Arithmetic {
   switch (sum.type) {
     case "ArithmeticWord":
       return {
@@ -117,29 +117,29 @@ export function compileSum(sum: ArithmeticExpression, capture: Capture): Sum {
           : [{ type: "text", text: sum.value, quoted: true }],
       }
     case "ArithmeticGroup":
-      return compileSum(sum.expression, capture)
+      return compileArithmetic(sum.expression, capture)
     case "ArithmeticUnary":
       return {
         type: "unary",
         operator: sum.operator,
         prefix: sum.prefix,
-        operand: compileSum(sum.operand, capture),
+        operand: compileArithmetic(sum.operand, capture),
         name: nameOf(sum.operand),
       }
     case "ArithmeticBinary":
       return {
         type: "binary",
         operator: sum.operator,
-        left: compileSum(sum.left, capture),
-        right: compileSum(sum.right, capture),
+        left: compileArithmetic(sum.left, capture),
+        right: compileArithmetic(sum.right, capture),
         name: nameOf(sum.left),
       }
     case "ArithmeticTernary":
       return {
         type: "choice",
-        test: compileSum(sum.test, capture),
-        yes: compileSum(sum.consequent, capture),
-        no: compileSum(sum.alternate, capture),
+        test: compileArithmetic(sum.test, capture),
+        yes: compileArithmetic(sum.consequent, capture),
+        no: compileArithmetic(sum.alternate, capture),
       }
     case "ArithmeticCommandExpansion":
       if (!sum.script) throw new NotSimulated(sum.text)

@@ -20,13 +20,13 @@ import {
   type Word,
 } from "unbash"
 import { deepFreeze } from "../base/freeze.ts"
-import { unbraced } from "./braces.ts"
-import { atHome, compileSum, compileWord } from "./compile-words.ts"
+import { expandBraces } from "./braces.ts"
+import { expandTilde, compileArithmetic, compileWord } from "./compile-words.ts"
 import type { Dialect } from "./state.ts"
 import { NotSimulated, type Assignment, type Redirect, type Script, type Step, type Text } from "./script.ts"
 
 /** The shell dialect, and whether a pipeline's commands run concurrently or one after another. */
-export interface Reading {
+export interface CompileOptions {
   readonly dialect: Dialect
   readonly pipes: "together" | "in turn"
   /** Whether the script's host supports background jobs (`&`). */
@@ -36,35 +36,35 @@ export interface Reading {
 /** Compiles a shell script. Returns a shell-style error for invalid syntax or a feature that is not simulated. */
 export function compile(
   source: string,
-  reading: Reading = { dialect: "sh", pipes: "in turn" },
+  options: CompileOptions = { dialect: "sh", pipes: "in turn" },
 ): Script | { readonly error: string } {
   const script = parse(source)
   const [problem] = script.errors ?? []
-  if (problem) return { error: `${reading.dialect}: syntax error: ${problem.message}` }
+  if (problem) return { error: `${options.dialect}: syntax error: ${problem.message}` }
   try {
-    return deepFreeze(unitOf({ ...reading, source }, (unit) => statements(unit, script.commands)))
+    return deepFreeze(unitOf({ ...options, source }, (unit) => statements(unit, script.commands)))
   } catch (error) {
     if (error instanceof NotSimulated)
       return {
-        error: `${reading.dialect}: ${reading.dialect === "sh" ? "syntax error: " : ""}"${error.message}" is not simulated`,
+        error: `${options.dialect}: ${options.dialect === "sh" ? "syntax error: " : ""}"${error.message}" is not simulated`,
       }
     throw error
   }
 }
 
-function unitOf(reading: Unit["reading"], fill: (unit: Unit) => void): Script {
-  const unit: Unit = { reading, steps: [], slots: 0, loops: 0, around: [], tested: 0 }
+function unitOf(options: Unit["options"], fill: (unit: Unit) => void): Script {
+  const unit: Unit = { options, steps: [], slots: 0, loops: 0, enclosingLoops: [], tested: 0 }
   fill(unit)
   return unit.steps
 }
 
 interface Unit {
-  readonly reading: Reading & { readonly source: string }
+  readonly options: CompileOptions & { readonly source: string }
   readonly steps: Step[]
   slots: number
   loops: number
   /** The enclosing loops, innermost last, with the `continue` and `break` jumps that still need their targets. */
-  readonly around: { readonly continues: number[]; readonly breaks: number[]; readonly depth: number }[]
+  readonly enclosingLoops: { readonly continues: number[]; readonly breaks: number[]; readonly depth: number }[]
   /** Greater than 0 inside conditions. */
   tested: number
 }
@@ -72,11 +72,11 @@ interface Unit {
 function statements(unit: Unit, commands: readonly Statement[]): void {
   for (const { command, background } of commands) {
     if (!background) andOr(unit, command)
-    else if (unit.reading.jobs)
+    else if (unit.options.jobs)
       unit.steps.push({
         type: "job",
-        body: unitOf(unit.reading, (own) => andOr(own, command)),
-        text: unit.reading.source.slice(command.pos, command.end),
+        body: unitOf(unit.options, (own) => andOr(own, command)),
+        text: unit.options.source.slice(command.pos, command.end),
       })
     else throw new NotSimulated("&")
   }
@@ -87,7 +87,7 @@ const list = (unit: Unit, { commands }: CompoundList): void => statements(unit, 
 function andOr(unit: Unit, node: PipelineNode | AndOr): void {
   if (node.type !== "AndOr") return pipeline(unit, node)
   node.commands.forEach((command, i) => {
-    const skip = i === 0 ? undefined : hole(unit)
+    const skip = i === 0 ? undefined : placeholder(unit)
     const last = i === node.commands.length - 1
     if (!last) unit.tested++
     pipeline(unit, command)
@@ -98,7 +98,7 @@ function andOr(unit: Unit, node: PipelineNode | AndOr): void {
 }
 
 /** Adds a placeholder step, to be filled in once its jump target is known. */
-function hole(unit: Unit): number {
+function placeholder(unit: Unit): number {
   return unit.steps.push({ type: "jump", target: 0 }) - 1
 }
 
@@ -108,8 +108,8 @@ function pipeline(unit: Unit, node: PipelineNode): void {
   const timer = node.prefixes.some(({ type }) => type === "Time") ? unit.slots++ : undefined
   if (timer !== undefined) unit.steps.push({ type: "keep time", slot: timer })
   if (negated) unit.tested++
-  if (unit.reading.pipes === "together" && node.commands.length > 1) together(unit, node)
-  else inTurn(unit, node)
+  if (unit.options.pipes === "together" && node.commands.length > 1) concurrentPipeline(unit, node)
+  else sequentialPipeline(unit, node)
   if (timer !== undefined) unit.steps.push({ type: "print time", slot: timer })
   if (negated) {
     unit.tested--
@@ -118,7 +118,7 @@ function pipeline(unit: Unit, node: PipelineNode): void {
 }
 
 /** Compiles a sequential pipeline, in which each command reads the previous one's captured output. */
-function inTurn(unit: Unit, { commands }: Pipeline): void {
+function sequentialPipeline(unit: Unit, { commands }: Pipeline): void {
   commands.forEach((each, i) => {
     const slot = unit.slots
     const feeds = i < commands.length - 1
@@ -129,9 +129,9 @@ function inTurn(unit: Unit, { commands }: Pipeline): void {
   })
 }
 
-function together(unit: Unit, { commands, operators }: Pipeline): void {
+function concurrentPipeline(unit: Unit, { commands, operators }: Pipeline): void {
   const stages = commands.map((each, i) =>
-    unitOf(unit.reading, (stage) => {
+    unitOf(unit.options, (stage) => {
       if (operators[i] !== "|&") return command(stage, each)
       stage.steps.push({ type: "redirect", redirects: [{ fd: 2, type: "same", as: 1 }] })
       command(stage, each)
@@ -152,7 +152,7 @@ function command(unit: Unit, node: CommandNode): void {
     case "BraceGroup":
       return list(unit, node.body)
     case "Subshell":
-      within(unit, () => list(unit, node.body))
+      subshell(unit, () => list(unit, node.body))
       return check(unit)
     case "ArithmeticCommand":
       calculation(unit, node.expression, 1)
@@ -172,12 +172,12 @@ function command(unit: Unit, node: CommandNode): void {
       return void unit.steps.push({
         type: "define",
         name: name.value,
-        body: unitOf(unit.reading, (own) => (body.type === "CompoundList" ? list(own, body) : command(own, body))),
+        body: unitOf(unit.options, (own) => (body.type === "CompoundList" ? list(own, body) : command(own, body))),
       })
     }
     case "TestCommand":
       unit.tested++
-      question(unit, node.expression)
+      testExpression(unit, node.expression)
       unit.tested--
       return check(unit)
     default:
@@ -191,32 +191,32 @@ function check(unit: Unit): void {
 
 /** `codeIfEmpty` is the exit code if there is no expression. */
 function calculation(unit: Unit, expression: ArithmeticExpression | undefined, codeIfEmpty = 0): void {
-  const sum = expression && compileSum(expression, substitution(unit))
+  const sum = expression && compileArithmetic(expression, substitution(unit))
   unit.steps.push(sum ? { type: "calculate", sum } : { type: "code", code: codeIfEmpty })
 }
 
 /** Compiles a `[[ … ]]` expression. Words are not split in it, and the right side of `==` is a pattern. */
-function question(unit: Unit, node: TestExpression): void {
+function testExpression(unit: Unit, node: TestExpression): void {
   switch (node.type) {
     case "TestGroup":
-      return question(unit, node.expression)
+      return testExpression(unit, node.expression)
     case "TestNot":
-      question(unit, node.operand)
+      testExpression(unit, node.operand)
       if (node.negations.length % 2 === 1) unit.steps.push({ type: "code", code: "negated" })
       return
     case "TestLogical":
       return node.operands.forEach((each, i) => {
-        const skip = i === 0 ? undefined : hole(unit)
-        question(unit, each)
+        const skip = i === 0 ? undefined : placeholder(unit)
+        testExpression(unit, each)
         if (skip !== undefined)
           unit.steps[skip] = { type: "unless", ok: node.operator === "&&", target: unit.steps.length }
       })
     case "TestUnary":
-      return asked(unit, [literal(node.operator), node.operand])
+      return testCommand(unit, [literal(node.operator), node.operand])
     default:
       if (node.operator === "=~") return matchesExpression(unit, node.left, node.right)
-      if (!/^[=!]?=$/.test(node.operator)) return asked(unit, [node.left, literal(node.operator), node.right])
-      return alike(unit, node.left, node.right, node.operator === "!=")
+      if (!/^[=!]?=$/.test(node.operator)) return testCommand(unit, [node.left, literal(node.operator), node.right])
+      return patternMatch(unit, node.left, node.right, node.operator === "!=")
   }
 }
 
@@ -229,7 +229,7 @@ function matchesExpression(unit: Unit, left: Word, right: Word): void {
 
 const literal = (value: string): Word => ({ type: "Word", text: value, value, pos: 0, end: 0 })
 
-const asked = (unit: Unit, words: readonly Word[]): void =>
+const testCommand = (unit: Unit, words: readonly Word[]): void =>
   void unit.steps.push({
     type: "run",
     words: [literal("test"), ...words].map((word) => text(unit, word).map((part) => ({ ...part, quoted: true }))),
@@ -238,7 +238,7 @@ const asked = (unit: Unit, words: readonly Word[]): void =>
     tested: unit.tested > 0,
   })
 
-function alike(unit: Unit, left: Word, right: Word, negated: boolean): void {
+function patternMatch(unit: Unit, left: Word, right: Word, negated: boolean): void {
   const [word, pattern] = [text(unit, left), text(unit, right)]
   const end = unit.steps.length + 4
   unit.steps.push(
@@ -250,20 +250,20 @@ function alike(unit: Unit, left: Word, right: Word, negated: boolean): void {
 }
 
 /** Compiles a subshell, whose variable changes are discarded when it ends. */
-function within(unit: Unit, fill: () => void): void {
-  const enters = hole(unit)
+function subshell(unit: Unit, fill: () => void): void {
+  const enters = placeholder(unit)
   fill()
   unit.steps[enters] = { type: "enter", end: unit.steps.push({ type: "leave" }) - 1 }
 }
 
-const text = (unit: Unit, word: Word): Text => atHome(compileWord(word, substitution(unit)))
+const text = (unit: Unit, word: Word): Text => expandTilde(compileWord(word, substitution(unit)))
 
 /** A command substitution runs before the word that needs it. */
 function substitution(unit: Unit): (script: ParsedScript) => number {
   return (script) => {
     const slot = unit.slots++
     unit.steps.push({ type: "capture", slot })
-    within(unit, () => statements(unit, script.commands))
+    subshell(unit, () => statements(unit, script.commands))
     unit.steps.push({ type: "close" })
     return slot
   }
@@ -287,13 +287,13 @@ function assignment(unit: Unit, { name, value, append = false, index }: ParsedAs
       value: text(unit, value),
       index: index && { type: "value", text: text(unit, index) },
     }
-  if (unit.reading.dialect === "sh") throw new NotSimulated("(")
+  if (unit.options.dialect === "sh") throw new NotSimulated("(")
   return { type: "array", name, append, elements: value.elements.flatMap((word) => texts(unit, word)) }
 }
 
 /** Compiles a word in a list. Bash's brace expansion can turn it into several. */
 const texts = (unit: Unit, word: Word): readonly Text[] =>
-  (unit.reading.dialect === "bash" ? unbraced(word) : [word]).map((each) => text(unit, each))
+  (unit.options.dialect === "bash" ? expandBraces(word) : [word]).map((each) => text(unit, each))
 
 /** Compiles a command argument. In one like `name=value`, the value is compiled as a word of its own. */
 function argument(unit: Unit, word: Command["args"][number]): readonly Text[] {
@@ -365,9 +365,9 @@ function condition(unit: Unit, node: If): void {
   const ends: number[] = []
   for (const { clause, then } of [node, ...node.elif]) {
     tested(unit, clause)
-    const otherwise = hole(unit)
+    const otherwise = placeholder(unit)
     list(unit, then)
-    ends.push(hole(unit))
+    ends.push(placeholder(unit))
     unit.steps[otherwise] = { type: "unless", ok: true, target: unit.steps.length }
   }
   if (node.else) list(unit, node.else)
@@ -410,11 +410,11 @@ function repeat(unit: Unit, body: CompoundList, { test, exit, update }: LoopPart
   const slot = unit.slots++
   const start = steps.push({ type: "keep success", slot })
   test?.()
-  const leaves = hole(unit)
+  const leaves = placeholder(unit)
   const own = { continues: [], breaks: [], depth: depthOf(unit) }
-  unit.around.push(own)
+  unit.enclosingLoops.push(own)
   list(unit, body)
-  unit.around.pop()
+  unit.enclosingLoops.pop()
   for (const jump of own.continues) steps[jump] = { type: "jump", target: steps.length }
   steps.push({ type: "keep code", slot })
   update?.()
@@ -437,12 +437,12 @@ const depthOf = ({ steps }: Unit): number =>
   )
 
 function leaveLoop(unit: Unit, word: "break" | "continue", levels: number): void {
-  const target = unit.around.at(-Math.max(1, levels)) ?? unit.around[0]
+  const target = unit.enclosingLoops.at(-Math.max(1, levels)) ?? unit.enclosingLoops[0]
   if (!target) return void unit.steps.push({ type: "code", code: 0 })
   if (target.depth !== depthOf(unit)) throw new NotSimulated(word)
   unit.steps.push({ type: "code", code: 0 })
   const jumps = word === "break" ? target.breaks : target.continues
-  jumps.push(hole(unit))
+  jumps.push(placeholder(unit))
 }
 
 function each(unit: Unit, node: For): void {
@@ -459,10 +459,10 @@ function cases(unit: Unit, node: Case): void {
   for (const { pattern, body, terminator } of node.items) {
     if (terminator && terminator !== ";;") throw new NotSimulated(terminator)
     const patterns = pattern.map((each) => text(unit, each))
-    const otherwise = hole(unit)
+    const otherwise = placeholder(unit)
     if (body.commands.length === 0) unit.steps.push({ type: "code", code: 0 })
     list(unit, body)
-    ends.push(hole(unit))
+    ends.push(placeholder(unit))
     unit.steps[otherwise] = { type: "match", word, patterns, target: unit.steps.length }
   }
   unit.steps.push({ type: "code", code: 0 })

@@ -1,10 +1,10 @@
 import { evaluate } from "./arithmetic.ts"
 import { matches } from "./patterns.ts"
-import { Fatal, TooMuch, type Operation, type Part, type Sum, type Text } from "./script.ts"
+import { Fatal, OutOfMemory, type Operation, type Part, type Arithmetic, type Text } from "./script.ts"
 import type { ShellOption } from "./state.ts"
 
 /** The shell state that word expansion uses. `assign` is for ${NAME:=word} and arithmetic. */
-export interface Surroundings {
+export interface ExpansionContext {
   readonly variable: (name: string) => string | undefined
   /** The positional parameters, from $1. */
   readonly parameters: readonly string[]
@@ -26,41 +26,41 @@ const charactersMax = 1_000_000
 const replacedMax = 2_000
 
 /** Expands a word without field splitting, as for variable values, file names and `case` words. */
-export const expandText = (text: Text, around: Surroundings): string =>
-  text.reduce((all, part) => held(all + partText(part, around)), "")
+export const expandText = (text: Text, ctx: ExpansionContext): string =>
+  text.reduce((all, part) => checkedLength(all + partText(part, ctx)), "")
 
 /** Expands a word to a pattern in which quoted parts match literally. */
-export const expandPattern = (text: Text, around: Surroundings): string =>
-  text.map((part) => (part.quoted ? escaped(partText(part, around)) : partText(part, around))).join("")
+export const expandPattern = (text: Text, ctx: ExpansionContext): string =>
+  text.map((part) => (part.quoted ? escaped(partText(part, ctx)) : partText(part, ctx))).join("")
 
 /** Returns the text, or throws {@link OutOfMemory} if it is too long. */
-export function held(text: string): string {
-  if (text.length > charactersMax) throw new TooMuch()
+export function checkedLength(text: string): string {
+  if (text.length > charactersMax) throw new OutOfMemory()
   return text
 }
 
 /** Expands a word to fields. Unquoted results are split by IFS, and globs become the paths that they match. */
-export const expandWords = (text: Text, around: Surroundings): readonly string[] =>
-  fields(text, around).flatMap(({ text: word, pattern }) => {
-    const paths = pattern === undefined || around.options.includes("noglob") ? [] : pathsLike(pattern, around)
+export const expandWords = (text: Text, ctx: ExpansionContext): readonly string[] =>
+  fields(text, ctx).flatMap(({ text: word, pattern }) => {
+    const paths = pattern === undefined || ctx.options.includes("noglob") ? [] : glob(pattern, ctx)
     return paths.length > 0 ? paths : [word]
   })
 
 /** The variable name that stores an array element. The first element uses the array's own name. */
 export const elementOf = (name: string, index: string): string => (index === "0" ? name : `${name}[${index}]`)
 
-export function elementsOf(name: string, around: Surroundings): readonly string[] {
+export function elementsOf(name: string, ctx: ExpansionContext): readonly string[] {
   const elements: string[] = []
-  for (let value = around.variable(name); value !== undefined; value = around.variable(`${name}[${elements.length}]`))
+  for (let value = ctx.variable(name); value !== undefined; value = ctx.variable(`${name}[${elements.length}]`))
     elements.push(value)
   return elements
 }
 
-export function calculate(sum: Sum, around: Surroundings): number {
+export function calculate(sum: Arithmetic, ctx: ExpansionContext): number {
   const result = evaluate(sum, {
-    text: (text) => expandText(text, around),
-    variable: (name) => around.variable(name) ?? "",
-    assign: (name, value) => around.assign(name, String(value)),
+    text: (text) => expandText(text, ctx),
+    variable: (name) => ctx.variable(name) ?? "",
+    assign: (name, value) => ctx.assign(name, String(value)),
   })
   if (Number.isNaN(result)) throw new Fatal("arithmetic syntax error")
   return result
@@ -75,26 +75,26 @@ function spreadOf({ name, index }: Variable): string | undefined {
   return word === "@" || word === "*" ? word : undefined
 }
 
-function everyOf(part: Variable, around: Surroundings): readonly string[] {
-  const all = part.index ? elementsOf(part.name, around) : around.parameters
+function everyOf(part: Variable, ctx: ExpansionContext): readonly string[] {
+  const all = part.index ? elementsOf(part.name, ctx) : ctx.parameters
   const { operation } = part
   if (!operation || operation.type === "length" || operation.type === "default") return all
   if (operation.type === "indirect") return all.map((_, i) => String(i))
-  if (operation.type !== "slice") return all.map((value) => transformed(value, operation, around))
-  const counted = part.index ? all : [around.variable("0") ?? "", ...all]
-  return counted.slice(...rangeOf(operation, counted.length, around))
+  if (operation.type !== "slice") return all.map((value) => transformed(value, operation, ctx))
+  const counted = part.index ? all : [ctx.variable("0") ?? "", ...all]
+  return counted.slice(...rangeOf(operation, counted.length, ctx))
 }
 
-function valueOf(part: Variable, around: Surroundings): string | undefined {
-  if (!part.index) return around.variable(part.name)
-  const index = calculate(subscriptOf(part.index, around), around)
-  return around.variable(elementOf(part.name, String(index < 0 ? elementsOf(part.name, around).length + index : index)))
+function valueOf(part: Variable, ctx: ExpansionContext): string | undefined {
+  if (!part.index) return ctx.variable(part.name)
+  const index = calculate(subscriptOf(part.index, ctx), ctx)
+  return ctx.variable(elementOf(part.name, String(index < 0 ? elementsOf(part.name, ctx).length + index : index)))
 }
 
 /** A subscript or an offset: a number or a variable, with an optional sign. */
-function subscriptOf(text: Text, around: Surroundings): Sum {
-  const [, sign = "", digits = ""] = /^[\s(]*(-?)(.*?)[\s)]*$/s.exec(expandText(text, around)) ?? []
-  const operand: Sum = { type: "value", text: [{ type: "text", text: digits, quoted: true }] }
+function subscriptOf(text: Text, ctx: ExpansionContext): Arithmetic {
+  const [, sign = "", digits = ""] = /^[\s(]*(-?)(.*?)[\s)]*$/s.exec(expandText(text, ctx)) ?? []
+  const operand: Arithmetic = { type: "value", text: [{ type: "text", text: digits, quoted: true }] }
   return { type: "unary", operator: sign || "+", prefix: true, operand, name: "" }
 }
 
@@ -104,14 +104,14 @@ interface Field {
   pattern: string | undefined
 }
 
-function fields(text: Text, around: Surroundings): readonly Field[] {
-  const separators = around.variable("IFS") ?? " \t\n"
+function fields(text: Text, ctx: ExpansionContext): readonly Field[] {
+  const separators = ctx.variable("IFS") ?? " \t\n"
   const found: Field[] = []
   let open: Field | undefined
   let characters = 0
   const add = (piece: string, quoted: boolean): void => {
     characters += piece.length
-    if (characters > charactersMax) throw new TooMuch()
+    if (characters > charactersMax) throw new OutOfMemory()
     open ??= { text: "", pattern: undefined }
     if (!quoted && /[*?[]/.test(piece)) open.pattern ??= escaped(open.text)
     if (open.pattern !== undefined) open.pattern += quoted ? escaped(piece) : piece
@@ -144,7 +144,7 @@ function fields(text: Text, around: Surroundings): readonly Field[] {
   // "$@" without parameters expands to no word at all.
   const quotedList = text.some((part) => isList(part) && part.quoted)
   for (const part of text) {
-    const values = isList(part) ? everyOf(part, around) : [partText(part, around)]
+    const values = isList(part) ? everyOf(part, ctx) : [partText(part, ctx)]
     values.forEach((value, i) => {
       if (i > 0) close()
       if (part.type !== "text" && !part.quoted) addSplit(value)
@@ -157,7 +157,7 @@ function fields(text: Text, around: Surroundings): readonly Field[] {
 
 const escaped = (text: string): string => text.replace(/[*?[\]\\]/g, String.raw`\$&`)
 
-function pathsLike(pattern: string, { list, isDirectory }: Surroundings): readonly string[] {
+function glob(pattern: string, { list, isDirectory }: ExpansionContext): readonly string[] {
   const segments = pattern.split("/")
   let paths: readonly string[] = [""]
   for (const [i, segment] of segments.entries()) {
@@ -174,64 +174,63 @@ function pathsLike(pattern: string, { list, isDirectory }: Surroundings): readon
   return paths
 }
 
-function partText(part: Part, around: Surroundings): string {
+function partText(part: Part, ctx: ExpansionContext): string {
   switch (part.type) {
     case "text":
       return part.text
     case "captured":
-      return around.captured(part.slot).replace(/\n+$/, "")
+      return ctx.captured(part.slot).replace(/\n+$/, "")
     case "sum":
-      return String(calculate(part.sum, around))
+      return String(calculate(part.sum, ctx))
     default:
-      return variableText(part, around)
+      return variableText(part, ctx)
   }
 }
 
-function variableText(part: Variable, around: Surroundings): string {
+function variableText(part: Variable, ctx: ExpansionContext): string {
   const { operation, name } = part
   const spread = spreadOf(part)
-  const every = spread === undefined ? undefined : everyOf(part, around)
-  const joiner = spread === "*" ? (around.variable("IFS") ?? " ").charAt(0) : " "
-  const value = every ? (every.length > 0 ? every.join(joiner) : undefined) : valueOf(part, around)
-  if (operation?.type === "default") return defaulted(name, value, operation, around)
-  if (value === undefined && !every && around.options.includes("nounset"))
-    throw new Fatal(`${name}: unbound variable`, 1)
+  const every = spread === undefined ? undefined : everyOf(part, ctx)
+  const joiner = spread === "*" ? (ctx.variable("IFS") ?? " ").charAt(0) : " "
+  const value = every ? (every.length > 0 ? every.join(joiner) : undefined) : valueOf(part, ctx)
+  if (operation?.type === "default") return defaulted(name, value, operation, ctx)
+  if (value === undefined && !every && ctx.options.includes("nounset")) throw new Fatal(`${name}: unbound variable`, 1)
   if (operation?.type === "length") return String((every ?? value ?? "").length)
-  return operation && !every ? transformed(value ?? "", operation, around) : (value ?? "")
+  return operation && !every ? transformed(value ?? "", operation, ctx) : (value ?? "")
 }
 
 function defaulted(
   name: string,
   value: string | undefined,
   { operator, operand }: Extract<Operation, { readonly operand: Text }>,
-  around: Surroundings,
+  ctx: ExpansionContext,
 ): string {
   const isSet = value !== undefined && (value !== "" || !operator.startsWith(":"))
-  if (operator.endsWith("+")) return isSet ? expandText(operand, around) : ""
+  if (operator.endsWith("+")) return isSet ? expandText(operand, ctx) : ""
   if (isSet) return value
-  const word = expandText(operand, around)
+  const word = expandText(operand, ctx)
   if (operator.endsWith("?")) throw new Fatal(`${name}: ${word || "parameter null or not set"}`, 1)
-  if (operator.endsWith("=")) around.assign(name, word)
+  if (operator.endsWith("=")) ctx.assign(name, word)
   return word
 }
 
-function transformed(value: string, operation: Operation, around: Surroundings): string {
+function transformed(value: string, operation: Operation, ctx: ExpansionContext): string {
   switch (operation.type) {
     case "remove":
-      return trimmed(value, operation.operator, expandPattern(operation.operand, around))
+      return trimmed(value, operation.operator, expandPattern(operation.operand, ctx))
     case "replace": {
-      const pattern = expandPattern(operation.pattern, around)
-      return replaced(value, operation.operator, pattern, expandText(operation.replacement, around))
+      const pattern = expandPattern(operation.pattern, ctx)
+      return replaced(value, operation.operator, pattern, expandText(operation.replacement, ctx))
     }
     case "slice":
-      return value.slice(...rangeOf(operation, value.length, around))
+      return value.slice(...rangeOf(operation, value.length, ctx))
     case "case": {
       const count = operation.operator.length === 2 ? value.length : 1
       const head = value.slice(0, count)
       return (operation.operator.startsWith("^") ? head.toUpperCase() : head.toLowerCase()) + value.slice(count)
     }
     case "indirect":
-      return around.variable(value) ?? ""
+      return ctx.variable(value) ?? ""
     default:
       return value
   }
@@ -240,11 +239,11 @@ function transformed(value: string, operation: Operation, around: Surroundings):
 function rangeOf(
   { offset, length }: Extract<Operation, { readonly type: "slice" }>,
   size: number,
-  around: Surroundings,
+  ctx: ExpansionContext,
 ): readonly [start: number, end: number] {
-  const from = calculate(subscriptOf(offset, around), around)
+  const from = calculate(subscriptOf(offset, ctx), ctx)
   const start = from < 0 ? size + from : from
-  const count = length ? calculate(subscriptOf(length, around), around) : size
+  const count = length ? calculate(subscriptOf(length, ctx), ctx) : size
   return start < 0 ? [0, 0] : [start, count < 0 ? size + count : start + count]
 }
 
@@ -274,7 +273,7 @@ function replaced(value: string, operator: string, pattern: string, word: string
     let end = Math.min(value.length, at + longest)
     while (end > at && !matches(pattern, value.slice(at, end))) end--
     if (end > at && operator === "/") return result + word + value.slice(end)
-    result = held(result + (end > at ? word : value.charAt(at)))
+    result = checkedLength(result + (end > at ? word : value.charAt(at)))
     at = Math.max(end, at + 1)
   }
   return result

@@ -8,7 +8,7 @@ export function scriptOf({ frames }: ShellState, own: Script): Script {
 }
 
 /** Closes the innermost frame, and restores the state that it had changed. */
-export function leave(state: ShellState): ShellState {
+export function popFrame(state: ShellState): ShellState {
   const frame = state.frames.at(-1)
   const frames = state.frames.slice(0, -1)
   switch (frame?.type) {
@@ -30,11 +30,11 @@ export function leave(state: ShellState): ShellState {
 }
 
 /** Closes frames until only `count` are left. */
-export function within(state: ShellState, count: number): ShellState {
+export function unwindTo(state: ShellState, count: number): ShellState {
   let left = state
-  while (left.frames.length > count) left = leave(left)
+  while (left.frames.length > count) left = popFrame(left)
   return left
 }
 
 /** Closes all frames. */
-export const unwound = (state: ShellState): ShellState => within(state, 0)
+export const unwound = (state: ShellState): ShellState => unwindTo(state, 0)

@@ -1,16 +1,16 @@
 export { builtinNames } from "./builtins.ts"
 export { compile } from "./compile.ts"
 export { unwound } from "./frames.ts"
-export { aliased, isBegun } from "./lines.ts"
+export { expandAliases, isIncomplete } from "./lines.ts"
 export {
   advance,
-  begun,
+  jobStarted,
   pipelineCode,
-  settle,
-  utter,
-  type Wanted,
-  type WantedJob,
-  type WantedPipeline,
+  finishCommand,
+  writeToSinks,
+  type CommandRequest,
+  type JobRequest,
+  type PipelineRequest,
 } from "./machine.ts"
 export type { Script } from "./script.ts"
 export { signalName, signalNumber } from "./traps.ts"
@@ -22,9 +22,9 @@ export {
   inheritedFrom,
   newShell,
   subshellOf,
-  tidy,
+  normalizePath,
   type Inherited,
-  type Piece,
+  type OutputChunk,
   type ShellFiles,
   type ShellState,
 } from "./state.ts"

@@ -1,7 +1,7 @@
 import { parse } from "unbash"
 
 /** Whether a command is incomplete: a quote, block or here-document is open, or a pipe has no right side yet. */
-export function isBegun(source: string): boolean {
+export function isIncomplete(source: string): boolean {
   if (/(^|[^\\])(\\\\)*\\$/.test(source)) return true
   const script = parse(source)
   const end = source.trimEnd().length
@@ -36,7 +36,7 @@ function nodesOf(value: unknown): readonly Node[] {
 }
 
 /** Expands the aliases in a line, as a shell does. Each is expanded only once. */
-export function aliased(source: string, aliases: Readonly<Record<string, string>>): string {
+export function expandAliases(source: string, aliases: Readonly<Record<string, string>>): string {
   const places = new Map(
     nodesOf(parse(source)).flatMap(({ type, name }): readonly (readonly [pos: number, text: string])[] => {
       const word = name as { readonly text?: string; readonly pos?: number } | undefined
@@ -47,15 +47,15 @@ export function aliased(source: string, aliases: Readonly<Record<string, string>
   )
   let line = source
   for (const [pos, text] of [...places].toSorted(([a], [b]) => b - a))
-    line = line.slice(0, pos) + meant(text, aliases, []) + line.slice(pos + text.length)
+    line = line.slice(0, pos) + expandAlias(text, aliases, []) + line.slice(pos + text.length)
   return line
 }
 
 /** Expands an alias, whose first word may itself be an alias. */
-function meant(word: string, aliases: Readonly<Record<string, string>>, seen: readonly string[]): string {
+function expandAlias(word: string, aliases: Readonly<Record<string, string>>, seen: readonly string[]): string {
   const value = aliases[word] ?? word
   const first = /^\S+/.exec(value)?.[0] ?? ""
   return first !== word && !seen.includes(first) && Object.hasOwn(aliases, first)
-    ? meant(first, aliases, [...seen, word]) + value.slice(first.length)
+    ? expandAlias(first, aliases, [...seen, word]) + value.slice(first.length)
     : value
 }

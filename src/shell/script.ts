@@ -35,7 +35,7 @@ export type Step =
   /** A background job (`&`). */
   | { readonly type: "job"; readonly body: Script; readonly text: string }
   /** `((…))`: succeeds if the result is not 0. */
-  | { readonly type: "calculate"; readonly sum: Sum }
+  | { readonly type: "calculate"; readonly sum: Arithmetic }
   /** `[[ word =~ expression ]]`. */
   | { readonly type: "regex"; readonly word: Text; readonly expression: Text }
   /** Applies `set -e` to the code of a compound command. */
@@ -53,7 +53,7 @@ export type Step =
   | { readonly type: "match"; readonly word: Text; readonly patterns: readonly Text[]; readonly target: number }
 
 export type Assignment = { readonly name: string; readonly append: boolean } & (
-  | { readonly type: "text"; readonly value: Text; readonly index: Sum | undefined }
+  | { readonly type: "text"; readonly value: Text; readonly index: Arithmetic | undefined }
   | { readonly type: "array"; readonly elements: readonly Text[] }
 )
 
@@ -79,7 +79,7 @@ export type Part =
       readonly index?: Text
     }
   | { readonly type: "captured"; readonly slot: number; readonly quoted: boolean }
-  | { readonly type: "sum"; readonly sum: Sum; readonly quoted: boolean }
+  | { readonly type: "sum"; readonly sum: Arithmetic; readonly quoted: boolean }
 
 /** A parameter expansion such as ${NAME:-word}. `length` is ${#NAME}. */
 export type Operation =
@@ -90,23 +90,23 @@ export type Operation =
   | { readonly type: "length" | "indirect" }
 
 /** An arithmetic expression. */
-export type Sum =
+export type Arithmetic =
   | { readonly type: "value"; readonly text: Text }
   | {
       readonly type: "unary"
       readonly operator: string
       readonly prefix: boolean
-      readonly operand: Sum
+      readonly operand: Arithmetic
       readonly name: string
     }
   | {
       readonly type: "binary"
       readonly operator: string
-      readonly left: Sum
-      readonly right: Sum
+      readonly left: Arithmetic
+      readonly right: Arithmetic
       readonly name: string
     }
-  | { readonly type: "choice"; readonly test: Sum; readonly yes: Sum; readonly no: Sum }
+  | { readonly type: "choice"; readonly test: Arithmetic; readonly yes: Arithmetic; readonly no: Arithmetic }
 
 /** A shell feature that is not simulated. It is reported as a syntax error, so that it is not silently skipped. */
 export class NotSimulated extends Error {}
@@ -122,7 +122,7 @@ export class Fatal extends Error {
 }
 
 /** A value or call stack has exceeded the shell's limits. */
-export class TooMuch extends Fatal {
+export class OutOfMemory extends Fatal {
   constructor() {
     super("out of memory")
   }

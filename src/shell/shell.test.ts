@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest"
-import { advance, compile, newShell, settle, type Script, type ShellFiles } from "./index.ts"
+import { advance, compile, newShell, finishCommand, type Script, type ShellFiles } from "./index.ts"
 
 /**
  * Runs a script with a few fake commands, and returns its output and exit code. The state goes through JSON between
@@ -22,12 +22,12 @@ function run(source: string, variables: Record<string, string> = {}, dialect: "s
     write: (path, text) => (path.startsWith("/etc/") ? void stored.set(path, text) : "nonexistent directory"),
   }
   let state = newShell(variables)
-  let said = ""
+  let output = ""
   for (let i = 0; i < 500; i++) {
     const progress = advance(script, JSON.parse(JSON.stringify(state)) as typeof state, files)
     state = progress.state
-    said += progress.said.map(({ text }) => text).join("")
-    if (progress.wants.type === "exit") return `${said}[${progress.wants.code}]`
+    output += progress.output.map(({ text }) => text).join("")
+    if (progress.wants.type === "exit") return `${output}[${progress.wants.code}]`
     if (progress.wants.type !== "command") continue
     const [file, ...args] = progress.wants.argv
     const outcome =
@@ -50,12 +50,12 @@ function run(source: string, variables: Record<string, string> = {}, dialect: "s
               : file === "true"
                 ? { code: 0, output: "", errors: "" }
                 : { code: 127, output: "", errors: `sh: ${file}: not found\n` }
-    const settled = settle(state, progress.wants, outcome, files)
+    const settled = finishCommand(state, progress.wants, outcome, files)
     state = settled.state
-    said += settled.said.map(({ text }) => text).join("")
-    if (settled.wants.type === "exit") return `${said}[${settled.wants.code}]`
+    output += settled.output.map(({ text }) => text).join("")
+    if (settled.wants.type === "exit") return `${output}[${settled.wants.code}]`
   }
-  return `${said}…`
+  return `${output}…`
 }
 
 const scripts: readonly (readonly [script: string, outcome: string])[] = [

@@ -1,10 +1,10 @@
-import { held } from "./expand.ts"
+import { checkedLength } from "./expand.ts"
 import type { Redirect, Text } from "./script.ts"
 import {
   absolute,
   type Dialect,
   type Frame,
-  type Piece,
+  type OutputChunk,
   type ShellFiles,
   type ShellState,
   type Sink,
@@ -97,25 +97,31 @@ export function deliver(
   sink: Sink,
   text: string,
   files: ShellFiles,
-): { readonly frames: readonly Frame[]; readonly said: readonly Piece[]; readonly problem: string | undefined } {
-  const nothing = { frames, said: [], problem: undefined }
+): {
+  readonly frames: readonly Frame[]
+  readonly output: readonly OutputChunk[]
+  readonly problem: string | undefined
+} {
+  const nothing = { frames, output: [], problem: undefined }
   if (text === "") return nothing
   switch (sink.type) {
     case "own":
-      return { ...nothing, said: [{ fd: sink.fd, text }] }
+      return { ...nothing, output: [{ fd: sink.fd, text }] }
     case "capture":
       return {
         ...nothing,
         frames: frames.map((frame) =>
-          frame.type === "capture" && frame.slot === sink.slot ? { ...frame, text: held(frame.text + text) } : frame,
+          frame.type === "capture" && frame.slot === sink.slot
+            ? { ...frame, text: checkedLength(frame.text + text) }
+            : frame,
         ),
       }
     default: {
       if (sink.path === "/dev/null") return nothing
       const own = Object.hasOwn(outputs, sink.path) ? outputs[sink.path] : undefined
-      if (own) return { ...nothing, said: [{ fd: own, text }] }
+      if (own) return { ...nothing, output: [{ fd: own, text }] }
       const first = outputOfFirst.exec(sink.path)?.[1]
-      if (first) return { ...nothing, said: [{ fd: first === "2" ? 2 : 1, text, first: true }] }
+      if (first) return { ...nothing, output: [{ fd: first === "2" ? 2 : 1, text, first: true }] }
       const problem = files.write(sink.path, `${sink.append ? (files.read(sink.path) ?? "") : ""}${text}`)
       return problem === undefined ? nothing : { ...nothing, problem: unwritable[dialect](sink.path, problem) }
     }

@@ -18,7 +18,7 @@ export interface ShellState {
   readonly input: string
   readonly open: boolean
   /** Numbers saved for later steps: the exit code of a loop's body, or the start of `time`. */
-  readonly kept: Readonly<Record<number, number>>
+  readonly saved: Readonly<Record<number, number>>
   /** The words of each `for` loop, and the index of the next one. */
   readonly loops: Readonly<Record<number, { readonly words: readonly string[]; readonly next: number }>>
   /** The options enabled with `set`. */
@@ -72,7 +72,7 @@ export const subshellOf = (state: ShellState, fields: Partial<ShellState>): Shel
 export type Dialect = "sh" | "bash"
 
 /** A piece of standard output (1) or standard error (2). */
-export interface Piece {
+export interface OutputChunk {
   readonly fd: 1 | 2
   readonly text: string
   /** It goes to the output of PID 1, a container's main process, instead of the writer's own. */
@@ -107,7 +107,7 @@ export const newShell = (
     input: "",
     open: false,
     loops: {},
-    kept: {},
+    saved: {},
     options: [],
     exported: Object.keys(variables),
     constants: [],
@@ -138,14 +138,14 @@ export interface Sinks {
 /** An open construct around a command: a capture, redirection, subshell or call. */
 export type Frame =
   | { readonly type: "capture"; readonly slot: number; readonly text: string }
-  | { readonly type: "redirect"; readonly sinks: Sinks; readonly before: ReadBefore | undefined }
-  | { readonly type: "feed"; readonly before: ReadBefore }
+  | { readonly type: "redirect"; readonly sinks: Sinks; readonly before: SavedInput | undefined }
+  | { readonly type: "feed"; readonly before: SavedInput }
   | { readonly type: "scope"; readonly before: Inherited; readonly end: number }
   /** A function, sourced script or trap, with the state to restore for its caller. */
   | {
       readonly type: "call"
       readonly body: Script
-      readonly before: Pick<ShellState, "at" | "loops" | "kept" | "captures"> &
+      readonly before: Pick<ShellState, "at" | "loops" | "saved" | "captures"> &
         Partial<Pick<ShellState, "code" | "parameters">>
       /** For a function: the values that its local variables hide, or null for an unset one. */
       readonly locals?: Readonly<Record<string, string | null>>
@@ -153,7 +153,7 @@ export type Frame =
       readonly tested?: boolean
     }
 
-type ReadBefore = Pick<ShellState, "input" | "open">
+type SavedInput = Pick<ShellState, "input" | "open">
 
 export interface Outcome {
   readonly code: number
@@ -168,7 +168,7 @@ export const absolute = (directory: string, path: string): string =>
   path.startsWith("/") ? path : `${directory === "/" ? "" : directory}/${path}`
 
 /** Normalizes an absolute path by resolving `.` and `..`. */
-export function tidy(path: string): string {
+export function normalizePath(path: string): string {
   const parts: string[] = []
   for (const part of path.split("/")) {
     if (part === "..") parts.pop()

@@ -25,30 +25,30 @@ export const signalNumber = (name: string): number =>
 const end = Number.MAX_SAFE_INTEGER
 
 /** Enters the trap for a signal, after which the shell resumes where it was. Undefined if there is no trap. */
-function trapped(state: ShellState, signal: string): ShellState | undefined {
+function enterTrap(state: ShellState, signal: string): ShellState | undefined {
   const script = compile(state.traps[signal] ?? "", { dialect: state.dialect, pipes: "in turn", jobs: true })
   if (!state.traps[signal] || "error" in script) return undefined
-  const { at, parameters, loops, kept, captures, code, frames } = state
+  const { at, parameters, loops, saved, captures, code, frames } = state
   return {
     ...state,
     at: 0,
-    frames: [...frames, { type: "call", body: script, before: { at, parameters, loops, kept, captures, code } }],
+    frames: [...frames, { type: "call", body: script, before: { at, parameters, loops, saved, captures, code } }],
   }
 }
 
 /** Handles the first pending signal, between two commands. */
-export function heeding(state: ShellState): ShellState {
+export function handlePendingSignal(state: ShellState): ShellState {
   const [signal, ...others] = state.signals
   if (signal === undefined) return state
   const next = { ...state, signals: others }
-  return trapped(next, signal) ?? next
+  return enterTrap(next, signal) ?? next
 }
 
 /** Enters the EXIT trap before the shell exits with `code`. Undefined if there is none. */
 export function atExit(state: ShellState, code: number): ShellState | undefined {
   if (!state.traps["EXIT"]) return undefined
   const { EXIT: _, ...traps } = state.traps
-  const left = trapped({ ...unwound(state), at: end, code }, "EXIT")
+  const left = enterTrap({ ...unwound(state), at: end, code }, "EXIT")
   return left && { ...left, traps }
 }
 

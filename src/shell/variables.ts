@@ -1,6 +1,6 @@
-import type { Surroundings } from "./expand.ts"
+import type { ExpansionContext } from "./expand.ts"
 import { Fatal } from "./script.ts"
-import { absolute, tidy, type ShellFiles, type ShellState } from "./state.ts"
+import { absolute, normalizePath, type ShellFiles, type ShellState } from "./state.ts"
 
 type Variables = ShellState["variables"]
 
@@ -49,14 +49,14 @@ export function localised(state: ShellState, name: string): ShellState {
 export function expansionIn(
   start: ShellState,
   files: ShellFiles,
-): { readonly surroundings: Surroundings; readonly state: () => ShellState } {
+): { readonly surroundings: ExpansionContext; readonly state: () => ShellState } {
   let state = start
   const variable = (name: string): string | undefined => {
     if (name !== "RANDOM") return special(state, name) ?? own(state.variables, name)
     state = { ...state, draws: state.draws + 1 }
     return String(randomOf(state))
   }
-  const surroundings: Surroundings = {
+  const surroundings: ExpansionContext = {
     variable,
     parameters: start.parameters.slice(1),
     options: start.options,
@@ -64,7 +64,7 @@ export function expansionIn(
     unset: (name) => void (state = unassigned(state, name)),
     captured: (slot) => start.captures[slot] ?? "",
     list: (directory) => files.list(absolute(start.directory, directory)),
-    isDirectory: (path) => files.isDirectory(tidy(absolute(start.directory, path))),
+    isDirectory: (path) => files.isDirectory(normalizePath(absolute(start.directory, path))),
   }
   return { surroundings, state: () => state }
 }

@@ -69,18 +69,18 @@ it("evicts the oldest events but never a host's newest, and reports where a trac
 it("traces a message across the network back to its input", () => {
   const net = new EchoWorld()
   const causes = new Causes()
-  let answer: Event | undefined
+  let response: Event | undefined
   for (const kernel of net.world.kernels)
     kernel.observer = {
       sent: (event, now, sender) => causes.sent(event, now, sender?.slot ?? 0, sender?.name ?? ""),
-      handled: (event) => void (answer = event.from === serverHost && slotOf(event.to) === 1 ? event : answer),
+      handled: (event) => void (response = event.from === serverHost && slotOf(event.to) === 1 ? event : response),
     }
-  net.tell(clientHost, { type: "dial" })
+  net.send(clientHost, { type: "dial" })
   net.world.run(seconds(1))
-  net.tell(clientHost, { type: "call", n: 1 })
+  net.send(clientHost, { type: "call", n: 1 })
   net.world.run(seconds(2))
-  if (!answer) throw new Error("no response was sent")
-  const { steps, rest } = causes.trace(eventId(answer.from, answer.seq), answer.at)
+  if (!response) throw new Error("no response was sent")
+  const { steps, rest } = causes.trace(eventId(response.from, response.seq), response.at)
   expect(rest).toBeUndefined()
   expect(steps.map(({ host, process, what }) => `${host} ${process} ${what}`)).toEqual([
     "2 server packet",

@@ -49,21 +49,21 @@ interface Rest {
 }
 
 /** Adds evidence to the first step, without duplicates. */
-export function withEvidence(said: readonly Evidence[], [first, ...others]: readonly Step[]): readonly Step[] {
-  if (!first || said.length === 0) return first ? [first, ...others] : []
-  const known = new Map([...said, ...first.evidence].map((each) => [JSON.stringify(each), each]))
+export function withEvidence(extra: readonly Evidence[], [first, ...others]: readonly Step[]): readonly Step[] {
+  if (!first || extra.length === 0) return first ? [first, ...others] : []
+  const known = new Map([...extra, ...first.evidence].map((each) => [JSON.stringify(each), each]))
   return [{ ...first, evidence: [...known.values()] }, ...others]
 }
 
 /** Each host's events are stored in chunks of this size, so that a thousand idle hosts use little memory. */
-const pieceSize = 256
+const chunkSize = 256
 /**
  * The numbers stored per event: due time, send time, receiver, cause, and a packed value with the sender's slot and two
  * names.
  */
-const lanes = 5
+const numbersPerEvent = 5
 /** About a million events, in 42 MB. */
-const piecesMax = 4_096
+const chunksMax = 4_096
 /** The maximum number of events with stored evidence. Most of it records that there was nothing to do. */
 const evidenceMax = 20_000
 const namesMax = 2 ** 15
@@ -71,15 +71,15 @@ const namesMax = 2 ** 15
 const stepsMax = 2_000
 
 /** Evidence, and how many events its host had sent by then. */
-interface Given {
+interface RecordedEvidence {
   readonly evidence: Evidence
   readonly sent: number
 }
 
-interface Lane {
+interface HostLog {
   /** The chunk number of `chunks[0]`. */
   first: number
-  readonly pieces: (Float64Array | undefined)[]
+  readonly chunks: (Float64Array | undefined)[]
 }
 
 /**
@@ -87,32 +87,32 @@ interface Lane {
  * events are evicted, and can be recovered by replaying from an earlier point.
  */
 export class Causes {
-  readonly #lanes: (Lane | undefined)[] = []
+  readonly #hostLogs: (HostLog | undefined)[] = []
   /** The host and number of each chunk, oldest first. */
   #order: (readonly [host: HostId, piece: number])[] = []
   #spare: Float64Array | undefined
   readonly #names: string[] = [""]
   readonly #numbers = new Map<string, number>([["", 0]])
-  readonly #evidence = new Map<EventId, Given[]>()
-  readonly #piecesMax: number
+  readonly #evidence = new Map<EventId, RecordedEvidence[]>()
+  readonly #chunksMax: number
 
   /** `eventsMax` is rounded up to whole chunks of 256. Each host always keeps its newest chunk. */
-  constructor(eventsMax = piecesMax * pieceSize) {
-    this.#piecesMax = Math.ceil(eventsMax / pieceSize)
+  constructor(eventsMax = chunksMax * chunkSize) {
+    this.#chunksMax = Math.ceil(eventsMax / chunkSize)
   }
 
   /** Records an event that `process` sent at `now`. Inputs have an empty process name. */
   sent(event: Event, now: Micros, slot: number, process: string): void {
     const { from, seq } = event
-    const piece = Math.floor(seq / pieceSize)
-    const lane = (this.#lanes[from] ??= { first: piece, pieces: [] })
-    const numbers = lane.pieces[piece - lane.first] ?? this.#begin(from, lane, piece)
-    const place = (seq % pieceSize) * lanes
-    numbers[place] = event.at
-    numbers[place + 1] = now
-    numbers[place + 2] = event.to
-    numbers[place + 3] = event.cause
-    numbers[place + 4] =
+    const chunk = Math.floor(seq / chunkSize)
+    const hostLog = (this.#hostLogs[from] ??= { first: chunk, chunks: [] })
+    const numbers = hostLog.chunks[chunk - hostLog.first] ?? this.#begin(from, hostLog, chunk)
+    const offset = (seq % chunkSize) * numbersPerEvent
+    numbers[offset] = event.at
+    numbers[offset + 1] = now
+    numbers[offset + 2] = event.to
+    numbers[offset + 3] = event.cause
+    numbers[offset + 4] =
       (slot * namesMax + this.#numberOf(process)) * 2 * namesMax +
       this.#numberOf(event.body.type) * 2 +
       (event.timer === "" ? 0 : 1)
@@ -125,8 +125,8 @@ export class Causes {
 
   /** Records the evidence for a decision that `event` caused. */
   explained(event: EventId, evidence: Evidence, sent: number): void {
-    const said = this.#evidence.get(event)
-    if (said) return void said.push({ evidence, sent })
+    const extra = this.#evidence.get(event)
+    if (extra) return void extra.push({ evidence, sent })
     this.#evidence.set(event, [{ evidence, sent }])
     if (this.#evidence.size > evidenceMax)
       for (const oldest of this.#evidence.keys()) return void this.#evidence.delete(oldest)
@@ -142,18 +142,18 @@ export class Causes {
       steps.push(step)
       next = step.cause === nothing ? undefined : { event: step.cause, at: step.sentAt }
     }
-    return { steps, rest: next && { ...next, evidence: this.#behind(next.event, steps.at(-1)) } }
+    return { steps, rest: next && { ...next, evidence: this.#evidenceBefore(next.event, steps.at(-1)) } }
   }
 
   /** Looks up an event. Returns undefined if it belongs to another shard or was evicted. */
   #stepOf(event: EventId, next?: Step): Step | undefined {
     const host = Math.floor(event / 2 ** 32) as HostId
     const seq = event % 2 ** 32
-    const lane = this.#lanes[host]
-    const numbers = lane?.pieces[Math.floor(seq / pieceSize) - lane.first]
-    const place = (seq % pieceSize) * lanes
-    if (!numbers || numbers[place] === 0) return undefined
-    const [at = 0, sentAt = 0, to = 0, cause = 0, names = 0] = numbers.subarray(place, place + lanes)
+    const hostLog = this.#hostLogs[host]
+    const numbers = hostLog?.chunks[Math.floor(seq / chunkSize) - hostLog.first]
+    const offset = (seq % chunkSize) * numbersPerEvent
+    if (!numbers || numbers[offset] === 0) return undefined
+    const [at = 0, sentAt = 0, to = 0, cause = 0, names = 0] = numbers.subarray(offset, offset + numbersPerEvent)
     const sort = names % (2 * namesMax)
     const process = Math.floor(names / (2 * namesMax)) % namesMax
     return {
@@ -167,7 +167,7 @@ export class Causes {
       toSlot: slotOf(to as ActorId),
       what: this.#names[Math.floor(sort / 2)] ?? "",
       timer: sort % 2 === 1,
-      evidence: this.#behind(event, next),
+      evidence: this.#evidenceBefore(event, next),
     }
   }
 
@@ -175,7 +175,7 @@ export class Causes {
    * The evidence recorded for `event` before `next` was sent, newest first. One event can cause decisions at many
    * different times.
    */
-  #behind(event: EventId, next: Step | undefined): readonly Evidence[] {
+  #evidenceBefore(event: EventId, next: Step | undefined): readonly Evidence[] {
     const before = next ? next.event % 2 ** 32 : Infinity
     return (this.#evidence.get(event) ?? [])
       .filter(({ sent }) => sent < before)
@@ -183,24 +183,24 @@ export class Causes {
       .reverse()
   }
 
-  #begin(host: HostId, lane: Lane, piece: number): Float64Array {
-    if (this.#order.length >= this.#piecesMax) this.#letGo()
-    const numbers = this.#spare ?? new Float64Array(pieceSize * lanes)
+  #begin(host: HostId, hostLog: HostLog, chunk: number): Float64Array {
+    if (this.#order.length >= this.#chunksMax) this.#evict()
+    const numbers = this.#spare ?? new Float64Array(chunkSize * numbersPerEvent)
     this.#spare = undefined
-    lane.pieces[piece - lane.first] = numbers
-    this.#order.push([host, piece])
+    hostLog.chunks[chunk - hostLog.first] = numbers
+    this.#order.push([host, chunk])
     return numbers
   }
 
   /** Evicts the oldest chunk, but never a host's newest. */
-  #letGo(): void {
+  #evict(): void {
     const kept: (readonly [HostId, number])[] = []
     for (let i = 0; i < this.#order.length; i++) {
       const oldest = this.#order[i] as readonly [HostId, number]
-      const lane = this.#lanes[oldest[0]]
-      if (!lane || lane.pieces.length > 1) {
-        this.#spare = lane?.pieces.shift()?.fill(0)
-        if (lane) lane.first++
+      const hostLog = this.#hostLogs[oldest[0]]
+      if (!hostLog || hostLog.chunks.length > 1) {
+        this.#spare = hostLog?.chunks.shift()?.fill(0)
+        if (hostLog) hostLog.first++
         this.#order = [...this.#order.slice(i + 1), ...kept]
         return
       }

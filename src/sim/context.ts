@@ -3,7 +3,7 @@ import type { Json } from "../base/json.ts"
 import { never, type Micros } from "../base/time.ts"
 import { diskOf } from "./disk.ts"
 import type { Actor, Host } from "./host.ts"
-import type { Machine } from "./machine.ts"
+import type { KernelApi } from "./machine.ts"
 import { drawFrom, openStream } from "./random.ts"
 import {
   eventId,
@@ -28,16 +28,16 @@ const streamsMax = 2_000
 const noCauses: readonly EventId[] = Object.freeze([])
 
 /** A kernel's single Context. It is repointed at each running actor, so handling an event allocates nothing. */
-export class Running implements Context {
+export class ActorContext implements Context {
   now = 0 as Micros
   event: Event | undefined
   #behalf: readonly EventId[] = noCauses
   readonly disk: Disk
-  readonly #kernel: Machine
+  readonly #kernel: KernelApi
   #host: Host | undefined
   #actor: Actor | undefined
 
-  constructor(kernel: Machine) {
+  constructor(kernel: KernelApi) {
     this.#kernel = kernel
     this.disk = diskOf(
       () => this.owner,
@@ -175,7 +175,7 @@ export class Running implements Context {
     this.#arm(name, at, body, true)
   }
 
-  round(name: string, at: Micros, body: Body): void {
+  backgroundTimer(name: string, at: Micros, body: Body): void {
     this.#arm(name, at, body, false)
   }
 
@@ -186,8 +186,8 @@ export class Running implements Context {
     // A learner may ask for any number of seconds.
     if (at >= never) return this.cancel(name)
     // A repeating timer is attributed to the event that started the loop, not to its previous tick.
-    const goesRound = event && event.timer === name && event.to === actor.id && this.#behalf.length === 0
-    const cause = goesRound ? event.cause : this.cause
+    const isRepeating = event && event.timer === name && event.to === actor.id && this.#behalf.length === 0
+    const cause = isRepeating ? event.cause : this.cause
     const seq = this.#kernel.emit(owner, {
       at,
       to: actor.id,
@@ -224,16 +224,16 @@ export class Running implements Context {
 
   draw(purpose: string, below: number): number {
     const { actor } = this
-    const { seed, turn } = this.#kernel.chance
-    if (actor.chance !== turn) {
-      actor.chance = turn
+    const { seed, generation } = this.#kernel.randomSeed
+    if (actor.seedGeneration !== generation) {
+      actor.seedGeneration = generation
       actor.streams = new Map()
     }
     let stream = actor.streams.get(purpose)
     if (!stream)
       actor.streams.set(
         purpose,
-        (stream = openStream(seed, `${this.#drawer}/${purpose}${turn === 0 ? "" : `/${turn}`}`)),
+        (stream = openStream(seed, `${this.#streamPrefix}/${purpose}${generation === 0 ? "" : `/${generation}`}`)),
       )
     return drawFrom(stream, below)
   }
@@ -246,7 +246,7 @@ export class Running implements Context {
   }
 
   /** The prefix of this actor's random stream names. It is unique in a world, so no two actors share a sequence. */
-  get #drawer(): string {
+  get #streamPrefix(): string {
     const { name, slot, parent } = this.actor
     // A unit is the same actor for its host's lifetime. A container's process is a new actor each time, and must not
     // repeat the earlier sequence.
@@ -292,7 +292,7 @@ export class Running implements Context {
     this.#kernel.addOutput(value)
   }
 
-  overlook(program: string): readonly State[] {
-    return this.#kernel.overlook(program)
+  inspect(program: string): readonly State[] {
+    return this.#kernel.inspect(program)
   }
 }

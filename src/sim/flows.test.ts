@@ -19,19 +19,19 @@ const driver: FlowDriver<{ type: "one" }, State> = {
   bodies: { counts },
   resultsMax: 3,
   flows: ({ flows }) => flows,
-  ask: () => ({ now: 1 }),
+  request: () => ({ now: 1 }),
   done: ({ ended }, _context, flow, _record, result) => void ended.push(`${flow} ${result as string}`),
 }
 
 describe("flows", () => {
   it("that exceed the result limit are reported to the driver, or fail an assertion", () => {
     const state: State = { flows: noFlows(), ended: [] }
-    const patient: typeof driver = {
+    const tolerant: typeof driver = {
       ...driver,
-      spent: ({ ended }, _context, flow) => void ended.push(`${flow} is spent`),
+      onLimitExceeded: ({ ended }, _context, flow) => void ended.push(`${flow} is spent`),
     }
-    start(patient, state, context(), "counts", 3)
-    start(patient, state, context(), "counts", 4)
+    start(tolerant, state, context(), "counts", 3)
+    start(tolerant, state, context(), "counts", 4)
     expect(state.ended).toEqual(["1 counted to 3", "2 is spent"])
     expect(state.flows.running.size).toBe(0)
     expect(() => start(driver, state, context(), "counts", 4)).toThrow("a flow takes more results than it may: counts")

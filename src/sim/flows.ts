@@ -5,7 +5,7 @@ import type { Micros } from "../base/time.ts"
 import type { Body, Context } from "./types.ts"
 
 /** The requests that every flow can make to the kernel. Each module adds its own, distinguished by `type`. */
-export type KernelAsk =
+export type KernelRequest =
   | { readonly type: "sleep"; readonly micros: Micros }
   | { readonly type: "draw"; readonly purpose: string; readonly below: number; readonly owner?: string }
   | { readonly type: "now" }
@@ -14,8 +14,8 @@ export type KernelAsk =
  * Finite work as a generator without I/O. It yields requests and receives frozen results. It must read only its
  * arguments and those results, so that it can be stored as (name, arguments, results) and replayed.
  */
-export type Flow<Ask, Result> = Generator<Ask | KernelAsk, Result, unknown>
-export type FlowBody<Ask, Args, Result> = (args: Args) => Flow<Ask, Result>
+export type Flow<Request, Result> = Generator<Request | KernelRequest, Result, unknown>
+export type FlowBody<Request, Args, Result> = (args: Args) => Flow<Request, Result>
 
 /** The stored form of a running flow. */
 export interface FlowRecord {
@@ -39,10 +39,10 @@ export interface FlowTimer extends Body {
  * Runs a module's flows. `request` returns a result immediately, or starts a call whose result is later passed to
  * {@link resume}.
  */
-export interface FlowDriver<Ask, S> {
-  readonly bodies: Readonly<Record<string, FlowBody<Ask, never, unknown>>>
+export interface FlowDriver<Request, S> {
+  readonly bodies: Readonly<Record<string, FlowBody<Request, never, unknown>>>
   flows(state: S): Flows
-  ask(state: S, context: Context, flow: number, ask: Ask): { readonly now: unknown } | "later"
+  request(state: S, context: Context, flow: number, request: Request): { readonly now: unknown } | "later"
   done(state: S, context: Context, flow: number, record: FlowRecord, result: unknown): void
   /** Raises the limit on results per flow, for example for a command that processes a long text. */
   readonly resultsMax?: number
@@ -50,17 +50,17 @@ export interface FlowDriver<Ask, S> {
    * Called when a flow is dropped for exceeding the limit. Provide it if user input can cause that; otherwise it is an
    * assertion failure.
    */
-  spent?(state: S, context: Context, flow: number): void
+  onLimitExceeded?(state: S, context: Context, flow: number): void
 }
 
 /** The default limit on results per flow. Loops and watches should use explicit state instead. */
-const resultsUsual = 200
+const defaultResultsMax = 200
 
 export const noFlows = (): Flows => ({ next: 1, running: new Table() })
 
 /** Starts a flow, runs it until it waits or finishes, and returns its number. */
-export function start<Ask, S>(
-  driver: FlowDriver<Ask, S>,
+export function start<Request, S>(
+  driver: FlowDriver<Request, S>,
   state: S,
   context: Context,
   name: string,
@@ -75,8 +75,8 @@ export function start<Ask, S>(
 }
 
 /** Resumes a flow with the result that it is waiting for. Does nothing if the flow was dropped. */
-export function resume<Ask, S>(
-  driver: FlowDriver<Ask, S>,
+export function resume<Request, S>(
+  driver: FlowDriver<Request, S>,
   state: S,
   context: Context,
   flow: number,
@@ -90,8 +90,8 @@ export function resume<Ask, S>(
 }
 
 /** Drops a flow, for example because its caller is gone. */
-export function drop<Ask, S>(
-  driver: Pick<FlowDriver<Ask, S>, "flows">,
+export function drop<Request, S>(
+  driver: Pick<FlowDriver<Request, S>, "flows">,
   state: S,
   context: Context,
   flow: number,
@@ -111,8 +111,8 @@ interface Live {
   step: IteratorResult<unknown, unknown>
 }
 
-function drive<Ask, S>(
-  driver: FlowDriver<Ask, S>,
+function drive<Request, S>(
+  driver: FlowDriver<Request, S>,
   state: S,
   context: Context,
   flow: number,
@@ -120,16 +120,16 @@ function drive<Ask, S>(
   live: Live,
 ): void {
   const { running } = driver.flows(state)
-  const { resultsMax = resultsUsual } = driver
+  const { resultsMax = defaultResultsMax } = driver
   while (!live.step.done) {
-    if (driver.spent && live.results.length >= resultsMax) {
+    if (driver.onLimitExceeded && live.results.length >= resultsMax) {
       drop(driver, state, context, flow)
-      return driver.spent(state, context, flow)
+      return driver.onLimitExceeded(state, context, flow)
     }
-    const answer = answerTo(driver, state, context, flow, live.step.value as Ask | KernelAsk)
-    if (answer === "later") return keepResults(running, flow, live)
+    const outcome = perform(driver, state, context, flow, live.step.value as Request | KernelRequest)
+    if (outcome === "later") return storeResults(running, flow, live)
     if (!running.has(flow)) return
-    feed(driver, live, record, answer.now)
+    feed(driver, live, record, outcome.now)
   }
   drop(driver, state, context, flow)
   driver.done(state, context, flow, record, live.step.value)
@@ -139,14 +139,14 @@ function drive<Ask, S>(
  * Stores a flow's results when it waits. Only a waiting flow can be in a checkpoint, so they need not be stored one by
  * one.
  */
-function keepResults(running: Flows["running"], flow: number, { results }: Live): void {
+function storeResults(running: Flows["running"], flow: number, { results }: Live): void {
   const record = running.get(flow)
   if (record && record.results.length < results.length)
     running.set(flow, { name: record.name, args: record.args, results: results.slice() })
 }
 
-function feed<Ask, S>(
-  { resultsMax = resultsUsual }: FlowDriver<Ask, S>,
+function feed<Request, S>(
+  { resultsMax = defaultResultsMax }: FlowDriver<Request, S>,
   live: Live,
   { name }: FlowRecord,
   result: unknown,
@@ -156,7 +156,12 @@ function feed<Ask, S>(
   live.step = live.generator.next(result)
 }
 
-function liveGenerator<Ask, S>(driver: FlowDriver<Ask, S>, context: Context, flow: number, record: FlowRecord): Live {
+function liveGenerator<Request, S>(
+  driver: FlowDriver<Request, S>,
+  context: Context,
+  flow: number,
+  record: FlowRecord,
+): Live {
   const known = context.scratch.get(flow) as Live | undefined
   if (known) return known
   const body = driver.bodies[record.name]
@@ -168,28 +173,28 @@ function liveGenerator<Ask, S>(driver: FlowDriver<Ask, S>, context: Context, flo
   return live
 }
 
-function answerTo<Ask, S>(
-  driver: FlowDriver<Ask, S>,
+function perform<Request, S>(
+  driver: FlowDriver<Request, S>,
   state: S,
   context: Context,
   flow: number,
-  ask: Ask | KernelAsk,
+  request: Request | KernelRequest,
 ): { readonly now: unknown } | "later" {
-  if (!isKernelAsk(ask)) return driver.ask(state, context, flow, ask)
-  if (ask.type === "now") return { now: context.now }
-  if (ask.type === "draw")
+  if (!isKernelRequest(request)) return driver.request(state, context, flow, request)
+  if (request.type === "now") return { now: context.now }
+  if (request.type === "draw")
     return {
       now:
-        ask.owner === undefined
-          ? context.draw(ask.purpose, ask.below)
-          : context.drawFor(ask.owner, ask.purpose, ask.below),
+        request.owner === undefined
+          ? context.draw(request.purpose, request.below)
+          : context.drawFor(request.owner, request.purpose, request.below),
     }
   const wake: FlowTimer = { type: "flow/wake", flow }
-  context.timer(`flow/${flow}`, (context.now + Math.max(1, ask.micros)) as Micros, wake)
+  context.timer(`flow/${flow}`, (context.now + Math.max(1, request.micros)) as Micros, wake)
   return "later"
 }
 
-function isKernelAsk(ask: unknown): ask is KernelAsk {
-  const { type } = ask as { type: string }
+function isKernelRequest(request: unknown): request is KernelRequest {
+  const { type } = request as { type: string }
   return type === "sleep" || type === "draw" || type === "now"
 }

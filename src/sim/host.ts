@@ -27,7 +27,7 @@ export interface Actor {
   timers: Map<string, Armed>
   streams: Map<string, Stream>
   /** The {@link RandomSeed} generation of `streams`. They are reset when the world is reseeded. */
-  chance: number
+  seedGeneration: number
   /** The events that arrived while it was hung, in order. */
   held: Table<number, Event> | undefined
 }
@@ -38,10 +38,10 @@ export interface Armed {
 }
 
 /** The seed of all random streams. It is the world's seed until an input replaces it. */
-export interface Chance {
+export interface RandomSeed {
   readonly seed: number
   /** How many times the world has been reseeded. */
-  readonly turn: number
+  readonly generation: number
 }
 
 /** A machine of the simulation. */
@@ -104,7 +104,7 @@ export function newActor(
     state: {},
     timers: new Map(),
     streams: new Map(),
-    chance: 0,
+    seedGeneration: 0,
     held: undefined,
   }
 }

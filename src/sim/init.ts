@@ -4,7 +4,7 @@ import { millis, plus, seconds, type Micros } from "../base/time.ts"
 import { isDiskDelay, loseUnsynced, moveFile, newDisk, setDelay } from "./disk.ts"
 import { hold, type Actor, type Host } from "./host.ts"
 import { isHostInput, isInitBody, isMachineInput, type HostInput, type InitBody } from "./inputs.ts"
-import type { Machine } from "./machine.ts"
+import type { KernelApi } from "./machine.ts"
 import {
   actorId,
   disabledKey,
@@ -17,9 +17,9 @@ import {
   type FileChanged,
   type HostLost,
   type Impaired,
-  type Kept,
+  type FileManagedProcess,
   type PowerChanged,
-  type ProcessTurned,
+  type ProcessStateChanged,
   type TermSignal,
   type Unit,
 } from "./types.ts"
@@ -31,13 +31,13 @@ import {
 const graceMicros = seconds(30)
 
 /** Schedules init to start the host's units after `delay`, which is at least 1 µs. */
-export function bootHost(kernel: Machine, host: Host, delay: Micros): void {
+export function bootHost(kernel: KernelApi, host: Host, delay: Micros): void {
   toInit(kernel, host, delay, { type: "init/boot", life: host.incarnation })
 }
 
 /** Handles a unit that exited or was killed. Init restarts it after its restart delay, unless it was stopped. */
-export function endedUnit(kernel: Machine, host: Host, actor: Actor): void {
-  tellTurned(kernel, host, actor, "unit/ended")
+export function onUnitExited(kernel: KernelApi, host: Host, actor: Actor): void {
+  notifyStateChange(kernel, host, actor, "unit/ended")
   if (host.stopped.includes(actor.name)) return
   const { restartMicros } = unitOf(host, actor.name)
   kernel.observer?.explained?.(
@@ -53,11 +53,11 @@ export function endedUnit(kernel: Machine, host: Host, actor: Actor): void {
 }
 
 /** Handles inputs to a host, and init's timers. Returns false if the event is for the network stack. */
-export function hostEvent(kernel: Machine, host: Host, event: Event): boolean {
+export function hostEvent(kernel: KernelApi, host: Host, event: Event): boolean {
   const { body } = event
   // `by` marks an input that a scenario sends in place of a user.
   const isInput = event.from === outside || "by" in body
-  if (host.condition === "up" && handOn(kernel, host, body, isInput)) return true
+  if (host.condition === "up" && passToUnit(kernel, host, body, isInput)) return true
   if (isDiskDelay(body)) {
     setDelay(host.disk, body)
     return true
@@ -68,14 +68,15 @@ export function hostEvent(kernel: Machine, host: Host, event: Event): boolean {
   // immediately.
   if (host.condition === "hung" && !isMachineInput(body)) hold(host, event)
   else if (isHostInput(body)) applyInput(kernel, host, body)
-  else if (host.condition === "up") initTurn(kernel, host, body)
+  else if (host.condition === "up") onInitTimer(kernel, host, body)
   return true
 }
 
 /** Passes an input to the unit that handles its type, starting that unit on demand. */
-function handOn(kernel: Machine, host: Host, body: Body, isInput: boolean): boolean {
+function passToUnit(kernel: KernelApi, host: Host, body: Body, isInput: boolean): boolean {
   const unit = host.spec.units.find(
-    ({ takes, takesMessages }) => (isInput || takesMessages) && takes !== undefined && body.type.startsWith(takes),
+    ({ inputPrefix, takesMessages }) =>
+      (isInput || takesMessages) && inputPrefix !== undefined && body.type.startsWith(inputPrefix),
   )
   if (!unit) return false
   startUnit(kernel, host, unit.name)
@@ -92,13 +93,13 @@ function handOn(kernel: Machine, host: Host, body: Body, isInput: boolean): bool
   return true
 }
 
-function initTurn(kernel: Machine, host: Host, body: InitBody): void {
+function onInitTimer(kernel: KernelApi, host: Host, body: InitBody): void {
   if (body.type === "init/boot") {
     if (body.life !== host.incarnation) return
     for (const { name } of host.spec.units)
       if (host.disk.view.get(disabledKey(name)) === true) stopProcess(kernel, host, name)
     for (const unit of host.spec.units)
-      if (unit.takes === undefined && !host.stopped.includes(unit.name)) startUnit(kernel, host, unit.name)
+      if (unit.inputPrefix === undefined && !host.stopped.includes(unit.name)) startUnit(kernel, host, unit.name)
     return
   }
   const actor = actorNamed(kernel, host, body.process)
@@ -107,7 +108,7 @@ function initTurn(kernel: Machine, host: Host, body: InitBody): void {
   else if (!host.stopped.includes(body.process)) startUnit(kernel, host, body.process)
 }
 
-function applyInput(kernel: Machine, host: Host, input: HostInput): void {
+function applyInput(kernel: KernelApi, host: Host, input: HostInput): void {
   switch (input.type) {
     case "host/crash":
       reportPower(kernel, host, false)
@@ -149,7 +150,7 @@ function applyInput(kernel: Machine, host: Host, input: HostInput): void {
 const powerReportDelay = millis(1)
 
 /** Tells the fabric that a virtual machine is about to be switched off or on. */
-function reportPower(kernel: Machine, host: Host, on: boolean): void {
+function reportPower(kernel: KernelApi, host: Host, on: boolean): void {
   const isOn = host.condition !== "down"
   if (!host.spec.virtual || on === isOn) return
   const body: PowerChanged = { type: "hypervisor/power", host: host.id, on }
@@ -158,16 +159,20 @@ function reportPower(kernel: Machine, host: Host, on: boolean): void {
 }
 
 /** The "host/lost" output, which tells callers not to wait for the results of their inputs to this host. */
-export const lostOf = ({ id }: Pick<Host, "id">, at: Micros): Json & HostLost => ({ type: "host/lost", host: id, at })
+export const hostLostOutput = ({ id }: Pick<Host, "id">, at: Micros): Json & HostLost => ({
+  type: "host/lost",
+  host: id,
+  at,
+})
 
 /**
  * Simulates a power loss. Processes and their state vanish without notifying anyone, and the disk keeps only synced
  * data.
  */
-function crash(kernel: Machine, host: Host): void {
+function crash(kernel: KernelApi, host: Host): void {
   if (host.condition === "down") return
   host.condition = "down"
-  kernel.addOutput(lostOf(host, kernel.now))
+  kernel.addOutput(hostLostOutput(host, kernel.now))
   host.held = undefined
   host.bindings = new Map()
   loseUnsynced(host.disk)
@@ -181,7 +186,7 @@ function crash(kernel: Machine, host: Host): void {
   })
 }
 
-function reimage(kernel: Machine, host: Host): void {
+function reimage(kernel: KernelApi, host: Host): void {
   const { image, bootMicros } = host.spec
   if (!image) return
   applyInput(kernel, host, { type: "host/restart" })
@@ -195,7 +200,7 @@ function reimage(kernel: Machine, host: Host): void {
 }
 
 /** Removes a machine and its disk. Later messages to it are dropped, and it cannot be restarted. */
-export function removeHost(kernel: Machine, host: Host): void {
+export function removeHost(kernel: KernelApi, host: Host): void {
   crash(kernel, host)
   host.removed = true
   host.disk = newDisk()
@@ -203,7 +208,7 @@ export function removeHost(kernel: Machine, host: Host): void {
 }
 
 /** A spare host joins the world as a new machine. Only the shard that owns it boots it. */
-export function launchHost(kernel: Machine, host: Host, isOwned: boolean): void {
+export function launchHost(kernel: KernelApi, host: Host, isOwned: boolean): void {
   host.removed = false
   if (!isOwned) return
   reportPower(kernel, host, true)
@@ -213,26 +218,26 @@ export function launchHost(kernel: Machine, host: Host, isOwned: boolean): void 
   bootHost(kernel, host, host.spec.startMicros)
 }
 
-function resumeHost(kernel: Machine, host: Host): void {
+function resumeHost(kernel: KernelApi, host: Host): void {
   if (host.condition !== "hung") return
   host.condition = "up"
   thaw(kernel, host, host)
 }
 
-function killProcess(kernel: Machine, host: Host, name: string): void {
+function killProcess(kernel: KernelApi, host: Host, name: string): void {
   const actor = processNamed(kernel, host, name)
   if (actor && host.condition !== "down") kernel.end(host, actor.id, 137)
 }
 
-function startProcess(kernel: Machine, host: Host, name: string): void {
-  const kept = keptAs(host, name)
-  if (kept) return move(kernel, host, kept.away, kept.file)
+function startProcess(kernel: KernelApi, host: Host, name: string): void {
+  const managed = fileManagedProcess(host, name)
+  if (managed) return move(kernel, host, managed.stoppedFile, managed.file)
   host.stopped = host.stopped.filter((each) => each !== name)
   if (host.condition === "up") startUnit(kernel, host, name)
 }
 
 /** Moves the file that a process depends on, and notifies the process that watches its directory. */
-function move(kernel: Machine, host: Host, from: string, to: string): void {
+function move(kernel: KernelApi, host: Host, from: string, to: string): void {
   if (!moveFile(host.disk, from, to)) return
   for (const file of [from, to]) {
     const body: FileChanged = { type: "file/changed", file }
@@ -240,9 +245,9 @@ function move(kernel: Machine, host: Host, from: string, to: string): void {
   }
 }
 
-function stopProcess(kernel: Machine, host: Host, name: string): void {
-  const kept = keptAs(host, name)
-  if (kept) return move(kernel, host, kept.file, kept.away)
+function stopProcess(kernel: KernelApi, host: Host, name: string): void {
+  const managed = fileManagedProcess(host, name)
+  if (managed) return move(kernel, host, managed.file, managed.stoppedFile)
   if (!host.stopped.includes(name)) host.stopped = Object.freeze([...host.stopped, name])
   const actor = actorNamed(kernel, host, name)
   if (!actor || actor.condition === "ended") return
@@ -259,22 +264,22 @@ function stopProcess(kernel: Machine, host: Host, name: string): void {
   toInit(kernel, host, graceMicros, { type: "init/force", process: name, life: actor.incarnation })
 }
 
-function hangProcess(kernel: Machine, host: Host, name: string): void {
+function hangProcess(kernel: KernelApi, host: Host, name: string): void {
   const actor = processNamed(kernel, host, name, "running")
   if (!actor) return
   actor.condition = "hung"
-  tellTurned(kernel, host, actor, "process/halted")
+  notifyStateChange(kernel, host, actor, "process/halted")
 }
 
-function resumeProcess(kernel: Machine, host: Host, name: string): void {
+function resumeProcess(kernel: KernelApi, host: Host, name: string): void {
   const actor = processNamed(kernel, host, name, "hung")
   if (!actor) return
   actor.condition = "running"
   thaw(kernel, host, actor)
-  tellTurned(kernel, host, actor, "process/continued")
+  notifyStateChange(kernel, host, actor, "process/continued")
 }
 
-function impair(kernel: Machine, host: Host, name: string, failing: boolean): void {
+function impair(kernel: KernelApi, host: Host, name: string, failing: boolean): void {
   const actor = processNamed(kernel, host, name)
   const body: Impaired = { type: "process/impaired", failing }
   if (actor)
@@ -288,13 +293,18 @@ function impair(kernel: Machine, host: Host, name: string, failing: boolean): vo
     })
 }
 
-function tellTurned(kernel: Machine, host: Host, { id, name }: Actor, type: ProcessTurned["type"]): void {
-  const body: ProcessTurned = { type, actor: id, name }
+function notifyStateChange(
+  kernel: KernelApi,
+  host: Host,
+  { id, name }: Actor,
+  type: ProcessStateChanged["type"],
+): void {
+  const body: ProcessStateChanged = { type, actor: id, name }
   notify(kernel, host, processWatch, body)
 }
 
 /** Sends `body` to the process that has bound `name`, if any. */
-function notify(kernel: Machine, host: Host, name: string, body: Body): void {
+function notify(kernel: KernelApi, host: Host, name: string, body: Body): void {
   const slot = host.bindings.get(name)
   if (slot !== undefined)
     kernel.emit(host, {
@@ -311,7 +321,7 @@ function notify(kernel: Machine, host: Host, name: string, body: Body): void {
  * Delivers the held events in their original order, before any event at this instant or later, so connections stay in
  * order.
  */
-function thaw(kernel: Machine, host: Host, frozen: Host | Actor): void {
+function thaw(kernel: KernelApi, host: Host, frozen: Host | Actor): void {
   const { held } = frozen
   frozen.held = undefined
   for (const event of held?.values() ?? []) kernel.deliverHeld(host, event)
@@ -323,7 +333,7 @@ export function isInstalled({ spec, disk }: Host, name: string): boolean {
   return key === undefined || disk.view.get(key) !== undefined
 }
 
-function startUnit(kernel: Machine, host: Host, name: string): void {
+function startUnit(kernel: KernelApi, host: Host, name: string): void {
   if (!isInstalled(host, name)) return
   const known = actorNamed(kernel, host, name)
   if (!known) {
@@ -331,12 +341,12 @@ function startUnit(kernel: Machine, host: Host, name: string): void {
     kernel.spawn(host, unit.name, unit.program, unit.config, undefined)
   } else if (known.condition === "ended") {
     known.condition = "running"
-    tellTurned(kernel, host, known, "unit/began")
+    notifyStateChange(kernel, host, known, "unit/began")
     kernel.begin(host, known)
   }
 }
 
-function actorNamed(kernel: Machine, host: Host, name: string): Actor | undefined {
+function actorNamed(kernel: KernelApi, host: Host, name: string): Actor | undefined {
   const slot = host.actors.findIndex((actor) => actor?.name === name && actor.slot !== 0 && actor.parent === undefined)
   return slot < 0 ? undefined : kernel.ownActor(host, slot)
 }
@@ -345,7 +355,7 @@ function actorNamed(kernel: Machine, host: Host, name: string): Actor | undefine
  * The first live process with that name or alias, optionally in a given condition. It may have been started by init or
  * by another process.
  */
-function processNamed(kernel: Machine, host: Host, name: string, condition?: Actor["condition"]): Actor | undefined {
+function processNamed(kernel: KernelApi, host: Host, name: string, condition?: Actor["condition"]): Actor | undefined {
   const slot = host.actors.findIndex(
     (actor) =>
       actor !== undefined &&
@@ -357,7 +367,8 @@ function processNamed(kernel: Machine, host: Host, name: string, condition?: Act
   return slot < 0 ? undefined : kernel.ownActor(host, slot)
 }
 
-const keptAs = (host: Host, name: string): Kept | undefined => host.spec.kept?.find((each) => each.name === name)
+const fileManagedProcess = (host: Host, name: string): FileManagedProcess | undefined =>
+  host.spec.fileManaged?.find((each) => each.name === name)
 
 function unitOf(host: Host, name: string): Unit {
   const unit = host.spec.units.find((each) => each.name === name)
@@ -365,7 +376,7 @@ function unitOf(host: Host, name: string): Unit {
   return unit
 }
 
-function toInit(kernel: Machine, host: Host, delay: Micros, body: InitBody): void {
+function toInit(kernel: KernelApi, host: Host, delay: Micros, body: InitBody): void {
   const at = (kernel.now + Math.max(1, delay)) as Micros
   kernel.emit(host, { at, to: actorId(host.id, 0), incarnation: 0, timer: "", body, cause: kernel.cause })
 }

@@ -18,19 +18,19 @@ export type HostInput =
   | { readonly type: "process/fail" | "process/mend"; readonly process: string }
 
 /** Reseeds all random streams on every host at one instant, so that one world can produce many different histories. */
-export interface ChanceInput {
+export interface ReseedInput {
   readonly type: "chance/seed"
   readonly seed: number
 }
 
-export const isChanceInput = (body: Body): body is ChanceInput => body.type === "chance/seed"
+export const isReseedInput = (body: Body): body is ReseedInput => body.type === "chance/seed"
 
 /** Init's own timers, addressed to the host. */
 export type InitBody =
   | { readonly type: "init/boot"; readonly life: number }
   | { readonly type: "init/start" | "init/force"; readonly process: string; readonly life: number }
 
-const hostWords: readonly string[] = [
+const hostInputTypes: readonly string[] = [
   "host/crash",
   "host/hang",
   "host/resume",
@@ -38,7 +38,7 @@ const hostWords: readonly string[] = [
   "host/start",
   "host/reimage",
 ]
-const processWords: readonly string[] = [
+const processInputTypes: readonly string[] = [
   "process/kill",
   "process/stop",
   "process/start",
@@ -49,6 +49,6 @@ const processWords: readonly string[] = [
 ]
 
 export const isHostInput = (body: Body): body is HostInput =>
-  hostWords.includes(body.type) || processWords.includes(body.type)
-export const isMachineInput = (body: Body): boolean => hostWords.includes(body.type)
+  hostInputTypes.includes(body.type) || processInputTypes.includes(body.type)
+export const isMachineInput = (body: Body): boolean => hostInputTypes.includes(body.type)
 export const isInitBody = (body: Body): body is InitBody => body.type.startsWith("init/")

@@ -5,12 +5,22 @@ import type { Json } from "../base/json.ts"
 import { Table } from "../base/table.ts"
 import { never, type Micros } from "../base/time.ts"
 import { fold } from "./chains.ts"
-import { Running } from "./context.ts"
+import { ActorContext } from "./context.ts"
 import { makeDurable, type DiskSynced } from "./disk.ts"
-import { copyActor, copyHost, copyState, hold, newActor, newHost, type Actor, type Chance, type Host } from "./host.ts"
-import { bootHost, endedUnit, hostEvent, launchHost, lostOf, removeHost } from "./init.ts"
-import { isChanceInput } from "./inputs.ts"
-import type { Draft, Machine, Observer, Setup } from "./machine.ts"
+import {
+  copyActor,
+  copyHost,
+  copyState,
+  hold,
+  newActor,
+  newHost,
+  type Actor,
+  type RandomSeed,
+  type Host,
+} from "./host.ts"
+import { bootHost, onUnitExited, hostEvent, launchHost, hostLostOutput, removeHost } from "./init.ts"
+import { isReseedInput } from "./inputs.ts"
+import type { Draft, KernelApi, Observer, Setup } from "./machine.ts"
 import { EventQueue } from "./queue.ts"
 import {
   actorId,
@@ -38,14 +48,14 @@ export interface Checkpoint {
   readonly outsideHash: Hash
   readonly fabric: State
   readonly events: readonly Event[]
-  readonly chance: Chance
+  readonly randomSeed: RandomSeed
   readonly outcomes: Table<string, string>
 }
 
 const sweepSizeMin = 1_000
 
 /** Runs the events of one shard in total order. */
-export class Kernel implements Machine {
+export class Kernel implements KernelApi {
   readonly setup: Setup
   observer: Observer | undefined
   /**
@@ -63,27 +73,27 @@ export class Kernel implements Machine {
   #fabricAge = 1
   #outsideHash: Hash
   #outputs: Json[] = []
-  #chance: Chance
+  #randomSeed: RandomSeed
   #followed = false
   /** The pending events that are effects of a learner's action. */
   #followedEvents: Set<Event>
   #sweepSize = sweepSizeMin
   readonly #scratch = new Map<ActorId, { incarnation: number; memory: Map<string | number, unknown> }>()
   /** Caches the actors that run each program, until one of them starts or exits. */
-  readonly #overlooked = new Map<string, readonly ActorId[]>()
-  readonly #context: Running
+  readonly #actorsByProgram = new Map<string, readonly ActorId[]>()
+  readonly #context: ActorContext
 
   /** Creates a kernel at time 0, or restores the checkpoint `from`. */
   constructor(setup: Setup, from?: Checkpoint) {
     this.setup = setup
     this.outcomes = from?.outcomes.clone() ?? new Table()
-    this.#context = new Running(this)
+    this.#context = new ActorContext(this)
     this.#hosts = from ? [...from.hosts] : setup.hosts.map((spec, i) => newHost((i + 1) as HostId, spec, 1))
     this.#age = (from?.age ?? 0) + 1
     this.#now = from?.now ?? (0 as Micros)
     this.#fabric = from ? copyState(from.fabric) : setup.fabric.initial(setup.hosts)
     this.#fabricAge = this.#age
-    this.#chance = from?.chance ?? Object.freeze({ seed: setup.seed, turn: 0 })
+    this.#randomSeed = from?.randomSeed ?? Object.freeze({ seed: setup.seed, generation: 0 })
     this.#outsideHash = from ? { ...from.outsideHash } : emptyHash()
     this.#queue = new EventQueue(from?.events)
     this.#followedEvents = new Set(from?.events.filter(({ followed }) => followed))
@@ -118,8 +128,8 @@ export class Kernel implements Machine {
     return this.#fabric
   }
 
-  get chance(): Chance {
-    return this.#chance
+  get randomSeed(): RandomSeed {
+    return this.#randomSeed
   }
 
   get hosts(): readonly Host[] {
@@ -212,17 +222,17 @@ export class Kernel implements Machine {
   checkpoint(): Checkpoint {
     assert(this.outbox.length === 0, "a checkpoint is taken at a window's edge")
     const age = this.#age++
-    const kept = {
+    const saved = {
       now: this.#now,
       age,
       hosts: Object.freeze([...this.#hosts]),
       outsideHash: { ...this.#outsideHash },
       fabric: this.#fabric,
       events: this.#queue.snapshot(),
-      chance: this.#chance,
+      randomSeed: this.#randomSeed,
       outcomes: this.outcomes.clone(),
     }
-    return Object.freeze(kept)
+    return Object.freeze(saved)
   }
 
   /** The hash chain of each host that this kernel owns, and of the outside (0). */
@@ -267,20 +277,20 @@ export class Kernel implements Machine {
     this.setup.noteOutcome?.(this.outcomes, value)
   }
 
-  overlook(program: string): readonly State[] {
-    let ids = this.#overlooked.get(program)
+  inspect(program: string): readonly State[] {
+    let ids = this.#actorsByProgram.get(program)
     if (!ids) {
       ids = this.#hosts.flatMap(({ id, actors }) =>
         this.owns(id) ? (actors.find((each) => each?.program === program && each.condition !== "ended")?.id ?? []) : [],
       )
-      this.#overlooked.set(program, ids)
+      this.#actorsByProgram.set(program, ids)
     }
     return ids.map((id) => this.#hosts[hostOf(id) - 1]?.actors[slotOf(id)]?.state as State)
   }
 
   scratchOf(actor: Actor): Map<string | number, unknown> {
-    const kept = this.#scratch.get(actor.id)
-    if (kept?.incarnation === actor.incarnation) return kept.memory
+    const saved = this.#scratch.get(actor.id)
+    if (saved?.incarnation === actor.incarnation) return saved.memory
     const memory = new Map<string | number, unknown>()
     this.#scratch.set(actor.id, { incarnation: actor.incarnation, memory })
     return memory
@@ -316,7 +326,7 @@ export class Kernel implements Machine {
     const program = this.setup.programs[actor.program]
     assert(program, "there is no such program", actor.program)
     actor.since = this.#now
-    this.#overlooked.delete(actor.program)
+    this.#actorsByProgram.delete(actor.program)
     this.within(host, actor, (context) => {
       actor.state = program.start(context, actor.config)
     })
@@ -331,10 +341,10 @@ export class Kernel implements Machine {
     assert(stack, "a host has a stack")
     this.within(host, stack, (context) => this.setup.fabric.ended(context, state))
     const { parent, name } = actor
-    if (parent === undefined) return endedUnit(this, host, actor)
+    if (parent === undefined) return onUnitExited(this, host, actor)
     host.actors[actor.slot] = undefined
-    const told: ProcessEnded = { type: "process/ended", actor: id, name, exitCode }
-    this.within(host, stack, (context) => context.send(parent, 0, (this.#now + 1) as Micros, told))
+    const exited: ProcessEnded = { type: "process/ended", actor: id, name, exitCode }
+    this.within(host, stack, (context) => context.send(parent, 0, (this.#now + 1) as Micros, exited))
   }
 
   forget(host: Host, actor: Actor): void {
@@ -346,11 +356,11 @@ export class Kernel implements Machine {
     actor.held = undefined
     for (const [key, slot] of host.bindings) if (slot === actor.slot) host.bindings.delete(key)
     this.#scratch.delete(actor.id)
-    this.#overlooked.delete(actor.program)
+    this.#actorsByProgram.delete(actor.program)
   }
 
   /** Calls `action` with the context of `actor`. */
-  within(host: Host, actor: Actor, action: (context: Running) => void): void {
+  within(host: Host, actor: Actor, action: (context: ActorContext) => void): void {
     const before = this.#context.enter(host, actor)
     this.#context.now = this.#now
     action(this.#context)
@@ -404,7 +414,8 @@ export class Kernel implements Machine {
       this.#fabricAge = this.#age
     }
     if (!this.setup.unhashed) fold(this.#outsideHash, event)
-    if (isChanceInput(event.body)) this.#chance = Object.freeze({ seed: event.body.seed, turn: this.#chance.turn + 1 })
+    if (isReseedInput(event.body))
+      this.#randomSeed = Object.freeze({ seed: event.body.seed, generation: this.#randomSeed.generation + 1 })
     else if (!this.setup.fabric.input(this.#fabric, event.body)) this.#changeHosts(event.body)
     this.observer?.handled?.(event, "fabric")
   }
@@ -436,7 +447,7 @@ export class Kernel implements Machine {
     const slot = slotOf(event.to)
     if (slot === 0 && hostEvent(this, host, event)) return this.observer?.handled?.(event, "host")
     if (host.condition === "down") {
-      if (event.from === outside) this.addOutput(lostOf(host, this.#now))
+      if (event.from === outside) this.addOutput(hostLostOutput(host, this.#now))
       return this.observer?.dropped?.(event, "host down")
     }
     // A sync completes even if the process that requested it is gone or frozen.

@@ -1,14 +1,14 @@
 import type { Json } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
-import type { Actor, Chance, Host } from "./host.ts"
+import type { Actor, RandomSeed, Host } from "./host.ts"
 import type { ActorId, Body, Event, EventId, Evidence, Fabric, HostId, HostSpec, Program, State } from "./types.ts"
 import type { Table } from "../base/table.ts"
 
 /** The part of a host's record that every shard has. */
-export type Member = Pick<Host, "spec" | "removed">
+export type HostEntry = Pick<Host, "spec" | "removed">
 
 /** Hosts to add to or remove from a running world. */
-export interface Change {
+export interface HostChange {
   readonly joins: readonly HostSpec[]
   readonly leaves: readonly HostId[]
   /** Spare hosts to launch. They must currently be removed. */
@@ -25,7 +25,7 @@ export interface Setup {
    * Computes how a fabric input changes the hosts, or returns undefined if it does not. `members` lists every host that
    * has ever existed. It must read nothing else, because every shard calls it at the same instant.
    */
-  readonly change?: (members: readonly Member[], body: Body) => Change | undefined
+  readonly change?: (members: readonly HostEntry[], body: Body) => HostChange | undefined
   readonly programs: Readonly<Record<string, Program>>
   readonly fabric: Fabric
   /**
@@ -66,12 +66,12 @@ export type Draft = Pick<Event, "at" | "to" | "incarnation" | "timer" | "body" |
 }
 
 /** The kernel's internal interface, used by contexts and init. */
-export interface Machine {
+export interface KernelApi {
   readonly setup: Setup
   readonly now: Micros
   readonly fabric: State
   readonly hosts: readonly Host[]
-  readonly chance: Chance
+  readonly randomSeed: RandomSeed
   readonly observer: Observer | undefined
   /** The cause of the current work, or `nothing` while the world is being created. */
   readonly cause: EventId
@@ -93,5 +93,5 @@ export interface Machine {
   scratchOf(actor: Actor): Map<string | number, unknown>
   addOutput(value: Json): void
   /** The state of the first process that runs `program` on each host of this shard. */
-  overlook(program: string): readonly State[]
+  inspect(program: string): readonly State[]
 }

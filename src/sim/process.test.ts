@@ -29,7 +29,7 @@ const handledBy = (world: World): Event[] => {
     }
   return events
 }
-const order = (world: World, type: string): void =>
+const inject = (world: World, type: string): void =>
   void world.input(actorId(host, 0), { type, process: "gossip" } as Body)
 const memory = (kernel: Kernel | undefined): { calls: number; saved: number } =>
   kernel?.hosts[host - 1]?.actors[1]?.state as never
@@ -37,10 +37,10 @@ const memory = (kernel: Kernel | undefined): { calls: number; saved: number } =>
 describe("a process", () => {
   it("can be inspected only while it runs", () => {
     const world = new World(gossipSetup(7))
-    const [all = 0, ...later] = ["process/start", "process/stop", "process/start"].map((word) => {
-      order(world, word)
+    const [all = 0, ...later] = ["process/start", "process/stop", "process/start"].map((type) => {
+      inject(world, type)
       world.run((world.now + seconds(5)) as Micros)
-      return world.kernels[0]?.overlook("gossip").length
+      return world.kernels[0]?.inspect("gossip").length
     })
     expect(later).toEqual([all - 1, all])
   })
@@ -48,7 +48,7 @@ describe("a process", () => {
   it("never acts again once its host has crashed", () => {
     const world = new World(gossipSetup(7))
     world.run(seconds(5))
-    order(world, "host/crash")
+    inject(world, "host/crash")
     world.run(seconds(6))
     const events = handledBy(world)
     world.run(seconds(60))
@@ -58,13 +58,13 @@ describe("a process", () => {
   it("handles the events that arrived during a hang afterwards, in order", () => {
     const world = new World(gossipSetup(7))
     world.run(seconds(5))
-    order(world, "process/hang")
+    inject(world, "process/hang")
     world.run(seconds(6))
     const events = handledBy(world)
     const calls = memory(world.kernels[0]).calls
     world.run(seconds(20))
     expect(events).toEqual([])
-    order(world, "process/resume")
+    inject(world, "process/resume")
     world.run(seconds(20.1))
     expect(events.length).toBeGreaterThan(3)
     expect(memory(world.kernels[0]).calls).toBeGreaterThan(calls)
@@ -74,7 +74,7 @@ describe("a process", () => {
     const world = new World(gossipSetup(7))
     world.run(seconds(5))
     const before = memory(world.kernels[0]).calls
-    order(world, "process/kill")
+    inject(world, "process/kill")
     world.run(seconds(5.9))
     expect(world.kernels[0]?.hosts[host - 1]?.actors[1]?.condition).toBe("ended")
     world.run(seconds(6.1))
@@ -86,10 +86,10 @@ describe("a process", () => {
   it("stays stopped until it is started", () => {
     const world = new World(gossipSetup(7))
     world.run(seconds(5))
-    order(world, "process/stop")
+    inject(world, "process/stop")
     world.run(seconds(30))
     expect(world.kernels[0]?.hosts[host - 1]?.actors[1]?.condition).toBe("ended")
-    order(world, "process/start")
+    inject(world, "process/start")
     world.run(seconds(31))
     expect(world.kernels[0]?.hosts[host - 1]?.actors[1]?.condition).toBe("running")
   })
@@ -104,7 +104,7 @@ describe("a disk", () => {
     world.run(seconds(5))
     while (count(world, "view") === count(world, "durable")) world.step()
     const durable = count(world, "durable")
-    order(world, "host/crash")
+    inject(world, "host/crash")
     world.run((world.now + 1) as Micros)
     expect(count(world, "view")).toBe(durable)
   })
@@ -112,10 +112,10 @@ describe("a disk", () => {
   it("keeps a move made during a sync, without affecting an earlier checkpoint", () => {
     const disk = newDisk({ here: 1 })
     disk.syncing.set(1, disk.view.clone())
-    const kept = cloneDisk(disk)
+    const checkpoint = cloneDisk(disk)
     moveFile(disk, "here", "there")
-    for (const each of [disk, kept]) makeDurable(each, 1)
-    expect([disk.durable.keys(), kept.durable.keys()]).toEqual([["there"], ["here"]])
+    for (const each of [disk, checkpoint]) makeDurable(each, 1)
+    expect([disk.durable.keys(), checkpoint.durable.keys()]).toEqual([["there"], ["here"]])
   })
 
   it("keeps everything when only the process is killed", () => {
@@ -123,7 +123,7 @@ describe("a disk", () => {
     world.run(seconds(5))
     while (count(world, "view") === count(world, "durable")) world.step()
     const written = count(world, "view")
-    order(world, "process/kill")
+    inject(world, "process/kill")
     world.run((world.now + 10_000) as Micros)
     expect(count(world, "view")).toBe(written)
   })
@@ -134,8 +134,8 @@ describe("a frozen machine", () => {
     net.world.kernels[0]?.hosts[serverHost - 1]?.actors[1]?.condition
   const watching = (): EchoWorld => {
     const net = new EchoWorld()
-    net.tell(clientHost, { type: "dial" })
-    net.tell(clientHost, { type: "stream", n: 0 })
+    net.send(clientHost, { type: "dial" })
+    net.send(clientHost, { type: "stream", n: 0 })
     net.world.run(seconds(1))
     return net
   }
@@ -156,26 +156,26 @@ describe("a frozen machine", () => {
     net.fault("host/hang", serverHost)
     net.fault("process/kill", serverHost)
     net.world.run(seconds(10))
-    expect(net.got(clientHost, "failed")).toEqual([])
+    expect(net.received(clientHost, "failed")).toEqual([])
     net.fault("host/resume", serverHost)
     net.world.run(seconds(11))
-    expect(net.got(clientHost, "failed")).toHaveLength(1)
+    expect(net.received(clientHost, "failed")).toHaveLength(1)
   })
 
   it.each(["host", "process"] as const)("handles held events before those that arrive as it resumes (%s)", (what) => {
     const net = watching()
     net.fault(`${what}/hang`, clientHost)
-    net.tell(serverHost, { type: "push", n: 1 })
+    net.send(serverHost, { type: "push", n: 1 })
     net.world.run(seconds(2))
     let arrival = 0 as Micros
     for (const kernel of net.world.kernels)
       kernel.observer = { sent: ({ at, timer }) => void (arrival = timer === "" ? at : arrival) }
-    net.tell(serverHost, { type: "push", n: 2 })
+    net.send(serverHost, { type: "push", n: 2 })
     net.world.run((net.world.now + 1) as Micros)
     net.world.input(actorId(clientHost, 0), { type: `${what}/resume`, process: "client" } as Body, arrival)
     net.world.run(seconds(3))
     expect(
-      net.got(clientHost, "chunk").flatMap(([, delivery]) => (delivery.type === "chunk" ? delivery.items : [])),
+      net.received(clientHost, "chunk").flatMap(([, delivery]) => (delivery.type === "chunk" ? delivery.items : [])),
     ).toEqual([1, 2])
   })
 })
@@ -220,9 +220,9 @@ const lone = actorId(1 as HostId, 1)
 const itsHost = actorId(1 as HostId, 0)
 
 it("a restarted process receives no messages, syncs or timers from its previous incarnation", () => {
-  const heard: string[] = []
+  const received: string[] = []
   const world = worldOf((_state, body, context) => {
-    heard.push(body.type)
+    received.push(body.type)
     if (context.incarnation > 1) return
     const at = (context.now + 5_000_000) as Micros
     context.send(context.self, context.incarnation, at, { type: "sent before" })
@@ -233,31 +233,31 @@ it("a restarted process receives no messages, syncs or timers from its previous 
     context.send(context.self, 0, at, { type: "sent after" })
   })
   world.run(seconds(10))
-  expect(heard).toEqual(["turn", "turn"])
+  expect(received).toEqual(["turn", "turn"])
 })
 
 it("setting a timer for `never` cancels the previous one", () => {
-  const heard: string[] = []
+  const received: string[] = []
   const world = worldOf((_state, body, context) => {
-    heard.push(body.type)
+    received.push(body.type)
     context.timer("again", (context.now + 1_000_000) as Micros, { type: "again" })
     context.timer("again", (context.now + Number.MAX_SAFE_INTEGER * 1_000_000) as Micros, { type: "again" })
   })
   world.run(seconds(10))
-  expect(heard).toEqual(["turn"])
+  expect(received).toEqual(["turn"])
 })
 
 it("a resumed process skips a held timer that an earlier held event replaced", () => {
-  const heard: [string, number][] = []
+  const received: [string, number][] = []
   const world = worldOf((_state, body, context) => {
-    heard.push([body.type, context.now / 1_000_000])
+    received.push([body.type, context.now / 1_000_000])
     if (body.type === "postpone") context.timer("turn", (context.now + 5_000_000) as Micros, { type: "turn" })
   })
   world.input(itsHost, { type: "process/hang", process: "lone" } as Body, 500_000 as Micros)
   world.input(lone, { type: "postpone" }, 600_000 as Micros)
   world.input(itsHost, { type: "process/resume", process: "lone" } as Body, seconds(2))
   world.run(seconds(10))
-  expect(heard).toEqual([
+  expect(received).toEqual([
     ["postpone", 2],
     ["turn", 7],
   ])
@@ -295,54 +295,57 @@ it("an exited process's last write becomes durable with the next sync by any pro
 
 describe("a file-managed process", () => {
   /** Records file notifications and its child's state changes. */
-  const keeper: Program<{ told: readonly string[] }> = {
+  const supervisor: Program<{ notifications: readonly string[] }> = {
     name: "keeper",
     start(context) {
       context.bind(noticeOf("/manifests"))
       context.bind(processWatch)
       context.spawn("part", "sleeper", null)
-      return { told: Object.freeze([]) }
+      return { notifications: Object.freeze([]) }
     },
     handle(state, body) {
-      state.told = Object.freeze([...state.told, body.type === "file/changed" ? (body as FileChanged).file : body.type])
+      state.notifications = Object.freeze([
+        ...state.notifications,
+        body.type === "file/changed" ? (body as FileChanged).file : body.type,
+      ])
     },
   }
   const sleeper: Program = { name: "sleeper", start: () => ({}), handle: () => {} }
   const spec: HostSpec = {
     ...(gossipSetup(7).hosts[0] as HostSpec),
     units: [{ name: "keeper", program: "keeper", config: null, restartMicros: seconds(1) }],
-    kept: [{ name: "part", file: "/manifests/part", away: "/stopped/part" }],
+    fileManaged: [{ name: "part", file: "/manifests/part", stoppedFile: "/stopped/part" }],
     disk: { "/manifests/part": "manifest" },
   }
   const worldOf = (units = spec.units): World =>
-    new World({ ...gossipSetup(7), hosts: [{ ...spec, units }], programs: { keeper: keeper as Program, sleeper } })
-  const give = (world: World, type: string, process = "part"): void => {
+    new World({ ...gossipSetup(7), hosts: [{ ...spec, units }], programs: { keeper: supervisor as Program, sleeper } })
+  const inject = (world: World, type: string, process = "part"): void => {
     world.run((world.now + seconds(1)) as Micros)
     world.input(actorId(1 as HostId, 0), { type, process } as Body)
     world.run((world.now + seconds(1)) as Micros)
   }
   const hostIn = (world: World): Host => world.kernels[0]?.hosts[0] as Host
-  const told = (world: World): readonly string[] =>
-    (hostIn(world).actors[1]?.state as { told: readonly string[] } | undefined)?.told ?? []
+  const notificationsOf = (world: World): readonly string[] =>
+    (hostIn(world).actors[1]?.state as { notifications: readonly string[] } | undefined)?.notifications ?? []
 
   it("is stopped and started by moving its file, which notifies its supervisor and survives a crash", () => {
     const world = worldOf()
-    give(world, "process/stop")
-    give(world, "process/stop")
-    expect(told(world)).toEqual(["/manifests/part"])
-    give(world, "host/crash")
-    give(world, "host/restart")
+    inject(world, "process/stop")
+    inject(world, "process/stop")
+    expect(notificationsOf(world)).toEqual(["/manifests/part"])
+    inject(world, "host/crash")
+    inject(world, "host/restart")
     expect([...hostIn(world).disk.view.keys()]).toEqual(["/stopped/part"])
     world.run((world.now + seconds(10)) as Micros)
-    give(world, "process/start")
-    expect(told(world)).toEqual(["/manifests/part"])
+    inject(world, "process/start")
+    expect(notificationsOf(world)).toEqual(["/manifests/part"])
     expect(hostIn(world).disk.view.get("/manifests/part")).toBe("manifest")
   })
 
   it("can be frozen, resumed and killed by name, which notifies its supervisor", () => {
     const world = worldOf()
-    for (const type of ["process/hang", "process/resume", "process/kill"]) give(world, type)
-    expect(told(world)).toEqual(["process/halted", "process/continued", "process/ended"])
+    for (const type of ["process/hang", "process/resume", "process/kill"]) inject(world, type)
+    expect(notificationsOf(world)).toEqual(["process/halted", "process/continued", "process/ended"])
   })
 
   it("has a supervisor that is also notified of changes to init's units", () => {
@@ -350,8 +353,8 @@ describe("a file-managed process", () => {
       ...spec.units,
       { name: "agent", program: "sleeper", config: null, restartMicros: seconds(1) },
     ])
-    for (const type of ["process/hang", "process/resume", "process/stop", "process/start"]) give(world, type, "agent")
-    expect(told(world)).toEqual(["process/halted", "process/continued", "unit/ended", "unit/began"])
+    for (const type of ["process/hang", "process/resume", "process/stop", "process/start"]) inject(world, type, "agent")
+    expect(notificationsOf(world)).toEqual(["process/halted", "process/continued", "unit/ended", "unit/began"])
   })
 
   it("gets different random numbers after a restart", () => {
@@ -363,9 +366,9 @@ describe("a file-managed process", () => {
     const world = new World({
       ...gossipSetup(7),
       hosts: [spec],
-      programs: { keeper: keeper as Program, sleeper: drawer },
+      programs: { keeper: supervisor as Program, sleeper: drawer },
     })
-    give(world, "process/kill", "keeper")
+    inject(world, "process/kill", "keeper")
     world.run((world.now + seconds(5)) as Micros)
     expect(new Set(draws).size).toBe(2)
   })

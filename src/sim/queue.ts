@@ -21,14 +21,14 @@ export class EventQueue {
   }
 
   push(event: Event): void {
-    this.#rise(this.#events.length, event)
+    this.#siftUp(this.#events.length, event)
   }
 
   pop(): Event | undefined {
     const first = this.#events[0]
     const last = this.#events.pop()
     this.#times.pop()
-    if (last && this.#events.length > 0) this.#sink(last)
+    if (last && this.#events.length > 0) this.#siftDown(last)
     return first
   }
 
@@ -51,42 +51,42 @@ export class EventQueue {
   }
 
   /** Inserts an event at `from` and sifts it up. */
-  #rise(from: number, event: Event): void {
-    let place = from
-    while (place > 0) {
-      const parent = (place - 1) >> 1
+  #siftUp(from: number, event: Event): void {
+    let index = from
+    while (index > 0) {
+      const parent = (index - 1) >> 1
       if (!this.#precedes(event, parent)) break
-      this.#move(parent, place)
-      place = parent
+      this.#move(parent, index)
+      index = parent
     }
-    this.#put(place, event)
+    this.#put(index, event)
   }
 
   /** Inserts an event at the root and sifts it down. */
-  #sink(event: Event): void {
+  #siftDown(event: Event): void {
     const { length } = this.#events
-    let place = 0
+    let index = 0
     for (;;) {
-      let child = 2 * place + 1
+      let child = 2 * index + 1
       if (child >= length) break
       if (child + 1 < length && this.#isEarlier(child + 1, child)) child++
       if (this.#precedes(event, child)) break
-      this.#move(child, place)
-      place = child
+      this.#move(child, index)
+      index = child
     }
-    this.#put(place, event)
+    this.#put(index, event)
   }
 
-  #precedes(event: Event, place: number): boolean {
-    const time = this.#times[place] as number
-    return event.at === time ? byOrder(event, this.#events[place] as Event) < 0 : event.at < time
+  #precedes(event: Event, index: number): boolean {
+    const time = this.#times[index] as number
+    return event.at === time ? byOrder(event, this.#events[index] as Event) < 0 : event.at < time
   }
 
-  #isEarlier(place: number, other: number): boolean {
-    const time = this.#times[place] as number
+  #isEarlier(index: number, other: number): boolean {
+    const time = this.#times[index] as number
     const otherTime = this.#times[other] as number
     return time === otherTime
-      ? byOrder(this.#events[place] as Event, this.#events[other] as Event) < 0
+      ? byOrder(this.#events[index] as Event, this.#events[other] as Event) < 0
       : time < otherTime
   }
 
@@ -95,8 +95,8 @@ export class EventQueue {
     this.#times[to] = this.#times[from] as number
   }
 
-  #put(place: number, event: Event): void {
-    this.#events[place] = event
-    this.#times[place] = event.at
+  #put(index: number, event: Event): void {
+    this.#events[index] = event
+    this.#times[index] = event.at
   }
 }

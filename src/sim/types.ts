@@ -143,7 +143,7 @@ export interface Context {
    * Like `timer`, for periodic or guard timers such as a loop's next tick, a keepalive or a deadline. Its effects do
    * not count as effects of the learner's current action, and are not followed.
    */
-  round(name: string, at: Micros, body: Body): void
+  backgroundTimer(name: string, at: Micros, body: Body): void
   cancel(name: string): void
   /** When the timer of that name will fire, if it is set. */
   armed(name: string): Micros | undefined
@@ -193,7 +193,7 @@ export interface Context {
    * the scenario runner; other actors must use the network. The caller and the inspected processes must share a shard,
    * as the control plane, users and the laptop do.
    */
-  overlook(program: string): readonly State[]
+  inspect(program: string): readonly State[]
 }
 
 /** A program that a process can run. Handlers are synchronous; a program changes its own state record in place. */
@@ -222,7 +222,7 @@ export interface ProcessEnded extends Body {
  * Sent to the process that has bound {@link processWatch} when a process freezes or resumes, or an init unit exits or
  * starts.
  */
-export interface ProcessTurned extends Body {
+export interface ProcessStateChanged extends Body {
   readonly type: "process/halted" | "process/continued" | "unit/ended" | "unit/began"
   readonly actor: ActorId
   readonly name: string
@@ -248,12 +248,12 @@ export interface Unit {
   /** How long init waits before restarting it after an unexpected exit. */
   readonly restartMicros: Micros
   /** An administration tool rather than part of the machine's workload. It is not shown and is never stopped. */
-  readonly aside?: true
+  readonly hidden?: true
   /**
    * A prefix of the input types that the host passes to this unit. The unit starts on the first such input, so it costs
    * nothing until used.
    */
-  readonly takes?: string
+  readonly inputPrefix?: string
   /** The disk entry that its package leaves. Without that entry the unit does not exist. */
   readonly installedIf?: string
   /** Also passes it matching messages from processes, not only inputs. */
@@ -264,11 +264,11 @@ export interface Unit {
  * A process that another process keeps running while a file exists, as a kubelet does with a static Pod. Stopping it
  * moves the file away, and starting it moves the file back.
  */
-export interface Kept {
+export interface FileManagedProcess {
   readonly name: string
   readonly file: string
   /** The file's path while the process is stopped. */
-  readonly away: string
+  readonly stoppedFile: string
 }
 
 /**
@@ -305,7 +305,7 @@ export interface HostSpec {
   /** Free-form facts for the fabric and the page: addresses, zone, role. */
   readonly facts: JsonObject
   readonly units: readonly Unit[]
-  readonly kept?: readonly Kept[]
+  readonly fileManaged?: readonly FileManagedProcess[]
   /** The initial contents of its disk, already synced. */
   readonly disk?: Readonly<Record<string, unknown>>
   /** Without one, it cannot be re-imaged. */

@@ -6,13 +6,13 @@ import type { Setup } from "./machine.ts"
 import { actorId, type ActorId, type Body, type HostId } from "./types.ts"
 import { World } from "./world.ts"
 
-interface Stroke {
+interface Fault {
   readonly at: number
   readonly host: number
   readonly word: string
 }
 
-const words = [
+const faultTypes = [
   "host/crash",
   "host/hang",
   "host/resume",
@@ -25,12 +25,12 @@ const words = [
   "net/rule",
   "net/unrule",
 ]
-const strokes = fc
+const faults = fc
   .array(
     fc.record({
       at: fc.integer({ min: 1, max: 20_000_000 }),
       host: fc.integer({ min: 1, max: 6 }),
-      word: fc.constantFrom(...words),
+      word: fc.constantFrom(...faultTypes),
     }),
     { maxLength: 8 },
   )
@@ -40,7 +40,7 @@ const end = seconds(30)
 
 const setupOf = (seed: number): Setup => gossipSetup(seed, true)
 
-function inputOf({ host, word }: Stroke): { to: ActorId; body: Body } {
+function inputOf({ host, word }: Fault): { to: ActorId; body: Body } {
   if (word === "net/unrule") return { to: 0 as ActorId, body: { type: word, id: "cut" } as Body }
   if (word === "net/rule")
     return {
@@ -61,25 +61,25 @@ function inputOf({ host, word }: Stroke): { to: ActorId; body: Body } {
 
 function drive(
   world: World,
-  list: readonly Stroke[],
+  list: readonly Fault[],
   until: Micros,
   run: (world: World, until: Micros) => void = (w, t) => void w.run(t),
 ): World {
-  for (const stroke of list) {
-    run(world, stroke.at as Micros)
-    const { to, body } = inputOf(stroke)
+  for (const fault of list) {
+    run(world, fault.at as Micros)
+    const { to, body } = inputOf(fault)
     world.input(to, body)
   }
   run(world, until)
   return world
 }
 
-const straight = (seed: number, list: readonly Stroke[]): World => drive(new World(setupOf(seed)), list, end)
+const straight = (seed: number, list: readonly Fault[]): World => drive(new World(setupOf(seed)), list, end)
 
 describe("a history", () => {
   it("is the same when it is run again", () => {
     fc.assert(
-      fc.property(seeds, strokes, (seed, list) => straight(seed, list).hash() === straight(seed, list).hash()),
+      fc.property(seeds, faults, (seed, list) => straight(seed, list).hash() === straight(seed, list).hash()),
       { numRuns: 25 },
     )
   })
@@ -90,7 +90,7 @@ describe("a history", () => {
 
   it("is the same for 2 and 5 shards", () => {
     fc.assert(
-      fc.property(seeds, strokes, fc.constantFrom(2, 5), (seed, list, shards) => {
+      fc.property(seeds, faults, fc.constantFrom(2, 5), (seed, list, shards) => {
         const setup = setupOf(seed)
         const split = drive(new World(setup, { split: gossipSplit(setup, shards) }), list, end)
         expect(split.hash()).toBe(straight(seed, list).hash())
@@ -101,7 +101,7 @@ describe("a history", () => {
 
   it("is the same when stepped event by event, in total order", () => {
     fc.assert(
-      fc.property(seeds, strokes, (seed, list) => {
+      fc.property(seeds, faults, (seed, list) => {
         let last = { at: -1, from: 0, seq: 0 }
         const stepped = drive(new World(setupOf(seed)), list, end, (world, until) => {
           for (let event = world.step((until + 1) as Micros); event; event = world.step((until + 1) as Micros)) {
@@ -122,19 +122,19 @@ describe("a history", () => {
 
   it("continues identically from a checkpoint, and a fork does not affect the original", () => {
     fc.assert(
-      fc.property(seeds, strokes, fc.integer({ min: 0, max: 29_000_000 }), (seed, list, cut) => {
+      fc.property(seeds, faults, fc.integer({ min: 0, max: 29_000_000 }), (seed, list, cut) => {
         const first = new World(setupOf(seed))
         const [before, after] = [list.filter(({ at }) => at <= cut), list.filter(({ at }) => at > cut)]
         drive(first, before, Math.max(cut, before.at(-1)?.at ?? 0) as Micros)
-        const moment = first.moment()
+        const checkpoint = first.checkpoint()
         const other = drive(
-          new World(setupOf(seed), { from: moment }),
+          new World(setupOf(seed), { from: checkpoint }),
           [{ at: cut + 1, host: 3, word: "host/crash" }],
           end,
         )
         drive(first, after, end)
         // Restored last, to check that the other two branches did not modify the checkpoint.
-        const fork = drive(new World(setupOf(seed), { from: moment }), after, end)
+        const fork = drive(new World(setupOf(seed), { from: checkpoint }), after, end)
         expect(first.hash()).toBe(straight(seed, list).hash())
         expect(fork.hash()).toBe(first.hash())
         expect(other.hash()).not.toBe(first.hash())
@@ -144,21 +144,21 @@ describe("a history", () => {
   })
 
   it("restores a checkpoint unaffected by later resumes, stops, partitions and writes", () => {
-    const hung = ["host/hang", "process/hang"].map((word, i): Stroke => ({ at: 3_000_000 + i, host: 3 + i, word }))
-    const undone = ["host/resume", "process/resume", "process/stop", "net/rule"].map((word, i): Stroke => ({
+    const hung = ["host/hang", "process/hang"].map((word, i): Fault => ({ at: 3_000_000 + i, host: 3 + i, word }))
+    const undone = ["host/resume", "process/resume", "process/stop", "net/rule"].map((word, i): Fault => ({
       at: 7_000_000 + i,
       host: 3 + (i % 3),
       word,
     }))
-    const late: readonly Stroke[] = [
+    const late: readonly Fault[] = [
       { at: 9_000_000, host: 3, word: "host/resume" },
       { at: 9_000_000, host: 4, word: "process/resume" },
     ]
     for (const seed of [1, 2, 3]) {
       const first = drive(new World(setupOf(seed)), hung, 6_000_000 as Micros)
-      const moment = first.moment()
+      const checkpoint = first.checkpoint()
       drive(first, undone, end)
-      expect(drive(new World(setupOf(seed), { from: moment }), late, end).hash()).toBe(
+      expect(drive(new World(setupOf(seed), { from: checkpoint }), late, end).hash()).toBe(
         straight(seed, [...hung, ...late]).hash(),
       )
     }
@@ -166,10 +166,10 @@ describe("a history", () => {
 
   it("is determined by its recorded inputs alone", () => {
     fc.assert(
-      fc.property(seeds, strokes, (seed, list) => {
+      fc.property(seeds, faults, (seed, list) => {
         const first = straight(seed, list)
         const replay = new World(setupOf(seed))
-        replay.give(first.inputs)
+        replay.addInputs(first.inputs)
         replay.run(end)
         expect(replay.hash()).toBe(first.hash())
       }),

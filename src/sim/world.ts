@@ -19,7 +19,7 @@ export interface Split {
 }
 
 /** A checkpoint of a whole world. */
-export interface Moment {
+export interface WorldCheckpoint {
   readonly now: Micros
   readonly kernels: readonly Checkpoint[]
   readonly inputs: readonly Input[]
@@ -36,7 +36,7 @@ export class World {
    */
   constructor(
     setup: Setup,
-    options: { readonly split?: Split; readonly from?: Moment; readonly observer?: Observer } = {},
+    options: { readonly split?: Split; readonly from?: WorldCheckpoint; readonly observer?: Observer } = {},
   ) {
     const { split, from } = options
     this.#split = split
@@ -120,17 +120,17 @@ export class World {
   /** Schedules an input at `at`, by default just after now. */
   input(to: ActorId, body: Body, at: Micros = (this.now + 1) as Micros): Input {
     const input = Object.freeze({ at, number: this.#inputs.length + 1, to, body })
-    this.give([input])
+    this.addInputs([input])
     return input
   }
 
   /** Schedules inputs that already have timestamps, such as those of a recording. */
-  give(inputs: readonly Input[]): void {
+  addInputs(inputs: readonly Input[]): void {
     this.#inputs = Object.freeze([...this.#inputs, ...inputs])
     for (const { at, number, to, body } of inputs) for (const kernel of this.kernels) kernel.input(at, number, to, body)
   }
 
-  moment(): Moment {
+  checkpoint(): WorldCheckpoint {
     return Object.freeze({
       now: this.now,
       kernels: this.kernels.map((kernel) => kernel.checkpoint()),

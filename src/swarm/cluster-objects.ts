@@ -1,6 +1,6 @@
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { controllerOf, type ApiObject } from "../api/meta.ts"
-import { everythingIn } from "../cluster/observe.ts"
+import { etcdSnapshot } from "../cluster/observe.ts"
 import type { Kernel } from "../sim/kernel.ts"
 
 /** The objects in etcd at one instant. */
@@ -8,7 +8,7 @@ export class ClusterObjects {
   readonly all: readonly ApiObject[]
 
   constructor(kernel: Kernel) {
-    this.all = (everythingIn(kernel)?.changes ?? []).map(({ object }) => object as unknown as ApiObject)
+    this.all = (etcdSnapshot(kernel)?.changes ?? []).map(({ object }) => object as unknown as ApiObject)
   }
 
   ofKind<T extends ApiObject>(kind: string): readonly T[] {

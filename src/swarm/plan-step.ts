@@ -1,7 +1,7 @@
 import type { JsonObject } from "../base/json.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import type { TopologyInput } from "../cluster/topology-inputs.ts"
-import type { PlayInput } from "../scenarios/inputs.ts"
+import type { ScenarioInput } from "../scenarios/inputs.ts"
 import type { HostInput } from "../sim/inputs.ts"
 
 /** When the first objects are created. Faults are injected from `faultsStart` and have all ended at `faultsEnd`. */
@@ -20,7 +20,7 @@ export type Action =
   | Command
   | { readonly type: "host"; readonly host: string; readonly input: HostInput }
   | { readonly type: "topology"; readonly input: TopologyInput }
-  | { readonly type: "scenario"; readonly input: PlayInput }
+  | { readonly type: "scenario"; readonly input: ScenarioInput }
 
 export type PlanStep = Action & { readonly at: Micros }
 

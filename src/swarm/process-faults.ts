@@ -36,8 +36,10 @@ export const onControlPlanes = (topology: Topology, process: string): readonly H
 export function processFaultSteps(topology: Topology): readonly PlanStep[] {
   const random = new Random(topology.seed, "processes")
   const processes = machinesOf(topology, "control-plane", "etcd", "worker").flatMap(
-    ({ name: host, units, kept = [] }) =>
-      [...units, ...kept].filter(({ name }) => components.includes(name)).map(({ name }) => ({ host, process: name })),
+    ({ name: host, units, fileManaged = [] }) =>
+      [...units, ...fileManaged]
+        .filter(({ name }) => components.includes(name))
+        .map(({ name }) => ({ host, process: name })),
   )
   return Array.from({ length: random.between(2, faultsMax) }, (): readonly PlanStep[] => {
     const target = random.pick(processes)

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { defaultTopology } from "../cluster/topology.ts"
 import { faultKinds } from "../scenarios/faults/index.ts"
-import { readPlay } from "../scenarios/script/play.ts"
+import { readScenario } from "../scenarios/script/play.ts"
 import { configurationOf } from "./configuration.ts"
 import { excludedFaults, registryFaultSteps, swarmedFaults } from "./registry-faults.ts"
 
@@ -20,7 +20,7 @@ test.each(swarmedFaults)("%s is drawn with valid targets and settings", (kind) =
         ? [{ name: `step-${i}`, at: "0s", fault: step.input.fault }]
         : [],
     )
-    const read = readPlay({ timeline })
+    const read = readScenario({ timeline })
     expect(timeline).not.toEqual([])
     expect("problems" in read ? read.problems : []).toEqual([])
   }

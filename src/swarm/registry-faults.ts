@@ -55,9 +55,9 @@ function machineTarget(random: Random, topology: Topology, fault: MachineFault):
   if (fault.everywhere && (fault.needs || random.oneIn(2))) return {}
   // A fault that acts once is never undone, and may destroy its machine.
   const candidates = machinesOf(topology, ...fault.roles).filter(
-    ({ name, units, kept = [] }) =>
+    ({ name, units, fileManaged = [] }) =>
       !(fault.once && name === permanentWorker.name) &&
-      (fault.unit === undefined || [...units, ...kept].some((unit) => unit.name === fault.unit)),
+      (fault.unit === undefined || [...units, ...fileManaged].some((unit) => unit.name === fault.unit)),
   )
   const zone = text(random.pick(candidates).facts["zone"])
   if (!fault.once && zone !== "" && random.oneIn(4)) return { zones: [zone] }
@@ -65,7 +65,7 @@ function machineTarget(random: Random, topology: Topology, fault: MachineFault):
 }
 
 function podTarget(random: Random, topology: Topology, fault: PodFault, apps: readonly string[]): JsonObject {
-  if (fault.part)
+  if (fault.component)
     return fault.everywhere && random.oneIn(2) ? {} : { names: [random.pick(machineNames(topology, "worker"))] }
   const selector = apps.length === 0 || random.oneIn(3) ? "app" : `app=${random.pick(apps)}`
   return { selector, ...(random.oneIn(2) ? { count: random.between(1, 2) } : {}) }

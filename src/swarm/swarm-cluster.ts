@@ -2,11 +2,11 @@ import { unreachable } from "../base/assert.ts"
 import { plus, seconds, type Micros } from "../base/time.ts"
 import { openCluster } from "../cluster/cluster.ts"
 import { epochMicros } from "../cluster/epoch.ts"
-import { directorOf } from "../cluster/hosts.ts"
+import { scenarioRunnerOf } from "../cluster/hosts.ts"
 import { changesAfter, type ObjectChange } from "../cluster/observe.ts"
 import type { Topology } from "../cluster/topology.ts"
-import type { DirectorState } from "../scenarios/performance.ts"
-import { viewPlay } from "../scenarios/view.ts"
+import type { RunnerState } from "../scenarios/performance.ts"
+import { viewScenarioRun } from "../scenarios/view.ts"
 import type { TerminalOutput } from "../shell/terminal.ts"
 import type { Kernel } from "../sim/kernel.ts"
 import type { Observer } from "../sim/machine.ts"
@@ -55,8 +55,8 @@ export class SwarmCluster {
 
   /** The kinds of the registry's faults that found a target, in order. */
   get injectedFaults(): readonly string[] {
-    const state = this.kernel.overlook("director")[0] as DirectorState | undefined
-    const steps = (state && viewPlay(state, this.now, "lifted")?.cues) ?? []
+    const state = this.kernel.inspect("director")[0] as RunnerState | undefined
+    const steps = (state && viewScenarioRun(state, this.now, "lifted")?.cues) ?? []
     return steps.filter(({ machines }) => machines.length > 0).map(({ act }) => act)
   }
 
@@ -90,7 +90,7 @@ export class SwarmCluster {
       case "topology":
         return void this.#world.input(actorId(outside, 0), action.input)
       case "scenario":
-        return void this.#world.input(directorOf(this.#topology), action.input)
+        return void this.#world.input(scenarioRunnerOf(this.#topology), action.input)
       default:
         return unreachable(action)
     }

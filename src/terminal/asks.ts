@@ -30,13 +30,13 @@ export type Request = Omit<HttpRequest, "user"> & { readonly endpoint: Endpoint;
 export type Outcome = HttpResponse | { readonly error: NetError }
 
 /** The watch events since the last read, or "over" if the watch has ended or broken. */
-export type Told = readonly WatchEvent[] | "over"
+export type WatchBatch = readonly WatchEvent[] | "over"
 
 /**
  * The effects that a terminal command can yield. flow-driver.ts performs them over the simulated network. kubectl also
  * has a driver that responds immediately, for example from a snapshot of the cluster.
  */
-export type Ask =
+export type Effect =
   | { readonly type: "http"; readonly request: Request }
   | { readonly type: "out"; readonly stream: "stdout" | "stderr"; readonly text: string }
   /** Reports the result for one document of the given manifest. `status` is null on success. */
@@ -61,7 +61,7 @@ export type Ask =
   | { readonly type: "listen"; readonly port: number }
   /** Responds to a connection, or closes it if `result` is null. */
   | { readonly type: "reply"; readonly connection: Connection; readonly result: Body | null }
-  | FileAsk
+  | FileEffect
   /** Reads a variable of the calling shell. The result is null if it is not set. */
   | { readonly type: "variable"; readonly name: string }
   /** "recall" reads an entry of kubectl's cache directory, or null, and "remember" writes one. */
@@ -84,7 +84,7 @@ export interface Connection {
 }
 
 /** File operations on the machine that runs the command. Paths are as given on the command line. */
-export type FileAsk =
+export type FileEffect =
   /**
    * Reads a file. The result is its text or a problem. With `exact`, nothing is decoded and the result is a {@link
    * FileContent}.
@@ -106,13 +106,13 @@ export interface FileProblem {
 /** UTF-8 text, or the bytes of any other file. Simulated machines have only text files. */
 export type FileContent = string | { readonly base64: string }
 
-export type Run<T> = Flow<Ask, T>
+export type Run<T> = Flow<Effect, T>
 
 export function* print(text: string): Run<void> {
   if (text !== "") yield { type: "out", stream: "stdout", text }
 }
 
-export function* complain(text: string): Run<void> {
+export function* printError(text: string): Run<void> {
   if (text !== "") yield { type: "out", stream: "stderr", text }
 }
 
@@ -135,6 +135,6 @@ export function* readFolder(path: string): Run<readonly string[] | FileProblem> 
 /** The timeout for waiting "forever". */
 export const week = seconds(7 * 86_400)
 
-export function* nextOf(withinMicros: Micros): Run<Told> {
-  return (yield { type: "next", withinMicros }) as Told
+export function* nextOf(withinMicros: Micros): Run<WatchBatch> {
+  return (yield { type: "next", withinMicros }) as WatchBatch
 }

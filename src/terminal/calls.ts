@@ -3,42 +3,42 @@ import type { HttpRequest, User } from "../net/http.ts"
 import { hangUp } from "../net/rpc.ts"
 import type { Endpoint, Request } from "./asks.ts"
 import type { Terminal } from "./machine.ts"
-import type { Calling, TerminalState } from "./memory.ts"
+import type { CallState, TerminalState } from "./memory.ts"
 import type { ClientTls } from "../net/tls.ts"
 
 /** The call state of a command that has made no request yet. */
-export const idle: Omit<Calling, "process"> = deepFreeze({
+export const idle: Omit<CallState, "process"> = deepFreeze({
   connection: "",
   request: null,
   attempts: 0,
   watch: null,
-  told: [],
+  unreadItems: [],
   watchOver: false,
   listening: false,
   editing: false,
   uploading: false,
   tty: false,
   interrupted: false,
-  asked: 0,
+  requestCount: 0,
 })
 
 /** Updates a command's call state. Does nothing if the command has ended. */
-export function note(state: TerminalState, flow: number, fields: Partial<Calling>): void {
-  const calling = state.calls.get(flow)
-  if (calling) state.calls.set(flow, Object.freeze({ ...calling, ...fields }))
+export function updateCall(state: TerminalState, flow: number, fields: Partial<CallState>): void {
+  const callState = state.calls.get(flow)
+  if (callState) state.calls.set(flow, Object.freeze({ ...callState, ...fields }))
 }
 
 /** Cancels an ended command's timers and closes its connection. */
-export function forgetCall(at: Terminal, flow: number): void {
-  const calling = at.state.calls.get(flow)
-  if (!calling) return
-  for (const timer of ["patience", "again", "request"]) at.context.cancel(`${timer}/${flow}`)
-  if (calling.connection !== "") hangUp(at.context, at.state.net, calling.connection)
-  at.state.calls.delete(flow)
+export function forgetCall(terminal: Terminal, flow: number): void {
+  const callState = terminal.state.calls.get(flow)
+  if (!callState) return
+  for (const timer of ["patience", "again", "request"]) terminal.context.cancel(`${timer}/${flow}`)
+  if (callState.connection !== "") hangUp(terminal.context, terminal.state.net, callState.connection)
+  terminal.state.calls.delete(flow)
 }
 
 /** A terminal has no identity of its own: the credentials are in each request. */
-const nobody: User = deepFreeze({ name: "", groups: [] })
+const noUser: User = deepFreeze({ name: "", groups: [] })
 
 /** Builds the HTTP request that is sent over the network. */
 export function payloadOf(request: Request): HttpRequest {
@@ -46,7 +46,7 @@ export function payloadOf(request: Request): HttpRequest {
   return {
     ...sent,
     headers: { "user-agent": "kubectl/v1.36.3", ...request.headers },
-    user: nobody,
+    user: noUser,
     ...(endpoint.certificate ? { clientCertificate: endpoint.certificate.cert } : {}),
   }
 }

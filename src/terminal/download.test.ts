@@ -9,11 +9,11 @@ test("a typed command gets the text of a URL as an input, and any other command 
   const run = laptop.enter(`kubectl apply -f ${url} && curl -sLO ${url} && cat fetched.yaml`, { shell: "typed" })
   for (let downloads = 0; downloads < 2; downloads++) {
     laptop.run(2)
-    laptop.give({ type: "terminal/downloaded", run, text: manifest })
+    laptop.send({ type: "terminal/downloaded", run, text: manifest })
   }
   const scripted = laptop.enter(`kubectl apply -f ${url}`)
   laptop.run(2)
-  expect(laptop.said(run)).toContain("configmap/fetched created\n")
-  expect(laptop.said(run)).toContain(manifest)
-  expect(laptop.said(scripted)).toContain("no internet access")
+  expect(laptop.output(run)).toContain("configmap/fetched created\n")
+  expect(laptop.output(run)).toContain(manifest)
+  expect(laptop.output(scripted)).toContain("no internet access")
 })

@@ -1,7 +1,7 @@
 import type { FileSystem } from "../shell/commands/contract.ts"
-import { absolute, tidy } from "../shell/index.ts"
+import { absolute, normalizePath } from "../shell/index.ts"
 import type { Context } from "../sim/types.ts"
-import { isUrl, type FileAsk, type FileProblem } from "./asks.ts"
+import { isUrl, type FileEffect, type FileProblem } from "./asks.ts"
 import { accountFiles, modifiedKey, ownershipKey, permissionsOn } from "./permissions.ts"
 
 /** The disk's limits: the number of files and directories, the characters per file, and the total characters. */
@@ -10,7 +10,7 @@ const charactersMax = 1_000_000
 const allMax = 10_000_000
 
 /** Directories that always exist. */
-const system: readonly string[] = [
+const systemDirectories: readonly string[] = [
   "/",
   "/bin",
   "/dev",
@@ -34,9 +34,9 @@ const under = (disk: Listed, path: string): readonly (readonly [string, unknown]
 
 /** A machine's directories, with paths relative to `directory`. */
 export function foldersOn(disk: Listed, directory: string): Pick<FileSystem, "isDirectory" | "list"> {
-  const at = (path: string): string => tidy(absolute(directory, path))
+  const at = (path: string): string => normalizePath(absolute(directory, path))
   return {
-    isDirectory: (path) => system.includes(at(path)) || under(disk, at(path)).length > 0,
+    isDirectory: (path) => systemDirectories.includes(at(path)) || under(disk, at(path)).length > 0,
     list: (path) => namesUnder(at(path), under(disk, at(path))),
   }
 }
@@ -47,7 +47,7 @@ export function foldersOn(disk: Listed, directory: string): Pick<FileSystem, "is
  */
 export function filesOn(context: Context, directory: string): FileSystem {
   const { disk } = context
-  const at = (path: string): string => tidy(absolute(directory, path))
+  const at = (path: string): string => normalizePath(absolute(directory, path))
   const { isDirectory, list } = foldersOn(disk, directory)
   const read = (path: string): string | undefined => {
     const text = disk.read(path)
@@ -74,7 +74,7 @@ export function filesOn(context: Context, directory: string): FileSystem {
   }
   const store = (key: string, text: string): void => {
     disk.write(key, text)
-    disk.write(modifiedKey(tidy(key)), context.epochMicros + context.now)
+    disk.write(modifiedKey(normalizePath(key)), context.epochMicros + context.now)
   }
   const readFile = (path: string): string | undefined => (path.endsWith("/") ? undefined : read(at(path)))
   return {
@@ -83,32 +83,32 @@ export function filesOn(context: Context, directory: string): FileSystem {
     isDirectory,
     list,
     write: (path, text) => {
-      const place = at(path)
-      if (isDirectory(place)) return "Is a directory"
-      const problem = whyNot(place, text)
-      if (problem === undefined) store(place, text)
+      const absolutePath = at(path)
+      if (isDirectory(absolutePath)) return "Is a directory"
+      const problem = whyNot(absolutePath, text)
+      if (problem === undefined) store(absolutePath, text)
       return problem
     },
     makeDirectory: (path) => {
-      const place = at(path)
-      if (isDirectory(place) || read(place) !== undefined) return "File exists"
-      const problem = whyNot(place, "")
-      if (problem === undefined) store(`${place}/`, "")
+      const absolutePath = at(path)
+      if (isDirectory(absolutePath) || read(absolutePath) !== undefined) return "File exists"
+      const problem = whyNot(absolutePath, "")
+      if (problem === undefined) store(`${absolutePath}/`, "")
       return problem
     },
     remove: (path) => {
-      const place = at(path)
-      if (system.includes(place)) return "Device or resource busy"
-      if (!isDirectory(place) && read(place) === undefined) return "No such file or directory"
-      const below = under(disk, place)
+      const absolutePath = at(path)
+      if (systemDirectories.includes(absolutePath)) return "Device or resource busy"
+      if (!isDirectory(absolutePath) && read(absolutePath) === undefined) return "No such file or directory"
+      const below = under(disk, absolutePath)
       for (const [key] of below) disk.remove(key)
-      if (read(place) !== undefined) disk.remove(place)
-      for (const key of [place, ...below.map(([path]) => path.replace(/\/$/, ""))].flatMap((each) => [
+      if (read(absolutePath) !== undefined) disk.remove(absolutePath)
+      for (const key of [absolutePath, ...below.map(([path]) => path.replace(/\/$/, ""))].flatMap((each) => [
         ownershipKey(each),
         modifiedKey(each),
       ]))
         if (disk.read(key) !== undefined) disk.remove(key)
-      keepFolderOf(place)
+      keepFolderOf(absolutePath)
       return undefined
     },
   }
@@ -116,7 +116,9 @@ export function filesOn(context: Context, directory: string): FileSystem {
 
 function namesUnder(directory: string, entries: readonly (readonly [string, unknown])[]): readonly string[] {
   const lead = directory === "/" ? "/" : `${directory}/`
-  const own = system.flatMap((path) => (path !== "/" && path.startsWith(lead) ? [path.slice(lead.length)] : []))
+  const own = systemDirectories.flatMap((path) =>
+    path !== "/" && path.startsWith(lead) ? [path.slice(lead.length)] : [],
+  )
   const names = [...own, ...entries.map(([key]) => key.slice(lead.length))]
     .map((rest) => rest.replace(/\/.*$/, ""))
     .filter((name) => name !== "")
@@ -124,22 +126,25 @@ function namesUnder(directory: string, entries: readonly (readonly [string, unkn
 }
 
 /** Performs a program's file operation. Errors use Go's wording. */
-export function answerFile(ask: FileAsk, files: FileSystem): string | readonly string[] | FileProblem | null {
+export function performFileEffect(
+  request: FileEffect,
+  files: FileSystem,
+): string | readonly string[] | FileProblem | null {
   const absent: FileProblem = { problem: "no such file or directory" }
-  switch (ask.type) {
+  switch (request.type) {
     case "file":
-      if (isUrl(ask.path))
+      if (isUrl(request.path))
         return {
           problem:
             "the simulated network has no internet access: paste the manifest into the editor, or use -f - <<EOF",
         }
-      return files.read(ask.path) ?? (files.isDirectory(ask.path) ? { problem: "is a directory" } : absent)
+      return files.read(request.path) ?? (files.isDirectory(request.path) ? { problem: "is a directory" } : absent)
     case "folder":
-      return files.isDirectory(ask.path)
-        ? files.list(ask.path).map((name) => (files.isDirectory(`${ask.path}/${name}`) ? `${name}/` : name))
+      return files.isDirectory(request.path)
+        ? files.list(request.path).map((name) => (files.isDirectory(`${request.path}/${name}`) ? `${name}/` : name))
         : absent
     default: {
-      const folders = ask.path
+      const folders = request.path
         .split("/")
         .map((_, i, parts) => parts.slice(0, i).join("/"))
         .filter((folder) => folder !== "")
@@ -147,7 +152,7 @@ export function answerFile(ask: FileAsk, files: FileSystem): string | readonly s
         if (files.read(folder) !== undefined) return { problem: "not a directory" }
         files.makeDirectory(folder)
       }
-      const problem = files.write(ask.path, ask.text)
+      const problem = files.write(request.path, request.text)
       return problem === undefined ? null : { problem: problem.charAt(0).toLowerCase() + problem.slice(1) }
     }
   }

@@ -8,7 +8,7 @@ import type { Context } from "../sim/types.ts"
 import type { TerminalState } from "./memory.ts"
 
 /** The initial state of a terminal. `config` has the machine's routes besides those of its own network. */
-export function beginTerminal(context: Context, config: Json): TerminalState {
+export function initialTerminalState(context: Context, config: Json): TerminalState {
   const { routes } = (config ?? {}) as { readonly routes?: readonly Route[] }
   if (routes && routes.length > 0) setRoutes(context, routes)
   return {

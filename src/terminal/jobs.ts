@@ -1,26 +1,26 @@
 import { millis, never, plus } from "../base/time.ts"
-import { done, type Ended } from "../shell/commands/contract.ts"
+import { done, type CommandExit } from "../shell/commands/contract.ts"
 import { writeCopies } from "../shell/commands/tee.ts"
-import { feed, filters, type Reading } from "../shell/commands/index.ts"
+import { feed, filters, type FilterSetup } from "../shell/commands/index.ts"
 import {
   advance,
-  aliased,
+  expandAliases,
   compile,
   newShell,
   subshellOf,
   type Script,
   type ShellState,
-  type Wanted,
-  type WantedPipeline,
+  type CommandRequest,
+  type PipelineRequest,
 } from "../shell/index.ts"
 import { start } from "../sim/flows.ts"
 import { idle } from "./calls.ts"
 import { sendTyped } from "./answers.ts"
-import { InputNeeded, surroundings } from "./commands/here.ts"
+import { InputNeeded, commandContext } from "./commands/here.ts"
 import { readsAll, readsByLine, runCommand, withoutSystemPath } from "./commands/index.ts"
 import { checkWait, controlJobs, startJob } from "./job-control.ts"
-import { say } from "./output.ts"
-import type { Terminal, TerminalDone } from "./machine.ts"
+import { emit } from "./output.ts"
+import type { Terminal, TerminalCommandResult } from "./machine.ts"
 import {
   add,
   change,
@@ -28,14 +28,14 @@ import {
   endProcess,
   isFull,
   processesMax,
-  settled,
+  completeCommand,
   shellOf,
-  speak,
-  take,
+  writeOutput,
+  takeInput,
   wake,
   type Wake,
 } from "./processes.ts"
-import type { Doing, Process, TerminalState } from "./memory.ts"
+import type { Activity, Process, TerminalState } from "./memory.ts"
 
 /** So many commands are run at once; then time passes, as commands take some. */
 const commandsMax = 10
@@ -47,61 +47,61 @@ const reading = { dialect: "bash", pipes: "together", jobs: true } as const
 
 /** Reads a script of a terminal's shell. */
 export const compiled = (text: string, aliases: ShellState["aliases"]): Script | { readonly error: string } =>
-  compile(aliased(text, aliases), reading)
+  compile(expandAliases(text, aliases), reading)
 
 /** A process goes on. */
-export function goOn(at: Terminal, number: number): void {
-  const process = at.state.processes.get(number)
-  switch (process?.doing.type) {
+export function goOn(terminal: Terminal, number: number): void {
+  const process = terminal.state.processes.get(number)
+  switch (process?.activity.type) {
     case "shell":
-      return runShell(at, number)
+      return runShell(terminal, number)
     case "filter":
     case "tee":
     case "collect":
-      return readOn(at, number)
+      return readOn(terminal, number)
     case "sleep":
-      return endProcess(at, number, 0)
+      return endProcess(terminal, number, 0)
     case "later":
-      return runAgain(at, number, process.doing.argv, process.doing.variables, "")
+      return runAgain(terminal, number, process.activity.argv, process.activity.variables, "")
     case "wait":
-      return checkWait(at, number, process.doing)
+      return checkWait(terminal, number, process.activity)
     case "flow":
       // It goes on when it is answered; but what it reads may go up its stream.
-      return sendTyped(at, process.doing.flow)
+      return sendTyped(terminal, process.activity.flow)
     default:
     // An editor goes on when it is closed.
   }
 }
 
 /** A shell runs until it has to wait for something, or to its end. */
-function runShell(at: Terminal, number: number): void {
+function runShell(terminal: Terminal, number: number): void {
   for (let commands = 0; commands < commandsMax; commands++) {
-    const shell = shellOf(at.state, number)
+    const shell = shellOf(terminal.state, number)
     if (!shell || shell.waits) return
-    if (isFull(at.state, number)) break
+    if (isFull(terminal.state, number)) break
     const {
       state: next,
-      said,
+      output,
       wants,
-    } = advance(shell.script, shell.state, at.machine.files(at.context, shell.state.directory), {
-      now: at.context.now,
+    } = advance(shell.script, shell.state, terminal.machine.files(terminal.context, shell.state.directory), {
+      now: terminal.context.now,
       process: number,
     })
-    changeShell(at.state, number, { state: next })
-    for (const piece of said) speak(at, number, piece)
-    if (wants.type === "exit") return endProcess(at, number, wants.code)
+    changeShell(terminal.state, number, { state: next })
+    for (const piece of output) writeOutput(terminal, number, piece)
+    if (wants.type === "exit") return endProcess(terminal, number, wants.code)
     if (wants.type === "pause") break
-    if (wants.type === "pipeline") return pipeline(at, number, wants)
-    if (wants.type === "job") startJob(at, number, wants)
-    else if (!(wants.type === "command" ? command(at, number, wants) : readLine(at.state, number))) return
+    if (wants.type === "pipeline") return pipeline(terminal, number, wants)
+    if (wants.type === "job") startJob(terminal, number, wants)
+    else if (!(wants.type === "command" ? command(terminal, number, wants) : readLine(terminal.state, number))) return
   }
-  if (shellOf(at.state, number)) wake(at.context, number, pauseMicros)
+  if (shellOf(terminal.state, number)) wake(terminal.context, number, pauseMicros)
 }
 
 /** A shell that reads lines gets more of them; false where it has to wait. */
 function readLine(state: TerminalState, number: number): boolean {
-  const text = take(state, number)
-  if (text === undefined) change(state, number, { hungry: true })
+  const text = takeInput(state, number)
+  if (text === undefined) change(state, number, { needsInput: true })
   const shell = shellOf(state, number)
   if (!shell || text === undefined) return false
   changeShell(state, number, {
@@ -115,65 +115,74 @@ const isShellWithin = ([name = "", ...args]: readonly string[]): boolean =>
   ["bash", "sh"].includes(name) && args.every((arg) => arg === "-i" || arg === "-l")
 
 /** Begins a command; false where its shell has to wait for it. */
-function command(at: Terminal, number: number, wants: Wanted): boolean {
+function command(terminal: Terminal, number: number, wants: CommandRequest): boolean {
   const { variables, input } = wants
   const argv = withoutSystemPath(wants.argv)
-  const shell = shellOf(at.state, number)
-  const process = at.state.processes.get(number)
+  const shell = shellOf(terminal.state, number)
+  const process = terminal.state.processes.get(number)
   if (!shell || !process) return false
-  const begin = (doing: Process["doing"]): number => {
-    changeShell(at.state, number, { waits: { wants, left: 1, codes: [0] } })
-    return add(at.state, { run: process.run, parent: number, out: 0, from: 0, input, hungry: false, doing })
+  const begin = (activity: Process["activity"]): number => {
+    changeShell(terminal.state, number, { waits: { wants, left: 1, codes: [0] } })
+    return add(terminal.state, {
+      run: process.run,
+      parent: number,
+      out: 0,
+      from: 0,
+      input,
+      needsInput: false,
+      activity,
+    })
   }
-  const finish = (outcome: Ended): boolean => {
-    settled(at, number, outcome, { wants })
-    at.context.cancel(`wake/${number}`)
-    return shellOf(at.state, number) !== undefined
+  const finish = (outcome: CommandExit): boolean => {
+    completeCommand(terminal, number, outcome, { wants })
+    terminal.context.cancel(`wake/${number}`)
+    return shellOf(terminal.state, number) !== undefined
   }
-  if (at.state.processes.size >= processesMax) {
-    settled(
-      at,
+  if (terminal.state.processes.size >= processesMax) {
+    completeCommand(
+      terminal,
       number,
       done(254, "", `bash: fork: Resource temporarily unavailable (${processesMax} commands are running)\n`),
       { wants },
     )
     return false
   }
-  if (isShellWithin(argv) && input === undefined && isInteractive(at.state, number))
+  if (isShellWithin(argv) && input === undefined && isInteractive(terminal.state, number))
     return finish(
       done(0, "", `${argv[0]}: nested interactive shells are not simulated: open another terminal with +\n`),
     )
-  const collect: Doing = { type: "collect", argv, variables, text: "" }
-  const controlled = controlJobs(at, number, argv)
+  const collect: Activity = { type: "collect", argv, variables, text: "" }
+  const controlled = controlJobs(terminal, number, argv)
   if (controlled?.type === "done") return finish(controlled)
-  if (controlled) goOn(at, begin(controlled))
-  else if (readsAll(argv, at.machine)) goOn(at, begin(collect))
-  else if (readsByLine(argv)) goOn(at, begin({ type: "filter", argv, state: null }))
-  else if (isProgram(at, argv)) callOut(at, begin({ type: "flow", flow: at.state.flows.next, variables }), argv)
+  if (controlled) goOn(terminal, begin(controlled))
+  else if (readsAll(argv, terminal.machine)) goOn(terminal, begin(collect))
+  else if (readsByLine(argv)) goOn(terminal, begin({ type: "filter", argv, state: null }))
+  else if (isProgram(terminal, argv))
+    callOut(terminal, begin({ type: "flow", flow: terminal.state.flows.next, variables }), argv)
   else {
-    const did = attempt(at, shell.state, argv, variables, input)
+    const did = attempt(terminal, shell.state, argv, variables, input)
     if (did?.type === "done") return finish(did)
     if (did?.type === "clear") {
-      say(at, { type: "terminal/clear", run: process.run })
+      emit(terminal, { type: "terminal/clear", run: process.run })
       return finish(done(0))
     }
-    if (did) proceed(at, begin({ type: "sleep" }), did, variables)
-    else goOn(at, begin(collect))
+    if (did) proceed(terminal, begin({ type: "sleep" }), did, variables)
+    else goOn(terminal, begin(collect))
   }
   return false
 }
 
 /** Runs a command of the terminal itself. Undefined if it needs all of its input first. */
 function attempt(
-  at: Terminal,
+  terminal: Terminal,
   shell: ShellState,
   argv: readonly string[],
-  variables: Wanted["variables"],
+  variables: CommandRequest["variables"],
   input: string | undefined,
-): TerminalDone | undefined {
+): TerminalCommandResult | undefined {
   try {
     return (
-      runCommand(argv, surroundings(at, shell, variables, input)) ??
+      runCommand(argv, commandContext(terminal, shell, variables, input)) ??
       done(127, "", `bash: ${argv[0] ?? ""}: command not found\n`)
     )
   } catch (error) {
@@ -183,54 +192,59 @@ function attempt(
 }
 
 /** The process of a command goes on with what that command has come to. */
-function proceed(at: Terminal, number: number, did: TerminalDone, variables: Wanted["variables"]): void {
-  const { run = "", parent = 0 } = at.state.processes.get(number) ?? {}
-  const directory = shellOf(at.state, parent)?.state.directory ?? "/"
+function proceed(
+  terminal: Terminal,
+  number: number,
+  did: TerminalCommandResult,
+  variables: CommandRequest["variables"],
+): void {
+  const { run = "", parent = 0 } = terminal.state.processes.get(number) ?? {}
+  const directory = shellOf(terminal.state, parent)?.state.directory ?? "/"
   switch (did.type) {
     case "done":
-      speak(at, number, { fd: 1, text: did.output })
-      speak(at, number, { fd: 2, text: did.errors })
-      return endProcess(at, number, did.code)
+      writeOutput(terminal, number, { fd: 1, text: did.output })
+      writeOutput(terminal, number, { fd: 2, text: did.errors })
+      return endProcess(terminal, number, did.code)
     case "script":
-      return startScript(at, number, did, did.variables ?? variables, directory)
+      return startScript(terminal, number, did, did.variables ?? variables, directory)
     case "sleep":
-      change(at.state, number, { doing: { type: "sleep" } })
-      return did.micros < never - at.context.now ? wake(at.context, number, did.micros) : undefined
+      change(terminal.state, number, { activity: { type: "sleep" } })
+      return did.micros < never - terminal.context.now ? wake(terminal.context, number, did.micros) : undefined
     case "later":
-      change(at.state, number, { doing: { type: "later", argv: did.argv, variables } })
-      wake(at.context, number, did.micros)
-      return speak(at, number, { fd: 1, text: did.output })
+      change(terminal.state, number, { activity: { type: "later", argv: did.argv, variables } })
+      wake(terminal.context, number, did.micros)
+      return writeOutput(terminal, number, { fd: 1, text: did.output })
     case "tee":
-      change(at.state, number, { doing: did })
-      return goOn(at, number)
+      change(terminal.state, number, { activity: did })
+      return goOn(terminal, number)
     case "edit": {
-      const text = at.machine.files(at.context, directory).read(did.path) ?? ""
-      change(at.state, number, { doing: did })
-      return say(at, { type: "terminal/edit", run, name: did.path, text })
+      const text = terminal.machine.files(terminal.context, directory).read(did.path) ?? ""
+      change(terminal.state, number, { activity: did })
+      return emit(terminal, { type: "terminal/edit", run, name: did.path, text })
     }
     case "clear":
-      return endProcess(at, number, 0)
+      return endProcess(terminal, number, 0)
   }
 }
 
 /** A script runs in a shell of its own, which inherits only the environment. */
 function startScript(
-  at: Terminal,
+  terminal: Terminal,
   number: number,
-  { text, parameters, options = [], limitMicros }: Extract<TerminalDone, { readonly type: "script" }>,
-  variables: Wanted["variables"],
+  { text, parameters, options = [], limitMicros }: Extract<TerminalCommandResult, { readonly type: "script" }>,
+  variables: CommandRequest["variables"],
   directory: string,
 ): void {
-  const { state, context } = at
+  const { state, context } = terminal
   let depth = -1
   for (let each = number; each > 0; each = state.processes.get(each)?.parent ?? 0) depth++
   const script = depth > depthMax ? { error: "bash: scripts are nested too deep" } : compiled(text, {})
   const fields = { dialect: "bash", open: true, options } as const
   const shell = newShell(variables, parameters, directory, { ...fields, code: "error" in script ? 2 : 0 })
   change(state, number, {
-    doing: { type: "shell", script: "error" in script ? [] : script, state: shell, waits: undefined },
+    activity: { type: "shell", script: "error" in script ? [] : script, state: shell, waits: undefined },
   })
-  if ("error" in script) speak(at, number, { fd: 2, text: `${script.error}\n` })
+  if ("error" in script) writeOutput(terminal, number, { fd: 2, text: `${script.error}\n` })
   wake(context, number)
   const limit: Wake = { type: "process/limit", process: number }
   if (limitMicros !== undefined) context.timer(`limit/${number}`, plus(context.now, limitMicros), limit)
@@ -247,137 +261,137 @@ function isInteractive(state: TerminalState, number: number): boolean {
 const isProgram = ({ machine }: Terminal, [name = ""]: readonly string[]): boolean =>
   Object.hasOwn(machine.programs, name)
 
-function callOut(at: Terminal, number: number, [name = "", ...argv]: readonly string[], stdin?: string): void {
-  at.state.calls.set(at.state.flows.next, Object.freeze({ ...idle, process: number }))
-  start(at.driver, at.state, at.context, name, {
+function callOut(terminal: Terminal, number: number, [name = "", ...argv]: readonly string[], stdin?: string): void {
+  terminal.state.calls.set(terminal.state.flows.next, Object.freeze({ ...idle, process: number }))
+  start(terminal.driver, terminal.state, terminal.context, name, {
     argv,
     ...(stdin === undefined ? {} : { stdin }),
-    ...(isInteractive(at.state, number) ? { interactive: true } : {}),
+    ...(isInteractive(terminal.state, number) ? { interactive: true } : {}),
   })
 }
 
 /** Each command of a pipe runs in a shell of its own, and reads what the one before it writes. */
-function pipeline(at: Terminal, number: number, wants: WantedPipeline): void {
-  const shell = shellOf(at.state, number)
-  const process = at.state.processes.get(number)
+function pipeline(terminal: Terminal, number: number, wants: PipelineRequest): void {
+  const shell = shellOf(terminal.state, number)
+  const process = terminal.state.processes.get(number)
   if (!shell || !process) return
-  if (at.state.processes.size + wants.stages.length > processesMax)
-    return settled(
-      at,
+  if (terminal.state.processes.size + wants.stages.length > processesMax)
+    return completeCommand(
+      terminal,
       number,
       { code: 254, output: "", errors: "bash: fork: Resource temporarily unavailable\n" },
       { wants },
     )
-  changeShell(at.state, number, { waits: { wants, left: wants.stages.length, codes: wants.stages.map(() => 0) } })
+  changeShell(terminal.state, number, { waits: { wants, left: wants.stages.length, codes: wants.stages.map(() => 0) } })
   const pipes = wants.stages.slice(1).map(() => {
-    const pipe = at.state.next++
-    at.state.pipes.set(pipe, Object.freeze({ text: "", written: true, read: true }))
+    const pipe = terminal.state.next++
+    terminal.state.pipes.set(pipe, Object.freeze({ text: "", hasWriter: true, hasReader: true }))
     return pipe
   })
   wants.stages.forEach((script, i) => {
     const own = subshellOf(shell.state, { open: true })
     wake(
-      at.context,
-      add(at.state, {
+      terminal.context,
+      add(terminal.state, {
         run: process.run,
         parent: number,
         out: pipes[i] ?? 0,
         from: pipes[i - 1] ?? 0,
         input: undefined,
-        hungry: false,
+        needsInput: false,
         stage: i,
-        doing: { type: "shell", script, state: own, waits: undefined },
+        activity: { type: "shell", script, state: own, waits: undefined },
       }),
     )
   })
 }
 
-function filterOf([name = "", ...args]: readonly string[]): Reading | undefined {
+function filterOf([name = "", ...args]: readonly string[]): FilterSetup | undefined {
   const read = (Object.hasOwn(filters, name) ? filters[name] : undefined)?.(args, { dialect: "bash" })
   return read && !("type" in read) ? read : undefined
 }
 
 /** A command that reads takes what there is. */
-function readOn(at: Terminal, number: number): void {
-  const text = take(at.state, number)
-  if (text === undefined) return change(at.state, number, { hungry: true })
-  const doing = at.state.processes.get(number)?.doing
-  if (doing?.type === "filter") return filterOn(at, number, doing, text)
-  if (doing?.type === "tee") return teeOn(at, number, doing, text)
-  if (doing?.type !== "collect") return
+function readOn(terminal: Terminal, number: number): void {
+  const text = takeInput(terminal.state, number)
+  if (text === undefined) return change(terminal.state, number, { needsInput: true })
+  const activity = terminal.state.processes.get(number)?.activity
+  if (activity?.type === "filter") return filterOn(terminal, number, activity, text)
+  if (activity?.type === "tee") return teeOn(terminal, number, activity, text)
+  if (activity?.type !== "collect") return
   if (text !== null) {
-    change(at.state, number, { doing: { ...doing, text: (doing.text + text).slice(0, collectedMax) } })
-    return wake(at.context, number)
+    change(terminal.state, number, { activity: { ...activity, text: (activity.text + text).slice(0, collectedMax) } })
+    return wake(terminal.context, number)
   }
-  collected(at, number, doing)
+  collected(terminal, number, activity)
 }
 
 const collectedMax = 1_000_000
 
 function collected(
-  at: Terminal,
+  terminal: Terminal,
   number: number,
-  { argv, variables, text }: Extract<Process["doing"], { readonly type: "collect" }>,
+  { argv, variables, text }: Extract<Process["activity"], { readonly type: "collect" }>,
 ): void {
-  if (isProgram(at, argv)) {
-    change(at.state, number, { doing: { type: "flow", flow: at.state.flows.next, variables } })
-    return callOut(at, number, argv, text)
+  if (isProgram(terminal, argv)) {
+    change(terminal.state, number, { activity: { type: "flow", flow: terminal.state.flows.next, variables } })
+    return callOut(terminal, number, argv, text)
   }
-  runAgain(at, number, argv, variables, text)
+  runAgain(terminal, number, argv, variables, text)
 }
 
 /** Runs a command in the process that has waited for it. */
 function runAgain(
-  at: Terminal,
+  terminal: Terminal,
   number: number,
   argv: readonly string[],
-  variables: Wanted["variables"],
+  variables: CommandRequest["variables"],
   input: string,
 ): void {
-  const shell = shellOf(at.state, at.state.processes.get(number)?.parent ?? 0)
-  proceed(at, number, (shell && attempt(at, shell.state, argv, variables, input)) ?? done(0), variables)
+  const shell = shellOf(terminal.state, terminal.state.processes.get(number)?.parent ?? 0)
+  proceed(terminal, number, (shell && attempt(terminal, shell.state, argv, variables, input)) ?? done(0), variables)
 }
 
 /** Only whole lines are read, but for the last one. */
 function filterOn(
-  at: Terminal,
+  terminal: Terminal,
   number: number,
-  doing: Extract<Process["doing"], { readonly type: "filter" }>,
+  activity: Extract<Process["activity"], { readonly type: "filter" }>,
   text: string | null,
 ): void {
-  const own = filterOf(doing.argv)
-  if (!own) return endProcess(at, number, 2)
-  const { held = "", inner } = (doing.state ?? {}) as { readonly held?: string; readonly inner?: unknown }
+  const own = filterOf(activity.argv)
+  if (!own) return endProcess(terminal, number, 2)
+  const { held = "", inner } = (activity.state ?? {}) as { readonly held?: string; readonly inner?: unknown }
   const before = inner === undefined ? own.filter.start : inner
   const all = held + (text ?? "")
   const cut = text === null ? all.length : all.lastIndexOf("\n") + 1
   const next = feed(own.filter, before, all.slice(0, cut))
-  speak(at, number, { fd: 1, text: next.output })
-  if (next.over !== undefined) return endProcess(at, number, next.over)
+  writeOutput(terminal, number, { fd: 1, text: next.output })
+  if (next.over !== undefined) return endProcess(terminal, number, next.over)
   if (text !== null) {
-    change(at.state, number, { doing: { ...doing, state: { held: all.slice(cut), inner: next.state } } })
-    if (at.state.processes.has(number)) wake(at.context, number)
+    change(terminal.state, number, { activity: { ...activity, state: { held: all.slice(cut), inner: next.state } } })
+    if (terminal.state.processes.has(number)) wake(terminal.context, number)
     return
   }
   const end = own.filter.end(next.state)
-  speak(at, number, { fd: 1, text: end.output })
-  speak(at, number, { fd: 2, text: end.errors ?? "" })
-  endProcess(at, number, end.code)
+  writeOutput(terminal, number, { fd: 1, text: end.output })
+  writeOutput(terminal, number, { fd: 2, text: end.errors ?? "" })
+  endProcess(terminal, number, end.code)
 }
 
 function teeOn(
-  at: Terminal,
+  terminal: Terminal,
   number: number,
-  doing: Extract<Process["doing"], { readonly type: "tee" }>,
+  activity: Extract<Process["activity"], { readonly type: "tee" }>,
   text: string | null,
 ): void {
-  const parent = at.state.processes.get(number)?.parent ?? 0
-  const files = at.machine.files(at.context, shellOf(at.state, parent)?.state.directory ?? "/")
-  const copied = writeCopies(doing, text ?? "", files)
-  const failed = doing.failed === true || copied.failed
-  if (!doing.failed) speak(at, number, { fd: 2, text: copied.errors })
-  if (text === null) return endProcess(at, number, failed ? 1 : 0)
-  speak(at, number, { fd: 1, text })
-  change(at.state, number, { doing: { ...doing, append: true, failed } })
-  if (at.state.processes.has(number)) wake(at.context, number)
+  const parent = terminal.state.processes.get(number)?.parent ?? 0
+  const files = terminal.machine.files(terminal.context, shellOf(terminal.state, parent)?.state.directory ?? "/")
+  const copied = writeCopies(activity, text ?? "", files)
+  const failed = activity.failed === true || copied.failed
+  if (!activity.failed) writeOutput(terminal, number, { fd: 2, text: copied.errors })
+  if (text === null) return endProcess(terminal, number, failed ? 1 : 0)
+  writeOutput(terminal, number, { fd: 1, text })
+  change(terminal.state, number, { activity: { ...activity, append: true, failed } })
+  if (terminal.state.processes.has(number)) wake(terminal.context, number)
 }

@@ -90,7 +90,7 @@ const line = fc.oneof(
     maxLength: 20,
   }),
 )
-const deed = fc.oneof(
+const action = fc.oneof(
   fc.record({
     type: fc.constant("line" as const),
     line,
@@ -104,8 +104,11 @@ const deed = fc.oneof(
 )
 
 /** Performs these actions, and advances the clock after each. */
-function play(laptop: LaptopScript, deeds: readonly (typeof deed extends fc.Arbitrary<infer D> ? D : never)[]): void {
-  for (const each of deeds) {
+function perform(
+  laptop: LaptopScript,
+  actions: readonly (typeof action extends fc.Arbitrary<infer D> ? D : never)[],
+): void {
+  for (const each of actions) {
     if (each.type === "line") laptop.enter(each.line, each.shell === undefined ? {} : { shell: each.shell })
     else if (each.type === "interrupt") laptop.interrupt(`run-${each.of}`)
     else if (each.type === "edited") laptop.edited(`run-${each.of}`, each.text)
@@ -115,18 +118,18 @@ function play(laptop: LaptopScript, deeds: readonly (typeof deed extends fc.Arbi
 }
 
 it("arbitrary terminal input never stops the simulation, and replays identically from the start or from a checkpoint", () => {
-  const opened = new LaptopScript().world.moment()
+  const opened = new LaptopScript().world.checkpoint()
   fc.assert(
-    fc.property(fc.array(deed, { minLength: 2, maxLength: 14 }), (deeds) => {
-      const half = Math.floor(deeds.length / 2)
+    fc.property(fc.array(action, { minLength: 2, maxLength: 14 }), (actions) => {
+      const half = Math.floor(actions.length / 2)
       const one = new LaptopScript(opened)
-      play(one, deeds.slice(0, half))
-      const moment = one.world.moment()
-      const forked = new LaptopScript(moment, one.entered)
-      play(one, deeds.slice(half))
+      perform(one, actions.slice(0, half))
+      const checkpoint = one.world.checkpoint()
+      const forked = new LaptopScript(checkpoint, one.entered)
+      perform(one, actions.slice(half))
       const again = new LaptopScript(opened)
-      play(again, deeds)
-      play(forked, deeds.slice(half))
+      perform(again, actions)
+      perform(forked, actions.slice(half))
       expect(again.world.hash()).toBe(one.world.hash())
       expect(forked.world.hash()).toBe(one.world.hash())
     }),

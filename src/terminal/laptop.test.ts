@@ -101,27 +101,27 @@ describe("a line on the laptop prints what a regular Linux system would", () => 
       "printf 'a\\n' > x1; printf 'b\\na\\n' > x2; grep a x1 x2; wc -l x1 x2; rm x1 x2",
       "x1:a\nx2:a\n 1 x1\n 2 x2\n 3 total\n",
     ],
-  ])("%s", (line, said) => expect(laptop.ask(line).replace(/exit \d+$/, "")).toBe(said))
+  ])("%s", (line, output) => expect(laptop.exec(line).replace(/exit \d+$/, "")).toBe(output))
 })
 
 describe("a shell on the laptop", () => {
   it("keeps its variables, directory, aliases and functions between lines, separately for each name", () => {
-    laptop.ask("cd /tmp; X=5; alias hi='echo hello'; f() { echo f$X; }", { shell: "a" })
-    expect(laptop.ask("pwd; hi; f; false", { shell: "a" })).toBe("/tmp\nhello\nf5\nexit 1 /tmp")
-    expect(laptop.ask("echo $?; type hi k", { shell: "a" })).toBe(
+    laptop.exec("cd /tmp; X=5; alias hi='echo hello'; f() { echo f$X; }", { shell: "a" })
+    expect(laptop.exec("pwd; hi; f; false", { shell: "a" })).toBe("/tmp\nhello\nf5\nexit 1 /tmp")
+    expect(laptop.exec("echo $?; type hi k", { shell: "a" })).toBe(
       "1\nhi is aliased to `echo hello'\nk is aliased to `kubectl'\nexit 0 /tmp",
     )
-    expect(laptop.ask('echo "[$X]"; pwd', { shell: "b" })).toBe("[]\n/home/learner\nexit 0 /home/learner")
-    expect(laptop.ask('echo "[$X]"')).toBe("[]\nexit 0")
+    expect(laptop.exec('echo "[$X]"; pwd', { shell: "b" })).toBe("[]\n/home/learner\nexit 0 /home/learner")
+    expect(laptop.exec('echo "[$X]"')).toBe("[]\nexit 0")
   })
 
   it("expands aliases at every command position, including inside substitutions", () => {
-    laptop.ask("alias hi='echo hello'", { shell: "aliases" })
-    const said = laptop.ask(
+    laptop.exec("alias hi='echo hello'", { shell: "aliases" })
+    const output = laptop.exec(
       'X=$(hi a); echo "$X $(echo b; hi c)"; for i in $(hi); do hi $i; done; echo hi $((1 + $(hi | wc -l)))',
       { shell: "aliases" },
     )
-    expect(said).toBe("hello a b\nhello c\nhello hello\nhi 2\nexit 0 /home/learner")
+    expect(output).toBe("hello a b\nhello c\nhello hello\nhi 2\nexit 0 /home/learner")
   })
 
   it("prompts for the rest of an incomplete line, and reads typed input until EOF", () => {
@@ -130,26 +130,26 @@ describe("a shell on the laptop", () => {
     laptop.type(run, "one\n")
     laptop.type(run, "EOF\n")
     laptop.run(1)
-    expect(laptop.said(run)).toBe("> > ONE\nexit 0 /home/learner")
+    expect(laptop.output(run)).toBe("> > ONE\nexit 0 /home/learner")
     const reads = laptop.enter("read x; echo got $x; cat; echo end", { shell: "c" })
     laptop.run(1)
     laptop.type(reads, "first\n")
     laptop.run(1)
-    expect(laptop.said(reads)).toBe("got first\n")
+    expect(laptop.output(reads)).toBe("got first\n")
     laptop.type(reads, "more\n")
     laptop.run(1)
     laptop.type(reads, null)
     laptop.run(1)
-    expect(laptop.said(reads)).toBe("got first\nmore\nend\nexit 0 /home/learner")
+    expect(laptop.output(reads)).toBe("got first\nmore\nend\nexit 0 /home/learner")
   })
 
   it("runs in simulated time, and can be interrupted with Ctrl-C at any point", () => {
     const run = laptop.enter("while true; do kubectl get pods; sleep 1; done", { shell: "d" })
     laptop.run(5)
-    expect(laptop.said(run).match(/No resources found/g)?.length).toBeGreaterThan(3)
+    expect(laptop.output(run).match(/No resources found/g)?.length).toBeGreaterThan(3)
     laptop.interrupt(run)
     laptop.run(1)
-    expect(laptop.said(run)).toMatch(/exit 130 \/home\/learner$/)
+    expect(laptop.output(run)).toMatch(/exit 130 \/home\/learner$/)
     for (const line of [
       "while true; do X=1; done",
       "sleep inf | cat",
@@ -163,38 +163,40 @@ describe("a shell on the laptop", () => {
       laptop.run(1)
       laptop.interrupt(other)
       laptop.run(1)
-      expect(laptop.said(other), line).toMatch(/exit 130/)
+      expect(laptop.output(other), line).toMatch(/exit 130/)
     }
   })
 
   it("streams data through a pipe, and ends a writer whose reader has exited", () => {
     const run = laptop.enter("{ echo a; sleep 2; echo b; } | grep -n .", { shell: "e" })
     laptop.run(1)
-    expect(laptop.said(run)).toBe("1:a\n")
+    expect(laptop.output(run)).toBe("1:a\n")
     laptop.run(2)
-    expect(laptop.said(run)).toBe("1:a\n2:b\nexit 0 /home/learner")
-    expect(laptop.ask("while true; do echo y; done | head -2")).toBe("y\ny\nexit 0")
+    expect(laptop.output(run)).toBe("1:a\n2:b\nexit 0 /home/learner")
+    expect(laptop.exec("while true; do echo y; done | head -2")).toBe("y\ny\nexit 0")
   })
 })
 
 describe("commands on the laptop", () => {
   it("kubectl reads files and pipes, and its output can be piped", () => {
-    expect(laptop.ask("kubectl apply -f config-map-env.yaml --dry-run=client -o name | wc -l")).toMatch(/^\d\nexit 0$/)
+    expect(laptop.exec("kubectl apply -f config-map-env.yaml --dry-run=client -o name | wc -l")).toMatch(/^\d\nexit 0$/)
     expect(
-      laptop.ask(
+      laptop.exec(
         "kubectl apply -f - <<EOF\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: piped}\ndata: {a: '1'}\nEOF",
       ),
     ).toBe("configmap/piped created\n#0 good\nexit 0")
-    expect(laptop.ask("sed 's/nginx$/page/' web.yaml | k apply -f - | grep -c page", { shell: "f" })).toMatch(
+    expect(laptop.exec("sed 's/nginx$/page/' web.yaml | k apply -f - | grep -c page", { shell: "f" })).toMatch(
       /^(#\d good\n)+\d\nexit 0/,
     )
-    expect(laptop.ask("for p in $(kubectl get configmaps -o name | grep piped); do kubectl delete $p; done")).toBe(
+    expect(laptop.exec("for p in $(kubectl get configmaps -o name | grep piped); do kubectl delete $p; done")).toBe(
       'configmap "piped" deleted from default namespace\nexit 0',
     )
     expect(
-      laptop.ask("kubectl get nodes --no-headers | tee nodes.txt | wc -l; cut -c1-6 nodes.txt | sort | uniq | tail -1"),
+      laptop.exec(
+        "kubectl get nodes --no-headers | tee nodes.txt | wc -l; cut -c1-6 nodes.txt | sort | uniq | tail -1",
+      ),
     ).toBe("2\nnode-1\nexit 0")
-    expect(laptop.ask("kubectl get pod nope || echo none", { shell: "f" })).toBe(
+    expect(laptop.exec("kubectl get pod nope || echo none", { shell: "f" })).toBe(
       'Error from server (NotFound): pods "nope" not found\nnone\nexit 0 /home/learner',
     )
   })
@@ -202,10 +204,10 @@ describe("commands on the laptop", () => {
   it("vi opens the editor on a file, and saves the result", () => {
     const run = laptop.enter("vi notes.txt && cat notes.txt", { shell: "g" })
     laptop.run(1)
-    expect(laptop.said(run)).toBe("[edit notes.txt: ]")
+    expect(laptop.output(run)).toBe("[edit notes.txt: ]")
     laptop.edited(run, "kept\n")
     laptop.run(1)
-    expect(laptop.said(run)).toBe("[edit notes.txt: ]kept\nexit 0 /home/learner")
+    expect(laptop.output(run)).toBe("[edit notes.txt: ]kept\nexit 0 /home/learner")
   })
 
   it("watch clears the screen, prints its header and repeats", () => {
@@ -213,7 +215,7 @@ describe("commands on the laptop", () => {
     laptop.run(2.5)
     laptop.interrupt(run)
     laptop.run(1)
-    expect(laptop.said(run)).toMatch(
+    expect(laptop.output(run)).toMatch(
       /^(\[clear\]Every 1\.0s: echo hello {20,}laptop: \w+ \w+ +\d+ [\d:]+ UTC 2026\n\nhello\n){3}exit 130/,
     )
   })
@@ -221,11 +223,11 @@ describe("commands on the laptop", () => {
   it("history and help list the entered lines and the available commands", () => {
     const run = laptop.enter("echo {a,b}\n", { shell: "remembers" })
     laptop.run(1)
-    expect(laptop.said(run)).toMatch(/^a b\nexit 0/)
+    expect(laptop.output(run)).toMatch(/^a b\nexit 0/)
     const after = laptop.enter("history 2 | cat", { shell: "remembers" })
     laptop.run(1)
-    expect(laptop.said(after)).toMatch(/^ +\d+ {2}echo \{a,b\}\n +\d+ {2}history 2 \| cat\nexit 0/)
-    expect(laptop.ask("help")).toMatch(
+    expect(laptop.output(after)).toMatch(/^ +\d+ {2}echo \{a,b\}\n +\d+ {2}history 2 \| cat\nexit 0/)
+    expect(laptop.exec("help")).toMatch(
       /^Use kubectl to work with the cluster[^]*\n {2}\[?alias [^]*kubectl[^]*watch[^]*exit 0$/,
     )
   })
@@ -233,45 +235,47 @@ describe("commands on the laptop", () => {
   it("bash refuses a nested interactive shell, but runs a piped script", () => {
     const run = laptop.enter("bash; echo on; echo 'echo piped' | bash", { shell: "within" })
     laptop.run(1)
-    expect(laptop.said(run)).toMatch(/^bash: nested interactive shells are not simulated: .*\non\npiped\nexit 0/)
+    expect(laptop.output(run)).toMatch(/^bash: nested interactive shells are not simulated: .*\non\npiped\nexit 0/)
   })
 
   it("curl sends requests and prints curl's error messages", () => {
-    expect(laptop.ask("curl https://10.0.0.10:6443/version")).toMatch(
+    expect(laptop.exec("curl https://10.0.0.10:6443/version")).toMatch(
       /^curl: \(60\) SSL certificate problem: unable to get local issuer certificate\n[^]*exit 60$/,
     )
-    expect(laptop.ask("curl -sk https://10.0.0.10:6443/version | grep major")).toBe('  "major": "1",\nexit 0')
-    expect(laptop.ask("curl -sk -o /dev/null -w '%{http_code}\\n' https://10.0.0.10:6443/api/v1/pods")).toBe(
+    expect(laptop.exec("curl -sk https://10.0.0.10:6443/version | grep major")).toBe('  "major": "1",\nexit 0')
+    expect(laptop.exec("curl -sk -o /dev/null -w '%{http_code}\\n' https://10.0.0.10:6443/api/v1/pods")).toBe(
       "403\nexit 0",
     )
     expect(
-      laptop.ask(
+      laptop.exec(
         'TOKEN=admin-token; curl -sk -H "Authorization: Bearer $TOKEN" https://10.0.0.10:6443/api/v1/namespaces/default | grep \'"kind"\'',
       ),
     ).toBe('  "kind": "Namespace",\nexit 0')
     expect(
-      laptop.ask(
+      laptop.exec(
         "kubectl config view --raw --minify -o jsonpath='{.clusters[0].cluster.certificate-authority-data}' | base64 -d > ca.crt; curl -s --cacert ca.crt https://10.0.0.10:6443/version | grep major; curl --cacert web.yaml https://10.0.0.10:6443/version",
       ),
     ).toBe('  "major": "1",\ncurl: (77) error adding trust anchors from file: web.yaml\nexit 77')
-    expect(laptop.ask("curl -sk https://10.96.0.1/version | grep major")).toBe('  "major": "1",\nexit 0')
-    expect(laptop.ask("curl nowhere.example.com")).toBe("curl: (6) Could not resolve host: nowhere.example.com\nexit 6")
-    expect(laptop.ask("curl http://10.0.0.10:81")).toMatch(
+    expect(laptop.exec("curl -sk https://10.96.0.1/version | grep major")).toBe('  "major": "1",\nexit 0')
+    expect(laptop.exec("curl nowhere.example.com")).toBe(
+      "curl: (6) Could not resolve host: nowhere.example.com\nexit 6",
+    )
+    expect(laptop.exec("curl http://10.0.0.10:81")).toMatch(
       /^curl: \(7\) Failed to connect to 10\.0\.0\.10 port 81 after \d+ ms: Could not connect to server\nexit 7$/,
     )
   })
 
   it("explain what is not simulated, and enforce the memory and disk limits", () => {
-    expect(laptop.ask("minikube start")).toBe(
+    expect(laptop.exec("minikube start")).toBe(
       "bash: minikube: not on this laptop: the cluster is already running\nexit 127",
     )
-    expect(laptop.ask("echo 3> log")).toBe('bash: "3>" is not simulated\nexit 2')
+    expect(laptop.exec("echo 3> log")).toBe('bash: "3>" is not simulated\nexit 2')
     expect(
-      laptop.ask("X=0123456789; for i in 1 2 3 4 5 6; do X=$X$X$X$X$X$X$X$X$X$X; done; echo $X > big", {}, 2),
+      laptop.exec("X=0123456789; for i in 1 2 3 4 5 6; do X=$X$X$X$X$X$X$X$X$X$X; done; echo $X > big", {}, 2),
     ).toContain("bash: out of memory")
-    expect(laptop.ask("f() { f; }; f")).toBe("bash: out of memory\nexit 2")
+    expect(laptop.exec("f() { f; }; f")).toBe("bash: out of memory\nexit 2")
     expect(
-      laptop.ask(
+      laptop.exec(
         "for i in 1 2 3 4 5 6 7 8 9; do seq 99999 > s$i; done; seq 99999 > t1; seq 99999 > t2; for i in $(seq 30); do cat s1 > u$i; done 2>&1 | tail -1; rm s* t* u*",
         {},
         5,
@@ -281,7 +285,7 @@ describe("commands on the laptop", () => {
 
   it("kubectl edit reports that only the built-in editor is available", () => {
     const laptop = new LaptopScript()
-    const said = laptop.ask("KUBE_EDITOR=nano kubectl edit configmap kube-root-ca.crt")
-    expect(said).toContain("other editors are not simulated: opening the built-in editor\n[edit /tmp/kubectl-edit-")
+    const output = laptop.exec("KUBE_EDITOR=nano kubectl edit configmap kube-root-ca.crt")
+    expect(output).toContain("other editors are not simulated: opening the built-in editor\n[edit /tmp/kubectl-edit-")
   })
 })

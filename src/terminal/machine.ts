@@ -1,20 +1,20 @@
-import type { Done, FileSystem, Surroundings } from "../shell/commands/contract.ts"
+import type { CommandResult, FileSystem, CommandContext } from "../shell/commands/contract.ts"
 import type { ShellState } from "../shell/index.ts"
 import type { FlowDriver } from "../sim/flows.ts"
 import type { Context } from "../sim/types.ts"
-import type { Ask } from "./asks.ts"
+import type { Effect } from "./asks.ts"
 import type { Shell, TerminalState } from "./memory.ts"
-import type { NetworkAsk, NetworkRun } from "./network/asks.ts"
+import type { NetworkEffect, NetworkRun } from "./network/asks.ts"
 
 /** The result of a terminal command: a common result, or opening an editor, clearing the screen or running `tee`. */
-export type TerminalDone =
-  | Done
+export type TerminalCommandResult =
+  | CommandResult
   | { readonly type: "edit"; readonly path: string }
   | { readonly type: "clear" }
   | { readonly type: "tee"; readonly files: readonly string[]; readonly append: boolean }
 
 /** The context of a terminal command, which adds the calling shell and the machine. */
-export interface Here extends Surroundings {
+export interface TerminalCommandContext extends CommandContext {
   readonly shell: ShellState
   readonly machine: Machine
   readonly context: Context
@@ -22,7 +22,7 @@ export interface Here extends Surroundings {
   readonly entered: readonly string[]
 }
 
-export type TerminalCommand = (args: readonly string[], here: Here) => TerminalDone
+export type TerminalCommand = (args: readonly string[], ctx: TerminalCommandContext) => TerminalCommandResult
 
 /** A program that makes network calls and takes simulated time. It runs as a flow that returns its exit code. */
 export interface CallProgram {
@@ -60,5 +60,5 @@ export interface Terminal {
   readonly state: TerminalState
   readonly context: Context
   readonly machine: Machine
-  readonly driver: FlowDriver<Ask | NetworkAsk, TerminalState>
+  readonly driver: FlowDriver<Effect | NetworkEffect, TerminalState>
 }

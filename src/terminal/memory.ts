@@ -1,7 +1,7 @@
 import type { Table } from "../base/table.ts"
 import type { Handle } from "../net/rpc.ts"
 import type { Sockets } from "../net/sockets.ts"
-import type { Inherited, Script, ShellState, Wanted, WantedPipeline } from "../shell/index.ts"
+import type { Inherited, Script, ShellState, CommandRequest, PipelineRequest } from "../shell/index.ts"
 import type { Flows } from "../sim/flows.ts"
 import type { Endpoint, Request } from "./asks.ts"
 
@@ -16,7 +16,7 @@ export interface TerminalState {
   /** The running lines. */
   readonly runs: Table<string, Run>
   /** The call state of commands that use the network, by flow. */
-  readonly calls: Table<number, Calling>
+  readonly calls: Table<number, CallState>
   /** Recently entered lines, oldest first, for `history`. */
   entered: readonly string[]
   /** The open shells by name, as their last lines left them. */
@@ -44,7 +44,7 @@ export interface SshSession {
   /** Unread input lines. Null is the end of the input. */
   readonly pending: readonly (string | null)[]
   /** The first lines of an incomplete command. */
-  readonly begun: string
+  readonly partialLine: string
   /** Whether a line is running, and whether the session ends with it. */
   readonly busy: boolean
   readonly isLast: boolean
@@ -61,7 +61,7 @@ export interface Run {
   /** No more input will be typed. */
   readonly closed: boolean
   /** The text so far of an incomplete line. */
-  readonly begun: string | undefined
+  readonly partialLine: string | undefined
   /** The process that entered it, if not a user, and the standard error to report to that process. */
   readonly by: number | undefined
   readonly errors: string
@@ -83,13 +83,13 @@ export interface Process {
   /** The rest of its redirected input, if any. */
   readonly input: string | undefined
   /** Whether it is blocked until more input arrives. */
-  readonly hungry: boolean
+  readonly needsInput: boolean
   /** Its index in a pipeline. */
   readonly stage?: number
-  readonly doing: Doing
+  readonly activity: Activity
 }
 
-export type Doing =
+export type Activity =
   | { readonly type: "shell"; readonly script: Script; readonly state: ShellState; readonly waits: Waits | undefined }
   /** Reads line by line. */
   | { readonly type: "filter"; readonly argv: readonly string[]; readonly state: unknown }
@@ -118,7 +118,7 @@ export type Doing =
 
 /** The command or pipeline that a shell is waiting for, and how many of its processes are still running. */
 export interface Waits {
-  readonly wants: Wanted | WantedPipeline
+  readonly wants: CommandRequest | PipelineRequest
   readonly left: number
   /** The exit codes of the stages that have ended, by index. */
   readonly codes: readonly number[]
@@ -127,12 +127,12 @@ export interface Waits {
 export interface Pipe {
   readonly text: string
   /** Whether the write end and the read end are still open. */
-  readonly written: boolean
-  readonly read: boolean
+  readonly hasWriter: boolean
+  readonly hasReader: boolean
 }
 
 /** A command's network state. On a real machine it would be a separate process, so it has its own connection. */
-export interface Calling {
+export interface CallState {
   readonly process: number
   readonly connection: string
   /** The last request and its number of attempts, for retrying after Retry-After. */
@@ -140,7 +140,7 @@ export interface Calling {
   readonly attempts: number
   readonly watch: Handle | null
   /** Watch items that the command has not read yet. */
-  readonly told: readonly unknown[]
+  readonly unreadItems: readonly unknown[]
   readonly watchOver: boolean
   /** Whether it is waiting for the response to an "rpc". */
   readonly awaitsRpc?: boolean
@@ -159,5 +159,5 @@ export interface Calling {
   readonly tty: boolean
   readonly interrupted: boolean
   /** The number of network requests that it has made. */
-  readonly asked: number
+  readonly requestCount: number
 }

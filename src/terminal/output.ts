@@ -16,7 +16,7 @@ export interface SessionLineEnded {
 const clearScreen = "\x1b[H\x1b[J"
 
 /** Sends output to where its line was entered: to the page, or to an ssh client. */
-export function say({ state, context }: Terminal, output: TerminalOutput): void {
+export function emit({ state, context }: Terminal, output: TerminalOutput): void {
   const session = state.sessions.get(output.run)
   if (!session) return context.output(output as unknown as Json)
   const send = (item: SshDown): void => push(context, state.net, session.handle, deepFreeze([item]))

@@ -10,10 +10,10 @@ it.each([
   ["kubectl get pods -l “app=web”", "a curly quote (U+201C) at column 21"],
   ["kubectl get pods \\\n  –n default", "an en dash (U+2013) at line 2, column 3"],
 ])("explains why %j fails", (line, hint) => {
-  expect(laptop.ask(line)).toContain(hint)
+  expect(laptop.exec(line)).toContain(hint)
 })
 
 it("gives no hint when the command succeeds or the character is quoted", () => {
-  expect(laptop.ask("echo “a”")).toBe("“a”\nexit 0")
-  expect(laptop.ask("echo 'a – b'; false")).toBe("a – b\nexit 1")
+  expect(laptop.exec("echo “a”")).toBe("“a”\nexit 0")
+  expect(laptop.exec("echo 'a – b'; false")).toBe("a – b\nexit 1")
 })

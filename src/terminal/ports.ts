@@ -1,5 +1,5 @@
 // Loopback ports on which a command such as `kubectl port-forward` listens.
-import { answerExchange, refuseExchange, type Exchange } from "../net/exchange.ts"
+import { respondToExchange, refuseExchange, type Exchange } from "../net/exchange.ts"
 import type { Body } from "../sim/types.ts"
 import type { Connection } from "./asks.ts"
 import type { Terminal } from "./machine.ts"
@@ -32,5 +32,5 @@ export function reply({ context }: Terminal, { client }: Connection, result: Bod
   const body = result
     ? { type: "container/outcome", tag, result }
     : { type: "exchange/failed", tag, error: { code: "closed", message: "EOF" } }
-  answerExchange(context, client, body)
+  respondToExchange(context, client, body)
 }

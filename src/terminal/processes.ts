@@ -2,12 +2,20 @@ import { deepFreeze } from "../base/freeze.ts"
 import type { Micros } from "../base/time.ts"
 import { drop, resume } from "../sim/flows.ts"
 import { hostOf, type ActorId, type Body, type Context } from "../sim/types.ts"
-import { inheritedFrom, pipelineCode, settle, unwound, utter, type Piece, type ShellState } from "../shell/index.ts"
+import {
+  inheritedFrom,
+  pipelineCode,
+  finishCommand,
+  unwound,
+  writeToSinks,
+  type OutputChunk,
+  type ShellState,
+} from "../shell/index.ts"
 import type { LineEnded } from "../shell/terminal.ts"
 import { forgetCall } from "./calls.ts"
 import type { Terminal } from "./machine.ts"
-import type { Doing, Process, TerminalState, Waits } from "./memory.ts"
-import { say } from "./output.ts"
+import type { Activity, Process, TerminalState, Waits } from "./memory.ts"
+import { emit } from "./output.ts"
 
 /** Resumes a process after something that it waited for, or ends it at its time limit. */
 export interface Wake extends Body {
@@ -40,9 +48,9 @@ export function change(state: TerminalState, number: number, fields: Partial<Pro
 export const shellOf = (
   state: TerminalState,
   number: number,
-): Extract<Doing, { readonly type: "shell" }> | undefined => {
-  const doing = state.processes.get(number)?.doing
-  return doing?.type === "shell" ? doing : undefined
+): Extract<Activity, { readonly type: "shell" }> | undefined => {
+  const activity = state.processes.get(number)?.activity
+  return activity?.type === "shell" ? activity : undefined
 }
 
 export function changeShell(
@@ -51,7 +59,7 @@ export function changeShell(
   fields: { readonly state?: ShellState; readonly waits?: Waits | undefined },
 ): void {
   const shell = shellOf(state, number)
-  if (shell) change(state, number, { doing: { ...shell, ...fields } })
+  if (shell) change(state, number, { activity: { ...shell, ...fields } })
 }
 
 export function wake(context: Context, number: number, micros = 1): void {
@@ -60,11 +68,11 @@ export function wake(context: Context, number: number, micros = 1): void {
 }
 
 /** Wakes a line's processes that are waiting for input. */
-export function wakeReaders(at: Terminal, run: string): void {
-  for (const [number, process] of at.state.processes.clone().entries()) {
-    if (process.run !== run || !process.hungry) continue
-    change(at.state, number, { hungry: false })
-    wake(at.context, number)
+export function wakeReaders(terminal: Terminal, run: string): void {
+  for (const [number, process] of terminal.state.processes.clone().entries()) {
+    if (process.run !== run || !process.needsInput) continue
+    change(terminal.state, number, { needsInput: false })
+    wake(terminal.context, number)
   }
 }
 
@@ -73,48 +81,49 @@ export function isFull(state: TerminalState, number: number): boolean {
   const process = state.processes.get(number)
   if (!process) return false
   const pipe = state.pipes.get(process.out)
-  return pipe ? pipe.read && pipe.text.length > pipeMax : process.parent > 0 && isFull(state, process.parent)
+  return pipe ? pipe.hasReader && pipe.text.length > pipeMax : process.parent > 0 && isFull(state, process.parent)
 }
 
 /** Writes a process's output to its pipe, its shell's sinks or the screen. */
-export function speak(at: Terminal, number: number, { fd, text }: Piece): void {
-  const process = at.state.processes.get(number)
+export function writeOutput(terminal: Terminal, number: number, { fd, text }: OutputChunk): void {
+  const process = terminal.state.processes.get(number)
   if (!process || text === "") return
-  if (fd === 1 && process.out > 0) return write(at, number, process, text)
-  if (process.parent === 0) return onScreen(at, process.run, fd, text)
-  if (at.state.processes.get(process.parent)?.doing.type === "flow") return speak(at, process.parent, { fd, text })
-  const shell = shellOf(at.state, process.parent)
+  if (fd === 1 && process.out > 0) return write(terminal, number, process, text)
+  if (process.parent === 0) return onScreen(terminal, process.run, fd, text)
+  if (terminal.state.processes.get(process.parent)?.activity.type === "flow")
+    return writeOutput(terminal, process.parent, { fd, text })
+  const shell = shellOf(terminal.state, process.parent)
   if (!shell?.waits) return
-  const told = utter(
+  const message = writeToSinks(
     shell.state,
     shell.waits.wants.sinks,
     { fd, text },
-    at.machine.files(at.context, shell.state.directory),
+    terminal.machine.files(terminal.context, shell.state.directory),
   )
-  changeShell(at.state, process.parent, { state: told.state })
-  for (const piece of told.said) speak(at, process.parent, piece)
+  changeShell(terminal.state, process.parent, { state: message.state })
+  for (const piece of message.output) writeOutput(terminal, process.parent, piece)
 }
 
 /** The amount of trailing standard error that is reported to the process that entered a line. */
 const errorsMax = 500
 
-function onScreen(at: Terminal, name: string, fd: Piece["fd"], text: string): void {
-  const run = at.state.runs.get(name)
+function onScreen(terminal: Terminal, name: string, fd: OutputChunk["fd"], text: string): void {
+  const run = terminal.state.runs.get(name)
   if (run?.by !== undefined && fd !== 1)
-    at.state.runs.set(name, Object.freeze({ ...run, errors: (run.errors + text).slice(-errorsMax) }))
-  say(at, { type: "terminal/out", run: run?.screen ?? name, stream: fd === 1 ? "stdout" : "stderr", text })
+    terminal.state.runs.set(name, Object.freeze({ ...run, errors: (run.errors + text).slice(-errorsMax) }))
+  emit(terminal, { type: "terminal/out", run: run?.screen ?? name, stream: fd === 1 ? "stdout" : "stderr", text })
 }
 
-function write(at: Terminal, number: number, { out, run }: Process, text: string): void {
-  const pipe = at.state.pipes.get(out)
+function write(terminal: Terminal, number: number, { out, run }: Process, text: string): void {
+  const pipe = terminal.state.pipes.get(out)
   // The reader has exited: SIGPIPE.
-  if (!pipe?.read) return endProcess(at, number, 141)
-  at.state.pipes.set(out, Object.freeze({ ...pipe, text: pipe.text + text }))
-  wakeReaders(at, run)
+  if (!pipe?.hasReader) return endProcess(terminal, number, 141)
+  terminal.state.pipes.set(out, Object.freeze({ ...pipe, text: pipe.text + text }))
+  wakeReaders(terminal, run)
 }
 
 /** Consumes a process's available input. Returns null at end of input, or undefined if there is nothing yet. */
-export function take(state: TerminalState, number: number): string | null | undefined {
+export function takeInput(state: TerminalState, number: number): string | null | undefined {
   const process = state.processes.get(number)
   if (!process) return null
   if (process.input !== undefined) {
@@ -129,12 +138,12 @@ export function take(state: TerminalState, number: number): string | null | unde
     changeShell(state, process.parent, { state: deepFreeze({ ...shell.state, input: "" }) })
     return shell.state.input
   }
-  return shell.state.open ? take(state, process.parent) : null
+  return shell.state.open ? takeInput(state, process.parent) : null
 }
 
 function takeFromPipe(state: TerminalState, number: number): string | null | undefined {
   const pipe = state.pipes.get(number)
-  if (!pipe || pipe.text === "") return pipe?.written ? undefined : null
+  if (!pipe || pipe.text === "") return pipe?.hasWriter ? undefined : null
   state.pipes.set(number, Object.freeze({ ...pipe, text: "" }))
   return pipe.text
 }
@@ -148,106 +157,118 @@ function takeTyped(state: TerminalState, name: string): string | null | undefine
 }
 
 /** Ends a process, and notifies its parent and its readers. */
-export function endProcess(at: Terminal, number: number, code: number): void {
-  const process = at.state.processes.get(number)
+export function endProcess(terminal: Terminal, number: number, code: number): void {
+  const process = terminal.state.processes.get(number)
   if (!process) return
-  remove(at, number, process)
-  if (process.parent === 0 && at.state.jobs.has(number)) return endJob(at, number, process, code)
+  remove(terminal, number, process)
+  if (process.parent === 0 && terminal.state.jobs.has(number)) return endJob(terminal, number, process, code)
   if (process.parent === 0) {
-    const hints = code === 0 ? undefined : at.state.runs.get(process.run)?.hints
-    if (hints) say(at, { type: "terminal/out", run: process.run, stream: "stderr", text: hints })
-    return endRun(at, process, code)
+    const hints = code === 0 ? undefined : terminal.state.runs.get(process.run)?.hints
+    if (hints) emit(terminal, { type: "terminal/out", run: process.run, stream: "stderr", text: hints })
+    return endRun(terminal, process, code)
   }
-  const caller = at.state.processes.get(process.parent)?.doing
-  if (caller?.type === "flow") return partEnded(at, process.parent, caller.flow, code)
-  const shell = shellOf(at.state, process.parent)
+  const caller = terminal.state.processes.get(process.parent)?.activity
+  if (caller?.type === "flow") return onChildEnded(terminal, process.parent, caller.flow, code)
+  const shell = shellOf(terminal.state, process.parent)
   if (!shell?.waits) return
   const { wants, left, codes } = shell.waits
   const waits: Waits = { wants, left: left - 1, codes: codes.with(process.stage ?? 0, code) }
-  if (waits.left > 0) return changeShell(at.state, process.parent, { waits })
-  settled(at, process.parent, { code: pipelineCode(shell.state, waits.codes), output: "", errors: "" }, waits)
+  if (waits.left > 0) return changeShell(terminal.state, process.parent, { waits })
+  completeCommand(
+    terminal,
+    process.parent,
+    { code: pipelineCode(shell.state, waits.codes), output: "", errors: "" },
+    waits,
+  )
 }
 
 function endJob({ state, context }: Terminal, number: number, { run }: Process, code: number): void {
   const job = state.jobs.get(number)
   if (job) state.jobs.set(number, Object.freeze({ ...job, code }))
   state.runs.delete(run)
-  for (const [other, { doing }] of state.processes.entries()) if (doing.type === "wait") wake(context, other)
+  for (const [other, { activity }] of state.processes.entries()) if (activity.type === "wait") wake(context, other)
 }
 
 /** Handles the exit of one of a command's concurrent children. The first failure terminates the others. */
-function partEnded(at: Terminal, parent: number, flow: number, code: number): void {
-  const others = [...at.state.processes.clone().entries()].filter(([, process]) => process.parent === parent)
+function onChildEnded(terminal: Terminal, parent: number, flow: number, code: number): void {
+  const others = [...terminal.state.processes.clone().entries()].filter(([, process]) => process.parent === parent)
   if (code === 0 && others.length > 0) return
-  for (const [number, process] of others) remove(at, number, process)
-  resume(at.driver, at.state, at.context, flow, code)
+  for (const [number, process] of others) remove(terminal, number, process)
+  resume(terminal.driver, terminal.state, terminal.context, flow, code)
 }
 
 /** Completes the command that a shell was waiting for. The shell then continues or exits. */
-export function settled(
-  at: Terminal,
+export function completeCommand(
+  terminal: Terminal,
   number: number,
-  outcome: Parameters<typeof settle>[2],
+  outcome: Parameters<typeof finishCommand>[2],
   { wants }: Pick<Waits, "wants">,
 ): void {
-  const shell = shellOf(at.state, number)
+  const shell = shellOf(terminal.state, number)
   if (!shell) return
-  const next = settle(shell.state, wants, outcome, at.machine.files(at.context, shell.state.directory))
-  changeShell(at.state, number, { state: next.state, waits: undefined })
-  for (const piece of next.said) speak(at, number, piece)
-  if (next.wants.type === "exit") endProcess(at, number, next.wants.code)
-  else wake(at.context, number, processMicros)
+  const next = finishCommand(
+    shell.state,
+    wants,
+    outcome,
+    terminal.machine.files(terminal.context, shell.state.directory),
+  )
+  changeShell(terminal.state, number, { state: next.state, waits: undefined })
+  for (const piece of next.output) writeOutput(terminal, number, piece)
+  if (next.wants.type === "exit") endProcess(terminal, number, next.wants.code)
+  else wake(terminal.context, number, processMicros)
 }
 
 /** Removes a process and all its descendants. */
-function remove(at: Terminal, number: number, { run, out, from, doing }: Process): void {
-  for (const [other, process] of at.state.processes.clone().entries())
-    if (process.parent === number) remove(at, other, process)
-  at.state.processes.delete(number)
-  at.context.cancel(`wake/${number}`)
-  at.context.cancel(`limit/${number}`)
-  if (doing.type === "flow") {
-    drop(at.driver, at.state, at.context, doing.flow)
-    forgetCall(at, doing.flow)
+function remove(terminal: Terminal, number: number, { run, out, from, activity }: Process): void {
+  for (const [other, process] of terminal.state.processes.clone().entries())
+    if (process.parent === number) remove(terminal, other, process)
+  terminal.state.processes.delete(number)
+  terminal.context.cancel(`wake/${number}`)
+  terminal.context.cancel(`limit/${number}`)
+  if (activity.type === "flow") {
+    drop(terminal.driver, terminal.state, terminal.context, activity.flow)
+    forgetCall(terminal, activity.flow)
   }
-  const [written, read] = [at.state.pipes.get(out), at.state.pipes.get(from)]
-  if (written) at.state.pipes.set(out, Object.freeze({ ...written, written: false }))
-  if (read) at.state.pipes.set(from, Object.freeze({ ...read, text: "", read: false }))
+  const [written, read] = [terminal.state.pipes.get(out), terminal.state.pipes.get(from)]
+  if (written) terminal.state.pipes.set(out, Object.freeze({ ...written, hasWriter: false }))
+  if (read) terminal.state.pipes.set(from, Object.freeze({ ...read, text: "", hasReader: false }))
   for (const pipe of [out, from])
-    if (at.state.pipes.get(pipe)?.read === false && !at.state.pipes.get(pipe)?.written) at.state.pipes.delete(pipe)
-  wakeReaders(at, run)
+    if (terminal.state.pipes.get(pipe)?.hasReader === false && !terminal.state.pipes.get(pipe)?.hasWriter)
+      terminal.state.pipes.delete(pipe)
+  wakeReaders(terminal, run)
 }
 
 /** The exit code of a command that was ended by SIGINT. */
 const interruptedExit = 130
 
 /** Ends a line, and saves its named shell's state for the next line. */
-function endRun(at: Terminal, { run, doing }: Process, exit: number): void {
-  const { shell: name, by, errors = "", typed = [], closed } = at.state.runs.get(run) ?? {}
-  at.state.runs.delete(run)
-  const session = at.state.sessions.get(run)
-  const exited = doing.type === "shell" && doing.state.exited === true
-  if (session) at.state.sessions.set(run, deepFreeze({ ...session, pending: typed, isLast: session.isLast || exited }))
-  const left = doing.type === "shell" ? unwound(doing.state) : undefined
-  if (name === undefined || !left) return endLine(at, { run, exit, by, errors })
+function endRun(terminal: Terminal, { run, activity }: Process, exit: number): void {
+  const { shell: name, by, errors = "", typed = [], closed } = terminal.state.runs.get(run) ?? {}
+  terminal.state.runs.delete(run)
+  const session = terminal.state.sessions.get(run)
+  const exited = activity.type === "shell" && activity.state.exited === true
+  if (session)
+    terminal.state.sessions.set(run, deepFreeze({ ...session, pending: typed, isLast: session.isLast || exited }))
+  const left = activity.type === "shell" ? unwound(activity.state) : undefined
+  if (name === undefined || !left) return endLine(terminal, { run, exit, by, errors })
   // A real shell would close its window at the next failure.
   const options = left.options.filter((option) => option !== "errexit")
-  at.state.shells.set(name, deepFreeze({ ...inheritedFrom(left), options, code: exit }))
+  terminal.state.shells.set(name, deepFreeze({ ...inheritedFrom(left), options, code: exit }))
   // Input that came with the line was not typed, and Ctrl-C discards what was.
   const unread = closed || exit === interruptedExit ? "" : typed.join("")
-  endLine(at, { run, exit, by, errors }, left.directory, unread)
+  endLine(terminal, { run, exit, by, errors }, left.directory, unread)
 }
 
 /** Reports the end of a line to the user, and to the process that entered it. */
 export function endLine(
-  at: Terminal,
+  terminal: Terminal,
   { run, exit, errors, by }: Omit<LineEnded, "type"> & { readonly by: number | undefined },
   directory?: string,
   unread = "",
 ): void {
-  const { state, context } = at
+  const { state, context } = terminal
   const hasJobs = state.runs.values().some(({ screen }) => screen === run)
-  say(at, {
+  emit(terminal, {
     type: "terminal/end",
     run,
     exit,
@@ -255,22 +276,22 @@ export function endLine(
     ...(hasJobs ? { jobs: true } : {}),
     ...(unread === "" ? {} : { unread }),
   })
-  const told: LineEnded = { type: "line/ended", run, exit, errors }
+  const message: LineEnded = { type: "line/ended", run, exit, errors }
   if (by === undefined) return
   // Another machine may be in another shard, which cannot be reached within a microsecond.
   const delayMicros = hostOf(by as ActorId) === context.host ? 1 : 1_000
-  context.send(by as ActorId, 0, (context.now + delayMicros) as Micros, told)
+  context.send(by as ActorId, 0, (context.now + delayMicros) as Micros, message)
 }
 
 /** Ctrl-C: terminates all of a line's processes. */
-export function interrupt(at: Terminal, run: string): void {
-  for (const { run: own, doing } of at.state.processes.values())
-    if (own === run && doing.type === "wait" && doing.foreground)
-      for (const job of doing.processes) endProcess(at, job, interruptedExit)
-  const top = [...at.state.processes.entries()].find(([, process]) => process.run === run && process.parent === 0)
-  if (top) return endProcess(at, top[0], interruptedExit)
-  const waiting = at.state.runs.get(run)
+export function interrupt(terminal: Terminal, run: string): void {
+  for (const { run: own, activity } of terminal.state.processes.values())
+    if (own === run && activity.type === "wait" && activity.foreground)
+      for (const job of activity.processes) endProcess(terminal, job, interruptedExit)
+  const top = [...terminal.state.processes.entries()].find(([, process]) => process.run === run && process.parent === 0)
+  if (top) return endProcess(terminal, top[0], interruptedExit)
+  const waiting = terminal.state.runs.get(run)
   if (!waiting) return
-  at.state.runs.delete(run)
-  endLine(at, { run, exit: interruptedExit, by: waiting.by, errors: waiting.errors })
+  terminal.state.runs.delete(run)
+  endLine(terminal, { run, exit: interruptedExit, by: waiting.by, errors: waiting.errors })
 }

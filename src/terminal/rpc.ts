@@ -8,7 +8,7 @@ import type { ClientTls } from "../net/tls.ts"
 import type { Context } from "../sim/types.ts"
 
 /** Its result is an {@link RpcOutcome}. The items of a stream are then read with "next". */
-export interface RpcAsk {
+export interface RpcEffect {
   readonly type: "rpc"
   readonly address: string
   readonly port: number
@@ -20,8 +20,15 @@ export interface RpcAsk {
 
 export type RpcOutcome = { readonly response: unknown } | { readonly error: NetError }
 
-export function sendRpc(context: Context, net: Sockets, ask: RpcAsk, tag: unknown): Handle {
-  const address = ask.address.startsWith("127.") ? ownAddress(context) : ask.address
-  const connection = dial(context, net, address, ask.port, undefined, ask.tls)
-  return (ask.streams ? stream : call)(context, net, connection, deepFreeze(ask.payload), tag, ask.withinMicros)
+export function sendRpc(context: Context, net: Sockets, request: RpcEffect, tag: unknown): Handle {
+  const address = request.address.startsWith("127.") ? ownAddress(context) : request.address
+  const connection = dial(context, net, address, request.port, undefined, request.tls)
+  return (request.streams ? stream : call)(
+    context,
+    net,
+    connection,
+    deepFreeze(request.payload),
+    tag,
+    request.withinMicros,
+  )
 }

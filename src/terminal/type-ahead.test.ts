@@ -20,13 +20,13 @@ it("discards them on Ctrl-C", () => {
   const run = typeDuring("sleep 60", "ls\n")
   laptop.interrupt(run)
   laptop.run(1)
-  expect(laptop.said(run)).toContain("exit 130")
+  expect(laptop.output(run)).toContain("exit 130")
   expect(laptop.unread(run)).toBeUndefined()
 })
 
 it("does not return input that was supplied with the command", () => {
   const run = laptop.enter("true", { shell: "1", stdin: "kind: Pod\n" })
   laptop.run(1)
-  expect(laptop.said(run)).toContain("exit 0")
+  expect(laptop.output(run)).toContain("exit 0")
   expect(laptop.unread(run)).toBeUndefined()
 })

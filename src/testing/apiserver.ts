@@ -12,26 +12,26 @@ import { call, cancel, receive, stream, type Handle } from "../net/rpc.ts"
 import { dial, noSockets, type Sockets } from "../net/sockets.ts"
 import type { Observer, Setup } from "../sim/machine.ts"
 import { actorId, type Body, type Context, type HostId, type HostSpec, type Program } from "../sim/types.ts"
-import { World, type Moment } from "../sim/world.ts"
+import { World, type WorldCheckpoint } from "../sim/world.ts"
 import { etcd } from "../etcd/etcd.ts"
 
 /** The state of a test client that sends scripted requests and records the responses. */
 interface ScriptedState {
   readonly net: Sockets
   readonly server: string
-  readonly got: Table<number, Got>
+  readonly received: Table<number, Received>
   readonly handles: Table<number, Handle>
   connection: string
 }
 
-export interface Got {
+export interface Received {
   readonly at: Micros
   readonly n: number
   readonly what: "response" | "events" | "ended" | "failed"
   readonly value: unknown
 }
 
-type Said = Body &
+type ClientCommand = Body &
   (
     | { readonly type: "request"; readonly n: number; readonly request: HttpRequest; readonly watch: boolean }
     | { readonly type: "cancel"; readonly n: number }
@@ -42,21 +42,21 @@ const client: Program<ScriptedState> = {
   start: (_, config) => ({
     net: noSockets(),
     server: (config as { readonly server?: string }).server ?? "10.0.0.10",
-    got: new Table(),
+    received: new Table(),
     handles: new Table(),
     connection: "",
   }),
   handle(state, body, context) {
     for (const delivery of receive(context, state.net, body) ?? []) {
-      const keep = (n: unknown, what: Got["what"], value: unknown): void =>
-        state.got.set(state.got.size, deepFreeze({ at: context.now, n: n as number, what, value }))
-      if (delivery.type === "response") keep(delivery.tag, "response", delivery.payload)
-      else if (delivery.type === "chunk") keep(delivery.tag, "events", delivery.items)
-      else if (delivery.type === "ended") keep(delivery.tag, "ended", null)
-      else if (delivery.type === "failed") keep(delivery.tag, "failed", delivery.error)
+      const record = (n: unknown, what: Received["what"], value: unknown): void =>
+        state.received.set(state.received.size, deepFreeze({ at: context.now, n: n as number, what, value }))
+      if (delivery.type === "response") record(delivery.tag, "response", delivery.payload)
+      else if (delivery.type === "chunk") record(delivery.tag, "events", delivery.items)
+      else if (delivery.type === "ended") record(delivery.tag, "ended", null)
+      else if (delivery.type === "failed") record(delivery.tag, "failed", delivery.error)
       else if (delivery.type === "broken" && state.connection === delivery.connection) state.connection = ""
     }
-    obey(state, context, body as Said)
+    handleCommand(state, context, body as ClientCommand)
   },
 }
 
@@ -73,7 +73,7 @@ export function requestOf(
     : Array.isArray(body)
       ? "application/json-patch+json"
       : "application/strategic-merge-patch+json",
-): Said {
+): ClientCommand {
   const request: HttpRequest = {
     method,
     path,
@@ -85,22 +85,22 @@ export function requestOf(
 }
 
 /** The responses that the client on that host received, oldest first. */
-export function answersOf(world: World, host: HostId): readonly HttpResponse[] {
+export function responsesOf(world: World, host: HostId): readonly HttpResponse[] {
   const state = world.kernels[0]?.hosts[host - 1]?.actors[1]?.state as ScriptedState | undefined
-  return (state?.got?.values() ?? [])
+  return (state?.received?.values() ?? [])
     .filter(({ what }) => what === "response")
     .map(({ value }) => value as HttpResponse)
 }
 
-function obey(state: ScriptedState, context: Context, said: Said): void {
-  if (said.type === "cancel") {
-    const handle = state.handles.get(said.n)
+function handleCommand(state: ScriptedState, context: Context, command: ClientCommand): void {
+  if (command.type === "cancel") {
+    const handle = state.handles.get(command.n)
     if (handle) cancel(context, state.net, handle)
   }
-  if (said.type !== "request") return
+  if (command.type !== "request") return
   if (state.connection === "") state.connection = dial(context, state.net, state.server, securePort)
-  const send = said.watch ? stream : call
-  state.handles.set(said.n, send(context, state.net, state.connection, said.request, said.n, seconds(60)))
+  const send = command.watch ? stream : call
+  state.handles.set(command.n, send(context, state.net, state.connection, command.request, command.n, seconds(60)))
 }
 
 const serverHost = 1 as HostId
@@ -127,7 +127,7 @@ export const admin = Object.freeze({
 export class ApiWorld {
   readonly world: World
   readonly #setup: Setup
-  #asked = 0
+  #requestCount = 0
 
   constructor({
     seed = 1,
@@ -135,7 +135,7 @@ export class ApiWorld {
     observer,
     program = apiServer as Program,
     strict = true,
-    beside = [],
+    beside: sidecars = [],
     booted = true,
   }: ApiWorldOptions = {}) {
     const host = (name: string, address: string, ...programs: [string, Json][]): HostSpec => ({
@@ -160,7 +160,7 @@ export class ApiWorld {
           "10.0.0.10",
           ["etcd", {}],
           ["kube-apiserver", config],
-          ...beside.map(([{ name }, settings]): [string, Json] => [name, settings]),
+          ...sidecars.map(([{ name }, settings]): [string, Json] => [name, settings]),
         ),
         host("other", "10.0.0.2", ["client", {}]),
       ],
@@ -168,7 +168,7 @@ export class ApiWorld {
         etcd: etcd as Program,
         "kube-apiserver": program,
         client: client as Program,
-        ...Object.fromEntries(beside.map(([each]) => [each.name, each])),
+        ...Object.fromEntries(sidecars.map(([each]) => [each.name, each])),
       },
       fabric: fabric(),
       strict,
@@ -178,7 +178,7 @@ export class ApiWorld {
   }
 
   /** An independent copy of the world, resumed from a checkpoint. */
-  fork(from: Moment, observer?: Observer): World {
+  fork(from: WorldCheckpoint, observer?: Observer): World {
     return new World(this.#setup, { from, ...(observer ? { observer } : {}) })
   }
 
@@ -194,7 +194,7 @@ export class ApiWorld {
       readonly headers?: HttpRequest["headers"]
     } = {},
   ): number {
-    const n = ++this.#asked
+    const n = ++this.#requestCount
     const headers = { "content-type": options.type ?? "application/json", ...options.headers }
     const request = {
       method,
@@ -203,13 +203,13 @@ export class ApiWorld {
       user: options.user ?? admin,
       ...(body === undefined ? {} : { body }),
     } as HttpRequest
-    const said: Said = deepFreeze({ type: "request", n, request, watch: /[?&]watch=(1|true)/.test(path) })
-    this.world.input(actorId(clientHost, 1), said, options.at)
+    const command: ClientCommand = deepFreeze({ type: "request", n, request, watch: /[?&]watch=(1|true)/.test(path) })
+    this.world.input(actorId(clientHost, 1), command, options.at)
     return n
   }
 
   /** Sends a request, runs until it is answered (at most 20 s) and returns the response. */
-  ask(
+  request(
     method: HttpRequest["method"],
     path: string,
     body?: unknown,
@@ -219,16 +219,16 @@ export class ApiWorld {
     const n = this.send(method, path, body, type === undefined ? { headers } : { type, headers })
     for (let i = 0; i < 2000; i++) {
       this.run(0.01)
-      const got = this.got.find((each) => each.n === n && each.what !== "events")
-      if (got?.what === "response") return got.value as HttpResponse
-      if (got) throw new Error(`no response to ${method} ${path}: ${JSON.stringify(got.value)}`)
+      const received = this.received.find((each) => each.n === n && each.what !== "events")
+      if (received?.what === "response") return received.value as HttpResponse
+      if (received) throw new Error(`no response to ${method} ${path}: ${JSON.stringify(received.value)}`)
     }
     throw new Error(`no response to ${method} ${path}`)
   }
 
   /** Like {@link request}, but returns the response body as an API object. */
   object(method: HttpRequest["method"], path: string, body?: unknown, type?: string): ApiObject {
-    return this.ask(method, path, body, type).body as unknown as ApiObject
+    return this.request(method, path, body, type).body as unknown as ApiObject
   }
 
   /** Creates the namespace's default ServiceAccount, because there is no controller manager to do so. */
@@ -259,12 +259,14 @@ export class ApiWorld {
     this.world.input(actorId(serverHost, 0), { type, process } as Body, at)
   }
 
-  get got(): readonly Got[] {
-    return gotIn(this.world)
+  get received(): readonly Received[] {
+    return receivedIn(this.world)
   }
 
   response(n: number): HttpResponse | undefined {
-    return this.got.find((got) => got.n === n && got.what === "response")?.value as HttpResponse | undefined
+    return this.received.find((received) => received.n === n && received.what === "response")?.value as
+      | HttpResponse
+      | undefined
   }
 
   /** The events that a watch has received. */
@@ -286,12 +288,12 @@ export class ApiWorld {
   }
 }
 
-export function gotIn(world: World): readonly Got[] {
+export function receivedIn(world: World): readonly Received[] {
   const state = world.kernels[0]?.hosts[clientHost - 1]?.actors[1]?.state as ScriptedState | undefined
-  return state?.got?.values() ?? []
+  return state?.received?.values() ?? []
 }
 
 export const eventsIn = (world: World, n: number): readonly WatchEvent[] =>
-  gotIn(world)
-    .filter((got) => got.n === n && got.what === "events")
+  receivedIn(world)
+    .filter((received) => received.n === n && received.what === "events")
     .flatMap(({ value }) => value as readonly WatchEvent[])

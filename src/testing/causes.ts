@@ -9,9 +9,9 @@ interface Handled {
 }
 
 /** Records every event that a single-shard world handles, so that tests can follow causal chains. */
-export class Witness {
+export class EventRecorder {
   readonly #handled = new Map<EventId, Handled>()
-  readonly #said = new Map<EventId, Evidence[]>()
+  readonly #evidenceByEvent = new Map<EventId, Evidence[]>()
   readonly evidence: Evidence[] = []
 
   constructor(world: World) {
@@ -20,35 +20,37 @@ export class Witness {
         handled: (event, actor) => void this.#handled.set(eventId(event.from, event.seq), { event, actor }),
         explained: (event, evidence) => {
           this.evidence.push(evidence)
-          this.#said.set(event, [...(this.#said.get(event) ?? []), evidence])
+          this.#evidenceByEvent.set(event, [...(this.#evidenceByEvent.get(event) ?? []), evidence])
         },
       }
   }
 
   /** The first event whose description matches, handled at or after `from`. */
-  find(words: RegExp, from = 0 as Micros): EventId {
-    for (const [id, handled] of this.#handled) if (handled.event.at >= from && words.test(wordsOf(handled))) return id
-    throw new Error(`nothing is like ${words}`)
+  find(pattern: RegExp, from = 0 as Micros): EventId {
+    for (const [id, handled] of this.#handled)
+      if (handled.event.at >= from && pattern.test(describeEvent(handled))) return id
+    throw new Error(`nothing is like ${pattern}`)
   }
 
   /** All events whose description matches. */
-  all(words: RegExp): readonly EventId[] {
-    return [...this.#handled].filter(([, handled]) => words.test(wordsOf(handled))).map(([id]) => id)
+  all(pattern: RegExp): readonly EventId[] {
+    return [...this.#handled].filter(([, handled]) => pattern.test(describeEvent(handled))).map(([id]) => id)
   }
 
   /** The causal chain of an event, starting with the event itself. */
   chain(event: EventId): readonly string[] {
     const lines: string[] = []
-    for (let at = this.#handled.get(event); at; at = this.#handled.get(at.event.cause)) lines.push(wordsOf(at))
+    for (let current = this.#handled.get(event); current; current = this.#handled.get(current.event.cause))
+      lines.push(describeEvent(current))
     return lines
   }
 
   /** The evidence recorded for the decisions that an event caused. */
-  saidOf(event: EventId): readonly Evidence[] {
-    return this.#said.get(event) ?? []
+  evidenceOf(event: EventId): readonly Evidence[] {
+    return this.#evidenceByEvent.get(event) ?? []
   }
 
-  atOf(event: EventId): number {
+  timeOf(event: EventId): number {
     return this.#handled.get(event)?.event.at ?? NaN
   }
 
@@ -58,7 +60,7 @@ export class Witness {
 }
 
 /** Describes an event and its recipient: a request with its object, or a timer by its name. */
-function wordsOf({ event: { body, timer }, actor }: Handled): string {
+function describeEvent({ event: { body, timer }, actor }: Handled): string {
   if (timer !== "") return `${actor}: timer ${timer.split("/")[0]}`
   if (!isPacket(body)) return `${actor}: ${body.type}`
   const { frame } = body

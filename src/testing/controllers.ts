@@ -9,13 +9,13 @@ import {
   type AnySource,
   type Controller,
   type Plan,
-  type Seen,
+  type SourceChange,
   type Source,
   type View,
 } from "../controllers/runtime/contract.ts"
 
 /** Runs one controller against in-memory objects and its own memory, to test its decisions without a cluster. */
-export class Desk {
+export class ControllerHarness {
   readonly objects = Object.fromEntries(
     Object.keys(sources).map((source) => [source, new Table<string, ApiObject>()]),
   ) as Record<AnySource, Table<string, ApiObject>>
@@ -46,7 +46,7 @@ export class Desk {
           prefixEnd(`${namespace}/`),
         ) as readonly ApiObject[] as readonly T[],
       count: (source) => this.objects[source].size,
-      knows: () => true,
+      hasSynced: () => true,
       memory: <T>(key: string) => this.memory.get(key) as T | undefined,
     }
   }
@@ -67,12 +67,12 @@ export class Desk {
     return indexed
   }
 
-  wakes(seen: Omit<Seen, "source"> & { readonly source?: Source }): readonly string[] {
+  wakes(seen: Omit<SourceChange, "source"> & { readonly source?: Source }): readonly string[] {
     return this.#controller.wakes({ source: "nodes", ...seen }, this.view)
   }
 
   /** Reconciles a key and stores the plan's memory updates. */
-  look(key: string): Plan {
+  reconcile(key: string): Plan {
     const plan = this.#controller.reconcile(key, this.view)
     this.#remember(plan.remember)
     return plan

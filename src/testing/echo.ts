@@ -2,7 +2,7 @@ import { Table } from "../base/table.ts"
 import { millis, seconds, type Micros } from "../base/time.ts"
 import { fabric } from "../net/fabric.ts"
 import type { Rule } from "../net/places.ts"
-import { answerDatagram, isDatagram, sendDatagram } from "../net/datagram.ts"
+import { replyToDatagram, isDatagram, sendDatagram } from "../net/datagram.ts"
 import { call, cancel, listen, push, receive, respond, stream, upload, type Delivery, type Handle } from "../net/rpc.ts"
 import { dial, noSockets, type Sockets } from "../net/sockets.ts"
 import {
@@ -19,7 +19,7 @@ import { World } from "../sim/world.ts"
 /** State for network tests with two hosts: an echo server, and a scripted client that records what it receives. */
 export interface EchoState {
   readonly net: Sockets
-  readonly got: Table<
+  readonly received: Table<
     number,
     readonly [at: Micros, delivery: Delivery | { readonly type: "datagram"; readonly payload: unknown }]
   >
@@ -28,7 +28,7 @@ export interface EchoState {
   connection: string
 }
 
-type Said = Body & {
+type ClientCommand = Body & {
   readonly type: "dial" | "call" | "stream" | "say" | "push" | "upload" | "cancel"
   readonly n?: number
   readonly timeout?: Micros
@@ -36,8 +36,11 @@ type Said = Body & {
   readonly handle?: Handle
 }
 
-const keep = (state: EchoState, context: Context, delivery: Delivery | { type: "datagram"; payload: unknown }): void =>
-  state.got.set(state.got.size, Object.freeze([context.now, delivery]))
+const record = (
+  state: EchoState,
+  context: Context,
+  delivery: Delivery | { type: "datagram"; payload: unknown },
+): void => state.received.set(state.received.size, Object.freeze([context.now, delivery]))
 
 const echo: Program<EchoState> = {
   name: "echo",
@@ -46,35 +49,35 @@ const echo: Program<EchoState> = {
       listen(context, 80)
       context.bind("udp/53")
     }
-    return { net: noSockets(), got: new Table(), watchers: Object.freeze([]), opened: undefined, connection: "" }
+    return { net: noSockets(), received: new Table(), watchers: Object.freeze([]), opened: undefined, connection: "" }
   },
   handle(state, body, context) {
     if (isDatagram(body))
       return context.name === "server"
-        ? answerDatagram(context, body, body.payload)
-        : keep(state, context, { type: "datagram", payload: body.payload })
+        ? replyToDatagram(context, body, body.payload)
+        : record(state, context, { type: "datagram", payload: body.payload })
     for (const delivery of receive(context, state.net, body) ?? []) {
-      keep(state, context, delivery)
+      record(state, context, delivery)
       if (delivery.type !== "request") continue
       const watching = (delivery.payload as { watch: boolean }).watch
       respond(context, state.net, delivery.handle, delivery.payload, watching ? "more" : "done")
       if (watching) state.watchers = Object.freeze([...state.watchers, delivery.handle])
     }
-    obey(state, context, body as Said)
+    handleCommand(state, context, body as ClientCommand)
   },
 }
 
-function obey(state: EchoState, context: Context, said: Said): void {
-  const timeout = said.timeout ?? seconds(600)
-  if (said.type === "dial") state.connection = dial(context, state.net, said.address ?? "10.0.0.2", 80)
-  else if (said.type === "call")
-    call(context, state.net, state.connection, { watch: false, n: said.n }, said.n, timeout)
-  else if (said.type === "stream")
-    state.opened = stream(context, state.net, state.connection, { watch: true, n: said.n }, said.n, timeout)
-  else if (said.type === "say") sendDatagram(context, "10.0.0.2", 53, said.n ?? 0)
-  else if (said.type === "push") for (const handle of state.watchers) push(context, state.net, handle, [said.n])
-  else if (said.type === "upload" && state.opened) upload(context, state.net, state.opened, [said.n])
-  else if (said.type === "cancel" && said.handle) cancel(context, state.net, said.handle)
+function handleCommand(state: EchoState, context: Context, command: ClientCommand): void {
+  const timeout = command.timeout ?? seconds(600)
+  if (command.type === "dial") state.connection = dial(context, state.net, command.address ?? "10.0.0.2", 80)
+  else if (command.type === "call")
+    call(context, state.net, state.connection, { watch: false, n: command.n }, command.n, timeout)
+  else if (command.type === "stream")
+    state.opened = stream(context, state.net, state.connection, { watch: true, n: command.n }, command.n, timeout)
+  else if (command.type === "say") sendDatagram(context, "10.0.0.2", 53, command.n ?? 0)
+  else if (command.type === "push") for (const handle of state.watchers) push(context, state.net, handle, [command.n])
+  else if (command.type === "upload" && state.opened) upload(context, state.net, state.opened, [command.n])
+  else if (command.type === "cancel" && command.handle) cancel(context, state.net, command.handle)
 }
 
 export const clientHost = 1 as HostId
@@ -103,8 +106,8 @@ export class EchoWorld {
     this.world.run(10 as Micros)
   }
 
-  tell(host: HostId, said: Omit<Said, "type"> & { type: Said["type"] }): void {
-    this.world.input(actorId(host, 1), said as Body)
+  send(host: HostId, command: Omit<ClientCommand, "type"> & { type: ClientCommand["type"] }): void {
+    this.world.input(actorId(host, 1), command as Body)
   }
 
   fault(type: string, host: HostId): void {
@@ -120,8 +123,8 @@ export class EchoWorld {
   }
 
   /** The deliveries of one type that the client or server has received so far. */
-  got(host: HostId, type: string): readonly (readonly [Micros, Delivery])[] {
+  received(host: HostId, type: string): readonly (readonly [Micros, Delivery])[] {
     const state = this.world.kernels[0]?.hosts[host - 1]?.actors[1]?.state as EchoState
-    return (state.got?.values() ?? []).filter(([, delivery]) => delivery.type === type) as never
+    return (state.received?.values() ?? []).filter(([, delivery]) => delivery.type === type) as never
   }
 }

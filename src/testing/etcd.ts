@@ -16,8 +16,16 @@ import {
   type HostSpec,
   type Program,
 } from "../sim/types.ts"
-import { type Moment, World } from "../sim/world.ts"
-import { answerOf, ask, etcdClient, type EtcdClient, lost, messagesOf, watch } from "../etcd/client.ts"
+import { type WorldCheckpoint, World } from "../sim/world.ts"
+import {
+  etcdResponseOf,
+  sendEtcdRequest,
+  etcdClient,
+  type EtcdClient,
+  onConnectionBroken,
+  messagesOf,
+  watch,
+} from "../etcd/client.ts"
 import { etcd } from "../etcd/etcd.ts"
 import { type LeaseId, noLease } from "../etcd/key-value.ts"
 import type { MemberState } from "../etcd/member.ts"
@@ -27,19 +35,19 @@ import type { EtcdRequest, WatchMessage } from "../etcd/protocol.ts"
 interface ClientState {
   readonly net: Sockets
   readonly etcd: EtcdClient
-  readonly got: Table<number, Got>
+  readonly received: Table<number, Received>
   readonly handles: Table<number, Handle>
 }
 
 /** A response or stream event, with its time and the number of its request. */
-export interface Got {
+export interface Received {
   readonly at: Micros
   readonly n: number
   readonly what: "answer" | "message" | "ended" | "broken"
   readonly value: unknown
 }
 
-type Said = Body &
+type ClientCommand = Body &
   (
     | { readonly type: "ask"; readonly n: number; readonly request: EtcdRequest; readonly timeout?: Micros }
     | { readonly type: "cancel"; readonly n: number }
@@ -50,34 +58,36 @@ const client: Program<ClientState> = {
   start: (_, config) => ({
     net: noSockets(),
     etcd: etcdClient([(config as { readonly member: string }).member]),
-    got: new Table(),
+    received: new Table(),
     handles: new Table(),
   }),
   handle(state, body, context) {
-    for (const delivery of receive(context, state.net, body) ?? []) hear(state, context, delivery)
-    const said = body as Said
-    if (said.type === "ask") {
-      const { request, n, timeout = seconds(10) } = said
+    for (const delivery of receive(context, state.net, body) ?? []) onDelivery(state, context, delivery)
+    const command = body as ClientCommand
+    if (command.type === "ask") {
+      const { request, n, timeout = seconds(10) } = command
       const send =
         request.type === "watch"
           ? watch(context, state.net, state.etcd, request, n, timeout)
-          : ask(context, state.net, state.etcd, request, n, timeout)
+          : sendEtcdRequest(context, state.net, state.etcd, request, n, timeout)
       state.handles.set(n, send)
-    } else if (said.type === "cancel") {
-      const handle = state.handles.get(said.n)
+    } else if (command.type === "cancel") {
+      const handle = state.handles.get(command.n)
       if (handle) cancel(context, state.net, handle)
     }
   },
 }
 
-function hear(state: ClientState, context: Context, delivery: Delivery): void {
-  const keep = (n: unknown, what: Got["what"], value: unknown): void =>
-    state.got.set(state.got.size, deepFreeze({ at: context.now, n: n as number, what, value }))
-  if (delivery.type === "response" || delivery.type === "failed") keep(delivery.tag, "answer", answerOf(delivery))
-  else if (delivery.type === "chunk") for (const message of messagesOf(delivery)) keep(delivery.tag, "message", message)
-  else if (delivery.type === "ended") keep(delivery.tag, "ended", null)
-  else if (delivery.type === "broken" && lost(state.etcd, delivery.connection))
-    keep(0, "broken", delivery.error.message)
+function onDelivery(state: ClientState, context: Context, delivery: Delivery): void {
+  const record = (n: unknown, what: Received["what"], value: unknown): void =>
+    state.received.set(state.received.size, deepFreeze({ at: context.now, n: n as number, what, value }))
+  if (delivery.type === "response" || delivery.type === "failed")
+    record(delivery.tag, "answer", etcdResponseOf(delivery))
+  else if (delivery.type === "chunk")
+    for (const message of messagesOf(delivery)) record(delivery.tag, "message", message)
+  else if (delivery.type === "ended") record(delivery.tag, "ended", null)
+  else if (delivery.type === "broken" && onConnectionBroken(state.etcd, delivery.connection))
+    record(0, "broken", delivery.error.message)
 }
 
 export const memberHost = 1 as HostId
@@ -103,7 +113,7 @@ export class EtcdWorld {
   readonly world: World
   readonly #setup: Setup
   readonly #members: number
-  #asked = 0
+  #requestCount = 0
 
   constructor({
     seed = 1,
@@ -154,20 +164,20 @@ export class EtcdWorld {
   }
 
   /** A copy of the world, resumed from a checkpoint. */
-  fork(from: Moment): World {
+  fork(from: WorldCheckpoint): World {
     return new World(this.#setup, { from })
   }
 
   /** Makes a member's client send a request. Returns the number under which its responses are recorded. */
-  ask(request: EtcdRequest, at?: Micros, member = 1): number {
-    const n = ++this.#asked
+  send(request: EtcdRequest, at?: Micros, member = 1): number {
+    const n = ++this.#requestCount
     this.world.input(actorId((this.#members + member) as HostId, 1), { type: "ask", n, request } as Body, at)
     return n
   }
 
   /** The number of the next request. */
-  get nextQuestion(): number {
-    return this.#asked + 1
+  get nextRequest(): number {
+    return this.#requestCount + 1
   }
 
   cancel(n: number): void {
@@ -208,25 +218,27 @@ export class EtcdWorld {
       .map(({ disk: { durable } }) => ({ read: (key) => durable.get(key) }))
   }
 
-  get got(): readonly Got[] {
+  get received(): readonly Received[] {
     return (this.world.kernels[0]?.hosts ?? [])
       .slice(this.#members)
-      .flatMap(({ actors }) => (actors[1]?.state as Partial<ClientState> | undefined)?.got?.values() ?? [])
+      .flatMap(({ actors }) => (actors[1]?.state as Partial<ClientState> | undefined)?.received?.values() ?? [])
   }
 
   /** Sends a request, runs for a second and returns the response. */
-  answer(request: EtcdRequest): unknown {
-    const n = this.ask(request)
+  request(request: EtcdRequest): unknown {
+    const n = this.send(request)
     this.run(1)
-    return this.answerTo(n)
+    return this.responseTo(n)
   }
 
-  answerTo(n: number): unknown {
-    return this.got.find((got) => got.n === n && got.what === "answer")?.value
+  responseTo(n: number): unknown {
+    return this.received.find((received) => received.n === n && received.what === "answer")?.value
   }
 
   messages(n: number): readonly WatchMessage[] {
-    return this.got.filter((got) => got.n === n && got.what === "message").map(({ value }) => value as WatchMessage)
+    return this.received
+      .filter((received) => received.n === n && received.what === "message")
+      .map(({ value }) => value as WatchMessage)
   }
 
   run(forSeconds: number): void {

@@ -1,6 +1,6 @@
 import type { JsonObject } from "../base/json.ts"
 import { minutes, seconds } from "../base/time.ts"
-import { boot, type Stage } from "../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../cluster/stage.ts"
 import { defaultTopology, type Topology } from "../cluster/topology.ts"
 
 const probes = "readinessProbe: {httpGet: {port: 80}}, livenessProbe: {httpGet: {port: 80}}"
@@ -31,7 +31,7 @@ spec: {nodeName: node-${i + 1}, containers: [{name: a, image: nginx}, {name: b, 
 ].join("---\n")
 
 /** A cluster with running workloads to inject faults into. */
-export function faultLab(topology: Partial<Topology> = {}): Stage {
+export function faultLab(topology: Partial<Topology> = {}): HeadlessCluster {
   const stage = boot({ ...defaultTopology, ...topology })
   const problem = stage.enter("kubectl apply -f -", workloads)
   if (problem !== "") throw new Error(problem)
@@ -40,17 +40,26 @@ export function faultLab(topology: Partial<Topology> = {}): Stage {
 }
 
 /** Runs steps and goals to their end in a fork of a cluster. They are named step-0, goal-0 and so on. */
-export function runScript(cluster: Stage, steps: readonly JsonObject[], ...goals: readonly JsonObject[]): Stage {
+export function runScript(
+  cluster: HeadlessCluster,
+  steps: readonly JsonObject[],
+  ...goals: readonly JsonObject[]
+): HeadlessCluster {
   const named = (prefix: string, parts: readonly JsonObject[]): readonly JsonObject[] =>
     parts.map((part, i) => ({ name: `${prefix}-${i}`, ...part }))
   const stage = cluster.fork()
-  stage.tell({ type: "play/start", script: { timeline: named("step", steps), goals: named("goal", goals) } })
-  stage.runUntil(() => stage.isOver, minutes(15))
+  stage.sendToRunner({ type: "play/start", script: { timeline: named("step", steps), goals: named("goal", goals) } })
+  stage.runUntil(() => stage.hasEnded, minutes(15))
   return stage
 }
 
 /** Injects a fault. Returns "acts" if a symptom is absent before it and present during it, and `healed` follows; otherwise what went wrong. */
-export function outcomeOf(cluster: Stage, fault: JsonObject, symptom: string, healed = `!(${symptom})`): string {
+export function outcomeOf(
+  cluster: HeadlessCluster,
+  fault: JsonObject,
+  symptom: string,
+  healed = `!(${symptom})`,
+): string {
   const end = typeof fault["duration"] === "string" ? fault["duration"] : "10s"
   const stage = runScript(
     cluster,
@@ -66,5 +75,5 @@ export function outcomeOf(cluster: Stage, fault: JsonObject, symptom: string, he
     },
   )
   const report = stage.warnings.find(({ path }) => path === "timeline[0]")?.message
-  return report ?? (stage.play?.status === "passed" ? "acts" : `failed: ${stage.play?.why}`)
+  return report ?? (stage.scenarioRun?.status === "passed" ? "acts" : `failed: ${stage.scenarioRun?.why}`)
 }

@@ -4,14 +4,29 @@ import { deepFreeze } from "../base/freeze.ts"
 import type { Json } from "../base/json.ts"
 import { Table } from "../base/table.ts"
 import { millis, seconds, type Micros } from "../base/time.ts"
-import { apiClient, ask, asker, hear, type ApiClient, type Ask, type Asker } from "../client/api-client.ts"
-import { concerns, follow, hearInformer, informer, type Change, type Informer } from "../client/informer.ts"
+import {
+  apiClient,
+  sendRequest,
+  requester,
+  receiveReplies,
+  type ApiClient,
+  type RequestOptions,
+  type Requester,
+} from "../client/api-client.ts"
+import {
+  isForInformer,
+  startInformer,
+  onInformerInput,
+  informer,
+  type Change,
+  type Informer,
+} from "../client/informer.ts"
 import { fabric } from "../net/fabric.ts"
 import { noSockets, type Sockets } from "../net/sockets.ts"
 import { actorId, type ActorId, type Body, type HostId, type HostSpec, type Program } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 import { etcd } from "../etcd/etcd.ts"
-import type { Asked } from "./scripted-server.ts"
+import type { ReceivedRequest } from "./scripted-server.ts"
 
 /** The state of a test process that sends scripted requests and, if configured, watches Leases with an informer. */
 interface FollowerState {
@@ -19,20 +34,25 @@ interface FollowerState {
   readonly client: ApiClient
   readonly leases: Informer
   readonly changes: Table<number, Change>
-  readonly answers: Table<number, Answered>
+  readonly responses: Table<number, RecordedResponse>
 }
 
-export interface Answered {
+export interface RecordedResponse {
   readonly at: Micros
   readonly n: number
   /** The HTTP status, or the code of a network error. */
-  readonly said: number | string
+  readonly status: number | string
   readonly body: Json
 }
 
-type Told = Body & { readonly type: "ask"; readonly n: number; readonly ask: Ask; readonly asker: Asker }
+type RequestCommand = Body & {
+  readonly type: "ask"
+  readonly n: number
+  readonly ask: RequestOptions
+  readonly asker: Requester
+}
 
-export const admin: Asker = asker({
+export const admin: Requester = requester({
   name: "admin",
   user: { name: "kubernetes-admin", groups: ["system:masters", "system:authenticated"] },
   qps: Infinity,
@@ -49,37 +69,44 @@ const follower: Program<FollowerState> = {
       client: apiClient(["10.0.0.10"]),
       leases: informer("leases", leases, admin),
       changes: new Table(),
-      answers: new Table(),
+      responses: new Table(),
     }
-    if (config === "follows") follow(context, state.net, state.client, state.leases)
+    if (config === "follows") startInformer(context, state.net, state.client, state.leases)
     return state
   },
   handle(state, body, context) {
     const { net, client, leases: self } = state
-    const follows = (what: Parameters<typeof hearInformer>[4]): void =>
-      hearInformer(context, net, client, self, what).forEach((change) =>
+    const updateInformer = (what: Parameters<typeof onInformerInput>[4]): void =>
+      onInformerInput(context, net, client, self, what).forEach((change) =>
         state.changes.set(state.changes.size, deepFreeze(change)),
       )
     if (body.type === "ask")
-      return ask(context, net, client, (body as Told).asker, (body as Told).ask, (body as Told).n)
-    const said = hear(context, net, client, body)
-    if (!said) return concerns(self, body) ? follows(body) : undefined
-    for (const heard of said.heard) {
-      if (concerns(self, heard)) follows(heard)
-      else if (heard.type === "answer")
-        state.answers.set(
-          state.answers.size,
+      return sendRequest(
+        context,
+        net,
+        client,
+        (body as RequestCommand).asker,
+        (body as RequestCommand).ask,
+        (body as RequestCommand).n,
+      )
+    const received = receiveReplies(context, net, client, body)
+    if (!received) return isForInformer(self, body) ? updateInformer(body) : undefined
+    for (const event of received.replies) {
+      if (isForInformer(self, event)) updateInformer(event)
+      else if (event.type === "answer")
+        state.responses.set(
+          state.responses.size,
           deepFreeze({
             at: context.now,
-            n: heard.tag as number,
-            said: heard.response.status,
-            body: heard.response.body,
+            n: event.tag as number,
+            status: event.response.status,
+            body: event.response.body,
           }),
         )
-      else if (heard.type === "failed")
-        state.answers.set(
-          state.answers.size,
-          deepFreeze({ at: context.now, n: heard.tag as number, said: heard.error.code, body: null }),
+      else if (event.type === "failed")
+        state.responses.set(
+          state.responses.size,
+          deepFreeze({ at: context.now, n: event.tag as number, status: event.error.code, body: null }),
         )
     }
   },
@@ -94,7 +121,7 @@ const writerHost = 3 as HostId
  */
 export class FollowerWorld {
   readonly world: World
-  #asked = 0
+  #requestCount = 0
 
   constructor({
     seed = 1,
@@ -151,14 +178,14 @@ export class FollowerWorld {
   }
 
   /** Makes the writer send a request now. Returns its number. */
-  ask(request: Ask, asker: Asker = admin): number {
-    const n = ++this.#asked
+  send(request: RequestOptions, asker: Requester = admin): number {
+    const n = ++this.#requestCount
     this.world.input(actorId(writerHost, 1), deepFreeze({ type: "ask", n, ask: request, asker }) as Body)
     return n
   }
 
   /** Sends an input to the watching process. */
-  tell(body: Body): void {
+  sendToFollower(body: Body): void {
     this.world.input(actorId(followerHost, 1), deepFreeze(body))
   }
 
@@ -187,25 +214,29 @@ export class FollowerWorld {
     return stateOf(this.world, followerHost)
   }
 
-  get answers(): readonly Answered[] {
-    return stateOf(this.world, writerHost).answers.values()
+  get responses(): readonly RecordedResponse[] {
+    return stateOf(this.world, writerHost).responses.values()
   }
 
-  answer(n: number): Answered | undefined {
-    return this.answers.find((answer) => answer.n === n)
+  response(n: number): RecordedResponse | undefined {
+    return this.responses.find((response) => response.n === n)
   }
 
   /** Sends a request and runs until it is answered. */
-  object(request: Ask): ApiObject {
-    const n = this.ask(request)
-    for (let i = 0; i < 100 && !this.answer(n); i++) this.run(millis(100))
-    return this.answer(n)?.body as unknown as ApiObject
+  object(request: RequestOptions): ApiObject {
+    const n = this.send(request)
+    for (let i = 0; i < 100 && !this.response(n); i++) this.run(millis(100))
+    return this.response(n)?.body as unknown as ApiObject
   }
 
   /** The requests that a scripted server has received. */
-  get asked(): readonly Asked[] {
+  get serverRequests(): readonly ReceivedRequest[] {
     const server = this.world.kernels[0]?.hosts[0]?.actors.find((actor) => actor?.name === "kube-apiserver")
-    return (server?.state as { readonly asked: Table<number, Asked> } | undefined)?.asked.values() ?? []
+    return (
+      (
+        server?.state as { readonly serverRequests: Table<number, ReceivedRequest> } | undefined
+      )?.serverRequests.values() ?? []
+    )
   }
 
   run(micros: Micros): void {

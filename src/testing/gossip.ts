@@ -55,15 +55,15 @@ const gossip: Program<GossipState> = {
       state.seen.set(`${delivery.type}/${context.now % 97}`, context.now)
     }
     if (body.type === "saved") state.saved++
-    if (body.type === "tick") turn(state, context)
+    if (body.type === "tick") onTick(state, context)
   },
 }
 
-function turn(state: GossipState, context: Context): void {
+function onTick(state: GossipState, context: Context): void {
   state.calls++
   if (state.peer === "") state.peer = dial(context, state.net, `10.0.0.${1 + context.draw("peer", hostCount)}`, port)
-  const ask = context.draw("ask", 4) === 0 ? stream : call
-  ask(context, state.net, state.peer, { watch: ask === stream, n: state.calls }, state.calls, seconds(5))
+  const send = context.draw("ask", 4) === 0 ? stream : call
+  send(context, state.net, state.peer, { watch: send === stream, n: state.calls }, state.calls, seconds(5))
   context.disk.write("count", state.calls)
   context.disk.sync(saved)
   context.timer("tick", (context.now + 1 + context.draw("pause", millis(400))) as Micros, tick)
@@ -72,10 +72,10 @@ function turn(state: GossipState, context: Context): void {
 const hostCount = 6
 
 /** A process on the first host that partitions, crashes and restarts the other hosts, as the scenario runner does. */
-const director: Program = {
+const faultInjector: Program = {
   name: "director",
   start(context) {
-    context.round("deed", (context.now + seconds(2)) as Micros, tick)
+    context.backgroundTimer("deed", (context.now + seconds(2)) as Micros, tick)
     return {}
   },
   handle(_, __, context) {
@@ -85,26 +85,26 @@ const director: Program = {
       type: "net/rule",
       rule: { id: "directed", from: [`host-${host}`], to: ["*"], effect: { type: "partition" } },
     } as Body
-    const deeds = [
+    const faults = [
       cut,
       { type: "net/unrule", id: "directed" } as Body,
       { type: "host/crash" },
       { type: "host/restart" },
     ]
-    const deed = deeds[context.draw("deed", deeds.length)] as Body
-    context.send(deed.type.startsWith("net/") ? (0 as ActorId) : actorId(host, 0), 0, at, deed)
-    context.round("deed", (context.now + seconds(1) + context.draw("pause", 3_000_000)) as Micros, tick)
+    const fault = faults[context.draw("deed", faults.length)] as Body
+    context.send(fault.type.startsWith("net/") ? (0 as ActorId) : actorId(host, 0), 0, at, fault)
+    context.backgroundTimer("deed", (context.now + seconds(1) + context.draw("pause", 3_000_000)) as Micros, tick)
   },
 }
 
 /**
  * Six hosts in three zones and one outside them. With `injectsFaults`, the first host injects faults into the others.
  */
-export function gossipSetup(seed: number, directed = false): Setup {
+export function gossipSetup(seed: number, injectsFaults = false): Setup {
   const hosts: HostSpec[] = Array.from({ length: hostCount }, (_, i) => ({
     name: `host-${i + 1}`,
     facts: { address: `10.0.0.${i + 1}`, zone: i === 0 ? "" : `zone-${"abc"[i % 3]}` },
-    units: (directed && i === 0 ? ["gossip", "director"] : ["gossip"]).map((name) => ({
+    units: (injectsFaults && i === 0 ? ["gossip", "director"] : ["gossip"]).map((name) => ({
       name,
       program: name,
       config: null,
@@ -118,7 +118,7 @@ export function gossipSetup(seed: number, directed = false): Setup {
     seed,
     epochMicros: 0,
     hosts,
-    programs: { gossip: gossip as Program, director },
+    programs: { gossip: gossip as Program, director: faultInjector },
     fabric: fabric(),
     strict: true,
   }

@@ -3,7 +3,7 @@ import { splitWords } from "../kubectl/words.ts"
 /** A kubectl call that both implementations run. Its ID is the command line, plus a number if that line is repeated. */
 export interface Call {
   readonly id: string
-  readonly words: readonly string[]
+  readonly args: readonly string[]
   readonly stdin: string
 }
 
@@ -14,7 +14,7 @@ export interface Calls {
 }
 
 /** A call's output and exit code. */
-export interface Answer {
+export interface CallResult {
   readonly stdout: string
   readonly stderr: string
   readonly exit: number | null
@@ -33,13 +33,13 @@ export function readCalls(text: string): Calls {
   for (let line = lines.shift(); line !== undefined; line = lines.shift()) {
     if (line.startsWith("== ")) files[(path = line.slice(3))] = ""
     else if (line === "$" || line.startsWith("$ ")) {
-      const [, said = "", end] = /^\$ ?(.*?)(?: <(\w+))?$/.exec(line) ?? []
-      const time = (times.get(said) ?? 0) + 1
-      times.set(said, time)
-      const name = said === "" ? "kubectl" : said
+      const [, command = "", end] = /^\$ ?(.*?)(?: <(\w+))?$/.exec(line) ?? []
+      const time = (times.get(command) ?? 0) + 1
+      times.set(command, time)
+      const name = command === "" ? "kubectl" : command
       calls.push({
         id: time === 1 ? name : `${name} (${time})`,
-        words: splitWords(said) ?? [],
+        args: splitWords(command) ?? [],
         stdin: end === undefined ? "" : linesUpTo(lines, end),
       })
       path = undefined
@@ -58,7 +58,7 @@ function linesUpTo(lines: string[], end: string): string {
 }
 
 /** Patterns for output that differs between the sides or over time, and their placeholders. */
-const own: readonly (readonly [RegExp, string])[] = [
+const masks: readonly (readonly [RegExp, string])[] = [
   // Only our kubectl warns about fields that are not simulated, which is intended.
   [/^Warning: \S+: not simulated: .*\n/gm, ""],
   [/^Not Simulated:\n(?: .*\n)+/gm, ""],
@@ -89,8 +89,8 @@ const own: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Replaces side-specific values with placeholders, and normalizes column widths if those values affect them. */
-export function masked(text: string, mine: Readonly<Record<string, string>>): string {
-  const named = Object.entries(mine).reduce((all, [name, value]) => all.replaceAll(value, `<${name}>`), text)
-  const whole = own.reduce((all, [what, name]) => all.replace(what, name), named)
+export function masked(text: string, sideNames: Readonly<Record<string, string>>): string {
+  const named = Object.entries(sideNames).reduce((all, [name, value]) => all.replaceAll(value, `<${name}>`), text)
+  const whole = masks.reduce((all, [what, name]) => all.replace(what, name), named)
   return /<(age|ip|port|hash|random)>/.test(whole) ? whole.replaceAll(/ {2,}/g, "   ") : whole
 }

@@ -1,11 +1,11 @@
 import type { Outcome, Request } from "../command-kit/asks.ts"
-import { runAgainst, type Said } from "../kubectl/drive.ts"
+import { runAgainst, type CommandOutput } from "../kubectl/drive.ts"
 import { splitWords } from "../kubectl/words.ts"
 import type { Instant } from "../base/instant.ts"
 import type { ApiObject } from "../api/meta.ts"
 import { collectionPath, objectPath } from "../api/path.ts"
 import { builtinRegistry } from "../api/kinds/index.ts"
-import { defining } from "../api/custom-resources/definition-lifecycle.ts"
+import { crdLifecycle } from "../api/custom-resources/definition-lifecycle.ts"
 import { instant } from "../base/instant.ts"
 import type { JsonObject } from "../base/json.ts"
 import type { HttpRequest } from "../net/http.ts"
@@ -58,22 +58,22 @@ export class Recorded {
     for (const given of objects) {
       const text = JSON.stringify(given).replaceAll(/\$uid:[^"]*/g, (name) => uids.get(name) ?? name)
       const object = JSON.parse(text) as ApiObject & { status?: object }
-      const kind = defining
+      const kind = crdLifecycle
         .extend(builtinRegistry, this.#world.server.definitions)
         .byKind(object.apiVersion, object.kind)
       if (!kind) continue
       const namespace = object.metadata.namespace ?? ""
-      const made = this.#world.ask("POST", collectionPath(kind, namespace) + bySetup, object)
+      const created = this.#world.request("POST", collectionPath(kind, namespace) + bySetup, object)
         .body as unknown as ApiObject
-      if (!made.metadata?.uid) continue
-      uids.set(`$uid:${object.kind}/${namespace}/${object.metadata.name}`, made.metadata.uid)
+      if (!created.metadata?.uid) continue
+      uids.set(`$uid:${object.kind}/${namespace}/${object.metadata.name}`, created.metadata.uid)
       if (object.status && kind.subresources.includes("status"))
-        this.#world.ask("PUT", objectPath(kind, namespace, object.metadata.name, "status") + bySetup, {
-          ...made,
+        this.#world.request("PUT", objectPath(kind, namespace, object.metadata.name, "status") + bySetup, {
+          ...created,
           status: object.status,
         })
     }
-    for (const { method, path, body } of requests) this.#world.ask(method, path, body)
+    for (const { method, path, body } of requests) this.#world.request(method, path, body)
   }
 
   get now(): Instant {
@@ -81,20 +81,20 @@ export class Recorded {
   }
 
   /** Runs a command of the recording, without its first word. */
-  run(command: string, stdin?: string): Said {
+  run(command: string, stdin?: string): CommandOutput {
     const [, ...argv] = splitWords(command) ?? []
-    const answer = ({ method, path, body, headers }: Request): Outcome =>
-      this.#world.ask(method, path, body, headers["content-type"], headers)
+    const respond = ({ method, path, body, headers }: Request): Outcome =>
+      this.#world.request(method, path, body, headers["content-type"], headers)
     return runAgainst(
       {
         argv,
         files: this.#files,
         kubeconfig: this.#kubeconfig,
-        keepKubeconfig: (text) => void (this.#kubeconfig = text),
-        asksForTypes: true,
+        saveKubeconfig: (text) => void (this.#kubeconfig = text),
+        usesDiscovery: true,
         ...(stdin === undefined ? {} : { stdin }),
       },
-      answer,
+      respond,
       this.now,
     )
   }
@@ -117,7 +117,7 @@ const recordersConfig: JsonObject = {
   ],
 }
 
-const hidden: readonly (readonly [mark: string, shape: string])[] = [
+const placeholders: readonly (readonly [mark: string, shape: string])[] = [
   ["<uid>", "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"],
   ["<time>", "\\d{4}-\\d\\d-\\d\\d(?:T[\\d:]+(?:\\.\\d+)?Z| [\\d:]+ \\+0000 UTC)"],
   ["<log> prune\\.go", "W\\d{4} [\\d:.]+ +\\d+ prune\\.go:\\d+"],
@@ -134,9 +134,9 @@ const hidden: readonly (readonly [mark: string, shape: string])[] = [
  * Whether output matches the recording. A placeholder matches any value of its form, and runs of spaces in tables count
  * as three.
  */
-export function agrees(said: string, recorded: string): boolean {
+export function matchesRecording(output: string, recorded: string): boolean {
   // The real kubectl has no section or warnings about fields that are not simulated.
-  const bare = said.replaceAll(/^Not Simulated:\n(?:  .*\n)+|^Warning: .* not simulated(?: yet)?: .*\n/gm, "")
+  const bare = output.replaceAll(/^Not Simulated:\n(?:  .*\n)+|^Warning: .* not simulated(?: yet)?: .*\n/gm, "")
   const [lines, expected] = [bare.split("\n"), recorded.split("\n")]
   return (
     lines.length === expected.length &&
@@ -149,5 +149,5 @@ export function agrees(said: string, recorded: string): boolean {
 
 function shapeOf(recorded: string): string {
   const escaped = recorded.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&").replaceAll("<age>   ", "<age> +")
-  return hidden.reduce((shape, [mark, value]) => shape.replaceAll(mark, value), escaped)
+  return placeholders.reduce((shape, [mark, value]) => shape.replaceAll(mark, value), escaped)
 }

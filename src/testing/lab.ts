@@ -1,26 +1,26 @@
 import type { Json, JsonObject } from "../base/json.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import { openCluster } from "../cluster/cluster.ts"
-import { objectsOf, storeRevision } from "../cluster/observe.ts"
+import { objectsOf, etcdRevision } from "../cluster/observe.ts"
 import { defaultTopology, type Topology } from "../cluster/topology.ts"
 import type { HttpResponse } from "../net/http.ts"
 import type { Actor } from "../sim/host.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
-import { answersOf, requestOf, scriptedClient } from "./apiserver.ts"
+import { responsesOf, requestOf, scriptedClient } from "./apiserver.ts"
 
 /** A full test cluster with one client for each of its API servers. */
 export class Lab {
   readonly world: World
-  readonly #somebody: HostId
-  #asked = 0
+  readonly #firstClient: HostId
+  #requestCount = 0
 
   constructor(seed = 1, topology: Partial<Topology> = {}) {
     const { setup } = openCluster(
       { ...defaultTopology, ...topology, seed },
       { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true },
     )
-    const somebodies = Array.from({ length: topology.controlPlanes ?? 1 }, (_, i) => ({
+    const clients = Array.from({ length: topology.controlPlanes ?? 1 }, (_, i) => ({
       name: i === 0 ? "somebody" : `somebody-${i + 1}`,
       facts: { address: `10.0.8.${40 + i}`, zone: "" },
       units: [{ name: "client", program: "client", config: { server: `10.0.0.${10 + i}` }, restartMicros: seconds(1) }],
@@ -30,10 +30,10 @@ export class Lab {
     }))
     this.world = new World({
       ...setup,
-      hosts: [...setup.hosts, ...somebodies],
+      hosts: [...setup.hosts, ...clients],
       programs: { ...setup.programs, client: scriptedClient },
     })
-    this.#somebody = (setup.hosts.length + 1) as HostId
+    this.#firstClient = (setup.hosts.length + 1) as HostId
     this.run(seconds(20))
   }
 
@@ -46,22 +46,25 @@ export class Lab {
   }
 
   /** Sends a request to the API server of a control plane node, numbered from 1. */
-  ask(method: "GET" | "POST" | "PATCH" | "DELETE", path: string, body?: Json, plane = 1): void {
+  request(method: "GET" | "POST" | "PATCH" | "DELETE", path: string, body?: Json, plane = 1): void {
     this.world.input(
-      actorId((this.#somebody + plane - 1) as HostId, 1),
-      requestOf(++this.#asked, method, path, body) as Body,
+      actorId((this.#firstClient + plane - 1) as HostId, 1),
+      requestOf(++this.#requestCount, method, path, body) as Body,
     )
   }
 
   /** The responses from that API server, oldest first. */
-  answers(plane = 1): readonly HttpResponse[] {
-    return answersOf(this.world, (this.#somebody + plane - 1) as HostId)
+  responses(plane = 1): readonly HttpResponse[] {
+    return responsesOf(this.world, (this.#firstClient + plane - 1) as HostId)
   }
 
   /** Runs a command on the laptop. */
   line(line: string): void {
     const laptop = this.world.kernels[0]?.hosts.find(({ spec }) => spec.name === "laptop")
-    this.world.input(laptop?.actors[1]?.id as ActorId, { type: "terminal/line", run: `${++this.#asked}`, line } as Body)
+    this.world.input(
+      laptop?.actors[1]?.id as ActorId,
+      { type: "terminal/line", run: `${++this.#requestCount}`, line } as Body,
+    )
   }
 
   /** Cuts a machine off from all others. */
@@ -78,7 +81,7 @@ export class Lab {
 
   /** etcd's current revision. */
   get revision(): number {
-    return storeRevision(this.world.kernels[0] as never)
+    return etcdRevision(this.world.kernels[0] as never)
   }
 
   fault(host: number, type: string, process = ""): void {

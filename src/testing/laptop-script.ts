@@ -4,7 +4,7 @@ import { laptopOf } from "../cluster/hosts.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import type { TerminalInput, TerminalOutput } from "../shell/terminal.ts"
 import { actorId } from "../sim/types.ts"
-import { World, type Moment } from "../sim/world.ts"
+import { World, type WorldCheckpoint } from "../sim/world.ts"
 
 const topology = { ...defaultTopology, nodes: 1 }
 
@@ -12,10 +12,10 @@ const topology = { ...defaultTopology, nodes: 1 }
 export class LaptopScript {
   readonly world: World
   #entered: number
-  readonly #heard: TerminalOutput[] = []
+  readonly #outputs: TerminalOutput[] = []
 
   /** Optionally resumes from a checkpoint, at which `entered` commands had been entered. */
-  constructor(from?: Moment, entered = 0) {
+  constructor(from?: WorldCheckpoint, entered = 0) {
     this.world = new World(
       openCluster(topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true }).setup,
       from ? { from } : {},
@@ -31,17 +31,17 @@ export class LaptopScript {
 
   run(forSeconds: number): void {
     this.world.run((this.world.now + seconds(forSeconds)) as Micros)
-    this.#heard.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
+    this.#outputs.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
   }
 
-  give(input: TerminalInput): void {
+  send(input: TerminalInput): void {
     this.world.input(actorId(laptopOf(topology), 1), input)
   }
 
   /** Enters a command and returns its run ID. */
   enter(line: string, { stdin, shell }: { readonly stdin?: string; readonly shell?: string } = {}): string {
     const run = `run-${++this.#entered}`
-    this.give({
+    this.send({
       type: "terminal/line",
       run,
       line,
@@ -53,38 +53,38 @@ export class LaptopScript {
 
   /** Types text into a running command. null sends EOF. */
   type(run: string, text: string | null): void {
-    this.give(text === null ? { type: "terminal/eof", run } : { type: "terminal/type", run, text })
+    this.send(text === null ? { type: "terminal/eof", run } : { type: "terminal/type", run, text })
   }
 
   interrupt(run: string): void {
-    this.give({ type: "terminal/interrupt", run })
+    this.send({ type: "terminal/interrupt", run })
   }
 
   edited(run: string, text: string | null): void {
-    this.give({ type: "terminal/edited", run, text })
+    this.send({ type: "terminal/edited", run, text })
   }
 
-  said(run: string): string {
-    return this.#heard
+  output(run: string): string {
+    return this.#outputs
       .filter((output) => output.run === run)
-      .map(wordsOf)
+      .map(formatOutput)
       .join("")
   }
 
   /** The input that a finished command did not read, which goes to the shell. */
   unread(run: string): string | undefined {
-    const end = this.#heard.findLast((output) => output.run === run)
+    const end = this.#outputs.findLast((output) => output.run === run)
     return end?.type === "terminal/end" ? end.unread : undefined
   }
 
-  ask(line: string, options: { readonly stdin?: string; readonly shell?: string } = {}, within = 2): string {
+  exec(line: string, options: { readonly stdin?: string; readonly shell?: string } = {}, within = 2): string {
     const run = this.enter(line, options)
     this.run(within)
-    return this.said(run)
+    return this.output(run)
   }
 }
 
-function wordsOf(output: TerminalOutput): string {
+function formatOutput(output: TerminalOutput): string {
   switch (output.type) {
     case "terminal/out":
       return output.text

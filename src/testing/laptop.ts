@@ -11,7 +11,7 @@ export class Laptop {
   readonly world: World
   readonly #topology: Topology
   #entered = 0
-  readonly #heard: TerminalOutput[] = []
+  readonly #outputs: TerminalOutput[] = []
 
   constructor(topology: Partial<Topology> = {}) {
     this.#topology = { ...defaultTopology, nodes: 1, ...topology }
@@ -23,30 +23,30 @@ export class Laptop {
 
   run(forSeconds: number): void {
     this.world.run((this.world.now + seconds(forSeconds)) as Micros)
-    this.#heard.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
+    this.#outputs.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
   }
 
   /** Sends an input to a machine, or to one of its processes. */
   machine(name: string, body: object): void {
-    const place = this.world.kernels[0]?.hosts.findIndex(({ spec }) => spec.name === name) ?? -1
-    this.world.input(actorId((place + 1) as HostId, 0), body as Body)
+    const index = this.world.kernels[0]?.hosts.findIndex(({ spec }) => spec.name === name) ?? -1
+    this.world.input(actorId((index + 1) as HostId, 0), body as Body)
   }
 
   /** Enters a command and returns its run ID. */
   enter(line: string, more: { readonly stdin?: string; readonly shell?: string } = {}, host?: string): string {
     const run = `run-${++this.#entered}`
-    this.tell({ type: "terminal/line", run, line, ...more }, host)
+    this.send({ type: "terminal/line", run, line, ...more }, host)
     return run
   }
 
   /** Sends any other terminal input. */
-  tell(body: object, host?: string): void {
+  send(body: object, host?: string): void {
     const members = (this.world.kernels[0]?.hosts ?? []).map(({ spec, removed }) => ({ spec, removed }))
     this.world.input(terminalAt(host, members, this.#topology) ?? actorId(laptopOf(this.#topology), 1), body as Body)
   }
 
-  said(run: string): string {
-    return this.#heard
+  output(run: string): string {
+    return this.#outputs
       .map((output) =>
         output.run !== run
           ? ""
@@ -59,18 +59,18 @@ export class Laptop {
       .join("")
   }
 
-  ask(line: string, within = 5, stdin?: string, host?: string): string {
+  exec(line: string, within = 5, stdin?: string, host?: string): string {
     const run = this.enter(line, stdin === undefined ? {} : { stdin }, host)
     this.run(within)
-    return this.said(run)
+    return this.output(run)
   }
 
   /** Runs each line and returns a transcript of the commands and their output. */
-  play(lines: string, within = 5): string {
+  transcript(lines: string, within = 5): string {
     return lines
       .trim()
       .split("\n")
-      .map((line) => `$ ${line.trim()}\n${this.ask(line.trim(), within)}`)
+      .map((line) => `$ ${line.trim()}\n${this.exec(line.trim(), within)}`)
       .join("\n")
   }
 }

@@ -21,17 +21,17 @@ export const objects: readonly JsonObject[] = [
     ]),
 ]
 
-const nothings: readonly Json[] = [null, {}, [], "", "x", 0, -1, true, [null], [{}], { a: null }]
+const junkValues: readonly Json[] = [null, {}, [], "", "x", 0, -1, true, [null], [{}], { a: null }]
 
 /** A copy of the value with its node at `position` replaced, or removed. */
-function spoilt(value: Json, place: number, by: Json | undefined): Json {
+function corrupt(value: Json, position: number, replacement: Json | undefined): Json {
   const seen = { places: 0 }
-  const visit = (at: Json): Json | undefined => {
-    if (seen.places++ === place) return by
-    if (Array.isArray(at)) return at.flatMap((item) => visit(item) ?? [])
-    if (!isObject(at)) return at
+  const visit = (node: Json): Json | undefined => {
+    if (seen.places++ === position) return replacement
+    if (Array.isArray(node)) return node.flatMap((item) => visit(item) ?? [])
+    if (!isObject(node)) return node
     return Object.fromEntries(
-      Object.entries(at).flatMap(([key, item]) => {
+      Object.entries(node).flatMap(([key, item]) => {
         // Keep the fields that identify the kind.
         const next = key === "apiVersion" || key === "kind" ? item : visit(item as Json)
         return next === undefined ? [] : [[key, next]]
@@ -46,10 +46,10 @@ export const kindOf = ({ apiVersion, kind }: JsonObject): Kind | undefined =>
   builtinRegistry.byKind(apiVersion as string, kind as string)
 
 /** Generates one of the objects, and a copy in which one value is removed or replaced. */
-export const nonsense = fc
+export const malformedObject = fc
   .record({
     object: fc.constantFrom(...objects),
     place: fc.integer({ min: 1, max: 60 }),
-    by: fc.option(fc.constantFrom(...nothings), { nil: undefined }),
+    by: fc.option(fc.constantFrom(...junkValues), { nil: undefined }),
   })
-  .map(({ object, place, by }) => ({ object, spoilt: spoilt(object, place, by) }))
+  .map(({ object, place: position, by: replacement }) => ({ object, spoilt: corrupt(object, position, replacement) }))

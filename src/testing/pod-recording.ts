@@ -1,24 +1,24 @@
 import type { Json, JsonObject } from "../base/json.ts"
 import { applyMerge } from "../api/patch/json-merge.ts"
-import { eventWords, podWords } from "./pod-story.ts"
+import { formatEvent, formatPodChange } from "./pod-story.ts"
 import { sharedText } from "./tables.ts"
 
 /**
  * A recorded write to a Pod by a client other than the kubelet or the scheduler: its time in milliseconds since the
  * start, and the equivalent request.
  */
-export interface Deed {
+export interface RecordedAction {
   readonly t: number
   readonly line: string
 }
 
 export interface PodRecording {
-  readonly deeds: readonly Deed[]
+  readonly actions: readonly RecordedAction[]
   /** The updates of each Pod, in order. Statuses and events are separate, because they are written independently. */
-  readonly told: ReadonlyMap<string, Told>
+  readonly updates: ReadonlyMap<string, PodUpdates>
 }
 
-export interface Told {
+export interface PodUpdates {
   readonly statuses: readonly string[]
   readonly events: readonly string[]
 }
@@ -50,26 +50,26 @@ export function readPodRecording(name: string, until = Infinity): PodRecording |
     const node = (patch?.["spec"] as JsonObject | undefined)?.["nodeName"]
     if (kind === "Pod" && typeof node === "string") nodes.set(object, node)
   }
-  const deeds: Deed[] = []
-  const told = new Map<string, { statuses: string[]; events: string[] }>()
+  const actions: RecordedAction[] = []
+  const updates = new Map<string, { statuses: string[]; events: string[] }>()
   for (const line of lines) {
     if (line.kind !== "Pod" && line.kind !== "Event") continue
     const key = `${line.kind}/${line.object}`
     const before = objects.get(key) ?? line.was
     const after = line.new ?? (applyMerge((before ?? {}) as Json, line.patch ?? {}) as JsonObject)
     objects.set(key, after)
-    if (line.kind === "Pod") takePod(line, before, after, nodes, deeds, told)
-    else takeEvent(line, after, told)
+    if (line.kind === "Pod") takePod(line, before, after, nodes, actions, updates)
+    else takeEvent(line, after, updates)
   }
-  return { deeds, told }
+  return { actions, updates }
 }
 
-function toldOf(
-  told: Map<string, { statuses: string[]; events: string[] }>,
+function updatesOf(
+  updates: Map<string, { statuses: string[]; events: string[] }>,
   name: string,
 ): { statuses: string[]; events: string[] } {
-  const known = told.get(name) ?? { statuses: [], events: [] }
-  told.set(name, known)
+  const known = updates.get(name) ?? { statuses: [], events: [] }
+  updates.set(name, known)
   return known
 }
 
@@ -78,25 +78,25 @@ function takePod(
   before: JsonObject | undefined,
   after: JsonObject,
   nodes: ReadonlyMap<string, string>,
-  deeds: Deed[],
-  told: Map<string, { statuses: string[]; events: string[] }>,
+  actions: RecordedAction[],
+  updates: Map<string, { statuses: string[]; events: string[] }>,
 ): void {
   const { t, type, object = "", by = "" } = line
   const name = object.slice(object.indexOf("/") + 1)
   const path = "/api/v1/namespaces/default/pods"
   if (line.verb !== "create/binding")
-    toldOf(told, name).statuses.push(...podWords(name, type === "DELETED" ? undefined : after, before))
+    updatesOf(updates, name).statuses.push(...formatPodChange(name, type === "DELETED" ? undefined : after, before))
   if (type === "ADDED")
-    deeds.push({ t, line: `POST ${path} ${JSON.stringify(freshPod(name, after, nodes.get(object) ?? ""))}` })
+    actions.push({ t, line: `POST ${path} ${JSON.stringify(freshPod(name, after, nodes.get(object) ?? ""))}` })
   else if (by.startsWith("kubelet:")) return
   else if (line.verb === "delete" && type === "MODIFIED") {
     const grace = (after["metadata"] as JsonObject)["deletionGracePeriodSeconds"]
-    deeds.push({ t, line: `DELETE ${path}/${name} ${JSON.stringify({ gracePeriodSeconds: grace ?? 0 })}` })
+    actions.push({ t, line: `DELETE ${path}/${name} ${JSON.stringify({ gracePeriodSeconds: grace ?? 0 })}` })
   } else if (line.verb === "patch" && line.patch?.["spec"] !== undefined) {
     const containers = ((after["spec"] as JsonObject)["containers"] as readonly JsonObject[]).map(
       ({ name: container, image }) => ({ name: container, image }),
     )
-    deeds.push({ t, line: `PATCH ${path}/${name} ${JSON.stringify({ spec: { containers } })}` })
+    actions.push({ t, line: `PATCH ${path}/${name} ${JSON.stringify({ spec: { containers } })}` })
   }
 }
 
@@ -119,11 +119,11 @@ function freshPod(name: string, { spec }: JsonObject, nodeName: string): object 
 function takeEvent(
   { by = "" }: Line,
   event: JsonObject,
-  told: Map<string, { statuses: string[]; events: string[] }>,
+  updates: Map<string, { statuses: string[]; events: string[] }>,
 ): void {
   if (by.startsWith("kubelet:"))
-    toldOf(told, String((event["involvedObject"] as Record<string, string>)["name"])).events.push(
-      comparable(eventWords(event)),
+    updatesOf(updates, String((event["involvedObject"] as Record<string, string>)["name"])).events.push(
+      comparable(formatEvent(event)),
     )
 }
 
@@ -131,8 +131,8 @@ function takeEvent(
  * Removes the text that differs between runs: a pull's duration and size, and the registry's host, which the recorded
  * runtime did not know.
  */
-export const comparable = (words: string): string =>
-  words
+export const comparable = (text: string): string =>
+  text
     .replaceAll("docker.io/library/", "")
     .replace(/ in [\d.ms]+ \([\d.ms]+ including waiting\)\. Image size: \d+ bytes/, "")
     .replace(/\(uid-\d+\)/, "(UID)")

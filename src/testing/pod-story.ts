@@ -4,44 +4,44 @@ import { changesAfter } from "../cluster/observe.ts"
 import type { ClusterScript } from "./transcript.ts"
 
 /** Records the status changes and events of Pods as they are stored in etcd, at a resolution of 50 ms. */
-export class PodStory {
+export class PodTranscript {
   readonly script: ClusterScript
   #revision = 0
-  readonly #told = new Map<string, { readonly statuses: string[]; readonly events: string[] }>()
+  readonly #updates = new Map<string, { readonly statuses: string[]; readonly events: string[] }>()
 
   constructor(script: ClusterScript) {
     this.script = script
-    this.#take()
+    this.#collect()
   }
 
   /** Executes a script (see ClusterScript), with `run` in seconds or milliseconds. Returns the transcript. */
-  play(text: string): string {
+  execute(text: string): string {
     const lines: string[] = []
     for (const line of text.split("\n")) {
       const [, amount, unit] = /^run (\d+)(m?s)$/.exec(line) ?? []
-      if (amount === undefined) this.script.play(line)
+      if (amount === undefined) this.script.execute(line)
       let left = Number(amount ?? 0) * (unit === "ms" ? 1 : 1_000)
       for (; left > 0; left -= 50) {
-        this.script.play(`run ${Math.min(50, left)}ms`)
+        this.script.execute(`run ${Math.min(50, left)}ms`)
         const at = ((this.script.world.now + 1) / 1_000_000).toFixed(2).padStart(7)
-        lines.push(...this.#take().map((told) => `${at}  ${told}`))
+        lines.push(...this.#collect().map((entry) => `${at}  ${entry}`))
       }
     }
     return lines.join("\n")
   }
 
   /** The statuses and events that kubelets have reported for one Pod so far. */
-  told(name: string): { readonly statuses: readonly string[]; readonly events: readonly string[] } {
-    return this.#told.get(name) ?? { statuses: [], events: [] }
+  updatesOf(name: string): { readonly statuses: readonly string[]; readonly events: readonly string[] } {
+    return this.#updates.get(name) ?? { statuses: [], events: [] }
   }
 
-  #tell(name: string, kind: "statuses" | "events", lines: readonly string[]): void {
-    const known = this.#told.get(name) ?? { statuses: [], events: [] }
-    this.#told.set(name, known)
+  #record(name: string, kind: "statuses" | "events", lines: readonly string[]): void {
+    const known = this.#updates.get(name) ?? { statuses: [], events: [] }
+    this.#updates.set(name, known)
     known[kind].push(...lines)
   }
 
-  #take(): string[] {
+  #collect(): string[] {
     const [kernel] = this.script.world.kernels
     if (!kernel) return []
     const { revision, changes } = changesAfter(kernel, this.#revision)
@@ -50,19 +50,19 @@ export class PodStory {
       const about = object?.["involvedObject"] as Record<string, string> | undefined
       const name = about?.["name"] ?? key.slice(key.lastIndexOf("/") + 1)
       if (key.startsWith("events/")) {
-        const words = object && about?.["kind"] === "Pod" ? [eventWords(object)] : []
-        this.#tell(name, "events", words)
-        return words
+        const entries = object && about?.["kind"] === "Pod" ? [formatEvent(object)] : []
+        this.#record(name, "events", entries)
+        return entries
       }
-      const words = key.startsWith("pods/") ? podWords(name, object, before) : []
-      this.#tell(name, "statuses", words)
-      return words
+      const entries = key.startsWith("pods/") ? formatPodChange(name, object, before) : []
+      this.#record(name, "statuses", entries)
+      return entries
     })
   }
 }
 
 /** Formats a Pod's Event as one line. */
-export function eventWords(event: JsonObject): string {
+export function formatEvent(event: JsonObject): string {
   const { name, fieldPath, uid } = event["involvedObject"] as Record<string, string>
   const count = Number(event["count"])
   const part = fieldPath === undefined ? "" : `/${fieldPath.replace(/^.*\{(.*)\}$/, "$1")}`
@@ -71,14 +71,18 @@ export function eventWords(event: JsonObject): string {
 }
 
 /** Describes a change to a Pod. */
-export function podWords(name: string, object: JsonObject | undefined, before: JsonObject | undefined): string[] {
+export function formatPodChange(
+  name: string,
+  object: JsonObject | undefined,
+  before: JsonObject | undefined,
+): string[] {
   if (!object) return [`${name} is gone`]
   if (!before) return [`${name} is created`]
-  const had = facts(before)
-  const said = Object.entries(facts(object))
-    .filter(([key, value]) => had[key] !== value)
+  const previous = facts(before)
+  const changed = Object.entries(facts(object))
+    .filter(([key, value]) => previous[key] !== value)
     .map(([key, value]) => `${key} ${value}`)
-  return said.length === 0 ? [] : [`${name}: ${said.join(", ")}`]
+  return changed.length === 0 ? [] : [`${name}: ${changed.join(", ")}`]
 }
 
 function facts(pod: JsonObject): Record<string, string> {
@@ -99,11 +103,11 @@ function facts(pod: JsonObject): Record<string, string> {
       ]),
     ),
     ...(status.podIP === undefined ? {} : { ip: status.podIP }),
-    ...Object.fromEntries(containers.map((container) => [container.name, containerWords(container)])),
+    ...Object.fromEntries(containers.map((container) => [container.name, formatContainer(container)])),
   }
 }
 
-function containerWords({ state, ready, restartCount }: ContainerStatus): string {
+function formatContainer({ state, ready, restartCount }: ContainerStatus): string {
   const what = state?.running
     ? "running"
     : state?.terminated

@@ -45,10 +45,10 @@ export function addNode(world: ApiWorld, name: string, { labels = {}, cpu = "4",
     status: { capacity: amounts, allocatable: amounts },
   })
   // Remove the not-ready taint of a new Node, because no controller runs here to do so.
-  world.ask("PATCH", `${nodePath}/${name}`, { spec: { taints: null } }, "application/merge-patch+json")
+  world.request("PATCH", `${nodePath}/${name}`, { spec: { taints: null } }, "application/merge-patch+json")
 }
 
-export function zoned(world: ApiWorld): void {
+export function addZonedNodes(world: ApiWorld): void {
   for (const [i, zone] of ["a", "b", "c"].entries())
     addNode(world, `node-${i + 1}`, {
       labels: { "topology.kubernetes.io/zone": `zone-${zone}`, "topology.kubernetes.io/region": "region-1" },
@@ -57,19 +57,19 @@ export function zoned(world: ApiWorld): void {
 
 export function addPod(world: ApiWorld, name: string, spec: object = {}, cpu?: string): void {
   const resources = cpu ? { resources: { requests: { cpu } } } : {}
-  const made = world.ask("POST", podPath, {
+  const response = world.request("POST", podPath, {
     apiVersion: "v1",
     kind: "Pod",
     metadata: { name, labels: { app: name } },
     spec: { containers: [{ name: "c", image: "nginx:1.27", ...resources }], ...spec },
   })
-  assert(made.status === 201, JSON.stringify(made.body))
+  assert(response.status === 201, JSON.stringify(response.body))
 }
 
 export const podNamed = (world: ApiWorld, name: string): Pod => world.object("GET", `${podPath}/${name}`) as Pod
 
 /** The scheduler's state. Its own tests cast it to its type. */
-export const memoryOf = (world: ApiWorld): unknown =>
+export const schedulerStateOf = (world: ApiWorld): unknown =>
   world.world.kernels
     .flatMap(({ hosts }) => hosts.flatMap((host) => host?.actors ?? []))
     .find((actor) => actor?.name === "kube-scheduler")?.state

@@ -10,7 +10,7 @@ import type { Body, Program } from "../sim/types.ts"
 /**
  * A scripted server's response to one request. A stream sends its chunks immediately, and then ends if `ends` is set.
  */
-export interface Line {
+export interface ScriptedResponse {
   readonly status?: number
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: Json
@@ -22,7 +22,7 @@ export interface Line {
   readonly silent?: boolean
 }
 
-export interface Asked {
+export interface ReceivedRequest {
   readonly at: Micros
   readonly request: HttpRequest
 }
@@ -35,19 +35,19 @@ interface LaterTimer extends Body {
 
 interface ScriptedState {
   readonly net: Sockets
-  readonly asked: Table<number, Asked>
+  readonly serverRequests: Table<number, ReceivedRequest>
 }
 
 /**
  * A mock API server that returns scripted responses in order, and then repeats the last one. Each script is keyed by a
  * substring of the request paths that it serves.
  */
-export function scriptedServer(scripts: Readonly<Record<string, readonly Line[]>>): Program<ScriptedState> {
+export function scriptedServer(scripts: Readonly<Record<string, readonly ScriptedResponse[]>>): Program<ScriptedState> {
   return {
     name: "kube-apiserver",
     start(context) {
       listen(context, 6443)
-      return { net: noSockets(), asked: new Table() }
+      return { net: noSockets(), serverRequests: new Table() }
     },
     handle(state, body, context) {
       if (body.type === "scripted/later")
@@ -55,10 +55,10 @@ export function scriptedServer(scripts: Readonly<Record<string, readonly Line[]>
       for (const delivery of receive(context, state.net, body) ?? []) {
         if (delivery.type !== "request") continue
         const request = delivery.payload as HttpRequest
-        const word = Object.keys(scripts).find((each) => request.path.includes(each)) ?? ""
-        const before = state.asked.values().filter((asked) => asked.request.path.includes(word)).length
-        state.asked.set(state.asked.size, deepFreeze({ at: context.now, request }))
-        const lines = scripts[word] ?? []
+        const pathKey = Object.keys(scripts).find((each) => request.path.includes(each)) ?? ""
+        const before = state.serverRequests.values().filter((asked) => asked.request.path.includes(pathKey)).length
+        state.serverRequests.set(state.serverRequests.size, deepFreeze({ at: context.now, request }))
+        const lines = scripts[pathKey] ?? []
         const line = lines[Math.min(before, lines.length - 1)]
         if (!line || line.silent) continue
         const { status = 200, headers = {}, body: content = null, chunks, ends, later } = line
@@ -72,7 +72,8 @@ export function scriptedServer(scripts: Readonly<Record<string, readonly Line[]>
         for (const chunk of chunks ?? []) push(context, state.net, delivery.handle, deepFreeze(chunk))
         const timer =
           later && deepFreeze<LaterTimer>({ type: "scripted/later", handle: delivery.handle, items: later.items })
-        if (timer) context.timer(`later/${state.asked.size}`, (context.now + (later?.micros ?? 0)) as Micros, timer)
+        if (timer)
+          context.timer(`later/${state.serverRequests.size}`, (context.now + (later?.micros ?? 0)) as Micros, timer)
         if (chunks && ends) end(context, state.net, delivery.handle)
       }
     },
@@ -80,7 +81,7 @@ export function scriptedServer(scripts: Readonly<Record<string, readonly Line[]>
 }
 
 /** A watch event for a Lease. */
-export const said = (type: string, name: string, revision: number, more: JsonObject = {}): JsonObject => ({
+export const leaseEvent = (type: string, name: string, revision: number, more: JsonObject = {}): JsonObject => ({
   type,
   object: {
     apiVersion: "coordination.k8s.io/v1",

@@ -4,15 +4,15 @@ import type { ApiObject } from "../api/meta.ts"
 import { applyMerge } from "../api/patch/json-merge.ts"
 import { isFailure } from "../api/status.ts"
 import { resourcesOf } from "../apiserver/resources.ts"
-import { answerStill, type StillObjects } from "../apiserver/still.ts"
+import { serveSnapshot, type ObjectSnapshot } from "../apiserver/still.ts"
 import type { Json } from "../base/json.ts"
 import type { Outcome, Request } from "../command-kit/asks.ts"
 
 const resources = resourcesOf(builtinRegistry)
 
 /** Serves reads from a fixed set of objects. It answers merge patches, but does not store their result. */
-export function stillStore(objects: readonly ApiObject[], now = 0 as Instant): (request: Request) => Outcome {
-  const still: StillObjects = {
+export function snapshotServer(objects: readonly ApiObject[], now = 0 as Instant): (request: Request) => Outcome {
+  const snapshot: ObjectSnapshot = {
     revision: "",
     under: ({ kind }, namespace) =>
       objects.filter(
@@ -20,12 +20,18 @@ export function stillStore(objects: readonly ApiObject[], now = 0 as Instant): (
           object.kind === kind.kind &&
           (!kind.namespaced || namespace === "" || object.metadata.namespace === namespace),
       ),
-    at: (resource, namespace, name) => still.under(resource, namespace).find(({ metadata }) => metadata.name === name),
+    at: (resource, namespace, name) =>
+      snapshot.under(resource, namespace).find(({ metadata }) => metadata.name === name),
   }
   return ({ method, path, headers, body }) => {
-    const answer = answerStill(resources, still, { method: method === "PATCH" ? "GET" : method, path, headers }, now)
-    return method === "PATCH" && !isFailure(answer.body)
-      ? { ...answer, body: applyMerge(answer.body, body as Json) }
-      : answer
+    const response = serveSnapshot(
+      resources,
+      snapshot,
+      { method: method === "PATCH" ? "GET" : method, path, headers },
+      now,
+    )
+    return method === "PATCH" && !isFailure(response.body)
+      ? { ...response, body: applyMerge(response.body, body as Json) }
+      : response
   }
 }

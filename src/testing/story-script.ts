@@ -7,9 +7,9 @@ import { objectsOf } from "../cluster/observe.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../sim/types.ts"
 import { nameOf, textAt } from "../base/json-path.ts"
-import type { Story } from "../why/contract.ts"
-import { storyOf } from "../why/story.ts"
-import { Past } from "../why/past.ts"
+import type { Explanation } from "../why/contract.ts"
+import { explain } from "../why/story.ts"
+import { TracedWorld } from "../why/past.ts"
 
 /**
  * Runs a script of learner actions on a full cluster, and returns the explanation for each `why` line.
@@ -19,13 +19,13 @@ import { Past } from "../why/past.ts"
  * `{first web}` and `{last web}` stand for the oldest and newest Pod with that name prefix, and `{the replicasets web}`
  * for the newest object of another kind.
  */
-export class StoryScript {
-  readonly past: Past
+export class WhyScript {
+  readonly past: TracedWorld
   readonly #manifests: Readonly<Record<string, JsonObject>>
 
-  constructor(manifests: Readonly<Record<string, JsonObject>>, machines: ConstructorParameters<typeof Past>[1]) {
+  constructor(manifests: Readonly<Record<string, JsonObject>>, machines: ConstructorParameters<typeof TracedWorld>[1]) {
     this.#manifests = manifests
-    this.past = new Past(
+    this.past = new TracedWorld(
       openCluster(defaultTopology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true }).setup,
       machines,
     )
@@ -33,30 +33,30 @@ export class StoryScript {
   }
 
   /** Executes the script and returns its explanations. */
-  play(script: string): readonly Story[] {
+  execute(script: string): readonly Explanation[] {
     return script
       .split("\n")
       .map((line) => line.trim())
       .filter((line) => line !== "")
-      .flatMap((line) => this.#obey(this.#filled(line)))
+      .flatMap((line) => this.#executeLine(this.#expand(line)))
   }
 
-  #filled(line: string): string {
+  #expand(line: string): string {
     return line.replace(
       /\{(first|last|the (\w+)) ([\w-]+)\}/g,
       (_, which: string, plural: string | undefined, prefix: string) => {
         const kind = plural === undefined ? "Pod" : kinds[plural]
         const [kernel] = this.past.world.kernels
         const all = kernel && kind ? objectsOf(kernel, kind).filter((object) => nameOf(object).startsWith(prefix)) : []
-        const made = (object: JsonObject): string => textAt(object, "metadata", "creationTimestamp")
-        const found = all.toSorted((a, b) => (made(a) < made(b) ? -1 : 1)).at(which === "first" ? 0 : -1)
+        const createdAt = (object: JsonObject): string => textAt(object, "metadata", "creationTimestamp")
+        const found = all.toSorted((a, b) => (createdAt(a) < createdAt(b) ? -1 : 1)).at(which === "first" ? 0 : -1)
         assert(found, `nothing is called ${prefix}…`)
         return nameOf(found)
       },
     )
   }
 
-  #obey(line: string): readonly Story[] {
+  #executeLine(line: string): readonly Explanation[] {
     const [word = "", ...rest] = line.split(" ")
     const [first = "", , third = ""] = rest
     if (word === "run") this.#run(first)
@@ -99,11 +99,11 @@ export class StoryScript {
     this.past.run((this.past.world.now + seconds(Number(count) * (unit === "m" ? 60 : 1))) as Micros)
   }
 
-  #why(key: string, condition: string | undefined): readonly Story[] {
-    const story = this.past.tell(
-      storyOf(
+  #why(key: string, condition: string | undefined): readonly Explanation[] {
+    const story = this.past.runQuery(
+      explain(
         condition === undefined ? { type: "object", key } : { type: "condition", key, condition },
-        this.past.scene,
+        this.past.facts,
       ),
     )
     return story ? [story] : []

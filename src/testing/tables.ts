@@ -54,27 +54,27 @@ export const casesOf = (cases: readonly Case[], name: string, table?: string): r
   cases.filter((item) => item.test === name && (table === undefined || item.table === table))
 
 /** A row checker for each upstream test. It returns undefined for a row that has no equivalent here. */
-export type Judges = Readonly<Record<string, (value: Row) => boolean | undefined>>
+export type RowCheckers = Readonly<Record<string, (value: Row) => boolean | undefined>>
 
 /**
  * A suite that checks a table row by row, except for the upstream tests listed in `open`. The rows whose ids are in
  * `failing` must disagree.
  */
-export function describeJudged(
+export function describeRows(
   name: string,
-  judges: Judges,
+  checkers: RowCheckers,
   open: readonly string[],
   failing: readonly string[] = [],
 ): void {
   describeTable(name, (cases) => {
     test("covers every upstream test that is not listed as open", () => {
-      expect(new Set(cases.flatMap(({ test: of = "" }) => (judges[of] ? [] : [of])))).toEqual(new Set(open))
+      expect(new Set(cases.flatMap(({ test: of = "" }) => (checkers[of] ? [] : [of])))).toEqual(new Set(open))
     })
 
-    const judged = cases.flatMap((item) => {
-      const verdict = item.value === undefined ? undefined : judges[item.test ?? ""]?.(item.value)
+    const checked = cases.flatMap((item) => {
+      const verdict = item.value === undefined ? undefined : checkers[item.test ?? ""]?.(item.value)
       return verdict === undefined ? [] : [[item.id, () => expect(verdict, item.case).toBe(true)] as const]
     })
-    testCases(failing, judged)
+    testCases(failing, checked)
   })
 }

@@ -1,9 +1,9 @@
 import { assert } from "../base/assert.ts"
-import { absenceOf, compare } from "./traces/compare.ts"
-import { play } from "./traces/play.ts"
+import { exclusionOf, compare } from "./traces/compare.ts"
+import { simulate } from "./traces/play.ts"
 import { readRecording } from "./traces/recording.ts"
-import { lineOf, type Mark, type Story } from "./traces/row.ts"
-import type { Act, Scenario } from "./traces/scenario.ts"
+import { lineOf, type Mark, type Trace } from "./traces/row.ts"
+import type { MarkAction, TraceScenario } from "./traces/scenario.ts"
 
 export { nodeBack, nodeKilled } from "./traces/scenarios.ts"
 export { pods } from "./traces/pods.ts"
@@ -26,25 +26,25 @@ export interface Report {
 }
 
 /** Runs a scenario and compares it with its recording, which must be on this machine. */
-export function compareWithRecording(scenario: Scenario): Report {
-  const read = readRecording(scenario.name, scenario.stage?.standIns)
+export function compareWithRecording(scenario: TraceScenario): Report {
+  const read = readRecording(scenario.name, scenario.setup?.standIns)
   const recorded = { ...read, marks: marksOf(scenario, read) }
-  const simulated = play(scenario, recorded.marks, read.deeds)
+  const simulated = simulate(scenario, recorded.marks, read.replayedWrites)
   const { rows, disagreements, uncounted } = compare(scenario, recorded, simulated)
   const isNeeded = (why: string): boolean => {
     const absent = scenario.absent.filter((other) => other.why !== why)
     return compare({ ...scenario, absent }, recorded, simulated).disagreements.length > disagreements.length
   }
-  const excuses = disagreements.map(({ row }) => scenario.excuses.find((excuse) => excuse.rows(row)))
+  const deviations = disagreements.map(({ row }) => scenario.deviations.find((deviation) => deviation.rows(row)))
   return {
     rows,
     agreeing: ((rows - disagreements.length) * 100) / rows,
     excused: disagreements.flatMap(({ row, problem }, i) =>
-      excuses[i] ? [`${lineOf(row)} — ${problem}: ${excuses[i].why}`] : [],
+      deviations[i] ? [`${lineOf(row)} — ${problem}: ${deviations[i].why}`] : [],
     ),
-    unexcused: disagreements.flatMap(({ row, problem }, i) => (excuses[i] ? [] : [`${lineOf(row)} — ${problem}`])),
-    uncounted: uncounted.map((row) => `${lineOf(row)} — ${absenceOf(row, scenario)?.why}`),
-    stale: scenario.excuses.flatMap((excuse) => (excuses.includes(excuse) ? [] : [excuse.why])),
+    unexcused: disagreements.flatMap(({ row, problem }, i) => (deviations[i] ? [] : [`${lineOf(row)} — ${problem}`])),
+    uncounted: uncounted.map((row) => `${lineOf(row)} — ${exclusionOf(row, scenario)?.why}`),
+    stale: scenario.deviations.flatMap((deviation) => (deviations.includes(deviation) ? [] : [deviation.why])),
     neededReasons: [...new Set(scenario.absent.map(({ why }) => why))].filter(isNeeded),
   }
 }
@@ -53,30 +53,30 @@ export function compareWithRecording(scenario: Scenario): Report {
  * The recording's marks up to the scenario's end, plus those that only the scenario defines. Each must be mapped to an
  * action or omitted, unless kubectl's writes are replayed.
  */
-function marksOf({ acts, omitted, until, name, stage }: Scenario, { marks, rows }: Story): readonly Mark[] {
-  const named = acts.flatMap((act): Mark[] => {
-    if (marks.some(({ text }) => text === act.mark)) return []
-    const row = "row" in act ? rows.find(act.row) : undefined
-    assert(row, `the recording ${name} has nothing that means: ${act.mark}`)
-    return [{ t: row.t, text: act.mark }]
+function marksOf({ actions, omitted, until, name, setup }: TraceScenario, { marks, rows }: Trace): readonly Mark[] {
+  const named = actions.flatMap((action): Mark[] => {
+    if (marks.some(({ text }) => text === action.mark)) return []
+    const row = "row" in action ? rows.find(action.row) : undefined
+    assert(row, `the recording ${name} has nothing that means: ${action.mark}`)
+    return [{ t: row.t, text: action.mark }]
   })
   const all = [...marks, ...named].toSorted((a, b) => a.t - b.t)
   const end = all.filter(({ text }) => text === until.mark)[until.nth - 1]
   assert(end, `the recording ${name} has no mark ${until.mark}`)
   const counted = all.slice(0, all.indexOf(end) + 1)
-  if (!stage)
+  if (!setup)
     for (const { text } of counted)
       assert(
-        meaning(text, acts) || Object.keys(omitted).some((key) => isCalled(text, key)),
+        isMapped(text, actions) || Object.keys(omitted).some((key) => matchesKey(text, key)),
         `the scenario ${name} does not say what this means: ${text}`,
       )
   return counted
 }
 
 /** A kubectl command is matched by its verb. */
-const isCalled = (text: string, key: string): boolean =>
+const matchesKey = (text: string, key: string): boolean =>
   text === key ||
   (text.startsWith("$ kubectl ") && text.replace(/^\$ kubectl (-n \S+ )?/, "kubectl ").startsWith(`${key} `))
 
-const meaning = (text: string, acts: readonly Act[]): boolean =>
-  acts.some(({ mark }) => mark === text) || isCalled(text, "kubectl get") || isCalled(text, "kubectl describe")
+const isMapped = (text: string, actions: readonly MarkAction[]): boolean =>
+  actions.some(({ mark }) => mark === text) || matchesKey(text, "kubectl get") || matchesKey(text, "kubectl describe")

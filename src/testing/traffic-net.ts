@@ -1,7 +1,7 @@
 import { deepFreeze } from "../base/freeze.ts"
 import { seconds, type Micros } from "../base/time.ts"
-import { answerDatagram, isDatagram } from "../net/datagram.ts"
-import { answerExchange, isExchange } from "../net/exchange.ts"
+import { replyToDatagram, isDatagram } from "../net/datagram.ts"
+import { respondToExchange, isExchange } from "../net/exchange.ts"
 import { fabric } from "../net/fabric.ts"
 import { addInterface, setRoutes, setTables } from "../net/host-network.ts"
 import type { Chains, Rule } from "../net/netfilter.ts"
@@ -11,7 +11,7 @@ import { trafficClient } from "../traffic/client.ts"
 import type { FlowSpec, TrafficInput } from "../traffic/flows.ts"
 
 /** An input that runs a callback in the context of the receiving process. */
-export interface Told extends Body {
+export interface CallbackInput extends Body {
   readonly do: (context: Context) => void
 }
 
@@ -30,12 +30,12 @@ const pod: Program<PodState> = {
     return { heard: 0, status: 200 }
   },
   handle(state, body, context) {
-    if (body.type === "do") (body as Told).do(context)
+    if (body.type === "do") (body as CallbackInput).do(context)
     else if (body.type === "status") state.status = (body as unknown as { status: number }).status
     else if (isExchange(body)) {
       state.heard++
       if (state.status > 0)
-        answerExchange(context, body, {
+        respondToExchange(context, body, {
           type: "container/outcome",
           tag: body.tag,
           result: { type: "http", status: state.status, body: "" },
@@ -52,11 +52,11 @@ const machine: Program<{ heard: number }> = {
     return { heard: 0 }
   },
   handle(state, body, context) {
-    if (body.type === "do") (body as Told).do(context)
+    if (body.type === "do") (body as CallbackInput).do(context)
     else if (isDatagram(body) && body.passage) {
       state.heard++
       const { id, name } = body.payload as { id: number; name: string }
-      answerDatagram(context, body, {
+      replyToDatagram(context, body, {
         id,
         name,
         code: name.startsWith("web.") ? "NOERROR" : "NXDOMAIN",

@@ -10,8 +10,8 @@ import type { HttpRequest, HttpResponse } from "../net/http.ts"
 import type { Setup } from "../sim/machine.ts"
 import { actorId, type ActorId, type Body, type HostId, type HostSpec, type State } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
-import { admin, answersOf, requestOf, scriptedClient } from "./apiserver.ts"
-import { sayWorkload } from "./workload-words.ts"
+import { admin, responsesOf, requestOf, scriptedClient } from "./apiserver.ts"
+import { describeWorkload } from "./workload-words.ts"
 
 /**
  * Runs a readable script on a cluster, and returns a transcript of the API writes and their authors, with lines such as
@@ -30,7 +30,7 @@ export class ClusterScript {
   #changes = new Map<number, ObjectChange>()
   #revision = 0
   readonly #read = new Map<HostId, number>()
-  #asked = 0
+  #requestCount = 0
 
   /** `hide` leaves matching lines out of the transcript. Lease renewals are always left out. */
   constructor(
@@ -49,7 +49,7 @@ export class ClusterScript {
     const spares = (options.spare ?? []).map((program): HostSpec => spareOf(setup, program))
     this.#setup = {
       ...setup,
-      hosts: [...setup.hosts, ...spares, somebody],
+      hosts: [...setup.hosts, ...spares, clientHost],
       programs: { ...programs, client: scriptedClient },
     }
     this.#hidden = (line) => options.hide?.test(line) === true
@@ -57,9 +57,9 @@ export class ClusterScript {
   }
 
   /** Executes the script and returns its transcript. */
-  play(script: string): string {
+  execute(script: string): string {
     const from = this.#lines.length
-    for (const line of script.split("\n").map((text) => text.trim())) if (line !== "") this.#obey(line)
+    for (const line of script.split("\n").map((text) => text.trim())) if (line !== "") this.#executeLine(line)
     return this.#lines
       .slice(from)
       .toSorted((a, b) => (a.place < b.place ? -1 : a.place > b.place ? 1 : 0))
@@ -87,7 +87,7 @@ export class ClusterScript {
 
   /** The responses to requests so far, oldest first. */
   get responses(): readonly HttpResponse[] {
-    return answersOf(this.world, this.#host(somebody.name))
+    return responsesOf(this.world, this.#host(clientHost.name))
   }
 
   #host(name: string): HostId {
@@ -96,7 +96,7 @@ export class ClusterScript {
     return (index + 1) as HostId
   }
 
-  #obey(line: string): void {
+  #executeLine(line: string): void {
     const [word = "", ...rest] = line.split(" ")
     if (word === "run") return this.#run(seconds(secondsOf(rest[0] ?? "")))
     if (/^[A-Z]+$/.test(word))
@@ -121,8 +121,8 @@ export class ClusterScript {
 
   #request(method: HttpRequest["method"], path: string, body: string): void {
     this.#input(
-      actorId(this.#host(somebody.name), 1),
-      requestOf(++this.#asked, method, path, body === "" ? undefined : (JSON.parse(body) as Json)),
+      actorId(this.#host(clientHost.name), 1),
+      requestOf(++this.#requestCount, method, path, body === "" ? undefined : (JSON.parse(body) as Json)),
     )
   }
 
@@ -130,11 +130,11 @@ export class ClusterScript {
     const end = this.world.now + duration
     while (this.world.now < end) {
       this.world.run(Math.min(end, this.world.now + seconds(5)) as Micros)
-      this.#listen()
+      this.#collect()
     }
   }
 
-  #listen(): void {
+  #collect(): void {
     const [kernel] = this.world.kernels
     if (!kernel) return
     const { revision, changes } = changesAfter(kernel, this.#revision)
@@ -151,21 +151,21 @@ export class ClusterScript {
       entries.push(...audit.entries.values(seen + 1))
       this.#read.set((index + 1) as HostId, audit.total)
     })
-    for (const entry of entries) this.#tell(entry)
+    for (const entry of entries) this.#record(entry)
     this.#changes = new Map([...this.#changes].filter(([at]) => at > revision - 1_000))
   }
 
-  #tell(entry: AuditEntry): void {
+  #record(entry: AuditEntry): void {
     for (const revision of entry.revisions) {
       const change = this.#changes.get(revision)
       if (!change) continue
-      const said = sayChange(change)
-      if (said === undefined) continue
+      const description = describeChange(change)
+      if (description === undefined) continue
       const { at, user, verb, resource, subresource, name } = entry
       const when = (Math.floor(at / 100_000) / 10).toFixed(1).padStart(6)
       const who = shortUser(user)
       const line =
-        `${when}  ${who.padEnd(18)} ${verb} ${resource}${subresource && `/${subresource}`} ${resource === "events" ? "" : name}${said && `: ${said}`}`.replace(
+        `${when}  ${who.padEnd(18)} ${verb} ${resource}${subresource && `/${subresource}`} ${resource === "events" ? "" : name}${description && `: ${description}`}`.replace(
           " : ",
           " ",
         )
@@ -175,7 +175,7 @@ export class ClusterScript {
   }
 }
 
-const somebody: HostSpec = {
+const clientHost: HostSpec = {
   name: "somebody",
   facts: { role: "users", zone: "zone-a", address: "10.0.8.40" },
   units: [{ name: "client", program: "client", config: {}, restartMicros: seconds(1) }],
@@ -215,7 +215,7 @@ const text = (value: Json | undefined): string =>
   typeof value === "string" ? value : value === undefined || value === null ? "" : JSON.stringify(value)
 
 /** Describes a change; undefined for a Lease that was only renewed. */
-function sayChange({ key, object, before }: ObjectChange): string | undefined {
+function describeChange({ key, object, before }: ObjectChange): string | undefined {
   if (!object) return ""
   if (key.startsWith("leases/")) {
     const holder = (of: JsonObject | undefined): Json =>
@@ -226,11 +226,11 @@ function sayChange({ key, object, before }: ObjectChange): string | undefined {
   }
   if (key.startsWith("events/"))
     return `${text(object["reason"])}: ${text(object["message"])}${object["count"] === 1 ? "" : ` x${text(object["count"])}`}`
-  if (key.startsWith("nodes/")) return sayNode(object, before)
-  return key.startsWith("csinodes/") ? "" : sayWorkload(object, before)
+  if (key.startsWith("nodes/")) return describeNode(object, before)
+  return key.startsWith("csinodes/") ? "" : describeWorkload(object, before)
 }
 
-function sayNode(now: JsonObject, before: JsonObject | undefined): string {
+function describeNode(now: JsonObject, before: JsonObject | undefined): string {
   const [a, b] = [before && factsOf(before), factsOf(now)]
   const plus = b.taints.filter((taint) => !a?.taints.includes(taint)).map((taint) => `+${taint}`)
   const minus = (a?.taints ?? []).filter((taint) => !b.taints.includes(taint)).map((taint) => `-${taint}`)

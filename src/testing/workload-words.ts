@@ -1,7 +1,7 @@
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 
 /** Describes the changes to a workload, Pod or namespace: replica counts, conditions, owners, revision and deletion. */
-export function sayWorkload(now: JsonObject, before: JsonObject | undefined): string {
+export function describeWorkload(now: JsonObject, before: JsonObject | undefined): string {
   const [old, present] = [before ? factsOf(before) : {}, factsOf(now)]
   const names = [...new Set([...Object.keys(present), ...Object.keys(old)])]
   return names
@@ -21,26 +21,26 @@ const counts = [
 ]
 
 function factsOf({ kind, metadata, spec, status }: JsonObject): Record<string, string> {
-  const [of, meta, wanted] = [asObject(status), asObject(metadata), asObject(spec)]
+  const [observed, meta, desired] = [asObject(status), asObject(metadata), asObject(spec)]
   const owners = asList(meta["ownerReferences"]).map((owner) => asObject(owner)["name"])
   const facts: Record<string, Json | undefined> = {
-    wants: kind === "Pod" ? undefined : wanted["replicas"],
-    owner: owners.length > 0 ? owners.map(wordOf).join(" ") : undefined,
+    wants: kind === "Pod" ? undefined : desired["replicas"],
+    owner: owners.length > 0 ? owners.map(textOf).join(" ") : undefined,
     revision: asObject(meta["annotations"])["deployment.kubernetes.io/revision"],
-    finalizers: asList(meta["finalizers"]).map(wordOf).join(" ") || undefined,
+    finalizers: asList(meta["finalizers"]).map(textOf).join(" ") || undefined,
     going: meta["deletionTimestamp"] === undefined ? undefined : true,
-    phase: of["phase"],
-    generation: of["observedGeneration"],
+    phase: observed["phase"],
+    generation: observed["observedGeneration"],
   }
-  for (const name of counts) facts[name.replace(/Replicas$/, "")] = of[name]
-  for (const condition of asList(of["conditions"]).map(asObject))
-    facts[wordOf(condition["type"])] =
-      `${wordOf(condition["status"])}${condition["reason"] === undefined ? "" : `(${wordOf(condition["reason"])})`}`
+  for (const name of counts) facts[name.replace(/Replicas$/, "")] = observed[name]
+  for (const condition of asList(observed["conditions"]).map(asObject))
+    facts[textOf(condition["type"])] =
+      `${textOf(condition["status"])}${condition["reason"] === undefined ? "" : `(${textOf(condition["reason"])})`}`
   return Object.fromEntries(
-    Object.entries(facts).flatMap(([name, value]) => (value === undefined ? [] : [[name, wordOf(value)]])),
+    Object.entries(facts).flatMap(([name, value]) => (value === undefined ? [] : [[name, textOf(value)]])),
   )
 }
 
-const wordOf = (value: Json | undefined): string => (typeof value === "string" ? value : JSON.stringify(value ?? null))
+const textOf = (value: Json | undefined): string => (typeof value === "string" ? value : JSON.stringify(value ?? null))
 const asObject = (value: Json | undefined): JsonObject => (isObject(value) ? value : {})
 const asList = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? (value as readonly Json[]) : [])

@@ -14,7 +14,7 @@ export class Workloads extends ClusterScript {
     super(options.nodes ? { nodes: 2, without: ["scheduler"] } : { nodes: 0, without: ["scheduler", "kubelets"] }, {
       hide,
     })
-    this.play("run 8s")
+    this.execute("run 8s")
   }
 
   /** Every object of a kind. */
@@ -28,11 +28,11 @@ export class Workloads extends ClusterScript {
   }
 
   create(path: string, object: object): string {
-    return this.play(`POST ${path} ${JSON.stringify(object)}\nrun 1s`)
+    return this.execute(`POST ${path} ${JSON.stringify(object)}\nrun 1s`)
   }
 
   patch(path: string, body: object): string {
-    return this.play(`PATCH ${path} ${JSON.stringify(body)}\nrun 1s`)
+    return this.execute(`PATCH ${path} ${JSON.stringify(body)}\nrun 1s`)
   }
 
   /**
@@ -54,23 +54,25 @@ export class Workloads extends ClusterScript {
     const reports = names.map(
       (name) => `PATCH /api/v1/namespaces/default/pods/${name}/status ${JSON.stringify({ status })}`,
     )
-    return this.play([...bound, "run 200ms", ...reports, "run 1s"].join("\n"))
+    return this.execute([...bound, "run 200ms", ...reports, "run 1s"].join("\n"))
   }
 
   /** Force-deletes the terminating Pods. */
   reap(): string {
-    const going = this.all("Pod").filter((pod) => (pod["metadata"] as JsonObject)["deletionTimestamp"] !== undefined)
-    return this.play(
+    const terminating = this.all("Pod").filter(
+      (pod) => (pod["metadata"] as JsonObject)["deletionTimestamp"] !== undefined,
+    )
+    return this.execute(
       [
-        ...going.map((pod) => `DELETE /api/v1/namespaces/default/pods/${nameOf(pod)} {"gracePeriodSeconds":0}`),
+        ...terminating.map((pod) => `DELETE /api/v1/namespaces/default/pods/${nameOf(pod)} {"gracePeriodSeconds":0}`),
         "run 1s",
       ].join("\n"),
     )
   }
 
   /** A transcript without times and generated names. */
-  static plain(told: string): string {
-    return told
+  static plain(transcript: string): string {
+    return transcript
       .replaceAll(/^ *[\d.]+ +/gm, "")
       .replaceAll(/ {2,}/g, " ")
       .replaceAll(/-[bcdfghjklmnpqrstvwxz2456789]{5}\b/g, "-…")

@@ -24,8 +24,8 @@ function write(path: string, text: string): void {
   writeFileSync(join(tree, path), text)
 }
 
-function run(command: string, words: string[]): string {
-  const { stdout, stderr } = spawnSync([join("node_modules/.bin", command), ...words].join(" "), {
+function run(command: string, args: string[]): string {
+  const { stdout, stderr } = spawnSync([join("node_modules/.bin", command), ...args].join(" "), {
     shell: true,
     cwd: tree,
     encoding: "utf8",

@@ -6,7 +6,7 @@ import { assert } from "../base/assert.ts"
 import type { JsonObject } from "../base/json.ts"
 import { scenarioHash } from "../bridge/grading/result.ts"
 import type { ReleasedScenario, ScenarioArchive } from "../protocol/grading.ts"
-import { readScenario, type Scenario } from "../cluster/scenario-file.ts"
+import { readScenarioFile, type ScenarioFile } from "../cluster/scenario-file.ts"
 import { readTopology } from "../cluster/topology.ts"
 import { filesIn } from "./site-course.ts"
 
@@ -14,13 +14,13 @@ export const archiveDirectory: string = fileURLToPath(new URL("../../scenario-ar
 const lessonsDirectory = fileURLToPath(new URL("../../lessons", import.meta.url))
 
 /** The drills and exams that ship with this version of Orrery. With `name`, only the one of that name. */
-export function builtinScenarios(name?: string): readonly Scenario[] {
+export function builtinScenarios(name?: string): readonly ScenarioFile[] {
   return ["scenarios", "exams"].flatMap((folder) => {
     const directory = join(lessonsDirectory, folder)
     const files = existsSync(directory) ? filesIn(directory) : {}
     return Object.entries(files)
       .filter(([file, text]) => (name === undefined || file === `${name}.yaml`) && /^kind: Scenario\b/m.test(text))
-      .map(([, text]) => readScenario(text, (file) => files[file]))
+      .map(([, text]) => readScenarioFile(text, (file) => files[file]))
       .flatMap((read) => ("scenario" in read ? [read.scenario] : []))
   })
 }
@@ -30,7 +30,7 @@ function releasedVersions(name: string): readonly ReleasedScenario[] {
   return readdirSync(archiveDirectory).flatMap((release) => {
     const file = join(archiveDirectory, release, `${name}.json`)
     if (!existsSync(file)) return []
-    const stored = JSON.parse(readFileSync(file, "utf8")) as Scenario & { readonly topology: JsonObject }
+    const stored = JSON.parse(readFileSync(file, "utf8")) as ScenarioFile & { readonly topology: JsonObject }
     // A recording's topology is read in the same way, so both get any default that was added since.
     const topology = readTopology(stored.topology)
     assert(!("error" in topology), `${file} has a valid topology`)
@@ -39,7 +39,7 @@ function releasedVersions(name: string): readonly ReleasedScenario[] {
 }
 
 /** What grading needs to recognize a built-in scenario and the results of its released versions. */
-export const archiveOf = ({ name, seed, topology, script }: Scenario): ScenarioArchive => ({
+export const archiveOf = ({ name, seed, topology, script }: ScenarioFile): ScenarioArchive => ({
   current: { hash: scenarioHash(topology, script), seed },
   released: releasedVersions(name),
 })

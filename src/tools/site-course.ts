@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs"
 import { join } from "node:path"
 import { bundlePath, catalogPath, contentOf, isContentFile, isIgnored } from "../lessons/content.ts"
 import type { Files, Library } from "../lessons/contract.ts"
-import { readShelf } from "../lessons/read/shelf.ts"
+import { readLibrary } from "../lessons/read/shelf.ts"
 import { withFiles, type SiteFiles } from "./site-files.ts"
 
 /** The relative paths of the texts and images below a directory. */
@@ -24,7 +24,7 @@ export const filesIn = (directory: string): Files =>
   )
 
 /** The lessons and drills in a directory. */
-export const libraryIn = (directory: string): Library => readShelf(filesIn(directory))
+export const libraryIn = (directory: string): Library => readLibrary(filesIn(directory))
 
 /** The catalog, and one file for each lesson and drill in it. */
 export function courseFiles({ courses, drills, bundles }: Library): SiteFiles {

@@ -26,7 +26,7 @@ export interface Bucket {
 }
 
 /** The bucket that is still being counted, as a plain record in an actor's state. */
-export interface Counting {
+export interface OpenBucket {
   at: Micros
   sent: number
   readonly ok: Record<string, number>
@@ -39,7 +39,7 @@ export interface Counting {
 const tick = 100_000 as Micros
 export const tickOf = (at: Micros): Micros => (at - (at % tick)) as Micros
 
-export const counting = (at: Micros): Counting => ({
+export const openBucket = (at: Micros): OpenBucket => ({
   at,
   sent: 0,
   ok: {},
@@ -70,7 +70,7 @@ export function addEndpoint(counts: Record<string, number>, key: string, by = 1)
 }
 
 /** Closes a bucket whose time span has ended. */
-export const closed = (counts: Counting): Bucket => ({ ...counts, span: tick })
+export const closeBucket = (counts: OpenBucket): Bucket => ({ ...counts, span: tick })
 
 /**
  * The histogram slot for a latency in whole microseconds. There are four slots per doubling, so each is at most 25%
@@ -106,7 +106,7 @@ export function percentile(latency: Bucket["latency"], permille: number): Micros
 
 /** Merges buckets into one. */
 function merged(at: Micros, span: Micros, buckets: readonly Bucket[]): Bucket {
-  const all = counting(at)
+  const all = openBucket(at)
   for (const bucket of buckets) {
     all.sent += bucket.sent
     for (const key in bucket.ok) addTo(all.ok, key, bucket.ok[key])
@@ -127,18 +127,18 @@ export interface History {
 
 /** Keeps a minute of 100 ms buckets, 15 minutes of 1 s buckets, and a day of 10 s buckets. */
 const levels = [
-  { from: "tenths", to: "seconds", span: 1_000_000 as Micros, keeps: 60_000_000 },
-  { from: "seconds", to: "tens", span: 10_000_000 as Micros, keeps: 900_000_000 },
+  { from: "tenths", to: "seconds", span: 1_000_000 as Micros, retention: 60_000_000 },
+  { from: "seconds", to: "tens", span: 10_000_000 as Micros, retention: 900_000_000 },
 ] as const
 const tensMax = 8_640
 
 /** Adds a closed bucket, and merges older buckets into coarser ones. */
-export function keep(history: History, bucket: Bucket): void {
+export function addBucket(history: History, bucket: Bucket): void {
   history.tenths.set(bucket.at, bucket)
-  for (const { from, to, span, keeps } of levels) {
+  for (const { from, to, span, retention } of levels) {
     for (
       let first = history[from].first();
-      first && first[0] - (first[0] % span) + span <= bucket.at - keeps;
+      first && first[0] - (first[0] % span) + span <= bucket.at - retention;
       first = history[from].first()
     ) {
       const at = (first[0] - (first[0] % span)) as Micros
@@ -158,7 +158,7 @@ export const bucketsOf = ({ tens, seconds, tenths }: History): readonly Bucket[]
 ]
 
 /** The total responses and failures in a bucket. */
-export const answersOf = ({ ok }: Bucket): number => sumOf(ok)
+export const responsesOf = ({ ok }: Bucket): number => sumOf(ok)
 export const failuresOf = ({ errors }: Bucket): number => sumOf(errors)
 
 const sumOf = (counts: Counts): number => Object.values(counts).reduce((sum, count) => sum + count, 0)

@@ -3,7 +3,7 @@ import { seconds, type Micros } from "../base/time.ts"
 import { actorId, type Body, type Context, type HostId } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 import { connect, start, trafficSetup, type PodState } from "../testing/traffic-net.ts"
-import { answersOf, bucketsOf, failuresOf, latencySlot, percentile, slotEnd } from "./buckets.ts"
+import { responsesOf, bucketsOf, failuresOf, latencySlot, percentile, slotEnd } from "./buckets.ts"
 import type { FlowState, TrafficState } from "./memory.ts"
 import { flowsMax, noFlows, readTarget, refusalOf, runningAfter, type FlowSpec, type TrafficInput } from "./flows.ts"
 
@@ -47,7 +47,7 @@ class Net {
     const buckets = [...bucketsOf(history), { ...now, span: 0 as Micros }]
     const sum = (of: (bucket: (typeof buckets)[number]) => number): number =>
       buckets.reduce((total, bucket) => total + of(bucket), 0)
-    return { sent: sum(({ sent }) => sent), ok: sum(answersOf), errors: sum(failuresOf), open: open.size }
+    return { sent: sum(({ sent }) => sent), ok: sum(responsesOf), errors: sum(failuresOf), open: open.size }
   }
 
   errors(): Readonly<Record<string, number>> {
@@ -139,8 +139,8 @@ describe("a flow", () => {
     net.traffic(start({ target: "node:30080", from: "outside" }))
     net.run(5)
     expect(net.sums).toMatchObject({ errors: 0 })
-    const ways = net.flow.traces.values().map(({ steps }) => steps.map((step) => step.host).join(" "))
-    expect([...new Set(ways)].sort()).toEqual(["3 1 2", "3 2 2"])
+    const paths = net.flow.traces.values().map(({ steps }) => steps.map((step) => step.host).join(" "))
+    expect([...new Set(paths)].sort()).toEqual(["3 1 2", "3 2 2"])
   })
 })
 

@@ -5,28 +5,28 @@ import { noteFlow } from "../net/conntrack.ts"
 import { isDatagram, isDatagramRefused } from "../net/datagram.ts"
 import {
   exchange,
-  exchangeAlong,
-  openAgain,
-  type Connected,
+  exchangeOnConnection,
+  retryOpen,
+  type OpenConnection,
   type ExchangeFailed,
-  type OpenAgain,
-  type Passed,
+  type RetryOpen,
+  type RequestPath,
 } from "../net/exchange.ts"
-import type { Step } from "../net/passage.ts"
+import type { Hop } from "../net/passage.ts"
 import { fabricOf } from "../net/places.ts"
-import type { Way } from "../net/ways.ts"
+import type { RoutingResult } from "../net/ways.ts"
 import type { Body, Context, Program } from "../sim/types.ts"
-import { beginTraffic } from "./initial-state.ts"
+import { initialTrafficState } from "./initial-state.ts"
 import {
   addEndpoint,
   addTo,
   addToSlot,
-  closed,
-  counting,
-  keep,
+  closeBucket,
+  openBucket,
+  addBucket,
   latencySlot,
   tickOf,
-  type Counting,
+  type OpenBucket,
   type Failure,
   type History,
 } from "./buckets.ts"
@@ -40,8 +40,8 @@ import {
   type Target,
   type TrafficInput,
 } from "./flows.ts"
-import type { FlowState, Open, TrafficState } from "./memory.ts"
-import { learn, lookUp, notLearned, type Known } from "./names.ts"
+import type { FlowState, InFlightRequest, TrafficState } from "./memory.ts"
+import { cacheResponse, lookUp, failQuery, type DnsEntry } from "./names.ts"
 import { keepTrace, type Trace } from "./traces.ts"
 
 /** The limit on requests in flight per flow. Further requests are not sent. */
@@ -57,31 +57,31 @@ const agent = "orrery-traffic/1.0"
 /** Sends requests and counts their outcomes. Inputs control it; see {@link TrafficInput}. */
 export const trafficClient: Program<TrafficState> = {
   name: "traffic",
-  start: beginTraffic,
-  handle: hear,
+  start: initialTrafficState,
+  handle: handleEvent,
 }
 
-function hear(state: TrafficState, body: Body, context: Context): void {
-  if (isTrafficInput(body)) told(state, context, body)
+function handleEvent(state: TrafficState, body: Body, context: Context): void {
+  if (isTrafficInput(body)) onInput(state, context, body)
   else if (body.type === "traffic/pace") pace(state, context)
-  else if (body.type === "traffic/late") late(state, context)
-  else if (body.type === "exchange/again") again(state, context, body as OpenAgain)
-  else if (body.type === "exchange/failed") refusedOrReset(state, context, body as ExchangeFailed)
-  else if (body.type === "container/outcome") answered(state, context, body as Answer)
+  else if (body.type === "traffic/late") onTimeout(state, context)
+  else if (body.type === "exchange/again") onRetryOpen(state, context, body as RetryOpen)
+  else if (body.type === "exchange/failed") onExchangeFailed(state, context, body as ExchangeFailed)
+  else if (body.type === "container/outcome") onResponse(state, context, body as ServerResponse)
   else if (isDatagram(body)) {
     noteFlow(context, body.flow, "over")
-    named(state, context, learn(state.names, context, body.payload))
-  } else if (isDatagramRefused(body)) unnamed(state, context, body.payload)
+    onResolved(state, context, cacheResponse(state.names, context, body.payload))
+  } else if (isDatagramRefused(body)) onDnsRefused(state, context, body.payload)
 }
 
 /** The fields of a server's response that the client uses. */
-interface Answer extends Body {
+interface ServerResponse extends Body {
   readonly tag: string
   readonly result: { readonly type: string; readonly status?: number }
-  readonly passed?: Passed
+  readonly passed?: RequestPath
 }
 
-function told(state: TrafficState, context: Context, input: TrafficInput): void {
+function onInput(state: TrafficState, context: Context, input: TrafficInput): void {
   if (refusalOf(state.running, input) !== undefined) return
   state.running = runningAfter(state.running, input)
   if (input.type === "traffic/start") begin(state, context, input)
@@ -100,10 +100,10 @@ function told(state: TrafficState, context: Context, input: TrafficInput): void 
 function begin(
   state: TrafficState,
   context: Context,
-  { id, target: wanted, rate, path, timeoutMillis, from, keepAlive }: FlowSpec,
+  { id, target: targetText, rate, path, timeoutMillis, from, keepAlive }: FlowSpec,
 ): void {
-  const spec: FlowSpec = Object.freeze({ id, target: wanted, rate, path, timeoutMillis, from, keepAlive })
-  const target = readTarget(wanted)
+  const spec: FlowSpec = Object.freeze({ id, target: targetText, rate, path, timeoutMillis, from, keepAlive })
+  const target = readTarget(targetText)
   if (!target) return
   const history: History = { tenths: new Table(), seconds: new Table(), tens: new Table() }
   // A new flow replaces a stopped one with the same ID. If there are too many flows, the oldest stopped one is dropped.
@@ -130,7 +130,7 @@ function begin(
     answered: 0,
     failed: 0,
     latencies: {},
-    now: counting(tickOf(context.now)),
+    now: openBucket(tickOf(context.now)),
     history,
     tracedAt: -1 as Micros,
     traces: new Table(),
@@ -160,7 +160,7 @@ function armPace(state: TrafficState, context: Context): void {
   let first = Infinity
   for (const id in state.running) first = Math.min(first, state.flows[id]?.dueAt ?? Infinity)
   if (first === Infinity) return context.cancel("pace")
-  context.round("pace", Math.max(first, context.now + paceMin) as Micros, { type: "traffic/pace" })
+  context.backgroundTimer("pace", Math.max(first, context.now + paceMin) as Micros, { type: "traffic/pace" })
 }
 
 function pace(state: TrafficState, context: Context): void {
@@ -180,7 +180,7 @@ function send(state: TrafficState, context: Context, flow: FlowState): void {
     return
   }
   const number = flow.nextNumber++
-  const counts = countingNow(flow, context)
+  const counts = currentBucket(flow, context)
   counts.sent++
   flow.sent++
   const traced = flow.tracedAt !== counts.at
@@ -188,7 +188,7 @@ function send(state: TrafficState, context: Context, flow: FlowState): void {
   attempt(state, context, flow, number, { at: context.now, traced })
   const deadline = context.now + flow.spec.timeoutMillis * 1_000
   if ((context.armed("late") ?? Infinity) > deadline)
-    context.round("late", deadline as Micros, { type: "traffic/late" })
+    context.backgroundTimer("late", deadline as Micros, { type: "traffic/late" })
 }
 
 /** Sends a request on an idle connection, or opens one to the target's current address. */
@@ -197,7 +197,7 @@ function attempt(
   context: Context,
   flow: FlowState,
   number: number,
-  { at, traced }: Pick<Open, "at" | "traced">,
+  { at, traced }: Pick<InFlightRequest, "at" | "traced">,
 ): void {
   const idle = flow.spec.keepAlive ? flow.idle.last() : undefined
   if (idle) {
@@ -208,48 +208,50 @@ function attempt(
       traced,
       steps: noSteps,
       name: undefined,
-      endpoint: placeOf(connection.to),
+      endpoint: hostPortOf(connection.to),
       reused: true,
     })
-    return exchangeAlong(context, connection, askOf(state, flow, number), traced)
+    return exchangeOnConnection(context, connection, requestOf(state, flow, number), traced)
   }
-  const whither = addressOf(state, context, flow)
-  if (whither === "asked") {
+  const destination = addressOf(state, context, flow)
+  if (destination === "asked") {
     flow.waiting.set(number, true)
-    flow.open.set(number, { at, traced, steps: noSteps, name: unanswered(flow.target), endpoint: "", reused: false })
-  } else if (whither.address === undefined) {
-    flow.open.set(number, { at, traced, steps: noSteps, name: whither.name, endpoint: "", reused: false })
+    flow.open.set(number, { at, traced, steps: noSteps, name: pendingLookup(flow.target), endpoint: "", reused: false })
+  } else if (destination.address === undefined) {
+    flow.open.set(number, { at, traced, steps: noSteps, name: destination.name, endpoint: "", reused: false })
     fail(flow, context, number, "dns")
   } else {
     const { target } = flow
-    const way = exchange(
+    const route = exchange(
       context,
       state.address,
-      { protocol: "tcp", address: whither.address, port: target.port },
-      askOf(state, flow, number),
+      { protocol: "tcp", address: destination.address, port: target.port },
+      requestOf(state, flow, number),
       traced,
     )
     flow.open.set(number, {
       at,
       traced,
-      steps: traced ? stepsOf(context, way, { protocol: "tcp", address: whither.address, port: target.port }) : noSteps,
-      name: whither.name,
-      endpoint: endpointOf(way),
+      steps: traced
+        ? stepsOf(context, route, { protocol: "tcp", address: destination.address, port: target.port })
+        : noSteps,
+      name: destination.name,
+      endpoint: endpointOf(route),
       reused: false,
     })
   }
 }
 
-const noSteps: readonly Step[] = Object.freeze([])
+const noSteps: readonly Hop[] = Object.freeze([])
 
-const stepsOf = ({ host, now }: Context, way: Way, to: Passed["to"]): readonly Step[] => [
-  { host, at: now, to: way.type === "to" ? way.to : to, chains: way.chains },
+const stepsOf = ({ host, now }: Context, route: RoutingResult, to: RequestPath["to"]): readonly Hop[] => [
+  { host, at: now, to: route.type === "to" ? route.to : to, chains: route.chains },
 ]
 
-const endpointOf = (way: Way): string => (way.type === "to" ? placeOf(way.to) : "")
-const placeOf = ({ address, port }: Passed["to"]): string => `${address}:${port}`
+const endpointOf = (route: RoutingResult): string => (route.type === "to" ? hostPortOf(route.to) : "")
+const hostPortOf = ({ address, port }: RequestPath["to"]): string => `${address}:${port}`
 
-const askOf = ({ address }: TrafficState, { spec }: FlowState, number: number): Body & { readonly tag: string } =>
+const requestOf = ({ address }: TrafficState, { spec }: FlowState, number: number): Body & { readonly tag: string } =>
   ({ type: "container/get", tag: `${spec.id}/${number}`, path: spec.path, agent, client: address }) as Body & {
     readonly tag: string
   }
@@ -268,12 +270,12 @@ function addressOf(
 }
 
 /** The trace's DNS details while there is no DNS response. */
-const unanswered = (target: Target): Trace["name"] =>
+const pendingLookup = (target: Target): Trace["name"] =>
   target.type === "name"
     ? { name: target.name, address: "", server: clusterDns.address, micros: 0 as Micros, silent: true }
     : undefined
 
-const nameOf = (name: string, { addresses, server, micros }: Known): Trace["name"] => ({
+const nameOf = (name: string, { addresses, server, micros }: DnsEntry): Trace["name"] => ({
   name,
   address: addresses[0] ?? "",
   server,
@@ -294,7 +296,7 @@ function nodeAddress(context: Context, flow: FlowState, name: string | undefined
 function openOf(
   state: TrafficState,
   tag: string,
-): { readonly flow: FlowState; readonly number: number; readonly open: Open } | undefined {
+): { readonly flow: FlowState; readonly number: number; readonly open: InFlightRequest } | undefined {
   const slash = tag.lastIndexOf("/")
   const flow = state.flows[tag.slice(0, slash)]
   const number = Number(tag.slice(slash + 1))
@@ -303,39 +305,39 @@ function openOf(
 }
 
 /** Retransmits the SYN if the request is still in flight. */
-function again(state: TrafficState, context: Context, body: OpenAgain): void {
+function onRetryOpen(state: TrafficState, context: Context, body: RetryOpen): void {
   const found = openOf(state, body.ask.tag)
   if (!found) return
-  const endpoint = endpointOf(openAgain(context, body))
+  const endpoint = endpointOf(retryOpen(context, body))
   found.flow.open.set(found.number, { ...found.open, endpoint, ...(body.dropped ? { drop: body.dropped.by } : {}) })
 }
 
-function answered(state: TrafficState, context: Context, { tag, result, passed }: Answer): void {
+function onResponse(state: TrafficState, context: Context, { tag, result, passed }: ServerResponse): void {
   const found = openOf(state, tag)
-  const isKept =
+  const keepsAlive =
     found !== undefined &&
     found.flow.spec.keepAlive &&
     !found.flow.stopped &&
     passed?.server !== undefined &&
     found.flow.idle.size < idleMax
-  if (passed) noteFlow(context, passed.flow, isKept ? "open" : "over")
+  if (passed) noteFlow(context, passed.flow, keepsAlive ? "open" : "over")
   if (!found) return
   const { flow, number, open } = found
   const status = result.status ?? 200
-  if (isKept) flow.idle.set(flow.nextIdle++, passed as Connected)
+  if (keepsAlive) flow.idle.set(flow.nextIdle++, passed as OpenConnection)
   if (status >= 500) return fail(flow, context, number, "5xx", passed)
-  const counts = countingNow(flow, context)
+  const counts = currentBucket(flow, context)
   flow.open.delete(number)
   flow.answered++
   addTo(counts.ok, `${Math.floor(status / 100)}xx`)
   const slot = latencySlot((context.now - open.at) as Micros)
   addToSlot(counts.latency, slot)
   addToSlot(flow.latencies, slot)
-  addEndpoint(counts.endpoints, passed ? placeOf(passed.to) : open.endpoint)
+  addEndpoint(counts.endpoints, passed ? hostPortOf(passed.to) : open.endpoint)
   if (open.traced) keepTrace(flow.traces, traceOf(flow, context, number, open, String(status), passed))
 }
 
-function refusedOrReset(state: TrafficState, context: Context, { tag, error, passed }: ExchangeFailed): void {
+function onExchangeFailed(state: TrafficState, context: Context, { tag, error, passed }: ExchangeFailed): void {
   if (passed) noteFlow(context, passed.flow, "refused")
   const found = openOf(state, tag)
   if (!found) return
@@ -345,15 +347,15 @@ function refusedOrReset(state: TrafficState, context: Context, { tag, error, pas
   fail(flow, context, number, error.code === "refused" || error.code === "unreachable" ? error.code : "reset", passed)
 }
 
-function fail(flow: FlowState, context: Context, number: number, kind: Failure, passed?: Passed): void {
+function fail(flow: FlowState, context: Context, number: number, kind: Failure, passed?: RequestPath): void {
   const open = flow.open.get(number)
   if (!open) return
-  const counts = countingNow(flow, context)
+  const counts = currentBucket(flow, context)
   flow.open.delete(number)
   flow.waiting.delete(number)
   flow.failed++
   addTo(counts.errors, kind)
-  const endpoint = passed ? placeOf(passed.to) : open.endpoint
+  const endpoint = passed ? hostPortOf(passed.to) : open.endpoint
   if (endpoint !== "") addEndpoint(counts.failing, endpoint)
   const trace = traceOf(flow, context, number, { ...open, endpoint }, kind, passed)
   flow.failing.set(kind, trace)
@@ -364,16 +366,16 @@ const traceOf = (
   flow: FlowState,
   context: Context,
   number: number,
-  open: Open,
+  open: InFlightRequest,
   outcome: string,
-  passed: Passed | undefined,
+  passed: RequestPath | undefined,
 ): Trace => ({
   number,
   at: open.at,
   micros: (context.now - open.at) as Micros,
   target: flow.spec.target,
   outcome,
-  endpoint: passed ? placeOf(passed.to) : open.endpoint,
+  endpoint: passed ? hostPortOf(passed.to) : open.endpoint,
   reused: open.reused,
   name: open.name,
   steps: passed?.steps ?? open.steps,
@@ -382,26 +384,26 @@ const traceOf = (
 })
 
 /** Fails the requests that have timed out. Each flow's requests are ordered oldest first. */
-function late(state: TrafficState, context: Context): void {
+function onTimeout(state: TrafficState, context: Context): void {
   let next = Infinity
   for (const id in state.flows) {
     const flow = state.flows[id] as FlowState
-    const patience = flow.spec.timeoutMillis * 1_000
+    const timeout = flow.spec.timeoutMillis * 1_000
     for (let first = flow.open.first(); first; first = flow.open.first()) {
       const [number, { at }] = first
-      if (at + patience > context.now) {
-        next = Math.min(next, at + patience)
+      if (at + timeout > context.now) {
+        next = Math.min(next, at + timeout)
         break
       }
       fail(flow, context, number, flow.waiting.has(number) ? "dns" : "timeout")
     }
-    countingNow(flow, context)
+    currentBucket(flow, context)
   }
-  if (next < Infinity) context.round("late", next as Micros, { type: "traffic/late" })
+  if (next < Infinity) context.backgroundTimer("late", next as Micros, { type: "traffic/late" })
 }
 
 /** Sends the requests that were waiting for this name to resolve. */
-function named(state: TrafficState, context: Context, name: string | undefined): void {
+function onResolved(state: TrafficState, context: Context, name: string | undefined): void {
   if (name === undefined) return
   for (const flow of flowsTo(state, name)) {
     for (const number of flow.waiting.keys()) {
@@ -412,8 +414,8 @@ function named(state: TrafficState, context: Context, name: string | undefined):
   }
 }
 
-function unnamed(state: TrafficState, context: Context, payload: Json): void {
-  const name = notLearned(state.names, payload)
+function onDnsRefused(state: TrafficState, context: Context, payload: Json): void {
+  const name = failQuery(state.names, payload)
   if (name === undefined) return
   for (const flow of flowsTo(state, name)) for (const number of flow.waiting.keys()) fail(flow, context, number, "dns")
 }
@@ -422,11 +424,11 @@ const flowsTo = ({ flows }: TrafficState, name: string): readonly FlowState[] =>
   Object.values(flows).filter(({ target }) => target.type === "name" && target.name === name)
 
 /** Returns the current bucket, closing the previous one if its time span has ended. */
-function countingNow(flow: FlowState, { now }: Pick<Context, "now">): Counting {
+function currentBucket(flow: FlowState, { now }: Pick<Context, "now">): OpenBucket {
   const at = tickOf(now)
   if (flow.now.at === at) return flow.now
   if (flow.now.sent > 0 || Object.keys(flow.now.ok).length > 0 || Object.keys(flow.now.errors).length > 0)
-    keep(flow.history, closed(flow.now))
-  flow.now = counting(at)
+    addBucket(flow.history, closeBucket(flow.now))
+  flow.now = openBucket(at)
   return flow.now
 }

@@ -36,9 +36,9 @@ const timeoutMillisMin = 100
 const timeoutMillisMax = 30_000
 
 /** The rates of the running flows, by ID. Frozen. */
-export type Running = Readonly<Record<string, number>>
+export type RunningFlows = Readonly<Record<string, number>>
 
-export const noFlows: Running = Object.freeze({})
+export const noFlows: RunningFlows = Object.freeze({})
 
 type Refusal =
   | ReturnType<typeof refusalOfSpec>
@@ -46,7 +46,7 @@ type Refusal =
 export type TrafficReason = NonNullable<Refusal>
 
 /** Why an input is rejected given the running flows, or undefined if it is valid. */
-export function refusalOf(running: Running, input: TrafficInput): Refusal {
+export function refusalOf(running: RunningFlows, input: TrafficInput): Refusal {
   const runs = Object.hasOwn(running, input.id)
   if (input.type === "traffic/stop") return runs ? undefined : because("flow/none", { id: input.id })
   if (input.type === "traffic/rate" && !runs) return because("flow/none", { id: input.id })
@@ -79,7 +79,7 @@ function refusalOfSpec({
 }
 
 /** The running flows after a valid input. */
-export function runningAfter(running: Running, input: TrafficInput): Running {
+export function runningAfter(running: RunningFlows, input: TrafficInput): RunningFlows {
   const rest = Object.fromEntries(Object.entries(running).filter(([id]) => id !== input.id))
   return Object.freeze(input.type === "traffic/stop" ? rest : { ...rest, [input.id]: input.rate })
 }

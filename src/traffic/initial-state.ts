@@ -2,12 +2,12 @@ import { textAt } from "../base/json-path.ts"
 import { isObject, type Json } from "../base/json.ts"
 import type { Context } from "../sim/types.ts"
 import type { TrafficState } from "./memory.ts"
-import { noNames } from "./names.ts"
+import { emptyDnsCache } from "./names.ts"
 
 /** The initial state of a traffic client, with no flows. */
-export const beginTraffic = (_: Context, config: Json): TrafficState => ({
+export const initialTrafficState = (_: Context, config: Json): TrafficState => ({
   address: textAt(isObject(config) ? config : {}, "address"),
-  names: noNames(),
+  names: emptyDnsCache(),
   flows: {},
   running: Object.freeze({}),
 })

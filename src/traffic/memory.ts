@@ -1,21 +1,21 @@
 import type { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
-import type { Connected } from "../net/exchange.ts"
-import type { Step } from "../net/passage.ts"
+import type { OpenConnection } from "../net/exchange.ts"
+import type { Hop } from "../net/passage.ts"
 import type { PolicyDrop } from "../net/policy-rules.ts"
-import type { Counting, History } from "./buckets.ts"
-import type { FlowSpec, Running, Target } from "./flows.ts"
-import type { Names } from "./names.ts"
+import type { OpenBucket, History } from "./buckets.ts"
+import type { FlowSpec, RunningFlows, Target } from "./flows.ts"
+import type { DnsCache } from "./names.ts"
 import type { Trace } from "./traces.ts"
 
 /** A request in flight. */
-export interface Open {
+export interface InFlightRequest {
   readonly at: Micros
   /** The address and port that this host's rules chose, if known. "" during the DNS lookup. */
   readonly endpoint: string
   readonly traced: boolean
   /** For a traced request, its path through this machine's rules. */
-  readonly steps: readonly Step[]
+  readonly steps: readonly Hop[]
   readonly name: Trace["name"]
   /** Whether it reused an open connection. */
   readonly reused: boolean
@@ -34,11 +34,11 @@ export interface FlowState {
   nextNumber: number
   /** The next node in round-robin order. */
   nextNode: number
-  readonly open: Table<number, Open>
+  readonly open: Table<number, InFlightRequest>
   /** The numbers of the requests waiting for DNS. */
   readonly waiting: Table<number, true>
   /** Idle keep-alive connections, by number. The most recent is reused first, as in Go's client. */
-  readonly idle: Table<number, Connected>
+  readonly idle: Table<number, OpenConnection>
   nextIdle: number
   /** Requests that were not sent because too many were in flight. */
   unsent: number
@@ -47,7 +47,7 @@ export interface FlowState {
   failed: number
   /** All responses by latency slot. */
   readonly latencies: Record<string, number>
-  now: Counting
+  now: OpenBucket
   readonly history: History
   /** When a request was last traced. */
   tracedAt: Micros
@@ -59,8 +59,8 @@ export interface FlowState {
 export interface TrafficState {
   /** This machine's own address. */
   readonly address: string
-  readonly names: Names
+  readonly names: DnsCache
   /** Flows by ID, including stopped ones. */
   readonly flows: Record<string, FlowState>
-  running: Running
+  running: RunningFlows
 }

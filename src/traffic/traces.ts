@@ -1,6 +1,6 @@
 import type { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
-import type { Step } from "../net/passage.ts"
+import type { Hop } from "../net/passage.ts"
 import type { PolicyDrop } from "../net/policy-rules.ts"
 import type { ActorId } from "../sim/types.ts"
 
@@ -31,7 +31,7 @@ export interface Trace {
       }
     | undefined
   /** The hosts that it passed, with their netfilter chains. The last one responded. */
-  readonly steps: readonly Step[]
+  readonly steps: readonly Hop[]
   readonly server: ActorId | undefined
   /** Set if it timed out because a NetworkPolicy dropped it. */
   readonly drop?: PolicyDrop

@@ -19,7 +19,7 @@ test("offers only the process actions that its state allows, and none on a machi
   expect(offered("hung")).toBe("process/resume process/kill process/stop")
   expect(offered("ended")).toBe("process/start process/stop")
   expect(offered("stopped")).toBe("process/start")
-  expect(names(processActions(host, { name: "kube-proxy", condition: "running", contained: true }))).toBe(
+  expect(names(processActions(host, { name: "kube-proxy", condition: "running", inContainer: true }))).toBe(
     "process/kill process/hang",
   )
   expect(processActions({ name: "node-1", condition: "hung" }, { name: "kubelet", condition: "running" })).toEqual([])

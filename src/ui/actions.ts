@@ -21,7 +21,7 @@ export function hostActions({ name, condition, cut }: Pick<HostView, "name" | "c
  */
 export function processActions(
   host: Pick<HostView, "name" | "condition">,
-  { name, condition, contained, missingManifest }: ProcessView,
+  { name, condition, inContainer, missingManifest }: ProcessView,
 ): MachineAction[] {
   if (host.condition !== "up" || missingManifest !== undefined) return []
   const types = {
@@ -32,6 +32,6 @@ export function processActions(
     stopped: ["process/start"],
   } as const
   return types[condition].flatMap((type): MachineAction[] =>
-    contained && type === "process/stop" ? [] : [{ type, host: host.name, process: name }],
+    inContainer && type === "process/stop" ? [] : [{ type, host: host.name, process: name }],
   )
 }

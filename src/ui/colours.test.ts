@@ -28,14 +28,14 @@ test.each([":root", ':root[data-theme="dark"]'])(
   (selector) => {
     const colours = coloursOf(selector)
     const colour = (name: string): string => colours.get(name) ?? "#000000"
-    for (const ground of ["canvas", "surface"]) {
-      for (const sign of ["ready", "starting", "not-ready", "failed", "unknown", "terminating"])
-        expect(contrast(colour(sign), colour(ground)), `${sign} on ${ground}`).toBeGreaterThanOrEqual(3.2)
+    for (const background of ["canvas", "surface"]) {
+      for (const icon of ["ready", "starting", "not-ready", "failed", "unknown", "terminating"])
+        expect(contrast(colour(icon), colour(background)), `${icon} on ${background}`).toBeGreaterThanOrEqual(3.2)
       for (const text of ["text", "muted", "accent"])
-        expect(contrast(colour(text), colour(ground)), `${text} on ${ground}`).toBeGreaterThanOrEqual(4.5)
+        expect(contrast(colour(text), colour(background)), `${text} on ${background}`).toBeGreaterThanOrEqual(4.5)
     }
-    for (const ground of ["hover", "raised"])
-      expect(contrast(colour("text"), colour(ground))).toBeGreaterThanOrEqual(4.5)
+    for (const background of ["hover", "raised"])
+      expect(contrast(colour("text"), colour(background))).toBeGreaterThanOrEqual(4.5)
     expect(contrast(colour("muted"), colour("hover"))).toBeGreaterThanOrEqual(4.5)
     expect(contrast(colour("on-accent"), colour("accent"))).toBeGreaterThanOrEqual(4.5)
   },

@@ -29,11 +29,11 @@ const object = (kind: string, apiVersion: string, more: Partial<Commandable> = {
   name: "web",
   ...more,
 })
-const told = (of: Commandable): string[] =>
+const commandLines = (of: Commandable): string[] =>
   commandsOf(of, kinds).map(({ id, line, destructive }) => `${id}${destructive ? "!" : ""}: ${line}`)
 
 test("a Deployment can be scaled, restarted and rolled back, each with a kubectl command", () => {
-  expect(told(object("Deployment", "apps/v1", { replicas: 3, revision: 2 }))).toEqual([
+  expect(commandLines(object("Deployment", "apps/v1", { replicas: 3, revision: 2 }))).toEqual([
     "edit: kubectl edit deployment/web",
     "scale-up: kubectl scale deployment/web --replicas=4",
     "scale-down: kubectl scale deployment/web --replicas=2",
@@ -44,25 +44,31 @@ test("a Deployment can be scaled, restarted and rolled back, each with a kubectl
 })
 
 test("offers no rollback at the first revision, and no rollout commands for an unsimulated kind", () => {
-  expect(told(object("Deployment", "apps/v1", { revision: 1 }))).not.toContainEqual(expect.stringContaining("undo"))
-  expect(told(object("DaemonSet", "apps/v1"))).toEqual([
+  expect(commandLines(object("Deployment", "apps/v1", { revision: 1 }))).not.toContainEqual(
+    expect.stringContaining("undo"),
+  )
+  expect(commandLines(object("DaemonSet", "apps/v1"))).toEqual([
     "edit: kubectl edit daemonset/web",
     "restart: kubectl rollout restart daemonset/web",
     "delete!: kubectl delete daemonset/web",
   ])
-  expect(told(object("StatefulSet", "apps/v1", { revision: 2 }))).not.toContainEqual(expect.stringContaining("rollout"))
+  expect(commandLines(object("StatefulSet", "apps/v1", { revision: 2 }))).not.toContainEqual(
+    expect.stringContaining("rollout"),
+  )
 })
 
 test("offers no scale-down at zero replicas, and no scaling without a replica count or a scalable kind", () => {
-  expect(told(object("Deployment", "apps/v1", { replicas: 0 }))).not.toContainEqual(
+  expect(commandLines(object("Deployment", "apps/v1", { replicas: 0 }))).not.toContainEqual(
     expect.stringContaining("scale-down"),
   )
-  expect(told(object("Deployment", "apps/v1"))).not.toContainEqual(expect.stringContaining("scale"))
-  expect(told(object("DaemonSet", "apps/v1", { replicas: 3 }))).not.toContainEqual(expect.stringContaining("scale"))
+  expect(commandLines(object("Deployment", "apps/v1"))).not.toContainEqual(expect.stringContaining("scale"))
+  expect(commandLines(object("DaemonSet", "apps/v1", { replicas: 3 }))).not.toContainEqual(
+    expect.stringContaining("scale"),
+  )
 })
 
 test("adds -n for any namespace but the default", () => {
-  expect(told(object("Pod", "v1", { namespace: "shop" }))).toEqual([
+  expect(commandLines(object("Pod", "v1", { namespace: "shop" }))).toEqual([
     "edit: kubectl edit pod/web -n shop",
     "delete!: kubectl delete pod/web -n shop",
   ])
@@ -71,8 +77,8 @@ test("adds -n for any namespace but the default", () => {
 
 test("offers cordon for a schedulable Node, and uncordon for a cordoned one", () => {
   const node = object("Node", "v1", { namespace: "", name: "node-1" })
-  expect(told(node)).toContain("cordon: kubectl cordon node-1")
-  expect(told({ ...node, unschedulable: true })).toContain("uncordon: kubectl uncordon node-1")
+  expect(commandLines(node)).toContain("cordon: kubectl cordon node-1")
+  expect(commandLines({ ...node, unschedulable: true })).toContain("uncordon: kubectl uncordon node-1")
 })
 
 test("adds the API group where a kind's name is ambiguous", () => {

@@ -1,58 +1,58 @@
 import { useEffect, useState, type ReactNode } from "react"
-import type { Message } from "../messages/say.ts"
+import type { MessageKey } from "../messages/say.ts"
 import { whenIdle } from "./idle.ts"
 import { useText } from "./text.ts"
-import { useLate } from "./use-late.ts"
+import { useDelayedFlag } from "./use-late.ts"
 
-interface Manner {
+interface LazyOptions {
   /** The placeholder text while it loads. A component that opens over the page has none. */
-  readonly waiting?: Message | undefined
+  readonly placeholder?: MessageKey | undefined
   /** Load only on demand, without prefetching. */
   readonly heavy?: boolean
   /** Show neither a loading state nor an error. */
   readonly silent?: boolean
   /** Mounted from the start, but not loaded until the cluster's first heartbeat. */
-  readonly patient?: boolean
+  readonly deferred?: boolean
 }
 
-type Part<Props> = (props: Props) => ReactNode
+type Component<Props> = (props: Props) => ReactNode
 
-const awaited: (() => Promise<void>)[] = []
+const prefetches: (() => Promise<void>)[] = []
 
 /**
  * A lazily loaded component. It is prefetched soon after the first heartbeat, or loaded earlier on demand, and then
  * renders synchronously. Browsers cache failed imports, so only a reload can retry.
  */
-export function late<Props extends object>(
-  fetch: () => Promise<Part<Props>>,
-  { waiting, heavy = false, silent = false, patient = false }: Manner = {},
-): Part<Props> {
-  let Fetched: Part<Props> | undefined
+export function lazyComponent<Props extends object>(
+  fetch: () => Promise<Component<Props>>,
+  { placeholder, heavy = false, silent = false, deferred = false }: LazyOptions = {},
+): Component<Props> {
+  let Fetched: Component<Props> | undefined
   const load = async (): Promise<void> => {
-    const part = await fetch()
-    Fetched ??= part
+    const component = await fetch()
+    Fetched ??= component
   }
-  if (!heavy) awaited.push(load)
+  if (!heavy) prefetches.push(load)
   return function Late(props: Props) {
     const [state, setState] = useState<"coming" | "here" | "missing">("coming")
     useEffect(() => {
       if (!Fetched)
-        (patient ? firstBeat().then(load) : load()).then(
+        (deferred ? firstHeartbeat().then(load) : load()).then(
           () => setState("here"),
           () => setState("missing"),
         )
     }, [])
     if (Fetched) return <Fetched {...props} />
     if (silent) return null
-    if (state === "missing") return <Missing over={waiting === undefined} />
-    return <Coming waiting={waiting} />
+    if (state === "missing") return <LoadError over={placeholder === undefined} />
+    return <Loading placeholder={placeholder} />
   }
 }
 
 /** After the first heartbeat is drawn, prefetches the remaining components one at a time while the browser is idle. */
-export const fetchLateParts = (): void => void firstBeat().then(fetchAll)
+export const prefetchComponents = (): void => void firstHeartbeat().then(fetchAll)
 
-const firstBeat = (): Promise<void> =>
+const firstHeartbeat = (): Promise<void> =>
   new Promise((resolve) =>
     new PerformanceObserver((_, observer) => {
       observer.disconnect()
@@ -61,7 +61,7 @@ const firstBeat = (): Promise<void> =>
   )
 
 async function fetchAll(): Promise<void> {
-  for (const load of awaited) {
+  for (const load of prefetches) {
     await new Promise<void>((resolve) => whenIdle(resolve))
     // A failure is reported when the component is used.
     await load().catch(() => {})
@@ -69,37 +69,37 @@ async function fetchAll(): Promise<void> {
 }
 
 /** A dialog that loads faster than this shows no loading message. */
-const patienceMillis = 400
+const delayMillis = 400
 const over = "floating appear fixed inset-x-3 top-14 z-50 mx-auto w-fit max-w-md px-4 py-3"
 
-function Coming({ waiting }: Pick<Manner, "waiting">) {
+function Loading({ placeholder }: Pick<LazyOptions, "placeholder">) {
   const t = useText()
-  const long = useLate(waiting === undefined, patienceMillis)
+  const long = useDelayedFlag(placeholder === undefined, delayMillis)
   useEffect(() => {
-    if (waiting !== undefined) return
+    if (placeholder !== undefined) return
     // Keys typed now are meant for the dialog that is loading, so keep them from triggering page shortcuts.
     const keep = (event: KeyboardEvent): void => event.stopPropagation()
     addEventListener("keydown", keep, true)
     return () => removeEventListener("keydown", keep, true)
-  }, [waiting])
-  if (waiting !== undefined) return <p className="p-3 text-muted">{t(waiting)}</p>
+  }, [placeholder])
+  if (placeholder !== undefined) return <p className="p-3 text-muted">{t(placeholder)}</p>
   return long ? <output className={over}>{t("late>coming")}</output> : null
 }
 
-function Missing({ over: isOver }: { readonly over: boolean }) {
+function LoadError({ over: isOverlay }: { readonly over: boolean }) {
   const t = useText()
   const [read, setRead] = useState(false)
   if (read) return null
   const button = "rounded-card border border-line px-2.5 py-1 text-small hover:bg-hover"
   return (
-    <div role="alert" className={isOver ? over : "p-3"} data-testid="missing">
+    <div role="alert" className={isOverlay ? over : "p-3"} data-testid="missing">
       <p className="font-medium">{t("late>missing")}</p>
       <p className="mt-0.5 text-muted">{t("late>next")}</p>
       <div className="mt-2.5 flex flex-wrap gap-2">
         <button type="button" className={button} onClick={() => location.reload()}>
           {t("failure>again")}
         </button>
-        {isOver && (
+        {isOverlay && (
           <button type="button" className={button} onClick={() => setRead(true)}>
             {t("refused>dismiss")}
           </button>

@@ -1,11 +1,11 @@
 import type { RefusalReason } from "../protocol/refusal.ts"
 import { en } from "../messages/en.ts"
-import { openTexts, sayText, type Text } from "../messages/say.ts"
+import { initMessages, translateMessage, type Text } from "../messages/say.ts"
 
-export const startMessages = (): void => openTexts(en)
+export const startMessages = (): void => initMessages(en)
 
 /** The message for an engine refusal. */
-export const whyRefused = ({ say, about }: RefusalReason): string => sayText(`refused>why>${say}`, about)
+export const whyRefused = ({ say, about }: RefusalReason): string => translateMessage(`refused>why>${say}`, about)
 
 /** The text for a component. The language is chosen before the first render, so there is nothing to subscribe to. */
-export const useText = (): Text => sayText
+export const useText = (): Text => translateMessage

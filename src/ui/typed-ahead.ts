@@ -1,8 +1,8 @@
 /** How long keystrokes are buffered if the field never appears. */
-const patienceMillis = 10_000
+const timeoutMillis = 10_000
 
 /** The characters that a terminal receives for these keys. */
-const signs: Readonly<Record<string, string>> = { Enter: "\r", Backspace: "\x7f" }
+const controlCharacters: Readonly<Record<string, string>> = { Enter: "\r", Backspace: "\x7f" }
 
 /** Buffers keystrokes for a field that is still loading, so that they do not trigger page shortcuts. */
 class TypedAhead {
@@ -13,9 +13,9 @@ class TypedAhead {
   begin(): void {
     if (this.#text !== undefined) return
     this.#text = ""
-    addEventListener("keydown", this.#hear, true)
+    addEventListener("keydown", this.#onKeyDown, true)
     addEventListener("pointerdown", this.#stop, true)
-    this.#end = window.setTimeout(this.#stop, patienceMillis)
+    this.#end = window.setTimeout(this.#stop, timeoutMillis)
   }
 
   take(): string {
@@ -24,18 +24,18 @@ class TypedAhead {
     return text
   }
 
-  readonly #hear = (event: KeyboardEvent): void => {
+  readonly #onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return
     if (event.key === "Escape" || event.key === "Tab") return this.#stop()
     event.preventDefault()
     event.stopImmediatePropagation()
-    this.#text += event.key.length === 1 ? event.key : (signs[event.key] ?? "")
+    this.#text += event.key.length === 1 ? event.key : (controlCharacters[event.key] ?? "")
   }
 
   readonly #stop = (): void => {
     this.#text = undefined
     clearTimeout(this.#end)
-    removeEventListener("keydown", this.#hear, true)
+    removeEventListener("keydown", this.#onKeyDown, true)
     removeEventListener("pointerdown", this.#stop, true)
   }
 }

@@ -1,15 +1,15 @@
 import { useEffect, useState } from "react"
 
 /** Whether `on` has been true for at least `delayMillis`. */
-export function useLate(on: boolean, patienceMillis: number): boolean {
+export function useDelayedFlag(on: boolean, delayMillis: number): boolean {
   const [late, setLate] = useState(false)
   useEffect(() => {
     if (!on) return
-    const timer = setTimeout(() => setLate(true), patienceMillis)
+    const timer = setTimeout(() => setLate(true), delayMillis)
     return () => {
       clearTimeout(timer)
       setLate(false)
     }
-  }, [on, patienceMillis])
+  }, [on, delayMillis])
   return late
 }

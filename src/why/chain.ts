@@ -1,33 +1,41 @@
 import type { Micros } from "../base/time.ts"
 import type { Step, Trace } from "../sim/causes.ts"
 import { nothing, outside, type EventId, type Evidence, type HostId, type Read } from "../sim/types.ts"
-import { askChanges, askInputs, askPlay, askRevision, askTrace, askWrote, type Telling } from "./asks.ts"
+import {
+  requestChanges,
+  requestInputs,
+  requestScenarioRun,
+  requestRevision,
+  requestTrace,
+  requestWrites,
+  type HistoryQuery,
+} from "./asks.ts"
 import type { Chain, Sentence } from "./contract.ts"
 import type { Change } from "./ledger.ts"
 import { keyOfRead } from "./names.ts"
-import { lastPresence, silencesOf } from "./presence.ts"
+import { explainMissedHeartbeat, missedHeartbeatsOf } from "./presence.ts"
 import {
-  aside,
+  remark,
   isNotable,
-  isTurn,
+  isSignificant,
   sentenceOfChange,
   sentenceOfDecision,
   sentenceOfInput,
-  sentenceOfPlay,
+  sentenceOfScenarioRun,
 } from "./sentences.ts"
 
 /** The facts about the world that an explanation needs. */
-export interface Scene {
+export interface WorldFacts {
   readonly nameOf: (host: HostId) => string
   readonly epochMicros: number
 }
 
 /** The most sentences in a chain, and the most trace segments requested between two sentences. */
 const sentencesMax = 24
-const partsMax = 20
+const segmentsMax = 20
 
 /** The current position in a chain: the event to trace back from, and the subject of the last sentence. */
-interface Place {
+interface Cursor {
   readonly event: EventId
   readonly at: Micros
   readonly change: Change | undefined
@@ -54,19 +62,19 @@ type Found =
  * objects that it read.
  */
 export function* chainOf(
-  asks: string,
+  titleKey: string,
   change: Change,
-  scene: Scene,
+  facts: WorldFacts,
   first: Sentence = sentenceOfChange(change),
   isEnd: (change: Change) => boolean = () => false,
-): Telling<Chain> {
-  const rest = yield* tellOn(
+): HistoryQuery<Chain> {
+  const rest = yield* traceBack(
     { event: change.event, at: change.at, change, decision: undefined },
     new Set([change.revision]),
-    scene,
+    facts,
     isEnd,
   )
-  return { asks, sentences: [first, ...rest] }
+  return { titleKey, sentences: [first, ...rest] }
 }
 
 /**
@@ -77,64 +85,64 @@ export function* chainOfEvent(
   event: EventId,
   at: Micros,
   revision: number | undefined,
-  scene: Scene,
-): Telling<Chain | undefined> {
-  const change = revision === undefined ? undefined : yield* askRevision(revision, event, at)
+  facts: WorldFacts,
+): HistoryQuery<Chain | undefined> {
+  const change = revision === undefined ? undefined : yield* requestRevision(revision, event, at)
   const from =
     change && change.event !== nothing
       ? { event: change.event, at: change.at, change }
       : { event, at, change: undefined }
-  const sentences = yield* tellOn(
+  const sentences = yield* traceBack(
     { ...from, decision: undefined },
     new Set(change && [change.revision]),
-    scene,
+    facts,
     () => false,
   )
   // A chain that only reports missing history is not an explanation.
-  return sentences.every(({ say }) => say === "why/lost") ? undefined : { asks: "why>event", sentences }
+  return sentences.every(({ say }) => say === "why/lost") ? undefined : { titleKey: "why>event", sentences }
 }
 
-function* tellOn(
-  from: Place,
+function* traceBack(
+  from: Cursor,
   seen: Set<number>,
-  scene: Scene,
+  facts: WorldFacts,
   isEnd: (change: Change) => boolean,
-): Telling<readonly Sentence[]> {
+): HistoryQuery<readonly Sentence[]> {
   const sentences: Sentence[] = []
-  let place = from
+  let cursor = from
   while (sentences.length < sentencesMax) {
-    const found = yield* lookBack(place, seen)
+    const found = yield* findCause(cursor, seen)
     switch (found.type) {
       case "change":
         for (const each of [found.change, ...(found.passed ?? [])]) seen.add(each.revision)
-        if (found.passed && found.passed.length > 0) sentences.push(comingRound(found.passed))
+        if (found.passed && found.passed.length > 0) sentences.push(repeatsSentence(found.passed))
         sentences.push(sentenceOfChange(found.change))
         if (isEnd(found.change)) return sentences
-        place = { event: found.change.event, at: found.change.at, change: found.change, decision: undefined }
+        cursor = { event: found.change.event, at: found.change.at, change: found.change, decision: undefined }
         break
       case "decision": {
         sentences.push(sentenceOfDecision(found.step, found.evidence))
         const silenced: Sentence[] = []
-        for (const silence of silencesOf(found.evidence))
-          silenced.push(...(yield* lastPresence(silence, found.step.at, scene.epochMicros, scene.nameOf)))
+        for (const silence of missedHeartbeatsOf(found.evidence))
+          silenced.push(...(yield* explainMissedHeartbeat(silence, found.step.at, facts.epochMicros, facts.nameOf)))
         sentences.push(...silenced)
         if (silenced.some(({ say }) => !say.startsWith("why/last-heard"))) return sentences
-        place = { event: found.step.event, at: found.step.at, change: place.change, decision: found.evidence }
+        cursor = { event: found.step.event, at: found.step.at, change: cursor.change, decision: found.evidence }
         break
       }
       case "input": {
-        const input = (yield* askInputs()).find(({ number }) => number === found.step.event)
-        if (input) sentences.push(sentenceOfInput(input, scene.nameOf))
+        const input = (yield* requestInputs()).find(({ number }) => number === found.step.event)
+        if (input) sentences.push(sentenceOfInput(input, facts.nameOf))
         return sentences
       }
       case "play":
         sentences.push(found.sentence)
         return sentences
       case "began":
-        sentences.push(beginning(found.step, scene))
+        sentences.push(beginning(found.step, facts))
         return sentences
       case "lost":
-        sentences.push(aside("why/lost", found.at))
+        sentences.push(remark("why/lost", found.at))
         return sentences
       case "nothing":
         return sentences
@@ -145,8 +153,8 @@ function* tellOn(
   return sentences
 }
 
-function beginning({ at, host, process }: Step, { nameOf }: Scene): Sentence {
-  return aside(
+function beginning({ at, host, process }: Step, { nameOf }: WorldFacts): Sentence {
+  return remark(
     "why/began",
     at,
     { process, host: nameOf(host), ...(process === "" || process === "stack" ? { context: "machine" } : {}) },
@@ -158,13 +166,13 @@ function beginning({ at, host, process }: Step, { nameOf }: Scene): Sentence {
  * Finds the next cause of the last reported item. A message trace misses the state that senders acted on, so a later
  * change to the object, or to what the decision read, takes precedence over the trace's result.
  */
-function* lookBack(place: Place, seen: ReadonlySet<number>): Telling<Found> {
-  const woke: Found = place.event === nothing ? { type: "nothing" } : yield* onTheWay(place, seen)
-  if (woke.type === "decision" && place.decision) return woke
-  const before = place.decision
-    ? yield* newestRead(place.decision.read, seen)
-    : place.change && (yield* lastChange(place.change, seen))
-  return before && before.change.at > timeOf(woke) ? { type: "change", ...before } : woke
+function* findCause(cursor: Cursor, seen: ReadonlySet<number>): HistoryQuery<Found> {
+  const trigger: Found = cursor.event === nothing ? { type: "nothing" } : yield* findCauseInTrace(cursor, seen)
+  if (trigger.type === "decision" && cursor.decision) return trigger
+  const before = cursor.decision
+    ? yield* newestRead(cursor.decision.read, seen)
+    : cursor.change && (yield* lastChange(cursor.change, seen))
+  return before && before.change.at > timeOf(trigger) ? { type: "change", ...before } : trigger
 }
 
 function timeOf(found: Found): number {
@@ -181,22 +189,23 @@ function timeOf(found: Found): number {
   }
 }
 
-function* onTheWay(place: Place, seen: ReadonlySet<number>): Telling<Found> {
-  let rest: { readonly event: EventId; readonly at: Micros } | undefined = place
+function* findCauseInTrace(cursor: Cursor, seen: ReadonlySet<number>): HistoryQuery<Found> {
+  let rest: { readonly event: EventId; readonly at: Micros } | undefined = cursor
   let last: Step | undefined
-  for (let part = 0; rest && part < partsMax; part++) {
-    const trace: Trace = yield* askTrace(rest.event, rest.at)
-    const wrote = yield* askWrote(trace.steps.map(({ event }) => event))
+  for (let segment = 0; rest && segment < segmentsMax; segment++) {
+    const trace: Trace = yield* requestTrace(rest.event, rest.at)
+    const wrote = yield* requestWrites(trace.steps.map(({ event }) => event))
     for (const step of trace.steps) {
       if (step.host === outside) return { type: "input", step }
-      const play = step.process === "director" ? yield* askPlay() : undefined
-      const sentence = play && sentenceOfPlay(play, step.sentAt)
+      const scenarioRun = step.process === "director" ? yield* requestScenarioRun() : undefined
+      const sentence = scenarioRun && sentenceOfScenarioRun(scenarioRun, step.sentAt)
       if (sentence) return { type: "play", sentence }
-      const decision = step.event === place.event && place.decision ? undefined : behind(step.evidence, place)
+      const decision =
+        step.event === cursor.event && cursor.decision ? undefined : decisionBehind(step.evidence, cursor)
       // Queued work is decided when its effect is sent, which may be long after the event that queued it.
-      if (decision) return { type: "decision", step: { ...step, at: last?.sentAt ?? place.at }, evidence: decision }
+      if (decision) return { type: "decision", step: { ...step, at: last?.sentAt ?? cursor.at }, evidence: decision }
       const change = wrote.findLast(
-        (each) => each.event === step.event && !seen.has(each.revision) && isNotable(each) && isRelated(each, place),
+        (each) => each.event === step.event && !seen.has(each.revision) && isNotable(each) && isRelated(each, cursor),
       )
       if (change) return { type: "change", change }
       last = step
@@ -211,24 +220,28 @@ function* onTheWay(place: Place, seen: ReadonlySet<number>): Telling<Found> {
  * Picks the decision behind the last reported item among simultaneous ones. Prefers one by the component that made the
  * write.
  */
-function behind(evidence: readonly Evidence[], place: Place): Evidence | undefined {
-  const all = evidence.filter((each) => belongs(each, place))
-  return all.find(({ say }) => place.change?.user.includes(`:${partOf(say)}-`)) ?? all[0]
+function decisionBehind(evidence: readonly Evidence[], cursor: Cursor): Evidence | undefined {
+  const all = evidence.filter((each) => isRelevantDecision(each, cursor))
+  return all.find(({ say }) => cursor.change?.user.includes(`:${componentOf(say)}-`)) ?? all[0]
 }
 
 /**
  * Whether a decision is behind the last reported item. For a change, it must have read the object or its owner. For
  * another decision, it must be by the same component about the same object.
  */
-function belongs({ say, read }: Evidence, { change, decision }: Place): boolean {
+function isRelevantDecision({ say, read }: Evidence, { change, decision }: Cursor): boolean {
   const keys = read.map(keyOfRead)
   if (decision)
-    return partOf(say) === partOf(decision.say) && keys[0] === decision.read.map(keyOfRead)[0] && say !== decision.say
+    return (
+      componentOf(say) === componentOf(decision.say) &&
+      keys[0] === decision.read.map(keyOfRead)[0] &&
+      say !== decision.say
+    )
   return !change || keys.includes(change.key) || (change.owner !== "" && keys.includes(change.owner))
 }
 
 /** Whether a change may have caused the last reported item. */
-function isRelated({ key, owner }: Change, { change, decision }: Place): boolean {
+function isRelated({ key, owner }: Change, { change, decision }: Cursor): boolean {
   if (decision) return decision.read.map(keyOfRead).some((each) => each === key || each === owner)
   return !change || key === change.key || key === change.owner
 }
@@ -239,12 +252,12 @@ interface Before {
 }
 
 /** The last significant change among the objects that a decision read, up to the revisions that it read. */
-function* newestRead(read: readonly Read[], seen: ReadonlySet<number>): Telling<Before | undefined> {
+function* newestRead(read: readonly Read[], seen: ReadonlySet<number>): HistoryQuery<Before | undefined> {
   let newest: Change | undefined
   for (const each of read) {
-    const changes = yield* askChanges(keyOfRead(each))
+    const changes = yield* requestChanges(keyOfRead(each))
     const last = changes.findLast(
-      (change) => change.revision <= Number(each.revision) && isTurn(change) && !seen.has(change.revision),
+      (change) => change.revision <= Number(each.revision) && isSignificant(change) && !seen.has(change.revision),
     )
     if (last && last.revision > (newest?.revision ?? 0)) newest = last
   }
@@ -252,12 +265,12 @@ function* newestRead(read: readonly Read[], seen: ReadonlySet<number>): Telling<
 }
 
 /** The object's previous notable change. Repeats, as in a crash loop, are reported only once. */
-function* lastChange({ key, revision }: Change, seen: ReadonlySet<number>): Telling<Before | undefined> {
-  const changes = (yield* askChanges(key)).filter(isNotable)
-  const told = new Set(changes.filter((change) => seen.has(change.revision)).map(nameOf))
+function* lastChange({ key, revision }: Change, seen: ReadonlySet<number>): HistoryQuery<Before | undefined> {
+  const changes = (yield* requestChanges(key)).filter(isNotable)
+  const reported = new Set(changes.filter((change) => seen.has(change.revision)).map(nameOf))
   const passed: Change[] = []
   for (const change of changes.filter((each) => each.revision < revision).toReversed()) {
-    if (!told.has(nameOf(change)) || change.what !== "changed") return { change, passed }
+    if (!reported.has(nameOf(change)) || change.what !== "changed") return { change, passed }
     passed.push(change)
   }
   return undefined
@@ -269,9 +282,9 @@ const nameOf = (change: Change): string => {
   return `${say} ${String(about["reason"] ?? "")}`
 }
 
-function comingRound(passed: readonly Change[]): Sentence {
+function repeatsSentence(passed: readonly Change[]): Sentence {
   const first = passed.at(-1) as Change
-  return aside("why/comes-round", first.at, { count: passed.length }, first.key)
+  return remark("why/comes-round", first.at, { count: passed.length }, first.key)
 }
 
-const partOf = (say: string): string => say.slice(0, say.indexOf("/"))
+const componentOf = (say: string): string => say.slice(0, say.indexOf("/"))

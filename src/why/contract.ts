@@ -1,6 +1,6 @@
 import type { Micros } from "../base/time.ts"
 import type { Read } from "../sim/types.ts"
-import type { Said } from "./said.ts"
+import type { Message } from "./said.ts"
 
 /** A "why?" question. Keys resemble API paths: "pods/default/web-5d7f-x2k", "nodes/node-2". */
 export type Question =
@@ -15,7 +15,7 @@ export type Question =
   | { readonly type: "event"; readonly event: number; readonly at: Micros; readonly revision?: number }
 
 /** One sentence of an explanation: what happened, when, and which objects the acting component had read. */
-export interface Sentence extends Said {
+export interface Sentence extends Message {
   readonly at: Micros
   /** The underlying event, for follow-up questions. */
   readonly event: number
@@ -29,7 +29,7 @@ export interface Sentence extends Said {
  */
 export interface Chain {
   /** The message key of the question that the chain answers: "why>here", "why>placed", "why>state". */
-  readonly asks: string
+  readonly titleKey: string
   readonly sentences: readonly Sentence[]
 }
 
@@ -37,16 +37,16 @@ export interface Chain {
  * Why an object is not in its desired state. Nested reasons explain this one: Service → endpoint → Pod → container →
  * image.
  */
-export interface Reason extends Said {
+export interface Reason extends Message {
   /** When it started, if known. The page offers to seek there. */
   readonly since: Micros | undefined
   readonly reasons: readonly Reason[]
 }
 
-export interface Story {
+export interface Explanation {
   /** The object being explained, as in {@link Message.subject}. */
   readonly subject: string
   readonly chains: readonly Chain[]
   /** What keeps it from its desired state; empty if nothing does. */
-  readonly waits: readonly Reason[]
+  readonly blockers: readonly Reason[]
 }

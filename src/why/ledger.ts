@@ -5,7 +5,7 @@ import type { ObjectChange } from "../cluster/observe.ts"
 import { nothing, type EventId } from "../sim/types.ts"
 import { linesOfChange } from "./lines/changes.ts"
 import { keyOfObject, ownerOf } from "./names.ts"
-import type { Said } from "./said.ts"
+import type { Message } from "./said.ts"
 
 /** One revision of an object, with its cause and its event lines. */
 export interface Change {
@@ -26,7 +26,7 @@ export interface Change {
   readonly event: EventId
   /** The requesting user, such as "system:node:node-2", or "" if unknown. */
   readonly user: string
-  readonly lines: readonly Said[]
+  readonly lines: readonly Message[]
   /** The conditions that it changed. */
   readonly conditions: readonly Condition[]
 }
@@ -66,7 +66,7 @@ export class Ledger {
     if (textAt(object, "kind") === "Lease" && lines.length === 0 && change.before && change.object) return
     const { event = nothing, user = "" } = this.#written.get(change.revision) ?? {}
     this.#written.delete(change.revision)
-    this.#keep({
+    this.#store({
       revision: change.revision,
       key: keyOfObject(object),
       kind: textAt(object, "kind"),
@@ -85,14 +85,14 @@ export class Ledger {
   wrote(revision: number, written: Written): void {
     const change = this.#changes.get(revision)
     if (!change) this.#written.set(revision, written)
-    else this.#keep({ ...change, ...written })
+    else this.#store({ ...change, ...written })
     if (this.#written.size > changesMax)
       for (const oldest of this.#written.keys()) return void this.#written.delete(oldest)
   }
 
   /** etcd was restored to that revision, and will use the later ones again. */
   forgetAfter(revision: number): void {
-    for (const change of [...this.#changes.values()].reverse()) if (change.revision > revision) this.#letGo(change)
+    for (const change of [...this.#changes.values()].reverse()) if (change.revision > revision) this.#remove(change)
     this.#written.clear()
   }
 
@@ -110,15 +110,15 @@ export class Ledger {
     return (this.#ofKey.get(key) ?? []).flatMap((revision) => this.#changes.get(revision) ?? [])
   }
 
-  #keep(change: Change): void {
+  #store(change: Change): void {
     const known = this.#changes.has(change.revision)
     this.#changes.set(change.revision, change)
     if (!known && change.kind !== "Event") push(this.#ofKey, change.key, change.revision)
     if (change.event !== nothing) push(this.#ofEvent, change.event, change.revision)
-    if (this.#changes.size > changesMax) for (const oldest of this.#changes.values()) return this.#letGo(oldest)
+    if (this.#changes.size > changesMax) for (const oldest of this.#changes.values()) return this.#remove(oldest)
   }
 
-  #letGo({ revision, key, event }: Change): void {
+  #remove({ revision, key, event }: Change): void {
     this.#changes.delete(revision)
     drop(this.#ofKey, key, revision)
     drop(this.#ofEvent, event, revision)

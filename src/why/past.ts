@@ -1,50 +1,50 @@
 import { assert } from "../base/assert.ts"
 import type { Micros } from "../base/time.ts"
-import type { DirectorState } from "../scenarios/performance.ts"
-import { viewPlay } from "../scenarios/view.ts"
+import type { RunnerState } from "../scenarios/performance.ts"
+import { viewScenarioRun } from "../scenarios/view.ts"
 import { Causes } from "../sim/causes.ts"
 import type { Kernel } from "../sim/kernel.ts"
 import type { Setup } from "../sim/machine.ts"
 import type { Input } from "../sim/recording.ts"
 import { nothing } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
-import type { Ask, Telling } from "./asks.ts"
-import type { Scene } from "./chain.ts"
-import { seenIn, type MachineSeen } from "./not/seen.ts"
-import { waitsOf } from "./not/waits.ts"
-import { Scribe } from "./scribe.ts"
+import type { HistoryRequest, HistoryQuery } from "./asks.ts"
+import type { WorldFacts } from "./chain.ts"
+import { clusterSnapshot, type MachineState } from "./not/seen.ts"
+import { blockersOf } from "./not/waits.ts"
+import { ChangeRecorder } from "./scribe.ts"
 
 /** The number of events between two reads of the audit logs, which are short. */
-const eventsPerLook = 200
+const eventsPerPoll = 200
 
 /**
  * A single-threaded world that records all causes from its start, including faults that scenarios hide. For the CLI and
  * tests.
  */
-export class Past {
+export class TracedWorld {
   readonly world: World
   readonly #causes = new Causes()
-  readonly #scribe: Scribe
+  readonly #changeRecorder: ChangeRecorder
 
-  readonly #machines: (kernel: Kernel) => readonly MachineSeen[]
+  readonly #machines: (kernel: Kernel) => readonly MachineState[]
 
   /** `machines` returns the machines' real state. Without it, reasons on machines are not reported. */
-  constructor(setup: Setup, machines: (kernel: Kernel) => readonly MachineSeen[] = () => []) {
+  constructor(setup: Setup, machines: (kernel: Kernel) => readonly MachineState[] = () => []) {
     this.#machines = machines
     this.world = new World(setup)
     const kernel = this.#kernel
-    this.#scribe = new Scribe(kernel)
+    this.#changeRecorder = new ChangeRecorder(kernel)
     kernel.observer = {
       sent: (event, now, sender) => this.#causes.sent(event, now, sender?.slot ?? 0, sender?.name ?? ""),
       handled: (event, actor) => {
         if (event.cause === nothing) this.#causes.began(event)
-        this.#scribe.handled(actor, event.at)
+        this.#changeRecorder.handled(actor, event.at)
       },
       explained: (event, evidence, sent) => this.#causes.explained(event, evidence, sent),
     }
   }
 
-  get scene(): Scene {
+  get facts(): WorldFacts {
     const { hosts, epochMicros } = this.#kernel.setup
     return { nameOf: (host) => hosts[host - 1]?.name ?? "", epochMicros }
   }
@@ -56,42 +56,42 @@ export class Past {
   }
 
   give(inputs: readonly Input[]): void {
-    this.world.give(inputs)
+    this.world.addInputs(inputs)
   }
 
   /** Runs until `until`, inclusive. */
   run(until: Micros): void {
-    while (this.world.run(until, eventsPerLook) >= eventsPerLook) this.#scribe.look()
-    this.#scribe.look()
+    while (this.world.run(until, eventsPerPoll) >= eventsPerPoll) this.#changeRecorder.poll()
+    this.#changeRecorder.poll()
   }
 
-  tell<T>(story: Telling<T>): T {
-    let turn = story.next()
-    while (!turn.done) turn = story.next(this.#answer(turn.value))
+  runQuery<T>(query: HistoryQuery<T>): T {
+    let turn = query.next()
+    while (!turn.done) turn = query.next(this.#resolve(turn.value))
     return turn.value
   }
 
-  #answer(ask: Ask): unknown {
-    const { ledger } = this.#scribe
-    switch (ask.type) {
+  #resolve(request: HistoryRequest): unknown {
+    const { ledger } = this.#changeRecorder
+    switch (request.type) {
       case "trace":
-        return this.#causes.trace(ask.event, ask.at)
+        return this.#causes.trace(request.event, request.at)
       case "wrote":
-        return ask.events.flatMap((event) => ledger.byEvent(event))
+        return request.events.flatMap((event) => ledger.byEvent(event))
       case "revision":
-        return ledger.byRevision(ask.revision)
+        return ledger.byRevision(request.revision)
       case "changes":
-        return ledger.byKey(ask.key)
+        return ledger.byKey(request.key)
       case "waits":
-        return waitsOf(ask.key, seenIn(this.#kernel, this.#machines(this.#kernel)))
+        return blockersOf(request.key, clusterSnapshot(this.#kernel, this.#machines(this.#kernel)))
       case "inputs":
         return this.world.inputs
       case "play": {
-        const state = this.#kernel.overlook("director")[0] as DirectorState | undefined
-        return state && viewPlay(state, this.#kernel.now, "lifted")
+        const state = this.#kernel.inspect("director")[0] as RunnerState | undefined
+        return state && viewScenarioRun(state, this.#kernel.now, "lifted")
       }
       default:
-        return ask satisfies never
+        return request satisfies never
     }
   }
 }

@@ -5,13 +5,13 @@ import type { Input } from "../sim/recording.ts"
 import { hostOf, type Evidence, type HostId } from "../sim/types.ts"
 import { textAt } from "../base/json-path.ts"
 import { faults, type FaultKind } from "../scenarios/faults/index.ts"
-import type { CueView, PlayView } from "../scenarios/view.ts"
-import { askInputs, askPlay, type Telling } from "./asks.ts"
+import type { StepView, ScenarioRunView } from "../scenarios/view.ts"
+import { requestInputs, requestScenarioRun, type HistoryQuery } from "./asks.ts"
 import type { Sentence } from "./contract.ts"
-import { aside, sentenceOfCue, sentenceOfInput } from "./sentences.ts"
+import { remark, sentenceOfStep, sentenceOfInput } from "./sentences.ts"
 
 /** A missed heartbeat: the host, the process that should have sent it, and the last one received. */
-interface Silence {
+interface MissedHeartbeat {
   readonly host: string
   readonly process: string
   /** When it last renewed its Lease; undefined if it has no Lease. */
@@ -19,7 +19,7 @@ interface Silence {
 }
 
 /** The missed heartbeats that a decision is based on. */
-export function silencesOf({ say, about }: Evidence): readonly Silence[] {
+export function missedHeartbeatsOf({ say, about }: Evidence): readonly MissedHeartbeat[] {
   if (say === "node-lifecycle/silent")
     return [{ host: textAt(about, "name"), process: "kubelet", renewed: textAt(about, "renewed") }]
   if (say === "etcd/leaderless")
@@ -33,47 +33,47 @@ export function silencesOf({ say, about }: Evidence): readonly Silence[] {
  * Explains missed heartbeats, which have no causing event: reports the last heartbeat, then the input or scenario fault
  * that stopped the process, if there was one.
  */
-export function* lastPresence(
-  { host, process, renewed }: Silence,
+export function* explainMissedHeartbeat(
+  { host, process, renewed }: MissedHeartbeat,
   before: Micros,
   epochMicros: number,
   nameOf: (host: HostId) => string,
-): Telling<readonly Sentence[]> {
-  const stopped = (yield* askInputs())
+): HistoryQuery<readonly Sentence[]> {
+  const stopped = (yield* requestInputs())
     .filter(({ at }) => at < before)
     .reduce<Input | undefined>(
       (last, input) =>
-        stops(input, host, process, nameOf) ? input : frees(input, host, process, nameOf) ? undefined : last,
+        stops(input, host, process, nameOf) ? input : restores(input, host, process, nameOf) ? undefined : last,
       undefined,
     )
   const at = ((parseInstant(renewed ?? "") ?? NaN) - epochMicros) as Micros
-  const presence =
+  const lastHeartbeat =
     renewed === undefined
       ? []
       : [
-          aside(
+          remark(
             "why/last-heard",
             Number.isFinite(at) ? at : before,
             { host, renewed: renewed.slice(11, 19), ...(renewed === "" ? { context: "never" } : {}) },
             `hosts/${host}`,
           ),
         ]
-  const silenced = silencedBy(yield* askPlay(), host, before)
-  if (silenced && silenced.at > (stopped?.at ?? 0)) return [...presence, silenced]
-  return stopped ? [...presence, sentenceOfInput(stopped, nameOf)] : presence
+  const silenced = silencedBy(yield* requestScenarioRun(), host, before)
+  if (silenced && silenced.at > (stopped?.at ?? 0)) return [...lastHeartbeat, silenced]
+  return stopped ? [...lastHeartbeat, sentenceOfInput(stopped, nameOf)] : lastHeartbeat
 }
 
 /** The scenario fault that made the machine unreachable, or a notice that the scenario hides the cause. */
-function silencedBy(play: PlayView | undefined, host: string, before: Micros): Sentence | undefined {
-  const cue = play?.cues.findLast(
+function silencedBy(scenarioRun: ScenarioRunView | undefined, host: string, before: Micros): Sentence | undefined {
+  const step = scenarioRun?.cues.findLast(
     ({ act, at, machines, recoveredAt }) =>
       at < before && machines.includes(host) && isSilencing(act) && (recoveredAt ?? before) >= before,
   )
-  if (cue) return sentenceOfCue(cue)
-  return play?.hides ? aside("why/hidden", play.startedAt ?? play.begunAt) : undefined
+  if (step) return sentenceOfStep(step)
+  return scenarioRun?.hides ? remark("why/hidden", scenarioRun.startedAt ?? scenarioRun.begunAt) : undefined
 }
 
-function isSilencing(act: CueView["act"]): boolean {
+function isSilencing(act: StepView["act"]): boolean {
   const fault = Object.hasOwn(faults, act) ? faults[act as FaultKind] : undefined
   return fault?.hits === "machines" && fault.silences === true
 }
@@ -87,7 +87,7 @@ const stopping = [
   "process/stop",
   "process/hang",
 ]
-const freeing: Readonly<Record<string, readonly string[]>> = {
+const restoring: Readonly<Record<string, readonly string[]>> = {
   "host/resume": ["host"],
   "process/start": ["process"],
   "process/resume": ["process"],
@@ -100,10 +100,10 @@ function stops(input: Input, host: string, process: string, nameOf: (host: HostI
   return stopping.includes(type) && touches(input, host, process, nameOf)
 }
 
-function frees(input: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
+function restores(input: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
   const { type, id } = input.body as { readonly type: string; readonly id?: string }
   if (type === "net/unrule") return id?.endsWith(host) === true
-  return type in freeing && touches(input, host, process, nameOf)
+  return type in restoring && touches(input, host, process, nameOf)
 }
 
 /** Whether an input targets that machine, or that process on it. */

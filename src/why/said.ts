@@ -2,7 +2,7 @@
  * A message for the user, before it gets an ID and a time. `say` is a key of the message catalogue, and `about` has its
  * values.
  */
-export interface Said {
+export interface Message {
   readonly say: string
   readonly about: Readonly<Record<string, string | number>>
   /**

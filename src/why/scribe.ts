@@ -1,6 +1,6 @@
 import type { Micros } from "../base/time.ts"
 import type { Audit } from "../apiserver/audit.ts"
-import { changesAfter, isReplacedSince, storeRevision } from "../cluster/observe.ts"
+import { changesAfter, isReplacedSince, etcdRevision } from "../cluster/observe.ts"
 import type { Kernel } from "../sim/kernel.ts"
 import { Ledger } from "./ledger.ts"
 
@@ -8,7 +8,7 @@ import { Ledger } from "./ledger.ts"
  * Records a kernel's writes in a ledger. The changes come from etcd, and their origins from the API servers' audit
  * logs.
  */
-export class Scribe {
+export class ChangeRecorder {
   readonly ledger: Ledger
   readonly #kernel: Kernel
   #revision: number
@@ -21,13 +21,13 @@ export class Scribe {
   constructor(kernel: Kernel, ledger = new Ledger()) {
     this.#kernel = kernel
     this.ledger = ledger
-    this.#revision = storeRevision(kernel)
+    this.#revision = etcdRevision(kernel)
   }
 
   /** Called after a process handles an event at `at`. Remembers the time if it advanced etcd's revision. */
   handled(actor: string, at: Micros): void {
     if (actor !== "etcd") return
-    const revision = storeRevision(this.#kernel)
+    const revision = etcdRevision(this.#kernel)
     if (revision !== this.#revision && isReplacedSince(this.#kernel, this.#revision)) {
       this.ledger.forgetAfter(revision)
       this.#revision = revision
@@ -39,13 +39,13 @@ export class Scribe {
   /**
    * Records the writes since the last poll. Call it at least every few hundred events, because audit logs are short.
    */
-  look(): void {
+  poll(): void {
     const { revision, changes } = changesAfter(this.#kernel, this.#revision)
     this.#revision = revision
-    let place = 0
+    let index = 0
     for (const change of changes) {
-      while ((this.#reached[place]?.[0] ?? Infinity) < change.revision) place++
-      this.ledger.note(change, this.#reached[place]?.[1] ?? this.#kernel.now)
+      while ((this.#reached[index]?.[0] ?? Infinity) < change.revision) index++
+      this.ledger.note(change, this.#reached[index]?.[1] ?? this.#kernel.now)
     }
     this.#reached = []
     for (const { spec, actors } of this.#kernel.hosts) {

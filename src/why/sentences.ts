@@ -1,6 +1,6 @@
 import type { JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
-import type { CueView, PlayView } from "../scenarios/view.ts"
+import type { StepView, ScenarioRunView } from "../scenarios/view.ts"
 import type { Step } from "../sim/causes.ts"
 import type { Input } from "../sim/recording.ts"
 import { eventId, nothing, outside, type Evidence, type HostId } from "../sim/types.ts"
@@ -8,15 +8,15 @@ import type { Sentence } from "./contract.ts"
 import type { Change } from "./ledger.ts"
 import { linesOfDecision } from "./lines/decisions.ts"
 import { lineOfInput } from "./lines/inputs.ts"
-import { lineOfCue, lineOfRecovery } from "./lines/plays.ts"
+import { lineOfStep, lineOfRecovery } from "./lines/plays.ts"
 import { keyOfRead } from "./names.ts"
-import type { Said } from "./said.ts"
+import type { Message } from "./said.ts"
 
 /** Whether a change deserves a sentence. Most are routine status updates. */
 export const isNotable = ({ what, lines }: Change): boolean => what !== "changed" || lines.length > 0
 
 /** Whether a change is significant in itself, rather than a side effect such as a taint after missed heartbeats. */
-export const isTurn = ({ what, lines }: Change): boolean =>
+export const isSignificant = ({ what, lines }: Change): boolean =>
   what !== "changed" || lines.some(({ interesting }) => interesting)
 
 /** Describes a change by its last interesting line, since one status update can make a Pod both running and ready. */
@@ -54,7 +54,7 @@ export function sentenceOfDecision({ at, event }: Step, evidence: Evidence): Sen
 }
 
 /** The message for a decision that has no event line. All of its evidence fields become values. */
-function plain({ say, about, read }: Evidence): Said {
+function plain({ say, about, read }: Evidence): Message {
   const [first] = read
   return {
     say,
@@ -79,12 +79,12 @@ export function sentenceOfInput(input: Input, nameOf: (host: HostId) => string):
 }
 
 /** The sentence for a scenario's timeline step. */
-export const sentenceOfCue = (cue: CueView): Sentence =>
-  told(
-    cue.at,
-    lineOfCue(cue) ?? {
+export const sentenceOfStep = (step: StepView): Sentence =>
+  toSentence(
+    step.at,
+    lineOfStep(step) ?? {
       say: "play/entered",
-      about: { line: cue.name },
+      about: { line: step.name },
       subject: "",
       tone: "learner",
       interesting: false,
@@ -95,16 +95,16 @@ export const sentenceOfCue = (cue: CueView): Sentence =>
  * The scenario step that ran at `at`, when the scenario runner sent a message. A hidden step is reported as hidden.
  * Undefined during the scenario's setup.
  */
-export function sentenceOfPlay({ startedAt, cues }: PlayView, at: Micros): Sentence | undefined {
+export function sentenceOfScenarioRun({ startedAt, cues: steps }: ScenarioRunView, at: Micros): Sentence | undefined {
   if (startedAt === undefined || at < startedAt) return undefined
-  const cue = cues.find((each) => each.at === at) ?? cues.find(({ recoveredAt }) => recoveredAt === at)
-  if (!cue) return aside("why/hidden", at)
-  return cue.at === at ? sentenceOfCue(cue) : told(at, lineOfRecovery(cue))
+  const step = steps.find((each) => each.at === at) ?? steps.find(({ recoveredAt }) => recoveredAt === at)
+  if (!step) return remark("why/hidden", at)
+  return step.at === at ? sentenceOfStep(step) : toSentence(at, lineOfRecovery(step))
 }
 
-const told = (at: Micros, line: Said): Sentence => ({ ...line, at, event: nothing, read: [] })
+const toSentence = (at: Micros, line: Message): Sentence => ({ ...line, at, event: nothing, read: [] })
 
 /** A remark in an explanation that refers to no event. */
-export function aside(say: string, at: Micros, about: Said["about"] = {}, subject = ""): Sentence {
-  return told(at, { say, about, subject, tone: "normal", interesting: false })
+export function remark(say: string, at: Micros, about: Message["about"] = {}, subject = ""): Sentence {
+  return toSentence(at, { say, about, subject, tone: "normal", interesting: false })
 }

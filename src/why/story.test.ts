@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { Question } from "./contract.ts"
-import { storyOf } from "./story.ts"
+import { explain } from "./story.ts"
 
 const key = "pods/default/web"
 
@@ -8,5 +8,5 @@ test.each<Question>([
   { type: "object", key },
   { type: "condition", key, condition: "Ready" },
 ])("a question about the $type reads what blocks it before any slow replay of history", (question) => {
-  expect(storyOf(question, { nameOf: () => "", epochMicros: 0 }).next().value).toEqual({ type: "waits", key })
+  expect(explain(question, { nameOf: () => "", epochMicros: 0 }).next().value).toEqual({ type: "waits", key })
 })

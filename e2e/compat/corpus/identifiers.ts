@@ -1,7 +1,7 @@
 // The subjects below are compared with those stored in the corpus: their wording must not change.
 import { listAt, numberAt, textAt } from "../../../src/base/json-path.ts"
 import type { JsonObject } from "../../../src/base/json.ts"
-import { changesAfter, storeRevision } from "../../../src/cluster/observe.ts"
+import { changesAfter, etcdRevision } from "../../../src/cluster/observe.ts"
 import type { Kernel } from "../../../src/sim/kernel.ts"
 
 /** Generated values that a command can quote, by subject: `{"Pod default/web-5d-x2": "10.244.1.3"}`. */
@@ -20,7 +20,7 @@ export class IdentifierLog {
   /** Reads the changes since the last call. */
   update(kernel: Kernel): void {
     // A restore from a snapshot sets the revision back.
-    const { revision, changes } = changesAfter(kernel, Math.min(this.#revision, storeRevision(kernel)))
+    const { revision, changes } = changesAfter(kernel, Math.min(this.#revision, etcdRevision(kernel)))
     this.#revision = revision
     for (const [subject, value] of changes.flatMap(({ object }) => (object ? identifiersOf(object) : []))) {
       const values = this.#values.get(subject) ?? new Set()

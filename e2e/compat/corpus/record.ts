@@ -3,12 +3,12 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { basename, dirname, join } from "node:path"
 import { assert } from "../../../src/base/assert.ts"
 import { seconds } from "../../../src/base/time.ts"
-import { Page } from "../../../src/bridge/fixtures/page.ts"
+import { FakePage } from "../../../src/bridge/fixtures/page.ts"
 import { builtinLessons, lessonFoldersIn } from "../../../src/cli/lesson-folders.ts"
 import { readQuickJs } from "../../../src/cli/quickjs.ts"
 import { savedAt } from "../../../src/cluster/recording/saved-at.ts"
 import { writeSaved } from "../../../src/cluster/recording/write.ts"
-import type { Stage } from "../../../src/cluster/stage.ts"
+import type { HeadlessCluster } from "../../../src/cluster/stage.ts"
 import { provideQuickJs } from "../../../src/operator/sandbox/binary.ts"
 import { contentPathsIn } from "../../../src/tools/site-course.ts"
 import { replayFile } from "./replay.ts"
@@ -22,16 +22,16 @@ assert(release, "the first argument names the release")
 const pathOf = (name: string): string => join(import.meta.dirname, release, name)
 
 /** What the page would download: the result file of an exam, or else the recording. */
-async function download(stage: Stage): Promise<string> {
-  const page = new Page(1)
-  page.order({ type: "open", from: { type: "saved", saved: writeSaved(savedAt(stage.recording, stage.now)) } })
-  while (!page.last("opened")) await page.pass()
-  page.order({ type: "result", id: 1 }, { type: "save", id: 2 })
-  while (!page.last("result") || !page.last("saved")) await page.pass()
+async function download(stage: HeadlessCluster): Promise<string> {
+  const page = new FakePage(1)
+  page.send({ type: "open", from: { type: "saved", saved: writeSaved(savedAt(stage.recording, stage.now)) } })
+  while (!page.last("opened")) await page.advance()
+  page.send({ type: "result", id: 1 }, { type: "save", id: 2 })
+  while (!page.last("result") || !page.last("saved")) await page.advance()
   return JSON.stringify(page.last("result")?.result ?? page.last("saved")?.saved)
 }
 
-async function record(name: string, solve: () => readonly Stage[]): Promise<void> {
+async function record(name: string, solve: () => readonly HeadlessCluster[]): Promise<void> {
   if (existsSync(pathOf(`${name}.json`))) return
   const branches = solve()
   for (const [index, stage] of branches.entries()) {

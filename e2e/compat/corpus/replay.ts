@@ -4,8 +4,8 @@ import { replay } from "../../../src/cluster/cluster.ts"
 import { compareOutcomes, type OutcomeDifference } from "../../../src/cluster/outcomes.ts"
 import { inputsOf } from "../../../src/cluster/recording/branch-inputs.ts"
 import { parseSaved } from "../../../src/cluster/recording/read.ts"
-import type { DirectorState } from "../../../src/scenarios/performance.ts"
-import { viewPlay } from "../../../src/scenarios/view.ts"
+import type { RunnerState } from "../../../src/scenarios/performance.ts"
+import { viewScenarioRun } from "../../../src/scenarios/view.ts"
 import { IdentifierLog, type Identifiers } from "./identifiers.ts"
 
 /** What the current engine makes of a recording. */
@@ -35,10 +35,10 @@ export function replayFile(text: string): Replayed {
     world.takeOutputs()
     log.update(kernel)
   }
-  const runner = kernel.overlook("director")[0] as DirectorState
+  const runner = kernel.inspect("director")[0] as RunnerState
   return {
     differences: compareOutcomes(saved.outcomes, kernel, inputs),
     identifiers: log.identifiers,
-    points: viewPlay(runner, world.now, "lifted")?.points ?? 0,
+    points: viewScenarioRun(runner, world.now, "lifted")?.points ?? 0,
   }
 }

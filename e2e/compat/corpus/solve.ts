@@ -5,28 +5,28 @@ import { assert } from "../../../src/base/assert.ts"
 import { listAt, textAt } from "../../../src/base/json-path.ts"
 import { minutes, seconds, type Micros } from "../../../src/base/time.ts"
 import { filesIn } from "../../../src/cli/lesson-folders.ts"
-import { readScenario, readSolution, type Scenario } from "../../../src/cluster/scenario-file.ts"
-import { boot, type Stage } from "../../../src/cluster/stage.ts"
+import { readScenarioFile, readSolution, type ScenarioFile } from "../../../src/cluster/scenario-file.ts"
+import { boot, type HeadlessCluster } from "../../../src/cluster/stage.ts"
 import { readTopology } from "../../../src/cluster/topology.ts"
 import { readActions } from "../../../src/lessons/check/actions.ts"
 import { Learner } from "../../../src/lessons/check/learner.ts"
 import { readLesson } from "../../../src/lessons/read/lesson.ts"
 import { studentSeed } from "../../../src/scenarios/exam.ts"
-import { readPlay } from "../../../src/scenarios/script/play.ts"
+import { readScenario } from "../../../src/scenarios/script/play.ts"
 
 const student = "Student A"
 
 /** Follows a lesson's solve.txt in a first attempt. Returns one cluster per branch: a rewind begins a new one. */
-export function solveLesson(folder: string): readonly Stage[] {
+export function solveLesson(folder: string): readonly HeadlessCluster[] {
   const files = filesIn(folder)
   const lesson = readLesson(files)
   assert("steps" in lesson, `${folder} is valid`)
   const topology = readTopology(lesson.cluster)
   assert(!("error" in topology), `${folder} has a valid cluster`)
   const first = boot(topology)
-  first.tell({ type: "play/start", script: lesson.script, seed: 1 })
-  first.runUntil(() => first.play?.status !== "setting", minutes(5))
-  const branches = new Set<Stage>()
+  first.sendToRunner({ type: "play/start", script: lesson.script, seed: 1 })
+  first.runUntil(() => first.scenarioRun?.status !== "setting", minutes(5))
+  const branches = new Set<HeadlessCluster>()
   const { actions } = readActions(files, "solve.txt")
   const learner = new Learner(lesson, first, actions, {})
   for (const action of actions) {
@@ -39,19 +39,19 @@ export function solveLesson(folder: string): readonly Stage[] {
 }
 
 /** Takes a drill as an exam. It types the commands of the solution file at the times at which that file runs them. */
-export function solveDrill(file: string): Stage {
+export function solveDrill(file: string): HeadlessCluster {
   const { scenario, stage } = startExam(file)
   const solution = readSolution(readFileSync(file.replace(/yaml$/, "solution.yaml"), "utf8"), beside(file), scenario)
   assert("script" in solution, `${file} has a valid solution`)
   const rehearsal = stage.fork()
-  rehearsal.tell({ type: "play/update", script: solution.script })
-  rehearsal.runUntil(() => rehearsal.isOver, minutes(30), seconds(2))
+  rehearsal.sendToRunner({ type: "play/update", script: solution.script })
+  rehearsal.runUntil(() => rehearsal.hasEnded, minutes(30), seconds(2))
   for (const step of listAt(solution.script, "timeline").slice(listAt(scenario.script, "timeline").length)) {
-    const ran = rehearsal.play?.cues.find(({ name }) => name === step["name"])
+    const ran = rehearsal.scenarioRun?.cues.find(({ name }) => name === step["name"])
     assert(ran?.act === "line", `each step of the solution of ${file} runs a command`)
     if (ran.at > stage.now) stage.run((ran.at - stage.now) as Micros)
     const host = textAt(step, "do", "run", "node").replace(/\{\{ *(\w+) *\}\}/, (_, param: string) =>
-      textAt(stage.play?.params, param),
+      textAt(stage.scenarioRun?.params, param),
     )
     const stdin = textAt(step, "do", "run", "stdin")
     stage.command(ran.line, { stdin: stdin || undefined, host: host || undefined, shell: "learner" })
@@ -60,15 +60,15 @@ export function solveDrill(file: string): Stage {
 }
 
 /** Types the model solution of each task of a timed exam, and submits. */
-export function solveExam(file: string): Stage {
+export function solveExam(file: string): HeadlessCluster {
   const { scenario, stage } = startExam(file)
-  const read = readPlay(scenario.script)
+  const read = readScenario(scenario.script)
   assert("play" in read && read.play.taskList, `${file} has tasks`)
   stage.run(seconds(70))
   for (const { line, node } of read.play.taskList.tasks.flatMap(({ solution }) => solution))
     stage.command(line, { host: node })
   stage.run(seconds(30))
-  stage.tell({ type: "play/submit" })
+  stage.sendToRunner({ type: "play/submit" })
   return finish(stage, file)
 }
 
@@ -77,19 +77,22 @@ const beside =
   (name: string): string =>
     readFileSync(join(dirname(file), name), "utf8")
 
-function startExam(file: string): { readonly scenario: Scenario; readonly stage: Stage } {
-  const read = readScenario(readFileSync(file, "utf8"), beside(file))
+function startExam(file: string): { readonly scenario: ScenarioFile; readonly stage: HeadlessCluster } {
+  const read = readScenarioFile(readFileSync(file, "utf8"), beside(file))
   assert("scenario" in read, `${file} is valid`)
   const { scenario } = read
   const stage = boot(scenario.topology)
   const seed = studentSeed(student, scenario.seed)
-  stage.tell({ type: "play/start", script: scenario.script, seed, student, hides: true })
-  stage.runUntil(() => stage.play?.status !== "setting", minutes(5))
+  stage.sendToRunner({ type: "play/start", script: scenario.script, seed, student, hides: true })
+  stage.runUntil(() => stage.scenarioRun?.status !== "setting", minutes(5))
   return { scenario, stage }
 }
 
-function finish(stage: Stage, file: string): Stage {
-  stage.runUntil(() => stage.isOver, minutes(30), seconds(2))
-  assert(stage.play?.status === "passed" && stage.play.points === stage.play.pointsMax, `${file} is solved`)
+function finish(stage: HeadlessCluster, file: string): HeadlessCluster {
+  stage.runUntil(() => stage.hasEnded, minutes(30), seconds(2))
+  assert(
+    stage.scenarioRun?.status === "passed" && stage.scenarioRun.points === stage.scenarioRun.pointsMax,
+    `${file} is solved`,
+  )
   return stage
 }

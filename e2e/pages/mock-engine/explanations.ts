@@ -1,6 +1,6 @@
 // The mock engine's answers to "Why?" questions.
 import { seconds, type Micros } from "../../../src/base/time.ts"
-import type { Question, Reason, Sentence, Story } from "../../../src/why/contract.ts"
+import type { Question, Reason, Sentence, Explanation } from "../../../src/why/contract.ts"
 
 const defaults = { tone: "normal", interesting: true } as const
 const sentence = (
@@ -23,12 +23,12 @@ const set = "replicasets/default/web-5d7f8c9b4f"
 const ready = "pods/default/web-5d7f8c9b4f-x2k4q"
 const waiting = "pods/default/waits-alone"
 
-const running: Story = {
+const running: Explanation = {
   subject: ready,
-  waits: [],
+  blockers: [],
   chains: [
     {
-      asks: "why>here",
+      titleKey: "why>here",
       sentences: [
         sentence(602.4, 104, "pod/created", { name: "web-5d7f8c9b4f-x2k4q" }, ready),
         sentence(
@@ -48,23 +48,23 @@ const running: Story = {
       ],
     },
     {
-      asks: "why>placed",
+      titleKey: "why>placed",
       sentences: [sentence(602.41, 105, "pod/scheduled", { name: "web-5d7f8c9b4f-x2k4q", node: "node-1" }, ready)],
     },
   ],
 }
 
-const pending: Story = {
+const pending: Explanation = {
   subject: waiting,
   chains: [
     {
-      asks: "why>here",
+      titleKey: "why>here",
       sentences: [
         sentence(600, 90, "terminal/line", { line: "kubectl apply -f -" }, "hosts/laptop", { tone: "learner" }),
       ],
     },
   ],
-  waits: [
+  blockers: [
     reason(
       "not/fits-nowhere",
       { name: "waits-alone", message: "0/3 nodes are available: 1 node(s) were unschedulable, 2 Insufficient cpu." },
@@ -91,10 +91,10 @@ const pending: Story = {
   ],
 }
 
-const serving: Story = {
+const serving: Explanation = {
   subject: "services/default/web",
   chains: [],
-  waits: [
+  blockers: [
     reason("not/pod", { name: "web-5d7f8c9b4f-9pl2d" }, "pods/default/web-5d7f8c9b4f-9pl2d", seconds(594), [
       reason(
         "not/kubelet-silent",
@@ -125,13 +125,13 @@ const serving: Story = {
 }
 
 /** The answer to a question: undefined if no cause is known, and "never" if the request must stay unanswered. */
-export function explain(question: Question): Story | "never" | undefined {
+export function explain(question: Question): Explanation | "never" | undefined {
   if (question.type === "condition") return "never"
   if (question.type === "event")
     return {
       subject: "",
-      waits: [],
-      chains: [{ asks: "why>state", sentences: running.chains[0]?.sentences.slice(1) ?? [] }],
+      blockers: [],
+      chains: [{ titleKey: "why>state", sentences: running.chains[0]?.sentences.slice(1) ?? [] }],
     }
   return [running, pending, serving].find(({ subject }) => subject === question.key)
 }

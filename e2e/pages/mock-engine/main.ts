@@ -1,6 +1,6 @@
 // Starts the page with a mock engine. Its fixed frame has every machine, Node and Pod status at once.
 import { micros, seconds, type Micros } from "../../../src/base/time.ts"
-import type { Answer, Frame, Hop, HostView, Line, NodeView } from "../../../src/protocol/protocol.ts"
+import type { WorkerResponse, Frame, Hop, HostView, EventLogLine, NodeView } from "../../../src/protocol/protocol.ts"
 import "../../../src/ui/style.css"
 import { MockTime } from "./time.ts"
 import { graphOf, pods, resources } from "./pods.ts"
@@ -77,7 +77,7 @@ const node = (
   status,
   unschedulable: false,
   taints: [],
-  heardAt: micros(now - seconds(heartbeatAgeSeconds)),
+  lastHeartbeatAt: micros(now - seconds(heartbeatAgeSeconds)),
   renewedAt: micros(now - seconds(heartbeatAgeSeconds)),
   graceMicros: seconds(50),
   conditions: ["MemoryPressure", "DiskPressure", "PIDPressure", "Ready"].map((type) => ({
@@ -126,7 +126,13 @@ const hops = [
   hop(5, "node-4/kubelet", "control-plane/kube-apiserver", 0.9, { lost: true }),
 ]
 
-const line = (id: number, at: number, say: string, about: Line["about"], tone: Line["tone"] = "normal"): Line => ({
+const line = (
+  id: number,
+  at: number,
+  say: string,
+  about: EventLogLine["about"],
+  tone: EventLogLine["tone"] = "normal",
+): EventLogLine => ({
   id,
   at: seconds(at),
   event: 7,
@@ -150,14 +156,14 @@ const frame: Frame = {
   now,
   playing: false,
   skipping: false,
-  reached: 0,
+  actualSpeed: 0,
   eventsHandled: 21_034,
   branch: 1,
   end: now,
-  retold: false,
+  resetLines: false,
   timeline: undefined,
   traffic: undefined,
-  play: undefined,
+  scenarioRun: undefined,
   hosts,
   nodes,
   pods,
@@ -168,8 +174,8 @@ const frame: Frame = {
   gone: [],
   following: { on: false, factor: 0, until: micros(0) },
 }
-const listeners = new Set<(answer: Answer) => void>()
-const emit = (answer: Answer): void => {
+const listeners = new Set<(answer: WorkerResponse) => void>()
+const emit = (answer: WorkerResponse): void => {
   for (const listener of listeners) listener(answer)
 }
 /** With "#time" the page can seek and branch. */
@@ -179,7 +185,7 @@ const traffic = location.hash === "#traffic" ? new MockTraffic() : undefined
 let sentForHidden: readonly string[] | undefined
 
 startPage({
-  order(request) {
+  send(request) {
     if (request.type === "boot")
       queueMicrotask(() =>
         emit({
@@ -195,12 +201,12 @@ startPage({
     traffic?.handle(request)
     if (request.type === "why") {
       const explanation = explain(request.question)
-      if (explanation !== "never") queueMicrotask(() => emit({ type: "explained", id: request.id, story: explanation }))
+      if (explanation !== "never") queueMicrotask(() => emit({ type: "explained", id: request.id, explanation }))
     }
     // Exposes the seek target to tests.
     if (request.type === "seek") document.body.dataset["seekTarget"] = String(request.at)
   },
-  ask(_watch, request) {
+  requestFrame(_watch, request) {
     const hidden = request?.hiddenNamespaces
     if (!hidden || (hidden === sentForHidden && !time?.changed && !traffic?.changed)) return
     sentForHidden = hidden

@@ -1,6 +1,6 @@
 // The mock engine's timeline. It seeks and creates branches, while the cluster's state stays the same.
 import { micros, seconds, type Micros } from "../../../src/base/time.ts"
-import type { Answer, Frame, Line, Order } from "../../../src/protocol/protocol.ts"
+import type { WorkerResponse, Frame, EventLogLine, WorkerRequest } from "../../../src/protocol/protocol.ts"
 import type { BranchView, Compared, Curve, TimelineView } from "../../../src/protocol/time.ts"
 
 const bucketWidth = seconds(5)
@@ -23,7 +23,13 @@ const curve = (...steps: readonly (readonly [second: number, value: number])[]):
 const slow = curve([10, 0], [70, 1], [72, 3], [590, 2], [592, 1], [735, 2], [738, 3])
 const quick = curve([10, 0], [70, 1], [72, 3], [590, 2], [592, 1], [630, 2], [632, 3])
 
-const line = (id: number, at: number, say: string, about: Line["about"], tone: Line["tone"] = "normal"): Line => ({
+const line = (
+  id: number,
+  at: number,
+  say: string,
+  about: EventLogLine["about"],
+  tone: EventLogLine["tone"] = "normal",
+): EventLogLine => ({
   id,
   at: seconds(at),
   event: 0,
@@ -57,7 +63,7 @@ const failing = {
 export class MockTime {
   changed = false
   readonly #baseFrame: Frame
-  readonly #lines: readonly Line[]
+  readonly #lines: readonly EventLogLine[]
   #branches: BranchView[]
   #branch = 2
   #now: Micros
@@ -76,7 +82,7 @@ export class MockTime {
   }
 
   /** Handles a request and returns its direct answer, if any. Other effects show in a later frame. */
-  handle(request: Order): Answer | undefined {
+  handle(request: WorkerRequest): WorkerResponse | undefined {
     switch (request.type) {
       case "seek":
         this.#resendLines ||= request.branch !== undefined && request.branch !== this.#branch
@@ -111,7 +117,7 @@ export class MockTime {
       branches: this.#branches,
       activity: { widthMicros: bucketWidth, counts: activity },
       ready: quick,
-      forgotten: { until: seconds(48), lines: 312 },
+      dropped: { until: seconds(48), lines: 312 },
     }
     const linesToSend = this.#resendLines ? this.#lines.filter(({ at }) => at <= this.#end) : this.#newLines
     const frame = {
@@ -119,7 +125,7 @@ export class MockTime {
       now: this.#now,
       branch: this.#branch,
       end: this.#end,
-      retold: this.#resendLines,
+      resetLines: this.#resendLines,
       timeline,
       lines: linesToSend,
     }
@@ -132,10 +138,10 @@ export class MockTime {
     return this.#branches.find(({ id }) => id === this.#branch)?.end ?? this.#now
   }
 
-  #newLines: Line[] = []
+  #newLines: EventLogLine[] = []
 
   /** An action in the past creates a branch. */
-  #act(action: Extract<Order, { type: "act" }>["action"]): void {
+  #act(action: Extract<WorkerRequest, { type: "act" }>["action"]): void {
     if (this.#now < this.#end) this.#fork()
     this.#now = micros(this.#now + 1)
     this.#extend()

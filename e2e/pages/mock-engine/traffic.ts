@@ -1,6 +1,6 @@
 // The mock engine's traffic. Once the page starts it, there are over ten minutes of history around node-2's crash.
 import { micros, seconds } from "../../../src/base/time.ts"
-import type { Frame, HostView, Order } from "../../../src/protocol/protocol.ts"
+import type { Frame, HostView, WorkerRequest } from "../../../src/protocol/protocol.ts"
 import type { FlowView, PathView, SpanView, TrafficInput } from "../../../src/protocol/traffic.ts"
 
 const crashedAt = 540
@@ -71,7 +71,7 @@ export class MockTraffic {
   changed = false
   #flow: FlowView | undefined
 
-  handle(request: Order): void {
+  handle(request: WorkerRequest): void {
     if (request.type !== "act" || !request.action.type.startsWith("traffic/")) return
     this.changed = true
     const action = request.action as TrafficInput
@@ -115,7 +115,7 @@ export class MockTraffic {
       failed: 165,
       open: 0,
       unsent: 0,
-      whole: true,
+      reset: true,
       spans,
       paths,
     }

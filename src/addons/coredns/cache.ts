@@ -1,27 +1,33 @@
 // The `cache` plugin.
 import type { Table } from "../../base/table.ts"
 import { seconds, type Micros } from "../../base/time.ts"
-import { hasRecords, type Answer, type Question } from "../../net/resolver.ts"
+import { hasRecords, type DnsResponse, type DnsQuery } from "../../net/resolver.ts"
 import type { Server } from "./corefile.ts"
 import { inZones, normalName } from "./zones.ts"
 
-export type AnswerCache = Table<string, { readonly answer: Answer; readonly expiresAt: number }>
+export type AnswerCache = Table<string, { readonly answer: DnsResponse; readonly expiresAt: number }>
 
 const entriesMax = 1_000
 /** Also the time for which a SERVFAIL is kept. */
 const ttlMin = 5
 
-const keyOf = ({ port }: Server, { type, name }: Question): string => `${port} ${type} ${normalName(name)}`
+const keyOf = ({ port }: Server, { type, name }: DnsQuery): string => `${port} ${type} ${normalName(name)}`
 
 /** The returned answer carries the remaining TTL. */
-export function cached(entries: AnswerCache, server: Server, question: Question, now: Micros): Answer | undefined {
+export function cached(entries: AnswerCache, server: Server, question: DnsQuery, now: Micros): DnsResponse | undefined {
   const entry = entries.get(keyOf(server, question))
   if (!entry || entry.expiresAt <= now) return undefined
   return { ...entry.answer, ttl: Math.ceil((entry.expiresAt - now) / seconds(1)) }
 }
 
 /** Stores an answer if the server caches it, and returns it with its TTL capped. */
-export function store(entries: AnswerCache, server: Server, question: Question, answer: Answer, now: Micros): Answer {
+export function store(
+  entries: AnswerCache,
+  server: Server,
+  question: DnsQuery,
+  answer: DnsResponse,
+  now: Micros,
+): DnsResponse {
   const { cache } = server
   const name = normalName(question.name)
   if (!cache || !inZones(name, cache.zones) || answer.code === "REFUSED") return answer

@@ -1,18 +1,18 @@
 // The plugins that find records, in the order that is built into CoreDNS: rewrite, hosts, kubernetes, forward.
-import type { Answer, Question } from "../../net/resolver.ts"
+import type { DnsResponse, DnsQuery } from "../../net/resolver.ts"
 import type { Forward, Server } from "./corefile.ts"
 import { answerOf, type Zone } from "./records.ts"
 import { rewritten } from "./rewrite.ts"
 import { closest, inZone, inZones, normalName } from "./zones.ts"
 
 export type Step =
-  | { readonly type: "answer"; readonly answer: Answer; readonly error?: string }
+  | { readonly type: "answer"; readonly answer: DnsResponse; readonly error?: string }
   | { readonly type: "forward"; readonly name: string; readonly forward: Forward }
 
 /** The cluster's records under a domain; undefined until the API has been read. */
 type Records = (domain: string, ttl: number) => Zone | undefined
 
-export const emptyAnswer = ({ id, name }: Question, code: Answer["code"], ttl = 0): Answer => ({
+export const emptyAnswer = ({ id, name }: DnsQuery, code: DnsResponse["code"], ttl = 0): DnsResponse => ({
   id,
   name,
   code,
@@ -20,7 +20,7 @@ export const emptyAnswer = ({ id, name }: Question, code: Answer["code"], ttl = 
   addresses: [],
 })
 
-export function lookUp(server: Server, asked: Question, records: Records): Step {
+export function lookUp(server: Server, asked: DnsQuery, records: Records): Step {
   const question = { ...asked, name: rewritten(normalName(asked.name), server.rewrites ?? []) }
   const answer = fromHosts(server, question) ?? fromCluster(server, question, records)
   if (answer) return { type: "answer", answer }
@@ -33,7 +33,7 @@ export function lookUp(server: Server, asked: Question, records: Records): Step 
 
 const reverseZone = "in-addr.arpa"
 
-function fromHosts({ hosts }: Server, question: Question): Answer | undefined {
+function fromHosts({ hosts }: Server, question: DnsQuery): DnsResponse | undefined {
   const { name, type } = question
   if (!hosts) return undefined
   const found = emptyAnswer(question, "NOERROR", hosts.ttl)
@@ -49,7 +49,7 @@ function fromHosts({ hosts }: Server, question: Question): Answer | undefined {
   return inZones(name, hosts.fallthrough) ? undefined : emptyAnswer(question, "SERVFAIL")
 }
 
-function fromCluster({ kubernetes }: Server, question: Question, records: Records): Answer | undefined {
+function fromCluster({ kubernetes }: Server, question: DnsQuery, records: Records): DnsResponse | undefined {
   const { name } = question
   const zone = kubernetes && closest(kubernetes.zones, name, (each) => each)
   if (!kubernetes || zone === undefined) return undefined

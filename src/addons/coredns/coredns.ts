@@ -5,13 +5,20 @@ import { utf8 } from "../../base/base64.ts"
 import { deepFreeze } from "../../base/freeze.ts"
 import { refusal, type Result } from "../../base/result.ts"
 import type { Micros } from "../../base/time.ts"
-import { apiClient, asker, hear, type ApiClient } from "../../client/api-client.ts"
-import { concerns, follow, hearInformer, informer, objectsOf, type Informer } from "../../client/informer.ts"
+import { apiClient, requester, receiveReplies, type ApiClient } from "../../client/api-client.ts"
+import {
+  isForInformer,
+  startInformer,
+  onInformerInput,
+  informer,
+  objectsOf,
+  type Informer,
+} from "../../client/informer.ts"
 import { isDatagram } from "../../net/datagram.ts"
-import { isQuestion } from "../../net/resolver.ts"
+import { isDnsQuery } from "../../net/resolver.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
 import type { Context, Program } from "../../sim/types.ts"
-import { fileOf, say, type ProcessConfig } from "../../containers/programs/contract.ts"
+import { fileOf, writeOutput, type ProcessConfig } from "../../containers/programs/contract.ts"
 import type { EndpointSlice, Service } from "../kube-proxy/services.ts"
 import { readCorefile, type Corefile } from "./corefile.ts"
 import { hearQueries, noQueries, probeForLoops, type Queries, type Resolver } from "./queries.ts"
@@ -44,7 +51,7 @@ export const coreDns: Program<CoreDnsState> = {
   name: "coredns",
   start(context, given) {
     const config = given as unknown as ProcessConfig
-    const own = asker({
+    const own = requester({
       name: "coredns",
       user: {
         name: "system:serviceaccount:kube-system:coredns",
@@ -71,25 +78,26 @@ export const coreDns: Program<CoreDnsState> = {
     }
     const read = load(state, context)
     if (!read.ok) {
-      say(context, config, `${read.error}\n`)
+      writeOutput(context, config, `${read.error}\n`)
       context.timer("exit", (context.now + 1) as Micros, { type: "coredns/exit" })
       return state
     }
     const keys = read.value.servers.map((server) => `${server.zone}.:${server.port}\n`).join("")
-    say(context, config, `${keys}${checksumLine(state, read.value)}CoreDNS-1.14.3\nlinux/amd64\n`)
+    writeOutput(context, config, `${keys}${checksumLine(state, read.value)}CoreDNS-1.14.3\nlinux/amd64\n`)
     serve(state, context, read.value)
-    for (const each of [state.services, state.slices, state.namespaces]) follow(context, state.net, state.client, each)
+    for (const each of [state.services, state.slices, state.namespaces])
+      startInformer(context, state.net, state.client, each)
     return state
   },
   handle(state, body, context) {
     if (body.type === "coredns/exit") return context.exit(1)
     reloadIfDue(state, context)
-    if (isDatagram(body) && isQuestion(body.payload)) countQuery(state.memory, context)
+    if (isDatagram(body) && isDnsQuery(body.payload)) countQuery(state.memory, context)
     if (hearQueries(resolverOf(state, context), body)) return
-    const heard = hear(context, state.net, state.client, body)?.heard ?? []
+    const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
     for (const own of [state.services, state.slices, state.namespaces])
-      for (const each of [...heard, body])
-        if (concerns(own, each)) hearInformer(context, state.net, state.client, own, each)
+      for (const each of [...events, body])
+        if (isForInformer(own, each)) onInformerInput(context, state.net, state.client, own, each)
   },
 }
 
@@ -115,7 +123,7 @@ function serve(state: CoreDnsState, context: Context, corefile: Corefile): void 
   state.corefile = deepFreeze(corefile)
   state.queries.cache.clear()
   if (corefile.notSimulated.length > 0)
-    say(context, config, `[INFO] not simulated: ${corefile.notSimulated.join(", ")}\n`)
+    writeOutput(context, config, `[INFO] not simulated: ${corefile.notSimulated.join(", ")}\n`)
   for (const { port } of corefile.servers)
     for (const protocol of ["udp", "tcp"]) context.bind(`${protocol}/${config.address}:${port}`)
   probeForLoops(resolverOf(state, context))
@@ -137,9 +145,9 @@ function reloadIfDue(state: CoreDnsState, context: Context): void {
     const report = read.error.startsWith(corefilePath)
       ? "[WARNING] plugin/reload: Corefile parse failed:"
       : "[INFO] Reloading\n[ERROR] plugin/reload: Corefile changed but reload failed: starting with listener file descriptors:"
-    return say(context, config, `${report} ${read.error}\n`)
+    return writeOutput(context, config, `${report} ${read.error}\n`)
   }
-  say(context, config, `[INFO] Reloading\n${checksumLine(state, read.value)}[INFO] Reloading complete\n`)
+  writeOutput(context, config, `[INFO] Reloading\n${checksumLine(state, read.value)}[INFO] Reloading complete\n`)
   serve(state, context, read.value)
 }
 

@@ -59,7 +59,7 @@ interface Reading {
   readonly note: (what: string) => void
 }
 
-export const dnsPort = 53
+const dnsPort = 53
 const repeatable = ["forward", "rewrite", "log"]
 
 export function readCorefile(text: string, readFile: Reading["readFile"]): Result<Corefile> {
@@ -120,8 +120,8 @@ function configure(directive: Directive, siblings: readonly Directive[], reading
   }
 }
 
-const zonesIn = (args: readonly string[], usual: string): readonly string[] =>
-  args.length > 0 ? args.map(normalName) : [usual]
+const zonesIn = (args: readonly string[], defaultValue: string): readonly string[] =>
+  args.length > 0 ? args.map(normalName) : [defaultValue]
 
 /** The options by name. `simulated` and `others` are the valid names, separated by spaces. */
 function optionsOf(
@@ -138,8 +138,8 @@ function optionsOf(
 
 const fallthroughOf = (option: Directive | undefined): readonly string[] => (option ? zonesIn(option.args, "") : [])
 
-function numberIn(option: Directive | undefined, usual: number): number {
-  if (!option) return usual
+function numberIn(option: Directive | undefined, defaultValue: number): number {
+  if (!option) return defaultValue
   const [text] = option.args
   if (text === undefined) throw argumentError(option)
   if (!/^-?\d+$/.test(text)) throw new CorefileError(`strconv.Atoi: parsing "${text}": invalid syntax`)
@@ -218,10 +218,10 @@ function forward(directive: Directive, reading: Reading): void {
 function cache(directive: Directive, reading: Reading): void {
   const option = optionsOf(directive, reading, "success denial disable", "prefetch serve_stale servfail keepttl")
   const hasTtl = /^-?\d+$/.test(directive.args[0] ?? "")
-  const settings = (type: "success" | "denial", usual: number): Cache["success"] => {
+  const settings = (type: "success" | "denial", defaultValue: number): Cache["success"] => {
     // The option's first argument is a capacity.
     const own = option(type)
-    const fallback = hasTtl ? numberIn(directive, usual) : usual
+    const fallback = hasTtl ? numberIn(directive, defaultValue) : defaultValue
     const ttl = numberIn(own && own.args.length > 1 ? { ...own, args: own.args.slice(1) } : undefined, fallback)
     if (ttl <= 0) throw new CorefileError(`cache TTL can not be zero or negative: ${ttl}`)
     const disabling = directive.options.filter(({ name, args }) => name === "disable" && args[0] === type)

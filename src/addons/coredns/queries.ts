@@ -2,13 +2,20 @@
 import { deepFreeze } from "../../base/freeze.ts"
 import { Table } from "../../base/table.ts"
 import { plus, seconds, type Micros } from "../../base/time.ts"
-import { answerAsk, exitWith, say, type ProcessConfig } from "../../containers/programs/contract.ts"
+import { respondToRequest, exitWith, writeOutput, type ProcessConfig } from "../../containers/programs/contract.ts"
 import { portOf, type IncomingProtocol } from "../../containers/programs/servers/handler.ts"
 import { noteFlow } from "../../net/conntrack.ts"
-import { answerDatagram, isDatagram, isDatagramRefused, sendDatagram, type Datagram } from "../../net/datagram.ts"
+import { replyToDatagram, isDatagram, isDatagramRefused, sendDatagram, type Datagram } from "../../net/datagram.ts"
 import { sourcePortOf } from "../../net/host-network.ts"
 import { hostAt } from "../../net/places.ts"
-import { hasRecords, isAnswer, isQuestion, nodeResolver, type Answer, type Question } from "../../net/resolver.ts"
+import {
+  hasRecords,
+  isDnsResponse,
+  isDnsQuery,
+  nodeResolver,
+  type DnsResponse,
+  type DnsQuery,
+} from "../../net/resolver.ts"
 import { isLoopback } from "../../net/ways.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import { cached, store, type AnswerCache } from "./cache.ts"
@@ -21,13 +28,13 @@ import { closest, inZones, normalName } from "./zones.ts"
 type Carrier = Datagram | IncomingProtocol
 
 interface Query {
-  readonly question: Question
+  readonly question: DnsQuery
   readonly server: Server
   readonly startedAt: Micros
   /** Absent for the loop plugin's own query. */
   readonly carrier?: Carrier
   /** An ExternalName Service's CNAME, whose target is being resolved. */
-  readonly alias?: Answer
+  readonly alias?: DnsResponse
 }
 
 interface Forwarded {
@@ -70,12 +77,12 @@ export const noQueries = (): Queries => ({ cache: new Table(), forwarded: new Ta
 /** Handles a question, an upstream's reply or its timeout. False for any other event. */
 export function hearQueries(resolver: Resolver, body: Body): boolean {
   if (body.type === "coredns/timeout") retry(resolver, (body as UpstreamTimeout).id, "i/o timeout")
-  else if (isDatagramRefused(body) && isQuestion(body.payload))
+  else if (isDatagramRefused(body) && isDnsQuery(body.payload))
     retry(resolver, body.payload.id, "read: connection refused")
   else if (body.type === "container/request") onConnection(resolver, body as IncomingProtocol)
   else if (!isDatagram(body)) return false
-  else if (isQuestion(body.payload)) onQuestion(resolver, body, body.payload)
-  else if (isAnswer(body.payload)) {
+  else if (isDnsQuery(body.payload)) onQuestion(resolver, body, body.payload)
+  else if (isDnsResponse(body.payload)) {
     noteFlow(resolver.context, body.flow, "over")
     const forwarded = take(resolver, body.payload.id)
     if (forwarded) complete(resolver, forwarded.query, body.payload)
@@ -104,17 +111,17 @@ const serverFor = ({ servers }: Corefile, port: number, name: string): Server | 
 
 const clientOf = ({ passage }: Carrier): string => `${passage?.client}:${sourcePortOf(passage?.flow ?? 0)}`
 
-const respond = (context: Context, carrier: Carrier, answer: Answer): void =>
+const respond = (context: Context, carrier: Carrier, answer: DnsResponse): void =>
   carrier.type === "datagram"
-    ? answerDatagram(context, carrier, deepFreeze(answer))
-    : answerAsk(context, carrier, { type: "reply", message: deepFreeze(answer) })
+    ? replyToDatagram(context, carrier, deepFreeze(answer))
+    : respondToRequest(context, carrier, { type: "reply", message: deepFreeze(answer) })
 
 function onConnection(resolver: Resolver, request: IncomingProtocol): void {
-  if (isQuestion(request.message)) onQuestion(resolver, request, request.message)
-  else answerAsk(resolver.context, request, { type: "connected" })
+  if (isDnsQuery(request.message)) onQuestion(resolver, request, request.message)
+  else respondToRequest(resolver.context, request, { type: "connected" })
 }
 
-function onQuestion(resolver: Resolver, carrier: Carrier, question: Question): void {
+function onQuestion(resolver: Resolver, carrier: Carrier, question: DnsQuery): void {
   const { context, config, corefile, queries } = resolver
   const server = serverFor(corefile, carrier.type === "datagram" ? carrier.port : portOf(carrier), question.name)
   if (!server) return respond(context, carrier, emptyAnswer(question, "REFUSED"))
@@ -122,7 +129,7 @@ function onQuestion(resolver: Resolver, carrier: Carrier, question: Question): v
   if (returns !== undefined && returns > 0) {
     const loop = `Loop (${clientOf(carrier)} -> :${server.port}) detected for zone "${server.zone}."`
     const help = "see https://coredns.io/plugins/loop#troubleshooting"
-    say(context, config, `[FATAL] plugin/loop: ${loop}, ${help}. Query: "HINFO ${question.name}."\n`)
+    writeOutput(context, config, `[FATAL] plugin/loop: ${loop}, ${help}. Query: "HINFO ${question.name}."\n`)
     return exitWith(context, config, 1)
   }
   if (returns !== undefined) queries.probes.set(question.name, returns + 1)
@@ -162,13 +169,13 @@ function send(resolver: Resolver, forwarded: Forwarded): void {
   if (queries.forwarded.size >= concurrentMax) return complete(resolver, query, emptyAnswer(query.question, "REFUSED"))
   const timeout: UpstreamTimeout = { type: "coredns/timeout", id: queries.nextId++ }
   queries.forwarded.set(timeout.id, deepFreeze(forwarded))
-  const question: Question = { id: timeout.id, name, type: query.question.type, hops }
+  const question: DnsQuery = { id: timeout.id, name, type: query.question.type, hops }
   sendDatagram(context, isLoopback(address) ? config.address : address, port, Object.freeze(question), config.address)
-  context.round(`upstream/${timeout.id}`, plus(context.now, upstreamTimeout), timeout)
+  context.backgroundTimer(`upstream/${timeout.id}`, plus(context.now, upstreamTimeout), timeout)
 }
 
 /** In a cluster without the host `internet`, outside names fail at once instead of waiting for a server that is not simulated. */
-const answerWithoutInternet = (question: Question, name: string): Answer =>
+const answerWithoutInternet = (question: DnsQuery, name: string): DnsResponse =>
   emptyAnswer(question, /\.[a-z]+$/i.test(name) ? "SERVFAIL" : "NXDOMAIN")
 
 function take({ context, queries }: Resolver, id: number): Forwarded | undefined {
@@ -191,11 +198,15 @@ function retry(resolver: Resolver, id: number, error: string): void {
 function fail(resolver: Resolver, query: Query, error: string): void {
   const { server, question } = query
   if (server.errors)
-    say(resolver.context, resolver.config, `[ERROR] plugin/errors: 2 ${question.name}. ${question.type}: ${error}\n`)
+    writeOutput(
+      resolver.context,
+      resolver.config,
+      `[ERROR] plugin/errors: 2 ${question.name}. ${question.type}: ${error}\n`,
+    )
   complete(resolver, query, emptyAnswer(question, "SERVFAIL"))
 }
 
-function complete(resolver: Resolver, query: Query, found: Answer): void {
+function complete(resolver: Resolver, query: Query, found: DnsResponse): void {
   const { alias, server, question } = query
   const answer = alias
     ? { ...alias, leads: [...(alias.leads ?? []), ...(found.leads ?? [])], addresses: found.addresses }
@@ -203,7 +214,7 @@ function complete(resolver: Resolver, query: Query, found: Answer): void {
   reply(resolver, query, store(resolver.queries.cache, server, question, deepFreeze(answer), resolver.context.now))
 }
 
-function reply({ context, config }: Resolver, query: Query, answer: Answer): void {
+function reply({ context, config }: Resolver, query: Query, answer: DnsResponse): void {
   const { carrier, server, question } = query
   if (!carrier) return
   const { addresses } = answer
@@ -213,14 +224,14 @@ function reply({ context, config }: Resolver, query: Query, answer: Answer): voi
   const { log } = server
   const isLogged = log?.classes.some((name) => name === "all" || name === classOf(answer))
   if (isLogged && inZones(normalName(question.name), log?.zones ?? []))
-    say(context, config, logLine(query, carrier, answer, context.now))
+    writeOutput(context, config, logLine(query, carrier, answer, context.now))
 }
 
-const classOf = (answer: Answer): string =>
+const classOf = (answer: DnsResponse): string =>
   hasRecords(answer) ? "success" : answer.code === "NXDOMAIN" || answer.code === "NOERROR" ? "denial" : "error"
 
 /** The sizes are those of a header, the question and one A record for each address. */
-function logLine({ question, startedAt }: Query, carrier: Carrier, answer: Answer, now: Micros): string {
+function logLine({ question, startedAt }: Query, carrier: Carrier, answer: DnsResponse, now: Micros): string {
   const { id, type, name } = question
   const size = name.length + 18
   const responseSize = size + answer.addresses.length * (name.length + 16)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import type { Question } from "../../net/resolver.ts"
+import type { DnsQuery } from "../../net/resolver.ts"
 import type { EndpointSlice, Service } from "../kube-proxy/services.ts"
 import { answerOf, type Zone } from "./records.ts"
 
@@ -49,7 +49,7 @@ const zone: Zone = {
     })),
 }
 
-const ask = (name: string, type: Question["type"] = "A"): unknown => {
+const ask = (name: string, type: DnsQuery["type"] = "A"): unknown => {
   const answer = answerOf({ id: 1, name, type }, zone)
   return answer && [answer.code, answer.ttl, answer.addresses]
 }

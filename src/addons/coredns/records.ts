@@ -1,6 +1,6 @@
 import type { ApiObject } from "../../api/meta.ts"
 import { parseAddress } from "../../base/cidr.ts"
-import type { Answer, Question } from "../../net/resolver.ts"
+import type { DnsResponse, DnsQuery } from "../../net/resolver.ts"
 import type { EndpointSlice, Service } from "../kube-proxy/services.ts"
 
 /** The data from which cluster DNS answers. */
@@ -19,14 +19,14 @@ export interface Zone {
 const negativeTtl = 5
 
 /** Maximum length of a CNAME chain. */
-const leadsMax = 8
+const cnameChainMax = 8
 
 type Found = readonly string[] | "no such name" | { readonly name: string }
 
 /** Answers a question about the cluster; undefined where the name lies outside it. Upstream: the DNS specification of kubernetes/dns, version 1.1.0. */
-export function answerOf(question: Question, zone: Zone, leads: readonly string[] = []): Answer | undefined {
+export function answerOf(question: DnsQuery, zone: Zone, leads: readonly string[] = []): DnsResponse | undefined {
   const name = question.name.toLowerCase()
-  if (name.endsWith(reverse)) return whoseAddress(question, zone)
+  if (name.endsWith(reverse)) return reverseLookup(question, zone)
   if (name !== zone.domain && !name.endsWith(`.${zone.domain}`)) return undefined
   const labels = name
     .slice(0, -zone.domain.length - 1)
@@ -57,15 +57,15 @@ export function answerOf(question: Question, zone: Zone, leads: readonly string[
     }
   // A CNAME target outside the cluster is not resolved here.
   const all = [...leads, found.name]
-  const behind = all.length < leadsMax ? answerOf({ ...question, name: found.name }, zone, all) : undefined
+  const targetAnswer = all.length < cnameChainMax ? answerOf({ ...question, name: found.name }, zone, all) : undefined
   return {
     id,
     name: question.name,
     code: "NOERROR",
     ttl: zone.ttl,
-    leads: behind?.leads ?? all,
-    addresses: behind?.addresses ?? [],
-    ...(behind?.services ? { services: behind.services } : {}),
+    leads: targetAnswer?.leads ?? all,
+    addresses: targetAnswer?.addresses ?? [],
+    ...(targetAnswer?.services ? { services: targetAnswer.services } : {}),
   }
 }
 
@@ -75,16 +75,16 @@ const reverse = ".in-addr.arpa"
  * Reverse lookup ("10.0.96.10.in-addr.arpa"). Returns undefined if no Service has the address, which may be outside the
  * cluster.
  */
-function whoseAddress({ id, name }: Question, zone: Zone): Answer | undefined {
+function reverseLookup({ id, name }: DnsQuery, zone: Zone): DnsResponse | undefined {
   const address = name.slice(0, -reverse.length).split(".").reverse().join(".")
-  const own = zone.services().find(({ spec }) => spec?.clusterIP === address)
+  const service = zone.services().find(({ spec }) => spec?.clusterIP === address)
   return (
-    own && {
+    service && {
       id,
       name,
       code: "NOERROR",
       ttl: zone.ttl,
-      leads: [`${own.metadata.name}.${own.metadata.namespace}.svc.${zone.domain}`],
+      leads: [`${service.metadata.name}.${service.metadata.namespace}.svc.${zone.domain}`],
       addresses: [],
     }
   )
@@ -93,18 +93,18 @@ function whoseAddress({ id, name }: Question, zone: Zone): Answer | undefined {
 /** `name` holds the labels before the namespace. They identify a Service, or one of its hosts or ports. */
 function inService(zone: Zone, namespace: string, name: readonly string[]): Found {
   if (name.length === 0) return zone.namespaceExists(namespace) ? [] : "no such name"
-  const own = zone.service(namespace, name.at(-1) ?? "")
-  if (!own) return "no such name"
-  const { clusterIP = "", type, ports = [] } = own.spec ?? {}
+  const service = zone.service(namespace, name.at(-1) ?? "")
+  if (!service) return "no such name"
+  const { clusterIP = "", type, ports = [] } = service.spec ?? {}
   if (type === "ExternalName")
-    return name.length === 1 ? { name: (own.spec?.externalName ?? "").replace(/\.$/, "") } : "no such name"
+    return name.length === 1 ? { name: (service.spec?.externalName ?? "").replace(/\.$/, "") } : "no such name"
   const port = name.length === 3 && name[0]?.startsWith("_") && name[1]?.startsWith("_") ? name : undefined
   if (port) return ports.some((each) => namesPort(port, each)) ? [] : "no such name"
   if (name.length > 2 || clusterIP === "") return "no such name"
   if (name.length === 1 && clusterIP !== "None") return [clusterIP]
   // Endpoints have their own DNS names whether or not the Service is headless. A headless Service without ready
   // endpoints has no record.
-  const hosts = readyOf(own, zone.slices(namespace, own.metadata.name)).filter(
+  const hosts = readyOf(service, zone.slices(namespace, service.metadata.name)).filter(
     (host) => name.length === 1 || labelOf(host) === name[0],
   )
   return hosts.length > 0 ? [...new Set(hosts.map(({ address }) => address))] : "no such name"

@@ -3,7 +3,7 @@
 export const corefilePath = "/etc/coredns/Corefile"
 
 /** The plugins that CoreDNS 1.14 is built with. */
-export const directiveNames: readonly string[] = [
+const directiveNames: readonly string[] = [
   "acl",
   "any",
   "auto",
@@ -106,7 +106,7 @@ export function parseBlocks(text: string): readonly Block[] {
   const tokens = tokensOf(text)
   const lastLine = tokens.at(-1)?.line ?? 1
   let position = 0
-  const take = (wanted: string): boolean => tokens[position]?.text === wanted && ++position > 0
+  const take = (desired: string): boolean => tokens[position]?.text === desired && ++position > 0
   const restOfLine = (line: number): string[] => {
     const words: string[] = []
     for (let token = tokens[position]; token?.line === line && !/^[{}]$/.test(token.text); token = tokens[++position])

@@ -17,7 +17,7 @@ import {
   remoteMounts,
   unmountRemote,
 } from "../../containers/files/remote-volumes.ts"
-import { tellLocally } from "../../net/local.ts"
+import { notifyLocally } from "../../net/local.ts"
 import { sendToHost, storageHostOf, type StorageReply } from "../../net/storage-network.ts"
 import { processWatch, type Context, type Program } from "../../sim/types.ts"
 
@@ -50,8 +50,8 @@ function setRegistered(context: Context, isRegistered: boolean): void {
     if (isRegistered) context.disk.write(registrationOf(name), registration)
     else context.disk.remove(registrationOf(name))
   }
-  const news: RegistryChanged = { type: "csi/registry changed", binding: processWatch }
-  tellLocally(context, news)
+  const changes: RegistryChanged = { type: "csi/registry changed", binding: processWatch }
+  notifyLocally(context, changes)
 }
 
 function onCall(context: Context, call: CsiCall): void {

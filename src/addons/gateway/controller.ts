@@ -6,10 +6,25 @@ import { textAt } from "../../base/json-path.ts"
 import { isObject } from "../../base/json.ts"
 import { Table } from "../../base/table.ts"
 import { millis, plus, seconds, type Micros } from "../../base/time.ts"
-import { apiClient, ask, asker, hear, type ApiClient, type Asker, type Heard } from "../../client/api-client.ts"
-import { concerns, follow, hearInformer, informer, type Informer, type Watched } from "../../client/informer.ts"
+import {
+  apiClient,
+  sendRequest,
+  requester,
+  receiveReplies,
+  type ApiClient,
+  type Requester,
+  type ApiReply,
+} from "../../client/api-client.ts"
+import {
+  isForInformer,
+  startInformer,
+  onInformerInput,
+  informer,
+  type Informer,
+  type Watched,
+} from "../../client/informer.ts"
 import { stamps } from "../../containers/logs.ts"
-import { answerAsk, portBinding, say, type ProcessConfig } from "../../containers/programs/contract.ts"
+import { respondToRequest, portBinding, writeOutput, type ProcessConfig } from "../../containers/programs/contract.ts"
 import { configApi } from "../../containers/programs/gateway/config.ts"
 import { http, parameterOf, splitTarget, type IncomingHttp } from "../../containers/programs/servers/handler.ts"
 import type { HttpResponse } from "../../net/http.ts"
@@ -23,7 +38,7 @@ interface ControllerState {
   readonly config: ProcessConfig
   readonly net: Sockets
   readonly client: ApiClient
-  readonly asker: Asker
+  readonly asker: Requester
   readonly informers: Readonly<Record<string, Informer>>
   /** By Gateway, as JSON. */
   readonly configs: Table<string, { readonly version: string; readonly text: string }>
@@ -70,7 +85,7 @@ export const gatewayController: Program<ControllerState> = {
       name: `system:serviceaccount:${namespace}:${name}`,
       groups: ["system:serviceaccounts", `system:serviceaccounts:${namespace}`, "system:authenticated"],
     }
-    const own = asker({ name, user, qps: 20, burst: 30 })
+    const own = requester({ name, user, qps: 20, burst: 30 })
     const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port = "443" } = config.env
     const state: ControllerState = {
       config,
@@ -88,16 +103,16 @@ export const gatewayController: Program<ControllerState> = {
     }
     context.bind(portBinding(config.address, configApi.port))
     log(state, context, "starting the Gateway controller")
-    for (const each of Object.values(state.informers)) follow(context, state.net, state.client, each)
+    for (const each of Object.values(state.informers)) startInformer(context, state.net, state.client, each)
     return state
   },
   handle(state, body, context) {
     if (body.type === syncTimer) return sync(state, context)
     if (body.type === "container/get") return onPoll(state, context, body as IncomingHttp)
     if (body.type === "gateway/poll-expired") return release(state, context, (body as PollExpired).poll)
-    const heard = hear(context, state.net, state.client, body)?.heard ?? []
-    for (const each of heard) if (typeof each.tag === "string") onWritten(state, context, each, each.tag)
-    for (const each of [...heard, body]) onWatch(state, context, each)
+    const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
+    for (const each of events) if (typeof each.tag === "string") onWritten(state, context, each, each.tag)
+    for (const each of [...events, body]) onWatch(state, context, each)
     const isDue = state.stale && state.writing === 0 && isGatewayControllerReady(state)
     if (isDue && (context.armed(syncTimer) ?? Infinity) > context.now + syncDelay) schedule(context, syncDelay)
   },
@@ -107,21 +122,21 @@ export const isGatewayControllerReady = ({ informers }: ControllerState): boolea
   Object.values(informers).every(({ synced }) => synced)
 
 const log = ({ config }: ControllerState, context: Context, text: string): void =>
-  say(context, config, `[${stamps.milli}] ${text}\n`)
+  writeOutput(context, config, `[${stamps.milli}] ${text}\n`)
 
 const statusField = ({ body }: HttpResponse, name: string): string => (isObject(body) ? textAt(body, name) : "")
 
 const schedule = (context: Context, delay: number): void =>
   context.timer(syncTimer, plus(context.now, delay as Micros), { type: syncTimer })
 
-function onWatch(state: ControllerState, context: Context, what: Heard | Body): void {
-  const source = Object.values(state.informers).find((each) => concerns(each, what))
+function onWatch(state: ControllerState, context: Context, what: ApiReply | Body): void {
+  const source = Object.values(state.informers).find((each) => isForInformer(each, what))
   if (!source) return
-  const heard = what as Heard
-  if (heard.type === "answer" && heard.response.status >= 400)
-    log(state, context, `failed to watch ${source.name}: ${statusField(heard.response, "message")}`)
+  const events = what as ApiReply
+  if (events.type === "answer" && events.response.status >= 400)
+    log(state, context, `failed to watch ${source.name}: ${statusField(events.response, "message")}`)
   const wasSynced = source.synced
-  const changes = hearInformer(context, state.net, state.client, source, what)
+  const changes = onInformerInput(context, state.net, state.client, source, what)
   if (changes.length > 0 || source.synced !== wasSynced) state.stale = true
 }
 
@@ -132,7 +147,8 @@ function sync(state: ControllerState, context: Context): void {
   state.stale = false
   state.failed = false
   state.writing = writes.length
-  for (const write of writes) ask(context, state.net, state.client, state.asker, write, `${write.method} ${write.path}`)
+  for (const write of writes)
+    sendRequest(context, state.net, state.client, state.asker, write, `${write.method} ${write.path}`)
   for (const key of state.configs.keys()) if (!configs.has(key)) state.configs.delete(key)
   for (const [key, config] of configs) {
     const text = JSON.stringify(config)
@@ -144,8 +160,8 @@ function sync(state: ControllerState, context: Context): void {
   }
 }
 
-function onWritten(state: ControllerState, context: Context, heard: Heard, request: string): void {
-  const response = heard.type === "answer" ? heard.response : undefined
+function onWritten(state: ControllerState, context: Context, events: ApiReply, request: string): void {
+  const response = events.type === "answer" ? events.response : undefined
   if (!response || response.status >= 400) state.failed = true
   // A conflict only means that the cache was behind.
   if (response && response.status >= 400 && statusField(response, "reason") !== "Conflict")
@@ -162,7 +178,7 @@ function onPoll(state: ControllerState, context: Context, request: IncomingHttp)
     return sendConfig(state, context, request)
   const expired: PollExpired = { type: "gateway/poll-expired", poll: state.nextPoll++ }
   state.unanswered.set(expired.poll, deepFreeze(request))
-  context.round(`poll/${expired.poll}`, plus(context.now, seconds(configApi.holdSeconds)), expired)
+  context.backgroundTimer(`poll/${expired.poll}`, plus(context.now, seconds(configApi.holdSeconds)), expired)
 }
 
 function release(state: ControllerState, context: Context, poll: number): void {
@@ -174,7 +190,11 @@ function release(state: ControllerState, context: Context, poll: number): void {
 
 function sendConfig({ configs }: ControllerState, context: Context, request: IncomingHttp): void {
   const config = configs.get(parameter(request, "gateway"))
-  if (!config) return answerAsk(context, request, http(404, "unknown Gateway\n"))
+  if (!config) return respondToRequest(context, request, http(404, "unknown Gateway\n"))
   const isSame = config.version === parameter(request, "version")
-  answerAsk(context, request, isSame ? http(304, "") : http(200, config.text, { "x-config-version": config.version }))
+  respondToRequest(
+    context,
+    request,
+    isSame ? http(304, "") : http(200, config.text, { "x-config-version": config.version }),
+  )
 }

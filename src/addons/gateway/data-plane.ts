@@ -2,7 +2,7 @@
 import { keyOf, type ApiObject } from "../../api/meta.ts"
 import { listAt, numberAt, textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { Ask } from "../../client/api-client.ts"
+import type { RequestOptions } from "../../client/api-client.ts"
 import { proxyHealthPort } from "../../containers/programs/gateway/config.ts"
 import { controllerPlace, gatewayGroup, named, type Gateway, type Problem, type Snapshot } from "./types.ts"
 
@@ -19,7 +19,7 @@ export const serviceTypeOf = ({ metadata }: Gateway): string =>
   metadata.annotations?.[serviceTypeAnnotation] ?? "LoadBalancer"
 
 export interface DataPlane {
-  readonly writes: readonly Ask[]
+  readonly writes: readonly RequestOptions[]
   readonly addresses: readonly string[]
   /** Why the Gateway is not programmed. */
   readonly problem: Problem | undefined
@@ -34,11 +34,14 @@ const collections = ({ metadata }: Gateway): { readonly deployments: string; rea
 })
 
 /** For a Gateway that has moved to another class or has no valid listener. The garbage collector handles deleted ones. */
-export const removeDataPlane = (gateway: Gateway, snapshot: Snapshot): readonly Ask[] =>
+export const removeDataPlane = (gateway: Gateway, snapshot: Snapshot): readonly RequestOptions[] =>
   (["deployments", "services"] as const).flatMap((plural) =>
     snapshot[plural]
       .filter((object) => isOwnedBy(gateway, object) && !object.metadata.deletionTimestamp)
-      .map(({ metadata }): Ask => ({ method: "DELETE", path: `${collections(gateway)[plural]}/${metadata.name}` })),
+      .map(({ metadata }): RequestOptions => ({
+        method: "DELETE",
+        path: `${collections(gateway)[plural]}/${metadata.name}`,
+      })),
   )
 
 /** The Deployment is only created, so that it can be scaled and edited. The Service follows the listeners. */
@@ -54,7 +57,7 @@ export function ensureDataPlane(gateway: Gateway, ports: readonly number[], snap
   const metadata = metadataOf(gateway)
   const type = serviceTypeOf(gateway)
   const spec = { type, ports: ports.map((port) => ({ name: `port-${port}`, port, targetPort: port })) }
-  const writes: Ask[] = []
+  const writes: RequestOptions[] = []
   if (!deployment) writes.push({ method: "POST", path: paths.deployments, body: deploymentOf(gateway) })
   if (!service) {
     const body = { apiVersion: "v1", kind: "Service", metadata, spec: { ...spec, selector: selectorOf(gateway) } }

@@ -1,7 +1,7 @@
 // A pure function from the controller's caches to status updates, data planes and proxy configurations.
 import { keyOf, type ApiObject } from "../../api/meta.ts"
 import { equalJson, type Json } from "../../base/json.ts"
-import type { Ask } from "../../client/api-client.ts"
+import type { RequestOptions } from "../../client/api-client.ts"
 import type { ProxyConfig, ProxyListener, ProxyRoute } from "../../containers/programs/gateway/config.ts"
 import { ensureDataPlane, removeDataPlane, serviceTypeAnnotation, serviceTypeOf, serviceTypes } from "./data-plane.ts"
 import { checkListener } from "./listeners.ts"
@@ -25,7 +25,7 @@ import {
 } from "./types.ts"
 
 export interface Plan {
-  readonly writes: Ask[]
+  readonly writes: RequestOptions[]
   /** By the Gateway's "namespace/name". */
   readonly configs: Map<string, ProxyConfig>
 }

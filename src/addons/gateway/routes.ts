@@ -45,8 +45,8 @@ export function attach(
     (listener) => (sectionName ?? listener.name) === listener.name && (port ?? listener.port) === listener.port,
   )
   if (meant.length === 0) {
-    const wanted = [sectionName && `named ${sectionName}`, port && `on port ${port}`].filter(Boolean).join(" ")
-    return { reason: "NoMatchingParent", message: `Gateway ${keyOf(gateway)} has no listener ${wanted}` }
+    const desired = [sectionName && `named ${sectionName}`, port && `on port ${port}`].filter(Boolean).join(" ")
+    return { reason: "NoMatchingParent", message: `Gateway ${keyOf(gateway)} has no listener ${desired}` }
   }
   const namespace = route.metadata.namespace ?? ""
   const allowing = meant.filter((each) => takesHttpRoutes(each) && allowsNamespace(each, gateway, namespace, snapshot))

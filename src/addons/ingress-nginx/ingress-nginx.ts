@@ -7,20 +7,34 @@ import type { TlsReply, WebRequest, WebResponse } from "../../net/web.ts"
 import { Table } from "../../base/table.ts"
 import { deepFreeze } from "../../base/freeze.ts"
 import { nextOnGrid, plus, seconds, type Micros } from "../../base/time.ts"
-import { apiClient, ask, asker, hear, type ApiClient, type Asker } from "../../client/api-client.ts"
-import { concerns, follow, hearInformer, informer, objectsOf, type Informer } from "../../client/informer.ts"
-import { exchange, openAgain, type ExchangeFailed, type OpenAgain } from "../../net/exchange.ts"
+import {
+  apiClient,
+  sendRequest,
+  requester,
+  receiveReplies,
+  type ApiClient,
+  type Requester,
+} from "../../client/api-client.ts"
+import {
+  isForInformer,
+  startInformer,
+  onInformerInput,
+  informer,
+  objectsOf,
+  type Informer,
+} from "../../client/informer.ts"
+import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../net/exchange.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
 import type { Body, Context, Impaired, Program } from "../../sim/types.ts"
 import { serviceOf } from "../coredns/records.ts"
 import {
-  answerAsk,
-  isProcessAsk,
+  respondToRequest,
+  isProcessRequest,
   portBinding,
-  say,
+  writeOutput,
   type Outcome,
-  type PortAsk,
-  type ProcessAsk,
+  type PortRequest,
+  type ProcessRequest,
   type ProcessConfig,
 } from "../../containers/programs/contract.ts"
 import type { Endpoint, EndpointSlice, Service } from "../kube-proxy/services.ts"
@@ -28,11 +42,11 @@ import { endpointsOf } from "../service-endpoints.ts"
 import { certificateFor, fakeCertificate, redirectsToHttps } from "./tls.ts"
 import { routeOf, type Ingress, type Route } from "./routes.ts"
 
-type Get = ProcessAsk & Extract<PortAsk, { readonly type: "container/get" }>
+type Get = ProcessRequest & Extract<PortRequest, { readonly type: "container/get" }>
 
 /** A client request that is being proxied to a Pod. */
-interface Passing {
-  readonly asked: Get
+interface ProxiedRequest {
+  readonly request: Get
   readonly route: Route
   /** Endpoints that did not respond. */
   readonly tried: readonly string[]
@@ -42,7 +56,7 @@ interface IngressState {
   readonly config: ProcessConfig
   readonly net: Sockets
   readonly client: ApiClient
-  readonly asker: Asker
+  readonly requester: Requester
   readonly startedAt: Micros
   readonly ingresses: Informer
   readonly classes: Informer
@@ -54,7 +68,7 @@ interface IngressState {
   next: number
   /** Whether an injected fault makes the health check fail. */
   failing: boolean
-  readonly passing: Table<number, Passing>
+  readonly proxied: Table<number, ProxiedRequest>
 }
 
 const httpPort = 80
@@ -80,7 +94,7 @@ export const ingressNginx: Program<IngressState> = {
   name: "ingress-nginx",
   start(context, config) {
     const own = config as unknown as ProcessConfig
-    const user = asker({
+    const user = requester({
       name: "ingress-nginx",
       user: {
         name: "system:serviceaccount:ingress-nginx:ingress-nginx",
@@ -96,11 +110,11 @@ export const ingressNginx: Program<IngressState> = {
       config: own,
       net: noSockets(),
       client: apiClient([`${host}:${port}`], true, own.address),
-      asker: user,
+      requester: user,
       startedAt: context.now,
       next: 1,
       failing: false,
-      passing: new Table(),
+      proxied: new Table(),
       ingresses: watched("networking.k8s.io", "ingresses"),
       classes: watched("networking.k8s.io", "ingressclasses", false),
       services: watched("", "services"),
@@ -108,38 +122,40 @@ export const ingressNginx: Program<IngressState> = {
       secrets: watched("", "secrets"),
     }
     const free = [httpPort, healthPort, httpsPort].every((each) => context.bind(portBinding(own.address, each)))
-    say(
+    writeOutput(
       context,
       own,
       free ? "NGINX Ingress controller\n" : `listen tcp ${own.address}:${httpPort}: bind: address already in use\n`,
     )
     if (!free) context.timer("exit", plus(context.now, 1 as Micros), { type: "ingress/exit" })
-    else for (const each of informersOf(state)) follow(context, state.net, state.client, each)
+    else for (const each of informersOf(state)) startInformer(context, state.net, state.client, each)
     return state
   },
   handle(state, body, context) {
     if (body.type === "ingress/exit") return context.exit(1)
     if (body.type === "process/impaired") return void (state.failing = (body as Impaired).failing)
-    if (body.type === "ingress/status") return tellAddresses(state, context)
-    if (body.type === "ingress/late") return passOn(state, context, (body as Late).number)
+    if (body.type === "ingress/status") return updateStatuses(state, context)
+    if (body.type === "ingress/late") return tryNextEndpoint(state, context, (body as ConnectTimeout).number)
     if (body.type === "container/outcome")
-      return answered(state, context, (body as Outcome).tag, (body as Outcome).result)
-    if (body.type === "exchange/failed") return passOn(state, context, Number((body as ExchangeFailed).tag))
-    if (body.type === "exchange/again") return void openAgain(context, body as OpenAgain)
-    if (isProcessAsk(body)) return onAsk(state, context, body)
-    const heard = hear(context, state.net, state.client, body)?.heard ?? []
+      return onResponse(state, context, (body as Outcome).tag, (body as Outcome).result)
+    if (body.type === "exchange/failed") return tryNextEndpoint(state, context, Number((body as ExchangeFailed).tag))
+    if (body.type === "exchange/again") return void retryOpen(context, body as RetryOpen)
+    if (isProcessRequest(body)) return onRequest(state, context, body)
+    const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
     for (const own of informersOf(state))
-      for (const each of [...heard, body]) {
-        if (!concerns(own, each)) continue
-        hearInformer(context, state.net, state.client, own, each)
+      for (const each of [...events, body]) {
+        if (!isForInformer(own, each)) continue
+        onInformerInput(context, state.net, state.client, own, each)
         if (own !== state.services && own !== state.slices) warnOfCertificates(state, context)
       }
-    if (context.armed("status") === undefined && wantAddresses(state).length > 0)
-      context.round("status", nextOnGrid(state.startedAt, statusPeriod, context.now), { type: "ingress/status" })
+    if (context.armed("status") === undefined && withStaleStatus(state).length > 0)
+      context.backgroundTimer("status", nextOnGrid(state.startedAt, statusPeriod, context.now), {
+        type: "ingress/status",
+      })
   },
 }
 
-interface Late extends Body {
+interface ConnectTimeout extends Body {
   readonly type: "ingress/late"
   readonly number: number
 }
@@ -163,18 +179,19 @@ function warnOfCertificates(state: IngressState, context: Context): void {
     return certificate?.ok === false ? certificate.error : []
   })
   for (const warning of warnings)
-    if (!state.warnings?.includes(warning)) say(context, state.config, `[${stamps.milli}] Warning: ${warning}\n`)
+    if (!state.warnings?.includes(warning))
+      writeOutput(context, state.config, `[${stamps.milli}] Warning: ${warning}\n`)
   state.warnings = Object.freeze(warnings)
 }
 
-const isHttps = ({ binding }: PortAsk): boolean => binding.endsWith(`:${httpsPort}`)
+const isHttps = ({ binding }: PortRequest): boolean => binding.endsWith(`:${httpsPort}`)
 
 function handshake(state: IngressState, context: Context, serverName: string): NonNullable<TlsReply["tls"]> {
   const own = certificateOf(state, serverName)
   if (own?.ok) return { certificate: own.value }
   const secret = state.secrets.cache.get(goFlags(state.config.argv)["default-ssl-certificate"] ?? "")
-  const usual = secret && certificateIn(secret as unknown as JsonObject)
-  return { certificate: usual?.ok ? usual.value : fakeCertificate(context.epochMicros + state.startedAt) }
+  const defaultValue = secret && certificateIn(secret as unknown as JsonObject)
+  return { certificate: defaultValue?.ok ? defaultValue.value : fakeCertificate(context.epochMicros + state.startedAt) }
 }
 
 /** The request fields forwarded to the backend, besides the path and the host. */
@@ -184,38 +201,38 @@ const forwarded = ({ method = "GET", headers, body, tls, passage, client }: Get)
   ...(body === undefined ? {} : { body }),
 })
 
-function onAsk(state: IngressState, context: Context, asked: ProcessAsk): void {
-  if (asked.type === "container/exec")
-    return answerAsk(context, asked, {
+function onRequest(state: IngressState, context: Context, request: ProcessRequest): void {
+  if (request.type === "container/exec")
+    return respondToRequest(context, request, {
       type: "exited",
       code: 126,
-      output: `exec: "${asked.argv[0] ?? ""}": not simulated in this image\n`,
+      output: `exec: "${request.argv[0] ?? ""}": not simulated in this image\n`,
     })
-  if (asked.type === "container/connect") {
-    if (asked.serverName === undefined) return answerAsk(context, asked, { type: "connected" })
-    const tls = isHttps(asked) ? handshake(state, context, asked.serverName) : "plain HTTP"
-    return answerAsk(context, asked, { type: "connected", tls })
+  if (request.type === "container/connect") {
+    if (request.serverName === undefined) return respondToRequest(context, request, { type: "connected" })
+    const tls = isHttps(request) ? handshake(state, context, request.serverName) : "plain HTTP"
+    return respondToRequest(context, request, { type: "connected", tls })
   }
-  if (asked.type !== "container/get") return
-  if (asked.binding.endsWith(`:${healthPort}`))
-    return answerAsk(
+  if (request.type !== "container/get") return
+  if (request.binding.endsWith(`:${healthPort}`))
+    return respondToRequest(
       context,
-      asked,
+      request,
       !state.failing && informersOf(state).every(({ synced }) => synced)
         ? { type: "http", status: 200, body: "ok" }
         : { type: "http", status: 500, body: "not synced\n" },
     )
-  if (isHttps(asked) && !asked.tls)
-    return answerAsk(context, asked, page(400, "The plain HTTP request was sent to HTTPS port"))
-  const route = routeOf(ownIngresses(state), asked.host ?? "", asked.path)
-  if (!route) return answerAsk(context, asked, page(404, "Not Found"))
-  const { host = "", path, tls } = asked
+  if (isHttps(request) && !request.tls)
+    return respondToRequest(context, request, page(400, "The plain HTTP request was sent to HTTPS port"))
+  const route = routeOf(ownIngresses(state), request.host ?? "", request.path)
+  if (!route) return respondToRequest(context, request, page(404, "Not Found"))
+  const { host = "", path, tls } = request
   if (!tls && redirectsToHttps(route.ingress, certificateOf(state, host) !== undefined)) {
     const headers = { location: `https://${host}${path}` }
-    return answerAsk(context, asked, { ...page(308, "Permanent Redirect"), headers })
+    return respondToRequest(context, request, { ...page(308, "Permanent Redirect"), headers })
   }
   const number = state.next++
-  state.passing.set(number, deepFreeze({ asked, route, tried: [] }))
+  state.proxied.set(number, deepFreeze({ request, route, tried: [] }))
   send(state, context, number)
 }
 
@@ -233,11 +250,11 @@ type ClassObject = Ingress & { readonly spec?: { readonly controller?: string } 
 
 /** Sends a request to the next untried endpoint, round robin. */
 function send(state: IngressState, context: Context, number: number): void {
-  const passing = state.passing.get(number)
-  if (!passing) return
-  const { asked, route, tried } = passing
+  const proxied = state.proxied.get(number)
+  if (!proxied) return
+  const { request, route, tried } = proxied
   const endpoints = backendsOf(state, route.service, route.port).filter(
-    (endpoint) => !tried.includes(placeOf(endpoint)),
+    (endpoint) => !tried.includes(hostPortOf(endpoint)),
   )
   const endpoint = endpoints[number % Math.max(1, endpoints.length)]
   if (!endpoint)
@@ -247,7 +264,7 @@ function send(state: IngressState, context: Context, number: number): void {
       number,
       tried.length === 0 ? page(503, "Service Temporarily Unavailable") : page(502, "Bad Gateway"),
     )
-  state.passing.set(number, deepFreeze({ ...passing, tried: [...tried, placeOf(endpoint)] }))
+  state.proxied.set(number, deepFreeze({ ...proxied, tried: [...tried, hostPortOf(endpoint)] }))
   exchange(
     context,
     state.config.address,
@@ -256,18 +273,18 @@ function send(state: IngressState, context: Context, number: number): void {
       type: "container/get",
       tag: String(number),
       path: route.path,
-      agent: asked.agent,
-      client: asked.client,
-      host: asked.host,
-      ...forwarded(asked),
+      agent: request.agent,
+      client: request.client,
+      host: request.host,
+      ...forwarded(request),
     } as Body & { readonly tag: string },
-    asked.passage?.steps !== undefined,
+    request.passage?.steps !== undefined,
   )
-  const late: Late = { type: "ingress/late", number }
-  context.round(`late/${number}`, plus(context.now, connectMax), late)
+  const timeout: ConnectTimeout = { type: "ingress/late", number }
+  context.backgroundTimer(`late/${number}`, plus(context.now, connectMax), timeout)
 }
 
-const placeOf = ({ address, port }: Endpoint): string => `${address}:${port}`
+const hostPortOf = ({ address, port }: Endpoint): string => `${address}:${port}`
 
 function backendsOf({ services, slices }: IngressState, name: string, port: number | string): readonly Endpoint[] {
   const service = services.cache.get(name) as Service | undefined
@@ -275,23 +292,23 @@ function backendsOf({ services, slices }: IngressState, name: string, port: numb
 }
 
 /** Retries with another endpoint after one failed to respond. */
-function passOn(state: IngressState, context: Context, number: number): void {
+function tryNextEndpoint(state: IngressState, context: Context, number: number): void {
   context.cancel(`late/${number}`)
-  const passing = state.passing.get(number)
-  if (!passing) return
-  if (passing.tried.length < triesMax) send(state, context, number)
+  const proxied = state.proxied.get(number)
+  if (!proxied) return
+  if (proxied.tried.length < triesMax) send(state, context, number)
   else end(state, context, number, page(504, "Gateway Time-out"))
 }
 
-const answered = (state: IngressState, context: Context, tag: string, result: Outcome["result"]): void =>
+const onResponse = (state: IngressState, context: Context, tag: string, result: Outcome["result"]): void =>
   end(state, context, Number(tag), result)
 
 function end(state: IngressState, context: Context, number: number, result: Outcome["result"]): void {
-  const passing = state.passing.get(number)
-  if (!passing) return
-  state.passing.delete(number)
+  const proxied = state.proxied.get(number)
+  if (!proxied) return
+  state.proxied.delete(number)
   context.cancel(`late/${number}`)
-  answerAsk(context, passing.asked, result)
+  respondToRequest(context, proxied.request, result)
 }
 
 const page = (status: number, title: string): WebResponse => ({
@@ -314,19 +331,19 @@ const addressesOf = (state: IngressState): readonly { readonly ip: string }[] =>
     .map((ip) => ({ ip }))
 
 /** The Ingresses whose status does not list the controller's current addresses. */
-function wantAddresses(state: IngressState): readonly Ingress[] {
+function withStaleStatus(state: IngressState): readonly Ingress[] {
   const text = JSON.stringify(addressesOf(state))
   return ownIngresses(state).filter(({ status }) => JSON.stringify(status?.loadBalancer?.ingress ?? []) !== text)
 }
 
-function tellAddresses(state: IngressState, context: Context): void {
+function updateStatuses(state: IngressState, context: Context): void {
   const body = { status: { loadBalancer: { ingress: addressesOf(state) } } }
-  for (const { metadata } of wantAddresses(state))
-    ask(
+  for (const { metadata } of withStaleStatus(state))
+    sendRequest(
       context,
       state.net,
       state.client,
-      state.asker,
+      state.requester,
       {
         method: "PATCH",
         path: `/apis/networking.k8s.io/v1/namespaces/${metadata.namespace}/ingresses/${metadata.name}/status`,

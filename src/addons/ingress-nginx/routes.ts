@@ -47,10 +47,11 @@ export const annotationOf = ({ metadata }: Ingress, name: string): string | unde
  *
  * https://kubernetes.io/docs/concepts/services-networking/ingress/#path-types
  */
-export function routeOf(ingresses: readonly Ingress[], host: string, asked: string): Route | undefined {
-  const [path = "/"] = asked.split(/[?#]/)
-  const made = ({ metadata }: Ingress): string => `${metadata.creationTimestamp} ${metadata.namespace}/${metadata.name}`
-  const inOrder = ingresses.toSorted((a, b) => (made(a) < made(b) ? -1 : 1))
+export function routeOf(ingresses: readonly Ingress[], host: string, url: string): Route | undefined {
+  const [path = "/"] = url.split(/[?#]/)
+  const ageKey = ({ metadata }: Ingress): string =>
+    `${metadata.creationTimestamp} ${metadata.namespace}/${metadata.name}`
+  const inOrder = ingresses.toSorted((a, b) => (ageKey(a) < ageKey(b) ? -1 : 1))
   const rules = inOrder.flatMap((ingress) =>
     (ingress.spec?.rules ?? []).flatMap(({ host: own = "", http }) =>
       (http?.paths ?? []).map((each): Found => ({ ingress, host: own, path: each })),
@@ -66,14 +67,14 @@ export function routeOf(ingresses: readonly Ingress[], host: string, asked: stri
   ).find((fits) => rules.some((rule) => fits(rule.host)))
   const fitting = rules.filter((rule) => level?.(rule.host) && fitsPath(rule, path))
   const [best] = fitting.toSorted((a, b) => weightOf(b) - weightOf(a))
-  if (best) return towards(best.ingress, best.path.backend, rewritten(best, asked))
-  const usual = inOrder.find(
+  if (best) return routeTo(best.ingress, best.path.backend, rewritten(best, url))
+  const defaultValue = inOrder.find(
     ({ spec }) => spec?.defaultBackend && (!spec.rules?.length || spec.rules.some((rule) => level?.(rule.host ?? ""))),
   )
-  return usual?.spec?.defaultBackend && towards(usual, usual.spec.defaultBackend, asked)
+  return defaultValue?.spec?.defaultBackend && routeTo(defaultValue, defaultValue.spec.defaultBackend, url)
 }
 
-function towards(ingress: Ingress, { service }: Backend, path: string): Route | undefined {
+function routeTo(ingress: Ingress, { service }: Backend, path: string): Route | undefined {
   const { metadata } = ingress
   const port = service?.port?.number ?? service?.port?.name
   return service && port !== undefined
@@ -97,11 +98,11 @@ function fitsPath(found: Found, path: string): boolean {
 const weightOf = ({ path: { path = "/", pathType } }: Found): number => (pathType === "Exact" ? 1_000_000 : path.length)
 
 /** The path to request from the Pod. The query and fragment are unchanged. */
-function rewritten(found: Found, asked: string): string {
+function rewritten(found: Found, url: string): string {
   const target = annotationOf(found.ingress, "rewrite-target")
-  const [path = ""] = asked.split(/[?#]/)
+  const [path = ""] = url.split(/[?#]/)
   const match = target === undefined ? undefined : patternOf(found)?.exec(path)
   return target !== undefined && match
-    ? target.replace(/\$(\d)/g, (_, group: string) => match[Number(group)] ?? "") + asked.slice(path.length)
-    : asked
+    ? target.replace(/\$(\d)/g, (_, group: string) => match[Number(group)] ?? "") + url.slice(path.length)
+    : url
 }

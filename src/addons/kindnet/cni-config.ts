@@ -1,5 +1,5 @@
 import { cniFolder, hasCniConfig, kindnetConfig, kindnetConfigPath } from "../../config/cni.ts"
-import { tellLocally, type LocalNews } from "../../net/local.ts"
+import { notifyLocally, type LocalNotification } from "../../net/local.ts"
 import { noticeOf, type Context, type FileChanged } from "../../sim/types.ts"
 
 /** Writes the node's CNI configuration, which is what makes a new Node Ready. */
@@ -7,10 +7,10 @@ export function writeCniConfig(context: Context, podCidr: string | undefined): v
   if (context.firstRelease || podCidr === undefined) return
   const isFirst = !hasCniConfig(context.disk)
   context.disk.write(kindnetConfigPath, kindnetConfig(podCidr))
-  const changed: FileChanged & LocalNews = {
+  const changed: FileChanged & LocalNotification = {
     type: "file/changed",
     file: kindnetConfigPath,
     binding: noticeOf(cniFolder),
   }
-  if (isFirst) tellLocally(context, changed)
+  if (isFirst) notifyLocally(context, changed)
 }

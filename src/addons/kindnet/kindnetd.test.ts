@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import type { ApiObject } from "../../api/meta.ts"
 import { networkOf } from "../../net/host-network.ts"
 import { nothing, type Context } from "../../sim/types.ts"
-import { mend } from "./kindnetd.ts"
+import { updateRoutes } from "./kindnetd.ts"
 
 const node = (name: string, podCIDR: string, address: string): ApiObject =>
   ({
@@ -16,14 +16,17 @@ const node = (name: string, podCIDR: string, address: string): ApiObject =>
 test("routes are correct after a relist shows that two nodes swapped Pod CIDRs", () => {
   const context = { stack: {}, host: 1, fabric: { places: [{ address: "10.0.0.9" }] } } as unknown as Context
   const [a, b] = [node("a", "10.244.1.0/24", "10.0.0.1"), node("b", "10.244.2.0/24", "10.0.0.2")]
-  const news = (object: ApiObject, before?: ApiObject) => ({
+  const changes = (object: ApiObject, before?: ApiObject) => ({
     key: object.metadata.name,
     object,
     before,
     cause: nothing,
   })
-  mend(context, [news(a), news(b)])
-  mend(context, [news(node("a", "10.244.2.0/24", "10.0.0.1"), a), news(node("b", "10.244.1.0/24", "10.0.0.2"), b)])
+  updateRoutes(context, [changes(a), changes(b)])
+  updateRoutes(context, [
+    changes(node("a", "10.244.2.0/24", "10.0.0.1"), a),
+    changes(node("b", "10.244.1.0/24", "10.0.0.2"), b),
+  ])
   expect(
     networkOf(context)
       .routes.values()

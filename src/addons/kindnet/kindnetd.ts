@@ -2,11 +2,11 @@ import { deepFreeze } from "../../base/freeze.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import { derived } from "../../base/memo.ts"
 import { nextOnGrid, seconds, type Micros } from "../../base/time.ts"
-import { apiClient, asker, hear, type ApiClient } from "../../client/api-client.ts"
+import { apiClient, requester, receiveReplies, type ApiClient } from "../../client/api-client.ts"
 import {
-  concerns,
-  follow,
-  hearInformer,
+  isForInformer,
+  startInformer,
+  onInformerInput,
   informer,
   objectsOf,
   type Change,
@@ -31,7 +31,7 @@ interface KindnetState {
 }
 
 /** Interval between checks that the routes still exist. */
-const lookPeriod = seconds(10)
+const checkPeriod = seconds(10)
 
 /** Every node's agent watches every Node, so sending each heartbeat to all of them would cost the square of their number. */
 const nodeRoutes: Watched = deepFreeze({
@@ -56,7 +56,7 @@ export const kindnetd: Program<KindnetState> = {
   name: "kindnetd",
   start(context, config) {
     const { server, limited } = config as { readonly server: string; readonly limited?: boolean }
-    const own = asker({
+    const own = requester({
       name: "kindnetd",
       user: {
         name: "system:serviceaccount:kube-system:kindnet",
@@ -72,24 +72,24 @@ export const kindnetd: Program<KindnetState> = {
       origin: context.now,
     }
     context.bind(routesNotice)
-    follow(context, state.net, state.client, state.nodes)
+    startInformer(context, state.net, state.client, state.nodes)
     if (!context.firstRelease) state.networkPolicies = watchPolicies(context, state, own)
     return state
   },
   handle(state, body, context) {
     if (body.type === "routes/changed")
-      return context.timer("kindnet/look", nextOnGrid(state.origin, lookPeriod, context.now), { type: "kindnet/look" })
+      return context.timer("kindnet/look", nextOnGrid(state.origin, checkPeriod, context.now), { type: "kindnet/look" })
     if (body.type === "kindnet/look") return state.nodes.synced ? setAll(state, context) : undefined
-    const heard = hear(context, state.net, state.client, body)?.heard ?? []
-    for (const each of [...heard, body]) {
+    const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
+    for (const each of [...events, body]) {
       if (state.networkPolicies) hearPolicies(context, state, state.networkPolicies, each)
-      if (!concerns(state.nodes, each)) continue
+      if (!isForInformer(state.nodes, each)) continue
       const { synced } = state.nodes
-      const changes = hearInformer(context, state.net, state.client, state.nodes, each)
+      const changes = onInformerInput(context, state.net, state.client, state.nodes, each)
       const own = state.nodes.cache.get(context.hostName) as Node | undefined
       if (synced ? changes.some(gainsRange(context.hostName)) : state.nodes.synced)
         writeCniConfig(context, own?.spec?.podCIDR)
-      if (synced) mend(context, changes)
+      if (synced) updateRoutes(context, changes)
       else if (state.nodes.synced) setAll(state, context)
     }
   },
@@ -101,21 +101,21 @@ const gainsRange =
     object?.metadata.name === name && (object as Node).spec?.podCIDR !== (before as Node | undefined)?.spec?.podCIDR
 
 /** Updates the routes to the Pod CIDRs of the changed nodes. */
-export function mend(context: Context, changes: readonly Change[]): void {
+export function updateRoutes(context: Context, changes: readonly Change[]): void {
   const moved = changes
     .map(({ object, before }) => ({ now: routeTo(object), earlier: routeTo(before) }))
     .filter(({ now, earlier }) => now?.to !== earlier?.to || now?.via !== earlier?.via)
   // Remove all stale routes first, because a CIDR may have moved to another node.
   for (const { earlier } of moved) if (earlier) removeRoute(context, earlier.to)
-  for (const { now } of moved) if (now) setRoute(context, fromHere(context, now))
+  for (const { now } of moved) if (now) setRoute(context, localRoute(context, now))
 }
 
 function setAll({ nodes }: KindnetState, context: Context): void {
   const routes = objectsOf(nodes).flatMap((node) => routeTo(node) ?? [])
   const others = networkOf(context)
     .routes.values()
-    .filter(({ to }) => !isBlock(to))
-  setRoutes(context, [...others, ...routes.map((route) => fromHere(context, route))])
+    .filter(({ to }) => !isPodCidr(to))
+  setRoutes(context, [...others, ...routes.map((route) => localRoute(context, route))])
 }
 
 /** The route from other machines to a node's Pod CIDR, or undefined while the node has no CIDR or no address. */
@@ -129,8 +129,8 @@ const routeOf = derived(({ spec, status }: Node): Route | undefined => {
     : Object.freeze({ to: spec.podCIDR, via, device: "eth0" })
 })
 
-const fromHere = (context: Context, route: Route): Route =>
+const localRoute = (context: Context, route: Route): Route =>
   route.via === ownAddress(context) ? { to: route.to, device: "cni0" } : route
 
 /** A Pod CIDR is a /24. Other routes in the table do not belong to the agent. */
-const isBlock = (to: string): boolean => to.endsWith("/24")
+const isPodCidr = (to: string): boolean => to.endsWith("/24")

@@ -1,13 +1,13 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { millis, type Micros } from "../../base/time.ts"
-import type { ApiClient, Asker, Heard } from "../../client/api-client.ts"
+import type { ApiClient, Requester, ApiReply } from "../../client/api-client.ts"
 import {
-  concerns,
-  follow,
-  hearInformer,
+  isForInformer,
+  startInformer,
+  onInformerInput,
   informer,
   objectsOf,
-  unfollow,
+  stopInformer,
   type Change,
   type Informer,
 } from "../../client/informer.ts"
@@ -32,21 +32,26 @@ const syncTimer = "kindnet/sync-policies"
 /** Changes within this time share one sync. */
 const syncDelay = millis(10)
 
-export function watchPolicies(context: Context, { net, client }: Agent, asker: Asker): PolicyController {
+export function watchPolicies(context: Context, { net, client }: Agent, asker: Requester): PolicyController {
   const plural = "networkpolicies"
   const policies = informer(plural, { group: "networking.k8s.io", version: "v1", plural, namespaced: true }, asker)
-  follow(context, net, client, policies)
+  startInformer(context, net, client, policies)
   return { policies, selectable: undefined }
 }
 
 /** Handles a watch event or a timer, and ignores those of the rest of the agent. */
-export function hearPolicies(context: Context, agent: Agent, controller: PolicyController, what: Heard | Body): void {
+export function hearPolicies(
+  context: Context,
+  agent: Agent,
+  controller: PolicyController,
+  what: ApiReply | Body,
+): void {
   if (what.type === syncTimer) return sync(context, agent, controller)
   const { policies, selectable } = controller
-  const source = [policies, selectable?.pods, selectable?.namespaces].find((each) => each && concerns(each, what))
+  const source = [policies, selectable?.pods, selectable?.namespaces].find((each) => each && isForInformer(each, what))
   if (!source) return
   const wasSynced = source.synced
-  const changes = hearInformer(context, agent.net, agent.client, source, what)
+  const changes = onInformerInput(context, agent.net, agent.client, source, what)
   const isStale =
     source === selectable?.pods ? source.synced !== wasSynced || changes.some(affectsPolicies) : changes.length > 0
   if (isStale && context.armed(syncTimer) === undefined)
@@ -63,14 +68,14 @@ function affectsPolicies({ object, before }: Change): boolean {
 function sync(context: Context, { net, client }: Agent, controller: PolicyController): void {
   const { policies, selectable } = controller
   if (policies.cache.size === 0) {
-    for (const each of Object.values(selectable ?? {})) unfollow(context, net, client, each)
+    for (const each of Object.values(selectable ?? {})) stopInformer(context, net, client, each)
     controller.selectable = undefined
     setPolicyFilter(context, undefined)
   } else if (!selectable) {
     const watched = (plural: string, namespaced: boolean): Informer =>
-      informer(plural, { group: "", version: "v1", plural, namespaced }, policies.asker)
+      informer(plural, { group: "", version: "v1", plural, namespaced }, policies.requester)
     controller.selectable = { pods: watched("pods", true), namespaces: watched("namespaces", false) }
-    for (const each of Object.values(controller.selectable)) follow(context, net, client, each)
+    for (const each of Object.values(controller.selectable)) startInformer(context, net, client, each)
   } else if (selectable.pods.synced && selectable.namespaces.synced) {
     const cluster = { pods: objectsOf<Pod>(selectable.pods), namespaces: objectsOf(selectable.namespaces) }
     setPolicyFilter(context, resolvePolicies(objectsOf<NetworkPolicy>(policies), cluster, context.hostName))

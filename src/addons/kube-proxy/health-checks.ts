@@ -1,5 +1,5 @@
 import type { WebResponse } from "../../net/web.ts"
-import { answerAsk, type ProcessAsk } from "../../containers/programs/contract.ts"
+import { respondToRequest, type ProcessRequest } from "../../containers/programs/contract.ts"
 import type { Context } from "../../sim/types.ts"
 import type { EndpointSlice, Service } from "./services.ts"
 
@@ -47,13 +47,13 @@ export function syncHealthChecks(
 export function serveStatus(
   { healthChecks }: { readonly healthChecks?: HealthChecks },
   context: Context,
-  ask: ProcessAsk,
+  ask: ProcessRequest,
 ): boolean {
   if (ask.type !== "container/get") return false
   const port = Number(ask.binding.split(":").at(-1))
   const check = healthChecks?.[port]
   const response = check ? healthResponse(check) : port === metricsPort ? metricsResponse(ask.path) : undefined
-  if (response) answerAsk(context, ask, response)
+  if (response) respondToRequest(context, ask, response)
   return response !== undefined
 }
 

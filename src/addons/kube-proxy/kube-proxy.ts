@@ -1,17 +1,31 @@
 import { millis, minutes, nextOnGrid, seconds, type Micros } from "../../base/time.ts"
 import type { ApiObject } from "../../api/meta.ts"
-import { apiClient, asker, hear, withCredentials, type ApiClient, type Asker } from "../../client/api-client.ts"
-import { concerns, follow, hearInformer, informer, objectsOf, type Informer } from "../../client/informer.ts"
+import {
+  apiClient,
+  requester,
+  receiveReplies,
+  withCredentials,
+  type ApiClient,
+  type Requester,
+} from "../../client/api-client.ts"
+import {
+  isForInformer,
+  startInformer,
+  onInformerInput,
+  informer,
+  objectsOf,
+  type Informer,
+} from "../../client/informer.ts"
 import { tablesNotice } from "../../net/by-hand.ts"
 import { networkOf, setTables } from "../../net/host-network.ts"
 import { noTables, type Tables } from "../../net/netfilter.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
 import type { Body, Context, Program } from "../../sim/types.ts"
-import { filesOf, say, type ProcessConfig } from "../../containers/programs/contract.ts"
+import { filesOf, writeOutput, type ProcessConfig } from "../../containers/programs/contract.ts"
 import type { EndpointSlice, Service } from "./services.ts"
-import { tablesFor, type Backed, type Place } from "./tables.ts"
+import { tablesFor, type ServiceWithSlices, type Place } from "./tables.ts"
 import { metricsBinding, syncHealthChecks, type HealthChecks } from "./health-checks.ts"
-import { canary, written } from "./installed-rules.ts"
+import { canary, mergeTables } from "./installed-rules.ts"
 import type { Credentials } from "../../config/kubeconfig.ts"
 
 interface KubeProxyState {
@@ -26,7 +40,7 @@ interface KubeProxyState {
    * The desired tables of the last sync. The next two fields are the time of the last full sync and the start of the
    * canary check interval.
    */
-  wanted: Tables | undefined
+  desired: Tables | undefined
   fullAt: Micros
   readonly origin: Micros
   healthChecks?: HealthChecks
@@ -36,7 +50,7 @@ interface KubeProxyState {
  * The settings of a kube-proxy that runs directly on a machine, without a container. Otherwise they come from its
  * ConfigMap files.
  */
-interface Joined {
+interface ProxySettings {
   readonly server: string
   readonly clusterCidr: string
   readonly credentials?: Credentials
@@ -45,7 +59,7 @@ interface Joined {
 /** iptables.minSyncPeriod of its configuration. */
 const minSync = seconds(1)
 /** Intervals between checks for flushed tables (iptables.syncPeriod) and between unconditional full syncs. */
-const lookPeriod = seconds(30)
+const checkPeriod = seconds(30)
 const fullPeriod = minutes(60)
 /** The duration of iptables-restore for a small table. */
 const restoreMicros = millis(10)
@@ -58,16 +72,16 @@ const folder = "/var/lib/kube-proxy"
 export const kubeProxy: Program<KubeProxyState> = {
   name: "kube-proxy",
   start(context, config) {
-    const process = config as unknown as ProcessConfig & Partial<Joined>
-    const joined =
+    const process = config as unknown as ProcessConfig & Partial<ProxySettings>
+    const settings =
       process.server === undefined
-        ? configured(context, process)
+        ? readSettings(context, process)
         : {
             server: process.server,
             clusterCidr: process.clusterCidr ?? "",
             ...(process.credentials ? { credentials: process.credentials } : {}),
           }
-    const own = asker({
+    const own = requester({
       name: "kube-proxy",
       user: {
         name: "system:serviceaccount:kube-system:kube-proxy",
@@ -76,26 +90,27 @@ export const kubeProxy: Program<KubeProxyState> = {
       qps: 5,
       burst: 10,
     })
-    const state = begun(context, own, joined ?? { server: "", clusterCidr: "" })
+    const state = initialState(context, own, settings ?? { server: "", clusterCidr: "" })
     context.bind(tablesNotice)
     context.bind(metricsBinding)
-    if (!joined) context.timer("exit", (context.now + 1) as Micros, { type: "kube-proxy/exit" })
-    if (joined) for (const each of [state.services, state.slices]) follow(context, state.net, state.client, each)
+    if (!settings) context.timer("exit", (context.now + 1) as Micros, { type: "kube-proxy/exit" })
+    if (settings)
+      for (const each of [state.services, state.slices]) startInformer(context, state.net, state.client, each)
     return state
   },
   handle(state, body, context) {
     if (body.type === "kube-proxy/exit") return context.exit(1)
     if (body.type === "proxy/sync") return sync(state, context)
-    if (body.type === "tables/changed") return changed(state, context)
+    if (body.type === "tables/changed") return onTablesChanged(state, context)
     if (body.type === "proxy/look" || body.type === "proxy/full")
-      return look(state, context, body.type === "proxy/full")
-    const heard = hear(context, state.net, state.client, body)?.heard ?? []
-    const news = [state.services, state.slices].flatMap((own) =>
-      [...heard, body]
-        .filter((each) => concerns(own, each))
-        .flatMap((each) => hearInformer(context, state.net, state.client, own, each)),
+      return checkCanary(state, context, body.type === "proxy/full")
+    const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
+    const changes = [state.services, state.slices].flatMap((own) =>
+      [...events, body]
+        .filter((each) => isForInformer(own, each))
+        .flatMap((each) => onInformerInput(context, state.net, state.client, own, each)),
     )
-    if (state.services.synced && state.slices.synced && (news.length > 0 || state.syncedAt === undefined))
+    if (state.services.synced && state.slices.synced && (changes.length > 0 || state.syncedAt === undefined))
       syncSoon(state, context)
   },
 }
@@ -103,7 +118,11 @@ export const kubeProxy: Program<KubeProxyState> = {
 /** Whether the rules have been written once. The health check reports this. */
 export const isSynced = ({ syncedAt }: KubeProxyState): boolean => syncedAt !== undefined
 
-function begun(context: Context, own: Asker, { server, clusterCidr, credentials }: Joined): KubeProxyState {
+function initialState(
+  context: Context,
+  own: Requester,
+  { server, clusterCidr, credentials }: ProxySettings,
+): KubeProxyState {
   const labelSelector = "!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name"
   return {
     net: noSockets(),
@@ -120,14 +139,14 @@ function begun(context: Context, own: Asker, { server, clusterCidr, credentials 
     ),
     place: Object.freeze({ node: context.hostName, clusterCidr }),
     syncedAt: undefined,
-    wanted: undefined,
+    desired: undefined,
     fullAt: context.now,
     origin: context.now,
   }
 }
 
 /** Reads the settings from the mounted ConfigMap. Logs an error and returns undefined if that fails. */
-function configured(context: Context, process: ProcessConfig): Joined | undefined {
+function readSettings(context: Context, process: ProcessConfig): ProxySettings | undefined {
   const files = filesOf(context, process)
   const read = (file: string, field: RegExp): string | undefined =>
     field.exec(files.read(`${folder}/${file}`) ?? "")?.[1]
@@ -135,11 +154,11 @@ function configured(context: Context, process: ProcessConfig): Joined | undefine
   const clusterCidr = read("config.conf", /^clusterCIDR: "?([\d./]+)"?$/m)
   if (server !== undefined && clusterCidr !== undefined) return { server, clusterCidr }
   const file = server === undefined ? "kubeconfig.conf" : "config.conf"
-  const there = files.read(`${folder}/${file}`) !== undefined
-  say(
+  const existing = files.read(`${folder}/${file}`) !== undefined
+  writeOutput(
     context,
     process,
-    `E0101 server.go:107] "Error running ProxyServer" err="failed complete: ${there ? `${folder}/${file}: no usable configuration` : `open ${folder}/${file}: no such file or directory`}"\n`,
+    `E0101 server.go:107] "Error running ProxyServer" err="failed complete: ${existing ? `${folder}/${file}: no usable configuration` : `open ${folder}/${file}: no such file or directory`}"\n`,
   )
   return undefined
 }
@@ -154,36 +173,39 @@ function syncSoon(state: KubeProxyState, context: Context): void {
  * Handles an external change to the rules. The next check detects a missing canary chain. Other changes are repaired
  * only when a sync rewrites them.
  */
-function changed(state: KubeProxyState, context: Context): void {
+function onTablesChanged(state: KubeProxyState, context: Context): void {
   if (state.syncedAt === undefined) return
-  if (!isThere(context))
-    context.timer("proxy/look", nextOnGrid(state.origin, lookPeriod, context.now), { type: "proxy/look" })
+  if (!hasCanary(context))
+    context.timer("proxy/look", nextOnGrid(state.origin, checkPeriod, context.now), { type: "proxy/look" })
   else if (context.armed("proxy/full") === undefined)
     context.timer("proxy/full", Math.max(context.now + 1, state.fullAt + fullPeriod) as Micros, { type: "proxy/full" })
 }
 
-const isThere = (context: Context): boolean => networkOf(context).tables.mangle?.[canary] !== undefined
+const hasCanary = (context: Context): boolean => networkOf(context).tables.mangle?.[canary] !== undefined
 
-function look(state: KubeProxyState, context: Context, full: boolean): void {
-  if (full || !isThere(context)) sync(state, context, true)
+function checkCanary(state: KubeProxyState, context: Context, full: boolean): void {
+  if (full || !hasCanary(context)) sync(state, context, true)
 }
 
-function sync(state: KubeProxyState, context: Context, full = state.wanted === undefined): void {
+function sync(state: KubeProxyState, context: Context, full = state.desired === undefined): void {
   const slices = new Map<string, EndpointSlice[]>()
   for (const slice of objectsOf<EndpointSlice>(state.slices)) {
     const key = `${slice.metadata.namespace}/${slice.metadata.labels?.["kubernetes.io/service-name"]}`
     slices.set(key, [...(slices.get(key) ?? []), slice])
   }
   const keyOf = ({ metadata }: ApiObject): string => `${metadata.namespace}/${metadata.name}`
-  const backed = objectsOf<Service>(state.services).map((service): Backed => ({
+  const backed = objectsOf<Service>(state.services).map((service): ServiceWithSlices => ({
     service,
     slices: slices.get(keyOf(service)) ?? [],
   }))
-  const wanted = tablesFor(backed, state.place)
+  const desired = tablesFor(backed, state.place)
   const found = networkOf(context).tables
   // Unless the rules were edited by hand, machines with the same inputs share one tables object.
-  setTables(context, found === noTables || found === state.wanted ? wanted : written(found, wanted, state.wanted, full))
-  state.wanted = wanted
+  setTables(
+    context,
+    found === noTables || found === state.desired ? desired : mergeTables(found, desired, state.desired, full),
+  )
+  state.desired = desired
   state.healthChecks = syncHealthChecks(
     context,
     state.healthChecks,

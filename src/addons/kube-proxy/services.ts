@@ -46,7 +46,7 @@ export interface Endpoint {
   readonly node: string | undefined
   readonly ready: boolean
   /** Terminating but still serving. Used only if no endpoint is ready. */
-  readonly ending: boolean
+  readonly servingTerminating: boolean
 }
 
 /** One port of a Service, with its endpoints. */
@@ -125,7 +125,7 @@ function endpointsOf(slices: readonly EndpointSlice[], name: string, protocol: s
         port,
         node: nodeName,
         ready,
-        ending: serving && (conditions.terminating ?? false),
+        servingTerminating: serving && (conditions.terminating ?? false),
       }
       // A Pod that moves between slices is briefly in both. Prefer the ready entry.
       if (!found.get(`${address}:${port}`)?.ready) found.set(`${address}:${port}`, endpoint)
@@ -139,7 +139,7 @@ function endpointsOf(slices: readonly EndpointSlice[], name: string, protocol: s
  * serving. Upstream: CategorizeEndpoints.
  */
 export function servingOf(endpoints: readonly Endpoint[], node?: string): readonly Endpoint[] {
-  const there = node === undefined ? endpoints : endpoints.filter((each) => each.node === node)
-  const ready = there.filter((each) => each.ready)
-  return ready.length > 0 ? ready : there.filter((each) => each.ending)
+  const existing = node === undefined ? endpoints : endpoints.filter((each) => each.node === node)
+  const ready = existing.filter((each) => each.ready)
+  return ready.length > 0 ? ready : existing.filter((each) => each.servingTerminating)
 }

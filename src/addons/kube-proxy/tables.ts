@@ -13,13 +13,13 @@ export interface Place {
 }
 
 /** A Service with its EndpointSlices. */
-export interface Backed {
+export interface ServiceWithSlices {
   readonly service: Service
   readonly slices: readonly EndpointSlice[]
 }
 
 /** The rules of one Service: its entries in the shared chains, and its own chains. */
-interface Part {
+interface ServiceRules {
   readonly nat: Chains
   readonly filter: Chains
 }
@@ -88,21 +88,23 @@ const nodePorts = deepFreeze(
 )
 
 /** Size limit of the per-Service cache. Many machines compute rules for the same Services. */
-const rememberedMax = 20_000
-const parts = new Map<string, Part>()
-const wholes = new Map<string, Tables>()
-const wholesMax = 100
+const rulesCacheMax = 20_000
+const rulesCache = new Map<string, ServiceRules>()
+const tablesCache = new Map<string, Tables>()
+const tablesCacheMax = 100
 
 /**
  * The netfilter rules that implement Services on a machine. Pure and memoized by its inputs, so machines with the same
  * inputs share one result. Upstream: syncProxyRules in pkg/proxy/iptables.
  */
-export function tablesFor(services: readonly Backed[], place: Place): Tables {
+export function tablesFor(services: readonly ServiceWithSlices[], place: Place): Tables {
   const keys = services.map((each) => keyOf(each, place))
   const key = keys.join("\n")
-  const known = wholes.get(key)
+  const known = tablesCache.get(key)
   if (known) return known
-  const own = services.map((each, i) => remembered(parts, rememberedMax, keys[i] ?? "", () => partOf(each, place)))
+  const own = services.map((each, i) =>
+    cachedIn(rulesCache, rulesCacheMax, keys[i] ?? "", () => rulesOfService(each, place)),
+  )
   const nat = joined([
     hooks.nat,
     { "KUBE-SERVICES": [], "KUBE-NODEPORTS": [], [canary]: [] },
@@ -113,7 +115,7 @@ export function tablesFor(services: readonly Backed[], place: Place): Tables {
     { "KUBE-SERVICES": [], "KUBE-EXTERNAL-SERVICES": [], "KUBE-NODEPORTS": [], [canary]: [] },
     ...own.map((part) => part.filter),
   ])
-  return remembered(wholes, wholesMax, key, () =>
+  return cachedIn(tablesCache, tablesCacheMax, key, () =>
     deepFreeze({
       nat: { ...nat, "KUBE-SERVICES": [...(nat["KUBE-SERVICES"] ?? []), nodePorts] },
       filter,
@@ -123,7 +125,7 @@ export function tablesFor(services: readonly Backed[], place: Place): Tables {
 }
 
 /** The cache key for a Service's rules. It includes the node only if the Service has a Local traffic policy. */
-function keyOf({ service, slices }: Backed, { node, clusterCidr }: Place): string {
+function keyOf({ service, slices }: ServiceWithSlices, { node, clusterCidr }: Place): string {
   const { spec } = service
   const isLocal = spec?.externalTrafficPolicy === "Local" || spec?.internalTrafficPolicy === "Local"
   // Two branches of a world may have different objects at the same revision.
@@ -133,12 +135,12 @@ function keyOf({ service, slices }: Backed, { node, clusterCidr }: Place): strin
   return `${clusterCidr} ${isLocal ? node : ""} ${read.join(" ")}`
 }
 
-function remembered<T>(memory: Map<string, T>, max: number, key: string, make: () => T): T {
-  const known = memory.get(key)
+function cachedIn<T>(cache: Map<string, T>, max: number, key: string, make: () => T): T {
+  const known = cache.get(key)
   if (known) return known
-  if (memory.size >= max) memory.clear()
+  if (cache.size >= max) cache.clear()
   const made = make()
-  memory.set(key, made)
+  cache.set(key, made)
   return made
 }
 
@@ -148,8 +150,8 @@ function joined(all: readonly Chains[]): Chains {
   return chains
 }
 
-const partOf = ({ service, slices }: Backed, place: Place): Part => {
-  const ports = portsOf(service, slices).map((port) => partOfPort(port, place))
+const rulesOfService = ({ service, slices }: ServiceWithSlices, place: Place): ServiceRules => {
+  const ports = portsOf(service, slices).map((port) => rulesOfPort(port, place))
   return deepFreeze({ nat: joined(ports.map(({ nat }) => nat)), filter: joined(ports.map(({ filter }) => filter)) })
 }
 
@@ -161,85 +163,102 @@ const refusal = (hasAny: boolean): { readonly target: Target; readonly why: stri
     ? { target: drop as Target, why: "has no local endpoints" }
     : { target: reject as Target, why: "has no endpoints" }
 
-function partOfPort(port: ServicePort, { node, clusterCidr }: Place): Part {
+function rulesOfPort(port: ServicePort, { node, clusterCidr }: Place): ServiceRules {
   const { name, protocol, clusterIP, nodePort } = port
   const all = servingOf(port.endpoints)
   const local = servingOf(port.endpoints, node)
   const nat: Record<string, Rule[]> = {}
   const filter: Record<string, Rule[]> = {}
-  const to = (table: Record<string, Rule[]>, chain: string, ...rules: readonly Rule[]): void =>
+  const append = (table: Record<string, Rule[]>, chain: string, ...rules: readonly Rule[]): void =>
     void (table[chain] ??= []).push(...rules)
-  const at = (address: string): Match => ({ protocol, destination: `${address}/32`, port: port.port })
-  const [everywhere, here, outside] = [
+  const matchAddress = (address: string): Match => ({ protocol, destination: `${address}/32`, port: port.port })
+  const [clusterChain, localChain, externalChain] = [
     serviceChain("SVC", name, protocol),
     serviceChain("SVL", name, protocol),
     serviceChain("EXT", name, protocol),
   ]
-  const inner = port.internalLocal ? here : everywhere
-  const hasInner = (port.internalLocal ? local : all).length > 0
+  const internalChain = port.internalLocal ? localChain : clusterChain
+  const hasInternalEndpoints = (port.internalLocal ? local : all).length > 0
   const innerRefusal = refusal(all.length > 0)
-  if (hasInner) to(nat, "KUBE-SERVICES", rule(at(clusterIP), jump(inner), `${name} cluster IP`))
-  else to(filter, "KUBE-SERVICES", rule(at(clusterIP), innerRefusal.target, `${name} ${innerRefusal.why}`))
+  if (hasInternalEndpoints)
+    append(nat, "KUBE-SERVICES", rule(matchAddress(clusterIP), jump(internalChain), `${name} cluster IP`))
+  else
+    append(filter, "KUBE-SERVICES", rule(matchAddress(clusterIP), innerRefusal.target, `${name} ${innerRefusal.why}`))
 
-  const hasOuter = (port.externalLocal ? local : all).length > 0
+  const hasExternalEndpoints = (port.externalLocal ? local : all).length > 0
   const outerRefusal = refusal(all.length > 0)
-  const isOuter = nodePort > 0 || port.externalIPs.length > 0 || port.loadBalancerIPs.length > 0
+  const isExternal = nodePort > 0 || port.externalIPs.length > 0 || port.loadBalancerIPs.length > 0
   for (const [addresses, what] of [
     [port.externalIPs, "external IP"],
     [port.loadBalancerIPs, "loadbalancer IP"],
   ] as const) {
     for (const address of addresses) {
-      if (all.length > 0) to(nat, "KUBE-SERVICES", rule(at(address), jump(outside), `${name} ${what}`))
-      if (!hasOuter)
-        to(filter, "KUBE-EXTERNAL-SERVICES", rule(at(address), outerRefusal.target, `${name} ${outerRefusal.why}`))
+      if (all.length > 0)
+        append(nat, "KUBE-SERVICES", rule(matchAddress(address), jump(externalChain), `${name} ${what}`))
+      if (!hasExternalEndpoints)
+        append(
+          filter,
+          "KUBE-EXTERNAL-SERVICES",
+          rule(matchAddress(address), outerRefusal.target, `${name} ${outerRefusal.why}`),
+        )
     }
   }
   if (nodePort > 0) {
-    if (all.length > 0) to(nat, "KUBE-NODEPORTS", rule({ protocol, port: nodePort }, jump(outside), name))
-    if (!hasOuter)
-      to(
+    if (all.length > 0) append(nat, "KUBE-NODEPORTS", rule({ protocol, port: nodePort }, jump(externalChain), name))
+    if (!hasExternalEndpoints)
+      append(
         filter,
         "KUBE-EXTERNAL-SERVICES",
         rule({ destinationLocal: true, protocol, port: nodePort }, outerRefusal.target, `${name} ${outerRefusal.why}`),
       )
   }
   if (port.healthCheckNodePort > 0)
-    to(
+    append(
       filter,
       "KUBE-NODEPORTS",
       rule({ protocol: "tcp", port: port.healthCheckNodePort }, accept as Target, `${name} health check node port`),
     )
 
-  if (isOuter && all.length > 0) {
+  if (isExternal && all.length > 0) {
     if (!port.externalLocal)
-      to(nat, outside, rule({}, mark as Target, `masquerade traffic for ${name} external destinations`))
+      append(nat, externalChain, rule({}, mark as Target, `masquerade traffic for ${name} external destinations`))
     else {
-      to(nat, outside, rule({ source: clusterCidr }, jump(everywhere), `pod traffic for ${name} external destinations`))
-      to(
+      append(
         nat,
-        outside,
+        externalChain,
+        rule({ source: clusterCidr }, jump(clusterChain), `pod traffic for ${name} external destinations`),
+      )
+      append(
+        nat,
+        externalChain,
         rule({ sourceLocal: true }, mark as Target, `masquerade LOCAL traffic for ${name} external destinations`),
       )
-      to(
+      append(
         nat,
-        outside,
-        rule({ sourceLocal: true }, jump(everywhere), `route LOCAL traffic for ${name} external destinations`),
+        externalChain,
+        rule({ sourceLocal: true }, jump(clusterChain), `route LOCAL traffic for ${name} external destinations`),
       )
     }
-    if (hasOuter) to(nat, outside, rule({}, jump(port.externalLocal ? here : everywhere)))
+    if (hasExternalEndpoints) append(nat, externalChain, rule({}, jump(port.externalLocal ? localChain : clusterChain)))
   }
 
-  const usesAll = all.length > 0 && (!port.internalLocal || isOuter)
-  const usesHere = local.length > 0 && (port.internalLocal || port.externalLocal)
-  const masquerade = rule({ ...at(clusterIP), notSource: clusterCidr }, mark as Target, `${name} cluster IP`)
+  const usesAll = all.length > 0 && (!port.internalLocal || isExternal)
+  const usesLocal = local.length > 0 && (port.internalLocal || port.externalLocal)
+  const masquerade = rule({ ...matchAddress(clusterIP), notSource: clusterCidr }, mark as Target, `${name} cluster IP`)
   for (const [chain, endpoints, isUsed] of [
-    [everywhere, all, usesAll],
-    [here, local, usesHere],
+    [clusterChain, all, usesAll],
+    [localChain, local, usesLocal],
   ] as const) {
-    if (isUsed) to(nat, chain, ...(hasInner && chain === inner ? [masquerade] : []), ...spread(port, endpoints))
+    if (isUsed)
+      append(
+        nat,
+        chain,
+        ...(hasInternalEndpoints && chain === internalChain ? [masquerade] : []),
+        ...balancingRules(port, endpoints),
+      )
   }
-  for (const endpoint of new Set([...(usesAll ? all : []), ...(usesHere ? local : [])]))
-    to(nat, chainOf(port, endpoint), ...leading(port, endpoint))
+  for (const endpoint of new Set([...(usesAll ? all : []), ...(usesLocal ? local : [])]))
+    append(nat, chainOf(port, endpoint), ...endpointRules(port, endpoint))
   return { nat, filter }
 }
 
@@ -247,10 +266,10 @@ const chainOf = ({ name, protocol }: ServicePort, { address, port }: Endpoint): 
   endpointChain(name, protocol, `${address}:${port}`)
 
 /** With session affinity, a client returns to its previous endpoint. Otherwise each endpoint is equally likely. */
-function spread(port: ServicePort, endpoints: readonly Endpoint[]): readonly Rule[] {
+function balancingRules(port: ServicePort, endpoints: readonly Endpoint[]): readonly Rule[] {
   const seconds = port.affinitySeconds
   const comment = ({ address, port: own }: Endpoint): string => `${port.name} -> ${address}:${own}`
-  const kept =
+  const affinityRules =
     seconds === undefined
       ? []
       : endpoints.map((endpoint) =>
@@ -261,7 +280,7 @@ function spread(port: ServicePort, endpoints: readonly Endpoint[]): readonly Rul
           ),
         )
   return [
-    ...kept,
+    ...affinityRules,
     ...endpoints.map((endpoint, i) =>
       rule(
         i < endpoints.length - 1 ? { probability: 1 / (endpoints.length - i) } : {},
@@ -273,7 +292,7 @@ function spread(port: ServicePort, endpoints: readonly Endpoint[]): readonly Rul
 }
 
 /** The rules of an endpoint chain: masquerade hairpin traffic, then DNAT to the endpoint. */
-function leading(port: ServicePort, { address, port: own, ...endpoint }: Endpoint): readonly Rule[] {
+function endpointRules(port: ServicePort, { address, port: own, ...endpoint }: Endpoint): readonly Rule[] {
   const hairpin = rule({ source: `${address}/32` }, mark as Target, port.name)
   const dnat = rule({ protocol: port.protocol }, { type: "dnat", address, port: own }, port.name)
   return [

@@ -8,7 +8,7 @@ import { schemaAt } from "../custom-resources/definition-schema.ts"
 import type { Schema } from "../custom-resources/structural-schema.ts"
 import { evaluate, readExpression } from "../../cel/evaluate.ts"
 import { kubernetesLibrary } from "./library.ts"
-import { judge } from "./validation-rules.ts"
+import { validateRules } from "./validation-rules.ts"
 import { NoValue, type Value } from "../../cel/values.ts"
 
 type Runner = (row: never) => boolean
@@ -21,15 +21,15 @@ interface RuleRow {
   readonly oldObj?: Json
   readonly errors?: readonly string[]
 }
-const saidOf = (value: Json, schema: Schema, old?: Json): readonly string[] =>
-  judge(value, schema, old, "root").errors.map(fieldErrorText)
-const areAll = (said: readonly string[], wanted: readonly string[] = []): boolean =>
-  said.length === wanted.length && wanted.every((text) => said.some((each) => each.includes(text)))
+const messagesOf = (value: Json, schema: Schema, old?: Json): readonly string[] =>
+  validateRules(value, schema, old, "root").errors.map(fieldErrorText)
+const matchAll = (messages: readonly string[], expected: readonly string[] = []): boolean =>
+  messages.length === expected.length && expected.every((text) => messages.some((each) => each.includes(text)))
 /** Sets optionalOldSelf on every rule, as upstream's tests of that option do. */
 const optionalIn = (schema: Schema): Schema =>
   JSON.parse(JSON.stringify(schema).replaceAll('"rule":', '"optionalOldSelf":true,"rule":')) as Schema
 const isOptional = ({ schema, obj, oldObj, errors }: RuleRow): boolean =>
-  areAll(saidOf(obj, optionalIn(schema), oldObj), errors)
+  matchAll(messagesOf(obj, optionalIn(schema), oldObj), errors)
 
 const none: Value = { is: "optional", value: undefined }
 function library({
@@ -65,10 +65,11 @@ const runners: Readonly<Record<string, Runner>> = {
     schema,
     obj,
     rule,
-    expect: wanted,
+    expect: expected,
   }: RuleRow & { readonly rule: string; readonly expect: string }) =>
-    (saidOf(obj, { ...schema, "x-kubernetes-validations": [{ rule }] }).length === 0) === (wanted === "valid"),
-  TestValidationExpressionsAtSchemaLevels: ({ schema, obj, errors }: RuleRow) => areAll(saidOf(obj, schema), errors),
+    (messagesOf(obj, { ...schema, "x-kubernetes-validations": [{ rule }] }).length === 0) === (expected === "valid"),
+  TestValidationExpressionsAtSchemaLevels: ({ schema, obj, errors }: RuleRow) =>
+    matchAll(messagesOf(obj, schema), errors),
   TestOptionalOldSelf: isOptional,
   TestOptionalOldSelfCheckForNull: isOptional,
   TestRatcheting({
@@ -84,8 +85,8 @@ const runners: Readonly<Record<string, Runner>> = {
     readonly errors?: readonly string[]
     readonly warnings?: readonly string[]
   }) {
-    const judgement = judge(newObj, schema, oldObj, "root")
-    return areAll(judgement.errors.map(fieldErrorText), errors) && areAll(judgement.warnings, warnings)
+    const results = validateRules(newObj, schema, oldObj, "root")
+    return matchAll(results.errors.map(fieldErrorText), errors) && matchAll(results.warnings, warnings)
   },
   TestValidateFieldPath: ({
     schema,
@@ -105,8 +106,8 @@ const runners: Readonly<Record<string, Runner>> = {
     readonly message: string
     readonly expectedValidationErr: string
   }) {
-    return areAll(
-      saidOf({}, { type: "object", "x-kubernetes-validations": [{ rule: "false", message, messageExpression }] }),
+    return matchAll(
+      messagesOf({}, { type: "object", "x-kubernetes-validations": [{ rule: "false", message, messageExpression }] }),
       [expectedValidationErr],
     )
   },

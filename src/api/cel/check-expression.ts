@@ -3,7 +3,7 @@ import { ExpressionError, parse, type Node } from "../../cel/syntax.ts"
 import { nameOf, type RecordType, type Type } from "../../cel/types.ts"
 import type { FieldError } from "../field-error.ts"
 import { kubernetesLibrary } from "./library.ts"
-import { isOne, type Schema } from "../custom-resources/structural-schema.ts"
+import { isSingleSchema, type Schema } from "../custom-resources/structural-schema.ts"
 
 /** The type of each variable: a type name, "dyn" if unknown, or a schema. */
 export type Names = Readonly<Record<string, string | { readonly schema: Schema }>>
@@ -20,14 +20,14 @@ export const asChecked = (error: FieldError, checked: Checked): FieldError =>
  */
 export function checkExpression(text: string, names: Names): Checked {
   const syntaxErrors: string[] = []
-  const node = read(text, (at, why) => syntaxErrors.push(shown(text, at, why)))
+  const node = read(text, (at, why) => syntaxErrors.push(formatError(text, at, why)))
   if (!node) return syntaxErrors.length === 0 ? checkPunctuation(text) : { error: syntaxErrors.join("\n") }
   const variables = Object.fromEntries(
     Object.entries(names).map(([name, type]) => [name, typeof type === "string" ? type : typeOf(type.schema)]),
   )
   const { type, errors } = check(text, node, { variables, library: kubernetesLibrary })
   if (errors.length === 0) return { type: nameOf(type) }
-  return { error: errors.map(({ at, message }) => shown(text, at, message)).join("\n") }
+  return { error: errors.map(({ at, message }) => formatError(text, at, message)).join("\n") }
 }
 
 const literals =
@@ -40,7 +40,7 @@ function checkPunctuation(text: string): Checked {
   const bare = text.replaceAll(literals, (literal) => "x".repeat(literal.length))
   if (bare.includes("//")) return { type: "dyn" }
   const refused = (at: number, why: string): Checked => ({
-    error: shown(text, at, `Syntax error: ${why}`),
+    error: formatError(text, at, `Syntax error: ${why}`),
     strictOnly: true,
   })
   const dots = bare.indexOf("..")
@@ -54,7 +54,7 @@ function checkPunctuation(text: string): Checked {
 }
 
 /** Formats an error with its position, as cel-go does. */
-function shown(text: string, at: number, why: string): string {
+function formatError(text: string, at: number, why: string): string {
   const before = text.slice(0, at).split("\n")
   const column = before.at(-1)?.length ?? 0
   return `ERROR: <input>:${before.length}:${column + 1}: ${why}\n | ${text.split("\n")[before.length - 1]}\n | ${".".repeat(column)}^`
@@ -79,7 +79,7 @@ const operands =
 /**
  * Parses an expression, or returns undefined. Syntax errors go to `report`, unless a real server might accept the text.
  */
-function read(text: string, say: (at: number, why: string) => unknown): Node | undefined {
+function read(text: string, report: (at: number, why: string) => unknown): Node | undefined {
   try {
     return parse(text)
   } catch (error) {
@@ -88,19 +88,20 @@ function read(text: string, say: (at: number, why: string) => unknown): Node | u
     const rest = text.slice(at)
     const missing = rest === "" ? unclosed(text) : undefined
     const [odd] = /^(?:[A-Za-z_]\w*|"[^"]*"|'[^']*')/.exec(rest) ?? []
-    if (missing) say(at, `Syntax error: missing '${missing}' at '<EOF>'`)
-    else if (rest === "") say(at, `Syntax error: mismatched input '<EOF>' expecting ${operands}`)
+    if (missing) report(at, `Syntax error: missing '${missing}' at '<EOF>'`)
+    else if (rest === "") report(at, `Syntax error: mismatched input '<EOF>' expecting ${operands}`)
     else if (/^(?:"[^"]*|'[^']*)$/.test(rest)) {
-      say(at, `Syntax error: token recognition error at: '${rest}'`)
-      if (!isWhole(text.slice(0, at))) say(text.length, `Syntax error: mismatched input '<EOF>' expecting ${operands}`)
-    } else if (/^=[^=]/.test(rest)) say(at, `Syntax error: token recognition error at: '${rest.slice(0, 2)}'`)
-    else if (odd !== undefined && /\s$/.test(text.slice(0, at)) && isWhole(text.slice(0, at)))
-      say(at, `Syntax error: ${odd === rest.trimEnd() ? "extraneous" : "mismatched"} input '${odd}' expecting <EOF>`)
+      report(at, `Syntax error: token recognition error at: '${rest}'`)
+      if (!parses(text.slice(0, at)))
+        report(text.length, `Syntax error: mismatched input '<EOF>' expecting ${operands}`)
+    } else if (/^=[^=]/.test(rest)) report(at, `Syntax error: token recognition error at: '${rest.slice(0, 2)}'`)
+    else if (odd !== undefined && /\s$/.test(text.slice(0, at)) && parses(text.slice(0, at)))
+      report(at, `Syntax error: ${odd === rest.trimEnd() ? "extraneous" : "mismatched"} input '${odd}' expecting <EOF>`)
     return undefined
   }
 }
 
-function isWhole(text: string): boolean {
+function parses(text: string): boolean {
   try {
     parse(text)
     return true
@@ -130,12 +131,12 @@ function typeOf(schema: Schema): Type {
     items,
     properties,
     additionalProperties: others,
-    "x-kubernetes-int-or-string": isEither,
+    "x-kubernetes-int-or-string": isIntOrString,
   } = schema
-  if (isEither) return "dyn"
-  if (type === "array") return { list: isOne(items) ? typeOf(items) : "dyn" }
+  if (isIntOrString) return "dyn"
+  if (type === "array") return { list: isSingleSchema(items) ? typeOf(items) : "dyn" }
   if (type === "object" || properties)
-    return isOne(others) ? { map: ["string", typeOf(others)] } : properties ? recordOf(schema) : "dyn"
+    return isSingleSchema(others) ? { map: ["string", typeOf(others)] } : properties ? recordOf(schema) : "dyn"
   return (type === "string" && Object.hasOwn(ofFormats, format) ? ofFormats[format] : ofSchemas[type]) ?? "dyn"
 }
 

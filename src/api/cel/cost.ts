@@ -1,5 +1,5 @@
 import type { Node } from "../../cel/syntax.ts"
-import { isOne, type Schema } from "../custom-resources/structural-schema.ts"
+import { isSingleSchema, type Schema } from "../custom-resources/structural-schema.ts"
 
 // The worst-case cost of a validation rule, which the API server estimates from the schema when a CRD is written.
 // https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#resource-use-by-validation-functions
@@ -56,11 +56,11 @@ export function bytesMin({ type, format = "", properties = {}, required = [] }: 
 
 function boundOf(schema: Schema): Bound {
   const { type, format = "", items, additionalProperties: values, maxLength } = schema
-  if (type === "array" && isOne(items)) {
+  if (type === "array" && isSingleSchema(items)) {
     const size = schema.maxItems ?? Math.floor(contentBytesMax / (bytesMin(items) + 1))
     return { form: "list", size, item: boundOf(items) }
   }
-  if (isOne(values)) {
+  if (isSingleSchema(values)) {
     const size = schema.maxProperties ?? Math.floor(contentBytesMax / (bytesMin(values) + 6))
     return { form: "map", size, item: boundOf(values) }
   }
@@ -146,7 +146,7 @@ const macros: ReadonlyMap<string, { readonly once: number; readonly each: number
   ["filter", { once: 11, each: 13 }],
 ])
 
-function macroEstimate({ name, on, taken: [variable, ...body] }: Call, variables: Variables): Estimate | undefined {
+function macroEstimate({ name, on, args: [variable, ...body] }: Call, variables: Variables): Estimate | undefined {
   if (name === "has" && variable?.type === "field")
     return { cost: estimate(variable.of, variables).cost, bound: scalar }
   const macro = macros.get(name)
@@ -162,8 +162,8 @@ function macroEstimate({ name, on, taken: [variable, ...body] }: Call, variables
   }
 }
 
-function callEstimate({ name, on, taken }: Call, variables: Variables): Estimate {
-  const operands = [...(on ? [on] : []), ...taken].map((operand) => estimate(operand, variables))
+function callEstimate({ name, on, args }: Call, variables: Variables): Estimate {
+  const operands = [...(on ? [on] : []), ...args].map((operand) => estimate(operand, variables))
   const own = functionEstimate(name, operands[0]?.bound ?? unknown, operands[1]?.bound ?? unknown)
   return { cost: sum(operands) + own.cost, bound: own.bound }
 }

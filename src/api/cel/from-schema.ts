@@ -15,8 +15,10 @@ const ofResources: Readonly<Record<string, Schema>> = {
 }
 
 function ofResource(name: string, { properties = {} }: Schema = {}): Schema | undefined {
-  const usual = ofResources[name]
-  return usual?.properties ? { ...usual, properties: { ...properties[name]?.properties, ...usual.properties } } : usual
+  const implicit = ofResources[name]
+  return implicit?.properties
+    ? { ...implicit, properties: { ...properties[name]?.properties, ...implicit.properties } }
+    : implicit
 }
 
 /** Converts a JSON value to a CEL value with the types of its schema. Fields outside the schema are dropped. */

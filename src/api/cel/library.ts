@@ -10,9 +10,9 @@ import {
 } from "../../base/quantity.ts"
 import { isLabel, isLabel1035, isLabelValue, isQualifiedName, isSubdomain, type Format } from "../names.ts"
 import { hasFormat } from "../custom-resources/value-formats.ts"
-import { isA, only } from "../../cel/library/conversions.ts"
+import { isA, unwrap } from "../../cel/library/conversions.ts"
 import { standardLibrary, type Library } from "../../cel/library/index.ts"
-import { textOf, type Standard } from "../../cel/library/strings.ts"
+import { textOf, type LibraryFunction } from "../../cel/library/strings.ts"
 import { listOf, NoValue, optionalOf, type Fields, type Url, type Value } from "../../cel/values.ts"
 import { compareVersions, versions } from "./semver.ts"
 
@@ -21,7 +21,7 @@ const reader = <T>(
   read: (text: string) => T | undefined,
   make: (read: T) => Value,
   why: (text: string) => string,
-): { readonly of: Standard; readonly is: Standard } => ({
+): { readonly of: LibraryFunction; readonly is: LibraryFunction } => ({
   of([text]) {
     const found = read(textOf(text))
     if (found === undefined) throw new NoValue(why(textOf(text)))
@@ -88,52 +88,52 @@ function valuesOf({ query }: Url): Fields {
 }
 
 const ofUrl =
-  (pick: (url: Url) => Value): Standard =>
+  (pick: (url: Url) => Value): LibraryFunction =>
   ([url]) =>
-    pick(only(url, "url"))
+    pick(unwrap(url, "url"))
 
 const first = ({ family, value }: Address, bits: number): bigint => value >> BigInt((family === 4 ? 32 : 128) - bits)
 const isIn = (address: Address, four: string, six: string): boolean =>
-  holds(parseCidr(address.family === 4 ? four : six) as Cidr, address)
-const holds = (cidr: Cidr, address: Address): boolean =>
+  contains(parseCidr(address.family === 4 ? four : six) as Cidr, address)
+const contains = (cidr: Cidr, address: Address): boolean =>
   cidr.family === address.family &&
   first(address, cidr.prefix) === first({ family: cidr.family, value: cidr.address }, cidr.prefix)
 const ofAddress =
-  (ask: (address: Address) => boolean): Standard =>
+  (predicate: (address: Address) => boolean): LibraryFunction =>
   ([ip]) =>
-    ask(only(ip, "ip"))
+    predicate(unwrap(ip, "ip"))
 const addressOf = (value: Value | undefined): Address =>
-  only(typeof value === "string" ? addresses.of([value], () => {}) : value, "ip")
+  unwrap(typeof value === "string" ? addresses.of([value], () => {}) : value, "ip")
 const cidrOf = (value: Value | undefined): Cidr =>
-  only(typeof value === "string" ? cidrs.of([value], () => {}) : value, "cidr")
+  unwrap(typeof value === "string" ? cidrs.of([value], () => {}) : value, "cidr")
 const isMulticast = (address: Address): boolean => isIn(address, "224.0.0.0/4", "ff00::/8")
 const isLinkLocal = (address: Address): boolean => isIn(address, "169.254.0.0/16", "fe80::/10")
 const isLoopback = (address: Address): boolean => isIn(address, "127.0.0.0/8", "::1/128")
 
 const compared =
-  (ask: (order: number) => Value): Standard =>
+  (predicate: (order: number) => Value): LibraryFunction =>
   ([a, b]) =>
-    ask(
+    predicate(
       isA(a, "semver")
-        ? compareVersions(a.value, only(b, "semver"))
-        : compareQuantity(only(a, "quantity"), only(b, "quantity")),
+        ? compareVersions(a.value, unwrap(b, "semver"))
+        : compareQuantity(unwrap(a, "quantity"), unwrap(b, "quantity")),
     )
 const summed =
-  (sum: (a: Quantity, b: Quantity) => Quantity): Standard =>
+  (sum: (a: Quantity, b: Quantity) => Quantity): LibraryFunction =>
   ([a, b]) => ({
     is: "quantity",
-    value: sum(only(a, "quantity"), typeof b === "bigint" ? quantityOf(b) : only(b, "quantity")),
+    value: sum(unwrap(a, "quantity"), typeof b === "bigint" ? quantityOf(b) : unwrap(b, "quantity")),
   })
 const isWhole = ({ nanos }: Quantity): boolean =>
   nanos % 1_000_000_000n === 0n && BigInt.asIntN(64, nanos / 1_000_000_000n) === nanos / 1_000_000_000n
 
 const numberOf =
-  (place: 0 | 1 | 2): Standard =>
+  (place: 0 | 1 | 2): LibraryFunction =>
   ([version]) =>
-    only(version, "semver").numbers[place]
+    unwrap(version, "semver").numbers[place]
 
 /** The format of a name prefix, which may end in a dash. */
-const beginning =
+const prefixFormat =
   (format: Format): Format =>
   (text) =>
     format(text.replace(/-$/, "a"))
@@ -145,9 +145,9 @@ const formats: Readonly<Record<string, Format>> = {
   dns1123Label: isLabel,
   dns1123Subdomain: isSubdomain,
   dns1035Label: isLabel1035,
-  dns1123LabelPrefix: beginning(isLabel),
-  dns1123SubdomainPrefix: beginning(isSubdomain),
-  dns1035LabelPrefix: beginning(isLabel1035),
+  dns1123LabelPrefix: prefixFormat(isLabel),
+  dns1123SubdomainPrefix: prefixFormat(isSubdomain),
+  dns1035LabelPrefix: prefixFormat(isLabel1035),
   qualifiedName: isQualifiedName,
   labelValue: isLabelValue,
   uri: (text) => (urlOf(text) ? [] : ["invalid URI"]),
@@ -172,12 +172,12 @@ export const kubernetesLibrary: Library = {
   getEscapedPath: ofUrl(({ path }) => encoded(path)),
   getQuery: ofUrl(valuesOf),
   isIP: addresses.is,
-  ip: (taken, spend) =>
-    typeof taken[0] === "string"
-      ? addresses.of(taken, spend)
-      : { is: "ip", value: { family: only(taken[0], "cidr").family, value: only(taken[0], "cidr").address } },
+  ip: (args, spend) =>
+    typeof args[0] === "string"
+      ? addresses.of(args, spend)
+      : { is: "ip", value: { family: unwrap(args[0], "cidr").family, value: unwrap(args[0], "cidr").address } },
   "ip.isCanonical": ([text]) => formatAddress(addressOf(text)) === text,
-  family: ([ip]) => BigInt(only(ip, "ip").family),
+  family: ([ip]) => BigInt(unwrap(ip, "ip").family),
   isUnspecified: ofAddress(({ value }) => value === 0n),
   isLoopback: ofAddress(isLoopback),
   isLinkLocalMulticast: ofAddress((ip) => isIn(ip, "224.0.0.0/24", "ff02::/16")),
@@ -192,22 +192,22 @@ export const kubernetesLibrary: Library = {
   ),
   isCIDR: cidrs.is,
   cidr: cidrs.of,
-  containsIP: ([cidr, ip]) => holds(only(cidr, "cidr"), addressOf(ip)),
+  containsIP: ([cidr, ip]) => contains(unwrap(cidr, "cidr"), addressOf(ip)),
   containsCIDR([cidr, other]) {
-    const [outer, inner] = [only(cidr, "cidr"), cidrOf(other)]
-    return inner.prefix >= outer.prefix && holds(outer, { family: inner.family, value: inner.address })
+    const [outer, inner] = [unwrap(cidr, "cidr"), cidrOf(other)]
+    return inner.prefix >= outer.prefix && contains(outer, { family: inner.family, value: inner.address })
   },
-  masked: ([cidr]) => ({ is: "cidr", value: networkOf(only(cidr, "cidr")) }),
-  prefixLength: ([cidr]) => BigInt(only(cidr, "cidr").prefix),
+  masked: ([cidr]) => ({ is: "cidr", value: networkOf(unwrap(cidr, "cidr")) }),
+  prefixLength: ([cidr]) => BigInt(unwrap(cidr, "cidr").prefix),
   quantity: quantities.of,
   isQuantity: quantities.is,
-  isInteger: ([amount]) => isWhole(only(amount, "quantity")),
-  asApproximateFloat: ([amount]) => approximate(only(amount, "quantity")),
+  isInteger: ([amount]) => isWhole(unwrap(amount, "quantity")),
+  asApproximateFloat: ([amount]) => approximate(unwrap(amount, "quantity")),
   asInteger([amount]) {
-    if (!isWhole(only(amount, "quantity"))) throw new NoValue("cannot convert value to integer")
-    return only(amount, "quantity").nanos / 1_000_000_000n
+    if (!isWhole(unwrap(amount, "quantity"))) throw new NoValue("cannot convert value to integer")
+    return unwrap(amount, "quantity").nanos / 1_000_000_000n
   },
-  sign: ([amount]) => BigInt(compareQuantity(only(amount, "quantity"), quantityOf(0))),
+  sign: ([amount]) => BigInt(compareQuantity(unwrap(amount, "quantity"), quantityOf(0))),
   compareTo: compared(BigInt),
   isLessThan: compared((order) => order < 0),
   isGreaterThan: compared((order) => order > 0),
@@ -223,7 +223,7 @@ export const kubernetesLibrary: Library = {
   "format.named": ([name]) =>
     optionalOf(Object.hasOwn(formats, textOf(name)) ? { is: "format", value: textOf(name) } : undefined),
   validate([format, text]) {
-    const reasons = formats[only(format, "format")]?.(textOf(text)) ?? []
+    const reasons = formats[unwrap(format, "format")]?.(textOf(text)) ?? []
     return optionalOf(reasons.length > 0 ? listOf(reasons) : undefined)
   },
 }

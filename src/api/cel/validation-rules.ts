@@ -4,7 +4,7 @@ import { duplicate, fieldErrorText, forbidden, invalid, omitted, required, type 
 import { pathTo } from "../custom-resources/list-errors.ts"
 import { schemaOfField, schemaOfItems } from "../custom-resources/shape.ts"
 import type { Rule, Schema } from "../custom-resources/structural-schema.ts"
-import { evaluate, readExpression, type Expression, type Names } from "../../cel/evaluate.ts"
+import { evaluate, readExpression, type Expression, type Bindings } from "../../cel/evaluate.ts"
 import { kubernetesLibrary } from "./library.ts"
 import { valueOf } from "./from-schema.ts"
 import { NoValue, optionalOf, type Value } from "../../cel/values.ts"
@@ -13,43 +13,43 @@ import { NoValue, optionalOf, type Value } from "../../cel/values.ts"
 const stepsMax = 1_000_000
 
 /** The result of evaluating an object's validation rules. */
-export interface Judgement {
+export interface RuleResults {
   readonly errors: readonly FieldError[]
   /** Failures on unchanged values, which are ratcheted to warnings. */
   readonly warnings: readonly string[]
 }
 
-interface Place {
+interface ValueContext {
   readonly value: Json
   /** The schema of the value. */
   readonly schema: Schema
   /** The schema whose rules are evaluated: `schema` itself, or one of its `allOf` members. */
-  readonly ruled: Schema
+  readonly ruleSchema: Schema
   readonly at: string
   readonly isRoot: boolean
   /** The corresponding old value, or null if there is none or it cannot be identified. */
   readonly old: Json
   /** Whether the value, or its nearest ancestor that has a corresponding old value, is unchanged. */
-  readonly isOld: () => boolean
+  readonly isUnchanged: () => boolean
 }
 
 /** Evaluates the rules of a schema (`x-kubernetes-validations`) on an object. Upstream: cel's Validator. */
-export function judge(value: Json, schema: Schema, old: Json | undefined, at = ""): Judgement {
-  const judge = new Judge()
+export function validateRules(value: Json, schema: Schema, old: Json | undefined, at = ""): RuleResults {
+  const validator = new RuleValidator()
   try {
-    judge.look({
+    validator.validate({
       value,
       schema,
-      ruled: schema,
+      ruleSchema: schema,
       at,
       isRoot: true,
       old: old ?? null,
-      isOld: () => old !== undefined && equalJson(value, old),
+      isUnchanged: () => old !== undefined && equalJson(value, old),
     })
   } catch (error) {
     if (!(error instanceof Exhausted)) throw error
   }
-  return judge
+  return validator
 }
 
 /** Whether a schema has rules anywhere. */
@@ -58,57 +58,57 @@ export const hasRules = (schema: Schema | undefined): boolean =>
 
 class Exhausted extends Error {}
 
-interface ReadRule {
+interface CompiledRule {
   readonly text: string
   readonly rule: Expression
   readonly message: Expression | undefined
-  readonly isOnChange: boolean
+  readonly isTransitionRule: boolean
 }
 
-const read = new WeakMap<Rule, ReadRule | "unread">()
+const read = new WeakMap<Rule, CompiledRule | "unread">()
 
 /**
  * Compiles a rule, with caching. Returns undefined for unsupported CEL, which already caused a warning when the CRD was
  * written.
  */
-function readRule(rule: Rule): ReadRule | undefined {
+function compileRule(rule: Rule): CompiledRule | undefined {
   const known = read.get(rule)
   if (known) return known === "unread" ? undefined : known
   const text = rule.rule?.trim() ?? ""
-  const [asked, message] = [text, rule.messageExpression ?? ""].map((each) =>
+  const [expression, message] = [text, rule.messageExpression ?? ""].map((each) =>
     each === "" ? undefined : readExpression(each, kubernetesLibrary),
   )
-  const made: ReadRule | "unread" =
-    asked && "node" in asked
+  const made: CompiledRule | "unread" =
+    expression && "node" in expression
       ? {
           text,
-          rule: asked,
+          rule: expression,
           message: message && "node" in message ? message : undefined,
-          isOnChange: /\boldSelf\b/.test(text),
+          isTransitionRule: /\boldSelf\b/.test(text),
         }
       : "unread"
   read.set(rule, made)
   return made === "unread" ? undefined : made
 }
 
-class Judge implements Judgement {
+class RuleValidator implements RuleResults {
   readonly errors: FieldError[] = []
   readonly warnings: string[] = []
   #left = stepsMax
 
-  look(place: Place): void {
-    const { value, ruled } = place
+  validate(place: ValueContext): void {
+    const { value, ruleSchema } = place
     // Only the parent's rules apply to a null value.
     if (value === null) return
-    this.#rules(place, ruled["x-kubernetes-validations"] ?? [])
-    for (const each of ruled.allOf ?? []) this.look({ ...place, ruled: each, isOld: () => false })
+    this.#rules(place, ruleSchema["x-kubernetes-validations"] ?? [])
+    for (const each of ruleSchema.allOf ?? []) this.validate({ ...place, ruleSchema: each, isUnchanged: () => false })
     if (Array.isArray(value)) this.#items(place, value as readonly Json[])
     else if (isObject(value)) for (const name of Object.keys(value)) this.#field(place, name, value[name] ?? null)
   }
 
   /** Items can be matched with old ones only in lists of type "map". */
-  #items({ schema, ruled, at, old, isOld }: Place, items: readonly Json[]): void {
-    const inner = schemaOfItems(ruled)
+  #items({ schema, ruleSchema, at, old, isUnchanged }: ValueContext, items: readonly Json[]): void {
+    const inner = schemaOfItems(ruleSchema)
     if (!inner) return
     const keys = schema["x-kubernetes-list-type"] === "map" ? (schema["x-kubernetes-list-map-keys"] ?? []) : undefined
     const keyOf = (item: Json): string => JSON.stringify(keys?.map((key) => (isObject(item) ? item[key] : null)))
@@ -117,62 +117,62 @@ class Judge implements Judgement {
     )
     for (const [i, value] of items.entries()) {
       const same = keys && before.get(keyOf(value))
-      this.look({
+      this.validate({
         value,
         schema: schemaOfItems(schema) ?? inner,
-        ruled: inner,
+        ruleSchema: inner,
         at: `${at}[${i}]`,
         isRoot: false,
         old: same ?? null,
-        isOld: same === undefined ? isOld : () => equalJson(value, same),
+        isUnchanged: same === undefined ? isUnchanged : () => equalJson(value, same),
       })
     }
   }
 
-  #field({ schema, ruled, at, old, isOld, isRoot }: Place, name: string, value: Json): void {
-    const inner = schemaOfField(ruled, name)
+  #field({ schema, ruleSchema, at, old, isUnchanged, isRoot }: ValueContext, name: string, value: Json): void {
+    const inner = schemaOfField(ruleSchema, name)
     if (!inner) return
     const before = isObject(old) && Object.hasOwn(old, name) ? old[name] : undefined
     // The old object is converted to the requested version, so these fields never count as unchanged.
     const isVersion = isRoot && (name === "apiVersion" || name === "kind")
-    this.look({
+    this.validate({
       value,
       schema: schemaOfField(schema, name) ?? inner,
-      ruled: inner,
+      ruleSchema: inner,
       at: pathTo(schema, at, name),
       isRoot: false,
       old: before ?? null,
-      isOld: () => !isVersion && (before === undefined ? isOld() : equalJson(value, before)),
+      isUnchanged: () => !isVersion && (before === undefined ? isUnchanged() : equalJson(value, before)),
     })
   }
 
-  #rules(place: Place, rules: readonly Rule[]): void {
+  #rules(place: ValueContext, rules: readonly Rule[]): void {
     const { value, schema, at, isRoot, old } = place
     if (rules.length === 0) return
-    const self: Names = { name: "self", value: valueOf(value, schema, isRoot), outer: undefined }
+    const self: Bindings = { name: "self", value: valueOf(value, schema, isRoot), outer: undefined }
     const before = old === null ? undefined : valueOf(old, schema, isRoot)
     for (const rule of rules) {
-      const own = readRule(rule)
-      if (!own || (own.isOnChange && before === undefined && !rule.optionalOldSelf)) continue
+      const own = compileRule(rule)
+      if (!own || (own.isTransitionRule && before === undefined && !rule.optionalOldSelf)) continue
       const oldSelf = rule.optionalOldSelf ? optionalOf(before) : (before ?? null)
-      const names: Names = { name: "oldSelf", value: oldSelf, outer: self }
+      const names: Bindings = { name: "oldSelf", value: oldSelf, outer: self }
       try {
         if (this.#value(own.rule, names) === true) continue
       } catch (error) {
         this.#failed(error, at, schema, own.text)
         continue
       }
-      const found = refusal(
+      const found = ruleError(
         place,
         rule,
         this.#message(own.message, names) ?? (rule.message?.trim() || `failed rule: ${own.text}`),
       )
-      if (!own.isOnChange && place.isOld()) this.warnings.push(fieldErrorText(found))
+      if (!own.isTransitionRule && place.isUnchanged()) this.warnings.push(fieldErrorText(found))
       else this.errors.push(found)
     }
   }
 
-  #value(expression: Expression, names: Names): Value {
+  #value(expression: Expression, names: Bindings): Value {
     return evaluate(expression, names, (steps) => {
       this.#left -= steps
       if (this.#left < 0) throw new Exhausted()
@@ -197,7 +197,7 @@ class Judge implements Judgement {
   }
 
   /** Evaluates the rule's messageExpression. Returns undefined unless it yields a usable message. */
-  #message(expression: Expression | undefined, names: Names): string | undefined {
+  #message(expression: Expression | undefined, names: Bindings): string | undefined {
     if (!expression) return undefined
     try {
       const message = this.#value(expression, names)
@@ -211,8 +211,8 @@ class Judge implements Judgement {
   }
 }
 
-function refusal(
-  { value, schema: { type }, at }: Place,
+function ruleError(
+  { value, schema: { type }, at }: ValueContext,
   { reason, fieldPath = "" }: Rule,
   message: string,
 ): FieldError {

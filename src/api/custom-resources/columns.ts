@@ -10,14 +10,14 @@ import type { Version } from "./definition.ts"
 type Printed = NonNullable<Version["additionalPrinterColumns"]>[number]
 
 /** The columns of a kind that defines none. */
-const usual: readonly Printed[] = [{ name: "Age", type: "date", jsonPath: ".metadata.creationTimestamp" }]
+const defaultColumns: readonly Printed[] = [{ name: "Age", type: "date", jsonPath: ".metadata.creationTimestamp" }]
 
 /**
  * The name column and the CRD's printer columns, up to the first one with an invalid path. Upstream: tableconvertor.
  */
 export function columnsOf({ additionalPrinterColumns: printed = [] }: Version): readonly ColumnOptions<ApiObject>[] {
   const columns: ColumnOptions<ApiObject>[] = [nameColumn]
-  for (const column of printed.length > 0 ? printed : usual) {
+  for (const column of printed.length > 0 ? printed : defaultColumns) {
     const path = pathOf(column.jsonPath)
     if (!path) break
     columns.push(columnOf(column, path))

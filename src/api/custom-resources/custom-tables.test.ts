@@ -13,16 +13,16 @@ import { readTable } from "../../testing/tables.ts"
 import { schemaAt } from "./definition-schema.ts"
 import { customResourceDefinition } from "../kinds/apiextensions/custom-resource-definition.ts"
 import { structuralErrors, type Schema } from "./structural-schema.ts"
-import { judge } from "../cel/validation-rules.ts"
+import { validateRules } from "../cel/validation-rules.ts"
 import { cellOf } from "./columns.ts"
 import type { Definition, Version } from "./definition.ts"
 import { embeddedErrors, readEmbedded, readMetadata } from "./embedded.ts"
 import { kindsOf } from "./kinds.ts"
 import { listErrors } from "./list-errors.ts"
-import { fill, prune, pruneNulls } from "./shape.ts"
+import { applyDefaults, prune, pruneNulls } from "./shape.ts"
 import { valueErrors } from "./value-errors.ts"
 import { knownFormat } from "./value-formats.ts"
-import { byAge } from "./version-order.ts"
+import { byVersionPriority } from "./version-order.ts"
 
 /** Whether a row passes. Each runner handles the columns of its own table. */
 type Runner = (row: never) => boolean
@@ -58,10 +58,10 @@ interface Placed {
 /** "root.array[1]" → "array[1]" */
 const pathOf = ({ name, parent }: Placed["path"]): string =>
   parent && parent.name !== "root" ? `${pathOf(parent)}.${name}` : name
-const arePlaced = (errors: readonly FieldError[], wanted: readonly Placed[] = []): boolean =>
+const arePlaced = (errors: readonly FieldError[], expected: readonly Placed[] = []): boolean =>
   isSame(
     errors.map(({ type, field }) => `${type} ${field}`).toSorted(),
-    wanted.map(({ errorType, path }) => `${errorType} ${pathOf(path)}`).toSorted(),
+    expected.map(({ errorType, path }) => `${errorType} ${pathOf(path)}`).toSorted(),
   )
 
 interface ValueRow {
@@ -95,7 +95,7 @@ const onStatus = { subresource: "status", now: instant(0) }
 
 const errorsOf = (object: JsonObject, schema: Schema, old?: JsonObject): readonly FieldError[] => [
   ...valueErrors(object, schema, old && { value: old }),
-  ...judge(object, schema, old).errors,
+  ...validateRules(object, schema, old).errors,
 ]
 
 const runners: Readonly<Record<string, Runner>> = {
@@ -189,7 +189,7 @@ const runners: Readonly<Record<string, Runner>> = {
   },
   TestDefault({ json, schema, expected }: { json: Json; schema?: Schema; expected: Json }) {
     const value = jsonOf(json)
-    fill(value, schema)
+    applyDefaults(value, schema)
     return isSame(value, jsonOf(expected))
   },
   TestPruneNonNullableNullsWithoutDefaults({
@@ -321,7 +321,7 @@ const runners: Readonly<Record<string, Runner>> = {
     v1: string
     v2: string
     expectedGreater: boolean
-  }) => byAge(v1, v2) < 0 === expectedGreater,
+  }) => byVersionPriority(v1, v2) < 0 === expectedGreater,
 }
 
 const listFile = new URL("custom-failing.txt", import.meta.url)

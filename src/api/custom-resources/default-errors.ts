@@ -1,20 +1,20 @@
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
 import { draftOf } from "../draft.ts"
 import { fieldErrorText, invalid, type FieldError } from "../field-error.ts"
-import { isOne, type Schema } from "./structural-schema.ts"
+import { isSingleSchema, type Schema } from "./structural-schema.ts"
 import { embeddedErrors, readEmbedded } from "./embedded.ts"
 import { metaFields, prune } from "./shape.ts"
 import { valueErrors } from "./value-errors.ts"
 
 /** The resource that encloses a schema. A default inside its metadata is validated as part of the whole resource. */
-interface Around {
+interface EnclosingResource {
   readonly schema: Schema
   /** Builds the resource with a value at the schema's position. */
   readonly holding: (value: Json) => Json
   readonly inMeta: boolean
 }
 
-const resourceOf = (schema: Schema): Around => ({
+const resourceOf = (schema: Schema): EnclosingResource => ({
   schema,
   holding: (value) => ({ apiVersion: "validation/v1", kind: "Validation", ...(value as JsonObject) }),
   inMeta: false,
@@ -26,30 +26,37 @@ export function defaultErrors(schema: Schema, at: string): FieldError[] {
   return errorsIn(root, at, resourceOf(root))
 }
 
-function errorsIn(schema: Schema, at: string, outer: Around): FieldError[] {
+function errorsIn(schema: Schema, at: string, outer: EnclosingResource): FieldError[] {
   const isResource = schema["x-kubernetes-embedded-resource"] === true
-  const around = isResource ? resourceOf(schema) : outer
+  const enclosing = isResource ? resourceOf(schema) : outer
   const { default: value, items, properties = {} } = schema
   const own =
     value === undefined || value === null
       ? []
-      : around.inMeta
-        ? metaErrors(value, schema, `${at}.default`, around)
+      : enclosing.inMeta
+        ? metaErrors(value, schema, `${at}.default`, enclosing)
         : errorsOf(value, schema, `${at}.default`)
   return [
     ...own,
-    ...(isOne(items) ? errorsIn(items, `${at}.items`, { ...around, holding: (item) => around.holding([item]) }) : []),
+    ...(isSingleSchema(items)
+      ? errorsIn(items, `${at}.items`, { ...enclosing, holding: (item) => enclosing.holding([item]) })
+      : []),
     ...Object.entries(properties).flatMap(([name, property]) =>
       errorsIn(property, `${at}.properties[${name}]`, {
-        ...around,
-        holding: (field) => around.holding({ [name]: field }),
-        inMeta: around.inMeta || (isResource && metaFields.includes(name)),
+        ...enclosing,
+        holding: (field) => enclosing.holding({ [name]: field }),
+        inMeta: enclosing.inMeta || (isResource && metaFields.includes(name)),
       }),
     ),
   ]
 }
 
-function metaErrors(value: Json, schema: Schema, at: string, { schema: whole, holding }: Around): FieldError[] {
+function metaErrors(
+  value: Json,
+  schema: Schema,
+  at: string,
+  { schema: whole, holding }: EnclosingResource,
+): FieldError[] {
   const resource = draftOf(holding(value))
   const read = readEmbedded(resource, whole)
   const errors = ("field" in read ? [read] : embeddedErrors(resource, whole)).map(fieldErrorText)

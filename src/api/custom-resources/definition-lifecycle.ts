@@ -7,13 +7,13 @@ import type { Definition } from "./definition.ts"
 import { kindsOf } from "./kinds.ts"
 import { withCondition } from "./names.ts"
 import { schemasOfCustom } from "./open-api.ts"
-import { byAge } from "./version-order.ts"
+import { byVersionPriority } from "./version-order.ts"
 
 /** The finalizer that a CRD keeps until its custom objects are deleted. */
-export const cleanup = "customresourcecleanup.apiextensions.k8s.io"
+export const cleanupFinalizer = "customresourcecleanup.apiextensions.k8s.io"
 
 /** The effects of CustomResourceDefinitions on the API server. */
-export const defining = {
+export const crdLifecycle = {
   /** Returns the registry extended with the kinds of these CRDs. */
   extend(registry: Registry, definitions: readonly ApiObject[]): Registry {
     const added: Kind[] = []
@@ -26,7 +26,7 @@ export const defining = {
         )
       if (!isTaken) added.push(kind)
     }
-    return registry.with(added.toSorted((a, b) => byAge(a.version, b.version)))
+    return registry.with(added.toSorted((a, b) => byVersionPriority(a.version, b.version)))
   },
   /** The OpenAPI schemas of custom kinds and their lists, given the built-in schemas. */
   schemas: schemasOfCustom,
@@ -35,7 +35,10 @@ export const defining = {
     const draft = draftOf(object) as Definition
     const { metadata } = draft
     metadata.deletionTimestamp = formatTime(now)
-    metadata.finalizers = [...(metadata.finalizers ?? []).filter((finalizer) => finalizer !== cleanup), cleanup]
+    metadata.finalizers = [
+      ...(metadata.finalizers ?? []).filter((finalizer) => finalizer !== cleanupFinalizer),
+      cleanupFinalizer,
+    ]
     return withCondition(
       draft,
       {

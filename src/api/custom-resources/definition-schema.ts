@@ -8,10 +8,10 @@ import { knownFormat } from "./value-formats.ts"
 import { asChecked, checkExpression } from "../cel/check-expression.ts"
 import { isMessage } from "../kinds/string-formats.ts"
 import { internalForm } from "../kinds/internal-form.ts"
-import { isOne, structuralErrors, type Rule, type Schema } from "./structural-schema.ts"
+import { isSingleSchema, structuralErrors, type Rule, type Schema } from "./structural-schema.ts"
 
 /** A nested schema, with its path and the restrictions that apply there. */
-interface Place {
+interface NestedSchema {
   readonly schema: Schema
   readonly at: string
   readonly isRoot: boolean
@@ -21,13 +21,13 @@ interface Place {
 
 type Check = (schema: Schema, at: string) => FieldError[]
 const throughout =
-  (check: (place: Place) => FieldError[]): Check =>
+  (check: (place: NestedSchema) => FieldError[]): Check =>
   (schema, at) =>
-    everywhere(schema, at).flatMap(check)
+    allSchemas(schema, at).flatMap(check)
 
 /** Checks that upstream added over time. An update skips each check that the old schema already failed. */
 const checks: readonly Check[] = [
-  (schema, at) => (everywhere(schema, at).every(isReadable) ? structuralErrors(schema, at) : []),
+  (schema, at) => (allSchemas(schema, at).every(isReadable) ? structuralErrors(schema, at) : []),
   ...[placeErrors, typeErrors, setErrors, keyErrors].map(throughout),
 ]
 
@@ -39,44 +39,44 @@ export function schemaErrors(schema: Schema, at: string, old: Schema | undefined
   ]
   if (structuralErrors(schema, at).length) return errors
   // Rules are compiled only where the enclosing schema is valid.
-  const isRight = (place: Place): boolean => !errors.some(({ field }) => field.startsWith(place.at))
-  return [...errors, ...defaultErrors(schema, at), ...everywhere(schema, at).filter(isRight).flatMap(compiledErrors)]
+  const isRight = (place: NestedSchema): boolean => !errors.some(({ field }) => field.startsWith(place.at))
+  return [...errors, ...defaultErrors(schema, at), ...allSchemas(schema, at).filter(isRight).flatMap(compiledErrors)]
 }
 
 /** The formats in a schema that the server does not recognize. */
 export const unknownFormats = (schema: Schema): string[] =>
-  everywhere(schema, "").flatMap(({ schema: { type = "", format = "" } }) =>
+  allSchemas(schema, "").flatMap(({ schema: { type = "", format = "" } }) =>
     format && !knownFormat({ type, format }) ? [format] : [],
   )
 
 /** The CEL features in a schema's rules that are not simulated. */
-export const unreadRules = (schema: Schema | undefined): string[] =>
+export const unsupportedCel = (schema: Schema | undefined): string[] =>
   schema
     ? [
         ...new Set(
-          everywhere(schema, "").flatMap((place) =>
+          allSchemas(schema, "").flatMap((place) =>
             (place.schema["x-kubernetes-validations"] ?? []).flatMap(({ rule = "", messageExpression = "" }) =>
-              [rule, messageExpression].filter(Boolean).flatMap(unreadIn),
+              [rule, messageExpression].filter(Boolean).flatMap(unsupportedIn),
             ),
           ),
         ),
       ]
     : []
 
-function unreadIn(text: string): readonly string[] {
+function unsupportedIn(text: string): readonly string[] {
   const read = readExpression(text, kubernetesLibrary)
   return "node" in read ? [] : read
 }
 
-const everywhere = (schema: Schema, at: string): Place[] =>
+const allSchemas = (schema: Schema, at: string): NestedSchema[] =>
   withAllIn({ schema, at, isRoot: true, inMeta: false, noDefault: undefined })
-const withAllIn = (place: Place): Place[] => [place, ...partsOf(place).flatMap(withAllIn)]
+const withAllIn = (place: NestedSchema): NestedSchema[] => [place, ...partsOf(place).flatMap(withAllIn)]
 
 const metaFields = ["metadata", "kind", "apiVersion"]
 
-function partsOf({ schema, at, isRoot, inMeta, noDefault }: Place): Place[] {
+function partsOf({ schema, at, isRoot, inMeta, noDefault }: NestedSchema): NestedSchema[] {
   const { properties = {}, items, additionalProperties: others, not } = schema
-  const part = (inner: Schema, path: string, why = noDefault, isMeta = inMeta): Place => ({
+  const part = (inner: Schema, path: string, why = noDefault, isMeta = inMeta): NestedSchema => ({
     schema: inner,
     at: `${at}.${path}`,
     isRoot: false,
@@ -85,7 +85,7 @@ function partsOf({ schema, at, isRoot, inMeta, noDefault }: Place): Place[] {
   })
   const hasMeta = isRoot || schema["x-kubernetes-embedded-resource"] === true
   return [
-    ...(isOne(others)
+    ...(isSingleSchema(others)
       ? [
           part(
             others,
@@ -107,33 +107,35 @@ function partsOf({ schema, at, isRoot, inMeta, noDefault }: Place): Place[] {
     ...(["allOf", "oneOf", "anyOf"] as const).flatMap((field) =>
       (schema[field] ?? []).map((choice, i) => part(choice, `${field}[${i}]`)),
     ),
-    ...(isOne(items) ? [part(items, "items")] : []),
+    ...(isSingleSchema(items) ? [part(items, "items")] : []),
   ]
 }
 
 const unsupported = ["id", "additionalItems", "patternProperties", "definitions", "dependencies", "$ref"]
-const says = ({ schema }: Place, field: string): boolean =>
+const hasField = ({ schema }: NestedSchema, field: string): boolean =>
   Boolean((schema as Readonly<Record<string, unknown>>)[field])
 
 /** Whether a schema uses only keywords that structural schemas support. If not, the structural checks are skipped. */
-const isReadable = (place: Place): boolean =>
+const isReadable = (place: NestedSchema): boolean =>
   place.schema["x-kubernetes-preserve-unknown-fields"] !== false &&
   !Array.isArray(place.schema.items) &&
-  !unsupported.some((field) => says(place, field))
+  !unsupported.some((field) => hasField(place, field))
 
 /** JSON Schema features that CRDs must not use: the field, the condition for rejecting it, and the message. */
-const refused: readonly (readonly [string, (place: Place) => boolean, string])[] = [
-  ...unsupported.map((field) => [field, (place: Place) => says(place, field), `${field} is not supported`] as const),
+const refused: readonly (readonly [string, (place: NestedSchema) => boolean, string])[] = [
+  ...unsupported.map(
+    (field) => [field, (place: NestedSchema) => hasField(place, field), `${field} is not supported`] as const,
+  ),
   ["type", ({ schema }) => schema.type === "null", "type cannot be set to null, use nullable as an alternative"],
   ["items", ({ schema }) => Array.isArray(schema.items), "items must be a schema object and not an array"],
   [
     "x-kubernetes-embedded-resource",
-    (place) => place.inMeta && says(place, "x-kubernetes-embedded-resource"),
+    (place) => place.inMeta && hasField(place, "x-kubernetes-embedded-resource"),
     "must not be used inside of resource meta",
   ],
   [
     "uniqueItems",
-    (place) => says(place, "uniqueItems"),
+    (place) => hasField(place, "uniqueItems"),
     "uniqueItems cannot be set to true since the runtime complexity becomes quadratic",
   ],
   [
@@ -147,7 +149,7 @@ const hasBothProperties = ({ additionalProperties: others = true, properties = {
   others !== true && Object.keys(properties).length > 0
 
 /** Upstream: ValidateCustomResourceDefinitionOpenAPISchema. */
-function placeErrors(place: Place): FieldError[] {
+function placeErrors(place: NestedSchema): FieldError[] {
   const { schema, at, noDefault } = place
   return [
     ...(noDefault && schema.default !== undefined ? [forbidden(`${at}.default`, `must not be set ${noDefault}`)] : []),
@@ -195,7 +197,8 @@ function mapKeysErrors(
   const errors = keys.length
     ? []
     : [required(`${at}.x-kubernetes-list-map-keys`, "must not be empty if x-kubernetes-list-type is map")]
-  if (!isOne(items)) return [...errors, required(`${at}.items`, "must have a schema if x-kubernetes-list-type is map")]
+  if (!isSingleSchema(items))
+    return [...errors, required(`${at}.items`, "must have a schema if x-kubernetes-list-type is map")]
   if (items.type !== "object")
     return [
       ...errors,
@@ -225,13 +228,16 @@ function mapKeysErrors(
 
 const types = ["array", "boolean", "integer", "number", "object", "string"]
 
-function typeErrors({ schema: { type }, at }: Place): FieldError[] {
+function typeErrors({ schema: { type }, at }: NestedSchema): FieldError[] {
   return type ? oneOf(`${at}.type`, type, types) : []
 }
 
 /** The items of a set must be atomic. */
-function setErrors({ schema: { type: own, items, "x-kubernetes-list-type": listType }, at }: Place): FieldError[] {
-  if (own !== "array" || listType !== "set" || !isOne(items)) return []
+function setErrors({
+  schema: { type: own, items, "x-kubernetes-list-type": listType },
+  at,
+}: NestedSchema): FieldError[] {
+  if (own !== "array" || listType !== "set" || !isSingleSchema(items)) return []
   const { type, "x-kubernetes-list-type": inner, "x-kubernetes-map-type": mapType } = items as Schema
   const why = "must be atomic as item of a list with x-kubernetes-list-type=set"
   if (type === "array" && inner !== undefined && inner !== "atomic")
@@ -246,8 +252,8 @@ function setErrors({ schema: { type: own, items, "x-kubernetes-list-type": listT
 function keyErrors({
   schema: { items, "x-kubernetes-list-type": listType, "x-kubernetes-list-map-keys": keys = [] },
   at,
-}: Place): FieldError[] {
-  if (!isOne(items) || (listType !== "set" && listType !== "map")) return []
+}: NestedSchema): FieldError[] {
+  if (!isSingleSchema(items) || (listType !== "set" && listType !== "map")) return []
   const errors = items.nullable
     ? [forbidden(`${at}.items.nullable`, `cannot be nullable when x-kubernetes-list-type is ${listType}`)]
     : []
@@ -313,7 +319,7 @@ const expressions = {
 } as const
 
 /** Compiles the rules of one schema. Upstream: cel.Compile. */
-function compiledErrors({ schema, at }: Place): FieldError[] {
+function compiledErrors({ schema, at }: NestedSchema): FieldError[] {
   const self = {
     schema: schema.properties
       ? { ...schema, properties: { apiVersion: {}, kind: {}, metadata: {}, ...schema.properties } }
@@ -353,7 +359,7 @@ export function schemaAt(schema: Schema, path: string): Schema | string {
     const next: Schema | boolean | undefined = found.properties
       ? found.properties[name ?? unescaped(key)]
       : found.additionalProperties
-    if (!isOne(next)) return "does not refer to a valid field"
+    if (!isSingleSchema(next)) return "does not refer to a valid field"
     found = next
   }
   return found

@@ -1,8 +1,8 @@
 import type { FieldError } from "../field-error.ts"
 
 /** A validation error, with the JSON Schema validator's message. Errors with the same message are reported once. */
-export interface Complaint {
-  readonly words: string
+export interface SchemaError {
+  readonly message: string
   readonly error: FieldError
 }
 
@@ -10,23 +10,23 @@ export interface Complaint {
  * The result of validating a value. If none of several alternative schemas matches, the closest is reported: the one
  * with the most passed checks (`hits`), counted as in kube-openapi.
  */
-export class Findings {
-  readonly complaints: Complaint[] = []
-  readonly #said = new Set<string>()
+export class ValidationResult {
+  readonly errors: SchemaError[] = []
+  readonly #messages = new Set<string>()
   hits = 0
 
-  get isFine(): boolean {
-    return this.complaints.length === 0
+  get isValid(): boolean {
+    return this.errors.length === 0
   }
 
-  complain(complaint: Complaint): void {
-    if (this.#said.has(complaint.words)) return
-    this.#said.add(complaint.words)
-    this.complaints.push(complaint)
+  add(error: SchemaError): void {
+    if (this.#messages.has(error.message)) return
+    this.#messages.add(error.message)
+    this.errors.push(error)
   }
 
-  merge(other: Findings): void {
-    for (const each of other.complaints) this.complain(each)
+  merge(other: ValidationResult): void {
+    for (const each of other.errors) this.add(each)
     this.hits += other.hits
   }
 }

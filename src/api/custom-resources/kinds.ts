@@ -13,7 +13,7 @@ import { fieldsOf, parseApiVersion, type ApiObject, type Status } from "../meta.
 import { isQualifiedName } from "../names.ts"
 import { badRequest, invalid as invalidObject } from "../status.ts"
 import type { Decoded } from "../schema/decode.ts"
-import { hasRules, judge, type Judgement } from "../cel/validation-rules.ts"
+import { hasRules, validateRules, type RuleResults } from "../cel/validation-rules.ts"
 import type { Schema } from "./structural-schema.ts"
 import { columnsOf, firstAt } from "./columns.ts"
 import { conditionOf, isTrue, type Definition, type Version } from "./definition.ts"
@@ -21,9 +21,9 @@ import { embeddedErrors, readEmbedded, readMetadata } from "./embedded.ts"
 import { listErrors } from "./list-errors.ts"
 import { mergeTypeOfSchema } from "./merge-type.ts"
 import { scaleErrors } from "./scale-errors.ts"
-import { fill, prune, pruneNulls, type Fields } from "./shape.ts"
+import { applyDefaults, prune, pruneNulls, type Fields } from "./shape.ts"
 import { valueErrors } from "./value-errors.ts"
-import { byAge } from "./version-order.ts"
+import { byVersionPriority } from "./version-order.ts"
 
 /**
  * The kinds of a CustomResourceDefinition: one per served version, the preferred one first, and none until it is
@@ -33,7 +33,7 @@ export const kindsOf = derived((definition: Definition): readonly Kind[] => {
   const versions = isTrue(definition, "Established")
     ? definition.spec.versions
         .filter(({ served, storage }) => served || (storage && definition.metadata.deletionTimestamp !== undefined))
-        .toSorted((a, b) => byAge(a.name, b.name))
+        .toSorted((a, b) => byVersionPriority(a.name, b.name))
     : []
   return versions.map((version) => kindOf(definition, version))
 })
@@ -75,14 +75,15 @@ function kindOf(definition: Definition, version: Version): Kind {
     view: viewOf(definition, version),
     verbs: ["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"],
     defined: {
-      unfit: (body, beginning) => unfit({ apiVersion: `${spec.group}/${version.name}`, kind }, body, beginning),
+      checkTypeMeta: (body, beginning) =>
+        checkTypeMeta({ apiVersion: `${spec.group}/${version.name}`, kind }, body, beginning),
       read: (body) => readBody(body, schemaOf(version)),
-      openApi: (usual) => openApiOf(usual, schemaOf(version)),
+      openApi: (commonProperties) => openApiOf(commonProperties, schemaOf(version)),
       mergeType: () => mergeTypeOfSchema(schemaOf(version)),
-      youngUntil: instant(
-        (parseInstant(conditionOf(definition, "Established")?.lastTransitionTime ?? "") ?? 0) + youngMicros,
+      delayCreatesUntil: instant(
+        (parseInstant(conditionOf(definition, "Established")?.lastTransitionTime ?? "") ?? 0) + propagationMicros,
       ),
-      closed: isTrue(definition, "Terminating")
+      createForbiddenReason: isTrue(definition, "Terminating")
         ? "create not allowed while custom resource definition is terminating"
         : "",
     },
@@ -90,7 +91,7 @@ function kindOf(definition: Definition, version: Version): Kind {
   })
 }
 
-const youngMicros = 2_000_000
+const propagationMicros = 2_000_000
 
 const pathsOf = ({
   specReplicasPath,
@@ -105,8 +106,8 @@ const pathsOf = ({
 /** The default warning for a deprecated version, which names a replacement if there is one. */
 function deprecation({ spec }: Definition, { name }: Version): string {
   const [better] = spec.versions
-    .filter((each) => each.served && !each.deprecated && byAge(each.name, name) < 0)
-    .toSorted((a, b) => byAge(a.name, b.name))
+    .filter((each) => each.served && !each.deprecated && byVersionPriority(each.name, name) < 0)
+    .toSorted((a, b) => byVersionPriority(a.name, b.name))
   return `${spec.group}/${name} ${spec.names.kind} is deprecated${better ? `; use ${spec.group}/${better.name} ${spec.names.kind}` : ""}`
 }
 
@@ -126,7 +127,7 @@ function viewOf({ spec }: Definition, version: Version): NonNullable<Kind["view"
   const schemas = new Map(spec.versions.map((each) => [`${spec.group}/${each.name}`, schemaOf(each)]))
   const into = (draft: ApiObject, { name }: Version): ApiObject => {
     draft.apiVersion = `${spec.group}/${name}`
-    shape(draft as unknown as JsonObject, schemas.get(draft.apiVersion))
+    pruneDraft(draft as unknown as JsonObject, schemas.get(draft.apiVersion))
     return deepFreeze(draft)
   }
   return {
@@ -135,15 +136,15 @@ function viewOf({ spec }: Definition, version: Version): NonNullable<Kind["view"
     fromStored(object) {
       const draft = draftOf(object)
       const schema = schemas.get(object.apiVersion)
-      shape(draft as unknown as JsonObject, schema)
-      fill(draft as unknown as JsonObject, schema)
+      pruneDraft(draft as unknown as JsonObject, schema)
+      applyDefaults(draft as unknown as JsonObject, schema)
       return into(draft, version)
     },
   }
 }
 
 /** Prunes unknown fields and returns their paths. Metadata is handled separately. */
-function shape(draft: JsonObject, schema: Schema | undefined): readonly string[] {
+function pruneDraft(draft: JsonObject, schema: Schema | undefined): readonly string[] {
   const whole: Schema = { ...schema, "x-kubernetes-embedded-resource": true }
   const unknown = prune(draft, whole)
   pruneNulls(draft, schema)
@@ -151,25 +152,25 @@ function shape(draft: JsonObject, schema: Schema | undefined): readonly string[]
 }
 
 /** Checks a body's kind and apiVersion, which custom resources must state explicitly. */
-function unfit(
-  wanted: { readonly apiVersion: string; readonly kind: string },
+function checkTypeMeta(
+  expected: { readonly apiVersion: string; readonly kind: string },
   body: JsonObject,
   beginning: string,
 ): Status | undefined {
   const { kind, apiVersion, metadata } = body
   if (!kind)
     return badRequest(
-      `the object provided is unrecognized (must be of type ${wanted.kind}): Object 'Kind' is missing in '${JSON.stringify(body)}' (${beginning})`,
+      `the object provided is unrecognized (must be of type ${expected.kind}): Object 'Kind' is missing in '${JSON.stringify(body)}' (${beginning})`,
     )
-  if (apiVersion !== wanted.apiVersion)
+  if (apiVersion !== expected.apiVersion)
     return badRequest(
-      `the API version in the data (${typeof apiVersion === "string" ? apiVersion : ""}) does not match the expected API version (${wanted.apiVersion})`,
+      `the API version in the data (${typeof apiVersion === "string" ? apiVersion : ""}) does not match the expected API version (${expected.apiVersion})`,
     )
-  if (kind === wanted.kind || typeof kind !== "string") return undefined
+  if (kind === expected.kind || typeof kind !== "string") return undefined
   return invalidObject(
-    { group: parseApiVersion(wanted.apiVersion).group, kind },
+    { group: parseApiVersion(expected.apiVersion).group, kind },
     textAt({ metadata: metadata ?? null }, "metadata", "name"),
-    [invalid("kind", kind, `must be ${wanted.kind}`)],
+    [invalid("kind", kind, `must be ${expected.kind}`)],
   )
 }
 
@@ -177,7 +178,7 @@ function readBody(body: JsonObject, schema: Schema | undefined): Result<Decoded>
   const draft = draftOf(body) as Fields
   const metadata = readMetadata(body["metadata"] ?? {}, "")
   if (!metadata.ok) return refusal(metadata.error)
-  const unknown = shape(draft, schema)
+  const unknown = pruneDraft(draft, schema)
   const embedded = readEmbedded(draft, schema)
   if ("field" in embedded) return refusal(fieldErrorText(embedded))
   draft["metadata"] = metadata.value.metadata
@@ -197,9 +198,9 @@ function rulesOf(version: Version): Rules {
   const schema = schemaOf(version)
   const ofStatus = schema?.properties?.["status"]
   const scale = version.subresources?.scale
-  const isRuled = hasRules(schema)
+  const usesRules = hasRules(schema)
   return {
-    defaults: (draft) => fill(draft as unknown as JsonObject, schema),
+    defaults: (draft) => applyDefaults(draft as unknown as JsonObject, schema),
     prepareForCreate: ({ metadata }) => void (metadata.generation = 1),
     prepareForUpdate(draft, old, { subresource }) {
       if (subresource === "status") draft.metadata = draftOf(old.metadata)
@@ -207,22 +208,22 @@ function rulesOf(version: Version): Rules {
     },
     validate(object, old, { subresource }) {
       const errors = shapeErrors(object, old, subresource)
-      if (!isRuled) return errors
+      if (!usesRules) return errors
       return [
         ...errors,
         ...(errors.some(({ type }) => blocking.has(type))
           ? [invalid("", null, unchecked)]
-          : judged(object, old).errors),
+          : ruleResults(object, old).errors),
       ]
     },
     warnings: (object, old) => [
       ...finalizerWarnings(object, old),
-      ...(isRuled && old ? judged(object, old).warnings : []),
+      ...(usesRules && old ? ruleResults(object, old).warnings : []),
     ],
   }
 
-  function judged(object: ApiObject, old: ApiObject | undefined): Judgement {
-    return judge(object as unknown as Json, schema ?? {}, old as unknown as Json | undefined)
+  function ruleResults(object: ApiObject, old: ApiObject | undefined): RuleResults {
+    return validateRules(object as unknown as Json, schema ?? {}, old as unknown as Json | undefined)
   }
 
   function shapeErrors(object: ApiObject, old: ApiObject | undefined, subresource: string): FieldError[] {
@@ -268,26 +269,30 @@ const finalizerWarnings = ({ metadata }: ApiObject, old: ApiObject | undefined):
   (metadata.finalizers ?? [])
     .filter((finalizer) => !old?.metadata.finalizers?.includes(finalizer))
     .toSorted()
-    .flatMap(oddFinalizer)
+    .flatMap(finalizerNameWarnings)
 
-function oddFinalizer(finalizer: string): readonly string[] {
-  const say = (why: string): string => `metadata.finalizers: ${JSON.stringify(finalizer)}: ${why}`
+function finalizerNameWarnings(finalizer: string): readonly string[] {
+  const warning = (why: string): string => `metadata.finalizers: ${JSON.stringify(finalizer)}: ${why}`
   const plain =
     finalizer.includes("/") || standardFinalizers.includes(finalizer)
       ? []
       : [
-          say(
+          warning(
             `prefer a domain-qualified finalizer name ${finalizer.includes(".") ? "including a path (/) " : ""}to avoid accidental conflicts with other finalizer writers`,
           ),
         ]
-  return [...isQualifiedName(finalizer).map(say), ...plain]
+  return [...isQualifiedName(finalizer).map(warning), ...plain]
 }
 
 /** A kind without a schema may have any fields, so none are listed. */
-function openApiOf(usual: JsonObject, schema: Schema | undefined): JsonObject {
+function openApiOf(commonProperties: JsonObject, schema: Schema | undefined): JsonObject {
   if (!schema) return { type: "object" }
   return {
     ...(schema as unknown as JsonObject),
-    properties: { ...usual, ...(schema.properties as unknown as JsonObject | undefined), ...usual },
+    properties: {
+      ...commonProperties,
+      ...(schema.properties as unknown as JsonObject | undefined),
+      ...commonProperties,
+    },
   }
 }

@@ -30,7 +30,7 @@ function ownErrors(
   { "x-kubernetes-list-type": listType, "x-kubernetes-list-map-keys": keys = [] }: Schema,
   at: string,
 ): FieldError[] {
-  if (listType === "set") return twice(items).map((i) => duplicate(`${at}[${i}]`, items[i]))
+  if (listType === "set") return duplicateIndexes(items).map((i) => duplicate(`${at}[${i}]`, items[i]))
   if (listType !== "map") return []
   const other = items.findIndex((item) => item !== null && !isObject(item))
   if (other >= 0) return [invalid(`${at}[${other}]`, items[other], "must be an object for an array of list-type map")]
@@ -39,11 +39,11 @@ function ownErrors(
       keys.flatMap((key) => (isObject(item) && Object.hasOwn(item, key) ? [[key, item[key] as Json]] : [])),
     ),
   )
-  return twice(names).map((i) => duplicate(`${at}[${i}]`, names[i]))
+  return duplicateIndexes(names).map((i) => duplicate(`${at}[${i}]`, names[i]))
 }
 
 /** The index of the second occurrence of each repeated value. */
-function twice(items: readonly Json[]): readonly number[] {
+function duplicateIndexes(items: readonly Json[]): readonly number[] {
   const places = new Map<string, number>()
   return items.flatMap((item, i) => {
     const text = canonical(item)

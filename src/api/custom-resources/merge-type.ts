@@ -1,7 +1,7 @@
 import { typeOfDefinition } from "../field-management/builtin-types.ts"
 import { deducedType, fieldType, type ListType, type MapType, type MergeType } from "../field-management/merge-type.ts"
 import { definitionOf } from "../schema/definition.ts"
-import { isOne, type Schema } from "./structural-schema.ts"
+import { isSingleSchema, type Schema } from "./structural-schema.ts"
 
 /** The merge type of a custom resource, from the `x-kubernetes-list-type` and `x-kubernetes-map-type` of its schema. */
 export const mergeTypeOfSchema = (schema: Schema = { "x-kubernetes-preserve-unknown-fields": true }): MergeType =>
@@ -29,7 +29,7 @@ function typeOf(schema: Schema, isOpenAbove: boolean): MergeType {
 function listOf(schema: Schema, isOpen: boolean): ListType {
   const { items, "x-kubernetes-list-type": listType = "atomic", "x-kubernetes-list-map-keys": keys = [] } = schema
   return {
-    item: isOne(items) ? typeOf(items, isOpen) : deducedType,
+    item: isSingleSchema(items) ? typeOf(items, isOpen) : deducedType,
     atomic: listType === "atomic",
     keys: keys.toSorted(),
   }
@@ -48,6 +48,6 @@ function mapOf(schema: Schema, isOpen: boolean): MapType {
   return {
     atomic: schema["x-kubernetes-map-type"] === "atomic",
     fields: new Map(fields),
-    ...(takesAny && { others: isOne(additional) ? typeOf(additional, isOpen) : deducedType }),
+    ...(takesAny && { others: isSingleSchema(additional) ? typeOf(additional, isOpen) : deducedType }),
   }
 }

@@ -2,16 +2,16 @@ import { equalJson, type Json } from "../../base/json.ts"
 import { formatTime, type Instant } from "../../base/instant.ts"
 import { conditionOf, isTrue, type Condition, type Definition, type Names } from "./definition.ts"
 
-type News = Omit<Condition, "lastTransitionTime">
+type ConditionUpdate = Omit<Condition, "lastTransitionTime">
 
 /** Returns the CRD with a condition set. Its transition time changes only if its status does. */
-export function withCondition(definition: Definition, news: News, now: Instant): Definition {
+export function withCondition(definition: Definition, update: ConditionUpdate, now: Instant): Definition {
   const { status } = definition
   const conditions = status?.conditions ?? []
-  const known = conditionOf(definition, news.type)
+  const known = conditionOf(definition, update.type)
   const lastTransitionTime =
-    known?.status === news.status && known.lastTransitionTime ? known.lastTransitionTime : formatTime(now)
-  const next: Condition = { ...news, lastTransitionTime }
+    known?.status === update.status && known.lastTransitionTime ? known.lastTransitionTime : formatTime(now)
+  const next: Condition = { ...update, lastTransitionTime }
   return {
     ...definition,
     status: {
@@ -32,7 +32,7 @@ export function nextStep(definition: Definition, all: readonly Definition[], now
   return named(definition, all, now) ?? established(definition, now) ?? approved(definition, now)
 }
 
-const installing: News = {
+const installing: ConditionUpdate = {
   type: "Established",
   status: "False",
   reason: "Installing",
@@ -40,24 +40,24 @@ const installing: News = {
 }
 
 function named(definition: Definition, all: readonly Definition[], now: Instant): Definition | undefined {
-  const wanted = definition.spec.names
+  const requested = definition.spec.names
   const accepted = definition.status?.acceptedNames ?? empty
-  if (equalJson(wanted as unknown as Json, accepted as unknown as Json)) return undefined
-  const { names, conflict } = accept(wanted, accepted, takenIn(definition, all))
-  const news: News = conflict
+  if (equalJson(requested as unknown as Json, accepted as unknown as Json)) return undefined
+  const { names, conflict } = accept(requested, accepted, takenIn(definition, all))
+  const update: ConditionUpdate = conflict
     ? { type: "NamesAccepted", status: "False", ...conflict }
     : { type: "NamesAccepted", status: "True", reason: "NoConflicts", message: "no conflicts found" }
   const known = conditionOf(definition, "NamesAccepted")
   if (
     equalJson(names as unknown as Json, accepted as unknown as Json) &&
-    known?.status === news.status &&
-    known.reason === news.reason &&
-    known.message === news.message
+    known?.status === update.status &&
+    known.reason === update.reason &&
+    known.message === update.message
   )
     return undefined
   const next = withCondition(
     { ...definition, status: { ...definition.status, acceptedNames: names } as NonNullable<Definition["status"]> },
-    news,
+    update,
     now,
   )
   if (isTrue(definition, "Established")) return next
@@ -90,29 +90,29 @@ function takenIn({ spec }: Definition, all: readonly Definition[]): Taken {
 
 /** Accepts each requested name that is free, and otherwise keeps the accepted one. Also returns the last conflict. */
 function accept(
-  wanted: Names,
+  requested: Names,
   accepted: Names,
   { resources, kinds }: Taken,
-): { readonly names: Names; readonly conflict: Pick<News, "reason" | "message"> | undefined } {
-  const names = { ...accepted, ...(wanted.categories ? { categories: wanted.categories } : {}) }
-  if (!wanted.categories) delete names.categories
-  let conflict: Pick<News, "reason" | "message"> | undefined
+): { readonly names: Names; readonly conflict: Pick<ConditionUpdate, "reason" | "message"> | undefined } {
+  const names = { ...accepted, ...(requested.categories ? { categories: requested.categories } : {}) }
+  if (!requested.categories) delete names.categories
+  let conflict: Pick<ConditionUpdate, "reason" | "message"> | undefined
   const inUse = (name: string): string => `${JSON.stringify(name)} is already in use`
   const single = (field: "plural" | "singular" | "kind" | "listKind", taken: ReadonlySet<string>): void => {
-    const name = wanted[field] ?? ""
+    const name = requested[field] ?? ""
     if (name === (accepted[field] ?? "") || !taken.has(name)) names[field] = name
     else conflict = { reason: `${field.charAt(0).toUpperCase()}${field.slice(1)}Conflict`, message: inUse(name) }
   }
   single("plural", resources)
   single("singular", resources)
   const own = [...(accepted.shortNames ?? []), accepted.plural, accepted.singular]
-  const lost = (wanted.shortNames ?? []).filter((name) => !own.includes(name) && resources.has(name)).map(inUse)
+  const lost = (requested.shortNames ?? []).filter((name) => !own.includes(name) && resources.has(name)).map(inUse)
   if (lost.length > 0)
     conflict = {
       reason: "ShortNamesConflict",
       message: lost.length === 1 ? (lost[0] as string) : `[${lost.join(", ")}]`,
     }
-  else if (wanted.shortNames) names.shortNames = wanted.shortNames
+  else if (requested.shortNames) names.shortNames = requested.shortNames
   else delete names.shortNames
   single("kind", kinds)
   single("listKind", kinds)
@@ -141,7 +141,7 @@ function approved(definition: Definition, now: Instant): Definition | undefined 
   const text = definition.metadata.annotations?.[approval] ?? ""
   const isBypassed = text.startsWith("unapproved")
   const type = "KubernetesAPIApprovalPolicyConformant"
-  const news: News = isBypassed
+  const update: ConditionUpdate = isBypassed
     ? { type, status: "False", reason: "UnapprovedAnnotation", message: `not approved: ${JSON.stringify(text)}` }
     : text === ""
       ? {
@@ -152,7 +152,7 @@ function approved(definition: Definition, now: Instant): Definition | undefined 
         }
       : { type, status: "True", reason: "ApprovedAnnotation", message: `approved in ${text}` }
   const known = conditionOf(definition, type)
-  return known?.status === news.status && known.message === news.message
+  return known?.status === update.status && known.message === update.message
     ? undefined
-    : withCondition(definition, news, now)
+    : withCondition(definition, update, now)
 }

@@ -18,7 +18,7 @@ export function typeOf(value: Exclude<Json, null>): { readonly type: string; rea
  * is reported on the whole object.
  */
 interface NumberError {
-  readonly words: string
+  readonly message: string
   readonly value: number | undefined
 }
 
@@ -42,7 +42,7 @@ function rangeError(
   if (fits(value)) return []
   return [
     {
-      words: `${what} value must be of type ${type} ${ofFormat ? `with format ${ofFormat}` : "(default format)"} in ${at}`,
+      message: `${what} value must be of type ${type} ${ofFormat ? `with format ${ofFormat}` : "(default format)"} in ${at}`,
       value: undefined,
     },
   ]
@@ -57,18 +57,18 @@ export function numberErrors(value: number, schema: Schema, at: string): readonl
     compare: (limit: number) => readonly NumberError[],
   ): readonly NumberError[] => {
     if (limit === undefined) return []
-    const unfit = rangeError(limit, schema, what, at)
-    return [...unfit, ...compare(unfit.length === 0 && isWhole(value) ? Math.trunc(limit) : limit)]
+    const rangeErrors = rangeError(limit, schema, what, at)
+    return [...rangeErrors, ...compare(rangeErrors.length === 0 && isWhole(value) ? Math.trunc(limit) : limit)]
   }
   const should = (isWrong: boolean, why: string): readonly NumberError[] =>
-    isWrong ? [{ words: `${at} in body should be ${why}`, value }] : []
+    isWrong ? [{ message: `${at} in body should be ${why}`, value }] : []
   const { exclusiveMinimum, exclusiveMaximum } = schema
   return [
     ...rangeError(value, schema, "Checked", at),
     ...against(schema.multipleOf, "MultipleOf", (factor) =>
       factor > 0
         ? should(!isMultiple(value, factor), `a multiple of ${factor}`)
-        : [{ words: `factor MultipleOf declared for ${at} must be positive: ${factor}`, value: factor }],
+        : [{ message: `factor MultipleOf declared for ${at} must be positive: ${factor}`, value: factor }],
     ),
     ...against(schema.minimum, "Minimum boundary", (limit) =>
       should(

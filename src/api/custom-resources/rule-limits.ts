@@ -2,7 +2,7 @@ import { readExpression } from "../../cel/evaluate.ts"
 import { bytesMin, estimateCost, requestBytesMax } from "../cel/cost.ts"
 import { kubernetesLibrary } from "../cel/library.ts"
 import { forbidden, invalid, type FieldError } from "../field-error.ts"
-import { isOne, type Schema } from "./structural-schema.ts"
+import { isSingleSchema, type Schema } from "./structural-schema.ts"
 
 const ruleCostMax = 10_000_000
 const schemaCostMax = 100_000_000
@@ -28,9 +28,9 @@ function placesIn(place: Place): Place[] {
     schema: property,
     at: `${at}.properties[${name}]`,
   }))
-  if (isOne(values))
+  if (isSingleSchema(values))
     children.push({ ...place, schema: values, at: `${at}.additionalProperties`, count: times(schema.maxProperties) })
-  if (isOne(items))
+  if (isSingleSchema(items))
     children.push({
       schema: items,
       at: `${at}.items`,

@@ -18,7 +18,7 @@ export function scaleErrors(object: Json, scale: Scale | undefined, onlyStatus: 
 }
 
 function countErrors(object: Json, path: string): FieldError[] {
-  const found = look(object, path, "int64")
+  const found = valueAtPath(object, path, "int64")
   if (typeof found === "string") return [invalid(path, 0, found)]
   const count = found.value as number | undefined
   if (count === undefined) return []
@@ -27,7 +27,11 @@ function countErrors(object: Json, path: string): FieldError[] {
 }
 
 /** The value at a path, or an error message if a value has the wrong type. */
-function look(object: Json, path: string, wanted: "int64" | "string"): { readonly value: Json | undefined } | string {
+function valueAtPath(
+  object: Json,
+  path: string,
+  expected: "int64" | "string",
+): { readonly value: Json | undefined } | string {
   const other = (value: Json, type: string): string =>
     `${path} accessor error: ${goText(value)} is of the type ${goType(value)}, expected ${type}`
   let value: Json | undefined = object
@@ -36,10 +40,10 @@ function look(object: Json, path: string, wanted: "int64" | "string"): { readonl
     if (!isObject(value)) return other(value, "map[string]interface{}")
     value = value[name]
   }
-  return value === undefined || goType(value) === wanted ? { value } : other(value, wanted)
+  return value === undefined || goType(value) === expected ? { value } : other(value, expected)
 }
 
 function selectorErrors(object: Json, path: string): FieldError[] {
-  const found = look(object, path, "string")
+  const found = valueAtPath(object, path, "string")
   return typeof found === "string" ? [invalid(path, "", found)] : []
 }

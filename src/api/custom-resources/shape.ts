@@ -1,6 +1,6 @@
 import { isObject, type Json } from "../../base/json.ts"
 import { draftOf } from "../draft.ts"
-import { isOne, type Schema } from "./structural-schema.ts"
+import { isSingleSchema, type Schema } from "./structural-schema.ts"
 
 /** The mutable fields of an object. */
 export type Fields = Record<string, Json>
@@ -17,11 +17,11 @@ export function schemaOfField(
   name: string,
 ): Schema | undefined {
   if (Object.hasOwn(properties, name)) return properties[name]
-  return others === undefined ? undefined : isOne(others) ? others : {}
+  return others === undefined ? undefined : isSingleSchema(others) ? others : {}
 }
 
 export const schemaOfItems = (schema: Schema | undefined): Schema | undefined =>
-  isOne(schema?.items) ? schema.items : undefined
+  isSingleSchema(schema?.items) ? schema.items : undefined
 
 /** Removes unknown fields and returns their sorted paths. Upstream: structural schemas' PruneWithOptions. */
 export function prune(value: Json, schema: Schema | undefined): readonly string[] {
@@ -67,9 +67,9 @@ export function pruneNulls(value: Json, schema: Schema | undefined): void {
 }
 
 /** Applies the defaults of a schema, top-down. Upstream: structural schemas' Default. */
-export function fill(value: Json, schema: Schema | undefined): void {
+export function applyDefaults(value: Json, schema: Schema | undefined): void {
   if (!schema) return
-  if (Array.isArray(value)) return fillItems(value as Json[], schemaOfItems(schema))
+  if (Array.isArray(value)) return applyItemDefaults(value as Json[], schemaOfItems(schema))
   if (!isObject(value)) return
   const fields = value as Fields
   for (const [name, property] of Object.entries(schema.properties ?? {})) {
@@ -84,13 +84,13 @@ export function fill(value: Json, schema: Schema | undefined): void {
     const known = schemaOfField(schema, name)
     if (isUnwantedNull(fields[name], known) && !Object.hasOwn(schema.properties ?? {}, name))
       fields[name] = draftOf(known?.default ?? null)
-    fill(fields[name] as Json, known)
+    applyDefaults(fields[name] as Json, known)
   }
 }
 
-function fillItems(items: Json[], schema: Schema | undefined): void {
+function applyItemDefaults(items: Json[], schema: Schema | undefined): void {
   for (let i = 0; i < items.length; i++) {
     if (isUnwantedNull(items[i], schema)) items[i] = draftOf(schema?.default ?? null)
-    fill(items[i] as Json, schema)
+    applyDefaults(items[i] as Json, schema)
   }
 }

@@ -60,7 +60,7 @@ const untyped: Readonly<Record<Level, string>> = {
   field: "must not be empty for specified object fields",
 }
 
-export const isOne = (schema: Schema | readonly Schema[] | boolean | undefined): schema is Schema =>
+export const isSingleSchema = (schema: Schema | readonly Schema[] | boolean | undefined): schema is Schema =>
   typeof schema === "object" && !Array.isArray(schema)
 
 /**
@@ -83,15 +83,15 @@ function shapeErrors(schema: Schema, level: Level, at: string): FieldError[] {
   return [
     ...typeErrors(schema, level, `${at}.type`),
     ...(type === "array" && !items ? [required(`${at}.items`, "must be specified")] : []),
-    ...(isOne(items) ? shapeErrors(items, "item", `${at}.items`) : []),
+    ...(isSingleSchema(items) ? shapeErrors(items, "item", `${at}.items`) : []),
     ...Object.entries(properties).flatMap(([name, property]) =>
       shapeErrors(property, "field", `${at}.properties[${name}]`),
     ),
     ...(others !== undefined && level === "root"
       ? [forbidden(`${at}.additionalProperties`, "must not be used at the root")]
       : []),
-    ...(isOne(others) ? shapeErrors(others, "field", `${at}.additionalProperties`) : []),
-    ...(schema["x-kubernetes-int-or-string"] ? eitherErrors(schema, at) : []),
+    ...(isSingleSchema(others) ? shapeErrors(others, "field", `${at}.additionalProperties`) : []),
+    ...(schema["x-kubernetes-int-or-string"] ? intOrStringErrors(schema, at) : []),
     ...(isResource ? resourceErrors(schema, at) : []),
     ...(isResource || level === "root" ? metaErrors(schema, level, at) : []),
     ...choiceErrors(schema, level, at),
@@ -102,19 +102,19 @@ function typeErrors(schema: Schema, level: Level, at: string): FieldError[] {
   const {
     type,
     "x-kubernetes-embedded-resource": isResource,
-    "x-kubernetes-int-or-string": isEither,
+    "x-kubernetes-int-or-string": isIntOrString,
     "x-kubernetes-preserve-unknown-fields": keepsAll,
   } = schema
   const wrong = (why: string): FieldError => (type ? invalid(at, type, why) : required(at, why))
   return [
     ...(isResource && type !== "object" ? [wrong("must be object if x-kubernetes-embedded-resource is true")] : []),
-    ...(type || isResource || isEither || keepsAll ? [] : [wrong(untyped[level])]),
+    ...(type || isResource || isIntOrString || keepsAll ? [] : [wrong(untyped[level])]),
     ...(type && type !== "object" && level === "root" ? [wrong("must be object at the root")] : []),
   ]
 }
 
 /** An int-or-string cannot also preserve unknown fields or be an embedded resource. */
-function eitherErrors(schema: Schema, at: string): FieldError[] {
+function intOrStringErrors(schema: Schema, at: string): FieldError[] {
   const others = ["x-kubernetes-preserve-unknown-fields", "x-kubernetes-embedded-resource"] as const
   return others.flatMap((field) =>
     schema[field] ? [invalid(`${at}.${field}`, true, "must be false if x-kubernetes-int-or-string is true")] : [],
@@ -174,20 +174,21 @@ const choicesOf = ({ allOf = [], anyOf = [], oneOf = [], not }: Schema, at: stri
   ...(not ? [[not, `${at}.not`] as [Schema, string]] : []),
 ]
 
-const either: Json = [{ type: "integer" }, { type: "string" }]
+const intOrString: Json = [{ type: "integer" }, { type: "string" }]
 
 /** Validates the members of allOf, anyOf, oneOf and not. The anyOf that expresses int-or-string is exempt. */
 function choiceErrors(schema: Schema, level: Level, at: string): FieldError[] {
-  const isEither = ({ anyOf }: Schema): boolean => anyOf !== undefined && equalJson(anyOf as unknown as Json, either)
+  const isIntOrString = ({ anyOf }: Schema): boolean =>
+    anyOf !== undefined && equalJson(anyOf as unknown as Json, intOrString)
   const { anyOf: _, ...others } = schema
-  const choices = choicesOf(isEither(schema) ? others : schema, at)
+  const choices = choicesOf(isIntOrString(schema) ? others : schema, at)
   return choices.flatMap(([choice, path]) => {
     const { anyOf: __, ...rest } = choice
-    return narrowingErrors(choice === schema.allOf?.[0] && isEither(choice) ? rest : choice, level, path)
+    return narrowingErrors(choice === schema.allOf?.[0] && isIntOrString(choice) ? rest : choice, level, path)
   })
 }
 
-const unwanted: Readonly<Record<string, string>> = {
+const forbiddenInChoices: Readonly<Record<string, string>> = {
   type: "must be empty",
   additionalProperties: "must be undefined",
   default: "must be undefined",
@@ -206,19 +207,19 @@ const unwanted: Readonly<Record<string, string>> = {
 /** Upstream: validateNestedValueValidation. */
 function narrowingErrors(schema: Schema, level: Level, at: string): FieldError[] {
   const fields = schema as Readonly<Record<string, unknown>>
-  const isSaid = (field: string): boolean =>
+  const isSet = (field: string): boolean =>
     fields[field] !== undefined &&
     fields[field] !== "" &&
     fields[field] !== false &&
     !(Array.isArray(fields[field]) && fields[field].length === 0)
   return [
     ...choiceErrors(schema, level, at),
-    ...(isOne(schema.items) ? narrowingErrors(schema.items, level, `${at}.items`) : []),
+    ...(isSingleSchema(schema.items) ? narrowingErrors(schema.items, level, `${at}.items`) : []),
     ...Object.entries(schema.properties ?? {}).flatMap(([name, property]) =>
       narrowingErrors(property, "field", `${at}.properties[${name}]`),
     ),
-    ...Object.entries(unwanted).flatMap(([field, why]) =>
-      isSaid(field) ? [forbidden(`${at}.${field}`, `${why} to be structural`)] : [],
+    ...Object.entries(forbiddenInChoices).flatMap(([field, why]) =>
+      isSet(field) ? [forbidden(`${at}.${field}`, `${why} to be structural`)] : [],
     ),
     ...(schema.properties?.["metadata"]
       ? [forbidden(`${at}.properties[metadata]`, "must not be specified in a nested context")]
@@ -234,8 +235,13 @@ function missingErrors(choice: Schema, schema: Schema | undefined, at: string, p
   if (!schema) return [required(at, `because it is defined in ${path}`)]
   return [
     ...choicesOf(choice, path).flatMap(([inner, place]) => missingErrors(inner, schema, at, place)),
-    ...(isOne(choice.items)
-      ? missingErrors(choice.items, isOne(schema.items) ? schema.items : undefined, `${at}.items`, `${path}.items`)
+    ...(isSingleSchema(choice.items)
+      ? missingErrors(
+          choice.items,
+          isSingleSchema(schema.items) ? schema.items : undefined,
+          `${at}.items`,
+          `${path}.items`,
+        )
       : []),
     ...Object.entries(choice.properties ?? {}).flatMap(([name, property]) =>
       missingErrors(property, schema.properties?.[name], `${at}.properties[${name}]`, `${path}.properties[${name}]`),

@@ -2,14 +2,14 @@ import { RE2JS, RE2JSSyntaxException } from "re2js"
 import { equalJson, isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { derived } from "../../base/memo.ts"
 import { invalid, notSupported, required, tooLong, tooMany, type FieldError } from "../field-error.ts"
-import { isOne, type Schema } from "./structural-schema.ts"
-import { Findings } from "./findings.ts"
+import { isSingleSchema, type Schema } from "./structural-schema.ts"
+import { ValidationResult } from "./findings.ts"
 import { numberErrors, typeOf } from "./number-errors.ts"
 import { schemaOfField, schemaOfItems } from "./shape.ts"
 import { hasFormat, knownFormat } from "./value-formats.ts"
 
 /** The corresponding old value, if it can be identified. Errors in unchanged values are ratcheted (KEP-4008). */
-export interface Before {
+export interface OldValue {
   readonly value: Json
 }
 
@@ -17,15 +17,15 @@ export interface Before {
  * Validates a value against its schema. `prefix` is the value's path, which appears in each error's field but not in
  * its message. Upstream: ValidateCustomResource and kube-openapi's validate.
  */
-export function valueErrors(value: Json, schema: Schema, before?: Before, prefix = ""): FieldError[] {
-  return new Validator(prefix).look(value, schema, "", before).complaints.map(({ error }) => error)
+export function valueErrors(value: Json, schema: Schema, before?: OldValue, prefix = ""): FieldError[] {
+  return new Validator(prefix).validate(value, schema, "", before).errors.map(({ error }) => error)
 }
 
-const isSame = (value: Json, before: Before | undefined): boolean =>
+const isSame = (value: Json, before: OldValue | undefined): boolean =>
   before !== undefined && equalJson(value, before.value)
 
-const typesOf = ({ type, "x-kubernetes-int-or-string": isEither }: Schema): readonly string[] =>
-  isEither ? ["integer", "string"] : type ? [type] : []
+const typesOf = ({ type, "x-kubernetes-int-or-string": isIntOrString }: Schema): readonly string[] =>
+  isIntOrString ? ["integer", "string"] : type ? [type] : []
 
 class Validator {
   readonly #prefix: string
@@ -35,10 +35,10 @@ class Validator {
   }
 
   /** Validates a value recursively. An unchanged value reports no errors. */
-  look(value: Json, schema: Schema, at: string, before: Before | undefined): Findings {
+  validate(value: Json, schema: Schema, at: string, before: OldValue | undefined): ValidationResult {
     const found = this.#value(value, schema, at, before)
-    if (found.isFine || !isSame(value, before)) return found
-    const silent = new Findings()
+    if (found.isValid || !isSame(value, before)) return found
+    const silent = new ValidationResult()
     silent.hits = found.hits
     return silent
   }
@@ -48,18 +48,18 @@ class Validator {
     return this.#prefix && name ? `${this.#prefix}.${name}` : this.#prefix || name
   }
 
-  #complain(found: Findings, at: string, words: string, make: (field: string) => FieldError): void {
-    found.complain({ words, error: make(this.#field(at)) })
+  #addError(found: ValidationResult, at: string, message: string, make: (field: string) => FieldError): void {
+    found.add({ message, error: make(this.#field(at)) })
   }
 
   /** "spec.size in body should be …" */
-  #refuse(found: Findings, at: string, value: unknown, why: string): void {
-    const words = `${at} in body ${why}`
-    this.#complain(found, at, words, (field) => invalid(field, value, words))
+  #refuse(found: ValidationResult, at: string, value: unknown, why: string): void {
+    const message = `${at} in body ${why}`
+    this.#addError(found, at, message, (field) => invalid(field, value, message))
   }
 
-  #value(value: Json, schema: Schema, at: string, before: Before | undefined): Findings {
-    const found = new Findings()
+  #value(value: Json, schema: Schema, at: string, before: OldValue | undefined): ValidationResult {
+    const found = new ValidationResult()
     this.#type(found, value, schema, at)
     if (value !== null) {
       this.#choices(found, value, schema, at, before)
@@ -69,7 +69,7 @@ class Validator {
     }
     if (schema.enum?.length && !schema.enum.some((each) => equalJson(each, value))) {
       const supported = schema.enum.map((each) => (typeof each === "string" ? each : JSON.stringify(each)))
-      this.#complain(found, at, `${at} in body should be one of [${supported.join(" ")}]`, (field) =>
+      this.#addError(found, at, `${at} in body should be one of [${supported.join(" ")}]`, (field) =>
         notSupported(field, value, supported),
       )
     }
@@ -79,13 +79,13 @@ class Validator {
     return found
   }
 
-  #type(found: Findings, value: Json, schema: Schema, at: string): void {
+  #type(found: ValidationResult, value: Json, schema: Schema, at: string): void {
     const types = typesOf(schema)
     const own = { type: types.length === 1 ? (types[0] as string) : "", format: schema.format ?? "" }
     const format = knownFormat(own)
     if (types.length === 0 && format === "") return
     if (value !== null) found.hits++
-    const wrong = (wanted: string, is: string): void => this.#mistyped(found, at, wanted, is)
+    const wrong = (expected: string, is: string): void => this.#mistyped(found, at, expected, is)
     if (value === null) {
       if (types.length > 0 && !schema.nullable) return wrong(types.join(","), "null")
       found.hits++
@@ -101,53 +101,55 @@ class Validator {
     found.hits++
   }
 
-  #mistyped(found: Findings, at: string, wanted: string, is: string): void {
-    const words = `${at} in body must be of type ${wanted}: ${JSON.stringify(is)}`
-    this.#complain(found, at, words, (field) => ({ ...invalid(field, is, words), type: "FieldValueTypeInvalid" }))
+  #mistyped(found: ValidationResult, at: string, expected: string, is: string): void {
+    const message = `${at} in body must be of type ${expected}: ${JSON.stringify(is)}`
+    this.#addError(found, at, message, (field) => ({ ...invalid(field, is, message), type: "FieldValueTypeInvalid" }))
   }
 
   #choices(
-    found: Findings,
+    found: ValidationResult,
     value: Json,
     { anyOf = [], oneOf = [], allOf = [], not }: Schema,
     at: string,
-    before: Before | undefined,
+    before: OldValue | undefined,
   ): void {
-    const look = (schema: Schema): Findings => this.#value(value, schema, at, before)
+    const validate = (schema: Schema): ValidationResult => this.#value(value, schema, at, before)
     // Errors from anyOf, oneOf, allOf and not have no field path of their own.
-    const say = (why: string): void =>
-      found.complain({
-        words: `${JSON.stringify(at)} ${why}`,
+    const reportChoice = (why: string): void =>
+      found.add({
+        message: `${JSON.stringify(at)} ${why}`,
         error: invalid(this.#prefix, "", `${JSON.stringify(at)} ${why}`),
       })
-    const any = anyOf.map(look)
+    const any = anyOf.map(validate)
     if (any.length > 0) {
-      const first = any.find(({ isFine }) => isFine)
-      if (!first) say("must validate at least one schema (anyOf)")
+      const first = any.find(({ isValid }) => isValid)
+      if (!first) reportChoice("must validate at least one schema (anyOf)")
       found.merge(first ?? nearest(any))
     }
-    const one = oneOf.map(look)
-    const fitting = one.filter(({ isFine }) => isFine)
+    const one = oneOf.map(validate)
+    const fitting = one.filter(({ isValid }) => isValid)
     if (one.length > 0 && fitting.length !== 1)
-      say(
+      reportChoice(
         `must validate one and only one schema (oneOf). ${fitting.length > 0 ? `Found ${fitting.length} valid alternatives` : "Found none valid"}`,
       )
     if (one.length > 0 && fitting.length < 2) found.merge(fitting[0] ?? nearest(one))
-    const all = allOf.map(look)
+    const all = allOf.map(validate)
     for (const each of all) found.merge(each)
-    if (!all.every(({ isFine }) => isFine))
-      say(`must validate all the schemas (allOf)${all.some(({ isFine }) => isFine) ? "" : ". None validated"}`)
-    if (not && look(not).isFine) say("must not validate the schema (not)")
+    if (!all.every(({ isValid }) => isValid))
+      reportChoice(
+        `must validate all the schemas (allOf)${all.some(({ isValid }) => isValid) ? "" : ". None validated"}`,
+      )
+    if (not && validate(not).isValid) reportChoice("must not validate the schema (not)")
     found.hits += 2
   }
 
   /** Validates a string. Of the length and pattern checks, only the first failure is reported. */
-  #text(found: Findings, text: string, schema: Schema, at: string): void {
+  #text(found: ValidationResult, text: string, schema: Schema, at: string): void {
     const { maxLength, minLength, pattern, type, format } = schema
     found.hits++
     const length = Array.from(text).length
     if (maxLength !== undefined && length > maxLength)
-      this.#complain(found, at, `${at} in body should be at most ${maxLength} chars long`, (field) =>
+      this.#addError(found, at, `${at} in body should be at most ${maxLength} chars long`, (field) =>
         tooLong(field, maxLength),
       )
     else if (minLength !== undefined && length < minLength)
@@ -162,72 +164,82 @@ class Validator {
     if (!hasFormat(text, known)) this.#mistyped(found, at, known, text)
   }
 
-  #number(found: Findings, value: number, schema: Schema, at: string): void {
+  #number(found: ValidationResult, value: number, schema: Schema, at: string): void {
     found.hits += 2
-    for (const { words, value: refused } of numberErrors(
+    for (const { message, value: refused } of numberErrors(
       value,
       { ...schema, type: typesOf(schema).length === 1 ? (schema.type ?? "") : "" },
       at,
     )) {
-      if (refused === undefined) found.complain({ words, error: invalid(this.#prefix, "", words) })
-      else this.#complain(found, at, words, (field) => invalid(field, refused, words))
+      if (refused === undefined) found.add({ message, error: invalid(this.#prefix, "", message) })
+      else this.#addError(found, at, message, (field) => invalid(field, refused, message))
     }
   }
 
-  #list(found: Findings, items: readonly Json[], schema: Schema, at: string, before: Before | undefined): void {
+  #list(
+    found: ValidationResult,
+    items: readonly Json[],
+    schema: Schema,
+    at: string,
+    before: OldValue | undefined,
+  ): void {
     found.hits += 2
     const ofItems = schemaOfItems(schema)
     if (ofItems)
-      items.forEach((item, i) => found.merge(this.look(item, ofItems, `${at}[${i}]`, itemBefore(item, schema, before))))
+      items.forEach((item, i) =>
+        found.merge(this.validate(item, ofItems, `${at}[${i}]`, itemBefore(item, schema, before))),
+      )
     const { minItems, maxItems } = schema
     if (minItems !== undefined && items.length < minItems)
       this.#refuse(found, at, items.length, `should have at least ${minItems} items`)
     if (maxItems !== undefined && items.length > maxItems)
-      this.#complain(found, at, `${at} in body should have at most ${maxItems} items`, (field) =>
+      this.#addError(found, at, `${at} in body should have at most ${maxItems} items`, (field) =>
         tooMany(field, items.length, maxItems),
       )
   }
 
-  #object(found: Findings, fields: JsonObject, schema: Schema, at: string, before: Before | undefined): void {
+  #object(found: ValidationResult, fields: JsonObject, schema: Schema, at: string, before: OldValue | undefined): void {
     found.hits++
     const { minProperties, maxProperties, properties = {}, additionalProperties: others } = schema
     const names = Object.keys(fields)
     if (minProperties !== undefined && names.length < minProperties)
       this.#refuse(found, at, names.length, `should have at least ${minProperties} properties`)
     if (maxProperties !== undefined && names.length > maxProperties)
-      this.#complain(found, at, `${at} in body should have at most ${maxProperties} properties`, (field) =>
+      this.#addError(found, at, `${at} in body should have at most ${maxProperties} properties`, (field) =>
         tooMany(field, names.length, maxProperties),
       )
     const known = new Set(Object.keys(properties))
     const inner = (name: string, path: string): void =>
-      found.merge(this.look(fields[name] as Json, schemaOfField(schema, name) ?? {}, path, fieldBefore(name, before)))
+      found.merge(
+        this.validate(fields[name] as Json, schemaOfField(schema, name) ?? {}, path, fieldBefore(name, before)),
+      )
     for (const name of names.filter((each) => !known.has(each))) {
       if (others === false)
-        found.complain({
-          words: `${at}.${name} in body is a forbidden property`,
+        found.add({
+          message: `${at}.${name} in body is a forbidden property`,
           error: invalid(this.#field(at), name, `${at}.${name} in body is a forbidden property`),
         })
-      else if (isOne(others)) inner(name, `${at}.${name}`)
+      else if (isSingleSchema(others)) inner(name, `${at}.${name}`)
     }
     for (const name of known) if (Object.hasOwn(fields, name)) inner(name, at === "" ? name : `${at}.${name}`)
     for (const name of schema.required ?? [])
       if (!Object.hasOwn(fields, name))
-        this.#complain(found, `${at}.${name}`, `${at}.${name} in body is required`, (field) => required(field))
+        this.#addError(found, `${at}.${name}`, `${at}.${name} in body is required`, (field) => required(field))
   }
 }
 
-const nearest = (all: readonly Findings[]): Findings =>
+const nearest = (all: readonly ValidationResult[]): ValidationResult =>
   all.reduce((best, each) => (each.hits > best.hits ? each : best))
 
-const fieldBefore = (name: string, before: Before | undefined): Before | undefined =>
+const fieldBefore = (name: string, before: OldValue | undefined): OldValue | undefined =>
   isObject(before?.value) && Object.hasOwn(before.value, name) ? { value: before.value[name] as Json } : undefined
 
 /** The corresponding old item, which can be identified only in lists of type "map". */
 function itemBefore(
   item: Json,
   { "x-kubernetes-list-type": listType, "x-kubernetes-list-map-keys": keys = [] }: Schema,
-  before: Before | undefined,
-): Before | undefined {
+  before: OldValue | undefined,
+): OldValue | undefined {
   if (listType !== "map" || !isObject(item) || !Array.isArray(before?.value)) return undefined
   const found = (before.value as readonly Json[]).find(
     (old) => isObject(old) && keys.every((key) => equalJson(old[key], item[key])),

@@ -1,4 +1,4 @@
-import { rememberHash } from "../../base/hash.ts"
+import { cacheHash } from "../../base/hash.ts"
 import { isObject } from "../../base/json.ts"
 import { elementText } from "../../base/managed-fields.ts"
 
@@ -67,7 +67,7 @@ export class SetBuilder {
     steps.sort((a, b) => (a.#key < b.#key ? -1 : 1))
     const set: Record<string, FieldSet> = {}
     for (const step of steps) set[step.#key] = step.#child
-    rememberHash(Object.freeze(set))
+    cacheHash(Object.freeze(set))
     interned.add(set)
     return set
   }

@@ -201,5 +201,5 @@ const outOfBounds = (index: number, items: readonly Json[]): JsonPathError =>
   new JsonPathError(`array index out of bounds: index ${index}, length ${items.length}`)
 
 /** kubectl's error message for a template that failed on an object. */
-export const whyNotExecuted = (template: string, why: string, object: Json): string =>
+export const executionErrorText = (template: string, why: string, object: Json): string =>
   `error executing jsonpath ${goQuote(template)}: Error executing template: ${why}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(object)}\n\n\n`

@@ -21,7 +21,7 @@ interface Value {
 }
 
 /** The output of a case, or "! " and its error. */
-function madeOf({ test: name = "", case: title = "", value }: Case): string {
+function outputOf({ test: name = "", case: title = "", value }: Case): string {
   const { template = "", text = "", input = null } = value as unknown as Value
   try {
     if (name === "TestFailParser") return String(parseTemplate(text).length)
@@ -34,7 +34,7 @@ function madeOf({ test: name = "", case: title = "", value }: Case): string {
 
 function isRight(item: Case): boolean {
   const { expect: expected = "", err, expectError = false } = item.value as unknown as Value
-  const made = madeOf(item)
+  const made = outputOf(item)
   if (err !== undefined || item.test === "testFailJSONPath") return made === `! ${err ?? expected}`
   return expectError ? made.startsWith("! ") : made === expected
 }
@@ -43,7 +43,7 @@ describeTable("jsonpath", (cases) => {
   test("templates match upstream's output, except for a list of known failures that may only shrink", () => {
     const wrong = cases.filter((item) => !isRight(item))
     if (process.env["ORRERY_SHOW"])
-      for (const item of wrong) console.log(item.id, madeOf(item), JSON.stringify(item.value))
+      for (const item of wrong) console.log(item.id, outputOf(item), JSON.stringify(item.value))
     expectKnownFailures(
       failingFile,
       wrong.map(({ id }) => id),

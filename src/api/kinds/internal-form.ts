@@ -6,12 +6,12 @@ interface Field {
   readonly name: string
   readonly source: string
   /** The zero value that is printed for an absent field. Undefined omits the field. */
-  readonly nothing: Json | undefined
+  readonly zeroValue: Json | undefined
   readonly type: string | undefined
   readonly isStruct: boolean
 }
 
-const nothings: Readonly<Record<string, Json>> = { "": "", "?": null, "#": 0, "!": false, ":": null }
+const zeroValues: Readonly<Record<string, Json>> = { "": "", "?": null, "#": 0, "!": false, ":": null }
 
 /**
  * Converts a value to the server's internal Go type, as printed in "Invalid value: …": with every field, capitalized.
@@ -25,7 +25,7 @@ export function internalForm(type: string, value: unknown): Json {
   const form: Record<string, Json> = {}
   for (const field of fields) {
     const own = source[field.source] ?? (field.isStruct ? {} : undefined)
-    const printed = own === undefined ? field.nothing : field.type ? internalForm(field.type, own) : sorted(own)
+    const printed = own === undefined ? field.zeroValue : field.type ? internalForm(field.type, own) : sorted(own)
     if (printed !== undefined) form[field.name] = printed
   }
   return form
@@ -51,7 +51,7 @@ function fieldOf(word: string): Field {
   return {
     name,
     source: source.toLowerCase(),
-    nothing: /^[a-z]/.test(name) ? undefined : nothings[sign],
+    zeroValue: /^[a-z]/.test(name) ? undefined : zeroValues[sign],
     type,
     isStruct: sign === ":",
   }

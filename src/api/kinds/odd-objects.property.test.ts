@@ -42,7 +42,7 @@ const samples: Readonly<Record<Scalar, readonly Json[]>> = {
 const depthMax = 9
 
 /** Generates objects that match their schema but are otherwise arbitrary. */
-class Author {
+class ObjectGenerator {
   readonly #draw: GeneratorValue
 
   constructor(draw: GeneratorValue) {
@@ -63,8 +63,8 @@ class Author {
 
   #object({ fields }: Definition, depth: number): JsonObject {
     const chance = depth < 2 ? 75 : fields.size > 25 ? 12 : 55
-    const said = [...fields].filter(() => depth < depthMax && this.#below(100) < chance)
-    return Object.fromEntries(said.map(([name, { type }]) => [name, this.#value(type, depth)]))
+    const chosen = [...fields].filter(() => depth < depthMax && this.#below(100) < chance)
+    return Object.fromEntries(chosen.map(([name, { type }]) => [name, this.#value(type, depth)]))
   }
 
   #value(type: FieldType, depth: number): Json {
@@ -86,8 +86,8 @@ test.each(builtinRegistry.kinds.filter(({ schema }) => schema !== "").map((kind)
   (_, kind) => {
     fc.assert(
       fc.property(fc.gen(), (draw) => {
-        const author = new Author(draw)
-        const [old, next] = [author.write(kind), author.write(kind)]
+        const generator = new ObjectGenerator(draw)
+        const [old, next] = [generator.write(kind), generator.write(kind)]
         if (!old || !next) return
         const context = { subresource: "", now: instant(0) }
         for (const object of [old, next]) kind.defaults(object)

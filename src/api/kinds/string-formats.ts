@@ -1,7 +1,7 @@
 import { isLabel1035, type Format } from "../names.ts"
 
 /** Wraps a format so that it joins all of its reasons into one. */
-export const inOne =
+export const joinReasons =
   (format: Format): Format =>
   (value) => {
     const reasons = format(value)
@@ -10,7 +10,7 @@ export const inOne =
 
 /** A kind name is a DNS label that may have capital letters. */
 export const isKindName: Format = (name) =>
-  inOne(isLabel1035)(name.toLowerCase()).map((why) => `may have mixed case, but should otherwise match: ${why}`)
+  joinReasons(isLabel1035)(name.toLowerCase()).map((why) => `may have mixed case, but should otherwise match: ${why}`)
 
 /** The message of a failed expression: empty, or a single line. */
 export const isMessage: Format = (text) => {

@@ -40,7 +40,7 @@ export const scale = defineKind<Scale>({
 /** A request to delete a Pod if its disruption budget allows it. */
 export const eviction = defineKind<Eviction>({ kind: "Eviction", group: "policy", version: "v1", plural: "evictions" })
 
-const tokenSecondsUsual = 3_600
+const tokenSecondsDefault = 3_600
 const tokenSecondsMin = 600
 const tokenSecondsMax = 2 ** 32
 
@@ -51,14 +51,14 @@ export const tokenRequest = defineKind<TokenRequest>({
   version: "v1",
   plural: "tokenrequests",
   defaults(draft) {
-    draft.spec = { ...draft.spec, expirationSeconds: draft.spec?.expirationSeconds ?? tokenSecondsUsual }
+    draft.spec = { ...draft.spec, expirationSeconds: draft.spec?.expirationSeconds ?? tokenSecondsDefault }
   },
   validate({ spec }) {
-    const { expirationSeconds: wanted = tokenSecondsUsual } = spec ?? {}
-    if (wanted < tokenSecondsMin)
-      return [invalid("spec.expirationSeconds", wanted, "may not specify a duration less than 10 minutes")]
-    return wanted > tokenSecondsMax
-      ? [invalid("spec.expirationSeconds", wanted, "may not specify a duration larger than 2^32 seconds")]
+    const { expirationSeconds: seconds = tokenSecondsDefault } = spec ?? {}
+    if (seconds < tokenSecondsMin)
+      return [invalid("spec.expirationSeconds", seconds, "may not specify a duration less than 10 minutes")]
+    return seconds > tokenSecondsMax
+      ? [invalid("spec.expirationSeconds", seconds, "may not specify a duration larger than 2^32 seconds")]
       : []
   },
 })

@@ -2,7 +2,7 @@ import { deepFreeze } from "../../base/freeze.ts"
 import { fingerprint } from "../../base/hash.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import type { Kind } from "../kind.ts"
-import { defining } from "../custom-resources/definition-lifecycle.ts"
+import { crdLifecycle } from "../custom-resources/definition-lifecycle.ts"
 import type { Registry } from "../registry.ts"
 import { nameOfKind, schemaName } from "./names.ts"
 import { routesOf } from "./operations.ts"
@@ -11,7 +11,7 @@ import { swagger } from "./swagger.ts"
 import { schemaTexts, type Schema } from "./texts.ts"
 
 /** Schemas that every document includes. */
-const besides = [
+const commonSchemas = [
   "meta/v1/Status",
   "meta/v1/DeleteOptions",
   "meta/v1/Patch",
@@ -20,11 +20,11 @@ const besides = [
 ].map(schemaName)
 
 /** Documents are cached per registry. */
-const made = new WeakMap<Registry, Map<string, Json>>()
+const cache = new WeakMap<Registry, Map<string, Json>>()
 
 function once(registry: Registry, name: string, make: () => Json): Json {
-  const known = made.get(registry) ?? new Map<string, Json>()
-  made.set(registry, known)
+  const known = cache.get(registry) ?? new Map<string, Json>()
+  cache.set(registry, known)
   const document = known.get(name) ?? deepFreeze(make())
   known.set(name, document)
   return document
@@ -38,7 +38,7 @@ const documentOf = ({ group, version }: Kind): string => (group === "" ? `api/${
 export function openApiIndex(registry: Registry): Json {
   return once(registry, "", () => {
     const { stamp } = schemaTexts()
-    const said = (name: string): string =>
+    const customContent = (name: string): string =>
       registry.kinds
         .flatMap((kind) =>
           kind.defined && documentOf(kind) === name
@@ -47,7 +47,7 @@ export function openApiIndex(registry: Registry): Json {
         )
         .join()
     const pathOf = (name: string): Json => ({
-      serverRelativeURL: `/openapi/v3/${name}?hash=${fingerprint(`${stamp} ${name} ${registry.kinds.length} ${said(name)}`, 8).toUpperCase()}`,
+      serverRelativeURL: `/openapi/v3/${name}?hash=${fingerprint(`${stamp} ${name} ${registry.kinds.length} ${customContent(name)}`, 8).toUpperCase()}`,
     })
     return { paths: Object.fromEntries(namesOf(registry).map((name) => [name, pathOf(name)])) }
   })
@@ -73,7 +73,7 @@ export function openApiV2(registry: Registry): Json {
 /** The schemas of these kinds and of all the types they reference, sorted by name. */
 function schemasOf(kinds: readonly Kind[]): Readonly<Record<string, Schema>> {
   const built = schemaTexts().schemas
-  const schemas = kinds.some(({ defined }) => defined) ? { ...built, ...defining.schemas(kinds, built) } : built
+  const schemas = kinds.some(({ defined }) => defined) ? { ...built, ...crdLifecycle.schemas(kinds, built) } : built
   const own = new Map<string, Kind>()
   for (const kind of kinds) for (const name of [nameOfKind(kind), `${nameOfKind(kind)}List`]) own.set(name, kind)
   const found = new Map<string, Schema>()
@@ -85,10 +85,10 @@ function schemasOf(kinds: readonly Kind[]): Readonly<Record<string, Schema>> {
   }
   for (const name of [
     ...own.keys(),
-    ...besides,
+    ...commonSchemas,
     ...kinds
       .flatMap(routesOf)
-      .flatMap(({ operations }) => operations.flatMap(({ body, answer }) => [body ?? "", answer ?? ""])),
+      .flatMap(({ operations }) => operations.flatMap(({ body, response }) => [body ?? "", response ?? ""])),
   ])
     take(name)
   const ofKind = (name: string, schema: Schema): Schema => {

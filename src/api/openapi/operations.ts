@@ -93,7 +93,7 @@ export interface Operation extends Omit<Action, "query"> {
   readonly about: GroupVersionKind
   /** Schemas of the request body and the response, or undefined if there is none. */
   readonly body: string | undefined
-  readonly answer: string | undefined
+  readonly response: string | undefined
 }
 
 /** The paths at which a kind is served, with their operations. The deprecated `/watch/` paths are omitted. */
@@ -118,7 +118,7 @@ export function routesOf(kind: Kind): readonly Route[] {
     ...kind.subresources.map((subresource) => ({
       path: `${home}/{name}/${subresource}`,
       names: ["name", ...names],
-      operations: below(kind, subresource),
+      operations: subresourceOperations(kind, subresource),
     })),
   ]
   if (kind.namespaced && kind.verbs.includes("list"))
@@ -130,10 +130,10 @@ export function routesOf(kind: Kind): readonly Route[] {
   return routes.filter(({ operations }) => operations.length > 0)
 }
 
-function below(kind: Kind, subresource: string): Operation[] {
+function subresourceOperations(kind: Kind, subresource: string): Operation[] {
   const other = otherKinds[subresource]
   if (streams.includes(subresource))
-    return [{ ...operation(kind, "get", subresource), answer: undefined, body: undefined }]
+    return [{ ...operation(kind, "get", subresource), response: undefined, body: undefined }]
   const verbs = other?.only ? [other.only] : (["get", "patch", "update"] as const)
   return verbs.map((verb) => operation(kind, verb as keyof typeof actions, subresource, other))
 }
@@ -158,7 +158,7 @@ function operation(
   const schema =
     about === kind ? nameOfKind(kind) : schemaName(`${apiVersionOf(about.group, about.version)}/${about.kind}`)
   const status = schemaName("meta/v1/Status")
-  const answer =
+  const response =
     verb === "list"
       ? `${schema}List`
       : verb === "deletecollection" || (verb === "delete" && kind.kind !== "Pod")
@@ -179,7 +179,7 @@ function operation(
     tag: `${groupWord(kind.group)}_${kind.version}`,
     about: { group: about.group, version: about.version, kind: about.kind },
     body: bodies[verb],
-    answer,
+    response,
   }
 }
 

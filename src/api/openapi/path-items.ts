@@ -39,14 +39,14 @@ export function pathItem({ names, operations }: Route): JsonObject {
 }
 
 function operationOf(operation: Operation): JsonObject {
-  const { query, id, tag, description, body, answer, codes, action } = operation
+  const { query, id, tag, description, body, response, codes, action } = operation
   const bodies =
     action === "patch"
       ? Object.fromEntries(patchTypes.map((type) => [type, { schema: { $ref: `#/components/schemas/${body}` } }]))
       : { "*/*": { schema: { $ref: `#/components/schemas/${body}` } } }
-  const answers = codes.map((code) => [
+  const responses = codes.map((code) => [
     String(code),
-    { description: reasons[code] as string, ...(answer === undefined ? {} : { content: content(answer) }) },
+    { description: reasons[code] as string, ...(response === undefined ? {} : { content: content(response) }) },
   ])
   return {
     tags: [tag],
@@ -56,7 +56,7 @@ function operationOf(operation: Operation): JsonObject {
     ...(body === undefined
       ? {}
       : { requestBody: { content: bodies, ...(action.startsWith("delete") ? {} : { required: true }) } }),
-    responses: { ...(Object.fromEntries(answers) as JsonObject), "401": { description: "Unauthorized" } },
+    responses: { ...(Object.fromEntries(responses) as JsonObject), "401": { description: "Unauthorized" } },
     "x-kubernetes-action": action,
     "x-kubernetes-group-version-kind": gvk(operation),
   }

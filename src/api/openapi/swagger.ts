@@ -5,24 +5,22 @@ import type { Schema } from "./texts.ts"
 
 /** Builds an OpenAPI v2 (Swagger) document, which has `definitions` instead of component schemas. */
 export function swagger(routes: readonly Route[], schemas: Readonly<Record<string, Schema>>): JsonObject {
-  const definitions = Object.fromEntries(
-    Object.entries(schemas).map(([name, schema]) => [name, olderDefinition(schema)]),
-  )
-  const paths = Object.fromEntries(routes.map((route) => [route.path, olderPathItem(route)]))
+  const definitions = Object.fromEntries(Object.entries(schemas).map(([name, schema]) => [name, v2Definition(schema)]))
+  const paths = Object.fromEntries(routes.map((route) => [route.path, v2PathItem(route)]))
   return { swagger: "2.0", info, paths, definitions, securityDefinitions: security, security: [{ BearerToken: [] }] }
 }
 
 const isNullable = (schema: Schema | undefined): boolean => (schema as JsonObject | undefined)?.["nullable"] === true
 
 /** A kind that preserves unknown fields at its root is published as any object. */
-function olderDefinition(schema: Schema): JsonObject {
+function v2Definition(schema: Schema): JsonObject {
   const kinds = schema["x-kubernetes-group-version-kind"]
-  if (!kinds || !("x-kubernetes-preserve-unknown-fields" in schema)) return olderSchema(schema)
+  if (!kinds || !("x-kubernetes-preserve-unknown-fields" in schema)) return v2Schema(schema)
   return { type: "object", "x-kubernetes-group-version-kind": kinds }
 }
 
 /** Converts a schema to v2, in which a reference is not wrapped in allOf and points to `#/definitions/`. */
-function olderSchema(schema: Schema): JsonObject {
+function v2Schema(schema: Schema): JsonObject {
   const {
     allOf,
     oneOf,
@@ -40,32 +38,30 @@ function olderSchema(schema: Schema): JsonObject {
   if (isOpen) delete older["type"]
   if (own.required && properties) older["required"] = own.required.filter((name) => !isNullable(properties[name]))
   if (oneOf && !own.type) older["type"] = "string"
-  if (values !== undefined) older["additionalProperties"] = typeof values === "object" ? olderSchema(values) : values
-  if (items && !isOpen) older["items"] = olderSchema(items)
+  if (values !== undefined) older["additionalProperties"] = typeof values === "object" ? v2Schema(values) : values
+  if (items && !isOpen) older["items"] = v2Schema(items)
   if (properties && !isOpen)
-    older["properties"] = Object.fromEntries(
-      Object.entries(properties).map(([name, each]) => [name, olderSchema(each)]),
-    )
+    older["properties"] = Object.fromEntries(Object.entries(properties).map(([name, each]) => [name, v2Schema(each)]))
   return older as JsonObject
 }
 
-function olderPathItem({ names, operations }: Route): JsonObject {
+function v2PathItem({ names, operations }: Route): JsonObject {
   const inPath = [
     ...names.map((name) => ({ uniqueItems: true, type: "string", name, in: "path", required: true })),
     { uniqueItems: true, type: "string", name: "pretty", in: "query" },
   ]
   return {
-    ...Object.fromEntries(operations.map((operation) => [operation.method, olderOperation(operation)])),
+    ...Object.fromEntries(operations.map((operation) => [operation.method, v2Operation(operation)])),
     parameters: inPath,
   }
 }
 
-function olderOperation(operation: Operation): JsonObject {
-  const { query, id, tag, description, body, answer, codes, action } = operation
+function v2Operation(operation: Operation): JsonObject {
+  const { query, id, tag, description, body, response, codes, action } = operation
   const ref = (name: string): JsonObject => ({ $ref: `#/definitions/${name}` })
-  const answers = codes.map((code) => [
+  const responses = codes.map((code) => [
     String(code),
-    { description: reasons[code] as string, ...(answer === undefined ? {} : { schema: ref(answer) }) },
+    { description: reasons[code] as string, ...(response === undefined ? {} : { schema: ref(response) }) },
   ])
   return {
     description,
@@ -82,7 +78,7 @@ function olderOperation(operation: Operation): JsonObject {
           ]),
       ...query.map(({ name, type }) => ({ uniqueItems: true, type, name, in: "query" })),
     ],
-    responses: { ...(Object.fromEntries(answers) as JsonObject), "401": { description: "Unauthorized" } },
+    responses: { ...(Object.fromEntries(responses) as JsonObject), "401": { description: "Unauthorized" } },
     "x-kubernetes-action": action,
     "x-kubernetes-group-version-kind": gvk(operation),
   }

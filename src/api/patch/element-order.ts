@@ -6,8 +6,8 @@ const identity = (item: unknown, mergeKey: string): unknown =>
   mergeKey ? (isMap(item) ? item[mergeKey] : undefined) : item
 
 function positionIn(list: Values, item: unknown, mergeKey: string): number {
-  const wanted = identity(item, mergeKey)
-  return list.findIndex((other) => identity(other, mergeKey) === wanted)
+  const expected = identity(item, mergeKey)
+  return list.findIndex((other) => identity(other, mergeKey) === expected)
 }
 
 export const isDeletion = (item: unknown): boolean => isMap(item) && item[patchMarker] === "delete"
@@ -33,18 +33,18 @@ function partition(items: Values, by: Values, mergeKey: string): [present: unkno
  * interleaved so that each server item stays before the patch items that it preceded on the server. Upstream: "preserve
  * order in strategic merge patch".
  */
-export function weave(merged: Values, patchOrder: Values, serverOrder: Values, mergeKey: string): unknown[] {
-  const [ours, theirs] = partition(merged, patchOrder, mergeKey)
-  const right = inOrderOf(ours, patchOrder, mergeKey)
-  const left = inOrderOf(theirs, serverOrder, mergeKey)
-  const woven: unknown[] = []
+export function interleave(merged: Values, patchOrder: Values, serverOrder: Values, mergeKey: string): unknown[] {
+  const [patchItems, serverOnlyItems] = partition(merged, patchOrder, mergeKey)
+  const right = inOrderOf(patchItems, patchOrder, mergeKey)
+  const left = inOrderOf(serverOnlyItems, serverOrder, mergeKey)
+  const interleaved: unknown[] = []
   for (let i = 0, j = 0; i < left.length || j < right.length;) {
-    if (i >= left.length) woven.push(right[j++])
-    else if (j >= right.length) woven.push(left[i++])
+    if (i >= left.length) interleaved.push(right[j++])
+    else if (j >= right.length) interleaved.push(left[i++])
     else {
       const [l, r] = [positionIn(serverOrder, left[i], mergeKey), positionIn(serverOrder, right[j], mergeKey)]
-      woven.push(l >= 0 && r >= 0 && l < r ? left[i++] : right[j++])
+      interleaved.push(l >= 0 && r >= 0 && l < r ? left[i++] : right[j++])
     }
   }
-  return woven
+  return interleaved
 }

@@ -1,6 +1,6 @@
 import { equalJson } from "../../base/json.ts"
 import type { Json } from "../../base/json.ts"
-import { isDeletion, weave } from "./element-order.ts"
+import { isDeletion, interleave } from "./element-order.ts"
 import {
   deleteListPrefix,
   fieldOf,
@@ -32,7 +32,7 @@ export function combineStrategic(first: Mutable, second: Mutable, schema: PatchS
 }
 
 function mergeMap(original: Mutable, patch: Mutable, schema: PatchSchema, mode: Mode): Mutable {
-  if (Object.hasOwn(patch, patchMarker)) return obey(patch)
+  if (Object.hasOwn(patch, patchMarker)) return applyDirective(patch)
   const result = { ...original }
   const rest = { ...patch }
   if (Object.hasOwn(rest, retainKeysMarker)) retainKeys(result, rest, mode)
@@ -41,7 +41,7 @@ function mergeMap(original: Mutable, patch: Mutable, schema: PatchSchema, mode: 
   return result
 }
 
-function obey(patch: Mutable): Mutable {
+function applyDirective(patch: Mutable): Mutable {
   const { [patchMarker]: directive, ...rest } = patch
   if (directive === "replace") return rest
   if (directive === "delete") return {}
@@ -92,7 +92,7 @@ function mergeOrdered(directive: string, result: Mutable, rest: Mutable, schema:
   const both = inOriginal && inPatch ? mergeList(original, patch, items, strategy, mergeKey, mode) : undefined
   const merged = both?.merged ?? (inPatch ? withoutDirectives(patch, mode) : original)
   if (merged.length) itemKind(original, patch)
-  result[key] = weave(merged, order, both?.serverOrder ?? original, mergeKey)
+  result[key] = interleave(merged, order, both?.serverOrder ?? original, mergeKey)
   delete rest[key]
 }
 
@@ -160,11 +160,11 @@ function mergeList(
   if (strategy !== "merge") return as(patch)
   if (!original.length && !patch.length) return as(original)
   if (itemKind(original, patch) !== "map")
-    return as(weave([...new Set([...original, ...patch])], patch, original, mergeKey))
+    return as(interleave([...new Set([...original, ...patch])], patch, original, mergeKey))
   if (!mergeKey) throw new PatchError(`cannot merge lists without merge key for ${items.name}`)
-  const { kept, news, replaced } = special(original, patch, mergeKey)
+  const { kept, patchItems, replaced } = applyListDirectives(original, patch, mergeKey)
   const merged = [...kept]
-  for (const item of news) {
+  for (const item of patchItems) {
     const key = keyValue(item, mergeKey)
     const at = merged.findIndex((other) => isMap(other) && other[mergeKey] === key)
     if (at < 0) merged.push(withoutNulls(item, mode))
@@ -172,17 +172,21 @@ function mergeList(
   }
   // Upstream deletes and appends in place, so after a deletion new items count as if the server had had them last.
   const serverOrder = !replaced && kept.length < original.length ? merged.slice(0, original.length) : original
-  return as(weave(merged, news, kept, mergeKey), serverOrder)
+  return as(interleave(merged, patchItems, kept, mergeKey), serverOrder)
 }
 
 // Nulls in a new item have nothing to delete.
 const withoutNulls = (item: unknown, mode: Mode): unknown => (mode === "apply" ? withoutDirectives(item, mode) : item)
 
 /** Executes the directive items in a patch's list, and removes them from it. */
-function special(original: Values, patch: Values, mergeKey: string): { kept: Values; news: Values; replaced: boolean } {
+function applyListDirectives(
+  original: Values,
+  patch: Values,
+  mergeKey: string,
+): { kept: Values; patchItems: Values; replaced: boolean } {
   let kept = original
   let replace = false
-  const news = patch.filter((item) => {
+  const patchItems = patch.filter((item) => {
     const directive = isMap(item) ? item[patchMarker] : undefined
     if (directive === undefined) return true
     if (directive === "replace") replace = true
@@ -195,7 +199,7 @@ function special(original: Values, patch: Values, mergeKey: string): { kept: Val
     }
     return false
   })
-  return replace ? { kept: news, news: [], replaced: true } : { kept, news, replaced: false }
+  return replace ? { kept: patchItems, patchItems: [], replaced: true } : { kept, patchItems, replaced: false }
 }
 
 /**

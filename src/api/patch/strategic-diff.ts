@@ -129,13 +129,13 @@ function diffLists(
   const { add: changed, remove } = diffItems(original, modified, items, mergeKey, options)
   const add = [...inOrderOf(changed, modified, mergeKey), ...remove]
   const moved = original.length !== modified.length || original.some((item, i) => keyValue(item, mergeKey) !== keys[i])
-  const say =
+  const emitsOrder =
     options.order && ((options.additions && (add.length > 0 || moved)) || (options.deletions && add.length > 0))
-  return { add, remove: [], order: say ? keys.map((key) => ({ [mergeKey]: key })) : [] }
+  return { add, remove: [], order: emitsOrder ? keys.map((key) => ({ [mergeKey]: key })) : [] }
 }
 
 /** Walks two sorted lists in step, as in a merge sort. Equal entries are paired one to one. */
-function side<T>(
+function zipSorted<T>(
   left: readonly T[],
   right: readonly T[],
   compare: (a: T, b: T) => number,
@@ -150,13 +150,13 @@ function side<T>(
 function diffScalars(original: Values, modified: Values, options: Options): ListDiff {
   const add: unknown[] = []
   const remove = new Set<unknown>()
-  side(original.toSorted(byText), modified.toSorted(byText), byText, (before, after) => {
+  zipSorted(original.toSorted(byText), modified.toSorted(byText), byText, (before, after) => {
     if (after === undefined && options.deletions) remove.add(before)
     if (before === undefined && options.additions) add.push(after)
   })
-  const say =
+  const emitsOrder =
     options.order && ((options.deletions && remove.size > 0) || (options.additions && !same(original, modified)))
-  return { add: inOrderOf(add, modified, ""), remove: [...remove], order: say ? modified : [] }
+  return { add: inOrderOf(add, modified, ""), remove: [...remove], order: emitsOrder ? modified : [] }
 }
 
 function diffItems(
@@ -169,7 +169,7 @@ function diffItems(
   const byKey = (a: unknown, b: unknown): number => byText(keyValue(a, mergeKey), keyValue(b, mergeKey))
   const add: Mutable[] = []
   const remove: Mutable[] = []
-  side(original.toSorted(byKey), modified.toSorted(byKey), byKey, (before, after) => {
+  zipSorted(original.toSorted(byKey), modified.toSorted(byKey), byKey, (before, after) => {
     if (isMap(before) && isMap(after)) {
       const patch = diffMaps(before, after, items, options)
       if (Object.keys(patch).length) add.push({ ...patch, [mergeKey]: after[mergeKey] })

@@ -1,4 +1,4 @@
-import { describeJudged, type Judges, type Row } from "../../testing/tables.ts"
+import { describeRows, type RowCheckers, type Row } from "../../testing/tables.ts"
 import { baselineChecks as baseline } from "./baseline.ts"
 import type { Check, CheckedPod } from "./check.ts"
 import { namespacePolicy, parseVersion, standardText } from "./levels.ts"
@@ -7,7 +7,7 @@ import { restrictedChecks as restricted } from "./restricted.ts"
 const latest = Infinity
 
 const judge =
-  (check: Check, minor = latest): Judges[string] =>
+  (check: Check, minor = latest): RowCheckers[string] =>
   (row) => {
     const pod: CheckedPod = row["pod"] ?? {
       metadata: row["metaData"] ?? {},
@@ -35,7 +35,7 @@ function judgePolicy(row: Row): boolean {
   )
 }
 
-describeJudged(
+describeRows(
   "pod-security",
   {
     TestAllowPrivilegeEscalation_1_25: judge(restricted.allowPrivilegeEscalation.check, 25),

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util"
-import { describeJudged, type Row } from "../../testing/tables.ts"
+import { describeRows, type Row } from "../../testing/tables.ts"
 import { allGrantsOf, findGrant, grantsOf, type Binding, type Identity, type Policy, type Role } from "./policy.ts"
 import { compact, ruleAllows, simpleTarget, type Action, type PolicyRule } from "./rules.ts"
 
@@ -38,7 +38,7 @@ function userOf(request: Row): Identity {
 
 const sorted = (rules: readonly PolicyRule[]): readonly string[] => rules.map((rule) => JSON.stringify(rule)).toSorted()
 
-describeJudged(
+describeRows(
   "rbac",
   {
     TestAuthorizer(row) {

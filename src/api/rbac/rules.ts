@@ -78,8 +78,8 @@ export function breakDown(rule: PolicyRule): readonly PolicyRule[] {
 }
 
 /** The permissions of `requested` that `held` does not include, one per rule. */
-export const uncovered = (held: readonly PolicyRule[], wanted: readonly PolicyRule[]): readonly PolicyRule[] =>
-  wanted.flatMap(breakDown).filter((single) => !held.some((rule) => covers(rule, single)))
+export const uncovered = (held: readonly PolicyRule[], requested: readonly PolicyRule[]): readonly PolicyRule[] =>
+  requested.flatMap(breakDown).filter((single) => !held.some((rule) => covers(rule, single)))
 
 function covers(rule: PolicyRule, single: PolicyRule): boolean {
   const verb = single.verbs[0] ?? ""

@@ -39,10 +39,10 @@ export function accessModeErrors(modes: readonly string[], path: string): FieldE
   const errors = modes
     .filter((mode) => !accessModes.includes(mode))
     .map((mode) => notSupported(path, mode, accessModes))
-  const isTorn =
+  const isContradictory =
     modes.includes("ReadWriteOncePod") &&
     modes.some((mode) => mode !== "ReadWriteOncePod" && accessModes.includes(mode))
-  return isTorn ? [...errors, forbidden(path, "may not use ReadWriteOncePod with other access modes")] : errors
+  return isContradictory ? [...errors, forbidden(path, "may not use ReadWriteOncePod with other access modes")] : errors
 }
 
 const sourceName = ({ apiGroup, kind, name }: { apiGroup?: string; kind?: string; name?: string }): string =>

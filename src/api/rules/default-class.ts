@@ -20,11 +20,11 @@ export function defaultClass(classes: readonly ApiObject[]): ApiObject | undefin
 }
 
 /** An object that can name a class, in a field or a legacy annotation. An empty name also counts as a choice. */
-export interface Classed extends ApiObject {
+export interface ClassConsumer extends ApiObject {
   spec?: { storageClassName?: string; ingressClassName?: string }
 }
 
-export const namesStorageClass = ({ metadata, spec }: Classed): boolean =>
+export const namesStorageClass = ({ metadata, spec }: ClassConsumer): boolean =>
   (spec?.storageClassName ?? metadata.annotations?.["volume.beta.kubernetes.io/storage-class"]) !== undefined
-export const namesIngressClass = ({ metadata, spec }: Classed): boolean =>
+export const namesIngressClass = ({ metadata, spec }: ClassConsumer): boolean =>
   (spec?.ingressClassName ?? metadata.annotations?.["kubernetes.io/ingress.class"]) !== undefined

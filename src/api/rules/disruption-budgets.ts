@@ -71,15 +71,15 @@ export function withAllowedCondition(status: BudgetStatus, now: string): BudgetS
  */
 export function withCondition(
   status: BudgetStatus,
-  said: Pick<BudgetCondition, "status" | "reason" | "message">,
+  update: Pick<BudgetCondition, "status" | "reason" | "message">,
   now: string,
 ): BudgetStatus {
   const before = allowedCondition(status)
   const { observedGeneration } = status
   const next: BudgetCondition = {
     type: "DisruptionAllowed",
-    ...said,
-    lastTransitionTime: before?.status === said.status ? before.lastTransitionTime : now,
+    ...update,
+    lastTransitionTime: before?.status === update.status ? before.lastTransitionTime : now,
     ...(observedGeneration ? { observedGeneration } : {}),
   }
   return { ...status, conditions: [...(status.conditions ?? []).filter((each) => each !== before), next] }

@@ -2,7 +2,7 @@ import type { ILimitRange, IPersistentVolumeClaim } from "kubernetes-models/v1"
 import { compareQuantity, milliValue } from "../../base/quantity.ts"
 import type { Served } from "../meta.ts"
 import { amountOf, type ResourceList } from "./resources.ts"
-import { limitedBy } from "../kinds/core/pod/annotations.ts"
+import { limitRangerAnnotation } from "../kinds/core/pod/annotations.ts"
 import { total } from "../kinds/core/pod/defaults.ts"
 import type { Container, Pod, PodSpec } from "../kinds/core/pod/types.ts"
 
@@ -11,29 +11,34 @@ type Limit = NonNullable<LimitRange["spec"]>["limits"][number]
 type Claim = Served<IPersistentVolumeClaim>
 type Amount = ReturnType<typeof amountOf>
 
-interface Asked {
+interface Requirements {
   readonly requests?: ResourceList | undefined
   readonly limits?: ResourceList | undefined
 }
 
 /** Applies a LimitRange to the Pods and claims of its namespace. Upstream: the limitranger plugin. */
-export const limiting = {
+export const limitRangeRules = {
   /** Sets the missing requests and limits of a Pod's containers. */
-  fill({ spec: range }: LimitRange, { metadata, spec }: Pod): void {
-    const usual = range?.limits?.find(({ type }) => type === "Container")
-    if (!usual) return
+  applyDefaults({ spec: range }: LimitRange, { metadata, spec }: Pod): void {
+    const defaults = range?.limits?.find(({ type }) => type === "Container")
+    if (!defaults) return
     const filled = [
-      ...spec.containers.flatMap((container) => fillContainer(container, usual, "container")),
-      ...(spec.initContainers ?? []).flatMap((container) => fillContainer(container, usual, "init container")),
+      ...spec.containers.flatMap((container) => fillContainer(container, defaults, "container")),
+      ...(spec.initContainers ?? []).flatMap((container) => fillContainer(container, defaults, "init container")),
     ]
     if (filled.length > 0)
-      metadata.annotations = { ...metadata.annotations, [limitedBy]: `LimitRanger plugin set: ${filled.join("; ")}` }
+      metadata.annotations = {
+        ...metadata.annotations,
+        [limitRangerAnnotation]: `LimitRanger plugin set: ${filled.join("; ")}`,
+      }
   },
   /** Why a Pod or claim violates the range, or undefined. */
-  whyNot({ spec }: LimitRange, object: Pod | Claim): string | undefined {
+  violation({ spec }: LimitRange, object: Pod | Claim): string | undefined {
     const errors = [
       ...new Set(
-        spec?.limits?.flatMap((limit) => askedOf(object, limit.type).flatMap((asked) => breaches(limit, asked))),
+        spec?.limits?.flatMap((limit) =>
+          requirementsOf(object, limit.type).flatMap((requested) => violations(limit, requested)),
+        ),
       ),
     ]
     return errors.length > 1 ? `[${errors.join(", ")}]` : errors[0]
@@ -51,17 +56,17 @@ function fillContainer(
       ["requests", defaultRequest],
       ["limits", limits],
     ] as const
-  ).flatMap(([list, usual]) => {
+  ).flatMap(([list, defaults]) => {
     const own = container.resources?.[list] ?? {}
-    const missing = Object.keys(usual).filter((name) => amountOf(own, name) === undefined)
+    const missing = Object.keys(defaults).filter((name) => amountOf(own, name) === undefined)
     if (missing.length === 0) return []
-    container.resources = { ...container.resources, [list]: { ...usual, ...own } }
+    container.resources = { ...container.resources, [list]: { ...defaults, ...own } }
     return [`${missing.toSorted().join(", ")} ${list.slice(0, -1)} for ${what} ${container.name}`]
   })
 }
 
 /** The resources that a limit of this type applies to: one entry for the object, or one per container. */
-function askedOf(object: Pod | Claim, type: string): readonly Asked[] {
+function requirementsOf(object: Pod | Claim, type: string): readonly Requirements[] {
   if (object.kind === "PersistentVolumeClaim")
     return type === object.kind ? [{ requests: (object as Claim).spec?.resources?.requests }] : []
   const { spec } = object as Pod
@@ -77,9 +82,9 @@ function wholePod(spec: PodSpec, list: "requests" | "limits"): ResourceList {
   return { ...total(spec, list), ...Object.fromEntries(own) }
 }
 
-function breaches(
+function violations(
   { type, min = {}, max = {}, maxLimitRequestRatio: ratios = {} }: Limit,
-  { requests = {}, limits = {} }: Asked,
+  { requests = {}, limits = {} }: Requirements,
 ): string[] {
   const isClaim = type === "PersistentVolumeClaim"
   const request = (name: string): Named => ["request", amountOf(requests, name)]
@@ -102,7 +107,11 @@ function breaches(
     ...(isClaim
       ? []
       : Object.entries(ratios).flatMap(([name, most]) =>
-          uneven(`${name} max limit to request ratio per ${type} is ${most}`, [request(name), limit(name)], most),
+          ratioViolations(
+            `${name} max limit to request ratio per ${type} is ${most}`,
+            [request(name), limit(name)],
+            most,
+          ),
         )),
   ]
 }
@@ -120,7 +129,11 @@ function beyond(
   return found ? [`${rule}, but ${found[0]} is ${found[1]}`] : []
 }
 
-function uneven(rule: string, amounts: readonly [request: Named, limit: Named], most: string | number): string[] {
+function ratioViolations(
+  rule: string,
+  amounts: readonly [request: Named, limit: Named],
+  most: string | number,
+): string[] {
   const missing = amounts.find(([, amount]) => milliValue(amount ?? 0) === 0)
   if (missing) return [`${rule}, but no ${missing[0]} is specified or ${missing[0]} is 0`]
   const [request = 0, limit = 0] = amounts.map(([, amount]) => milliValue(amount ?? 0))

@@ -7,7 +7,7 @@ import { fromMap, fromNodeExpressions, matches, requirement, type LabelSelector 
 /** A compiled node selector term, which matches by labels and by name. An empty or invalid term matches nothing. */
 interface Term {
   readonly labels: LabelSelector | undefined
-  readonly names: readonly { readonly name: string; readonly wanted: boolean }[]
+  readonly names: readonly { readonly name: string; readonly mustEqual: boolean }[]
   readonly empty: boolean
   readonly errors: readonly string[]
 }
@@ -16,13 +16,13 @@ interface Term {
  * A Pod's node requirements: its node selector, and at least one of its affinity terms. Upstream: component-helpers'
  * nodeaffinity.
  */
-export interface NodeDemand {
+export interface RequiredNodeAffinity {
   readonly labels: LabelSelector
   /** Undefined without required node affinity. An empty list matches nothing. */
   readonly terms: readonly Term[] | undefined
 }
 
-export function demandOf({ spec }: Pod): NodeDemand {
+export function requiredNodeAffinityOf({ spec }: Pod): RequiredNodeAffinity {
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   return {
     labels: fromMap(spec.nodeSelector ?? {}),
@@ -30,7 +30,7 @@ export function demandOf({ spec }: Pod): NodeDemand {
   }
 }
 
-export const meetsDemand = ({ labels, terms }: NodeDemand, node: ApiObject): boolean =>
+export const matchesNodeAffinity = ({ labels, terms }: RequiredNodeAffinity, node: ApiObject): boolean =>
   matches(labels, node.metadata.labels) && (terms === undefined || matchesAny(terms, node))
 
 /** Compiles terms that are ORed. Errors have field paths under `path`. */
@@ -67,7 +67,7 @@ function matchesTerm({ labels, names, empty, errors }: Term, node: ApiObject): b
   if (empty || errors.length > 0) return false
   return (
     (labels === undefined || matches(labels, node.metadata.labels)) &&
-    names.every(({ name, wanted }) => (node.metadata.name === name) === wanted)
+    names.every(({ name, mustEqual }) => (node.metadata.name === name) === mustEqual)
   )
 }
 
@@ -82,7 +82,7 @@ function compileTerm({ matchExpressions = [], matchFields = [] }: INodeSelectorT
     if (operator !== "In" && operator !== "NotIn")
       errors.push(fieldErrorText(invalid(`${at}.operator`, operator, "not a valid selector operator")))
     else if (values.length !== 1) errors.push(fieldErrorText(invalid(`${at}.values`, values, "must have one element")))
-    return { name: values[0] ?? "", wanted: operator === "In" }
+    return { name: values[0] ?? "", mustEqual: operator === "In" }
   })
   const labels = errors.length === 0 && matchExpressions.length > 0 ? fromNodeExpressions(matchExpressions) : undefined
   return {

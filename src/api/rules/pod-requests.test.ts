@@ -36,7 +36,7 @@ const tests = [
 
 /** The options of upstream's function. Rows that use options without an equivalent here are skipped. */
 const optionsOf = ({ options, opts }: Row): Options => options ?? opts ?? {}
-const asked = (row: Row): boolean => {
+const isSupported = (row: Row): boolean => {
   const {
     UseDRANodeAllocatableResourceClaimStatus,
     SkipContainerLevelResources,
@@ -79,7 +79,7 @@ describeTable("pod-resources", (cases: readonly Case[]) => {
   const rows = cases
     .filter(({ test: name = "" }) => tests.includes(name))
     .map(({ id, case: title = "", value }) => ({ id, title, row: value as unknown as Row }))
-    .filter(({ row }) => asked(row))
+    .filter(({ row }) => isSupported(row))
 
   test("the table has rows for Pod requests", () => expect(rows.length).toBeGreaterThan(15))
 

@@ -85,9 +85,9 @@ function resized(
   { resources, allocatedResources }: ContainerStatus,
   infeasible: boolean,
 ): Amounts {
-  const wanted = amountsOf(container.resources?.requests)
-  if (!resources && !allocatedResources) return wanted
-  const most: Record<string, number> = infeasible ? {} : { ...wanted }
+  const desired = amountsOf(container.resources?.requests)
+  if (!resources && !allocatedResources) return desired
+  const most: Record<string, number> = infeasible ? {} : { ...desired }
   raise(most, amountsOf(resources?.requests))
   raise(most, amountsOf(allocatedResources))
   return most

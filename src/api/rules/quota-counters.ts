@@ -64,9 +64,9 @@ const claimCounter: Counter = {
 
 /** The requested storage, or the allocated storage if that is larger. */
 function storageOf({ spec, status }: Claim): Quantity | undefined {
-  const asked = parseQuantity(spec?.resources?.requests?.["storage"] ?? "")
+  const requested = parseQuantity(spec?.resources?.requests?.["storage"] ?? "")
   const allocated = parseQuantity(status?.allocatedResources?.["storage"] ?? "")
-  return asked && allocated && compareQuantity(allocated, asked) > 0 ? allocated : asked
+  return requested && allocated && compareQuantity(allocated, requested) > 0 ? allocated : requested
 }
 
 /** Resources that can also be limited by their bare names, which predate the `count/` syntax. */

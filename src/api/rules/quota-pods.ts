@@ -20,17 +20,17 @@ export const podCounter: Counter = {
       (isHugePages(name.slice(requests.length)) || isExtendedResource(name.slice(requests.length)))),
   usage(object, now) {
     const pod = object as Pod
-    const there = { "count/pods": quantityOf(1) }
-    if (!isCharged(pod, now)) return there
+    const countOnly = { "count/pods": quantityOf(1) }
+    if (!isCharged(pod, now)) return countOnly
     return {
-      ...there,
+      ...countOnly,
       pods: quantityOf(1),
       ...renamed(podTotal(pod.spec, "requests"), requestNames),
       ...renamed(podTotal(pod.spec, "limits"), limitNames),
     }
   },
   isIn: (scope, object) => isIn(scope, object as Pod),
-  missing: (object, limited) => whatIsMissing(object as Pod, limited),
+  missing: (object, limited) => missingResources(object as Pod, limited),
   growsBy: ["resize"],
 }
 
@@ -73,14 +73,14 @@ function isIn(scope: Scope, { spec }: Pod): boolean {
     case "PriorityClass":
       return selects(scope, spec.priorityClassName ? [spec.priorityClassName] : [])
     case "CrossNamespacePodAffinity":
-      return looksElsewhere(spec)
+      return hasCrossNamespaceAffinity(spec)
     default:
       return false
   }
 }
 
 /** Whether a Pod's affinity terms refer to other namespaces. */
-const looksElsewhere = ({ affinity }: Pod["spec"]): boolean =>
+const hasCrossNamespaceAffinity = ({ affinity }: Pod["spec"]): boolean =>
   [affinity?.podAffinity, affinity?.podAntiAffinity]
     .flatMap((each) => [
       ...(each?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
@@ -89,20 +89,20 @@ const looksElsewhere = ({ affinity }: Pod["spec"]): boolean =>
     .some(({ namespaces, namespaceSelector }) => Boolean(namespaces?.length) || namespaceSelector !== undefined)
 
 /** If CPU or memory has a quota, every container must specify it, unless the Pod sets Pod-level resources. */
-function whatIsMissing({ spec }: Pod, limited: readonly string[]): string | undefined {
+function missingResources({ spec }: Pod, limited: readonly string[]): string | undefined {
   if (Object.keys({ ...spec.resources?.requests, ...spec.resources?.limits }).length > 0) return undefined
   const containers = [...(spec.containers ?? []), ...(spec.initContainers ?? [])]
   const lacking = limited
     .filter((name) => /^(requests\.|limits\.)?(cpu|memory)$/.test(name))
     .toSorted()
     .flatMap((name) => {
-      const silent = containers.filter((container) => !says(container, name)).map((container) => container.name)
-      return silent.length > 0 ? [`${name} for: ${[...new Set(silent)].toSorted().join(",")}`] : []
+      const without = containers.filter((container) => !specifies(container, name)).map((container) => container.name)
+      return without.length > 0 ? [`${name} for: ${[...new Set(without)].toSorted().join(",")}`] : []
     })
   return lacking.length > 0 ? `must specify ${lacking.join("; ")}` : undefined
 }
 
-function says({ resources }: Container, name: string): boolean {
+function specifies({ resources }: Container, name: string): boolean {
   const [what, of] = name.startsWith("limits.")
     ? ["limits" as const, name.slice("limits.".length)]
     : ["requests" as const, name.replace(requests, "")]

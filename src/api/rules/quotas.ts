@@ -38,26 +38,28 @@ export function charge(
   const { name } = quota.metadata
   const { hard = {}, used = {} } = quota.status ?? {}
   const limited = limitedBy(hard, counter)
-  if (limited.length === 0 || !isAbout(quota, counter, object)) return success(undefined)
+  if (limited.length === 0 || !appliesTo(quota, counter, object)) return success(undefined)
   const missing = counter.missing?.(object, limited)
   if (missing) return refusal(`failed quota: ${name}: ${missing}`)
   if (limited.some((each) => used[each] === undefined))
     return refusal(`status unknown for quota: ${name}, resources: ${limited.join(",")}`)
   const before = old ? counter.usage(old, now) : {}
-  const asked = Object.fromEntries(
+  const requested = Object.fromEntries(
     Object.entries(counter.usage(object, now)).map(([each, amount]) => [
       each,
       subtractQuantity(amount, before[each] ?? quantityOf(0)),
     ]),
   )
-  const growing = limited.filter((each) => (asked[each]?.nanos ?? 0n) > 0n)
+  const growing = limited.filter((each) => (requested[each]?.nanos ?? 0n) > 0n)
   if (growing.length === 0) return success(undefined)
-  const next = Object.fromEntries(growing.map((each) => [each, addQuantity(read(used[each]), read(asked[each]))]))
+  const next = Object.fromEntries(growing.map((each) => [each, addQuantity(read(used[each]), read(requested[each]))]))
   const exceeded = growing.filter((each) => compareQuantity(read(next[each]), read(hard[each])) > 0)
-  if (exceeded.length === 0) return success({ ...used, ...written(next) })
-  const said = (amounts: Readonly<Record<string, Quantity | string | number>>): string =>
+  if (exceeded.length === 0) return success({ ...used, ...formatUsage(next) })
+  const listText = (amounts: Readonly<Record<string, Quantity | string | number>>): string =>
     exceeded.map((each) => `${each}=${formatQuantity(read(amounts[each]))}`).join(",")
-  return refusal(`exceeded quota: ${name}, requested: ${said(asked)}, used: ${said(used)}, limited: ${said(hard)}`)
+  return refusal(
+    `exceeded quota: ${name}, requested: ${listText(requested)}, used: ${listText(used)}, limited: ${listText(hard)}`,
+  )
 }
 
 /** The total usage of all objects that a quota applies to. Upstream: CalculateUsage. */
@@ -71,12 +73,12 @@ export function usedOf(
     const limited = limitedBy(quota.spec?.hard ?? {}, counter)
     if (limited.length === 0) continue
     const usages = objectsOf(counter)
-      .filter((object) => isAbout(quota, counter, object))
+      .filter((object) => appliesTo(quota, counter, object))
       .map((object) => counter.usage(object, now))
     for (const name of limited)
       used[name] = usages.reduce((sum, usage) => addQuantity(sum, usage[name] ?? quantityOf(0)), quantityOf(0))
   }
-  return written(used)
+  return formatUsage(used)
 }
 
 /** Whether two lists have equal quantities, whatever their notation. */
@@ -91,7 +93,7 @@ export const limitedBy = (hard: ResourceList, counter: Counter): readonly string
     .filter((name) => counter.counts(name))
     .toSorted()
 
-function isAbout({ spec }: Quota, counter: Counter, object: ApiObject): boolean {
+function appliesTo({ spec }: Quota, counter: Counter, object: ApiObject): boolean {
   const scopes: readonly Scope[] = [
     ...(spec?.scopes ?? []).map((scopeName) => ({ scopeName, operator: "Exists" })),
     ...(spec?.scopeSelector?.matchExpressions ?? []),
@@ -101,7 +103,7 @@ function isAbout({ spec }: Quota, counter: Counter, object: ApiObject): boolean 
 
 const read = (amount: Quantity | string | number | undefined): Quantity =>
   (typeof amount === "object" ? amount : parseQuantity(amount ?? 0)) ?? quantityOf(0)
-const written = (usage: Usage): ResourceList =>
+const formatUsage = (usage: Usage): ResourceList =>
   Object.fromEntries(
     Object.keys(usage)
       .toSorted()

@@ -47,4 +47,4 @@ export function untoleratedTaint(
 }
 
 /** The taint effects that keep new Pods off a node. */
-export const repelling: readonly string[] = ["NoSchedule", "NoExecute"]
+export const schedulingEffects: readonly string[] = ["NoSchedule", "NoExecute"]

@@ -99,27 +99,27 @@ export const waitsForConsumer = (own: StorageClass | undefined): boolean =>
  */
 export function volumeFor(claim: Claim, volumes: readonly Volume[]): Volume | undefined {
   const { selector, volumeName } = claim.spec ?? {}
-  const open = volumes.filter((volume) => !volume.metadata.deletionTimestamp && isFor(claim, volume))
+  const open = volumes.filter((volume) => !volume.metadata.deletionTimestamp && isAvailableTo(claim, volume))
   if (volumeName)
     return open.find(
-      (volume) => volume.metadata.name === volumeName && (volume.spec?.claimRef || !whyUnfit(claim, volume)),
+      (volume) => volume.metadata.name === volumeName && (volume.spec?.claimRef || !volumeMismatch(claim, volume)),
     )
   // A pre-bound volume matches whatever its class is.
-  const promised = open.find(
+  const preBound = open.find(
     (volume) =>
       volume.spec?.claimRef &&
-      !whyUnfit({ ...claim, spec: { ...claim.spec, storageClassName: classOf(volume) } }, volume),
+      !volumeMismatch({ ...claim, spec: { ...claim.spec, storageClassName: classOf(volume) } }, volume),
   )
-  const wanted = selector && fromObject(selector)
+  const parsedSelector = selector && fromObject(selector)
   const free = open.filter(
     (volume) =>
       !volume.spec?.claimRef &&
-      !whyUnfit(claim, volume) &&
-      (!wanted || (wanted.ok && matches(wanted.value, volume.metadata.labels))),
+      !volumeMismatch(claim, volume) &&
+      (!parsedSelector || (parsedSelector.ok && matches(parsedSelector.value, volume.metadata.labels))),
   )
   const modesOf = ({ spec }: Volume): number => spec?.accessModes?.length ?? 0
   return (
-    promised ??
+    preBound ??
     free.toSorted(
       (a, b) =>
         modesOf(a) - modesOf(b) ||
@@ -130,13 +130,13 @@ export function volumeFor(claim: Claim, volumes: readonly Volume[]): Volume | un
 }
 
 /** Whether a volume is unclaimed or pre-bound to this claim. */
-export function isFor({ metadata: { name, namespace, uid } }: Claim, { spec }: Volume): boolean {
+export function isAvailableTo({ metadata: { name, namespace, uid } }: Claim, { spec }: Volume): boolean {
   const { claimRef } = spec ?? {}
   return !claimRef || (claimRef.name === name && claimRef.namespace === namespace && (claimRef.uid ?? uid) === uid)
 }
 
 /** Why a volume does not satisfy a claim, in upstream's wording, or undefined. */
-export function whyUnfit(
+export function volumeMismatch(
   { spec: { accessModes = [], resources, storageClassName = "", volumeMode = "Filesystem" } = {} }: Claim,
   volume: Volume,
 ): string | undefined {
@@ -150,7 +150,7 @@ const sizeOf = ({ spec }: Volume): string => spec?.capacity?.storage ?? "0"
 const classOf = ({ spec }: Volume): string => spec?.storageClassName ?? ""
 
 /** Returns the volume with its claimRef set to the claim. */
-export function promisedTo(
+export function withClaimRef(
   volume: Volume,
   { metadata: { namespace = "", name, uid = "", resourceVersion = "" } }: Claim,
 ): Volume {

@@ -36,8 +36,8 @@ export function decodeObject(definition: string, body: Json): Result<Decoded> {
 export const unknownField = (path: string): string => `unknown field ${JSON.stringify(path)}`
 
 /** The error message for duplicate or unknown fields under `fieldValidation=Strict`. */
-export const strictError = (twice: readonly string[], unknownFields: readonly string[]): string =>
-  `strict decoding error: ${[...twice, ...unknownFields.map(unknownField)].join(", ")}`
+export const strictError = (duplicates: readonly string[], unknownFields: readonly string[]): string =>
+  `strict decoding error: ${[...duplicates, ...unknownFields.map(unknownField)].join(", ")}`
 
 /** The value of an unset field: its zero value if it is always serialized, and otherwise undefined. */
 export function emptyField(definition: string, name: string): unknown {
@@ -46,14 +46,14 @@ export function emptyField(definition: string, name: string): unknown {
 }
 
 /** The location of a field, list item or map entry. Its paths are built only when an error needs them. */
-class Place {
-  readonly within: Place | undefined
+class FieldLocation {
+  readonly within: FieldLocation | undefined
   readonly is: "field" | "item" | "entry"
   readonly name: string | number
   /** The struct that has the field. For an item or entry, the struct that has the enclosing field. */
   readonly struct: string
 
-  constructor(within: Place | undefined, is: Place["is"], name: string | number, struct: string) {
+  constructor(within: FieldLocation | undefined, is: FieldLocation["is"], name: string | number, struct: string) {
     this.within = within
     this.is = is
     this.name = name
@@ -74,7 +74,7 @@ class Place {
 }
 
 const joined = (before: string, name: string | number): string => (before ? `${before}.${name}` : String(name))
-const root = new Place(undefined, "field", "", "")
+const root = new FieldLocation(undefined, "field", "", "")
 
 type Draft = Record<string, unknown>
 
@@ -83,7 +83,7 @@ class Decoder {
   /** The first value of a wrong type. Decoding goes on, because a malformed time or amount further on has precedence. */
   mismatch: string | undefined
 
-  object(value: Json, definition: Definition, at: Place, type?: FieldType): Draft {
+  object(value: Json, definition: Definition, at: FieldLocation, type?: FieldType): Draft {
     const draft: Draft = {}
     if (isObject(value)) {
       for (const name of Object.keys(value)) this.#field(name, value[name] as Json, definition, at, draft)
@@ -94,19 +94,19 @@ class Decoder {
     return draft
   }
 
-  #field(name: string, item: Json, definition: Definition, within: Place, draft: Draft): void {
+  #field(name: string, item: Json, definition: Definition, within: FieldLocation, draft: Draft): void {
     const field = definition.fields.get(name)
     const isPlain = field !== undefined && isTextOrFlag(item, field.type)
     // Fast path: a valid string or boolean needs no location.
-    const at = isPlain ? root : new Place(within, "field", name, definition.name)
+    const at = isPlain ? root : new FieldLocation(within, "field", name, definition.name)
     if (!field) this.unknownFields.push(at.exact)
     else if (item !== null) {
       const value = isPlain ? item : (nestedSchema(name, item, definition) ?? this.#value(item, field.type, at))
-      if (field.writing !== "said" || !saysNothing(value)) draft[name] = value
+      if (field.writing !== "said" || !isEmptyValue(value)) draft[name] = value
     }
   }
 
-  #value(value: Json, type: FieldType, at: Place): unknown {
+  #value(value: Json, type: FieldType, at: FieldLocation): unknown {
     switch (type.is) {
       case "ref":
         return isShared(value, definitionAt(type.number))
@@ -114,7 +114,7 @@ class Decoder {
           : this.object(value, definitionAt(type.number), at, type)
       case "list":
         if (!Array.isArray(value)) return this.#mistyped(value, at, goType(type))
-        return value.map((item: Json, i) => this.#item(item, type.of, new Place(at, "item", i, at.struct)))
+        return value.map((item: Json, i) => this.#item(item, type.of, new FieldLocation(at, "item", i, at.struct)))
       case "map":
         return this.#map(value, type, at)
       default:
@@ -122,11 +122,11 @@ class Decoder {
     }
   }
 
-  #map(value: Json, type: { readonly is: "list" | "map"; readonly of: FieldType }, at: Place): unknown {
+  #map(value: Json, type: { readonly is: "list" | "map"; readonly of: FieldType }, at: FieldLocation): unknown {
     if (!isObject(value)) return this.#mistyped(value, at, goType(type))
     const map: Draft = {}
     for (const [key, item] of Object.entries(value)) {
-      const kept = this.#item(item, type.of, new Place(at, "entry", key, at.struct))
+      const kept = this.#item(item, type.of, new FieldLocation(at, "entry", key, at.struct))
       if (key === "__proto__")
         Object.defineProperty(map, key, { value: kept, enumerable: true, configurable: true, writable: true })
       else map[key] = kept
@@ -135,11 +135,11 @@ class Decoder {
   }
 
   // A null item is kept, as its zero value.
-  #item(value: Json, type: FieldType, at: Place): unknown {
+  #item(value: Json, type: FieldType, at: FieldLocation): unknown {
     return value === null && type.is !== "any" && type.is !== "ref" ? zero(type) : this.#value(value, type, at)
   }
 
-  #scalar(value: Json, type: Exclude<FieldType["is"], "ref" | "list" | "map">, at: Place): unknown {
+  #scalar(value: Json, type: Exclude<FieldType["is"], "ref" | "list" | "map">, at: FieldLocation): unknown {
     switch (type) {
       case "any":
         return at.name === "fieldsV1" && isInterned(value) ? value : draftOf(value)
@@ -165,7 +165,7 @@ class Decoder {
     }
   }
 
-  #mistyped(value: Json, at: Place, goType: string): undefined {
+  #mistyped(value: Json, at: FieldLocation, goType: string): undefined {
     this.mismatch ??= mismatchText(value, at, goType)
     return undefined
   }
@@ -218,7 +218,7 @@ function quantityText(value: Json): string {
   throw new DecodeError("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'")
 }
 
-function mismatchText(value: Json, { struct, path }: Place, type: string): string {
+function mismatchText(value: Json, { struct, path }: FieldLocation, type: string): string {
   const bare = type.startsWith("int") ? `number ${String(value as number)}` : "number"
   const what =
     typeof value === "number"
@@ -258,7 +258,7 @@ function goType(type: FieldType): string {
   }.${name}`
 }
 
-function saysNothing(value: unknown): boolean {
+function isEmptyValue(value: unknown): boolean {
   if (typeof value !== "object" || value === null)
     return value === "" || value === 0 || value === false || value === undefined
   return Array.isArray(value) ? value.length === 0 : Object.keys(value).length === 0

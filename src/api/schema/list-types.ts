@@ -79,8 +79,8 @@ const listTypes: Readonly<Record<string, ListKeys>> = {
 }
 
 export function listKeysOf({ id }: Definition, { name, merge }: FieldDefinition): ListKeys {
-  const usual = merge?.strategy !== "merge" ? "atomic" : merge.key ? [merge.key] : set
-  return listTypes[`${id}.${name}`] ?? usual
+  const defaults = merge?.strategy !== "merge" ? "atomic" : merge.key ? [merge.key] : set
+  return listTypes[`${id}.${name}`] ?? defaults
 }
 
 /** Defaults of optional fields that identify a list item. */

@@ -33,8 +33,8 @@ export function certificateIn(secret: JsonObject): Result<string> {
 /** A wildcard matches one label. The common name counts only in a certificate without alternative names. */
 export function isValidFor(pem: string, host: string): boolean {
   const { subject = [], altNames = valuesIn(subject, "CN") } = readCertificate(pem) ?? {}
-  const wanted = host.toLowerCase()
-  return altNames.some((name) => [wanted, wanted.replace(/^[^.]+/, "*")].includes(name.toLowerCase()))
+  const expected = host.toLowerCase()
+  return altNames.some((name) => [expected, expected.replace(/^[^.]+/, "*")].includes(name.toLowerCase()))
 }
 
 export type CertificateProblem = "untrusted" | "self-signed" | "expired" | "wrong name"

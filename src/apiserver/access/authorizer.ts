@@ -12,7 +12,7 @@ import {
 } from "../../api/rbac/policy.ts"
 import { resourcePath, type Action } from "../../api/rbac/rules.ts"
 import { failure, forbidden } from "../../api/status.ts"
-import { settle, type Asking } from "../asks.ts"
+import { runStep, type RequestFlow } from "../asks.ts"
 import { authorizeNode, nodeOfUser } from "./node-authorizer.ts"
 
 export interface Decision {
@@ -49,9 +49,9 @@ export function* decide(
   user: Identity,
   action: Action,
   authorizers: readonly string[] = ["Node", "RBAC"],
-): Asking<Decision> {
+): RequestFlow<Decision> {
   const node = policy && authorizers.includes("Node") && nodeOfUser(user)
-  const verdict = node ? yield* settle(authorizeNode(node, action)) : ""
+  const verdict = node ? yield* runStep(authorizeNode(node, action)) : ""
   if (verdict === true) return ownNode
   if (policy && !authorizers.includes("RBAC") && !user.groups.includes(mastersGroup))
     return {

@@ -5,7 +5,7 @@ import { goQuote } from "../../api/go-text.ts"
 import { clusterRoleRules } from "../../api/rbac/bootstrap/cluster-roles.ts"
 import type { Identity } from "../../api/rbac/policy.ts"
 import { ruleAllows, type Action } from "../../api/rbac/rules.ts"
-import type { Asking, MayAsk } from "../asks.ts"
+import type { RequestFlow, MaybeFlow } from "../asks.ts"
 
 const nodePrefix = "system:node:"
 
@@ -20,7 +20,7 @@ const readVerbs = ["get", "list", "watch"]
 const singleVerbs = ["get", "create", "update", "patch", "delete"]
 const updateVerbs = ["update", "patch"]
 
-export function authorizeNode(node: string, action: Action): MayAsk<Verdict> {
+export function authorizeNode(node: string, action: Action): MaybeFlow<Verdict> {
   const { verb, apiGroup, resource, subresource, namespace, name } = action
   switch (apiGroup === "" ? resource : `${resource}.${apiGroup}`) {
     case "leases.coordination.k8s.io":
@@ -65,7 +65,7 @@ function onNodes(node: string, { verb, subresource, name }: Action): Verdict {
   return name === node || `node '${node}' cannot read ${other}, only its own Node object`
 }
 
-function onPods(node: string, action: Action): MayAsk<Verdict> {
+function onPods(node: string, action: Action): MaybeFlow<Verdict> {
   const { verb, subresource, name, fieldSelector = "" } = action
   if (subresource === "status") return updateVerbs.includes(verb) || ""
   if (subresource !== "") return (subresource === "eviction" && verb === "create") || ""
@@ -76,22 +76,22 @@ function onPods(node: string, action: Action): MayAsk<Verdict> {
   return name === "" ? "can only list/watch pods with spec.nodeName field selector" : ifUsed(node, action)
 }
 
-function getUsed(node: string, action: Action): MayAsk<Verdict> {
+function getUsed(node: string, action: Action): MaybeFlow<Verdict> {
   if (action.verb !== "get") return "can only get individual resources of this type"
   return action.subresource === "" ? ifUsed(node, action) : "cannot get subresource"
 }
 
 /** A real kubelet polls its claims and volumes. The simulated one watches each by name instead, which creates no events. */
-const pollUsed = (node: string, action: Action): MayAsk<Verdict> =>
+const pollUsed = (node: string, action: Action): MaybeFlow<Verdict> =>
   getUsed(node, action.name !== "" && readVerbs.includes(action.verb) ? { ...action, verb: "get" } : action)
 
-function readUsed(node: string, action: Action): MayAsk<Verdict> {
+function readUsed(node: string, action: Action): MaybeFlow<Verdict> {
   if (!readVerbs.includes(action.verb)) return "can only read resources of this type"
   if (action.subresource !== "") return "cannot read subresource"
   return action.namespace === "" ? "can only read namespaced object of this type" : ifUsed(node, action)
 }
 
-function* ifUsed(node: string, { resource, namespace, name }: Action): Asking<Verdict> {
+function* ifUsed(node: string, { resource, namespace, name }: Action): RequestFlow<Verdict> {
   if (name === "") return "No Object name found"
   const isUsed = (yield { type: "used on node", reference: { node, resource, namespace, name } }) as boolean
   return isUsed || `no relationship found between node '${node}' and this object`

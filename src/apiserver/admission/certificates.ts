@@ -13,8 +13,8 @@ import { refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 
 const apiGroup = "certificates.k8s.io"
 
-const isOfRequests = ({ resource, operation, subresource }: Attributes, wanted: string, part: string): boolean =>
-  resource.kind.group === apiGroup && operation === wanted && subresource === part
+const isOfRequests = ({ resource, operation, subresource }: Attributes, requested: string, part: string): boolean =>
+  resource.kind.group === apiGroup && operation === requested && subresource === part
 
 /** Permission for a signer is granted by its name or for its whole domain. */
 function checkSigner(attributes: Attributes, verb: "approve" | "sign"): Status | undefined {

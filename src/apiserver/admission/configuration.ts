@@ -2,7 +2,7 @@ import { readConfiguration, type PodSecurityConfiguration } from "../../api/pod-
 import { deepFreeze } from "../../base/freeze.ts"
 import { isObject, type Json } from "../../base/json.ts"
 import { flagOf } from "../../containers/images/component.ts"
-import { exitWith, fileOf, say, type ProcessConfig } from "../../containers/programs/contract.ts"
+import { exitWith, fileOf, writeOutput, type ProcessConfig } from "../../containers/programs/contract.ts"
 import type { Context } from "../../sim/types.ts"
 
 /** Reads `--admission-control-config-file` in the server's container. If it cannot be used, the process exits. */
@@ -16,7 +16,7 @@ export function loadAdmissionConfiguration(
   if (path === undefined) return {}
   const read = readConfiguration(path, (file) => fileOf(context, process, file))
   if (read.ok) return { podSecurity: deepFreeze(read.value) }
-  say(context, process, `Error: failed to apply admission: ${read.error}\n`)
+  writeOutput(context, process, `Error: failed to apply admission: ${read.error}\n`)
   exitWith(context, process, 1)
   return {}
 }

@@ -5,7 +5,7 @@ import { ApiWorld } from "../../testing/apiserver.ts"
 it("assigns the default class to an Ingress without one, and keeps an explicit class", () => {
   const world = new ApiWorld()
   const make = (name: string, spec: object = {}, annotations: object = {}): string | undefined => {
-    const { body } = world.ask("POST", "/apis/networking.k8s.io/v1/namespaces/default/ingresses", {
+    const { body } = world.request("POST", "/apis/networking.k8s.io/v1/namespaces/default/ingresses", {
       apiVersion: "networking.k8s.io/v1",
       kind: "Ingress",
       metadata: { name, annotations },
@@ -17,7 +17,7 @@ it("assigns the default class to an Ingress without one, and keeps an explicit c
   expect(make("early")).toBeUndefined()
   const annotations = { "ingressclass.kubernetes.io/is-default-class": "true" }
   for (const name of ["usual", "also", "other"])
-    world.ask("POST", "/apis/networking.k8s.io/v1/ingressclasses", {
+    world.request("POST", "/apis/networking.k8s.io/v1/ingressclasses", {
       apiVersion: "networking.k8s.io/v1",
       kind: "IngressClass",
       metadata: { name, ...(name === "other" ? {} : { annotations }) },

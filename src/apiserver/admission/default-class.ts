@@ -1,4 +1,9 @@
-import { defaultClass, namesIngressClass, namesStorageClass, type Classed } from "../../api/rules/default-class.ts"
+import {
+  defaultClass,
+  namesIngressClass,
+  namesStorageClass,
+  type ClassConsumer,
+} from "../../api/rules/default-class.ts"
 import { cachedList } from "../asks.ts"
 import { registryRoot } from "../resources.ts"
 import type { AdmissionPlugin } from "./plugin.ts"
@@ -25,9 +30,9 @@ export const defaultIngressClass = defaulting(
 function defaulting(
   name: string,
   plural: string,
-  namesClass: (object: Classed) => boolean,
+  namesClass: (object: ClassConsumer) => boolean,
   classes: string,
-  field: keyof NonNullable<Classed["spec"]>,
+  field: keyof NonNullable<ClassConsumer["spec"]>,
 ): AdmissionPlugin {
   return {
     name,
@@ -37,8 +42,8 @@ function defaulting(
       subresource === "" &&
       !namesClass(object),
     *mutate({ object }) {
-      const usual = defaultClass((yield* cachedList(`${registryRoot}${classes}/`)).objects)
-      if (usual) (object as Classed).spec = { ...(object as Classed).spec, [field]: usual.metadata.name }
+      const chosen = defaultClass((yield* cachedList(`${registryRoot}${classes}/`)).objects)
+      if (chosen) (object as ClassConsumer).spec = { ...(object as ClassConsumer).spec, [field]: chosen.metadata.name }
       return undefined
     },
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest"
-import { limiting } from "../../api/rules/limit-ranges.ts"
+import { limitRangeRules } from "../../api/rules/limit-ranges.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { ApiObject, Status } from "../../api/meta.ts"
 import { ApiWorld } from "../../testing/apiserver.ts"
@@ -34,13 +34,13 @@ const claimOf = (storage: string, labels: object = {}): object => ({
 })
 
 function refusal(world: ApiWorld, method: "POST" | "PATCH", path: string, body: object): string {
-  const { status, body: said } = world.ask(
+  const { status, body: result } = world.request(
     method,
     `${core}/${path}`,
     body,
     method === "PATCH" ? "application/strategic-merge-patch+json" : undefined,
   )
-  return status < 300 ? "" : `${status} ${(said as unknown as Status).message}`
+  return status < 300 ? "" : `${status} ${(result as unknown as Status).message}`
 }
 
 describe("a LimitRange", () => {
@@ -124,7 +124,9 @@ describeTable("admission-plugins", (cases) => {
   test.each(rows.map(({ id, table, value }) => [id, table, value as unknown as Row] as const))(
     "%s",
     (_id, table, { limitRange, pod, pvc }) => {
-      expect(limiting.whyNot(limitRange, (pod ?? pvc) as ApiObject) === undefined).toBe(table === "successCases")
+      expect(limitRangeRules.violation(limitRange, (pod ?? pvc) as ApiObject) === undefined).toBe(
+        table === "successCases",
+      )
     },
   )
 })

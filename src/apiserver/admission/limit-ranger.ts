@@ -1,10 +1,10 @@
-import { limiting } from "../../api/rules/limit-ranges.ts"
-import { limitedBy } from "../../api/kinds/core/pod/annotations.ts"
+import { limitRangeRules } from "../../api/rules/limit-ranges.ts"
+import { limitRangerAnnotation } from "../../api/kinds/core/pod/annotations.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../api/meta.ts"
-import { cachedList, type Asking } from "../asks.ts"
+import { cachedList, type RequestFlow } from "../asks.ts"
 import { registryRoot } from "../resources.ts"
-import { isOfPods, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
+import { isPodWrite, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 
 /**
  * Enforces a namespace's LimitRanges on Pods and claims, and applies their defaults to containers.
@@ -12,30 +12,30 @@ import { isOfPods, refuse, type AdmissionPlugin, type Attributes } from "./plugi
  */
 export const limitRanger: AdmissionPlugin = {
   name: "LimitRanger",
-  changed: ({ object }) => object.metadata.annotations?.[limitedBy] !== undefined,
+  changed: ({ object }) => object.metadata.annotations?.[limitRangerAnnotation] !== undefined,
   handles(attributes) {
     const { operation, resource, subresource, old } = attributes
     if (operation === "DELETE" || old?.metadata.deletionTimestamp) return false
     // A Pod's resources can change only through the resize subresource.
     return (
-      isOfPods(attributes, operation === "CREATE" ? "" : "resize") ||
+      isPodWrite(attributes, operation === "CREATE" ? "" : "resize") ||
       (resource.prefix === `${registryRoot}persistentvolumeclaims/` && subresource === "")
     )
   },
   *mutate(attributes) {
     if (attributes.resource.kind.kind === "Pod")
-      for (const range of yield* rangesFor(attributes)) limiting.fill(range, attributes.object as Pod)
+      for (const range of yield* rangesFor(attributes)) limitRangeRules.applyDefaults(range, attributes.object as Pod)
     return undefined
   },
   *validate(attributes) {
     for (const range of yield* rangesFor(attributes)) {
-      const why = limiting.whyNot(range, attributes.object)
+      const why = limitRangeRules.violation(range, attributes.object)
       if (why !== undefined) return refuse(attributes, why)
     }
     return undefined
   },
 }
 
-function* rangesFor({ namespace }: Attributes): Asking<readonly ApiObject[]> {
+function* rangesFor({ namespace }: Attributes): RequestFlow<readonly ApiObject[]> {
   return (yield* cachedList(`${registryRoot}limitranges/${namespace}/`)).objects
 }

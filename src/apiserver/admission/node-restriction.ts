@@ -9,7 +9,7 @@ import { isFailure, notFound } from "../../api/status.ts"
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
 import { nodeOfUser } from "../access/node-authorizer.ts"
 import { podsPrefix } from "../access/node-graph.ts"
-import type { Asking } from "../asks.ts"
+import type { RequestFlow } from "../asks.ts"
 import { lookUp } from "../lookup.ts"
 import { refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 
@@ -30,7 +30,7 @@ export const nodeRestriction: AdmissionPlugin = {
 
 type Problem = string | Status | undefined
 
-function* problemOf(node: string, attributes: Attributes): Asking<Problem> {
+function* problemOf(node: string, attributes: Attributes): RequestFlow<Problem> {
   const { resource, subresource, name, object } = attributes
   switch (resource.id) {
     case "coordination.k8s.io/v1/leases":
@@ -64,7 +64,7 @@ function* problemOf(node: string, attributes: Attributes): Asking<Problem> {
   }
 }
 
-function* unlessOnNode(node: string, { namespace }: Attributes, name: string, problem: string): Asking<Problem> {
+function* unlessOnNode(node: string, { namespace }: Attributes, name: string, problem: string): RequestFlow<Problem> {
   const pod = yield* lookUp(`${podsPrefix}${namespace}/${name}`)
   if (!pod) return notFound({ group: "", resource: "pod" }, name)
   if (isFailure(pod)) return pod

@@ -3,7 +3,7 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Service } from "../../api/kinds/core/service/service.ts"
 import type { ApiObject } from "../../api/meta.ts"
-import { isOfPods, refuse, type AdmissionPlugin } from "./plugin.ts"
+import { isPodWrite, refuse, type AdmissionPlugin } from "./plugin.ts"
 
 const containersOf = (object: ApiObject | undefined): Pod["spec"]["containers"] => {
   const spec = (object as Partial<Pod> | undefined)?.spec
@@ -14,7 +14,7 @@ const containersOf = (object: ApiObject | undefined): Pod["spec"]["containers"] 
 const alwaysPullImages: AdmissionPlugin = {
   name: "AlwaysPullImages",
   handles(attributes) {
-    if (attributes.operation === "DELETE" || !isOfPods(attributes)) return false
+    if (attributes.operation === "DELETE" || !isPodWrite(attributes)) return false
     const known = containersOf(attributes.old).map(({ image }) => image)
     return containersOf(attributes.object).some(({ image }) => !known.includes(image))
   },

@@ -4,7 +4,7 @@ import type { PodSecurityConfiguration } from "../../api/pod-security/configurat
 import { forbidden } from "../../api/status.ts"
 import type { User } from "../../net/http.ts"
 import type { AccessSnapshot } from "../access/snapshot.ts"
-import { recordStep, settle, type Asking, type MayAsk } from "../asks.ts"
+import { recordStep, runStep, type RequestFlow, type MaybeFlow } from "../asks.ts"
 import type { Resource, Resources } from "../resources.ts"
 
 /** A write request as admission plugins see it. */
@@ -48,8 +48,8 @@ export interface AdmissionPlugin {
   changed?(attributes: Attributes): boolean
   /** Whether the plugin applies to this write. Other writes skip it at no cost. */
   handles(attributes: Attributes): boolean
-  mutate?(attributes: Attributes): MayAsk<Status | undefined>
-  validate?(attributes: Attributes): MayAsk<Status | undefined>
+  mutate?(attributes: Attributes): MaybeFlow<Status | undefined>
+  validate?(attributes: Attributes): MaybeFlow<Status | undefined>
 }
 
 /** Runs one phase of all plugins in order, until one rejects the write. */
@@ -57,10 +57,10 @@ export function* admit(
   plugins: readonly AdmissionPlugin[],
   phase: "mutate" | "validate",
   attributes: Attributes,
-): Asking<Status | undefined> {
+): RequestFlow<Status | undefined> {
   for (const plugin of plugins) {
     if (!plugin[phase] || !plugin.handles(attributes)) continue
-    const refused = yield* settle(plugin[phase](attributes))
+    const refused = yield* runStep(plugin[phase](attributes))
     const stage = phase === "mutate" ? "mutating-admission" : "validating-admission"
     if (refused) {
       yield* recordStep({ stage, by: plugin.name, outcome: "refused", detail: "" })
@@ -74,13 +74,16 @@ export function* admit(
 }
 
 /** The names of the plugins that mutated a write. */
-export const changing = (plugins: readonly AdmissionPlugin[], attributes: Attributes): readonly string[] =>
+export const mutatedBy = (plugins: readonly AdmissionPlugin[], attributes: Attributes): readonly string[] =>
   plugins.flatMap((plugin) =>
     plugin.mutate && plugin.handles(attributes) && (plugin.changed?.(attributes) ?? true) ? [plugin.name] : [],
   )
 
 /** Runs both phases back to back, for writes that need no step between them. */
-export function* admitted(plugins: readonly AdmissionPlugin[], attributes: Attributes): Asking<Status | undefined> {
+export function* admitBothPhases(
+  plugins: readonly AdmissionPlugin[],
+  attributes: Attributes,
+): RequestFlow<Status | undefined> {
   return (yield* admit(plugins, "mutate", attributes)) ?? (yield* admit(plugins, "validate", attributes))
 }
 
@@ -89,5 +92,5 @@ export const refuse = ({ resource, name, object }: Attributes, why: string): Sta
   forbidden(resource.name, name || object.metadata.name || object.metadata.generateName || "Unknown", why)
 
 /** Whether a write targets Pods, or the given subresource of Pods. */
-export const isOfPods = ({ resource: { kind }, subresource }: Attributes, part = ""): boolean =>
+export const isPodWrite = ({ resource: { kind }, subresource }: Attributes, part = ""): boolean =>
   kind.kind === "Pod" && kind.group === "" && subresource === part

@@ -3,12 +3,12 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { amountsOf, podRequests } from "../../api/rules/pod-requests.ts"
 import { cached } from "../asks.ts"
 import { registryRoot } from "../resources.ts"
-import { isOfPods, refuse, type AdmissionPlugin } from "./plugin.ts"
+import { isPodWrite, refuse, type AdmissionPlugin } from "./plugin.ts"
 
 /** Rejects a resize that requests more than the Pod's node has. */
 export const podResizeValidator: AdmissionPlugin = {
   name: "PodResizeValidator",
-  handles: (attributes) => attributes.operation === "UPDATE" && isOfPods(attributes, "resize"),
+  handles: (attributes) => attributes.operation === "UPDATE" && isPodWrite(attributes, "resize"),
   *validate(attributes) {
     const pod = attributes.object as Pod
     const { nodeName } = pod.spec

@@ -16,10 +16,10 @@ import { invalid, isFailure } from "../../api/status.ts"
 import { groupBy } from "../../base/group.ts"
 import { isObject, type Json } from "../../base/json.ts"
 import { podsPrefix } from "../access/node-graph.ts"
-import { cachedList, recordStep, type Asking } from "../asks.ts"
+import { cachedList, recordStep, type RequestFlow } from "../asks.ts"
 import { lookUp } from "../lookup.ts"
 import { registryRoot } from "../resources.ts"
-import { isOfPods, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
+import { isPodWrite, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 
 const name = "PodSecurity"
 const namespaces = `${registryRoot}namespaces/`
@@ -33,7 +33,7 @@ export const podSecurity: AdmissionPlugin = {
   handles(attributes) {
     const { operation, subresource, resource } = attributes
     if (operation !== "CREATE" && operation !== "UPDATE") return false
-    if (isOfPods(attributes) || isOfPods(attributes, "ephemeralcontainers")) return changesImages(attributes)
+    if (isPodWrite(attributes) || isPodWrite(attributes, "ephemeralcontainers")) return changesImages(attributes)
     return subresource === "" && (resource.kind.podSpec !== "" || resource.prefix === namespaces)
   },
   validate: (attributes) =>
@@ -58,7 +58,7 @@ function podOf({ resource, object }: Attributes): CheckedPod | undefined {
   return isObject(template) && template["spec"] ? (template as unknown as CheckedPod) : undefined
 }
 
-function* checkPod(attributes: Attributes): Asking<Status | undefined> {
+function* checkPod(attributes: Attributes): RequestFlow<Status | undefined> {
   const { defaults, usernames, namespaces: exempt, runtimeClasses } = attributes.podSecurity
   const pod = podOf(attributes)
   if (!pod || exempt.includes(attributes.namespace) || usernames.includes(attributes.user.name)) return undefined
@@ -84,7 +84,7 @@ function* checkNamespace({
   old,
   warnings,
   podSecurity: { defaults, namespaces: exempt },
-}: Attributes): Asking<Status | undefined> {
+}: Attributes): RequestFlow<Status | undefined> {
   const { enforce, errors } = namespacePolicy(object.metadata.labels, defaults)
   const before = namespacePolicy(old?.metadata.labels, defaults)
   if (errors.length > 0 && JSON.stringify(errors) !== JSON.stringify(before.errors))

@@ -2,7 +2,7 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import { cached } from "../asks.ts"
 import { registryRoot } from "../resources.ts"
-import { isOfPods, type AdmissionPlugin } from "./plugin.ts"
+import { isPodWrite, type AdmissionPlugin } from "./plugin.ts"
 
 interface Binding extends ApiObject {
   readonly target?: { readonly name?: string }
@@ -19,7 +19,8 @@ export const podTopologyLabels: AdmissionPlugin = {
   name: "PodTopologyLabels",
   handles: (attributes) =>
     attributes.operation === "CREATE" &&
-    (isOfPods(attributes, "binding") || (isOfPods(attributes) && Boolean((attributes.object as Pod).spec.nodeName))),
+    (isPodWrite(attributes, "binding") ||
+      (isPodWrite(attributes) && Boolean((attributes.object as Pod).spec.nodeName))),
   *mutate({ object, subresource }) {
     const node = subresource === "binding" ? (object as Binding).target?.name : (object as Pod).spec.nodeName
     const labels = (yield* cached(`${registryRoot}nodes/${node ?? ""}`))?.metadata.labels ?? {}

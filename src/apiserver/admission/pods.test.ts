@@ -15,15 +15,20 @@ const podOf = (spec: object = {}, metadata: object = { name: "web" }): object =>
 })
 
 /** Creates a Pod and returns it, or the error message. */
-function ask(world: ApiWorld, spec: object = {}, metadata?: object): Pod | string {
-  const { status, body } = world.ask("POST", pods, podOf(spec, metadata))
+function createPod(world: ApiWorld, spec: object = {}, metadata?: object): Pod | string {
+  const { status, body } = world.request("POST", pods, podOf(spec, metadata))
   return status === 201 ? (body as unknown as Pod) : `${status} ${(body as unknown as Status).message}`
 }
 
 describe("a Pod's ServiceAccount", () => {
   function open(account: object = {}): ApiWorld {
     const world = new ApiWorld()
-    world.ask("POST", accounts, { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" }, ...account })
+    world.request("POST", accounts, {
+      apiVersion: "v1",
+      kind: "ServiceAccount",
+      metadata: { name: "default" },
+      ...account,
+    })
     return world
   }
 
@@ -33,7 +38,7 @@ describe("a Pod's ServiceAccount", () => {
       image: "nginx",
       volumeMounts: [{ name: "mine", mountPath: "/var/run/secrets/kubernetes.io/serviceaccount" }],
     }
-    const pod = ask(open(), {
+    const pod = createPod(open(), {
       initContainers: [{ name: "i", image: "nginx" }],
       containers: [{ name: "c", image: "nginx" }, own],
       volumes: [{ name: "mine", emptyDir: {} }],
@@ -50,9 +55,9 @@ describe("a Pod's ServiceAccount", () => {
 
   it("can disable the token mount, and provides pull secrets to Pods without any", () => {
     const world = open({ automountServiceAccountToken: false, imagePullSecrets: [{ name: "registry" }] })
-    const { spec } = ask(world) as Pod
+    const { spec } = createPod(world) as Pod
     expect([spec.volumes, spec.imagePullSecrets]).toEqual([undefined, [{ name: "registry" }]])
-    const other = ask(
+    const other = createPod(
       world,
       { automountServiceAccountToken: true, imagePullSecrets: [{ name: "own" }] },
       { name: "other" },
@@ -63,11 +68,11 @@ describe("a Pod's ServiceAccount", () => {
   it("must exist, but the server briefly waits for the controller to create the default one", () => {
     const world = new ApiWorld()
     const began = world.world.now
-    expect(ask(world, { serviceAccountName: "ghost" }, { generateName: "web-" })).toBe(
+    expect(createPod(world, { serviceAccountName: "ghost" }, { generateName: "web-" })).toBe(
       '403 pods "web-" is forbidden: error looking up service account default/ghost: serviceaccount "ghost" not found',
     )
     expect(world.world.now - began).toBeLessThan(100_000)
-    expect(ask(world)).toBe(
+    expect(createPod(world)).toBe(
       '403 pods "web" is forbidden: error looking up service account default/default: serviceaccount "default" not found',
     )
     expect(world.world.now - began).toBeGreaterThan(900_000)
@@ -81,13 +86,13 @@ describe("a Pod's ServiceAccount", () => {
   it("is not set on a mirror Pod, which may not reference accounts or Secrets", () => {
     const world = new ApiWorld()
     const mirror = { name: "web", annotations: { "kubernetes.io/config.mirror": "x" } }
-    expect(ask(world, { serviceAccountName: "default" }, mirror)).toBe(
+    expect(createPod(world, { serviceAccountName: "default" }, mirror)).toBe(
       '403 pods "web" is forbidden: a mirror pod may not reference service accounts',
     )
-    expect(ask(world, { volumes: [{ name: "v", secret: { secretName: "s" } }] }, mirror)).toBe(
+    expect(createPod(world, { volumes: [{ name: "v", secret: { secretName: "s" } }] }, mirror)).toBe(
       '403 pods "web" is forbidden: a mirror pod may not reference secrets',
     )
-    expect((ask(world, { nodeName: "node-1" }, mirror) as Pod).spec.volumes).toBeUndefined()
+    expect((createPod(world, { nodeName: "node-1" }, mirror) as Pod).spec.volumes).toBeUndefined()
   })
 })
 
@@ -102,18 +107,18 @@ describe("the priority of a Pod", () => {
       value: 5,
       preemptionPolicy: "Never",
     })
-    expect((ask(world) as Pod).spec).toMatchObject({ priority: 0, preemptionPolicy: "PreemptLowerPriority" })
-    expect((ask(world, { priorityClassName: "high" }, { name: "high" }) as Pod).spec).toMatchObject({
+    expect((createPod(world) as Pod).spec).toMatchObject({ priority: 0, preemptionPolicy: "PreemptLowerPriority" })
+    expect((createPod(world, { priorityClassName: "high" }, { name: "high" }) as Pod).spec).toMatchObject({
       priority: 5,
       preemptionPolicy: "Never",
     })
-    expect(ask(world, { priorityClassName: "none" })).toBe(
+    expect(createPod(world, { priorityClassName: "none" })).toBe(
       '403 pods "web" is forbidden: no PriorityClass with name none was found',
     )
-    expect(ask(world, { priority: 3 })).toBe(
+    expect(createPod(world, { priority: 3 })).toBe(
       '403 pods "web" is forbidden: the integer value of priority (3) must not be provided in pod spec; priority admission controller computed 0 from the given PriorityClass name',
     )
-    expect(ask(world, { preemptionPolicy: "Never" })).toBe(
+    expect(createPod(world, { preemptionPolicy: "Never" })).toBe(
       '403 pods "web" is forbidden: the string value of PreemptionPolicy (Never) must not be provided in pod spec; priority admission controller computed PreemptLowerPriority from the given PriorityClass name',
     )
   })
@@ -121,10 +126,10 @@ describe("the priority of a Pod", () => {
   it("is kept if an update omits it", () => {
     const world = new ApiWorld()
     world.account()
-    const { spec, ...pod } = ask(world) as Pod
+    const { spec, ...pod } = createPod(world) as Pod
     const { priority: _priority, preemptionPolicy: _policy, ...rest } = spec
     expect(
-      world.ask("PUT", `${pods}/web`, { ...pod, metadata: { ...pod.metadata, labels: { a: "b" } }, spec: rest }),
+      world.request("PUT", `${pods}/web`, { ...pod, metadata: { ...pod.metadata, labels: { a: "b" } }, spec: rest }),
     ).toMatchObject({ status: 200, body: { spec: { priority: 0 } } })
   })
 
@@ -144,11 +149,11 @@ describe("the priority of a Pod", () => {
         const world = new ApiWorld()
         world.account()
         for (const each of row.existingClasses)
-          world.ask("POST", classes, {
+          world.request("POST", classes, {
             ...each,
             globalDefault: each.globalDefault && !each.metadata.name.startsWith("system-"),
           })
-        const pod = ask(world, { ...row.pod.spec, containers: [{ name: "c", image: "nginx" }] })
+        const pod = createPod(world, { ...row.pod.spec, containers: [{ name: "c", image: "nginx" }] })
         expect(typeof pod === "string" ? "refused" : pod.spec.priority).toBe(
           row.expectError ? "refused" : row.expectedPriority,
         )
@@ -169,8 +174,8 @@ describe("the priority of a Pod", () => {
       ),
     )("%s", (_id, { existingClasses, expectError, newClass }) => {
       const world = new ApiWorld()
-      for (const each of existingClasses) world.ask("POST", classes, each)
-      expect(world.ask("POST", classes, newClass).status).toBe(expectError ? 403 : 201)
+      for (const each of existingClasses) world.request("POST", classes, each)
+      expect(world.request("POST", classes, newClass).status).toBe(expectError ? 403 : 201)
     })
   })
 })
@@ -182,7 +187,7 @@ test("a Pod created with a nodeName gets its node's topology labels immediately"
   world.object("POST", "/api/v1/nodes", { apiVersion: "v1", kind: "Node", metadata: { name: "node-1", labels } })
   expect(
     (
-      ask(
+      createPod(
         world,
         { nodeName: "node-1" },
         { name: "web", labels: { app: "web", "topology.kubernetes.io/zone": "mine" } },

@@ -2,10 +2,10 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { PriorityClass } from "../../api/kinds/scheduling/priority-class.ts"
 import type { Status } from "../../api/meta.ts"
 import { isFailure } from "../../api/status.ts"
-import { cachedList, type Asking } from "../asks.ts"
+import { cachedList, type RequestFlow } from "../asks.ts"
 import { lookUp } from "../lookup.ts"
 import { registryRoot } from "../resources.ts"
-import { isOfPods, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
+import { isPodWrite, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 
 const classes = `${registryRoot}priorityclasses/`
 
@@ -16,15 +16,15 @@ const classes = `${registryRoot}priorityclasses/`
 export const priority: AdmissionPlugin = {
   name: "Priority",
   handles: (attributes) =>
-    attributes.operation !== "DELETE" && (isOfPods(attributes) || attributes.resource.prefix === classes),
+    attributes.operation !== "DELETE" && (isPodWrite(attributes) || attributes.resource.prefix === classes),
   mutate(attributes) {
-    if (!isOfPods(attributes)) return undefined
-    return attributes.operation === "CREATE" ? resolve(attributes) : keep(attributes)
+    if (!isPodWrite(attributes)) return undefined
+    return attributes.operation === "CREATE" ? resolve(attributes) : keepPriority(attributes)
   },
   *validate(attributes) {
     const { object, resource } = attributes
     if (resource.prefix !== classes || !(object as PriorityClass).globalDefault) return undefined
-    const other = yield* usualClass()
+    const other = yield* globalDefaultClass()
     return other && other.metadata.name !== object.metadata.name
       ? refuse(
           attributes,
@@ -35,7 +35,7 @@ export const priority: AdmissionPlugin = {
 }
 
 /** Restores the priority fields if an update omits them. Validation rejects changes to them. */
-function keep({ object, old }: Attributes): undefined {
+function keepPriority({ object, old }: Attributes): undefined {
   const [spec, before] = [(object as Pod).spec, (old as Pod).spec]
   if (spec.priority === undefined && before.priority !== undefined) spec.priority = before.priority
   if (spec.preemptionPolicy === undefined && before.preemptionPolicy !== undefined)
@@ -43,9 +43,9 @@ function keep({ object, old }: Attributes): undefined {
   return undefined
 }
 
-function* resolve(attributes: Attributes): Asking<Status | undefined> {
+function* resolve(attributes: Attributes): RequestFlow<Status | undefined> {
   const { spec } = attributes.object as Pod
-  const named = spec.priorityClassName ? yield* lookUp(classes + spec.priorityClassName) : yield* usualClass()
+  const named = spec.priorityClassName ? yield* lookUp(classes + spec.priorityClassName) : yield* globalDefaultClass()
   if (isFailure(named)) return named
   if (!named && spec.priorityClassName)
     return refuse(attributes, `no PriorityClass with name ${spec.priorityClassName} was found`)
@@ -68,10 +68,10 @@ function* resolve(attributes: Attributes): Asking<Status | undefined> {
 }
 
 /** The global default PriorityClass. If a race left several, the one with the lowest value. */
-function* usualClass(): Asking<PriorityClass | undefined> {
+function* globalDefaultClass(): RequestFlow<PriorityClass | undefined> {
   const { objects } = yield* cachedList(classes)
-  const usual = (objects as readonly PriorityClass[]).filter(({ globalDefault }) => globalDefault)
-  return usual.reduce<PriorityClass | undefined>(
+  const defaults = (objects as readonly PriorityClass[]).filter(({ globalDefault }) => globalDefault)
+  return defaults.reduce<PriorityClass | undefined>(
     (least, each) => (least && (least.value ?? 0) <= (each.value ?? 0) ? least : each),
     undefined,
   )

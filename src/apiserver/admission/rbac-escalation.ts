@@ -5,7 +5,7 @@ import { compact, quotedList, resourceAction, ruleText, uncovered, type PolicyRu
 import { isFailure, notFound } from "../../api/status.ts"
 import { equalJson, type Json } from "../../base/json.ts"
 import { decideByRoles } from "../access/authorizer.ts"
-import type { Asking } from "../asks.ts"
+import type { RequestFlow } from "../asks.ts"
 import { readStored } from "../lookup.ts"
 import { registryRoot } from "../resources.ts"
 import { refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
@@ -58,7 +58,7 @@ function checkRole(attributes: Attributes): Status | undefined {
   )
 }
 
-function* checkBinding(attributes: Attributes): Asking<Status | undefined> {
+function* checkBinding(attributes: Attributes): RequestFlow<Status | undefined> {
   const { kind = "", name = "" } = (attributes.object as Partial<Binding>).roleRef ?? {}
   // Validation reports other kinds.
   if (kind !== "Role" && kind !== "ClusterRole") return undefined
@@ -71,12 +71,12 @@ function* checkBinding(attributes: Attributes): Asking<Status | undefined> {
   return isFailure(role) ? role : checkHeld(attributes, (role as Role).rules ?? [])
 }
 
-function checkHeld(attributes: Attributes, wanted: readonly PolicyRule[]): Status | undefined {
+function checkHeld(attributes: Attributes, requested: readonly PolicyRule[]): Status | undefined {
   const { access, user, namespace } = attributes
   const grants = grantsOf(access.policy, user, namespace)
   const missing = uncovered(
     grants.flatMap(({ role }) => role?.rules ?? []),
-    wanted,
+    requested,
   )
   if (missing.length === 0) return undefined
   const who = `user ${goQuote(user.name)} (groups=${quotedList(user.groups)})`

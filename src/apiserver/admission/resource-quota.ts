@@ -5,7 +5,7 @@ import { charge, type Quota } from "../../api/rules/quotas.ts"
 import { isFailure } from "../../api/status.ts"
 import { prefixEnd } from "../../base/table.ts"
 import type { KeyValue } from "../../etcd/key-value.ts"
-import { askStore, cachedList, type Asking } from "../asks.ts"
+import { callEtcd, cachedList, type RequestFlow } from "../asks.ts"
 import { registryRoot } from "../resources.ts"
 import { objectOf, toValue } from "../stored.ts"
 import { refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
@@ -41,13 +41,13 @@ export const resourceQuota: AdmissionPlugin = {
  * Checks all quotas before charging any, and retries after a conflict. One of the concurrent writers always succeeds,
  * so the loop terminates.
  */
-function* chargeAll(attributes: Attributes, counter: Counter, from: string): Asking<Status | undefined> {
+function* chargeAll(attributes: Attributes, counter: Counter, from: string): RequestFlow<Status | undefined> {
   const charged = new Set<string>()
   for (;;) {
-    const there = yield* askStore({ type: "range", key: from, rangeEnd: prefixEnd(from) })
-    if (isFailure(there)) return there
+    const existing = yield* callEtcd({ type: "range", key: from, rangeEnd: prefixEnd(from) })
+    if (isFailure(existing)) return existing
     const due: { readonly found: KeyValue; readonly quota: Quota }[] = []
-    for (const found of there.kvs.filter(({ key }) => !charged.has(key))) {
+    for (const found of existing.kvs.filter(({ key }) => !charged.has(key))) {
       const quota = objectOf(found) as Quota
       const used = charge(quota, counter, attributes)
       if (!used.ok) return refuse(attributes, used.error)
@@ -56,14 +56,14 @@ function* chargeAll(attributes: Attributes, counter: Counter, from: string): Ask
     const [first] = due
     if (!first || attributes.dryRun) return undefined
     const { key, modRevision } = first.found
-    const answer = yield* askStore({
+    const response = yield* callEtcd({
       type: "txn",
       compare: [{ key, target: "mod", result: "=", operand: modRevision }],
       success: [{ type: "put", key, value: toValue(first.quota) }],
       failure: [],
     })
-    if (isFailure(answer)) return answer
-    if (answer.succeeded && due.length === 1) return undefined
-    if (answer.succeeded) charged.add(key)
+    if (isFailure(response)) return response
+    if (response.succeeded && due.length === 1) return undefined
+    if (response.succeeded) charged.add(key)
   }
 }

@@ -5,10 +5,10 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Served, Status } from "../../api/meta.ts"
 import { isFailure } from "../../api/status.ts"
 import { equalJson, type Json } from "../../base/json.ts"
-import type { Asking } from "../asks.ts"
+import type { RequestFlow } from "../asks.ts"
 import { lookUp } from "../lookup.ts"
 import { registryRoot } from "../resources.ts"
-import { isOfPods, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
+import { isPodWrite, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 
 type RuntimeClass = Served<IRuntimeClass>
 
@@ -21,7 +21,7 @@ const overheadMismatch = "pod rejected: Pod's Overhead doesn't match RuntimeClas
 export const runtimeClass: AdmissionPlugin = {
   name: "RuntimeClass",
   handles(attributes) {
-    if (attributes.operation !== "CREATE" || !isOfPods(attributes)) return false
+    if (attributes.operation !== "CREATE" || !isPodWrite(attributes)) return false
     const { runtimeClassName, overhead } = (attributes.object as Pod).spec
     return runtimeClassName !== undefined || overhead !== undefined
   },
@@ -58,7 +58,7 @@ export const runtimeClass: AdmissionPlugin = {
   },
 }
 
-function* classOf(attributes: Attributes): Asking<RuntimeClass | Status | undefined> {
+function* classOf(attributes: Attributes): RequestFlow<RuntimeClass | Status | undefined> {
   const name = (attributes.object as Pod).spec.runtimeClassName
   if (name === undefined) return undefined
   const found = yield* lookUp(`${registryRoot}runtimeclasses/${name}`)

@@ -5,12 +5,12 @@ import type { Status } from "../../api/meta.ts"
 import { secretsOf } from "../../api/rules/pod-references.ts"
 import { isFailure } from "../../api/status.ts"
 import { millis, plus, type Micros } from "../../base/time.ts"
-import { cached, type Asking } from "../asks.ts"
+import { cached, type RequestFlow } from "../asks.ts"
 import { readStored } from "../lookup.ts"
 import { registryRoot } from "../resources.ts"
-import { isOfPods, refuse, type AdmissionPlugin } from "./plugin.ts"
+import { isPodWrite, refuse, type AdmissionPlugin } from "./plugin.ts"
 
-const usualAccount = "default"
+const defaultAccount = "default"
 const volumePrefix = "kube-api-access-"
 const mountPath = "/var/run/secrets/kubernetes.io/serviceaccount"
 const mirrorAnnotation = "kubernetes.io/config.mirror"
@@ -26,14 +26,14 @@ const tokenSeconds = 3_607
  */
 export const serviceAccount: AdmissionPlugin = {
   name: "ServiceAccount",
-  handles: (attributes) => attributes.operation === "CREATE" && isOfPods(attributes),
+  handles: (attributes) => attributes.operation === "CREATE" && isPodWrite(attributes),
   *mutate(attributes) {
     const pod = attributes.object as Pod
     if (pod.metadata.annotations?.[mirrorAnnotation] !== undefined) {
-      const why = whyNoMirror(pod.spec)
+      const why = mirrorPodError(pod.spec)
       return why === undefined ? undefined : refuse(attributes, why)
     }
-    const name = (pod.spec.serviceAccountName ||= usualAccount)
+    const name = (pod.spec.serviceAccountName ||= defaultAccount)
     pod.spec.serviceAccount = name
     const account = yield* findAccount(attributes.namespace, name)
     if (isFailure(account)) return account
@@ -51,24 +51,25 @@ export const serviceAccount: AdmissionPlugin = {
 }
 
 /** Maximum lookups of the default account. In a new namespace, the controller may not have created it yet. */
-const looksMax = 10
+const attemptsMax = 10
 const pauseMin = millis(100)
 
-function* findAccount(namespace: string, name: string): Asking<ServiceAccount | Status | undefined> {
+function* findAccount(namespace: string, name: string): RequestFlow<ServiceAccount | Status | undefined> {
   const key = `${registryRoot}serviceaccounts/${namespace}/${name}`
   const known = yield* cached(key)
   if (known) return known as ServiceAccount
   let pause: Micros | undefined
-  for (let looks = 1; ; looks++) {
+  for (let attempts = 1; ; attempts++) {
     const found = yield* readStored(key)
-    if (found || name !== usualAccount || looks === looksMax) return found as ServiceAccount | Status | undefined
+    if (found || name !== defaultAccount || attempts === attemptsMax)
+      return found as ServiceAccount | Status | undefined
     pause ??= plus(pauseMin, (yield { type: "draw", purpose: "service account", below: pauseMin }) as Micros)
     yield { type: "sleep", micros: pause }
   }
 }
 
 /** Mounts the token volume in each container that has no mount at the token path. */
-function* mountToken(spec: PodSpec): Asking<void> {
+function* mountToken(spec: PodSpec): RequestFlow<void> {
   const own = spec.volumes?.find(({ name }) => name.startsWith(volumePrefix))?.name
   const without = [...(spec.initContainers ?? []), ...(spec.containers ?? [])].filter(
     (container) => !container.volumeMounts?.some((mount) => mount.mountPath === mountPath),
@@ -98,7 +99,7 @@ const tokenVolume = (name: string): Volume => ({
 })
 
 /** A mirror Pod only represents a static Pod, so it may not reference other API objects. */
-function whyNoMirror(spec: PodSpec): string | undefined {
+function mirrorPodError(spec: PodSpec): string | undefined {
   if (spec.serviceAccountName) return "a mirror pod may not reference service accounts"
   if (secretsOf(spec).length > 0) return "a mirror pod may not reference secrets"
   const tokens = spec.volumes?.some(({ projected }) =>

@@ -9,7 +9,7 @@ import type { ApiDriver } from "../driver.ts"
 import { metricsGroup } from "../metrics/group.ts"
 import { registryRoot } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
-import { submitOwn } from "../submit.ts"
+import { submitLoopback } from "../submit.ts"
 import { availabilityOf, notSimulatedReason, type ApiService, type Availability } from "./unavailable.ts"
 
 export const availabilityTask = "apiservice-availability"
@@ -37,7 +37,7 @@ export function updateAvailability(driver: ApiDriver, state: ApiServerState, con
     if (known?.status === found.status && known.reason === found.reason && known.message === found.message) continue
     const now = formatTime(instant(context.epochMicros + context.now))
     const lastTransitionTime = known?.status === found.status ? known.lastTransitionTime : now
-    submitOwn(driver, state, context, availabilityTask, {
+    submitLoopback(driver, state, context, availabilityTask, {
       method: "PUT",
       path: `/apis/apiregistration.k8s.io/v1/apiservices/${apiService.metadata.name}/status`,
       body: {

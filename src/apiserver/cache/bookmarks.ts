@@ -2,7 +2,7 @@ import type { ApiObject, WatchEvent } from "../../api/meta.ts"
 import type { Context } from "../../sim/types.ts"
 import type { Resource, Resources } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
-import { tell } from "./tell.ts"
+import { sendWatchEvents } from "./tell.ts"
 
 /** A BOOKMARK event: an object of the kind with only a resourceVersion, up to which the client has seen all changes. */
 function bookmark({ kind }: Resource, revision: number, annotations?: Readonly<Record<string, string>>): WatchEvent {
@@ -33,6 +33,6 @@ export function sendBookmarks(state: ApiServerState, context: Context, resources
       items = Object.freeze([Object.freeze(bookmark(resources.byId(watcher.resource), feed.revision))])
       shared.set(watcher.resource, items)
     }
-    tell(state, context, resources, watcher, items)
+    sendWatchEvents(state, context, resources, watcher, items)
   }
 }

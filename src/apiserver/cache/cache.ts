@@ -59,7 +59,7 @@ function remove(
 export function trimHistory(cache: ResourceCache, now: Micros, config: ApiServerConfig): void {
   const { history } = cache
   // Drop up to two changes per change added, so that the history shrinks when writes slow down.
-  for (let gone = 0; gone < 2 && history.size > config.historyMin; gone++) {
+  for (let dropped = 0; dropped < 2 && history.size > config.historyMin; dropped++) {
     const [revision, events] = history.first() as [number, readonly CacheEvent[]]
     if (history.size <= config.historyMax && now - (events[0]?.at ?? 0) < config.historyMicros) return
     history.delete(revision)

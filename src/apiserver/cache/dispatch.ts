@@ -7,13 +7,13 @@ import { serve, type Resource, type Resources } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
 import { atRevision } from "../stored.ts"
 import type { CacheEvent } from "./cache.ts"
-import { tell } from "./tell.ts"
+import { sendWatchEvents } from "./tell.ts"
 import { watchersOf, type WatchPlan } from "./watchers.ts"
 
 /** The pending events of each watcher, in order, with the cause of each. Watchers of the same change share an entry. */
-export type Outbox = Map<number, Box>
+export type Outbox = Map<number, PendingEvents>
 
-interface Box {
+interface PendingEvents {
   readonly events: readonly WatchEvent[]
   readonly causes: readonly EventId[]
 }
@@ -29,16 +29,19 @@ export function collect(
   event: CacheEvent,
   cause: EventId,
 ): void {
-  let told: { readonly events: readonly [WatchEvent]; readonly causes: readonly [EventId] } | undefined
+  let shared: { readonly events: readonly [WatchEvent]; readonly causes: readonly [EventId] } | undefined
   for (const id of watchersOf(watchers, resource, event)) {
     const watcher = watchers.byId.get(id)
     if (!watcher || event.revision <= watcher.from) continue
     const seen = eventFor(watcher, resource, event)
     if (!seen) continue
-    if (told?.events[0].type !== seen.type || told.events[0].object !== seen.object)
-      told = { events: Object.freeze([seen] as const), causes: [cause] }
-    const box = outbox.get(id)
-    outbox.set(id, box ? { events: [...box.events, told.events[0]], causes: [...box.causes, cause] } : told)
+    if (shared?.events[0].type !== seen.type || shared.events[0].object !== seen.object)
+      shared = { events: Object.freeze([seen] as const), causes: [cause] }
+    const pending = outbox.get(id)
+    outbox.set(
+      id,
+      pending ? { events: [...pending.events, shared.events[0]], causes: [...pending.causes, cause] } : shared,
+    )
   }
 }
 
@@ -46,7 +49,7 @@ export function collect(
 export function deliver(outbox: Outbox, state: ApiServerState, context: Context, resources: Resources): void {
   for (const [id, { events, causes }] of outbox) {
     const watcher = state.watchers.byId.get(id)
-    if (watcher) context.onBehalf(causes, () => tell(state, context, resources, watcher, events))
+    if (watcher) context.onBehalf(causes, () => sendWatchEvents(state, context, resources, watcher, events))
   }
 }
 

@@ -3,13 +3,13 @@ import { isTrue, type Definition } from "../../api/custom-resources/definition.t
 import { equalJson, type Json } from "../../base/json.ts"
 import { plus } from "../../base/time.ts"
 import type { Context } from "../../sim/types.ts"
-import { answerOf, ask, isError, messagesOf, watch } from "../../etcd/client.ts"
+import { etcdResponseOf, sendEtcdRequest, isError, messagesOf, watch } from "../../etcd/client.ts"
 import { compactedError } from "../../etcd/errors.ts"
 import { everyKeyAfter, type KeyValue, type Revision } from "../../etcd/key-value.ts"
 import type { WatchMessage } from "../../etcd/protocol.ts"
 import { indexPod, podsPrefix } from "../access/node-graph.ts"
 import { accessPrefixes, takeSnapshot } from "../access/snapshot.ts"
-import { storeRetry } from "../config.ts"
+import { etcdRetryDelay } from "../config.ts"
 import { customPrefix, definitionsPrefix, prefixOfKey, withDefined, type Resources } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
 import { objectOf } from "../stored.ts"
@@ -38,7 +38,7 @@ export function feedNext(state: ApiServerState, context: Context): void {
   feed.turn++
   if (!feed.filled) {
     feed.phase = "reading"
-    ask(context, net, etcd, { type: "range", ...allKeys }, tagOf(state))
+    sendEtcdRequest(context, net, etcd, { type: "range", ...allKeys }, tagOf(state))
     return
   }
   feed.phase = "watching"
@@ -59,7 +59,7 @@ export function onFeed(state: ApiServerState, context: Context, resources: Resou
   if (delivery.type === "chunk") return onMessages(state, context, resources, messagesOf(delivery))
   if (delivery.type === "ended") return wait(state, context)
   if (feed.phase === "reading") return onRead(state, context, delivery)
-  const head = answerOf<"watch">(delivery)
+  const head = etcdResponseOf<"watch">(delivery)
   if (!isError(head)) return false
   if (head.error === compactedError) {
     // The missed changes were compacted, so relist, and end all watches so that their clients relist too.
@@ -74,7 +74,7 @@ export function onFeed(state: ApiServerState, context: Context, resources: Resou
 function wait(state: ApiServerState, context: Context): false {
   state.feed.phase = "waiting"
   state.feed.turn++
-  context.timer(feedTimer, plus(context.now, storeRetry), { type: "apiserver/feed" })
+  context.timer(feedTimer, plus(context.now, etcdRetryDelay), { type: "apiserver/feed" })
   return false
 }
 
@@ -83,13 +83,13 @@ function onRead(
   context: Context,
   delivery: Extract<Delivery, { type: "response" | "failed" }>,
 ): boolean {
-  const answer = answerOf<"range">(delivery)
-  if (isError(answer)) return wait(state, context)
-  const { revision } = answer.header
+  const response = etcdResponseOf<"range">(delivery)
+  if (isError(response)) return wait(state, context)
+  const { revision } = response.header
   state.feed.floor = revision
   for (const prefix of Object.keys(state.caches)) state.caches[prefix] = emptyCache(revision)
   for (const key of state.podsByNode.keys()) state.podsByNode.delete(key)
-  for (const kv of answer.kvs) fill(state, kv)
+  for (const kv of response.kvs) fill(state, kv)
   state.access = takeSnapshot(state.caches, state.access)
   noteDefinitions(state)
   state.feed.filled = true
@@ -147,14 +147,18 @@ function noteDefinitions(state: ApiServerState): void {
 }
 
 /** The fields of a CRD that determine which kinds it serves. */
-const makingOf = (definition: Definition): Json =>
+const servedKindsOf = (definition: Definition): Json =>
   [definition.spec, definition.status?.acceptedNames ?? null, isTrue(definition, "Established")] as unknown as Json
 
 /** Ends the watches on a CRD's objects when the served kinds change, so that clients reconnect. */
 function onDefinition(state: ApiServerState, context: Context, { type, object, previous }: CacheEvent): void {
   noteDefinitions(state)
   const { spec } = object as Definition
-  if (type === "MODIFIED" && previous && equalJson(makingOf(object as Definition), makingOf(previous as Definition)))
+  if (
+    type === "MODIFIED" &&
+    previous &&
+    equalJson(servedKindsOf(object as Definition), servedKindsOf(previous as Definition))
+  )
     return
   endWatches(state, context, customPrefix(spec.group, spec.names.plural))
 }

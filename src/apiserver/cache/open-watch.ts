@@ -9,7 +9,7 @@ import { streamHead } from "../respond.ts"
 import type { ApiServerState } from "../state.ts"
 import { changesAfter } from "./cache.ts"
 import { eventFor } from "./dispatch.ts"
-import { tell } from "./tell.ts"
+import { sendWatchEvents } from "./tell.ts"
 import { addWatcher, removeWatcher, streamKey, type Watcher, type WatchPlan } from "./watchers.ts"
 
 /** Timer for a watch's timeout. */
@@ -38,9 +38,9 @@ export function openWatch(
   if ("status" in missed) return refuse(state, context, stream, missed)
   const events = [...initial, ...missed]
   const watcher = addWatcher(state.watchers, stream, plan)
-  if (events.length > 0) tell(state, context, resources, watcher, deepFreeze(events))
+  if (events.length > 0) sendWatchEvents(state, context, resources, watcher, deepFreeze(events))
   const timer: WatchTimer = { type: "apiserver/watch", watch: watcher.id }
-  context.round(`watch/${watcher.id}`, plus(context.now, plan.timeoutMicros as Micros), timer)
+  context.backgroundTimer(`watch/${watcher.id}`, plus(context.now, plan.timeoutMicros as Micros), timer)
 }
 
 function missedBy(

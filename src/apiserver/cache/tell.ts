@@ -2,7 +2,7 @@ import { instant } from "../../base/instant.ts"
 import type { WatchEvent } from "../../api/meta.ts"
 import { push } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
-import { formedEvent } from "../forms.ts"
+import { convertEvent } from "../forms.ts"
 import type { Resources } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
 import type { Watcher } from "./watchers.ts"
@@ -11,22 +11,24 @@ import type { Watcher } from "./watchers.ts"
  * Sends events to a watcher in its requested output format. Plain objects, which components request, are shared without
  * copying.
  */
-export function tell(
+export function sendWatchEvents(
   { watchers, net }: ApiServerState,
   context: Context,
   resources: Resources,
   watcher: Watcher,
   events: readonly WatchEvent[],
 ): void {
-  const { form } = watcher
-  if (!form) return push(context, net, watcher.stream, Object.freeze(events))
+  const { format } = watcher
+  if (!format) return push(context, net, watcher.stream, Object.freeze(events))
   const resource = resources.byId(watcher.resource)
   const now = instant(context.epochMicros + context.now)
   push(
     context,
     net,
     watcher.stream,
-    Object.freeze(events.map((event, i) => formedEvent(resource, form, event, now, !watcher.headed && i === 0))),
+    Object.freeze(
+      events.map((event, i) => convertEvent(resource, format, event, now, !watcher.columnsSent && i === 0)),
+    ),
   )
-  if (!watcher.headed) watchers.byId.set(watcher.id, Object.freeze({ ...watcher, headed: true }))
+  if (!watcher.columnsSent) watchers.byId.set(watcher.id, Object.freeze({ ...watcher, columnsSent: true }))
 }

@@ -5,7 +5,7 @@ import type { CacheEvent } from "./cache.ts"
 import { exactField, fieldValue, type FieldSelector } from "../../api/field-selectors.ts"
 import type { LabelSelector } from "../../api/selectors.ts"
 import type { Handle } from "../../net/rpc.ts"
-import type { Form } from "../forms.ts"
+import type { OutputFormat } from "../forms.ts"
 import { serve, type Resource } from "../resources.ts"
 
 /** The parameters of a watch. */
@@ -21,7 +21,7 @@ export interface WatchPlan {
   readonly from: number
   readonly timeoutMicros: number
   /** The output format that the client requested instead of plain objects. */
-  readonly form: Form | null
+  readonly format: OutputFormat | null
   /** The fields that the client reads, separated by commas; empty if it reads all. */
   readonly reads: string
 }
@@ -32,7 +32,7 @@ export interface Watcher extends WatchPlan {
   /** The watcher's index key. See {@link scopeOf}. */
   readonly scope: string
   /** Whether the column definitions have been sent, for Table output. */
-  readonly headed: boolean
+  readonly columnsSent: boolean
 }
 
 /** The open watchers, indexed by scope so that an event visits only those it may match. */
@@ -72,7 +72,13 @@ function scopeOf({ resource, namespace, fields, labels, reads }: WatchPlan): str
 }
 
 export function addWatcher(watchers: Watchers, stream: Handle, plan: WatchPlan): Watcher {
-  const watcher: Watcher = Object.freeze({ ...plan, id: watchers.next++, stream, scope: scopeOf(plan), headed: false })
+  const watcher: Watcher = Object.freeze({
+    ...plan,
+    id: watchers.next++,
+    stream,
+    scope: scopeOf(plan),
+    columnsSent: false,
+  })
   watchers.byId.set(watcher.id, watcher)
   watchers.byScope.set(watcher.scope, Object.freeze([...(watchers.byScope.get(watcher.scope) ?? []), watcher.id]))
   watchers.byStream.set(streamKey(stream), watcher.id)
@@ -97,7 +103,7 @@ export function watchersOf(
   const { id } = resource
   const { byScope } = watchers
   const { name, namespace = "" } = object.metadata
-  let found = byScope.get(id) ?? nobody
+  let found = byScope.get(id) ?? noIds
   if (!hasNarrowScopes(watchers, id)) return found
   const add = (scope: string): void => {
     const more = byScope.get(scope)
@@ -130,4 +136,4 @@ function hasNarrowScopes({ byScope }: Watchers, id: string): boolean {
   return (byScope.atOrBelow(`${id}A`)?.[0] ?? id) > id
 }
 
-const nobody: readonly number[] = Object.freeze([])
+const noIds: readonly number[] = Object.freeze([])

@@ -54,7 +54,7 @@ test("aggregated discovery matches a real server's, in the same order", () => {
   const world = new ApiWorld()
   const own = ["/api", "/apis"].flatMap((path) =>
     lines(
-      world.ask("GET", path, undefined, undefined, { accept: `${aggregated},application/json` })
+      world.request("GET", path, undefined, undefined, { accept: `${aggregated},application/json` })
         .body as unknown as GroupList,
     ),
   )
@@ -67,21 +67,21 @@ test("aggregated discovery matches a real server's, in the same order", () => {
 
 test("legacy discovery serves the same data one group at a time", () => {
   const world = new ApiWorld()
-  expect(world.ask("GET", "/api").body).toEqual({
+  expect(world.request("GET", "/api").body).toEqual({
     kind: "APIVersions",
     versions: ["v1"],
     serverAddressByClientCIDRs: [{ clientCIDR: "0.0.0.0/0", serverAddress: "10.0.0.10:6443" }],
   })
-  const groups = world.ask("GET", "/apis").body as unknown as { groups: { name: string }[] }
+  const groups = world.request("GET", "/apis").body as unknown as { groups: { name: string }[] }
   expect(groups.groups.slice(0, 3).map(({ name }) => name)).toEqual(["apiregistration.k8s.io", "apps", "events.k8s.io"])
-  expect(world.ask("GET", "/apis/apps").body).toEqual({
+  expect(world.request("GET", "/apis/apps").body).toEqual({
     kind: "APIGroup",
     apiVersion: "v1",
     name: "apps",
     versions: [{ groupVersion: "apps/v1", version: "v1" }],
     preferredVersion: { groupVersion: "apps/v1", version: "v1" },
   })
-  const core = world.ask("GET", "/api/v1").body as unknown as { resources: { name: string }[] }
+  const core = world.request("GET", "/api/v1").body as unknown as { resources: { name: string }[] }
   expect(core).toMatchObject({ kind: "APIResourceList", groupVersion: "v1" })
   expect(core).not.toHaveProperty("apiVersion")
   expect(core.resources.find(({ name }) => name === "pods")).toEqual({
@@ -102,7 +102,7 @@ test("legacy discovery serves the same data one group at a time", () => {
     kind: "Eviction",
     verbs: ["create"],
   })
-  expect(world.ask("GET", "/apis/apps/v1").body).toMatchObject({
+  expect(world.request("GET", "/apis/apps/v1").body).toMatchObject({
     kind: "APIResourceList",
     apiVersion: "v1",
     groupVersion: "apps/v1",
@@ -111,13 +111,13 @@ test("legacy discovery serves the same data one group at a time", () => {
 
 test("serves every path listed at the root, and returns 404 for others", () => {
   const world = new ApiWorld()
-  const { paths } = world.ask("GET", "/").body as unknown as { paths: string[] }
+  const { paths } = world.request("GET", "/").body as unknown as { paths: string[] }
   expect(paths).toContain("/apis/apps/v1")
-  for (const path of paths) expect([path, world.ask("GET", path).status]).toEqual([path, 200])
-  expect(world.ask("GET", "/nope")).toMatchObject({
+  for (const path of paths) expect([path, world.request("GET", path).status]).toEqual([path, 200])
+  expect(world.request("GET", "/nope")).toMatchObject({
     status: 404,
     body: "404 page not found\n",
     headers: { "content-type": "text/plain; charset=utf-8" },
   })
-  expect(world.ask("POST", "/apis")).toMatchObject({ status: 405 })
+  expect(world.request("POST", "/apis")).toMatchObject({ status: 405 })
 })

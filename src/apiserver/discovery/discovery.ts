@@ -3,7 +3,7 @@ import type { Registry } from "../../api/registry.ts"
 import { deepFreeze } from "../../base/freeze.ts"
 import type { Json } from "../../base/json.ts"
 import { derived } from "../../base/memo.ts"
-import { groupsOf, resourcesIn, type Below, type Group } from "./groups.ts"
+import { groupsOf, resourcesIn, type SubresourceInfo, type Group } from "./groups.ts"
 
 /**
  * The discovery documents by path, computed once per registry. `aggregated` has the same data in a single document for
@@ -55,8 +55,8 @@ function discover(registry: Registry): Discovery {
   }
 }
 
-const frozen = (answers: readonly (readonly [string, Json])[]): ReadonlyMap<string, Json> =>
-  new Map(answers.map(([path, answer]) => [path, deepFreeze(answer)]))
+const frozen = (responses: readonly (readonly [string, Json])[]): ReadonlyMap<string, Json> =>
+  new Map(responses.map(([path, response]) => [path, deepFreeze(response)]))
 
 function groupFacts({ name, versions }: Group): { readonly [key: string]: Json } {
   const all = versions.map((version) => ({ groupVersion: apiVersionOf(name, version), version }))
@@ -65,7 +65,7 @@ function groupFacts({ name, versions }: Group): { readonly [key: string]: Json }
 
 /** An APIResourceList. As upstream, the list for the core group has no apiVersion. */
 function resourceList(registry: Registry, group: string, version: string): Json {
-  const resources = resourcesIn(registry, group, version).flatMap(({ kind, below }): Json[] => [
+  const resources = resourcesIn(registry, group, version).flatMap(({ kind, subresources }): Json[] => [
     {
       name: kind.plural,
       singularName: kind.singular,
@@ -75,11 +75,11 @@ function resourceList(registry: Registry, group: string, version: string): Json 
       ...listed("shortNames", kind.shortNames),
       ...listed("categories", kind.categories),
     },
-    ...below.map((each) => ({
+    ...subresources.map((each) => ({
       name: `${kind.plural}/${each.name}`,
       singularName: "",
       namespaced: kind.namespaced,
-      ...foreign(each, group),
+      ...foreignGroupVersion(each, group),
       kind: each.kind?.kind ?? kind.kind,
       verbs: each.verbs,
     })),
@@ -96,7 +96,7 @@ const listed = (name: string, values: readonly string[]): { readonly [key: strin
   values.length > 0 ? { [name]: values } : {}
 
 /** The group and version of a subresource, if its group differs from the parent's. */
-const foreign = ({ kind }: Below, group: string): { readonly [key: string]: Json } =>
+const foreignGroupVersion = ({ kind }: SubresourceInfo, group: string): { readonly [key: string]: Json } =>
   kind && kind.group !== group ? { group: kind.group, version: kind.version } : {}
 
 function aggregatedGroup(registry: Registry, { name, versions }: Group): Json {
@@ -111,7 +111,7 @@ function aggregatedGroup(registry: Registry, { name, versions }: Group): Json {
 }
 
 const aggregatedResources = (registry: Registry, group: string, version: string): Json =>
-  resourcesIn(registry, group, version).map(({ kind, below }) => ({
+  resourcesIn(registry, group, version).map(({ kind, subresources }) => ({
     resource: kind.plural,
     responseKind: responseKind(kind.kind),
     scope: kind.namespaced ? "Namespaced" : "Cluster",
@@ -119,11 +119,11 @@ const aggregatedResources = (registry: Registry, group: string, version: string)
     verbs: kind.verbs,
     ...listed("shortNames", kind.shortNames),
     ...listed("categories", kind.categories),
-    ...(below.length > 0
+    ...(subresources.length > 0
       ? {
-          subresources: below.map((each) => ({
+          subresources: subresources.map((each) => ({
             subresource: each.name,
-            responseKind: responseKind(each.kind?.kind ?? kind.kind, foreign(each, group)),
+            responseKind: responseKind(each.kind?.kind ?? kind.kind, foreignGroupVersion(each, group)),
             verbs: each.verbs,
           })),
         }

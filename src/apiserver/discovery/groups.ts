@@ -33,18 +33,18 @@ const order = [
   "resource.k8s.io",
   "flowcontrol.apiserver.k8s.io",
 ]
-const placeOf = (name: string): number => (order.includes(name) ? order.indexOf(name) : order.length)
+const rankOf = (name: string): number => (order.includes(name) ? order.indexOf(name) : order.length)
 
 /** The API groups of a registry's kinds. */
 export function groupsOf({ kinds }: Registry): readonly Group[] {
   const versions = new Map<string, Set<string>>()
   for (const { group, version } of kinds) versions.set(group, (versions.get(group) ?? new Set()).add(version))
   const groups = [...versions].map(([name, those]): Group => ({ name, versions: [...those] }))
-  return groups.sort((a, b) => placeOf(a.name) - placeOf(b.name) || (a.name < b.name ? -1 : 1))
+  return groups.sort((a, b) => rankOf(a.name) - rankOf(b.name) || (a.name < b.name ? -1 : 1))
 }
 
 /** A subresource as discovery lists it. */
-export interface Below {
+export interface SubresourceInfo {
   readonly name: string
   /** The subresource's kind, or undefined if it is the parent's. */
   readonly kind: GroupVersionKind | undefined
@@ -56,14 +56,14 @@ export const resourcesIn = (
   registry: Registry,
   group: string,
   version: string,
-): readonly { readonly kind: Kind; readonly below: readonly Below[] }[] =>
+): readonly { readonly kind: Kind; readonly subresources: readonly SubresourceInfo[] }[] =>
   registry
     .inGroupVersion(group, version)
     .toSorted((a, b) => (a.plural < b.plural ? -1 : 1))
-    .map((kind) => ({ kind, below: belowOf(kind) }))
+    .map((kind) => ({ kind, subresources: subresourcesOf(kind) }))
 
-const belowOf = (kind: Kind): readonly Below[] =>
+const subresourcesOf = (kind: Kind): readonly SubresourceInfo[] =>
   (kind.defined ? kind.subresources : kind.subresources.toSorted()).flatMap((name) => {
-    const below = subresourceOf(kind, name)
-    return below ? [{ name, kind: below.kind, verbs: Object.keys(below.handlers) }] : []
+    const subresource = subresourceOf(kind, name)
+    return subresource ? [{ name, kind: subresource.kind, verbs: Object.keys(subresource.handlers) }] : []
   })

@@ -43,13 +43,13 @@ describeTable("server-side-apply", (cases) => {
     world.account()
     if (steps.some(({ request }) => request.path.startsWith("/apis/example.com"))) {
       const definition = readTable("server-side-apply-definition")
-      world.ask("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", definition)
+      world.request("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", definition)
       world.run(5)
     }
     for (const { request, response } of steps) {
       const { method, path, body, contentType } = request
-      const answer = world.ask(method, path, body, contentType)
-      expect({ code: answer.status, body: comparable(withNullFields(answer.body as Json)) }).toEqual({
+      const result = world.request(method, path, body, contentType)
+      expect({ code: result.status, body: comparable(withNullFields(result.body as Json)) }).toEqual({
         code: response.code,
         body: comparable(response.body),
       })

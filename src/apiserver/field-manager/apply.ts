@@ -15,7 +15,7 @@ import { formatTime, type Instant } from "../../base/instant.ts"
 import { textAt } from "../../base/json-path.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { goName } from "../body.ts"
-import { normalForm } from "../decode.ts"
+import { decodeWithSchema } from "../decode.ts"
 import type { Exchange } from "../exchange.ts"
 import { flag } from "../options.ts"
 import { draftFrom } from "../system-fields.ts"
@@ -49,7 +49,12 @@ export function appliedDraft(exchange: Exchange, current: ApiObject | undefined,
       undefined,
       `failed to convert new object (${described(configuration.value)}) to proper version: unable to convert unstructured object to ${groupVersionKind(configuration.value)}: ${why}`,
     )
-  const decoded = normalForm({ ...exchange, body: { ...exchange.body, twice: [] } }, applied.object, refuse, refuse)
+  const decoded = decodeWithSchema(
+    { ...exchange, body: { ...exchange.body, duplicates: [] } },
+    applied.object,
+    refuse,
+    refuse,
+  )
   if (!isFailure(decoded) && !decoded.metadata.name)
     return badRequest(
       `the name of the object (${exchange.info.name} based on URL) was undeterminable: name must be provided`,
@@ -83,11 +88,11 @@ function configurationOf(exchange: Exchange, type: MergeType): { value: JsonObje
       refused: failure(500, undefined, `failed to create typed patch object (${described(value)}): ${mistyped}`),
     }
   const validation = first(info.query, "fieldValidation")
-  if (body.refusal.length > 0 && validation === "Strict")
+  if (body.strictErrors.length > 0 && validation === "Strict")
     return {
-      refused: badRequest(`error strict decoding YAML: error converting YAML to JSON: ${body.refusal.join("\n")}`),
+      refused: badRequest(`error strict decoding YAML: error converting YAML to JSON: ${body.strictErrors.join("\n")}`),
     }
-  if (validation !== "Ignore") warnings.push(...body.twice)
+  if (validation !== "Ignore") warnings.push(...body.duplicates)
   return { value }
 }
 

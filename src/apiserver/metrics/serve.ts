@@ -9,9 +9,9 @@ import { formatDuration } from "../../base/duration.ts"
 import { derived } from "../../base/memo.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { HttpResponse } from "../../net/http.ts"
-import { cachedList, instantNow, type Asking } from "../asks.ts"
+import { cachedList, instantNow, type RequestFlow } from "../asks.ts"
 import { selects } from "../cache/dispatch.ts"
-import { ok, placeOf, type Answer, type Exchange, type Server } from "../exchange.ts"
+import { ok, targetOf, type HandlerResult, type Exchange, type Server } from "../exchange.ts"
 import { addressOf } from "../nodes/kubelet.ts"
 import { collectionKey, resourcesOf, type Resource, type Resources } from "../resources.ts"
 import { listOptions } from "../verbs/list-options.ts"
@@ -29,21 +29,21 @@ export const extend = (server: Server): Server => ({ ...server, resources: exten
 const extended = derived(({ registry }: Resources) => resourcesOf(registry.with([nodeMetrics, podMetrics])))
 
 /** Serves a get or list of metrics. */
-export function* serveMetrics(exchange: Exchange): Asking<Answer | Status> {
+export function* serveMetrics(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { resource, server, info } = exchange
   const isPods = resource.kind.kind === podMetrics.kind
   const measured = server.resources.byId(isPods ? "/v1/pods" : "/v1/nodes")
   const options = listOptions({ ...exchange, resource: measured })
   if (isFailure(options)) return options
-  const { namespace, name } = placeOf(exchange)
+  const { namespace, name } = targetOf(exchange)
   const { objects } = yield* cachedList(collectionKey(measured, namespace))
-  const wanted = objects.filter(
+  const selected = objects.filter(
     (object) => (name === "" || object.metadata.name === name) && selects(options, measured, object),
   )
-  if (name !== "" && wanted.length === 0) return notFound(measured.name, name)
+  if (name !== "" && selected.length === 0) return notFound(measured.name, name)
   const items = isPods
-    ? yield* podsMeasured(exchange, wanted as unknown as readonly Pod[])
-    : yield* nodesMeasured(exchange, wanted as readonly Node[])
+    ? yield* podsMeasured(exchange, selected as unknown as readonly Pod[])
+    : yield* nodesMeasured(exchange, selected as readonly Node[])
   if (name === "")
     return ok({ kind: resource.kind.listKind, apiVersion: resource.kind.apiVersion, metadata: {}, items }, exchange)
   return items[0]
@@ -69,29 +69,29 @@ interface Summary {
 }
 
 /** Fetches the summaries of these nodes, skipping nodes that are not Ready. */
-function* summariesOf(nodes: readonly Node[]): Asking<ReadonlyMap<string, Summary>> {
-  const asked = nodes.flatMap((node) => {
+function* summariesOf(nodes: readonly Node[]): RequestFlow<ReadonlyMap<string, Summary>> {
+  const targets = nodes.flatMap((node) => {
     const kubelet = addressOf(node)
     return isFailure(kubelet) ||
       !node.status?.conditions?.some(({ type, status }) => type === "Ready" && status === "True")
       ? []
       : [{ name: node.metadata.name, kubelet }]
   })
-  const said = (yield {
+  const responses = (yield {
     type: "ask all",
-    kubelets: asked.map(({ kubelet }) => kubelet),
+    kubelets: targets.map(({ kubelet }) => kubelet),
     path: "/stats/summary?only_cpu_and_memory=true",
   }) as readonly (HttpResponse | Status)[]
   return new Map(
-    said.flatMap((each, i): [string, Summary][] =>
+    responses.flatMap((each, i): [string, Summary][] =>
       isFailure(each) || each.status !== 200
         ? []
-        : [[asked[i]?.name ?? "", (each as HttpResponse).body as unknown as Summary]],
+        : [[targets[i]?.name ?? "", (each as HttpResponse).body as unknown as Summary]],
     ),
   )
 }
 
-function* nodesMeasured({ resource }: Exchange, nodes: readonly Node[]): Asking<readonly NodeMetrics[]> {
+function* nodesMeasured({ resource }: Exchange, nodes: readonly Node[]): RequestFlow<readonly NodeMetrics[]> {
   const summaries = yield* summariesOf(nodes)
   const now = yield* instantNow()
   return nodes.flatMap((node) => {
@@ -110,7 +110,7 @@ function* nodesMeasured({ resource }: Exchange, nodes: readonly Node[]): Asking<
 }
 
 /** Queries only the nodes that run these Pods. */
-function* podsMeasured({ resource, server }: Exchange, pods: readonly Pod[]): Asking<readonly PodMetrics[]> {
+function* podsMeasured({ resource, server }: Exchange, pods: readonly Pod[]): RequestFlow<readonly PodMetrics[]> {
   const hosts = new Set(pods.map(({ spec }) => spec.nodeName))
   const { objects } = yield* cachedList(collectionKey(server.resources.byId("/v1/nodes"), ""))
   const summaries = yield* summariesOf((objects as readonly Node[]).filter(({ metadata }) => hosts.has(metadata.name)))

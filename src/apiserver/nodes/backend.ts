@@ -1,11 +1,11 @@
 // HTTP requests that the API server sends to Pods, over the Pod network like any other client on its host.
 import { plus, seconds } from "../../base/time.ts"
 import { noteFlow } from "../../net/conntrack.ts"
-import { exchange, openAgain, type ExchangeFailed, type OpenAgain } from "../../net/exchange.ts"
+import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../net/exchange.ts"
 import { ownAddress } from "../../net/host-network.ts"
 import { resume, type FlowDriver } from "../../sim/flows.ts"
 import type { Body, Context } from "../../sim/types.ts"
-import type { Ask } from "../asks.ts"
+import type { ServerCall } from "../asks.ts"
 import type { ApiServerState } from "../state.ts"
 
 const tagPrefix = "backend/"
@@ -15,7 +15,7 @@ const dialTimeout = seconds(30)
 export function toBackend(
   context: Context,
   flow: number,
-  { address, port, request, call }: Extract<Ask, { type: "backend" }>,
+  { address, port, request, call }: Extract<ServerCall, { type: "backend" }>,
 ): "later" {
   const tag = `${tagPrefix}${flow}/${call?.id ?? ""}`
   const error = { code: "timeout", message: `dial tcp ${address}:${port}: i/o timeout` } as const
@@ -27,14 +27,14 @@ export function toBackend(
 
 /** Handles a message about such a request. Returns false for other messages. */
 export function onBackend(
-  driver: FlowDriver<Ask, ApiServerState>,
+  driver: FlowDriver<ServerCall, ApiServerState>,
   state: ApiServerState,
   context: Context,
   body: Body,
 ): boolean {
   const { tag = "", error, passed, result } = body as Partial<ExchangeFailed> & { readonly result?: unknown }
-  if (body.type === "exchange/again" && (body as OpenAgain).ask.tag.startsWith(tagPrefix)) {
-    openAgain(context, body as OpenAgain)
+  if (body.type === "exchange/again" && (body as RetryOpen).ask.tag.startsWith(tagPrefix)) {
+    retryOpen(context, body as RetryOpen)
     return true
   }
   if (!tag.startsWith(tagPrefix)) return false

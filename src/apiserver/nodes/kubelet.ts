@@ -4,7 +4,7 @@ import { failure, isFailure, notFound, internal, badRequest } from "../../api/st
 import { seconds, type Micros } from "../../base/time.ts"
 import type { HttpRequest, HttpResponse } from "../../net/http.ts"
 import type { NetError } from "../../net/sockets.ts"
-import type { Asking, KubeletAddress } from "../asks.ts"
+import type { RequestFlow, KubeletAddress } from "../asks.ts"
 import type { Exchange } from "../exchange.ts"
 import { readStored } from "../lookup.ts"
 import { objectKey } from "../resources.ts"
@@ -16,7 +16,7 @@ export type KubeletOutcome = HttpResponse | { readonly error: NetError }
  * The address of a node's kubelet, following kubeadm's
  * `--kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname`. Upstream: NodeConnectionInfoGetter.
  */
-export function* kubeletOf({ server }: Exchange, name: string): Asking<KubeletAddress | Status> {
+export function* kubeletOf({ server }: Exchange, name: string): RequestFlow<KubeletAddress | Status> {
   const nodes = server.resources.byId("/v1/nodes")
   const node = yield* readStored(objectKey(nodes, "", name))
   if (!node) return notFound(nodes.name, name)
@@ -26,8 +26,8 @@ export function* kubeletOf({ server }: Exchange, name: string): Asking<KubeletAd
 
 export function addressOf({ status }: Node): KubeletAddress | Status {
   const { addresses = [], daemonEndpoints } = status ?? {}
-  const found = ["InternalIP", "ExternalIP", "Hostname"].flatMap((wanted) =>
-    addresses.filter(({ type }) => type === wanted),
+  const found = ["InternalIP", "ExternalIP", "Hostname"].flatMap((requested) =>
+    addresses.filter(({ type }) => type === requested),
   )[0]
   const known = addresses.map(({ type, address }) => `{${type} ${address}}`).join(" ")
   return found
@@ -36,19 +36,19 @@ export function addressOf({ status }: Node): KubeletAddress | Status {
 }
 
 /** Forwards a request to a kubelet over a new connection. */
-export function* askKubelet(
+export function* callKubelet(
   { address, port }: KubeletAddress,
   method: HttpRequest["method"],
   path: string,
-  patience?: Micros,
-): Asking<HttpResponse | Status> {
+  timeout?: Micros,
+): RequestFlow<HttpResponse | Status> {
   const outcome = (yield {
     type: "kubelet",
     address,
     port,
     method,
     path,
-    ...(patience === undefined ? {} : { patience }),
+    ...(timeout === undefined ? {} : { timeout }),
   }) as KubeletOutcome
   if (!("error" in outcome)) return outcome
   const verb = `${method[0]}${method.slice(1).toLowerCase()}`
@@ -56,19 +56,19 @@ export function* askKubelet(
 }
 
 /** metrics-server's timeout for scraping a kubelet. */
-const silenceMax = seconds(10)
+const scrapeTimeout = seconds(10)
 
 /** The child flow that queries one of several kubelets in parallel. */
-export const askOne = ({
+export const scrapeKubelet = ({
   kubelet,
   path,
 }: {
   readonly kubelet: KubeletAddress
   readonly path: string
-}): Asking<HttpResponse | Status> => askKubelet(kubelet, "GET", path, silenceMax)
+}): RequestFlow<HttpResponse | Status> => callKubelet(kubelet, "GET", path, scrapeTimeout)
 
 /** Converts a kubelet's error response to the API server's Status. Upstream: GenericHttpResponseChecker. */
-export function refusalOf({ status, body }: HttpResponse, { info }: Exchange): Status {
+export function kubeletError({ status, body }: HttpResponse, { info }: Exchange): Status {
   const text = typeof body === "string" ? body : ""
   if (status === 500) return internal(text)
   if (status === 400) return badRequest(text)

@@ -5,7 +5,7 @@ import { dial } from "../../net/sockets.ts"
 import { deepFreeze } from "../../base/freeze.ts"
 import { resume, type FlowDriver } from "../../sim/flows.ts"
 import type { Context } from "../../sim/types.ts"
-import type { Ask } from "../asks.ts"
+import type { ServerCall } from "../asks.ts"
 import { streamKey } from "../cache/watchers.ts"
 import type { ApiServerState } from "../state.ts"
 import type { KubeletOutcome } from "./kubelet.ts"
@@ -23,20 +23,20 @@ const user: User = deepFreeze({
 })
 
 /** The default timeout, long enough that in practice only a closed connection ends the request. */
-const patienceMax = seconds(30 * 24 * 3_600)
+const defaultTimeout = seconds(30 * 24 * 3_600)
 
 /** Sends a flow's request to a kubelet. A real server reuses connections, but here each request has its own. */
 export function toKubelet(
   { net, origins, parentOf, proxies }: ApiServerState,
   context: Context,
   flow: number,
-  { address, port, method, path, patience = patienceMax }: Extract<Ask, { type: "kubelet" }>,
+  { address, port, method, path, timeout = defaultTimeout }: Extract<ServerCall, { type: "kubelet" }>,
 ): "later" {
   const client = origins.get(parentOf.get(flow) ?? flow)?.stream
   if (!client) return "later"
   const tag: ProxyTag = Object.freeze({ type: "kubelet", flow })
   const request: HttpRequest = deepFreeze({ method, path, headers: {}, user })
-  const kubelet = stream(context, net, dial(context, net, address, port), request, tag, patience)
+  const kubelet = stream(context, net, dial(context, net, address, port), request, tag, timeout)
   proxies.open.set(flow, Object.freeze({ client, kubelet, joined: false }))
   proxies.byStream.set(streamKey(client), flow)
   return "later"
@@ -55,7 +55,7 @@ export function join({ net, proxies }: ApiServerState, context: Context, flow: n
  * bytes.
  */
 export function onKubelet(
-  driver: FlowDriver<Ask, ApiServerState>,
+  driver: FlowDriver<ServerCall, ApiServerState>,
   state: ApiServerState,
   context: Context,
   { flow }: ProxyTag,

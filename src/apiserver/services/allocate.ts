@@ -9,11 +9,11 @@ import type { ApiObject, Status } from "../../api/meta.ts"
 import { internal, invalid, isFailure } from "../../api/status.ts"
 import type { Json } from "../../base/json.ts"
 import type { Revision } from "../../etcd/key-value.ts"
-import { askStore, cachedList, instantNow, newUid, settle, type Asking, type MayAsk } from "../asks.ts"
+import { callEtcd, cachedList, instantNow, newUid, runStep, type RequestFlow, type MaybeFlow } from "../asks.ts"
 import type { Exchange } from "../exchange.ts"
 import { registryRoot } from "../resources.ts"
 import { addressesOf, portsOf } from "./claims.ts"
-import { assignPorts, needsPorts, type PortDesk } from "./ports.ts"
+import { assignPorts, needsPorts, type PortAllocator } from "./ports.ts"
 import { addressesIn, blocksOf, chooseFree, isServiceAddress, serviceAddress } from "./ranges.ts"
 import { formatCidr, type Cidr } from "../../base/cidr.ts"
 
@@ -29,7 +29,7 @@ export function* allocate(
   exchange: Exchange,
   draft: ApiObject,
   current: ApiObject | undefined,
-): Asking<Status | undefined> {
+): RequestFlow<Status | undefined> {
   if (draft.kind !== "Service" || draft.apiVersion !== "v1" || exchange.info.subresource !== "") return undefined
   // Release anything that an earlier attempt of this request allocated.
   yield* settleClaims(exchange, true)
@@ -37,17 +37,23 @@ export function* allocate(
   const old = (current as Service | undefined)?.spec
   const errors = initializeFamilies(spec, old)
   if (errors.length > 0) return refuse(draft, errors)
-  return (yield* takeAddress(exchange, draft as Service, spec, old)) ?? (yield* takePorts(exchange, draft, spec, old))
+  return (
+    (yield* allocateAddress(exchange, draft as Service, spec, old)) ??
+    (yield* allocatePorts(exchange, draft, spec, old))
+  )
 }
 
 /** Ends a request's allocations: releases what it allocated if it failed, and what it freed if it succeeded. */
-export function* settleClaims({ claims, dryRun }: Pick<Exchange, "claims" | "dryRun">, failed: boolean): Asking<void> {
+export function* settleClaims(
+  { claims, dryRun }: Pick<Exchange, "claims" | "dryRun">,
+  failed: boolean,
+): RequestFlow<void> {
   const freed = dryRun ? ([[], []] as const) : ([claims.freedAddresses, claims.freedPorts] as const)
   const [ips, ports] = failed ? [claims.addresses, claims.ports] : freed
   claims.addresses = claims.freedAddresses = []
   claims.ports = claims.freedPorts = []
   for (const ip of ips)
-    yield* askStore({ type: "txn", compare: [], success: [{ type: "delete", key: addressKey(ip) }], failure: [] })
+    yield* callEtcd({ type: "txn", compare: [], success: [{ type: "delete", key: addressKey(ip) }], failure: [] })
   if (ports.length > 0)
     yield* changePorts((taken) => ({ taken: taken.filter((port) => !ports.includes(port)), refused: undefined }))
 }
@@ -57,30 +63,32 @@ const refuse = (draft: ApiObject, errors: Parameters<typeof invalid>[2]): Status
 const addressPrefix = `${registryRoot}ipaddresses/`
 const addressKey = (ip: string): string => addressPrefix + ip
 
-function* takeAddress(
+function* allocateAddress(
   exchange: Exchange,
   draft: Service,
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
-): Asking<Status | undefined> {
+): RequestFlow<Status | undefined> {
   const { claims, dryRun } = exchange
   if (old) claims.freedAddresses = spec.type === "ExternalName" ? addressesOf(old) : []
   const held = old && old.type !== "ExternalName"
   if (spec.type === "ExternalName" || isHeadless(spec) || held) return undefined
-  const wanted = spec.clusterIPs?.[0] ?? ""
+  const requested = spec.clusterIPs?.[0] ?? ""
   const why = (text: string): Status =>
-    refuse(draft, [invalidField("spec.clusterIPs", spec.clusterIPs ?? [], `failed to allocate IP ${wanted}: ${text}`)])
+    refuse(draft, [
+      invalidField("spec.clusterIPs", spec.clusterIPs ?? [], `failed to allocate IP ${requested}: ${text}`),
+    ])
   const blocks = yield* serviceBlocks(exchange)
-  if (wanted !== "" && !blocks.some((block) => isServiceAddress(wanted, block)))
+  if (requested !== "" && !blocks.some((block) => isServiceAddress(requested, block)))
     return why(
       dryRun
-        ? `the provided IP (${wanted}) is not in the valid range. The range of valid IPs is ${blocks.map(formatCidr).join(",")}`
+        ? `the provided IP (${requested}) is not in the valid range. The range of valid IPs is ${blocks.map(formatCidr).join(",")}`
         : "the provided network does not match the current range",
     )
   const { objects } = yield* cachedList(addressPrefix)
   const taken = new Set(objects.map(({ metadata }) => metadata.name))
   for (;;) {
-    const chosen = wanted === "" ? yield* chooseAddress(blocks, taken, dryRun) : wanted
+    const chosen = requested === "" ? yield* chooseAddress(blocks, taken, dryRun) : requested
     if (chosen === undefined) return internal("failed to allocate a serviceIP: range is full")
     const done = taken.has(chosen) ? false : dryRun || (yield* createAddress(chosen, draft))
     if (isFailure(done)) return done
@@ -90,13 +98,13 @@ function* takeAddress(
       spec.clusterIPs = [chosen]
       return undefined
     }
-    if (wanted !== "") return why("provided IP is already allocated")
+    if (requested !== "") return why("provided IP is already allocated")
     taken.add(chosen)
   }
 }
 
 /** Addresses come from the ServiceCIDR objects. A server that reads no flags uses only the default range. */
-function* serviceBlocks({ config }: Exchange): Asking<readonly Cidr[]> {
+function* serviceBlocks({ config }: Exchange): RequestFlow<readonly Cidr[]> {
   const { objects } = config.certificate === "" ? { objects: [] } : yield* cachedList(`${registryRoot}servicecidrs/`)
   const ranges = objects.flatMap((object) => (object as { spec?: { cidrs?: string[] } }).spec?.cidrs ?? [])
   return blocksOf(ranges.length > 0 ? ranges : [config.serviceCidr])
@@ -107,7 +115,7 @@ function* chooseAddress(
   blocks: readonly Cidr[],
   taken: ReadonlySet<string>,
   dryRun: boolean,
-): Asking<string | undefined> {
+): RequestFlow<string | undefined> {
   for (const block of blocks) {
     if (dryRun) return serviceAddress(-1, block)
     const { size, offset } = addressesIn(block)
@@ -120,48 +128,48 @@ function* chooseAddress(
 }
 
 /** Creates the IPAddress object that reserves an address. Returns false if it already exists. */
-function* createAddress(name: string, { metadata }: Service): Asking<boolean | Status> {
-  const keeper = keeperOf(name, metadata)
+function* createAddress(name: string, { metadata }: Service): RequestFlow<boolean | Status> {
+  const ipAddress = ipAddressFor(name, metadata)
   const value: IPAddress = {
-    ...keeper,
-    metadata: { ...keeper.metadata, uid: yield* newUid(), creationTimestamp: formatTime(yield* instantNow()) },
+    ...ipAddress,
+    metadata: { ...ipAddress.metadata, uid: yield* newUid(), creationTimestamp: formatTime(yield* instantNow()) },
   }
   const key = addressKey(name)
-  const answer = yield* askStore({
+  const response = yield* callEtcd({
     type: "txn",
     compare: [{ key, target: "mod", result: "=", operand: 0 as Revision }],
     success: [{ type: "put", key, value: value as unknown as Json }],
     failure: [],
   })
-  return isFailure(answer) ? answer : answer.succeeded
+  return isFailure(response) ? response : response.succeeded
 }
 
 /** The label of IPAddress objects that the server created for Services. */
 export const allocatorLabel = { "ipaddress.kubernetes.io/managed-by": "ipallocator.k8s.io" } as const
 
 /** The IPAddress object that reserves an address for a Service. */
-export const keeperOf = (ip: string, { namespace = "", name }: ApiObject["metadata"]): IPAddress => ({
+export const ipAddressFor = (ip: string, { namespace = "", name }: ApiObject["metadata"]): IPAddress => ({
   apiVersion: "networking.k8s.io/v1",
   kind: "IPAddress",
   metadata: { name: ip, labels: { "ipaddress.kubernetes.io/ip-family": "IPv4", ...allocatorLabel } },
   spec: { parentRef: { resource: "services", namespace, name } },
 })
 
-function* takePorts(
+function* allocatePorts(
   { claims, dryRun, config }: Exchange,
   draft: ApiObject,
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
-): Asking<Status | undefined> {
+): RequestFlow<Status | undefined> {
   const had = old ? portsOf(old) : []
-  const asked = draftOf(spec)
+  const requested = draftOf(spec)
   if (needsPorts(spec, old, had)) {
-    const refused = yield* changePorts(function* (taken): Asking<PortChange> {
+    const refused = yield* changePorts(function* (taken): RequestFlow<PortChange> {
       // After a conflict, start again from the requested spec.
-      Object.assign(spec, draftOf(asked))
-      const desk: PortDesk = { taken: new Set(taken), claimed: new Set(), dryRun, range: config.nodePorts }
-      const errors = yield* assignPorts(spec, old, had, desk)
-      claims.ports = errors.length > 0 || dryRun ? [] : [...desk.claimed]
+      Object.assign(spec, draftOf(requested))
+      const allocator: PortAllocator = { taken: new Set(taken), claimed: new Set(), dryRun, range: config.nodePorts }
+      const errors = yield* assignPorts(spec, old, had, allocator)
+      claims.ports = errors.length > 0 || dryRun ? [] : [...allocator.claimed]
       return { taken: [...taken, ...claims.ports], refused: errors.length > 0 ? refuse(draft, errors) : undefined }
     })
     if (refused) return refused
@@ -185,24 +193,24 @@ interface PortChange {
  * Updates the allocated ports with compare-and-swap, and retries on conflict. A conflict means that another writer made
  * progress.
  */
-function* changePorts(change: (taken: readonly number[]) => MayAsk<PortChange>): Asking<Status | undefined> {
+function* changePorts(change: (taken: readonly number[]) => MaybeFlow<PortChange>): RequestFlow<Status | undefined> {
   for (;;) {
-    const read = yield* askStore({ type: "range", key: portsKey })
+    const read = yield* callEtcd({ type: "range", key: portsKey })
     if (isFailure(read)) return read
-    const kept = read.kvs[0]
-    const taken = (kept?.value ?? []) as readonly number[]
-    const { taken: next, refused } = yield* settle(change(taken))
+    const stored = read.kvs[0]
+    const taken = (stored?.value ?? []) as readonly number[]
+    const { taken: next, refused } = yield* runStep(change(taken))
     if (refused || next.length === taken.length) return refused
     const compare = [
-      { key: portsKey, target: "mod", result: "=", operand: (kept?.modRevision ?? 0) as Revision },
+      { key: portsKey, target: "mod", result: "=", operand: (stored?.modRevision ?? 0) as Revision },
     ] as const
-    const answer = yield* askStore({
+    const response = yield* callEtcd({
       type: "txn",
       compare,
       success: [{ type: "put", key: portsKey, value: next }],
       failure: [],
     })
-    if (isFailure(answer)) return answer
-    if (answer.succeeded) return undefined
+    if (isFailure(response)) return response
+    if (response.succeeded) return undefined
   }
 }

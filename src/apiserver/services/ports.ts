@@ -4,7 +4,7 @@ import type { Flow } from "../../sim/flows.ts"
 import { chooseFree, nodePorts, portOffset } from "./ranges.ts"
 
 /** The state of one node port allocation. */
-export interface PortDesk {
+export interface PortAllocator {
   readonly taken: ReadonlySet<number>
   /** The ports allocated for this Service. */
   readonly claimed: Set<number>
@@ -13,7 +13,7 @@ export interface PortDesk {
   readonly range?: typeof nodePorts
 }
 
-const isOpen = ({ type }: ServiceSpec | Record<string, never>): boolean =>
+const hasNodePorts = ({ type }: ServiceSpec | Record<string, never>): boolean =>
   type === "NodePort" || type === "LoadBalancer"
 const needsHealthCheck = ({ type, externalTrafficPolicy }: ServiceSpec): boolean =>
   type === "LoadBalancer" && externalTrafficPolicy === "Local"
@@ -21,14 +21,14 @@ const needsHealthCheck = ({ type, externalTrafficPolicy }: ServiceSpec): boolean
  * Whether node ports are allocated automatically. A load balancer that reaches Pods directly gets only those it
  * specifies.
  */
-const wantsPorts = ({ type, allocateLoadBalancerNodePorts: allocate }: ServiceSpec): boolean =>
+const allocatesAutomatically = ({ type, allocateLoadBalancerNodePorts: allocate }: ServiceSpec): boolean =>
   type === "NodePort" || (type === "LoadBalancer" && allocate !== false)
 
 /** Whether a Service lacks a node port that it needs, or specifies one that it does not hold. */
 export function needsPorts(spec: ServiceSpec, old: ServiceSpec | undefined, had: readonly number[]): boolean {
-  if (!isOpen(spec)) return false
+  if (!hasNodePorts(spec)) return false
   if (needsHealthCheck(spec) && !(old && needsHealthCheck(old))) return true
-  return (spec.ports ?? []).some(({ nodePort }) => (nodePort ? !had.includes(nodePort) : wantsPorts(spec)))
+  return (spec.ports ?? []).some(({ nodePort }) => (nodePort ? !had.includes(nodePort) : allocatesAutomatically(spec)))
 }
 
 /**
@@ -40,49 +40,49 @@ export function* assignPorts(
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
   had: readonly number[],
-  desk: PortDesk,
+  allocator: PortAllocator,
 ): Flow<never, FieldError[]> {
-  if (!isOpen(spec)) return []
-  const errors = yield* old && isOpen(old) ? assignMore(spec, had, desk) : assignAll(spec, desk)
+  if (!hasNodePorts(spec)) return []
+  const errors = yield* old && hasNodePorts(old) ? assignMore(spec, had, allocator) : assignAll(spec, allocator)
   if (errors.length > 0 || !needsHealthCheck(spec) || (old && needsHealthCheck(old))) return errors
-  const wanted = spec.healthCheckNodePort ?? 0
-  const port = yield* take(wanted, desk)
+  const requested = spec.healthCheckNodePort ?? 0
+  const port = yield* allocatePort(requested, allocator)
   if (typeof port === "string")
     return [
-      wanted > 0
-        ? invalid("spec.healthCheckNodePort", wanted, port)
+      requested > 0
+        ? invalid("spec.healthCheckNodePort", requested, port)
         : internalFieldError("spec.healthCheckNodePort", `failed to allocate a HealthCheck NodePort: ${port}`),
     ]
   spec.healthCheckNodePort = port
   return []
 }
 
-function* assignAll(spec: ServiceSpec, desk: PortDesk): Flow<never, FieldError[]> {
+function* assignAll(spec: ServiceSpec, allocator: PortAllocator): Flow<never, FieldError[]> {
   const known = new Map<number, number>()
   for (const [i, each] of (spec.ports ?? []).entries()) {
-    if (!each.nodePort && !wantsPorts(spec)) continue
+    if (!each.nodePort && !allocatesAutomatically(spec)) continue
     const same = known.get(each.port)
     if (same !== undefined && (!each.nodePort || each.nodePort === same)) {
       each.nodePort = same
       continue
     }
-    const wanted =
+    const requested =
       same === undefined
         ? (spec.ports?.find(({ port, nodePort }) => port === each.port && nodePort)?.nodePort ?? 0)
         : (each.nodePort ?? 0)
-    const port = yield* take(wanted, desk)
-    if (typeof port === "string") return [invalid(`spec.ports[${i}].nodePort`, wanted, port)]
+    const port = yield* allocatePort(requested, allocator)
+    if (typeof port === "string") return [invalid(`spec.ports[${i}].nodePort`, requested, port)]
     each.nodePort = port
     if (same === undefined) known.set(each.port, port)
   }
   return []
 }
 
-function* assignMore(spec: ServiceSpec, had: readonly number[], desk: PortDesk): Flow<never, FieldError[]> {
+function* assignMore(spec: ServiceSpec, had: readonly number[], allocator: PortAllocator): Flow<never, FieldError[]> {
   for (const [i, each] of (spec.ports ?? []).entries()) {
-    if (!each.nodePort && !wantsPorts(spec)) continue
-    if (each.nodePort && (had.includes(each.nodePort) || desk.claimed.has(each.nodePort))) continue
-    const port = yield* take(each.nodePort ?? 0, desk)
+    if (!each.nodePort && !allocatesAutomatically(spec)) continue
+    if (each.nodePort && (had.includes(each.nodePort) || allocator.claimed.has(each.nodePort))) continue
+    const port = yield* allocatePort(each.nodePort ?? 0, allocator)
     if (typeof port === "string")
       return [
         each.nodePort
@@ -95,15 +95,18 @@ function* assignMore(spec: ServiceSpec, had: readonly number[], desk: PortDesk):
 }
 
 /** Allocates the given port, or any port for 0. Returns upstream's error message on failure. */
-function* take(wanted: number, { taken, claimed, dryRun, range = nodePorts }: PortDesk): Flow<never, number | string> {
+function* allocatePort(
+  requested: number,
+  { taken, claimed, dryRun, range = nodePorts }: PortAllocator,
+): Flow<never, number | string> {
   const { base, size } = range
   const isFree = (port: number): boolean => !taken.has(port) && !claimed.has(port)
-  if (wanted > 0) {
-    if (wanted < base || wanted >= base + size)
+  if (requested > 0) {
+    if (requested < base || requested >= base + size)
       return `provided port is not in the valid range. The range of valid ports is ${base}-${base + size - 1}`
-    if (!isFree(wanted)) return "provided port is already allocated"
-    claimed.add(wanted)
-    return wanted
+    if (!isFree(requested)) return "provided port is already allocated"
+    claimed.add(requested)
+    return requested
   }
   // A dry run allocates nothing and returns numbers outside the range.
   const offset = portOffset(size)

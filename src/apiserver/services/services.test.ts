@@ -17,7 +17,7 @@ const serviceOf = (name: string, spec: object = {}): object => ({
 })
 
 /** Formats a Service response as "address ports", or returns the error message. */
-function words(body: unknown): string {
+function summary(body: unknown): string {
   if ((body as Status).kind === "Status") return (body as Status).message ?? ""
   const { spec } = body as Service
   const ports = [
@@ -27,9 +27,9 @@ function words(body: unknown): string {
   return `${spec?.clusterIP ?? "-"} ${ports.join(",")}`
 }
 const post = (world: ApiWorld, name: string, spec?: object): string =>
-  words(world.ask("POST", services, serviceOf(name, spec)).body)
+  summary(world.request("POST", services, serviceOf(name, spec)).body)
 const patch = (world: ApiWorld, name: string, spec: object): string =>
-  words(world.ask("PATCH", `${services}/${name}`, { spec }, merge).body)
+  summary(world.request("PATCH", `${services}/${name}`, { spec }, merge).body)
 /** The allocated addresses, each with its Service. */
 const held = (world: ApiWorld): string[] =>
   (
@@ -42,9 +42,9 @@ const drawnPort = /^10\.\d+\.\d+\.\d+ 3[0-2]\d\d\d$/
 describe("a Service's address", () => {
   it("is drawn from the range, reserved by an IPAddress, and released when the Service is deleted", () => {
     const world = new ApiWorld()
-    const said = post(world, "web")
-    expect(said).toMatch(drawn)
-    const ip = said.split(" ")[0] as string
+    const created = post(world, "web")
+    expect(created).toMatch(drawn)
+    const ip = created.split(" ")[0] as string
     expect(world.object("GET", `${services}/web`)).toMatchObject({
       spec: { clusterIPs: [ip], ipFamilies: ["IPv4"], ipFamilyPolicy: "SingleStack" },
     })
@@ -58,7 +58,7 @@ describe("a Service's address", () => {
       },
       spec: { parentRef: { resource: "services", namespace: "default", name: "web" } },
     })
-    world.ask("DELETE", `${services}/web`)
+    world.request("DELETE", `${services}/web`)
     expect(held(world)).toEqual(["10.96.0.1 kubernetes"])
   })
 
@@ -109,11 +109,11 @@ describe("a Service's address", () => {
   it("is not kept after a rejected write or a dry run", () => {
     const world = new ApiWorld()
     expect(post(world, "web", { sessionAffinity: "Sometimes", type: "NodePort" })).toContain("spec.sessionAffinity")
-    expect(words(world.ask("POST", `${services}?dryRun=All`, serviceOf("web", { type: "NodePort" })).body)).toBe(
+    expect(summary(world.request("POST", `${services}?dryRun=All`, serviceOf("web", { type: "NodePort" })).body)).toBe(
       "10.96.0.0 32769",
     )
     post(world, "web")
-    expect(world.ask("POST", services, serviceOf("web")).status).toBe(409)
+    expect(world.request("POST", services, serviceOf("web")).status).toBe(409)
     expect(held(world)).toHaveLength(2)
     expect(post(world, "all", { type: "NodePort", ports: [{ port: 80, nodePort: 30010 }] })).toMatch(/ 30010$/)
   })
@@ -161,8 +161,8 @@ describe("a Service's node port", () => {
 
   it("survives updates, and is released when the type changes or the Service is deleted", () => {
     const world = new ApiWorld()
-    const asked = { type: "NodePort", ports: [{ port: 80, nodePort: 30010 }] }
-    post(world, "web", asked)
+    const requested = { type: "NodePort", ports: [{ port: 80, nodePort: 30010 }] }
+    post(world, "web", requested)
     expect(
       patch(world, "web", {
         ports: [
@@ -172,9 +172,9 @@ describe("a Service's node port", () => {
       }),
     ).toMatch(/ 30010,3\d{4}$/)
     expect(patch(world, "web", { type: "ClusterIP", ports: [{ port: 80 }] })).toMatch(/ 0$/)
-    expect(post(world, "other", asked)).toMatch(/ 30010$/)
-    world.ask("DELETE", services)
-    expect(post(world, "third", asked)).toMatch(/ 30010$/)
+    expect(post(world, "other", requested)).toMatch(/ 30010$/)
+    world.request("DELETE", services)
+    expect(post(world, "third", requested)).toMatch(/ 30010$/)
   })
 })
 
@@ -215,10 +215,10 @@ test("the Service `kubernetes` points to the live API servers, and is recreated 
   const endpoints = "/api/v1/namespaces/default/endpoints/kubernetes"
   const subsets = [{ addresses: [{ ip: "10.0.0.10" }], ports: [{ name: "https", port: 6443, protocol: "TCP" }] }]
   expect(world.object("GET", endpoints)).toMatchObject({ subsets })
-  world.ask("DELETE", `${services}/kubernetes`)
-  world.ask("PATCH", endpoints, { subsets: [] }, merge)
+  world.request("DELETE", `${services}/kubernetes`)
+  world.request("PATCH", endpoints, { subsets: [] }, merge)
   world.run(11)
-  expect(world.ask("GET", `${services}/kubernetes`).status).toBe(200)
+  expect(world.request("GET", `${services}/kubernetes`).status).toBe(200)
   expect(world.object("GET", endpoints)).toMatchObject({ subsets })
   expect(world.object("GET", "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes")).toMatchObject({
     endpoints: [{ addresses: ["10.0.0.10"], conditions: { ready: true } }],

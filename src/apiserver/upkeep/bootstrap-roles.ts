@@ -8,11 +8,11 @@ import { uncovered } from "../../api/rbac/rules.ts"
 import { deepFreeze } from "../../base/freeze.ts"
 import { formatTime, instant } from "../../base/instant.ts"
 import { plus } from "../../base/time.ts"
-import { answerOf, ask, isError } from "../../etcd/client.ts"
+import { etcdResponseOf, sendEtcdRequest, isError } from "../../etcd/client.ts"
 import type { Compare, Operation } from "../../etcd/transaction.ts"
 import type { Delivery } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
-import { storeRetry } from "../config.ts"
+import { etcdRetryDelay } from "../config.ts"
 import { registryRoot } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
 import { revisionOf, toValue } from "../stored.ts"
@@ -30,44 +30,45 @@ export function reconcileBootstrapRoles(state: ApiServerState, context: Context)
   for (const objects of [bootstrapPolicy.roles, bootstrapPolicy.bindings]) {
     const compare: Compare[] = []
     const success: Operation[] = []
-    for (const wanted of objects) {
-      const { name, namespace } = wanted.metadata
-      const prefix = `${registryRoot}${wanted.kind.toLowerCase()}s/`
+    for (const requested of objects) {
+      const { name, namespace } = requested.metadata
+      const prefix = `${registryRoot}${requested.kind.toLowerCase()}s/`
       const key = namespace ? `${prefix}${namespace}/${name}` : prefix + name
       const found = state.caches[prefix]?.objects.get(key)
       const object = found
-        ? restored(found, wanted)
+        ? restored(found, requested)
         : {
-            ...wanted,
-            metadata: { ...wanted.metadata, uid: uuid([word(), word(), word(), word()]), creationTimestamp },
+            ...requested,
+            metadata: { ...requested.metadata, uid: uuid([word(), word(), word(), word()]), creationTimestamp },
           }
       if (!object) continue
       compare.push({ key, target: "mod", result: "=", operand: found ? revisionOf(found) : 0 })
       success.push({ type: "put", key, value: deepFreeze(toValue(object)) })
     }
-    if (success.length > 0) ask(context, state.net, state.etcd, { type: "txn", compare, success, failure: [] }, tag)
+    if (success.length > 0)
+      sendEtcdRequest(context, state.net, state.etcd, { type: "txn", compare, success, failure: [] }, tag)
   }
 }
 
 /** A default object with its missing rules or subjects added back; undefined if it needs no change. */
-function restored(found: ApiObject, wanted: Role | Binding): Role | Binding | undefined {
+function restored(found: ApiObject, requested: Role | Binding): Role | Binding | undefined {
   if (found.metadata.annotations?.[autoUpdateAnnotation] === "false") return undefined
-  return "roleRef" in wanted ? restoredBinding(found as Binding, wanted) : restoredRole(found as Role, wanted)
+  return "roleRef" in requested ? restoredBinding(found as Binding, requested) : restoredRole(found as Role, requested)
 }
 
-function restoredRole(found: Role, wanted: Role): Role | undefined {
-  const { aggregationRule } = wanted
+function restoredRole(found: Role, requested: Role): Role | undefined {
+  const { aggregationRule } = requested
   if (aggregationRule) return found.aggregationRule ? undefined : { ...found, aggregationRule }
   const rules = found.rules ?? []
-  const missing = rules === wanted.rules ? [] : uncovered(rules, wanted.rules ?? [])
+  const missing = rules === requested.rules ? [] : uncovered(rules, requested.rules ?? [])
   return missing.length > 0 ? { ...found, rules: [...rules, ...missing] } : undefined
 }
 
-function restoredBinding(found: Binding, wanted: Binding): Binding | undefined {
+function restoredBinding(found: Binding, requested: Binding): Binding | undefined {
   const { roleRef, subjects = [] } = found
-  if (roleRef.kind !== wanted.roleRef.kind || roleRef.name !== wanted.roleRef.name)
-    return { ...wanted, metadata: found.metadata }
-  const missing = (wanted.subjects ?? []).filter(
+  if (roleRef.kind !== requested.roleRef.kind || roleRef.name !== requested.roleRef.name)
+    return { ...requested, metadata: found.metadata }
+  const missing = (requested.subjects ?? []).filter(
     (subject) =>
       !subjects.some(
         ({ kind, name, namespace }) =>
@@ -78,11 +79,11 @@ function restoredBinding(found: Binding, wanted: Binding): Binding | undefined {
 }
 
 /** Retries if etcd was unavailable or another API server wrote first. */
-export function onBootstrapAnswer(
+export function onBootstrapResponse(
   context: Context,
   delivery: Extract<Delivery, { type: "response" | "failed" }>,
 ): void {
-  const answer = answerOf<"txn">(delivery)
-  if (isError(answer) || !answer.succeeded)
-    context.timer("bootstrap-roles", plus(context.now, storeRetry), { type: "apiserver/bootstrap-roles" })
+  const response = etcdResponseOf<"txn">(delivery)
+  if (isError(response) || !response.succeeded)
+    context.timer("bootstrap-roles", plus(context.now, etcdRetryDelay), { type: "apiserver/bootstrap-roles" })
 }

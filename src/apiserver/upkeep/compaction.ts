@@ -1,7 +1,7 @@
 import { plus } from "../../base/time.ts"
 import type { Delivery } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
-import { answerOf, ask, isError } from "../../etcd/client.ts"
+import { etcdResponseOf, sendEtcdRequest, isError } from "../../etcd/client.ts"
 import type { Revision } from "../../etcd/key-value.ts"
 import type { ApiServerState } from "../state.ts"
 
@@ -19,7 +19,7 @@ export interface CompactionTag {
 const compactionTimer = "compaction"
 
 export function armCompaction({ config }: ApiServerState, context: Context): void {
-  context.round(compactionTimer, plus(context.now, config.compactionMicros), { type: "apiserver/compaction" })
+  context.backgroundTimer(compactionTimer, plus(context.now, config.compactionMicros), { type: "apiserver/compaction" })
 }
 
 /**
@@ -29,7 +29,7 @@ export function armCompaction({ config }: ApiServerState, context: Context): voi
 export function takeCompactionTurn(state: ApiServerState, context: Context): void {
   const { compactionTurn: operand, compactionRevision } = state.upkeep
   const tag: CompactionTag = { type: "compaction", step: "turn" }
-  ask(
+  sendEtcdRequest(
     context,
     state.net,
     state.etcd,
@@ -44,23 +44,23 @@ export function takeCompactionTurn(state: ApiServerState, context: Context): voi
   armCompaction(state, context)
 }
 
-export function onCompactionAnswer(
+export function onCompactionResponse(
   state: ApiServerState,
   context: Context,
   { step }: CompactionTag,
   delivery: Extract<Delivery, { type: "response" | "failed" }>,
 ): void {
-  const answer = answerOf<"txn">(delivery)
-  if (step === "compact" || isError(answer)) return
+  const result = etcdResponseOf<"txn">(delivery)
+  if (step === "compact" || isError(result)) return
   const { upkeep } = state
   const revision = upkeep.compactionRevision as Revision
-  upkeep.compactionRevision = answer.header.revision
-  const [response] = answer.responses
-  if (!answer.succeeded) {
+  upkeep.compactionRevision = result.header.revision
+  const [response] = result.responses
+  if (!result.succeeded) {
     upkeep.compactionTurn = (response?.type === "range" && response.kvs[0]?.version) || 0
     return
   }
   upkeep.compactionTurn++
   const tag: CompactionTag = { type: "compaction", step: "compact" }
-  if (revision > 0) ask(context, state.net, state.etcd, { type: "compact", revision }, tag)
+  if (revision > 0) sendEtcdRequest(context, state.net, state.etcd, { type: "compact", revision }, tag)
 }

@@ -8,7 +8,7 @@ import { fabricOf } from "../../net/places.ts"
 import type { Context } from "../../sim/types.ts"
 import type { ApiDriver } from "../driver.ts"
 import type { ApiServerState } from "../state.ts"
-import { submitOwn } from "../submit.ts"
+import { submitLoopback } from "../submit.ts"
 
 // Each API server reports that it is alive through its own Lease (KEP-1965). The Lease is valid for an hour and renewed
 // every 10 s, plus up to 4 % jitter.
@@ -36,19 +36,28 @@ export function nextIdentityStep(driver: ApiDriver, state: ApiServerState, conte
   const { upkeep } = state
   const own = `${collection}/${upkeep.identity}`
   if (upkeep.step === "none") upkeep.step = "release"
-  if (upkeep.step === "release") return submitOwn(driver, state, context, identityTask, { method: "DELETE", path: own })
+  if (upkeep.step === "release")
+    return submitLoopback(driver, state, context, identityTask, { method: "DELETE", path: own })
   const old = state.caches["/registry/leases/"]?.objects.get(`/registry/leases/kube-system/${upkeep.identity}`)
   if (upkeep.step === "renew" && old) {
     const lease = draftOf(old)
     const fields = fieldsOf(lease)
     fields["spec"] = { ...(fields["spec"] as JsonObject), ...spec(state, context) }
-    return submitOwn(driver, state, context, identityTask, { method: "PUT", path: own, body: lease as unknown as Json })
+    return submitLoopback(driver, state, context, identityTask, {
+      method: "PUT",
+      path: own,
+      body: lease as unknown as Json,
+    })
   }
   upkeep.step = "create"
-  submitOwn(driver, state, context, identityTask, { method: "POST", path: collection, body: newLease(state, context) })
+  submitLoopback(driver, state, context, identityTask, {
+    method: "POST",
+    path: collection,
+    body: newLease(state, context),
+  })
 }
 
-export function onIdentityAnswer(driver: ApiDriver, state: ApiServerState, context: Context, code: number): void {
+export function onIdentityResponse(driver: ApiDriver, state: ApiServerState, context: Context, code: number): void {
   const { upkeep } = state
   if (upkeep.step === "release") {
     upkeep.step = "create"
@@ -61,7 +70,7 @@ export function onIdentityAnswer(driver: ApiDriver, state: ApiServerState, conte
       ? renewEvery + context.draw("identity", jitterMicros)
       : Math.min(backoffMax, backoffFirst * (1 << Math.min(upkeep.failures - 1, 10)))
   if (done) upkeep.step = "renew"
-  context.round(identityTimer, plus(context.now, wait as Micros), { type: "apiserver/identity" })
+  context.backgroundTimer(identityTimer, plus(context.now, wait as Micros), { type: "apiserver/identity" })
 }
 
 const spec = ({ upkeep }: ApiServerState, context: Context): JsonObject => ({

@@ -8,11 +8,11 @@ import { seconds } from "../../base/time.ts"
 import type { Context } from "../../sim/types.ts"
 import { objectsFrom } from "../cache/cache.ts"
 import type { ApiDriver } from "../driver.ts"
-import type { OwnRequest } from "../origin.ts"
-import { allocatorLabel, keeperOf } from "../services/allocate.ts"
+import type { LoopbackRequest } from "../origin.ts"
+import { allocatorLabel, ipAddressFor } from "../services/allocate.ts"
 import { addressesOf } from "../services/claims.ts"
 import type { ApiServerState } from "../state.ts"
-import { submitOwn } from "../submit.ts"
+import { submitLoopback } from "../submit.ts"
 
 export const repairTask = "repair"
 
@@ -28,19 +28,19 @@ const collection = "/apis/networking.k8s.io/v1/ipaddresses"
  */
 export function repairAddresses(driver: ApiDriver, state: ApiServerState, context: Context): void {
   if (state.upkeep.repairs.length > 0) return
-  state.upkeep.repairs = Object.freeze([...leftBehind(state, context), ...notKept(state, context)])
+  state.upkeep.repairs = Object.freeze([...leakedAddresses(state, context), ...missingAddresses(state, context)])
   next(driver, state, context)
 }
 
 /** Sends the next queued request. The next check finds any repair that failed. */
-export function onRepairAnswer(driver: ApiDriver, state: ApiServerState, context: Context): void {
+export function onRepairResponse(driver: ApiDriver, state: ApiServerState, context: Context): void {
   state.upkeep.repairs = Object.freeze(state.upkeep.repairs.slice(1))
   next(driver, state, context)
 }
 
 function next(driver: ApiDriver, state: ApiServerState, context: Context): void {
   const [request] = state.upkeep.repairs
-  if (request) submitOwn(driver, state, context, repairTask, request)
+  if (request) submitLoopback(driver, state, context, repairTask, request)
 }
 
 const addressesIn = ({ caches }: ApiServerState): readonly IPAddress[] =>
@@ -48,7 +48,7 @@ const addressesIn = ({ caches }: ApiServerState): readonly IPAddress[] =>
 const servicesIn = ({ caches }: ApiServerState): readonly Service[] =>
   objectsFrom(caches["/registry/services/"], "/registry/services/") as readonly Service[]
 
-function leftBehind(state: ApiServerState, context: Context): readonly OwnRequest[] {
+function leakedAddresses(state: ApiServerState, context: Context): readonly LoopbackRequest[] {
   const now = instant(context.epochMicros + context.now)
   const services = new Set(servicesIn(state).map(keyOf))
   return addressesIn(state).flatMap((address) => {
@@ -70,12 +70,12 @@ function leftBehind(state: ApiServerState, context: Context): readonly OwnReques
   })
 }
 
-function notKept(state: ApiServerState, context: Context): readonly OwnRequest[] {
-  const kept = new Set(addressesIn(state).map(({ metadata }) => metadata.name))
+function missingAddresses(state: ApiServerState, context: Context): readonly LoopbackRequest[] {
+  const allocated = new Set(addressesIn(state).map(({ metadata }) => metadata.name))
   return servicesIn(state).flatMap((service) =>
     addressesOf(service.spec ?? {})
-      .filter((ip) => !kept.has(ip))
-      .flatMap((ip): readonly OwnRequest[] => [
+      .filter((ip) => !allocated.has(ip))
+      .flatMap((ip): readonly LoopbackRequest[] => [
         eventOn(
           service,
           "ClusterIPNotAllocated",
@@ -83,7 +83,7 @@ function notKept(state: ApiServerState, context: Context): readonly OwnRequest[]
           `Cluster IP [IPv4]: ${ip} is not allocated; repairing`,
           context,
         ),
-        { method: "POST", path: collection, body: keeperOf(ip, service.metadata) as unknown as Json },
+        { method: "POST", path: collection, body: ipAddressFor(ip, service.metadata) as unknown as Json },
       ]),
   )
 }
@@ -94,7 +94,7 @@ function eventOn(
   action: string,
   note: string,
   context: Context,
-): OwnRequest {
+): LoopbackRequest {
   const { name, namespace, uid = "", resourceVersion = "" } = metadata
   const home = namespace ?? "default"
   const body = {

@@ -2,7 +2,7 @@ import type { Service } from "../../api/kinds/core/service/service.ts"
 import { minutes, plus } from "../../base/time.ts"
 import type { Delivery } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
-import { answerOf, ask, isError } from "../../etcd/client.ts"
+import { etcdResponseOf, sendEtcdRequest, isError } from "../../etcd/client.ts"
 import type { Revision } from "../../etcd/key-value.ts"
 import { objectsFrom } from "../cache/cache.ts"
 import { portsKey } from "../services/allocate.ts"
@@ -11,7 +11,7 @@ import type { ApiServerState } from "../state.ts"
 
 /** The check interval, and how many checks a port may stay unused, because its Service may be about to be written. */
 const period = minutes(3)
-const looksMax = 3
+const unusedChecksMax = 3
 
 export interface PortsTag {
   readonly type: "ports"
@@ -25,31 +25,31 @@ export interface PortsTag {
  */
 export function repairPorts(state: ApiServerState, context: Context): void {
   const tag: PortsTag = { type: "ports", step: "read" }
-  ask(context, state.net, state.etcd, { type: "range", key: portsKey }, tag)
-  context.round("ports", plus(context.now, period), { type: "apiserver/ports" })
+  sendEtcdRequest(context, state.net, state.etcd, { type: "range", key: portsKey }, tag)
+  context.backgroundTimer("ports", plus(context.now, period), { type: "apiserver/ports" })
 }
 
-export function onPortsAnswer(
+export function onPortsResponse(
   state: ApiServerState,
   context: Context,
   { step }: PortsTag,
   delivery: Extract<Delivery, { type: "response" | "failed" }>,
 ): void {
-  const answer = answerOf<"range">(delivery)
+  const response = etcdResponseOf<"range">(delivery)
   // If the write conflicted, the next check handles it.
-  if (step === "write" || isError(answer)) return
-  const kept = answer.kvs[0]
-  const listed = (kept?.value ?? []) as readonly number[]
+  if (step === "write" || isError(response)) return
+  const stored = response.kvs[0]
+  const listed = (stored?.value ?? []) as readonly number[]
   const services = objectsFrom(state.caches["/registry/services/"], "/registry/services/") as readonly Service[]
   const used = new Set(services.flatMap(({ spec }) => portsOf(spec ?? {})))
-  const { ports, unused } = judgePorts(listed, used, state.upkeep.unusedPorts)
+  const { ports, unused } = reconcilePorts(listed, used, state.upkeep.unusedPorts)
   state.upkeep.unusedPorts = Object.freeze(unused)
   if (ports.length === listed.length && ports.every((port, i) => port === listed[i])) return
   const tag: PortsTag = { type: "ports", step: "write" }
   const compare = [
-    { key: portsKey, target: "mod", result: "=", operand: (kept?.modRevision ?? 0) as Revision },
+    { key: portsKey, target: "mod", result: "=", operand: (stored?.modRevision ?? 0) as Revision },
   ] as const
-  ask(
+  sendEtcdRequest(
     context,
     state.net,
     state.etcd,
@@ -59,16 +59,16 @@ export function onPortsAnswer(
 }
 
 /** The ports that the list should contain, and how many checks have found each unused port unused. */
-function judgePorts(
+function reconcilePorts(
   listed: readonly number[],
   used: ReadonlySet<number>,
   before: Readonly<Record<string, number>>,
 ): { readonly ports: readonly number[]; readonly unused: Readonly<Record<string, number>> } {
-  const looks = listed.filter((port) => !used.has(port)).map((port) => [port, (before[port] ?? 0) + 1] as const)
-  const left = looks.filter(([, count]) => count >= looksMax).map(([port]) => port)
+  const unusedCounts = listed.filter((port) => !used.has(port)).map((port) => [port, (before[port] ?? 0) + 1] as const)
+  const leaked = unusedCounts.filter(([, count]) => count >= unusedChecksMax).map(([port]) => port)
   const missing = [...used].filter((port) => !listed.includes(port))
   return {
-    ports: [...listed.filter((port) => !left.includes(port)), ...missing],
-    unused: Object.fromEntries(looks.filter(([, count]) => count < looksMax)),
+    ports: [...listed.filter((port) => !leaked.includes(port)), ...missing],
+    unused: Object.fromEntries(unusedCounts.filter(([, count]) => count < unusedChecksMax)),
   }
 }

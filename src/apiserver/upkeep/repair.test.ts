@@ -11,7 +11,7 @@ const serviceOf = (name: string): object => ({
   spec: { type: "NodePort", ports: [{ port: 80, nodePort: 30_010 }] },
 })
 
-const keptFor = (world: ApiWorld): readonly string[] =>
+const addressOwners = (world: ApiWorld): readonly string[] =>
   (world.object("GET", addresses) as unknown as List<ApiObject & { spec: { parentRef: { name: string } } }>).items
     .map(({ spec }) => spec.parentRef.name)
     .toSorted()
@@ -23,24 +23,24 @@ const events = (world: ApiWorld): readonly string[] =>
   ).items.map(({ reason, message }) => `${reason}: ${message}`)
 
 /** Cancels a create after the address and port are allocated but before the Service is written. */
-function left(): ApiWorld {
+function worldWithLeak(): ApiWorld {
   const world = new ApiWorld()
   const request = world.send("POST", services, serviceOf("web"))
   world.run(0.003)
   world.cancel(request)
   world.run(1)
-  expect(world.ask("GET", `${services}/web`).status).toBe(404)
+  expect(world.request("GET", `${services}/web`).status).toBe(404)
   return world
 }
 
 describe("when a client disconnects before its Service is written", () => {
   it("the leaked address is released after a minute, with an Event", () => {
-    const world = left()
-    expect(keptFor(world)).toEqual(["kubernetes", "web"])
+    const world = worldWithLeak()
+    expect(addressOwners(world)).toEqual(["kubernetes", "web"])
     world.run(50)
-    expect(keptFor(world)).toEqual(["kubernetes", "web"])
+    expect(addressOwners(world)).toEqual(["kubernetes", "web"])
     world.run(25)
-    expect(keptFor(world)).toEqual(["kubernetes"])
+    expect(addressOwners(world)).toEqual(["kubernetes"])
     expect(events(world)).toEqual([
       expect.stringMatching(
         /^IPAddressNotAllocated: IPAddress: 10\.\d+\.\d+\.\d+ for Service default\/web appears to have leaked: cleaning up$/,
@@ -49,29 +49,29 @@ describe("when a client disconnects before its Service is written", () => {
   })
 
   it("the leaked port is released at the third check that finds it unused", () => {
-    const world = left()
+    const world = worldWithLeak()
     world.run(6 * 60)
-    expect(world.ask("POST", services, serviceOf("other")).body).toMatchObject({
+    expect(world.request("POST", services, serviceOf("other")).body).toMatchObject({
       message: expect.stringContaining("provided port is already allocated"),
     })
     world.run(3 * 60 + 5)
-    expect(world.ask("POST", services, serviceOf("other")).status).toBe(201)
+    expect(world.request("POST", services, serviceOf("other")).status).toBe(201)
   })
 })
 
 describe("a Service", () => {
   it("gets its deleted IPAddress recreated", () => {
     const world = new ApiWorld()
-    world.ask("DELETE", `${addresses}/10.96.0.1`)
-    expect(keptFor(world)).toEqual([])
+    world.request("DELETE", `${addresses}/10.96.0.1`)
+    expect(addressOwners(world)).toEqual([])
     world.run(11)
-    expect(keptFor(world)).toEqual(["kubernetes"])
+    expect(addressOwners(world)).toEqual(["kubernetes"])
     expect(events(world)).toEqual(["ClusterIPNotAllocated: Cluster IP [IPv4]: 10.96.0.1 is not allocated; repairing"])
   })
 
   it("keeps its allocations, and causes no repair writes while they are consistent", () => {
     const world = new ApiWorld()
-    world.ask("POST", services, serviceOf("web"))
+    world.request("POST", services, serviceOf("web"))
     world.run(15 * 60)
     expect(
       world.audit
@@ -81,8 +81,8 @@ describe("a Service", () => {
         )
         .map(({ verb, resource, name }) => `${verb} ${resource} ${name}`),
     ).toEqual(["create services kubernetes", "create services web"])
-    expect(world.ask("POST", services, serviceOf("other")).status).toBe(422)
-    expect(keptFor(world)).toEqual(["kubernetes", "web"])
+    expect(world.request("POST", services, serviceOf("other")).status).toBe(422)
+    expect(addressOwners(world)).toEqual(["kubernetes", "web"])
   })
 })
 

@@ -9,10 +9,10 @@ import type { ApiServerConfig } from "../config.ts"
 import { log } from "../log.ts"
 import type { ApiDriver } from "../driver.ts"
 import { objectsFrom } from "../cache/cache.ts"
-import type { OwnRequest } from "../origin.ts"
+import type { LoopbackRequest } from "../origin.ts"
 import { blocksOf, serviceAddress } from "../services/ranges.ts"
 import type { ApiServerState } from "../state.ts"
-import { submitOwn } from "../submit.ts"
+import { submitLoopback } from "../submit.ts"
 
 // The objects that API servers maintain in every cluster: the system namespaces, the default ServiceCIDR, the system
 // PriorityClasses, and the Service `kubernetes`, through which Pods reach the live API servers.
@@ -26,9 +26,9 @@ const retry = seconds(1)
  * the pass.
  */
 export function ensureSystemObjects(driver: ApiDriver, state: ApiServerState, context: Context, from = 0): void {
-  for (let i = from; i < wishes.length; i++) {
-    const request = wishes[i]?.(state, context)
-    if (request) return submitOwn(driver, state, context, `${systemTask}/${i}`, request)
+  for (let i = from; i < checks.length; i++) {
+    const request = checks[i]?.(state, context)
+    if (request) return submitLoopback(driver, state, context, `${systemTask}/${i}`, request)
   }
 }
 
@@ -36,7 +36,7 @@ export function ensureSystemObjects(driver: ApiDriver, state: ApiServerState, co
  * Continues the pass, or retries it after a failure. On a conflict, the other writer's version stands until the next
  * pass.
  */
-export function onSystemObjectAnswer(
+export function onSystemObjectResponse(
   driver: ApiDriver,
   state: ApiServerState,
   context: Context,
@@ -48,24 +48,29 @@ export function onSystemObjectAnswer(
 }
 
 /** Returns the request that repairs one system object, if it needs one. */
-type Wish = (state: ApiServerState, context: Context) => OwnRequest | undefined
+type SystemObjectCheck = (state: ApiServerState, context: Context) => LoopbackRequest | undefined
 
-const known = ({ caches }: ApiServerState, prefix: string, name: string): ApiObject | undefined =>
+const cachedObject = ({ caches }: ApiServerState, prefix: string, name: string): ApiObject | undefined =>
   caches[prefix]?.objects.get(prefix + name)
 
 /** Creates an object if it is missing, and never updates it. */
-const present =
-  (prefix: string, key: string, path: string, body: JsonObject | ((config: ApiServerConfig) => JsonObject)): Wish =>
+const createdIfMissing =
+  (
+    prefix: string,
+    key: string,
+    path: string,
+    body: JsonObject | ((config: ApiServerConfig) => JsonObject),
+  ): SystemObjectCheck =>
   (state) =>
-    known(state, prefix, key)
+    cachedObject(state, prefix, key)
       ? undefined
       : { method: "POST", path, body: typeof body === "function" ? body(state.config) : body }
 
 const classes = "/apis/scheduling.k8s.io/v1/priorityclasses"
 const cidrs = "/apis/networking.k8s.io/v1/servicecidrs"
 
-const namespace = (name: string): Wish =>
-  present("/registry/namespaces/", name, "/api/v1/namespaces", {
+const namespace = (name: string): SystemObjectCheck =>
+  createdIfMissing("/registry/namespaces/", name, "/api/v1/namespaces", {
     apiVersion: "v1",
     kind: "Namespace",
     metadata: { name },
@@ -74,7 +79,7 @@ const namespace = (name: string): Wish =>
   })
 
 const priorityClasses = Object.entries(systemPriorityClasses).map(([name, { value, description }]) =>
-  present("/registry/priorityclasses/", name, classes, {
+  createdIfMissing("/registry/priorityclasses/", name, classes, {
     apiVersion: "scheduling.k8s.io/v1",
     kind: "PriorityClass",
     metadata: { name },
@@ -86,8 +91,8 @@ const priorityClasses = Object.entries(systemPriorityClasses).map(([name, { valu
 /**
  * Marks the default ServiceCIDR as Ready. Upstream's controller manager also adds a finalizer, which is not simulated.
  */
-function cidrReady(state: ApiServerState, context: Context): OwnRequest | undefined {
-  const cidr = known(state, "/registry/servicecidrs/", "kubernetes")
+function cidrReady(state: ApiServerState, context: Context): LoopbackRequest | undefined {
+  const cidr = cachedObject(state, "/registry/servicecidrs/", "kubernetes")
   const status = cidr && (fieldsOf(cidr)["status"] as JsonObject | undefined)
   if (status?.["conditions"]) return undefined
   const lastTransitionTime = formatTime(instant(context.epochMicros + context.now))
@@ -108,7 +113,9 @@ function cidrReady(state: ApiServerState, context: Context): OwnRequest | undefi
 
 /** Logs a mismatch between the flag and an existing default ServiceCIDR. The flag never changes that object. */
 export function checkDefaultCidr(state: ApiServerState, context: Context): void {
-  const cidr = known(state, "/registry/servicecidrs/", "kubernetes") as { spec?: { cidrs?: string[] } } | undefined
+  const cidr = cachedObject(state, "/registry/servicecidrs/", "kubernetes") as
+    | { spec?: { cidrs?: string[] } }
+    | undefined
   const [stored, own] = [cidr?.spec?.cidrs?.join(" "), state.config.serviceCidr]
   if (stored === undefined || stored === own) return
   const advice = "configure the flags to match current ServiceCIDR or manually delete the default ServiceCIDR"
@@ -150,31 +157,31 @@ function addressesAlive(state: ApiServerState, context: Context): readonly strin
 }
 
 /** Creates an object if it is missing, and updates it if one of `fields` differs. */
-const kept =
+const reconciled =
   (
     prefix: string,
     collection: string,
     fields: readonly string[],
     make: (addresses: readonly string[], ports: Json) => JsonObject,
-  ): Wish =>
+  ): SystemObjectCheck =>
   (state, context) => {
-    const wanted = make(addressesAlive(state, context), [
+    const desired = make(addressesAlive(state, context), [
       { name: "https", port: state.config.securePort, protocol: "TCP" },
     ])
-    const found = known(state, prefix, "default/kubernetes")
-    if (!found) return { method: "POST", path: collection, body: wanted }
-    if (fields.every((field) => equalJson(fieldsOf(found)[field], wanted[field]))) return undefined
+    const found = cachedObject(state, prefix, "default/kubernetes")
+    if (!found) return { method: "POST", path: collection, body: desired }
+    if (fields.every((field) => equalJson(fieldsOf(found)[field], desired[field]))) return undefined
     return {
       method: "PUT",
       path: `${collection}/kubernetes`,
       body: {
         ...(found as unknown as JsonObject),
-        ...Object.fromEntries(fields.map((field) => [field, wanted[field] as Json])),
+        ...Object.fromEntries(fields.map((field) => [field, desired[field] as Json])),
       },
     }
   }
 
-const endpoints = kept(
+const endpoints = reconciled(
   "/registry/endpoints/",
   "/api/v1/namespaces/default/endpoints",
   ["subsets"],
@@ -190,7 +197,7 @@ const endpoints = kept(
   }),
 )
 
-const endpointSlice = kept(
+const endpointSlice = reconciled(
   "/registry/endpointslices/",
   "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices",
   ["endpoints", "ports"],
@@ -205,9 +212,9 @@ const endpointSlice = kept(
 )
 
 /** In the order in which a real server creates them. */
-const wishes: readonly Wish[] = [
+const checks: readonly SystemObjectCheck[] = [
   ...["kube-system", "kube-public", "default", "kube-node-lease"].map(namespace),
-  present("/registry/servicecidrs/", "kubernetes", cidrs, ({ serviceCidr }) => ({
+  createdIfMissing("/registry/servicecidrs/", "kubernetes", cidrs, ({ serviceCidr }) => ({
     apiVersion: "networking.k8s.io/v1",
     kind: "ServiceCIDR",
     metadata: { name: "kubernetes" },
@@ -215,7 +222,7 @@ const wishes: readonly Wish[] = [
   })),
   cidrReady,
   ...priorityClasses,
-  present("/registry/services/", "default/kubernetes", "/api/v1/namespaces/default/services", service),
+  createdIfMissing("/registry/services/", "default/kubernetes", "/api/v1/namespaces/default/services", service),
   endpoints,
   endpointSlice,
 ]

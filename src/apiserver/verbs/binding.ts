@@ -6,11 +6,11 @@ import type { ApiObject, ObjectMeta, Status } from "../../api/meta.ts"
 import { decodeObject as decodeBySchema } from "../../api/schema/decode.ts"
 import { badRequest, conflict, invalid, isFailure, notFound } from "../../api/status.ts"
 import { isObject, type JsonObject } from "../../base/json.ts"
-import { admitted } from "../admission/plugin.ts"
-import { instantNow, type Asking } from "../asks.ts"
-import { attributesOf, ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { admitBothPhases } from "../admission/plugin.ts"
+import { instantNow, type RequestFlow } from "../asks.ts"
+import { attributesOf, ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { objectKey, registryRoot } from "../resources.ts"
-import { anotherUid, write, type Change } from "../write.ts"
+import { uidMismatch, write, type Change } from "../write.ts"
 
 interface Binding extends ApiObject {
   readonly target: { readonly kind?: string; readonly name?: string }
@@ -19,12 +19,15 @@ interface Binding extends ApiObject {
 const resource = { group: "", resource: "pods/binding" }
 
 /** POST to a Pod's binding: assigns the Pod to a node. Upstream: the pod registry's BindingREST. */
-export function* bind(exchange: Exchange): Asking<Answer | Status> {
-  const { namespace, name } = placeOf(exchange)
+export function* bind(exchange: Exchange): RequestFlow<HandlerResult | Status> {
+  const { namespace, name } = targetOf(exchange)
   const binding = readBinding(exchange)
   if (isFailure(binding)) return binding
   const now = yield* instantNow()
-  const refused = yield* admitted(exchange.server.admission, attributesOf(exchange, "CREATE", binding, undefined, now))
+  const refused = yield* admitBothPhases(
+    exchange.server.admission,
+    attributesOf(exchange, "CREATE", binding, undefined, now),
+  )
   if (refused) return refused
   const outcome = yield* write(exchange, objectKey(exchange.resource, namespace, name), (current) =>
     decide(current as Pod | undefined, binding, name, now),
@@ -35,7 +38,7 @@ export function* bind(exchange: Exchange): Asking<Answer | Status> {
 }
 
 /** POST to `bindings`, which `kubectl create -f` uses. The Binding's name is the Pod's. Upstream: LegacyBindingREST. */
-export function* bindByName(exchange: Exchange): Asking<Answer | Status> {
+export function* bindByName(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { value } = exchange.body
   const name = isObject(value) && isObject(value["metadata"]) ? value["metadata"]["name"] : undefined
   if (typeof name !== "string" || name === "") return badRequest("Name parameter required.")
@@ -82,7 +85,7 @@ function decide(current: Pod | undefined, { metadata, target }: Binding, name: s
 
 function whyNot({ metadata, spec }: Pod, uid: string | undefined, name: string): string | undefined {
   if (uid && uid !== metadata.uid)
-    return anotherUid(`${registryRoot}pods/${metadata.namespace}/${name}`, uid, metadata.uid)
+    return uidMismatch(`${registryRoot}pods/${metadata.namespace}/${name}`, uid, metadata.uid)
   if (metadata.deletionTimestamp) return `pod ${name} is being deleted, cannot be assigned to a host`
   if (spec.nodeName) return `pod ${name} is already assigned to node "${spec.nodeName}"`
   return spec.schedulingGates?.length ? `pod ${name} has non-empty .spec.schedulingGates` : undefined

@@ -3,32 +3,32 @@ import type { Status } from "../../api/meta.ts"
 import { isFailure, notFound } from "../../api/status.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { WebRequest } from "../../net/web.ts"
-import { askStore, type Asking } from "../asks.ts"
-import { ok, type Answer, type Exchange } from "../exchange.ts"
+import { callEtcd, type RequestFlow } from "../asks.ts"
+import { ok, type HandlerResult, type Exchange } from "../exchange.ts"
 
 const address = "127.0.0.1"
 const healthRequest: WebRequest = { type: "container/get", path: "/healthz", agent: "kube-probe/1.36", client: address }
 
 /** Each check returns why its component is unhealthy, if it is. */
-const checks: Readonly<Record<string, () => Asking<string | undefined>>> = {
+const checks: Readonly<Record<string, () => RequestFlow<string | undefined>>> = {
   scheduler: () => checkPort(10259),
   "controller-manager": () => checkPort(10257),
   "etcd-0": checkEtcd,
 }
 
 /** TLS is not simulated, so a component on the API server's machine counts as healthy if it responds at all. */
-function* checkPort(port: number): Asking<string | undefined> {
+function* checkPort(port: number): RequestFlow<string | undefined> {
   const { error } = (yield { type: "backend", address, port, request: healthRequest }) as { readonly error?: NetError }
   return error && `Get "https://${address}:${port}/healthz": ${error.message}`
 }
 
-function* checkEtcd(): Asking<string | undefined> {
-  const answer = yield* askStore({ type: "range", key: "health", countOnly: true })
-  return isFailure(answer) ? `error getting data from etcd: ${answer.message ?? ""}` : undefined
+function* checkEtcd(): RequestFlow<string | undefined> {
+  const response = yield* callEtcd({ type: "range", key: "health", countOnly: true })
+  return isFailure(response) ? `error getting data from etcd: ${response.message ?? ""}` : undefined
 }
 
 /** GET of one ComponentStatus or of all. */
-export function* serveComponentStatus(exchange: Exchange): Asking<Answer | Status> {
+export function* serveComponentStatus(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { info, resource } = exchange
   const { kind, apiVersion, listKind } = componentStatus
   const items: ComponentStatus[] = []

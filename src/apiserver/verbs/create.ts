@@ -6,10 +6,10 @@ import { alreadyExists, failure, forbidden, generateNameConflict, invalid, isFai
 import { prepareForCreate, validateObject } from "../../api/strategy.ts"
 import { warningsOf } from "../../api/warnings/index.ts"
 import { seconds } from "../../base/time.ts"
-import { admit, changing } from "../admission/plugin.ts"
-import { instantNow, newUid, recordStep, type Asking } from "../asks.ts"
+import { admit, mutatedBy } from "../admission/plugin.ts"
+import { instantNow, newUid, recordStep, type RequestFlow } from "../asks.ts"
 import { decodeObject } from "../decode.ts"
-import { attributesOf, ok, type Answer, type Exchange } from "../exchange.ts"
+import { attributesOf, ok, type HandlerResult, type Exchange } from "../exchange.ts"
 import { trackUpdate, type Owners } from "../field-manager/track.ts"
 import { dropRepeatedOwners } from "../owner-references.ts"
 import { objectKey, serve } from "../resources.ts"
@@ -22,14 +22,15 @@ import { podLimitWarnings, whyTooManyPods } from "../pod-limit.ts"
 const namesMax = 8
 
 /** POST to a collection. */
-export function* create(exchange: Exchange): Asking<Answer | Status> {
+export function* create(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { resource } = exchange
   const { defined } = resource.kind
   // A real server also waits two seconds, so that other servers learn of the new kind.
-  if (defined && (yield* instantNow()) < defined.youngUntil) yield { type: "sleep", micros: seconds(2) }
+  if (defined && (yield* instantNow()) < defined.delayCreatesUntil) yield { type: "sleep", micros: seconds(2) }
   const body = decodeObject(exchange)
   if (isFailure(body)) return body
-  if (defined?.closed) return forbidden(resource.name, body.metadata.name || "Unknown", defined.closed)
+  if (defined?.createForbiddenReason)
+    return forbidden(resource.name, body.metadata.name || "Unknown", defined.createForbiddenReason)
   for (let tries = 1; ; tries++) {
     const draft = yield* newObject(exchange, body)
     if (isFailure(draft)) return draft
@@ -45,7 +46,11 @@ export function* create(exchange: Exchange): Asking<Answer | Status> {
 }
 
 /** Turns a body into the object to store: names, admits, prepares and validates it. */
-export function* newObject(exchange: Exchange, body: ApiObject, owners: Owners = "track"): Asking<ApiObject | Status> {
+export function* newObject(
+  exchange: Exchange,
+  body: ApiObject,
+  owners: Owners = "track",
+): RequestFlow<ApiObject | Status> {
   const { server, resource, info, warnings } = exchange
   const { kind } = resource
   const draft = draftFrom(exchange, draftOf(body))
@@ -55,12 +60,12 @@ export function* newObject(exchange: Exchange, body: ApiObject, owners: Owners =
   const now = yield* instantNow()
   if (owners === "track") trackUpdate(exchange, draft, undefined, now)
   const attributes = attributesOf(exchange, "CREATE", draft, undefined, now)
-  const unwanted = yield* admit(server.admission, "mutate", attributes)
-  if (unwanted) return unwanted
+  const rejected = yield* admit(server.admission, "mutate", attributes)
+  if (rejected) return rejected
   // A mutating policy or webhook may not move the object to another namespace.
   const placed = draftFrom(exchange, draft)
   if (isFailure(placed)) return placed
-  const plugins = changing(server.admission, attributes)
+  const plugins = mutatedBy(server.admission, attributes)
   if (plugins.length > 0)
     yield {
       type: "explain",

@@ -1,10 +1,10 @@
 import type { ApiObject, Status } from "../../api/meta.ts"
 import { isFailure, noSuchResource } from "../../api/status.ts"
-import type { Asking, Removal } from "../asks.ts"
+import type { RequestFlow, Removal } from "../asks.ts"
 import { selects } from "../cache/dispatch.ts"
 import { readBody } from "../body.ts"
 import { deleteOptions } from "../options.ts"
-import { ok, type Answer, type Exchange, type ServedArgs, type Server } from "../exchange.ts"
+import { ok, type HandlerResult, type Exchange, type ServedArgs, type Server } from "../exchange.ts"
 import { objectKey, serve } from "../resources.ts"
 import { settleClaims } from "../services/allocate.ts"
 import { noClaims } from "../services/claims.ts"
@@ -17,7 +17,7 @@ import { listOptions } from "./list-options.ts"
  * DELETE of a collection: deletes all selected objects in parallel, and returns them as they were deleted. Upstream
  * uses one worker.
  */
-export function* removeCollection(exchange: Exchange): Asking<Answer | Status> {
+export function* removeCollection(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const options = listOptions(exchange)
   if (isFailure(options)) return options
   const deletion = deleteOptions(exchange)
@@ -25,8 +25,8 @@ export function* removeCollection(exchange: Exchange): Asking<Answer | Status> {
   const { resource } = exchange
   const found = yield* find(exchange, options, fromTheBeginning)
   if (isFailure(found)) return found
-  const wanted = found.objects.filter((object) => selects(options, resource, object))
-  const removals: Removal[] = wanted.map(({ metadata: { namespace = "", name } }) => ({
+  const selected = found.objects.filter((object) => selects(options, resource, object))
+  const removals: Removal[] = selected.map(({ metadata: { namespace = "", name } }) => ({
     key: objectKey(resource, namespace, name),
     name,
   }))
@@ -54,7 +54,7 @@ export interface RemovalArgs {
 }
 
 /** Deletes one object of a collection. */
-export function* removeOne(server: Server, { served, removal }: RemovalArgs): Asking<Outcome | Status> {
+export function* removeOne(server: Server, { served, removal }: RemovalArgs): RequestFlow<Outcome | Status> {
   const { config, access, request, info } = served
   const resource = server.resources.of(info)
   if (!resource) return noSuchResource()
@@ -66,7 +66,7 @@ export function* removeOne(server: Server, { served, removal }: RemovalArgs): As
     body: readBody(request),
     info: { ...info, name: removal.name },
     resource,
-    form: undefined,
+    format: undefined,
     dryRun: false,
     warnings: [],
     claims: noClaims(),

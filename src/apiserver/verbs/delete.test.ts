@@ -16,8 +16,8 @@ test("a second request removes a Pod whose API server crashed between marking an
     api.fault("kube-apiserver", "process/kill", plus(api.world.now, micros as Micros))
     api.run(5)
     if (api.object("GET", `${pods}/${name}`).metadata.deletionTimestamp !== undefined) interrupted.push(name)
-    api.ask("DELETE", `${pods}/${name}`)
-    expect(api.ask("GET", `${pods}/${name}`).status).toBe(404)
+    api.request("DELETE", `${pods}/${name}`)
+    expect(api.request("GET", `${pods}/${name}`).status).toBe(404)
   }
   expect(interrupted).not.toEqual([])
 })

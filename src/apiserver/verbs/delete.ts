@@ -2,12 +2,12 @@ import { formatTime, instant, parseInstant, type Instant } from "../../base/inst
 import type { ApiObject, Status } from "../../api/meta.ts"
 import { conflict, deleted, isFailure, notFound } from "../../api/status.ts"
 import { draftOf } from "../../api/draft.ts"
-import { defining } from "../../api/custom-resources/definition-lifecycle.ts"
-import { admitted } from "../admission/plugin.ts"
-import { instantNow, type Asking } from "../asks.ts"
+import { crdLifecycle } from "../../api/custom-resources/definition-lifecycle.ts"
+import { admitBothPhases } from "../admission/plugin.ts"
+import { instantNow, type RequestFlow } from "../asks.ts"
 import { deleteOptions, type DeleteOptions } from "../options.ts"
-import { attributesOf, ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
-import { closeNamespace, holdsContent } from "../namespace-deletion.ts"
+import { attributesOf, ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
+import { markTerminating, holdsContent } from "../namespace-deletion.ts"
 import { definitionsPrefix, objectKey, serve, type Resource } from "../resources.ts"
 import { write, type Change, type Outcome } from "../write.ts"
 
@@ -25,11 +25,11 @@ const returned = [
 ]
 
 /** DELETE of an object: removes it immediately, or marks it to wait for its grace period and finalizers. */
-export function* remove(exchange: Exchange): Asking<Answer | Status> {
+export function* remove(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { resource, info } = exchange
   const options = deleteOptions(exchange)
   if (isFailure(options)) return options
-  const { namespace, name } = placeOf(exchange)
+  const { namespace, name } = targetOf(exchange)
   const outcome = yield* removeObject(exchange, objectKey(resource, namespace, name), name, options)
   if (isFailure(outcome)) return outcome
   const { object } = outcome
@@ -43,14 +43,15 @@ export function* removeObject(
   key: string,
   name: string,
   options: DeleteOptions,
-): Asking<Outcome | Status> {
-  return yield* write({ ...exchange, dryRun: Boolean(options.dryRun?.length) }, key, function* (current): Asking<
+): RequestFlow<Outcome | Status> {
+  return yield* write({ ...exchange, dryRun: Boolean(options.dryRun?.length) }, key, function* (current): RequestFlow<
     Change | Status
   > {
     if (!current) return notFound(exchange.resource.name, name)
     const attributes = attributesOf(exchange, "DELETE", current, current, yield* instantNow())
     const refused =
-      (yield* admitted(exchange.server.admission, attributes)) ?? whyPreconditionFails(exchange, name, options, current)
+      (yield* admitBothPhases(exchange.server.admission, attributes)) ??
+      whyPreconditionFails(exchange, name, options, current)
     return refused ?? changeOf(exchange, options, current, yield* instantNow())
   })
 }
@@ -85,11 +86,11 @@ function whyPreconditionFails(
 /** Upstream: registry.Store's Delete with rest.BeforeDelete. */
 function changeOf({ resource, config }: Exchange, options: DeleteOptions, current: ApiObject, now: Instant): Change {
   if (holdsContent(current)) {
-    const closed = closeNamespace(current, now)
+    const closed = markTerminating(current, now)
     return closed === current ? { type: "keep" } : { type: "put", draft: closed }
   }
   if (isDefinition(resource) && current.metadata.deletionTimestamp === undefined)
-    return { type: "put", draft: defining.close(current, now) }
+    return { type: "put", draft: crdLifecycle.close(current, now) }
   const draft = draftOf(current)
   const finalizers = finalizersFor(options, current.metadata.finalizers ?? [])
   const pending = finalizers.length > 0
@@ -106,7 +107,7 @@ function changeOf({ resource, config }: Exchange, options: DeleteOptions, curren
       ? { type: "put", draft }
       : { type: "put", draft, after: "remove" }
   if (!pending) return { type: "remove" }
-  markAtOnce(draft, now)
+  markForFinalizers(draft, now)
   return { type: "put", draft }
 }
 
@@ -119,10 +120,10 @@ const isDefinition = ({ prefix }: Resource): boolean => prefix === definitionsPr
 function markGraceful(
   { metadata }: ApiObject,
   options: DeleteOptions,
-  usual: number | undefined,
+  defaultSeconds: number | undefined,
   now: Instant,
 ): "marked" | "pending" | "none" {
-  const asked =
+  const requestedSeconds =
     options.gracePeriodSeconds === undefined
       ? undefined
       : options.gracePeriodSeconds < 0
@@ -131,15 +132,15 @@ function markGraceful(
   if (metadata.deletionTimestamp !== undefined) {
     const old = metadata.deletionGracePeriodSeconds
     if (old === undefined) return "none"
-    if (asked === undefined || asked >= old) return "pending"
-    metadata.deletionTimestamp = later(parseInstant(metadata.deletionTimestamp) ?? now, asked - old)
-    metadata.deletionGracePeriodSeconds = asked
+    if (requestedSeconds === undefined || requestedSeconds >= old) return "pending"
+    metadata.deletionTimestamp = later(parseInstant(metadata.deletionTimestamp) ?? now, requestedSeconds - old)
+    metadata.deletionGracePeriodSeconds = requestedSeconds
     return "marked"
   }
-  if (usual === undefined) return "none"
+  if (defaultSeconds === undefined) return "none"
   // The kind returns 0 for objects that never wait, whatever was requested: a Pod that was never scheduled or has
   // finished.
-  const seconds = usual === 0 ? 0 : (asked ?? usual)
+  const seconds = defaultSeconds === 0 ? 0 : (requestedSeconds ?? defaultSeconds)
   metadata.deletionTimestamp = later(now, seconds)
   metadata.deletionGracePeriodSeconds = seconds
   if (metadata.generation) metadata.generation++
@@ -147,7 +148,7 @@ function markGraceful(
 }
 
 /** Marks an object that waits only for its finalizers. */
-function markAtOnce({ metadata }: ApiObject, now: Instant): void {
+function markForFinalizers({ metadata }: ApiObject, now: Instant): void {
   if (metadata.deletionGracePeriodSeconds === undefined && metadata.generation) metadata.generation++
   const old = metadata.deletionTimestamp === undefined ? undefined : parseInstant(metadata.deletionTimestamp)
   if (old === undefined || old > now) metadata.deletionTimestamp = formatTime(now)

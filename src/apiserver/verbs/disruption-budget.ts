@@ -10,36 +10,40 @@ import {
 } from "../../api/rules/disruption-budgets.ts"
 import { failure, forbidden, isFailure } from "../../api/status.ts"
 import { prefixEnd } from "../../base/table.ts"
-import { askStore, instantNow, type Asking } from "../asks.ts"
+import { callEtcd, instantNow, type RequestFlow } from "../asks.ts"
 import type { Exchange } from "../exchange.ts"
 import { collectionKey, objectKey } from "../resources.ts"
 import { objectOf } from "../stored.ts"
 import { write } from "../write.ts"
 
 /** Maximum number of admitted evictions that the disruption controller has not yet observed. */
-const promisesMax = 2_000
+const disruptedPodsMax = 2_000
 
 /** Permission to evict a Pod. */
-export interface Leave {
+export interface EvictionPermit {
   /**
    * The name of the budget, if it allows the eviction only because the Pod is not ready. The Pod must then be unchanged
    * when it is deleted.
    */
-  readonly asItIs?: string
+  readonly unreadyUnderBudget?: string
 }
 
 /**
  * Checks a Pod's disruption budget and decrements its allowed disruptions, so that two concurrent evictions cannot both
  * use the last one. Upstream: EvictionREST's checkAndDecrement.
  */
-export function* askBudget(exchange: Exchange, pod: Pod, dryRun: boolean): Asking<Leave | Status> {
+export function* checkAndDecrement(
+  exchange: Exchange,
+  pod: Pod,
+  dryRun: boolean,
+): RequestFlow<EvictionPermit | Status> {
   const budgets = exchange.server.resources.byId("policy/v1/poddisruptionbudgets")
   const from = collectionKey(budgets, pod.metadata.namespace ?? "")
-  const there = yield* askStore({ type: "range", key: from, rangeEnd: prefixEnd(from) })
-  if (isFailure(there)) return there
+  const existing = yield* callEtcd({ type: "range", key: from, rangeEnd: prefixEnd(from) })
+  if (isFailure(existing)) return existing
   const [budget, another] = budgetsOf(
     pod,
-    there.kvs.map((each) => objectOf(each) as DisruptionBudget),
+    existing.kvs.map((each) => objectOf(each) as DisruptionBudget),
   )
   if (another)
     return failure(
@@ -49,7 +53,7 @@ export function* askBudget(exchange: Exchange, pod: Pod, dryRun: boolean): Askin
     )
   if (!budget) return {}
   const { name, namespace = "" } = budget.metadata
-  if (!isReady(pod) && letsUnreadyGo(budget)) return { asItIs: name }
+  if (!isReady(pod) && allowsUnreadyEviction(budget)) return { unreadyUnderBudget: name }
   const now = formatTime(yield* instantNow())
   const taken = yield* write(
     { ...exchange, resource: budgets, dryRun },
@@ -57,28 +61,28 @@ export function* askBudget(exchange: Exchange, pod: Pod, dryRun: boolean): Askin
     (current) => {
       // The budget was deleted in the meantime.
       if (!current) return { type: "keep" }
-      const next = take(current, pod.metadata.name, now)
+      const next = decrement(current, pod.metadata.name, now)
       return isFailure(next) ? next : { type: "put", draft: { ...current, status: next } as DisruptionBudget }
     },
   )
   return isFailure(taken) ? taken : {}
 }
 
-function letsUnreadyGo({ spec, status }: DisruptionBudget): boolean {
+function allowsUnreadyEviction({ spec, status }: DisruptionBudget): boolean {
   const { currentHealthy = 0, desiredHealthy = 0 } = status ?? {}
   return spec?.unhealthyPodEvictionPolicy === "AlwaysAllow" || (currentHealthy >= desiredHealthy && desiredHealthy > 0)
 }
 
-function take(
+function decrement(
   { metadata: { name, generation = 0 }, status }: DisruptionBudget,
   pod: string,
   now: string,
 ): BudgetStatus | Status {
   const about = { group: "policy", resource: "poddisruptionbudget" }
-  if (!status || (status.observedGeneration ?? 0) < generation) return notYetCounted(name)
+  if (!status || (status.observedGeneration ?? 0) < generation) return budgetStillProcessing(name)
   const { disruptionsAllowed, disruptedPods = {} } = status
   if (disruptionsAllowed < 0) return forbidden(about, name, "pdb disruptions allowed is negative")
-  if (Object.keys(disruptedPods).length > promisesMax)
+  if (Object.keys(disruptedPods).length > disruptedPodsMax)
     return forbidden(about, name, "DisruptedPods map too big - too many evictions not confirmed by PDB controller")
   if (disruptionsAllowed === 0) return refuse(whyNone(name, status))
   const next = {
@@ -100,7 +104,7 @@ function whyNone(name: string, status: BudgetStatus): string {
  * The error when the disruption controller has not observed the budget's current spec, or the Pod changed after its
  * eviction was allowed.
  */
-export const notYetCounted = (name: string): Status =>
+export const budgetStillProcessing = (name: string): Status =>
   refuse(`The disruption budget ${name} is still being processed by the server.`, 10)
 
 const refuse = (why: string, retryAfterSeconds = 0): Status =>

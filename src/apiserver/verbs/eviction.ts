@@ -4,16 +4,16 @@ import { eviction, type Eviction } from "../../api/kinds/subresources.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Status } from "../../api/meta.ts"
 import { badRequest, conflict, isFailure, notFound } from "../../api/status.ts"
-import { admitted } from "../admission/plugin.ts"
-import { instantNow, type Asking } from "../asks.ts"
+import { admitBothPhases } from "../admission/plugin.ts"
+import { instantNow, type RequestFlow } from "../asks.ts"
 import { decodeObject } from "../decode.ts"
 import type { DeleteOptions } from "../options.ts"
-import { attributesOf, ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { attributesOf, ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { readStored } from "../lookup.ts"
 import { objectKey } from "../resources.ts"
 import { write, type Change } from "../write.ts"
 import { removeObject } from "./delete.ts"
-import { askBudget, notYetCounted } from "./disruption-budget.ts"
+import { checkAndDecrement, budgetStillProcessing } from "./disruption-budget.ts"
 
 const pods = { group: "", resource: "pods" }
 
@@ -22,8 +22,8 @@ const pods = { group: "", resource: "pods" }
  * the pod registry's EvictionREST.
  * https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/
  */
-export function* evict(exchange: Exchange): Asking<Answer | Status> {
-  const { namespace, name } = placeOf(exchange)
+export function* evict(exchange: Exchange): RequestFlow<HandlerResult | Status> {
+  const { namespace, name } = targetOf(exchange)
   const body = decodeObject({ ...exchange, resource: { ...exchange.resource, kind: eviction } })
   if (isFailure(body)) return body
   const { metadata, deleteOptions } = body as Eviction
@@ -34,31 +34,40 @@ export function* evict(exchange: Exchange): Asking<Answer | Status> {
   if (!found) return notFound(pods, name)
   if (isFailure(found)) return found
   const now = yield* instantNow()
-  const refused = yield* admitted(exchange.server.admission, attributesOf(exchange, "CREATE", body, undefined, now))
+  const refused = yield* admitBothPhases(
+    exchange.server.admission,
+    attributesOf(exchange, "CREATE", body, undefined, now),
+  )
   if (refused) return refused
   const dry = exchange.dryRun || Boolean(options.dryRun?.length)
-  const leave = isMissed(found as Pod) ? yield* askBudget(exchange, found as Pod, dry) : {}
-  if (isFailure(leave)) return leave
+  const permit = countsTowardsBudget(found as Pod) ? yield* checkAndDecrement(exchange, found as Pod, dry) : {}
+  if (isFailure(permit)) return permit
   const { preconditions } = options
-  const wanted =
-    leave.asItIs === undefined
+  const markPreconditions =
+    permit.unreadyUnderBudget === undefined
       ? preconditions
       : { resourceVersion: found.metadata.resourceVersion ?? "", ...preconditions }
   // A finished Pod needs no DisruptionTarget condition.
   const marked =
     dry || hasEnded(found as Pod)
       ? undefined
-      : yield* write(exchange, key, (current) => markDisrupted(current as Pod | undefined, name, wanted, now))
+      : yield* write(exchange, key, (current) =>
+          markDisrupted(current as Pod | undefined, name, markPreconditions, now),
+        )
   if (isFailure(marked))
-    return marked.code === 409 && leave.asItIs !== undefined && !preconditions?.resourceVersion
-      ? notYetCounted(leave.asItIs)
+    return marked.code === 409 && permit.unreadyUnderBudget !== undefined && !preconditions?.resourceVersion
+      ? budgetStillProcessing(permit.unreadyUnderBudget)
       : marked
   // The resourceVersion precondition referred to the Pod before the condition was added, so update it.
-  const still =
+  const updatedPreconditions =
     marked && preconditions?.resourceVersion
       ? { preconditions: { ...preconditions, resourceVersion: marked.object.metadata.resourceVersion ?? "" } }
       : {}
-  const removed = yield* removeObject(exchange, key, name, { ...options, ...still, dryRun: dry ? ["All"] : [] })
+  const removed = yield* removeObject(exchange, key, name, {
+    ...options,
+    ...updatedPreconditions,
+    dryRun: dry ? ["All"] : [],
+  })
   return isFailure(removed)
     ? removed
     : ok({ kind: "Status", apiVersion: "v1", metadata: {}, status: "Success", code: 201 }, exchange, 201)
@@ -70,7 +79,7 @@ const hasEnded = ({ status }: Pod): boolean => status.phase === "Succeeded" || s
  * Whether a disruption budget applies to the Pod. Pending, finished and terminating Pods serve no traffic and are
  * exempt.
  */
-const isMissed = (pod: Pod): boolean =>
+const countsTowardsBudget = (pod: Pod): boolean =>
   !hasEnded(pod) && pod.status.phase !== "Pending" && !pod.metadata.deletionTimestamp
 
 const disrupted = {

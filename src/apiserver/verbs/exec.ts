@@ -3,9 +3,9 @@ import type { Status } from "../../api/meta.ts"
 import { first } from "../../api/path.ts"
 import { badRequest, failure, isFailure } from "../../api/status.ts"
 import { streamProtocol } from "../../net/exec.ts"
-import type { Asking } from "../asks.ts"
-import type { Answer, Exchange } from "../exchange.ts"
-import { askKubelet, kubeletOf } from "../nodes/kubelet.ts"
+import type { RequestFlow } from "../asks.ts"
+import type { HandlerResult, Exchange } from "../exchange.ts"
+import { callKubelet, kubeletOf } from "../nodes/kubelet.ts"
 import { flag } from "../options.ts"
 import { readOne } from "./get.ts"
 import { containerOf } from "./log.ts"
@@ -14,7 +14,7 @@ import { containerOf } from "./log.ts"
  * Serves exec, attach and port-forward by connecting the client to the kubelet of the Pod's node. Upstream: the Pod
  * registry's ExecREST, AttachREST, PortForwardREST and streamLocation.
  */
-export function* exec(exchange: Exchange): Asking<Answer | Status> {
+export function* exec(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { info, request } = exchange
   const upgrade = request.headers["upgrade"]
   if (upgrade === undefined) return badRequest("Upgrade request required")
@@ -35,17 +35,17 @@ export function* exec(exchange: Exchange): Asking<Answer | Status> {
     ["error", "stderr"],
     ["tty", "tty"],
   ].flatMap(([own = "", name = ""]) => (flag(info.query, name) ? [`${own}=true`] : []))
-  const answer = yield* askKubelet(
+  const response = yield* callKubelet(
     kubelet,
     "POST",
     isForward
       ? `/portForward/${info.namespace}/${info.name}`
       : `/${info.subresource}/${info.namespace}/${info.name}/${container}?${[...commands, ...flags].join("&")}`,
   )
-  if (isFailure(answer))
-    return { ...answer, message: (answer.message ?? "").replace(/^.*?": /, "error dialing backend: ") }
-  if (answer.status !== 101)
-    return failure(answer.status, undefined, typeof answer.body === "string" ? answer.body : "")
-  yield { type: "join", head: answer }
+  if (isFailure(response))
+    return { ...response, message: (response.message ?? "").replace(/^.*?": /, "error dialing backend: ") }
+  if (response.status !== 101)
+    return failure(response.status, undefined, typeof response.body === "string" ? response.body : "")
+  yield { type: "join", head: response }
   return { type: "watching" }
 }

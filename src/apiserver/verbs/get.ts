@@ -2,8 +2,8 @@ import { fieldErrorText, invalid } from "../../api/field-error.ts"
 import type { ApiObject, Status } from "../../api/meta.ts"
 import { first } from "../../api/path.ts"
 import { failure, isFailure, notFound } from "../../api/status.ts"
-import { cached, untilFresh, type Asking } from "../asks.ts"
-import { ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { cached, untilFresh, type RequestFlow } from "../asks.ts"
+import { ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { readStored } from "../lookup.ts"
 import { objectKey, serve } from "../resources.ts"
 
@@ -11,22 +11,22 @@ import { objectKey, serve } from "../resources.ts"
  * GET of an object. With a resourceVersion it is read from the cache, once that is at least as new. Without one it is
  * read from etcd.
  */
-export function* get(exchange: Exchange): Asking<Answer | Status> {
+export function* get(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const object = yield* readOne(exchange)
   return isFailure(object) ? object : ok(serve(exchange.resource, object), exchange)
 }
 
 /** Reads the object in the path, in its stored form. */
-export function* readOne(exchange: Exchange): Asking<ApiObject | Status> {
+export function* readOne(exchange: Exchange): RequestFlow<ApiObject | Status> {
   const { resource, info } = exchange
-  const { namespace, name } = placeOf(exchange)
+  const { namespace, name } = targetOf(exchange)
   return (
     (yield* read(first(info.query, "resourceVersion") ?? "", objectKey(resource, namespace, name))) ??
     notFound(resource.name, name)
   )
 }
 
-function* read(version: string, key: string): Asking<ApiObject | Status | undefined> {
+function* read(version: string, key: string): RequestFlow<ApiObject | Status | undefined> {
   if (version === "") {
     return yield* readStored(key)
   }
@@ -36,6 +36,6 @@ function* read(version: string, key: string): Asking<ApiObject | Status | undefi
       undefined,
       fieldErrorText(invalid("resourceVersion", version, `strconv.ParseUint: parsing "${version}": invalid syntax`)),
     )
-  const late = yield* untilFresh(Number(version))
-  return late ?? (yield* cached(key))
+  const notFresh = yield* untilFresh(Number(version))
+  return notFresh ?? (yield* cached(key))
 }

@@ -8,11 +8,11 @@ import { compactedError, futureRevisionError } from "../../etcd/errors.ts"
 import { base64Url, fromBase64Url } from "../../base/base64.ts"
 import { isObject, type Json } from "../../base/json.ts"
 import type { Revision } from "../../etcd/key-value.ts"
-import { askStore, askStoreRaw, cachedList, untilFresh, type Asking } from "../asks.ts"
+import { callEtcd, callEtcdRaw, cachedList, untilFresh, type RequestFlow } from "../asks.ts"
 import { selects } from "../cache/dispatch.ts"
-import { ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { collectionKey, serve } from "../resources.ts"
-import { storeFailure } from "../store-failure.ts"
+import { etcdFailure } from "../store-failure.ts"
 import { objectOf } from "../stored.ts"
 import { listOptions, type ListOptions } from "./list-options.ts"
 
@@ -23,7 +23,7 @@ export interface Found {
 }
 
 /** GET of a collection. */
-export function* list(exchange: Exchange): Asking<Answer | Status> {
+export function* list(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const options = listOptions(exchange)
   if (isFailure(options)) return options
   const { resource } = exchange
@@ -31,18 +31,19 @@ export function* list(exchange: Exchange): Asking<Answer | Status> {
   if (isFailure(start)) return start
   const found = yield* find(exchange, options, start)
   if (isFailure(found)) return found
-  const wanted =
+  const selected =
     options.labels.length + options.fields.length === 0
       ? found.objects
       : found.objects.filter((object) => selects(options, resource, object))
-  const items = options.limit > 0 ? wanted.slice(0, options.limit) : wanted
+  const items = options.limit > 0 ? selected.slice(0, options.limit) : selected
   const { kind } = resource
   const metadata: ListMeta = { resourceVersion: String(found.revision) }
-  const last = items.length < wanted.length ? items.at(-1) : undefined
+  const last = items.length < selected.length ? items.at(-1) : undefined
   if (last) {
     metadata.continue = continueToken(found.revision, `${keyIn(exchange, last)}\0`)
     // The remaining count is only reported without selectors.
-    if (options.labels.length + options.fields.length === 0) metadata.remainingItemCount = wanted.length - items.length
+    if (options.labels.length + options.fields.length === 0)
+      metadata.remainingItemCount = selected.length - items.length
   }
   return ok(
     {
@@ -60,7 +61,7 @@ export function* find(
   exchange: Exchange,
   options: Pick<ListOptions, "version" | "match" | "fields" | "limit">,
   { revision, key }: Start,
-): Asking<Found | Status> {
+): RequestFlow<Found | Status> {
   const from = searchedKey(exchange, options)
   if (revision !== 0) return yield* atRevision(exchange, from, { revision, key })
   // A limit without resourceVersionMatch means exactly that revision, as it did before that parameter existed.
@@ -68,39 +69,39 @@ export function* find(
   if (isExact && Number(options.version) > 0)
     return yield* atRevision(exchange, from, { revision: Number(options.version), key: "" })
   // Consistent reads from the cache (KEP-2340): get etcd's current revision, then wait for the cache to reach it.
-  const atLeast = options.version === "" ? yield* storeRevision() : Number(options.version)
+  const atLeast = options.version === "" ? yield* etcdRevision() : Number(options.version)
   if (isFailure(atLeast)) return atLeast
-  const late = yield* untilFresh(atLeast as number)
-  return late ?? (yield* cachedList(from))
+  const notFresh = yield* untilFresh(atLeast as number)
+  return notFresh ?? (yield* cachedList(from))
 }
 
 /** The key prefix to search. A selector on the name narrows it to keys that start with that name. */
 export function searchedKey(exchange: Exchange, { fields }: Pick<ListOptions, "fields">): string {
   const { resource } = exchange
-  const { namespace } = placeOf(exchange)
+  const { namespace } = targetOf(exchange)
   const name = resource.kind.namespaced && !namespace ? undefined : exactField(fields, "metadata.name")
   return collectionKey(resource, namespace) + (name ?? "")
 }
 
-export function* storeRevision(): Asking<number | Status> {
-  const answer = yield* askStore({ type: "range", key: "compact_rev_key", countOnly: true })
-  return isFailure(answer) ? answer : answer.header.revision
+export function* etcdRevision(): RequestFlow<number | Status> {
+  const response = yield* callEtcd({ type: "range", key: "compact_rev_key", countOnly: true })
+  return isFailure(response) ? response : response.header.revision
 }
 
-function* atRevision(exchange: Exchange, from: string, { revision, key }: Start): Asking<Found | Status> {
-  const answer = yield* askStoreRaw({
+function* atRevision(exchange: Exchange, from: string, { revision, key }: Start): RequestFlow<Found | Status> {
+  const response = yield* callEtcdRaw({
     type: "range",
     key: key || from,
     rangeEnd: prefixEnd(from),
     ...(revision > 0 ? { revision: revision as Revision } : {}),
   })
-  if (!isError(answer))
-    return { revision: revision > 0 ? revision : answer.header.revision, objects: answer.kvs.map(objectOf) }
-  if (answer.error === futureRevisionError) return tooLargeResourceVersion(revision, revision)
-  if (answer.error !== compactedError) return storeFailure(answer)
+  if (!isError(response))
+    return { revision: revision > 0 ? revision : response.header.revision, objects: response.kvs.map(objectOf) }
+  if (response.error === futureRevisionError) return tooLargeResourceVersion(revision, revision)
+  if (response.error !== compactedError) return etcdFailure(response)
   if (key === "") return expired("The resourceVersion for the provided list is too old.")
   return continueExpired(
-    continueToken(newest, key.slice(collectionKey(exchange.resource, placeOf(exchange).namespace).length)),
+    continueToken(newest, key.slice(collectionKey(exchange.resource, targetOf(exchange).namespace).length)),
   )
 }
 
@@ -121,7 +122,7 @@ function startOf(exchange: Exchange, { continueFrom, version }: ListOptions): St
   if (typeof token === "string") return badRequest(`invalid continue token: continue key is not valid: ${token}`)
   if (version !== "" && version !== "0")
     return badRequest("specifying resource version is not allowed when using continue")
-  return { revision: token.revision, key: collectionKey(exchange.resource, placeOf(exchange).namespace) + token.key }
+  return { revision: token.revision, key: collectionKey(exchange.resource, targetOf(exchange).namespace) + token.key }
 }
 
 const tokenVersion = "meta.k8s.io/v1"
@@ -146,7 +147,7 @@ function readContinue(text: string): Start | string {
 
 /** An object's key relative to the collection's prefix. */
 function keyIn(exchange: Exchange, { metadata }: ApiObject): string {
-  const whole = exchange.resource.kind.namespaced && !placeOf(exchange).namespace
+  const whole = exchange.resource.kind.namespaced && !targetOf(exchange).namespace
   return whole ? `${metadata.namespace}/${metadata.name}` : metadata.name
 }
 

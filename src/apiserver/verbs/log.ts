@@ -4,9 +4,9 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Status } from "../../api/meta.ts"
 import { first, queryText } from "../../api/path.ts"
 import { badRequest, invalid, isFailure } from "../../api/status.ts"
-import type { Asking } from "../asks.ts"
-import { text, type Answer, type Exchange } from "../exchange.ts"
-import { askKubelet, kubeletOf, refusalOf } from "../nodes/kubelet.ts"
+import type { RequestFlow } from "../asks.ts"
+import { text, type HandlerResult, type Exchange } from "../exchange.ts"
+import { callKubelet, kubeletOf, kubeletError } from "../nodes/kubelet.ts"
 import { flag, wholeNumber } from "../options.ts"
 import { readOne } from "./get.ts"
 
@@ -25,7 +25,7 @@ interface LogOptions {
  * GET of a Pod's log: requests it from the node's kubelet and relays the response. Upstream: the Pod registry's LogREST
  * and LogLocation.
  */
-export function* log(exchange: Exchange): Asking<Answer | Status> {
+export function* log(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const options = optionsOf(exchange)
   if (isFailure(options)) return options
   const errors = errorsOf(options)
@@ -40,15 +40,15 @@ export function* log(exchange: Exchange): Asking<Answer | Status> {
   const kubelet = yield* kubeletOf(exchange, nodeName)
   if (isFailure(kubelet)) return kubelet
   const { info } = exchange
-  const said = yield* askKubelet(
+  const response = yield* callKubelet(
     kubelet,
     "GET",
     `/containerLogs/${info.namespace}/${info.name}/${container}${queryOf(options)}`,
   )
-  if (isFailure(said)) return said
-  if (said.status !== 200) return refusalOf(said, exchange)
-  if (!options.follow) return text(said.body as string)
-  yield { type: "join", head: said }
+  if (isFailure(response)) return response
+  if (response.status !== 200) return kubeletError(response, exchange)
+  if (!options.follow) return text(response.body as string)
+  yield { type: "join", head: response }
   return { type: "watching" }
 }
 
@@ -90,11 +90,11 @@ const containerNames = ({ spec }: Pick<Pod, "spec">): readonly string[] =>
 /**
  * The requested container. The name may be omitted only if the Pod has a single container. Upstream: validateContainer.
  */
-export function containerOf({ metadata, spec }: Pod, asked: string): string | Status {
-  if (asked !== "")
-    return containerNames({ spec }).includes(asked)
-      ? asked
-      : badRequest(`container ${asked} is not valid for pod ${metadata.name}`)
+export function containerOf({ metadata, spec }: Pod, requested: string): string | Status {
+  if (requested !== "")
+    return containerNames({ spec }).includes(requested)
+      ? requested
+      : badRequest(`container ${requested} is not valid for pod ${metadata.name}`)
   const [only, ...others] = spec.containers
   if (only && others.length === 0) return only.name
   const listed = (list: readonly { readonly name: string }[] = []): string =>

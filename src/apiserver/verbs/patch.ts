@@ -19,10 +19,10 @@ import {
   unsupportedMediaType,
 } from "../../api/status.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { instantNow, type Asking } from "../asks.ts"
+import { instantNow, type RequestFlow } from "../asks.ts"
 import { applyType, goName, mediaType } from "../body.ts"
-import { normalForm } from "../decode.ts"
-import { ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { decodeWithSchema } from "../decode.ts"
+import { ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { appliedDraft } from "../field-manager/apply.ts"
 import { objectKey, serve } from "../resources.ts"
 import { draftFrom } from "../system-fields.ts"
@@ -41,11 +41,11 @@ const patchTypesOf = ({ schema }: Kind): readonly string[] =>
  * PATCH of an object or a subresource. The patch is applied to the latest version, and reapplied if that changes
  * concurrently. Only a patch that sets a resourceVersion can conflict.
  */
-export function* patch(exchange: Exchange): Asking<Answer | Status> {
+export function* patch(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { resource } = exchange
   const type = patchTypeOf(exchange)
   if (isFailure(type)) return type
-  const { namespace, name } = placeOf(exchange)
+  const { namespace, name } = targetOf(exchange)
   const outcome = yield* write(exchange, objectKey(resource, namespace, name), (current) =>
     type === applyType ? decideApply(exchange, current) : decide(exchange, type, current),
   )
@@ -54,7 +54,7 @@ export function* patch(exchange: Exchange): Asking<Answer | Status> {
 }
 
 /** Server-side apply creates the object if it does not exist, except through a subresource. */
-function* decideApply(exchange: Exchange, current: ApiObject | undefined): Asking<Change | Status> {
+function* decideApply(exchange: Exchange, current: ApiObject | undefined): RequestFlow<Change | Status> {
   const { resource, info } = exchange
   if (!current && info.subresource !== "") return notFound(resource.name, info.name)
   const draft = appliedDraft(exchange, current, yield* instantNow())
@@ -68,13 +68,14 @@ function* decideApply(exchange: Exchange, current: ApiObject | undefined): Askin
     const why = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`
     return conflict(resource.name, info.name, why)
   }
-  if (resource.kind.defined?.closed) return forbidden(resource.name, info.name, resource.kind.defined.closed)
+  if (resource.kind.defined?.createForbiddenReason)
+    return forbidden(resource.name, info.name, resource.kind.defined.createForbiddenReason)
   delete draft.metadata.resourceVersion
   const created = yield* newObject(exchange, draft, "settled")
   return isFailure(created) ? created : { type: "put", draft: created }
 }
 
-function* decide(exchange: Exchange, type: string, current: ApiObject | undefined): Asking<Change | Status> {
+function* decide(exchange: Exchange, type: string, current: ApiObject | undefined): RequestFlow<Change | Status> {
   const { resource } = exchange
   if (!current) return notFound(resource.name, exchange.info.name)
   const draft = patchedDraft(exchange, type, current)
@@ -96,13 +97,15 @@ export function patchTypeOf({ request, resource }: Exchange): string | Status {
 export function patchedDraft(exchange: Exchange, type: string, current: ApiObject): ApiObject | Status {
   const patched = patchedObject(exchange, type, current)
   if (isFailure(patched)) return patched
-  const unfitting = (why: string): Status =>
-    type === strategicPatch ? unfitText(goText(exchange.body.value), unrestored(why)) : unfit(patched, why)
-  const decoded = normalForm(
+  const typeError = (why: string): Status =>
+    type === strategicPatch
+      ? invalidPatchText(goText(exchange.body.value), converterError(why))
+      : invalidPatch(patched, why)
+  const decoded = decodeWithSchema(
     exchange,
     withoutKeptOwners(withoutKeptSpec(exchange, patched, current), current),
-    unfitting,
-    (why) => unfit(exchange.body.value, why),
+    typeError,
+    (why) => invalidPatch(exchange.body.value, why),
   )
   return isFailure(decoded) ? decoded : draftFrom(exchange, decoded)
 }
@@ -126,8 +129,9 @@ function withoutKeptOwners(patched: JsonObject, current: ApiObject): JsonObject 
 }
 
 /** The error for a patch whose result is not a valid object of the kind. */
-const unfit = (value: Json | undefined, why: string): Status => unfitText(JSON.stringify(value ?? null), why)
-const unfitText = (text: string, why: string): Status =>
+const invalidPatch = (value: Json | undefined, why: string): Status =>
+  invalidPatchText(JSON.stringify(value ?? null), why)
+const invalidPatchText = (text: string, why: string): Status =>
   invalid({ group: "", kind: "" }, "", [invalidField("patch", text, why)])
 
 const goKinds: Readonly<Record<string, string>> = {
@@ -142,15 +146,15 @@ const goKinds: Readonly<Record<string, string>> = {
  * Rewords a decoding error for a strategic patch. Upstream builds the object from maps instead of decoding JSON, which
  * has different error messages (fromUnstructured in the runtime's converter).
  */
-function unrestored(why: string): string {
-  const [, what = "", wanted = ""] = /^json: cannot unmarshal ([\w. ]+) into Go .* of type (\S+)$/.exec(why) ?? []
+function converterError(why: string): string {
+  const [, what = "", goType = ""] = /^json: cannot unmarshal ([\w. ]+) into Go .* of type (\S+)$/.exec(why) ?? []
   const kind = goKinds[what.split(" ")[0] ?? ""]
   if (kind === undefined) return why
   const given = kind === "int64" && what.includes(".") ? "float64" : kind
-  if (wanted.startsWith("[]") || wanted.startsWith("map["))
-    return `cannot restore ${wanted.startsWith("[]") ? "slice" : "map"} from ${given}`
-  if (!/^(?:u?int\d*|string|bool|float64)$/.test(wanted)) return `cannot restore struct from: ${given}`
-  return kind === "int64" && wanted !== "bool" ? `cannot convert ${given} to ${wanted}` : `unrecognized type: ${wanted}`
+  if (goType.startsWith("[]") || goType.startsWith("map["))
+    return `cannot restore ${goType.startsWith("[]") ? "slice" : "map"} from ${given}`
+  if (!/^(?:u?int\d*|string|bool|float64)$/.test(goType)) return `cannot restore struct from: ${given}`
+  return kind === "int64" && goType !== "bool" ? `cannot convert ${given} to ${goType}` : `unrecognized type: ${goType}`
 }
 
 function patchedObject(
@@ -158,7 +162,7 @@ function patchedObject(
   type: string,
   current: ApiObject,
 ): JsonObject | Status {
-  const why = problem ?? whyNoPatch(type, value)
+  const why = problem ?? patchShapeError(type, value)
   if (why !== undefined) return badRequest(type === strategicPatch ? why : `error decoding patch: ${why}`)
   try {
     const patched = applied(type, current as unknown as Json, value as Json, resource.kind)
@@ -171,18 +175,18 @@ function patchedObject(
 }
 
 /** Checks that a patch has the right JSON shape, with the messages of Go's decoder. */
-function whyNoPatch(type: string, value: Json | undefined): string | undefined {
+function patchShapeError(type: string, value: Json | undefined): string | undefined {
   if (value === undefined) return "unexpected end of JSON input"
   const isFit = type === jsonPatch ? Array.isArray(value) && value.every(isObject) : isObject(value)
   if (isFit) return undefined
   const wrong = type === jsonPatch && Array.isArray(value) ? value.find((each) => !isObject(each)) : value
-  const wanted =
+  const goType =
     type !== jsonPatch
       ? "map[string]interface {}"
       : Array.isArray(value)
         ? "handlers.jsonPatchOp"
         : "[]handlers.jsonPatchOp"
-  return `json: cannot unmarshal ${goName(wrong as Json)} into Go value of type ${wanted}`
+  return `json: cannot unmarshal ${goName(wrong as Json)} into Go value of type ${goType}`
 }
 
 function refusal(type: string, { fault, message }: PatchError): Status {

@@ -5,10 +5,10 @@ import type { Json } from "../../base/json.ts"
 import type { HttpRequest } from "../../net/http.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { TlsReply, WebRequest, WebResponse } from "../../net/web.ts"
-import { cachedList, type Asking } from "../asks.ts"
-import type { Answer, Exchange } from "../exchange.ts"
+import { cachedList, type RequestFlow } from "../asks.ts"
+import type { HandlerResult, Exchange } from "../exchange.ts"
 import { readStored } from "../lookup.ts"
-import { askKubelet, kubeletOf } from "../nodes/kubelet.ts"
+import { callKubelet, kubeletOf } from "../nodes/kubelet.ts"
 import { objectKey } from "../resources.ts"
 
 /** The name in a proxy path: `[scheme:]name[:port]`. */
@@ -43,7 +43,7 @@ const defaultPort = 80
  * The `proxy` subresource of Pods, Services and Nodes, which forwards an HTTP request. Upstream: each registry's
  * ProxyREST and ResourceLocation.
  */
-export function* proxy(exchange: Exchange): Asking<Answer | Status> {
+export function* proxy(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { info, request } = exchange
   const target = parseTarget(info.name)
   if (!target) return badRequest(`invalid ${info.resource.slice(0, -1)} request ${JSON.stringify(info.name)}`)
@@ -78,7 +78,7 @@ export function* proxy(exchange: Exchange): Asking<Answer | Status> {
 }
 
 /** The API server does not verify the backend's certificate. */
-function* handshake(backend: Backend): Asking<Status | undefined> {
+function* handshake(backend: Backend): RequestFlow<Status | undefined> {
   const request = { type: "container/connect", serverName: "" } as const
   const reply = (yield { type: "backend", ...backend, request }) as TlsReply | { readonly error: NetError }
   if ("error" in reply) return unavailable(`error trying to reach service: ${reply.error.message}`)
@@ -109,11 +109,11 @@ function parseTarget(text: string): Target | undefined {
   return parts.length <= 3 && name !== "" && ["", "http", "https"].includes(scheme) ? { scheme, name, port } : undefined
 }
 
-function* read({ resource, info }: Exchange, name: string): Asking<ApiObject | Status> {
+function* read({ resource, info }: Exchange, name: string): RequestFlow<ApiObject | Status> {
   return (yield* readStored(objectKey(resource, info.namespace, name))) ?? notFound(resource.name, name)
 }
 
-function* podBackend(exchange: Exchange, { name, port }: Target): Asking<Backend | Status> {
+function* podBackend(exchange: Exchange, { name, port }: Target): RequestFlow<Backend | Status> {
   const found = yield* read(exchange, name)
   if (isFailure(found)) return found
   const { spec, status } = found as unknown as Pod
@@ -125,7 +125,7 @@ function* podBackend(exchange: Exchange, { name, port }: Target): Asking<Backend
 }
 
 /** A random ready endpoint. The API server connects to the Pod itself, not to the cluster IP. */
-function* serviceBackend(exchange: Exchange, { name, port }: Target): Asking<Backend | Status> {
+function* serviceBackend(exchange: Exchange, { name, port }: Target): RequestFlow<Backend | Status> {
   const service = yield* read(exchange, name)
   if (isFailure(service)) return service
   const { ports = [] } = (service as { readonly spec?: { readonly ports?: readonly ServicePort[] } }).spec ?? {}
@@ -149,14 +149,14 @@ function* serviceBackend(exchange: Exchange, { name, port }: Target): Asking<Bac
   return backends[(yield { type: "draw", purpose: "service proxy", below: backends.length }) as number] as Backend
 }
 
-function* toNode(exchange: Exchange, { name, port }: Target, path: string): Asking<Answer | Status> {
+function* toNode(exchange: Exchange, { name, port }: Target, path: string): RequestFlow<HandlerResult | Status> {
   const kubelet = yield* kubeletOf(exchange, name)
   if (isFailure(kubelet)) return kubelet
   if (port !== "" && Number(port) !== kubelet.port)
     return failure(501, undefined, "proxying to a node's port other than the kubelet's is not simulated")
   if (/^\/(exec|attach|portForward)\/|[?&]follow=/.test(path))
     return failure(501, undefined, "streams through the node proxy are not simulated")
-  const response = yield* askKubelet(kubelet, exchange.request.method, path)
+  const response = yield* callKubelet(kubelet, exchange.request.method, path)
   if (isFailure(response))
     return unavailable((response.message ?? "").replace(/^.*?": /, "error trying to reach service: "))
   return { type: "answer", code: response.status, body: response.body, headers: response.headers }

@@ -13,10 +13,10 @@ import { anonymousName, decide, publicPaths } from "../access/authorizer.ts"
 import { nodeOfUser } from "../access/node-authorizer.ts"
 import { readAccountToken } from "../access/tokens.ts"
 import { userInfo } from "../access/user-info.ts"
-import { instantNow, settle, type Asking, type MayAsk } from "../asks.ts"
+import { instantNow, runStep, type RequestFlow, type MaybeFlow } from "../asks.ts"
 import { enforcedPolicy } from "../authorization.ts"
 import { decodeObject } from "../decode.ts"
-import { ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { lookUp } from "../lookup.ts"
 
 interface ReviewSpec {
@@ -32,7 +32,7 @@ interface ReviewSpec {
 }
 
 /** Computes the status of a review. */
-type Reviewer = (exchange: Exchange, spec: ReviewSpec) => MayAsk<JsonObject | Status>
+type Reviewer = (exchange: Exchange, spec: ReviewSpec) => MaybeFlow<JsonObject | Status>
 
 const reviewers: Readonly<Record<string, Reviewer>> = {
   SelfSubjectReview: ({ request }) => ({ userInfo: userInfo(request.user) }),
@@ -45,14 +45,14 @@ const reviewers: Readonly<Record<string, Reviewer>> = {
 
 export const isReview = (kind: string): boolean => Object.hasOwn(reviewers, kind)
 
-export function* review(exchange: Exchange): Asking<Answer | Status> {
+export function* review(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { kind, apiVersion } = exchange.resource.kind
   const body = decodeObject(exchange)
   if (isFailure(body)) return body
   const draft: ApiObject & { readonly spec?: ReviewSpec } = Object.assign(draftOf(body), { kind, apiVersion })
-  const { namespace } = placeOf(exchange)
+  const { namespace } = targetOf(exchange)
   if (namespace) draft.metadata = { ...draft.metadata, namespace }
-  const status = yield* settle((reviewers[kind] as Reviewer)(exchange, draft.spec ?? {}))
+  const status = yield* runStep((reviewers[kind] as Reviewer)(exchange, draft.spec ?? {}))
   if (isFailure(status)) return status
   if (kind === "SelfSubjectReview")
     draft.metadata = { ...draft.metadata, creationTimestamp: formatTime(yield* instantNow()) }
@@ -62,7 +62,7 @@ export function* review(exchange: Exchange): Asking<Answer | Status> {
 function* reviewToken(
   { config }: Exchange,
   { token = "", audiences = [issuer] }: ReviewSpec,
-): Asking<JsonObject | Status> {
+): RequestFlow<JsonObject | Status> {
   if (token === "") return badRequest("token is required for TokenReview in authentication")
   const refused = { user: {}, error: "invalid bearer token" }
   const known = Object.hasOwn(config.tokens, token) ? config.tokens[token] : undefined
@@ -78,9 +78,9 @@ function* reviewToken(
   return { authenticated: true, user: userInfo(read.user), audiences: shared }
 }
 
-function reviewSubject(exchange: Exchange, spec: ReviewSpec): Asking<JsonObject | Status> {
+function reviewSubject(exchange: Exchange, spec: ReviewSpec): RequestFlow<JsonObject | Status> {
   const { user = "", groups = [], resourceAttributes, nonResourceAttributes } = spec
-  const { namespace } = placeOf(exchange)
+  const { namespace } = targetOf(exchange)
   const errors = [
     user === "" &&
       groups.length === 0 &&
@@ -105,7 +105,7 @@ function* reviewAccess(
   spec: ReviewSpec,
   user: User,
   subjectErrors: readonly FieldError[] = [],
-): Asking<JsonObject | Status> {
+): RequestFlow<JsonObject | Status> {
   const errors = [...attributeErrors(spec), ...subjectErrors]
   if (errors.length > 0) return invalid({ group: exchange.resource.kind.group, kind: "" }, "", errors)
   const { allowed, reason } = yield* decide(enforcedPolicy(exchange), user, actionOf(spec), exchange.config.authorizers)

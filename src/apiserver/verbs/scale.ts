@@ -7,11 +7,11 @@ import { internal, invalid, isFailure, notFound } from "../../api/status.ts"
 import { validateObject } from "../../api/strategy.ts"
 import type { Instant } from "../../base/instant.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { admitted } from "../admission/plugin.ts"
-import { instantNow, type Asking } from "../asks.ts"
+import { admitBothPhases } from "../admission/plugin.ts"
+import { instantNow, type RequestFlow } from "../asks.ts"
 import { applyType } from "../body.ts"
 import { decodeObject } from "../decode.ts"
-import { attributesOf, ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { attributesOf, ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { appliedDraft } from "../field-manager/apply.ts"
 import { entriesAfterScaling, entriesOfScale } from "../field-manager/scale.ts"
 import { setEntries, trackUpdate, type Owners } from "../field-manager/track.ts"
@@ -25,7 +25,7 @@ import { patchedDraft, patchTypeOf } from "./patch.ts"
 // registry's ScaleREST.
 
 /** GET of an object's scale. */
-export function* getScale(exchange: Exchange): Asking<Answer | Status> {
+export function* getScale(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { resource } = exchange
   const object = yield* readOne(exchange)
   if (isFailure(object)) return object
@@ -37,13 +37,13 @@ export function* getScale(exchange: Exchange): Asking<Answer | Status> {
 }
 
 /** PUT of an object's scale. */
-export function* updateScale(exchange: Exchange): Asking<Answer | Status> {
+export function* updateScale(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const body = decodeObject(ofScale(exchange))
   return isFailure(body) ? body : yield* rescale(exchange, () => draftFrom(ofScale(exchange), draftOf(body)))
 }
 
 /** PATCH of an object's scale. */
-export function* patchScale(exchange: Exchange): Asking<Answer | Status> {
+export function* patchScale(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const type = patchTypeOf(ofScale(exchange))
   if (isFailure(type)) return type
   if (type === applyType)
@@ -56,22 +56,22 @@ const ofScale = (exchange: Exchange): Exchange => ({ ...exchange, resource: { ..
 
 function* rescale(
   exchange: Exchange,
-  wanted: (current: Scale, now: Instant) => ApiObject | Status,
+  desiredScale: (current: Scale, now: Instant) => ApiObject | Status,
   owners: Owners = "track",
-): Asking<Answer | Status> {
+): RequestFlow<HandlerResult | Status> {
   const { resource, info } = exchange
-  const { namespace, name } = placeOf(exchange)
-  const outcome = yield* write(exchange, objectKey(resource, namespace, name), function* (current): Asking<
+  const { namespace, name } = targetOf(exchange)
+  const outcome = yield* write(exchange, objectKey(resource, namespace, name), function* (current): RequestFlow<
     Change | Status
   > {
     if (!current) return notFound(resource.name, info.name)
     const old = scaleOf(resource.kind, current)
     setEntries(old, entriesOfScale(resource.kind, current))
     const now = yield* instantNow()
-    const draft = wanted(old, now)
+    const draft = desiredScale(old, now)
     if (isFailure(draft)) return draft
     if (owners === "track") trackUpdate(ofScale(exchange), draft, old, now)
-    const refused = yield* admitted(exchange.server.admission, attributesOf(exchange, "UPDATE", draft, old, now))
+    const refused = yield* admitBothPhases(exchange.server.admission, attributesOf(exchange, "UPDATE", draft, old, now))
     if (refused) return refused
     // A custom resource's replica count is validated by its own schema.
     const errors = resource.kind.defined

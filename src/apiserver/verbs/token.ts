@@ -6,10 +6,10 @@ import { badRequest, conflict, invalid, isFailure, notFound } from "../../api/st
 import { validateObject } from "../../api/strategy.ts"
 import { encodeToken, issuer } from "../../api/rules/service-account-token.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { admitted } from "../admission/plugin.ts"
-import { instantNow, newUid, type Asking } from "../asks.ts"
+import { admitBothPhases } from "../admission/plugin.ts"
+import { instantNow, newUid, type RequestFlow } from "../asks.ts"
 import { decodeObject } from "../decode.ts"
-import { attributesOf, ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { attributesOf, ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { lookUp, readStored } from "../lookup.ts"
 import { objectKey, registryRoot } from "../resources.ts"
 import { draftFrom } from "../system-fields.ts"
@@ -26,17 +26,20 @@ const extendedSeconds = 365 * 24 * 3_600
  * third part says so. Upstream: the service account registry's TokenREST.
  * https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-request-v1/
  */
-export function* requestToken(exchange: Exchange): Asking<Answer | Status> {
-  const asked: Exchange = { ...exchange, resource: { ...exchange.resource, kind: tokenRequest } }
-  const { namespace, name } = placeOf(exchange)
-  const body = decodeObject(asked)
+export function* requestToken(exchange: Exchange): RequestFlow<HandlerResult | Status> {
+  const tokenExchange: Exchange = { ...exchange, resource: { ...exchange.resource, kind: tokenRequest } }
+  const { namespace, name } = targetOf(exchange)
+  const body = decodeObject(tokenExchange)
   if (isFailure(body)) return body
   body.metadata.name ||= name
-  const draft = draftFrom(asked, body) as TokenRequest | Status
+  const draft = draftFrom(tokenExchange, body) as TokenRequest | Status
   if (isFailure(draft)) return draft
   tokenRequest.defaults(draft)
   const now = yield* instantNow()
-  const refused = yield* admitted(exchange.server.admission, attributesOf(exchange, "CREATE", draft, undefined, now))
+  const refused = yield* admitBothPhases(
+    exchange.server.admission,
+    attributesOf(exchange, "CREATE", draft, undefined, now),
+  )
   if (refused) return refused
   const account = yield* readStored(objectKey(exchange.resource, namespace, name))
   if (!account) return notFound(exchange.resource.name, name)
@@ -45,13 +48,13 @@ export function* requestToken(exchange: Exchange): Asking<Answer | Status> {
   if (errors.length > 0) return invalid(tokenRequest, "", errors)
   const bound = yield* boundTo(draft, account)
   if (isFailure(bound)) return bound
-  return ok(answered(draft, account, bound, now, yield* newUid()), exchange, 201)
+  return ok(withToken(draft, account, bound, now, yield* newUid()), exchange, 201)
 }
 
 const boundPlurals: Readonly<Record<string, string>> = { Pod: "pods", Secret: "secrets", Node: "nodes" }
 
 /** The claims about the object that the token is bound to. */
-function* boundTo({ spec }: TokenRequest, account: ApiObject): Asking<JsonObject | Status> {
+function* boundTo({ spec }: TokenRequest, account: ApiObject): RequestFlow<JsonObject | Status> {
   const { kind = "", name = "", uid } = spec?.boundObjectRef ?? {}
   if (!spec?.boundObjectRef) return {}
   const plural = boundPlurals[kind]
@@ -87,7 +90,7 @@ function* boundTo({ spec }: TokenRequest, account: ApiObject): Asking<JsonObject
   }
 }
 
-function answered(
+function withToken(
   request: TokenRequest,
   { metadata }: ApiObject,
   bound: JsonObject,

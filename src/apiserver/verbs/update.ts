@@ -1,19 +1,19 @@
 import type { ApiObject, Status } from "../../api/meta.ts"
 import { isFailure, notFound } from "../../api/status.ts"
-import type { Asking } from "../asks.ts"
+import type { RequestFlow } from "../asks.ts"
 import { decodeObject } from "../decode.ts"
-import { ok, placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { objectKey, serve } from "../resources.ts"
 import { draftFrom } from "../system-fields.ts"
 import { changeOf, write, type Change } from "../write.ts"
 import { newObject } from "./create.ts"
 
 /** PUT of an object, or of a subresource that is part of it. For some kinds a PUT can also create the object. */
-export function* update(exchange: Exchange): Asking<Answer | Status> {
+export function* update(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { resource } = exchange
   const body = decodeObject(exchange)
   if (isFailure(body)) return body
-  const { namespace, name } = placeOf(exchange)
+  const { namespace, name } = targetOf(exchange)
   let tries = 0
   const outcome = yield* write(exchange, objectKey(resource, namespace, name), (current) =>
     decide(exchange, tries++ === 0 ? body : decodedAgain(exchange), current),
@@ -29,7 +29,7 @@ export function* update(exchange: Exchange): Asking<Answer | Status> {
  */
 const decodedAgain = (exchange: Exchange): ApiObject => decodeObject({ ...exchange, warnings: [] }) as ApiObject
 
-function* decide(exchange: Exchange, body: ApiObject, current: ApiObject | undefined): Asking<Change | Status> {
+function* decide(exchange: Exchange, body: ApiObject, current: ApiObject | undefined): RequestFlow<Change | Status> {
   const { resource, info } = exchange
   if (!current) {
     if (!resource.kind.allowCreateOnUpdate || info.subresource !== "") return notFound(resource.name, info.name)

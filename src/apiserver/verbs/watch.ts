@@ -2,12 +2,12 @@ import { readFieldsHeader } from "../../net/http.ts"
 import type { Status, WatchEvent } from "../../api/meta.ts"
 import { isFailure } from "../../api/status.ts"
 import { seconds } from "../../base/time.ts"
-import { cachedList, cacheRevision, untilFresh, type Asking } from "../asks.ts"
+import { cachedList, cacheRevision, untilFresh, type RequestFlow } from "../asks.ts"
 import { initialEventsEnd } from "../cache/bookmarks.ts"
 import { selects, wrapListed } from "../cache/dispatch.ts"
-import { placeOf, type Answer, type Exchange } from "../exchange.ts"
+import { targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { serve } from "../resources.ts"
-import { searchedKey, storeRevision } from "./list.ts"
+import { searchedKey, etcdRevision } from "./list.ts"
 import { listOptions, type ListOptions } from "./list-options.ts"
 
 /** `--min-request-timeout`. A watch without a timeout lasts up to twice as long. */
@@ -19,11 +19,11 @@ const timeoutSecondsMin = 1_800
  * their end.
  * https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-watch
  */
-export function* watch(exchange: Exchange): Asking<Answer | Status> {
+export function* watch(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const options = listOptions(exchange)
   if (isFailure(options)) return options
   const { resource } = exchange
-  const { namespace } = placeOf(exchange)
+  const { namespace } = targetOf(exchange)
   const { labels, fields, bookmarks, timeoutSeconds } = options
   const drawn =
     timeoutSeconds > 0 ? 0 : ((yield { type: "draw", purpose: "watch", below: timeoutSecondsMin }) as number)
@@ -43,7 +43,7 @@ export function* watch(exchange: Exchange): Asking<Answer | Status> {
     bookmarks,
     from,
     timeoutMicros,
-    form: exchange.form ?? null,
+    format: exchange.format ?? null,
     reads: exchange.request.headers[readFieldsHeader] ?? "",
   }
   yield { type: "watch", plan, initial: events }
@@ -53,14 +53,14 @@ export function* watch(exchange: Exchange): Asking<Answer | Status> {
 function* initialEvents(
   exchange: Exchange,
   options: ListOptions,
-): Asking<{ readonly from: number; readonly events: readonly WatchEvent[] } | Status> {
+): RequestFlow<{ readonly from: number; readonly events: readonly WatchEvent[] } | Status> {
   const { version, sendInitialEvents, bookmarks } = options
   const everything = sendInitialEvents ?? (version === "" || version === "0")
-  const atLeast = sendInitialEvents && version === "" ? yield* storeRevision() : 0
+  const atLeast = sendInitialEvents && version === "" ? yield* etcdRevision() : 0
   if (isFailure(atLeast)) return atLeast
   // A watch without initial events need not wait for a future revision, because it gets those changes as they happen.
-  const late = yield* untilFresh(everything ? Math.max(Number(version), atLeast) : 0)
-  if (late) return late
+  const notFresh = yield* untilFresh(everything ? Math.max(Number(version), atLeast) : 0)
+  if (notFresh) return notFresh
   if (!everything)
     return { from: version === "" || version === "0" ? yield* cacheRevision() : Number(version), events: [] }
   const { resource } = exchange

@@ -48,16 +48,16 @@ export function record<F extends Fields>(fields: F, ...choices: readonly Choice[
         ...choices.flatMap((choice) => choiceProblems(value, path, choice)),
       ]
     },
-    take: (value) =>
+    parse: (value) =>
       Object.fromEntries(
         shapes.flatMap(([name, shape]) =>
-          isThere(value as JsonObject, name) ? [[name, shape.take((value as JsonObject)[name] as Json)]] : [],
+          isPresent(value as JsonObject, name) ? [[name, shape.parse((value as JsonObject)[name] as Json)]] : [],
         ),
       ) as Read<F>,
   }
 }
 
-const isThere = (value: JsonObject, name: string): boolean => Object.hasOwn(value, name)
+const isPresent = (value: JsonObject, name: string): boolean => Object.hasOwn(value, name)
 
 function fieldProblems(
   value: JsonObject,
@@ -66,20 +66,20 @@ function fieldProblems(
   shape: Shape<unknown>,
   needed: boolean,
 ): readonly Problem[] {
-  if (isThere(value, name)) return shape.problems(value[name] as Json, fieldAt(path, name))
+  if (isPresent(value, name)) return shape.problems(value[name] as Json, fieldAt(path, name))
   return needed ? [{ path: fieldAt(path, name), message: "is missing" }] : []
 }
 
 function choiceProblems(value: JsonObject, path: string, { one, none }: Choice): readonly Problem[] {
-  const there = one.filter((name) => isThere(value, name))
-  if (there.length === 1 || (there.length === 0 && none)) return []
+  const present = one.filter((name) => isPresent(value, name))
+  if (present.length === 1 || (present.length === 0 && none)) return []
   return [
     {
-      path: there[1] === undefined ? path : fieldAt(path, there[1]),
+      path: present[1] === undefined ? path : fieldAt(path, present[1]),
       message:
-        there.length === 0
+        present.length === 0
           ? `needs one of ${one.join(", ")}`
-          : `cannot be combined with "${there[0]}"; use only one of ${one.join(", ")}`,
+          : `cannot be combined with "${present[0]}"; use only one of ${one.join(", ")}`,
     },
   ]
 }

@@ -24,7 +24,7 @@ export function text({
 export const oneOf = <T extends string>(...words: readonly T[]): Shape<T> =>
   scalar({ type: "string", enum: words }, (value) => words.find((word) => word === value), `one of ${words.join(", ")}`)
 
-export const whole = (min: number, max: number): Shape<number> =>
+export const integerShape = (min: number, max: number): Shape<number> =>
   scalar(
     { type: "integer", minimum: min, maximum: max },
     (value) =>
@@ -32,7 +32,7 @@ export const whole = (min: number, max: number): Shape<number> =>
     `a whole number from ${min} to ${max}`,
   )
 
-export const truth: Shape<boolean> = scalar(
+export const booleanShape: Shape<boolean> = scalar(
   { type: "boolean" },
   (value) => (typeof value === "boolean" ? value : undefined),
   "true or false",

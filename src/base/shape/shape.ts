@@ -9,7 +9,7 @@ export interface Shape<T> {
   readonly schema: JsonObject
   problems(value: Json, path: string): readonly Problem[]
   /** Converts a value that has passed `problems`. */
-  take(value: Json): T
+  parse(value: Json): T
 }
 
 export interface Problem {
@@ -29,20 +29,20 @@ export const quoted = (value: Json): string => {
 export const fieldAt = (path: string, field: string): string => (path === "" ? field : `${path}.${field}`)
 
 /** A shape for scalar values, with one check and one error message. */
-export function scalar<T>(schema: JsonObject, read: (value: Json) => T | undefined, wanted: string): Shape<T> {
+export function scalar<T>(schema: JsonObject, read: (value: Json) => T | undefined, expected: string): Shape<T> {
   return {
     schema,
     problems: (value, path) =>
-      read(value) === undefined ? [{ path, message: `must be ${wanted}, not ${quoted(value)}` }] : [],
-    take: (value) => read(value) as T,
+      read(value) === undefined ? [{ path, message: `must be ${expected}, not ${quoted(value)}` }] : [],
+    parse: (value) => read(value) as T,
   }
 }
 
 /** Transforms the value that a shape parses. */
-export const made = <T, U>(shape: Shape<T>, make: (value: T) => U): Shape<U> => ({
+export const mapShape = <T, U>(shape: Shape<T>, make: (value: T) => U): Shape<U> => ({
   schema: shape.schema,
   problems: (value, path) => shape.problems(value, path),
-  take: (value) => make(shape.take(value)),
+  parse: (value) => make(shape.parse(value)),
 })
 
 /** Adds a description to the JSON Schema. */
@@ -71,7 +71,7 @@ export function list<T>(
         ]
       return value.flatMap((each, i) => item.problems(each as Json, `${path}[${i}]`))
     },
-    take: (value) => (value as readonly Json[]).map((each) => item.take(each)),
+    parse: (value) => (value as readonly Json[]).map((each) => item.parse(each)),
   }
 }
 
@@ -97,8 +97,8 @@ export function dictionary<T>(
           : [{ path, message: `${quoted(key)} is not a valid key` }],
       )
     },
-    take: (value) =>
-      Object.fromEntries(Object.entries(value as JsonObject).map(([key, each]) => [key, item.take(each)])),
+    parse: (value) =>
+      Object.fromEntries(Object.entries(value as JsonObject).map(([key, each]) => [key, item.parse(each)])),
   }
 }
 
@@ -108,7 +108,7 @@ export function either<T, U>(first: Shape<T>, second: Shape<U>): Shape<T | U> {
   return {
     schema: { anyOf: [first.schema, second.schema] },
     problems: (value, path) => choose(value).problems(value, path),
-    take: (value) => choose(value).take(value),
+    parse: (value) => choose(value).parse(value),
   }
 }
 

@@ -6,7 +6,7 @@ import type { Bench } from "../bench.ts"
 import { bootedWorld, bytesInUse, kindOf, timed } from "../clusters.ts"
 
 /** The background activity that an idle cluster must keep up for the measurement to be valid. */
-interface Duties {
+interface Activity {
   nodeLeases: number
   leaderLeases: number
   serverLeases: number
@@ -15,7 +15,7 @@ interface Duties {
 }
 
 /** The minimum rate of each activity, per simulated second. */
-const least: Duties = {
+const minimumRates: Activity = {
   nodeLeases: 3 / 10.5,
   leaderLeases: 2 / 2.1,
   serverLeases: 1 / 10.5,
@@ -23,17 +23,17 @@ const least: Duties = {
   bookmarks: 1 / 60,
 }
 
-function note(duties: Duties, event: Event): void {
-  if (event.body.type === "apiserver/identity") duties.serverLeases++
+function countActivity(activity: Activity, event: Event): void {
+  if (event.body.type === "apiserver/identity") activity.serverLeases++
   if (!isPacket(event.body)) return
   const { frame } = event.body
   if (frame.type === "chunk")
-    duties.bookmarks += frame.items.filter((item) => (item as { type?: string }).type === "BOOKMARK").length
+    activity.bookmarks += frame.items.filter((item) => (item as { type?: string }).type === "BOOKMARK").length
   if (frame.type !== "request") return
   const { method, path = "" } = frame.payload as Partial<HttpRequest>
-  if (method === "PUT" && path.includes("/namespaces/kube-node-lease/leases/")) duties.nodeLeases++
-  if (method === "PUT" && /\/namespaces\/kube-system\/leases\/kube-/.test(path)) duties.leaderLeases++
-  if (method === "PATCH" && /\/nodes\/[^/]+\/status/.test(path)) duties.nodeStatuses++
+  if (method === "PUT" && path.includes("/namespaces/kube-node-lease/leases/")) activity.nodeLeases++
+  if (method === "PUT" && /\/namespaces\/kube-system\/leases\/kube-/.test(path)) activity.leaderLeases++
+  if (method === "PATCH" && /\/nodes\/[^/]+\/status/.test(path)) activity.nodeStatuses++
 }
 
 const idleCluster: Bench = {
@@ -44,19 +44,19 @@ const idleCluster: Bench = {
   run() {
     const span = 1_800
     const counts = new Map<string, number>()
-    const duties: Duties = { nodeLeases: 0, leaderLeases: 0, serverLeases: 0, nodeStatuses: 0, bookmarks: 0 }
+    const activity: Activity = { nodeLeases: 0, leaderLeases: 0, serverLeases: 0, nodeStatuses: 0, bookmarks: 0 }
     const watched = bootedWorld(3)
     for (const kernel of watched.kernels)
       kernel.observer = {
         handled(event) {
           counts.set(kindOf(event), (counts.get(kindOf(event)) ?? 0) + 1)
-          note(duties, event)
+          countActivity(activity, event)
         },
       }
     watched.run((watched.now + seconds(span)) as Micros)
-    for (const [duty, rate] of Object.entries(least))
-      if (duties[duty as keyof Duties] / span < rate)
-        throw new Error(`the idle cluster has too few ${duty}: the figure does not count`)
+    for (const [name, rate] of Object.entries(minimumRates))
+      if (activity[name as keyof Activity] / span < rate)
+        throw new Error(`the idle cluster has too few ${name}: the figure does not count`)
     const rate = (): number => {
       const world = bootedWorld(3)
       return (span * 1000) / timed(() => world.run((world.now + seconds(span)) as Micros))
@@ -72,11 +72,11 @@ const idleCluster: Bench = {
       beside: {
         cold,
         "events/s": total,
-        "node leases/s": duties.nodeLeases / span,
-        "leader leases/s": duties.leaderLeases / span,
-        "server leases/s": duties.serverLeases / span,
-        "node statuses": duties.nodeStatuses,
-        bookmarks: duties.bookmarks,
+        "node leases/s": activity.nodeLeases / span,
+        "leader leases/s": activity.leaderLeases / span,
+        "server leases/s": activity.serverLeases / span,
+        "node statuses": activity.nodeStatuses,
+        bookmarks: activity.bookmarks,
         ...Object.fromEntries(perSecond),
       },
     }

@@ -146,17 +146,17 @@ const replacedAfter = (): Promise<{ readonly drawn: number; readonly ready: numb
       ...document.querySelectorAll<HTMLElement>("[data-stop^='pods/default/web-']"),
     ]
     const before = new Set(pods().map((pod) => pod.dataset["stop"]))
-    const begun = performance.now()
+    const startedAt = performance.now()
     let drawn: number | undefined
-    const look = (): void => {
+    const poll = (): void => {
       const fresh = pods().find((pod) => !before.has(pod.dataset["stop"]))
-      if (fresh) drawn ??= performance.now() - begun
+      if (fresh) drawn ??= performance.now() - startedAt
       if (drawn !== undefined && fresh?.parentElement?.querySelector("[data-look=ready]"))
-        resolve({ drawn, ready: performance.now() - begun })
-      else requestAnimationFrame(look)
+        resolve({ drawn, ready: performance.now() - startedAt })
+      else requestAnimationFrame(poll)
     }
     document.querySelector<HTMLElement>("[data-testid=wish]")?.click()
-    look()
+    poll()
   })
 
 interface TraceEvent {
@@ -210,7 +210,7 @@ async function traceTasks(page: Page, browser: Browser, url: string): Promise<Aw
   })
   await page.waitForTimeout(settleMillis + 5_000)
   const trace = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: readonly TraceEvent[] }
-  const tasks = tasksOfOurs(trace.traceEvents, url)
+  const tasks = ownTasks(trace.traceEvents, url)
   const durations = tasks.map(({ millis }) => millis)
   return {
     value: Math.max(0, ...durations),
@@ -248,8 +248,8 @@ const panned: Bench = {
       const trace = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: readonly TraceEvent[] }
 
       if (frames.length === 0) throw new Error("no frame was drawn: the figure does not count")
-      const durations = tasksOfOurs(trace.traceEvents, url).map(({ millis }) => millis)
-      const at = (share: number): number =>
+      const durations = ownTasks(trace.traceEvents, url).map(({ millis }) => millis)
+      const percentile = (share: number): number =>
         frames.toSorted((a, b) => a - b)[Math.floor(frames.length * share)] ?? Number.NaN
       return {
         value: Math.max(0, ...durations),
@@ -257,9 +257,9 @@ const panned: Bench = {
           tasks: durations.length,
           "tasks over 16 ms": durations.filter((each) => each > 16).length,
           median: median(durations),
-          "frame ms p50": at(0.5),
-          p95: at(0.95),
-          p99: at(0.99),
+          "frame ms p50": percentile(0.5),
+          p95: percentile(0.95),
+          p99: percentile(0.99),
         },
       }
     }),
@@ -294,7 +294,7 @@ async function panFor(page: Page, millis: number): Promise<readonly number[]> {
 const settleMillis = 1_000
 
 /** The duration of each main-thread task that ran a function from our scripts. */
-function tasksOfOurs(
+function ownTasks(
   events: readonly TraceEvent[],
   url: string,
 ): readonly { readonly millis: number; readonly cpuMillis: number }[] {

@@ -2,12 +2,12 @@ import { defaultTopology } from "../../cluster/topology.ts"
 import type { Bench, Measurement } from "../bench.ts"
 import { bytesInUse, median } from "../clusters.ts"
 import { peerName, peerUntilReady } from "../peer.ts"
-import { Site } from "../site.ts"
+import { BenchCluster } from "../site.ts"
 import { countWork } from "../work.ts"
 
 const image = "nginx:1.27"
 /** Ten nodes that fit a thousand Pods, without client rate limits. */
-const roomy = { nodes: 10, nodeSize: { ...defaultTopology.nodeSize, pods: 250 }, clientLimits: false }
+const largeTopology = { nodes: 10, nodeSize: { ...defaultTopology.nodeSize, pods: 250 }, clientLimits: false }
 
 const tenPods: Bench = {
   id: "ten-pods",
@@ -15,11 +15,11 @@ const tenPods: Bench = {
   unit: "s/CPU s",
   aim: { atLeast: 2_000 },
   run() {
-    const site = new Site({})
-    site.create(10, image, true)
-    site.untilReady(10, image)
-    const cold = 600 / site.run(600)
-    return { value: 1_800 / site.run(1_800), beside: { cold } }
+    const cluster = new BenchCluster({})
+    cluster.create(10, image, true)
+    cluster.untilReady(10, image)
+    const cold = 600 / cluster.run(600)
+    return { value: 1_800 / cluster.run(1_800), beside: { cold } }
   },
 }
 
@@ -28,16 +28,16 @@ function toReady(count: number): {
   readonly cold: number
   readonly warm: number
   readonly bytes: number
-  readonly site: Site
+  readonly site: BenchCluster
 } {
-  const cold = new Site(roomy)
+  const cold = new BenchCluster(largeTopology)
   cold.create(count, image)
   const first = cold.untilReady(count, image)
-  const site = new Site(roomy)
+  const cluster = new BenchCluster(largeTopology)
   const before = bytesInUse()
-  site.create(count, image)
-  const warm = site.untilReady(count, image)
-  return { cold: first, warm, bytes: (bytesInUse() - before) / count, site }
+  cluster.create(count, image)
+  const warm = cluster.untilReady(count, image)
+  return { cold: first, warm, bytes: (bytesInUse() - before) / count, site: cluster }
 }
 
 const hundredPods: Bench = {
@@ -78,9 +78,9 @@ const rollout: Bench = {
   unit: "CPU s",
   speedup: 3,
   run(): Measurement {
-    const { site } = toReady(100)
-    site.setImage("nginx:1.28")
-    return { value: site.untilReady(100, "nginx:1.28") }
+    const { site: cluster } = toReady(100)
+    cluster.setImage("nginx:1.28")
+    return { value: cluster.untilReady(100, "nginx:1.28") }
   },
 }
 
@@ -92,10 +92,10 @@ const largeService: Bench = {
   long: true,
   run() {
     const cpuOf = (replicas: number, exposed: boolean): number => {
-      const site = new Site({ nodes: 30 })
+      const cluster = new BenchCluster({ nodes: 30 })
       const create = `kubectl create deployment web --image=${image} --port=80 --replicas=${replicas}`
-      const { cpu } = site.line(exposed ? `${create}; kubectl expose deployment web --port=80` : create)
-      return cpu + site.untilReady(replicas, image) + site.run(5)
+      const { cpu } = cluster.line(exposed ? `${create}; kubectl expose deployment web --port=80` : create)
+      return cpu + cluster.untilReady(replicas, image) + cluster.run(5)
     }
     // Warms up the JIT for both runs.
     cpuOf(100, true)
@@ -111,10 +111,10 @@ const workPerPod: Bench = {
   aim: { atMost: 1 },
   run() {
     const perPod = (count: number): Record<string, number> => {
-      const site = new Site(roomy)
-      const work = countWork(site.world, () => {
-        site.create(count, image)
-        site.untilReady(count, image)
+      const cluster = new BenchCluster(largeTopology)
+      const work = countWork(cluster.world, () => {
+        cluster.create(count, image)
+        cluster.untilReady(count, image)
       })
       return Object.fromEntries(Object.entries(work).map(([name, total]) => [`${name} at ${count}`, total / count]))
     }
@@ -132,13 +132,13 @@ function settledPods(id: string, nodes: number, more: Pick<Bench, "aim" | "long"
     unit: "s/CPU s",
     ...more,
     run() {
-      const site = new Site({ nodes, clientLimits: false })
+      const cluster = new BenchCluster({ nodes, clientLimits: false })
       const before = bytesInUse()
-      site.create(pods, image)
-      const applied = site.untilReady(pods, image)
+      cluster.create(pods, image)
+      const applied = cluster.untilReady(pods, image)
       const bytes = (bytesInUse() - before) / pods
-      site.run(60)
-      return { value: 120 / site.run(120), beside: { "CPU s to Ready": applied, "kB per Pod": bytes / 1e3 } }
+      cluster.run(60)
+      return { value: 120 / cluster.run(120), beside: { "CPU s to Ready": applied, "kB per Pod": bytes / 1e3 } }
     },
   }
 }
@@ -149,11 +149,11 @@ const getPods: Bench = {
   unit: "CPU ms",
   aim: { atMost: 5 },
   run() {
-    const site = new Site(roomy)
-    site.create(1_000, image)
-    site.untilReady(1_000, image)
-    site.run(60)
-    const runs = Array.from({ length: 7 }, () => site.line("kubectl get pods"))
+    const cluster = new BenchCluster(largeTopology)
+    cluster.create(1_000, image)
+    cluster.untilReady(1_000, image)
+    cluster.run(60)
+    const runs = Array.from({ length: 7 }, () => cluster.line("kubectl get pods"))
     const lines = runs.map(({ text }) => text.split("\n").length - 1)
     if (lines.some((count) => count !== 1_001))
       throw new Error(`${lines.join(", ")} lines were printed: the figure does not count`)

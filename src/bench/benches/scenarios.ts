@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
-import { readScenario } from "../../cluster/scenario-file.ts"
-import { Theatre } from "../../cluster/theatre.ts"
+import { readScenarioFile } from "../../cluster/scenario-file.ts"
+import { BatchRunner } from "../../cluster/theatre.ts"
 import type { Bench } from "../bench.ts"
 
 const folder = new URL("../../../lessons/scenarios/", import.meta.url)
@@ -16,20 +16,20 @@ export const scenarios: Bench = {
   unit: "/CPU s",
   aim: { atLeast: 5 },
   run() {
-    const read = readScenario(textOf("bad-release.yaml"), textOf)
+    const read = readScenarioFile(textOf("bad-release.yaml"), textOf)
     if ("problems" in read) throw new Error(read.problems[0]?.message)
     const { topology, script } = read.scenario
-    const theatre = new Theatre(topology)
-    const play = (from: number, count: number): number => {
+    const runner = new BatchRunner(topology)
+    const runsPerSecond = (from: number, count: number): number => {
       const before = process.cpuUsage()
-      for (let seed = from; seed < from + count; seed++) theatre.play(script, seed)
+      for (let seed = from; seed < from + count; seed++) runner.run(script, seed)
       const { user, system } = process.cpuUsage(before)
       return (count * 1e6) / (user + system)
     }
-    const cold = play(1, 2)
-    const firstTwenty = play(10, 20)
+    const cold = runsPerSecond(1, 2)
+    const firstTwenty = runsPerSecond(10, 20)
     // V8 keeps optimizing hot code for about fifty runs.
-    play(30, 30)
-    return { value: play(60, 20), beside: { cold, "first twenty": firstTwenty } }
+    runsPerSecond(30, 30)
+    return { value: runsPerSecond(60, 20), beside: { cold, "first twenty": firstTwenty } }
   },
 }

@@ -1,6 +1,6 @@
-import { startOrrery, startReference, type Running } from "../api-servers.ts"
+import { startOrrery, startReference, type RunningServer } from "../api-servers.ts"
 import type { Bench } from "../bench.ts"
-import { ask, podNamed, rateOf } from "../load.ts"
+import { sendRequest, podNamed, rateOf } from "../load.ts"
 
 type Figure = "get" | "list" | "create"
 type Figures = Record<Figure, number>
@@ -19,12 +19,12 @@ async function measure(): Promise<{ readonly own: Figures; readonly reference: F
   try {
     const servers = reference ? [own, reference] : [own]
     for (const server of servers) await fill(server)
-    const best = new Map<Running, Figures>(servers.map((server) => [server, { get: 0, list: 0, create: 0 }]))
+    const best = new Map<RunningServer, Figures>(servers.map((server) => [server, { get: 0, list: 0, create: 0 }]))
     for (let round = 0; round < rounds; round++) {
       for (const figure of ["get", "list", "create"] as const) {
         for (const server of servers) {
           const figures = best.get(server) as Figures
-          figures[figure] = Math.max(figures[figure], await rateOf(clients, seconds, () => works[figure](server)))
+          figures[figure] = Math.max(figures[figure], await rateOf(clients, seconds, () => requests[figure](server)))
         }
       }
     }
@@ -36,25 +36,27 @@ async function measure(): Promise<{ readonly own: Figures; readonly reference: F
 }
 
 const pods = (namespace: string): string => `/api/v1/namespaces/${namespace}/pods`
-let made = 0
+let counter = 0
 
-const works: Readonly<Record<Figure, (server: Running) => Promise<unknown>>> = {
-  get: (server) => ask(server, "GET", `${pods("listed")}/web-${made++ % listed}`),
-  list: (server) => ask(server, "GET", pods("listed")),
-  create: (server) => ask(server, "POST", pods("made"), podNamed(`web-${made++}`)),
+const requests: Readonly<Record<Figure, (server: RunningServer) => Promise<unknown>>> = {
+  get: (server) => sendRequest(server, "GET", `${pods("listed")}/web-${counter++ % listed}`),
+  list: (server) => sendRequest(server, "GET", pods("listed")),
+  create: (server) => sendRequest(server, "POST", pods("made"), podNamed(`web-${counter++}`)),
 }
 
 /** Creates a namespace filled with Pods to read, and an empty one to create Pods in. */
-async function fill(server: Running): Promise<void> {
+async function fill(server: RunningServer): Promise<void> {
   for (const namespace of ["listed", "made"]) {
-    await ask(server, "POST", "/api/v1/namespaces", { metadata: { name: namespace } })
-    await ask(server, "POST", `/api/v1/namespaces/${namespace}/serviceaccounts`, { metadata: { name: "default" } })
+    await sendRequest(server, "POST", "/api/v1/namespaces", { metadata: { name: namespace } })
+    await sendRequest(server, "POST", `/api/v1/namespaces/${namespace}/serviceaccounts`, {
+      metadata: { name: "default" },
+    })
   }
   let next = 0
-  const fillOn = async (): Promise<void> => {
-    while (next < listed) await ask(server, "POST", pods("listed"), podNamed(`web-${next++}`))
+  const createPods = async (): Promise<void> => {
+    while (next < listed) await sendRequest(server, "POST", pods("listed"), podNamed(`web-${next++}`))
   }
-  await Promise.all(Array.from({ length: clients }, fillOn))
+  await Promise.all(Array.from({ length: clients }, createPods))
 }
 
 let measured: ReturnType<typeof measure> | undefined

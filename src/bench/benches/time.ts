@@ -1,18 +1,18 @@
 import { minutes, seconds, type Micros } from "../../base/time.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { Chronicle } from "../../bridge/history/history.ts"
-import { openChronicle, runTo } from "../../bridge/fixtures/history.ts"
+import type { History } from "../../bridge/history/history.ts"
+import { openHistory, runTo } from "../../bridge/fixtures/history.ts"
 import { encodeLink } from "../../bridge/history/link.ts"
 import { engineId } from "../../cluster/cluster.ts"
 import { laptopOf } from "../../cluster/hosts.ts"
 import { defaultTopology, type Topology } from "../../cluster/topology.ts"
 import { actorId, type Body, type HostId } from "../../sim/types.ts"
-import type { Moment } from "../../sim/world.ts"
+import type { WorldCheckpoint } from "../../sim/world.ts"
 import type { Bench, Measurement } from "../bench.ts"
 import { bootedWorld, bytesInUse, cpuOf, median, timed } from "../clusters.ts"
 
 /** Ten nodes that fit a thousand Pods, without client rate limits. */
-const roomy: Topology = {
+const largeTopology: Topology = {
   ...defaultTopology,
   nodes: 10,
   nodeSize: { ...defaultTopology.nodeSize, pods: 250 },
@@ -38,15 +38,18 @@ const checkpoint: Bench = {
   aim: { atMost: 1 },
   run() {
     const world = bootedWorld(3)
-    const moments: Moment[] = []
+    const checkpoints: WorldCheckpoint[] = []
     const before = bytesInUse()
     const costs: number[] = []
     for (let i = 0; i < 50; i++) {
       world.run((world.now + seconds(20)) as Micros)
-      costs.push(timed(() => moments.push(world.moment())))
+      costs.push(timed(() => checkpoints.push(world.checkpoint())))
     }
-    const kept = (bytesInUse() - before) / moments.length / 1e3
-    return { value: median(costs), beside: { cold: costs[0] ?? 0, worst: Math.max(...costs), "kB kept each": kept } }
+    const retained = (bytesInUse() - before) / checkpoints.length / 1e3
+    return {
+      value: median(costs),
+      beside: { cold: costs[0] ?? 0, worst: Math.max(...costs), "kB kept each": retained },
+    }
   },
 }
 
@@ -70,39 +73,39 @@ spec:
 `
 
 /** A session in which a Deployment is created, scaled down and up again, and a node crashes. */
-async function sessionOf(topology: Topology, replicas: number, until: Micros, remembers = true): Promise<Chronicle> {
-  const chronicle = await openChronicle(topology, 1)
+async function sessionOf(topology: Topology, replicas: number, until: Micros, logsCauses = true): Promise<History> {
+  const history = await openHistory(topology, 1)
   // The log of causes has its own size limit, and grows until it reaches it.
-  if (!remembers) chronicle.local.kernel.observer = undefined
+  if (!logsCauses) history.local.kernel.observer = undefined
   const fewer = Math.floor(replicas * 0.9)
   for (const [at, count] of [
     [0.5, replicas],
     [5, fewer],
     [10, replicas],
   ] as const) {
-    await runTo(chronicle, minutes(at))
-    chronicle.input(actorId(laptopOf(topology), 1), {
+    await runTo(history, minutes(at))
+    history.input(actorId(laptopOf(topology), 1), {
       type: "terminal/line",
       run: String(at),
       line: "kubectl apply -f -",
       stdin: web(count),
     } as Body)
   }
-  await runTo(chronicle, minutes(20))
-  chronicle.input(actorId(3 as HostId, 0), { type: "host/crash" } as Body)
-  await runTo(chronicle, until)
-  return chronicle
+  await runTo(history, minutes(20))
+  history.input(actorId(3 as HostId, 0), { type: "host/crash" } as Body)
+  await runTo(history, until)
+  return history
 }
 
-async function seeksIn(chronicle: Chronicle): Promise<Measurement> {
-  const { end } = chronicle
+async function seeksIn(history: History): Promise<Measurement> {
+  const { end } = history
   const costs: number[] = []
   for (let i = 0; i < 60; i++)
-    costs.push(await cpuOf(() => chronicle.seek(Math.round((end * ((i * 37) % 60)) / 60) as Micros)))
-  const back = await cpuOf(() => chronicle.seek(end))
+    costs.push(await cpuOf(() => history.seek(Math.round((end * ((i * 37) % 60)) / 60) as Micros)))
+  const back = await cpuOf(() => history.seek(end))
   return {
     value: Math.max(...costs),
-    beside: { median: median(costs), cold: costs[0] ?? 0, "back to the end": back, moments: chronicle.kept },
+    beside: { median: median(costs), cold: costs[0] ?? 0, "back to the end": back, moments: history.checkpointCount },
   }
 }
 
@@ -119,7 +122,7 @@ const seekThousand: Bench = {
   title: "Seek anywhere in 30 minutes of 1,000 Pods, CPU time",
   unit: "ms",
   aim: { atMost: 200 },
-  run: async () => seeksIn(await sessionOf(roomy, 1_000, minutes(30))),
+  run: async () => seeksIn(await sessionOf(largeTopology, 1_000, minutes(30))),
 }
 
 const fork: Bench = {
@@ -128,12 +131,12 @@ const fork: Bench = {
   unit: "ms",
   aim: { atMost: 10 },
   async run() {
-    const chronicle = await sessionOf(defaultTopology, 3, minutes(30))
-    await chronicle.seek(minutes(15))
+    const history = await sessionOf(defaultTopology, 3, minutes(30))
+    await history.seek(minutes(15))
     const forkOnce = (): Promise<number> =>
       cpuOf(async () => {
-        chronicle.fork()
-        await runTo(chronicle, (chronicle.now + 1) as Micros)
+        history.fork()
+        await runTo(history, (history.now + 1) as Micros)
       })
     // The first fork frees the checkpoints of the future that it leaves, so memory is counted from the second.
     const first = await forkOnce()
@@ -141,7 +144,7 @@ const fork: Bench = {
     const costs: number[] = []
     for (let i = 0; i < 15; i++) costs.push(await forkOnce())
     const bytes = bytesInUse() - before
-    if (chronicle.saved().length <= costs.length) throw new Error("branches are missing: the figure does not count")
+    if (history.saved().length <= costs.length) throw new Error("branches are missing: the figure does not count")
     return { value: median(costs), beside: { first, "kB each": bytes / costs.length / 1e3 } }
   },
 }
@@ -150,27 +153,31 @@ const fork: Bench = {
  * The memory that a session's checkpoints retain: how much the heap shrinks when they are released while the current
  * world is kept.
  */
-async function keptAfter(
+async function retainedAfter(
   until: Micros,
 ): Promise<{ readonly bytes: number; readonly moments: number; readonly alone: number }> {
-  const { kernel, held, moments } = await (async () => {
-    const chronicle = await sessionOf(defaultTopology, 3, until, false)
-    return { kernel: chronicle.local.kernel, held: bytesInUse(), moments: chronicle.kept }
+  const {
+    kernel,
+    held,
+    moments: checkpoints,
+  } = await (async () => {
+    const history = await sessionOf(defaultTopology, 3, until, false)
+    return { kernel: history.local.kernel, held: bytesInUse(), moments: history.checkpointCount }
   })()
   const alone = bytesInUse()
   // Keeps the world alive. Otherwise its memory would be counted too.
   if (kernel.now < until) throw new Error("the world is not where it was run to")
-  return { bytes: held - alone, moments, alone }
+  return { bytes: held - alone, moments: checkpoints, alone }
 }
 
-const keptBytes: Bench = {
+const retainedBytes: Bench = {
   id: "moments-bytes",
   title: "Kept by moments after 10 h, over that after 1 h",
   unit: "×",
   aim: { atMost: 1.2 },
   async run() {
-    const hour = await keptAfter(minutes(60))
-    const hours = await keptAfter(minutes(600))
+    const hour = await retainedAfter(minutes(60))
+    const hours = await retainedAfter(minutes(600))
     return {
       value: hours.bytes / hour.bytes,
       beside: {
@@ -191,42 +198,46 @@ const longRun: Bench = {
   long: true,
   async run() {
     const before = bytesInUse()
-    const chronicle = await sessionOf(defaultTopology, 3, minutes(60))
+    const history = await sessionOf(defaultTopology, 3, minutes(60))
     const megabytes: Record<string, number> = {}
     for (const hours of [1, 24, 48, 72, 96, 120, 144, 168]) {
-      await runTo(chronicle, minutes(60 * hours))
+      await runTo(history, minutes(60 * hours))
       megabytes[`MB at ${hours} h`] = (bytesInUse() - before) / 1e6
     }
-    return { value: Math.max(...Object.values(megabytes)), beside: { ...megabytes, checkpoints: chronicle.kept } }
+    return {
+      value: Math.max(...Object.values(megabytes)),
+      beside: { ...megabytes, checkpoints: history.checkpointCount },
+    }
   },
 }
 
 /** Ten minutes of a typical learner's actions: manifests, commands and faults. */
-const deeds: readonly (readonly [line: string, stdin?: string] | { readonly host: number; readonly type: string })[] = [
-  ["kubectl apply -f -", web(3)],
-  ["kubectl get pods"],
-  ["kubectl get pods -o wide"],
-  ["kubectl delete pod web-6b4f8c9d7-x2kqp"],
-  ["kubectl scale deployment web --replicas=5"],
-  { host: 3, type: "host/crash" },
-  ["kubectl describe node node-2"],
-  ["kubectl get events"],
-  { host: 3, type: "host/restart" },
-  ["kubectl apply -f -", web(5).replace("1.27", "1.28")],
-  ["kubectl rollout status deployment web"],
-  ["kubectl apply -f -", web(5).replace("nginx:1.27", "ngnix:1.27")],
-  ["kubectl get pods"],
-  ["kubectl rollout undo deployment web"],
+const actions: readonly (readonly [line: string, stdin?: string] | { readonly host: number; readonly type: string })[] =
   [
-    "kubectl apply -f -",
-    "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: web}, ports: [{port: 80}]}\n",
-  ],
-  { host: 2, type: "host/hang" },
-  ["kubectl get nodes"],
-  { host: 2, type: "host/resume" },
-  ["kubectl scale deployment web --replicas=2"],
-  ["kubectl delete deployment web"],
-]
+    ["kubectl apply -f -", web(3)],
+    ["kubectl get pods"],
+    ["kubectl get pods -o wide"],
+    ["kubectl delete pod web-6b4f8c9d7-x2kqp"],
+    ["kubectl scale deployment web --replicas=5"],
+    { host: 3, type: "host/crash" },
+    ["kubectl describe node node-2"],
+    ["kubectl get events"],
+    { host: 3, type: "host/restart" },
+    ["kubectl apply -f -", web(5).replace("1.27", "1.28")],
+    ["kubectl rollout status deployment web"],
+    ["kubectl apply -f -", web(5).replace("nginx:1.27", "ngnix:1.27")],
+    ["kubectl get pods"],
+    ["kubectl rollout undo deployment web"],
+    [
+      "kubectl apply -f -",
+      "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: web}, ports: [{port: 80}]}\n",
+    ],
+    { host: 2, type: "host/hang" },
+    ["kubectl get nodes"],
+    { host: 2, type: "host/resume" },
+    ["kubectl scale deployment web --replicas=2"],
+    ["kubectl delete deployment web"],
+  ]
 
 const link: Bench = {
   id: "link",
@@ -234,19 +245,19 @@ const link: Bench = {
   unit: "characters",
   aim: { atMost: 2_000 },
   async run() {
-    const chronicle = await openChronicle(defaultTopology, 1)
-    for (const [i, deed] of deeds.entries()) {
-      await runTo(chronicle, seconds(30 * (i + 1) + 0.123_457 * i))
-      if ("host" in deed) chronicle.input(actorId(deed.host as HostId, 0), { type: deed.type })
+    const history = await openHistory(defaultTopology, 1)
+    for (const [i, action] of actions.entries()) {
+      await runTo(history, seconds(30 * (i + 1) + 0.123_457 * i))
+      if ("host" in action) history.input(actorId(action.host as HostId, 0), { type: action.type })
       else
-        chronicle.input(actorId(laptopOf(defaultTopology), 1), {
+        history.input(actorId(laptopOf(defaultTopology), 1), {
           type: "terminal/line",
           run: String(i),
-          line: deed[0],
-          ...(deed[1] === undefined ? {} : { stdin: deed[1] }),
+          line: action[0],
+          ...(action[1] === undefined ? {} : { stdin: action[1] }),
         } as Body)
     }
-    await runTo(chronicle, minutes(10.2))
+    await runTo(history, minutes(10.2))
     const world = {
       version: 1,
       engine: engineId,
@@ -254,15 +265,15 @@ const link: Bench = {
       epochMicros: 1_767_268_800_000_000,
       topology: defaultTopology as unknown as JsonObject,
     } as const
-    const saved = { ...world, branches: chronicle.saved(), branch: 1, now: chronicle.now, hash: await chronicle.hash() }
-    const made = await encodeLink({
+    const saved = { ...world, branches: history.saved(), branch: 1, now: history.now, hash: await history.hash() }
+    const encoded = await encodeLink({
       saved,
       view: { selection: "pods/default/web-6b4f8c9d7-x2kqp", panel: "details", speed: 1 },
     })
-    if (!made.ok) throw new Error(made.error)
+    if (!encoded.ok) throw new Error(encoded.error)
     return {
-      value: made.value.length,
-      beside: { inputs: chronicle.branch.inputs.length, "as JSON": JSON.stringify(saved).length },
+      value: encoded.value.length,
+      beside: { inputs: history.branch.inputs.length, "as JSON": JSON.stringify(saved).length },
     }
   },
 }
@@ -274,7 +285,7 @@ export const time: readonly Bench[] = [
   seek,
   seekThousand,
   fork,
-  keptBytes,
+  retainedBytes,
   longRun,
   link,
 ]

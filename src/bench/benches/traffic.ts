@@ -1,5 +1,5 @@
 import { seconds, type Micros } from "../../base/time.ts"
-import { answerExchange, isExchange } from "../../net/exchange.ts"
+import { respondToExchange, isExchange } from "../../net/exchange.ts"
 import { fabric } from "../../net/fabric.ts"
 import { addInterface, setRoutes, setTables } from "../../net/host-network.ts"
 import type { Chains, Rule } from "../../net/netfilter.ts"
@@ -26,7 +26,7 @@ const server: Program<Record<string, never>> = {
   },
   handle(_, body, context) {
     if (isExchange(body))
-      answerExchange(context, body, {
+      respondToExchange(context, body, {
         type: "container/outcome",
         tag: body.tag,
         result: { type: "http", status: 200, body: "" },

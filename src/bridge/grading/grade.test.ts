@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { minutes, seconds } from "../../base/time.ts"
 import { parseSaved } from "../../cluster/recording/read.ts"
-import type { Stage } from "../../cluster/stage.ts"
+import type { HeadlessCluster } from "../../cluster/stage.ts"
 import { en } from "../../messages/en.ts"
-import { lineText, openTexts } from "../../messages/say.ts"
+import { lineText, initMessages } from "../../messages/say.ts"
 import { studentSeed } from "../../scenarios/exam.ts"
-import { linesOfPlay } from "../../why/lines/plays.ts"
+import { linesOfScenarioRun } from "../../why/lines/plays.ts"
 import { examText, scenarioOf, takeExam } from "../fixtures/exam.ts"
 import { encodeLink } from "../history/link.ts"
 import type { GradedRun } from "../../protocol/grading.ts"
@@ -14,12 +14,12 @@ import { grade } from "./grade.ts"
 import { gradeAll, notesOf, sheetCsv } from "./sheet.ts"
 
 const quiz = scenarioOf(examText)
-const solve = (stage: Stage): void => {
+const solve = (stage: HeadlessCluster): void => {
   stage.run(seconds(2))
   stage.enter("kubectl create namespace shop")
 }
 const honest = takeExam(quiz, "Student A", (stage) => {
-  stage.tell({ type: "play/hint", hint: 0 })
+  stage.sendToRunner({ type: "play/hint", hint: 0 })
   solve(stage)
   stage.run(seconds(5))
 })
@@ -51,14 +51,14 @@ test("a result that is handed in early is run to the end", async () => {
 })
 
 test("ending faults with the instructor tools earns nothing and is attributed to the student", async () => {
-  openTexts(en)
+  initMessages(en)
   const drill = scenarioOf(readFileSync(new URL("../../scenarios/fixtures/self-heal.yaml", import.meta.url), "utf8"))
   const result = takeExam(drill, "c", (stage) => {
     stage.run(minutes(2))
-    stage.tell({ type: "play/reveal" })
-    for (const cue of ["c", "d"]) stage.tell({ type: "play/recover", cue })
-    stage.runUntil(() => stage.isOver, minutes(10))
-    const lines = stage.play ? linesOfPlay(stage.play) : []
+    stage.sendToRunner({ type: "play/reveal" })
+    for (const cue of ["c", "d"]) stage.sendToRunner({ type: "play/recover", cue })
+    stage.runUntil(() => stage.hasEnded, minutes(10))
+    const lines = stage.scenarioRun ? linesOfScenarioRun(stage.scenarioRun) : []
     expect(lines.map(({ line }) => lineText(line))).toContain('You ended the fault "kubelet down" on node-2.')
   })
   expect(result.points).toBe(10)
@@ -75,7 +75,7 @@ test("an easier script earns nothing, whether it was started or swapped in", asy
   const easy = scenarioOf(examText.replace("'shop'", "'default'"))
   const started = takeExam(easy, "d", (stage) => stage.run(seconds(25)))
   const swapped = takeExam(quiz, "d", (stage) => {
-    stage.tell({ type: "play/update", script: easy.script })
+    stage.sendToRunner({ type: "play/update", script: easy.script })
     stage.run(seconds(25))
   })
   expect([started.points, swapped.points]).toEqual([5, 5])
@@ -92,11 +92,11 @@ test.each([
 ])("with exam: %s the forbidden actions are %j; what follows the end is free", async (settings, expected) => {
   const scenario = scenarioOf(examText.replace("{}", settings))
   const { recording } = takeExam(scenario, "e", (stage) => {
-    stage.handle("node-1", { type: "host/crash" })
+    stage.sendToHost("node-1", { type: "host/crash" })
     solve(stage)
     stage.run(seconds(5))
-    stage.tell({ type: "play/reveal" })
-    stage.tell({ type: "play/hint", hint: 0 })
+    stage.sendToRunner({ type: "play/reveal" })
+    stage.sendToRunner({ type: "play/hint", hint: 0 })
   })
   const branches = [{ ...recording.branches[0], id: 2, forkedAt: seconds(61) }]
   const row = await graded({ ...recording, branches, branch: 2 }, scenario)

@@ -3,9 +3,9 @@ import type { Micros } from "../../base/time.ts"
 import { engineId } from "../../cluster/engine-id.ts"
 import { inputsOf } from "../../cluster/recording/branch-inputs.ts"
 import { writeSaved } from "../../cluster/recording/write.ts"
-import type { Scenario } from "../../cluster/scenario-file.ts"
+import type { ScenarioFile } from "../../cluster/scenario-file.ts"
 import { studentSeed } from "../../scenarios/exam.ts"
-import type { PlayView } from "../../scenarios/view.ts"
+import type { ScenarioRunView } from "../../scenarios/view.ts"
 import type { Input, Saved } from "../../sim/recording.ts"
 import type { Grade, GradedRun, ScenarioArchive, Submission } from "../../protocol/grading.ts"
 import { replayToEnd, type Replayed } from "./replay.ts"
@@ -17,7 +17,7 @@ import { versionToGrade } from "./versions.ts"
  * Grades a submission by replaying its allowed inputs against the instructor's scenario, or against the released
  * version of it in `archive` that the student used. Never throws.
  */
-export async function grade(scenario: Scenario, submission: Submission, archive?: ScenarioArchive): Promise<Grade> {
+export async function grade(scenario: ScenarioFile, submission: Submission, archive?: ScenarioArchive): Promise<Grade> {
   const { file } = submission
   if ("error" in submission) return { file, status: "error", error: submission.error }
   try {
@@ -29,7 +29,7 @@ export async function grade(scenario: Scenario, submission: Submission, archive?
 }
 
 function gradeRun(
-  given: Scenario,
+  given: ScenarioFile,
   archive: ScenarioArchive | undefined,
   submitted: Submitted,
 ): Omit<GradedRun, "file"> {
@@ -67,13 +67,13 @@ function gradeRun(
   }
 }
 
-const isInTime = ({ endedAt }: PlayView, at: Micros): boolean => endedAt === undefined || at <= endedAt
+const isInTime = ({ endedAt }: ScenarioRunView, at: Micros): boolean => endedAt === undefined || at <= endedAt
 
-const secondsAt = ({ begunAt, startedAt = begunAt }: PlayView, at: Micros): number =>
+const secondsAt = ({ begunAt, startedAt = begunAt }: ScenarioRunView, at: Micros): number =>
   Math.max(0, Math.round((at - startedAt) / 1e6))
 
 function score(
-  final: PlayView,
+  final: ScenarioRunView,
   inputs: readonly Input[],
 ): Pick<GradedRun, "points" | "pointsMax" | "goals" | "hints" | "hintCost"> {
   const goals = final.goals.map(({ name, state, points, decidedAt }) => ({
@@ -92,7 +92,7 @@ function score(
 }
 
 /** Warns unless this is the named student's run of the instructor's scenario. */
-function checkIdentity(scenario: Scenario, { saved, claims }: Submitted, start: Start, seed: number): string[] {
+function checkIdentity(scenario: ScenarioFile, { saved, claims }: Submitted, start: Start, seed: number): string[] {
   const warnings: string[] = []
   const hash = scenarioHash(saved.topology, start.script)
   if (hash !== scenarioHash(scenario.topology, scenario.script))

@@ -3,8 +3,8 @@ import { minutes, plus, seconds, type Micros } from "../../base/time.ts"
 import { openCluster } from "../../cluster/cluster.ts"
 import { epochMicros } from "../../cluster/epoch.ts"
 import type { Topology } from "../../cluster/topology.ts"
-import type { DirectorState } from "../../scenarios/performance.ts"
-import { viewPlay, type PlayView } from "../../scenarios/view.ts"
+import type { RunnerState } from "../../scenarios/performance.ts"
+import { viewScenarioRun, type ScenarioRunView } from "../../scenarios/view.ts"
 import type { Input } from "../../sim/recording.ts"
 import { World } from "../../sim/world.ts"
 
@@ -18,7 +18,7 @@ const stride = seconds(2)
 
 /** The outcome of a replay. */
 export interface Replayed {
-  readonly final: PlayView
+  readonly final: ScenarioRunView
   /** The state at the moment the recording was saved, if the replay went that far. */
   readonly whenSaved: { readonly points: number; readonly hash: string } | undefined
 }
@@ -26,15 +26,14 @@ export interface Replayed {
 /** Replays inputs, then lets the scenario run to its end: handing in early must neither gain nor lose points. */
 export function replayToEnd(topology: Topology, inputs: readonly Input[], savedAt: Micros): Replayed {
   const world = new World(openCluster(topology, { epochMicros, shards: 1 }).setup)
-  world.give(inputs)
-  const director = (): DirectorState | undefined =>
-    world.kernels[0]?.overlook("director")[0] as DirectorState | undefined
-  const view = (): PlayView | undefined => {
+  world.addInputs(inputs)
+  const director = (): RunnerState | undefined => world.kernels[0]?.inspect("director")[0] as RunnerState | undefined
+  const view = (): ScenarioRunView | undefined => {
     const state = director()
-    return state && viewPlay(state, world.now, "lifted")
+    return state && viewScenarioRun(state, world.now, "lifted")
   }
   const runUntilOver = (limit: number): void => {
-    while (world.now < limit && director()?.performance?.endedAt === undefined) {
+    while (world.now < limit && director()?.runState?.endedAt === undefined) {
       if (world.now > replayMax) throw new Error("the run is longer than 12 simulated hours")
       world.run(Math.min(limit, plus(world.now, stride)) as Micros)
       world.takeOutputs()

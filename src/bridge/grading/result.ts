@@ -7,13 +7,13 @@ import { refusal, success, type Result } from "../../base/result.ts"
 import { parseSaved } from "../../cluster/recording/read.ts"
 import { writeSaved } from "../../cluster/recording/write.ts"
 import type { Topology } from "../../cluster/topology.ts"
-import type { PlayInput } from "../../scenarios/inputs.ts"
+import type { ScenarioInput } from "../../scenarios/inputs.ts"
 import type { Input, Saved } from "../../sim/recording.ts"
 import { decodeLink } from "../history/link.ts"
 import type { ExamResult } from "../../protocol/grading.ts"
 
 /** The input that starts a scenario. */
-export type Start = Extract<PlayInput, { readonly type: "play/start" }>
+export type Start = Extract<ScenarioInput, { readonly type: "play/start" }>
 
 /** Whether an input starts a scenario. */
 export const isStart = <To>(input: Input<To>): input is Input<To> & { readonly body: Start } =>

@@ -4,10 +4,10 @@ import type { Micros } from "../../base/time.ts"
 import { hostsOf } from "../../cluster/hosts.ts"
 import { actorAt } from "../../cluster/recording/addresses.ts"
 import { inputsOf } from "../../cluster/recording/branch-inputs.ts"
-import type { Scenario } from "../../cluster/scenario-file.ts"
+import type { ScenarioFile } from "../../cluster/scenario-file.ts"
 import { membersAfter } from "../../cluster/topology-inputs.ts"
 import { allowedFeatures, isAllowedInput } from "../../scenarios/exam.ts"
-import type { Member } from "../../sim/machine.ts"
+import type { HostEntry } from "../../sim/machine.ts"
 import type { Input, Saved } from "../../sim/recording.ts"
 
 interface Violation {
@@ -18,14 +18,14 @@ interface Violation {
 
 /** Splits a recording into the inputs to replay on the instructor's cluster, beginning with `start`, and the rest. */
 export function screenInputs(
-  { script, topology }: Scenario,
+  { script, topology }: ScenarioFile,
   saved: Saved<string>,
   start: Input<string>,
 ): { readonly inputs: readonly Input[]; readonly violations: readonly Violation[] } {
   const allowed = allowedFeatures(script)
   const inputs: Input[] = []
   const violations: Violation[] = []
-  let members: readonly Member[] = hostsOf(topology).map((spec) => ({ spec, removed: false }))
+  let members: readonly HostEntry[] = hostsOf(topology).map((spec) => ({ spec, removed: false }))
   for (const recorded of inputsOf(saved, saved.branch)) {
     const input = recorded.number === start.number ? start : recorded
     const { at, body } = input

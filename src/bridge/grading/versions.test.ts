@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { orreryVersion } from "../../base/orrery-version.ts"
-import type { Scenario } from "../../cluster/scenario-file.ts"
+import type { ScenarioFile } from "../../cluster/scenario-file.ts"
 import { examText, scenarioOf, takeExam } from "../fixtures/exam.ts"
 import type { Grade, ScenarioArchive } from "../../protocol/grading.ts"
 import { grade } from "./grade.ts"
@@ -11,11 +11,11 @@ const released = scenarioOf(examText)
 const currentText = examText.replace("name: created", "name: opened").replace("'shop'", "'store'")
 const current = scenarioOf(currentText)
 
-const archiveOf = ({ topology, script, seed }: Scenario): ScenarioArchive => ({
+const archiveOf = ({ topology, script, seed }: ScenarioFile): ScenarioArchive => ({
   current: { hash: scenarioHash(topology, script), seed },
   released: [{ release: "0.1.0", scenario: released }],
 })
-const solve = (scenario: Scenario, student: string, namespace: string): object =>
+const solve = (scenario: ScenarioFile, student: string, namespace: string): object =>
   takeExam(scenario, student, (stage) => stage.enter(`sleep 2; kubectl create namespace ${namespace}`))
 const graded = (result: object, given = current, archive = archiveOf(current)): Promise<Grade> =>
   grade(given, { file: "r.json", text: JSON.stringify(result) }, archive)

@@ -1,15 +1,15 @@
-import type { Scenario } from "../../cluster/scenario-file.ts"
+import type { ScenarioFile } from "../../cluster/scenario-file.ts"
 import { studentSeed } from "../../scenarios/exam.ts"
 import type { ScenarioArchive } from "../../protocol/grading.ts"
 import { scenarioHash, type Start } from "./result.ts"
 
 /** A scenario to grade against. `release` is set if it comes from the archive. */
 export interface Version {
-  readonly scenario: Scenario
+  readonly scenario: ScenarioFile
   readonly release?: string
 }
 
-const hashOf = ({ topology, script }: Scenario): string => scenarioHash(topology, script)
+const hashOf = ({ topology, script }: ScenarioFile): string => scenarioHash(topology, script)
 
 /**
  * The version of the instructor's scenario that a run was recorded with, or that scenario itself if none matches.
@@ -17,7 +17,7 @@ const hashOf = ({ topology, script }: Scenario): string => scenarioHash(topology
  * otherwise a student could hand in the built-in drill from which the instructor derived an exam.
  */
 export function versionToGrade(
-  given: Scenario,
+  given: ScenarioFile,
   archive: ScenarioArchive | undefined,
   recordedHash: string,
   { student, seed }: Start,

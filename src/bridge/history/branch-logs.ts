@@ -1,30 +1,30 @@
 import { never, type Micros } from "../../base/time.ts"
-import { Annals } from "./event-log.ts"
+import { EventLog } from "./event-log.ts"
 import type { Branch } from "./branches.ts"
 import type { BranchView, TimelineView } from "../../protocol/time.ts"
 
 /** The event logs of all branches. A new log starts as a copy of the part that its branch shares with another. */
-export class Archive {
-  readonly #annals = new Map<number, Annals>()
+export class BranchLogs {
+  readonly #eventLogs = new Map<number, EventLog>()
 
   /** Returns a branch's event log, and creates it if necessary. */
-  of(branch: Branch, branches: readonly Branch[]): Annals {
-    const known = this.#annals.get(branch.id)
+  of(branch: Branch, branches: readonly Branch[]): EventLog {
+    const known = this.#eventLogs.get(branch.id)
     if (known) return known
-    let annals = new Annals()
+    let eventLog = new EventLog()
     for (const other of branches) {
-      const theirs = this.#annals.get(other.id)
-      if (!theirs) continue
+      const otherLog = this.#eventLogs.get(other.id)
+      if (!otherLog) continue
       const { until, inputs } = sharedBy(branch, other)
-      const copy = theirs.upTo(Math.min(until, branch.end) as Micros, inputs)
-      if (copy.knownUntil >= annals.knownUntil) annals = copy
+      const copy = otherLog.upTo(Math.min(until, branch.end) as Micros, inputs)
+      if (copy.coveredUntil >= eventLog.coveredUntil) eventLog = copy
     }
-    this.#annals.set(branch.id, annals)
-    return annals
+    this.#eventLogs.set(branch.id, eventLog)
+    return eventLog
   }
 
   remove(branch: number): void {
-    this.#annals.delete(branch)
+    this.#eventLogs.delete(branch)
   }
 }
 
@@ -37,11 +37,11 @@ function sharedBy(a: Branch, b: Branch): { readonly until: Micros; readonly inpu
 }
 
 /** The branches and activity that the timeline draws. */
-export const viewTimeline = (branches: readonly Branch[], { activity, ready, forgotten }: Annals): TimelineView => ({
+export const viewTimeline = (branches: readonly Branch[], { activity, ready, dropped }: EventLog): TimelineView => ({
   branches: branches.map(viewBranch),
   activity,
   ready,
-  forgotten,
+  dropped,
 })
 
 const viewBranch = ({ id, name, parent, forkedAt, end, inputs }: Branch): BranchView => ({

@@ -2,7 +2,7 @@ import { assert } from "../../base/assert.ts"
 import { never, type Micros } from "../../base/time.ts"
 import { branchesMax, branchNameMax } from "../../cluster/recording/limits.ts"
 import type { Input } from "../../sim/recording.ts"
-import type { Moment } from "../shards/sharded-world.ts"
+import type { Checkpoint } from "../shards/sharded-world.ts"
 import type { SavedBranch } from "../../protocol/time.ts"
 
 /** One timeline of a world: its inputs, and how far it has run. A branch shares its first inputs with its parent. */
@@ -85,13 +85,17 @@ export class Branches {
    * others.
    */
   remove(id: number): void {
-    const gone = this.get(id)
+    const removed = this.get(id)
     assert(this.#all.size > 1, "a world has a branch")
     this.#all.delete(id)
-    let [heir, at] = [gone.parent, gone.forkedAt]
+    let [newParent, at] = [removed.parent, removed.forkedAt]
     for (const child of this.all.filter(({ parent }) => parent === id)) {
-      this.#put({ ...child, parent: heir, forkedAt: (heir === undefined ? 0 : Math.min(child.forkedAt, at)) as Micros })
-      if (heir === undefined) [heir, at] = [child.id, child.forkedAt]
+      this.#put({
+        ...child,
+        parent: newParent,
+        forkedAt: (newParent === undefined ? 0 : Math.min(child.forkedAt, at)) as Micros,
+      })
+      if (newParent === undefined) [newParent, at] = [child.id, child.forkedAt]
     }
   }
 
@@ -121,8 +125,8 @@ export class Branches {
  * Whether a checkpoint lies on this branch: it has received a prefix of the branch's inputs, and no further input was
  * due.
  */
-export function isMomentOf({ inputs }: Branch, { now, given, last }: Moment): boolean {
-  return (given === 0 || inputs[given - 1] === last) && (inputs[given]?.at ?? never) > now
+export function isCheckpointOf({ inputs }: Branch, { now, inputCount, lastInput }: Checkpoint): boolean {
+  return (inputCount === 0 || inputs[inputCount - 1] === lastInput) && (inputs[inputCount]?.at ?? never) > now
 }
 
 function sharedOf(inputs: readonly Input[], others: readonly Input[]): number {

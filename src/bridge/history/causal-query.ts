@@ -6,64 +6,69 @@ import { servedAt } from "../../cluster/observe.ts"
 import { storedKey } from "../../cluster/store-keys.ts"
 import { withEvidence, type Step, type Trace } from "../../sim/causes.ts"
 import type { EventId } from "../../sim/types.ts"
-import type { Ask, Telling } from "../../why/asks.ts"
-import type { Question, Story } from "../../why/contract.ts"
+import type { HistoryRequest, HistoryQuery } from "../../why/asks.ts"
+import type { Question, Explanation } from "../../why/contract.ts"
 import type { Change } from "../../why/ledger.ts"
-import { seenIn } from "../../why/not/seen.ts"
-import { waitsOf } from "../../why/not/waits.ts"
-import { storyOf } from "../../why/story.ts"
-import { localOf, type Chronicle } from "./history.ts"
-import type { Engine } from "../shards/sharded-world.ts"
-import { listen, type Heard } from "./write-listener.ts"
-import type { Playbill } from "./scenario-runs.ts"
-import type { PlayView } from "../../protocol/scenario.ts"
+import { clusterSnapshot } from "../../why/not/seen.ts"
+import { blockersOf } from "../../why/not/waits.ts"
+import { explain } from "../../why/story.ts"
+import { localOf, type History } from "./history.ts"
+import type { ShardedWorld } from "../shards/sharded-world.ts"
+import { recordWrites, type RecordedWrites } from "./write-listener.ts"
+import type { ScenarioRuns } from "./scenario-runs.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
 
 /** A span of the past whose writes and causes were recorded. */
-interface Memory extends Heard {
+interface RecordedSpan extends RecordedWrites {
   trace(event: EventId, at: Micros): Promise<Trace>
 }
 
 /** The length of the first span that is replayed. Each further span is twice as long. */
-const stretchMicros = seconds(20)
+const firstSpanMicros = seconds(20)
 /** The number of events to replay before yielding to other tasks. */
-const eventsPerTurn = 200
+const eventsPerYield = 200
 
 /**
  * Answers "why?" questions about the current time. Everything since the last seek is already recorded. Anything earlier
  * is found by replaying it in scratch worlds, which do not affect the current one.
  */
-export class Historian {
-  readonly #chronicle: Chronicle
-  readonly #playbill: Playbill
+export class CausalQuery {
+  readonly #history: History
+  readonly #scenarioRuns: ScenarioRuns
   /** Yields to other pending tasks. */
-  readonly #turn: () => Promise<void>
+  readonly #yieldToTasks: () => Promise<void>
   /** The writes recorded in the current world. */
-  readonly #heard: () => Heard
+  readonly #recordedWrites: () => RecordedWrites
 
-  constructor(chronicle: Chronicle, playbill: Playbill, heard: () => Heard, turn: () => Promise<void>) {
-    this.#chronicle = chronicle
-    this.#playbill = playbill
-    this.#heard = heard
-    this.#turn = turn
+  constructor(
+    history: History,
+    scenarioRuns: ScenarioRuns,
+    recordedWrites: () => RecordedWrites,
+    turn: () => Promise<void>,
+  ) {
+    this.#history = history
+    this.#scenarioRuns = scenarioRuns
+    this.#recordedWrites = recordedWrites
+    this.#yieldToTasks = turn
   }
 
   /**
    * Explains a question. Returns undefined if nothing is known about it, or if a seek happens before the explanation is
    * complete.
    */
-  async tell(question: Question): Promise<Story | undefined> {
-    const { kernel } = this.#chronicle.local
-    const past = new Recollection(this.#chronicle, this.#playbill.view, this.#heard(), this.#turn)
+  async explain(question: Question): Promise<Explanation | undefined> {
+    const { kernel } = this.#history.local
+    const past = new QueryState(this.#history, this.#scenarioRuns.view, this.#recordedWrites(), this.#yieldToTasks)
     try {
-      const scene = {
+      const facts = {
         nameOf: (host: number) => kernel.hosts[host - 1]?.spec.name ?? "",
         epochMicros: kernel.setup.epochMicros,
       }
-      const story = await past.tell(storyOf(question, scene))
-      return this.#chronicle.local.kernel === kernel ? story : undefined
+      const explanation = await past.run(explain(question, facts))
+      return this.#history.local.kernel === kernel ? explanation : undefined
     } catch (error) {
       // The branch may have been deleted in the meantime.
-      if (this.#chronicle.local.kernel !== kernel) return undefined
+      if (this.#history.local.kernel !== kernel) return undefined
       throw error
     } finally {
       past.close()
@@ -72,26 +77,31 @@ export class Historian {
 }
 
 /** The recorded spans for one query. They extend backwards in time as the query needs them. */
-class Recollection {
-  readonly #chronicle: Chronicle
-  readonly #play: PlayView | undefined
+class QueryState {
+  readonly #history: History
+  readonly #scenarioRun: ScenarioRunView | undefined
   readonly #branch: number
-  readonly #turn: () => Promise<void>
+  readonly #yieldToTasks: () => Promise<void>
   /** Newest first. Each span ends where the previous element begins. */
-  readonly #memories: Memory[]
-  readonly #worlds: Engine[] = []
+  readonly #spans: RecordedSpan[]
+  readonly #worlds: ShardedWorld[] = []
 
-  constructor(chronicle: Chronicle, play: PlayView | undefined, live: Heard, turn: () => Promise<void>) {
-    this.#chronicle = chronicle
-    this.#play = play
-    this.#branch = chronicle.branch.id
-    this.#turn = turn
-    this.#memories = [{ ...live, trace: (event, at) => chronicle.trace(event, at) }]
+  constructor(
+    history: History,
+    scenarioRun: ScenarioRunView | undefined,
+    live: RecordedWrites,
+    turn: () => Promise<void>,
+  ) {
+    this.#history = history
+    this.#scenarioRun = scenarioRun
+    this.#branch = history.branch.id
+    this.#yieldToTasks = turn
+    this.#spans = [{ ...live, trace: (event, at) => history.trace(event, at) }]
   }
 
-  async tell<T>(story: Telling<T>): Promise<T> {
-    let turn = story.next()
-    while (!turn.done) turn = story.next(await this.#answer(turn.value))
+  async run<T>(explanation: HistoryQuery<T>): Promise<T> {
+    let turn = explanation.next()
+    while (!turn.done) turn = explanation.next(await this.#resolve(turn.value))
     return turn.value
   }
 
@@ -99,30 +109,30 @@ class Recollection {
     for (const world of this.#worlds) world.close()
   }
 
-  async #answer(ask: Ask): Promise<unknown> {
-    switch (ask.type) {
+  async #resolve(request: HistoryRequest): Promise<unknown> {
+    switch (request.type) {
       case "trace":
-        return this.#trace(ask.event, ask.at)
+        return this.#trace(request.event, request.at)
       case "wrote":
-        return sorted(this.#memories.flatMap(({ ledger }) => ask.events.flatMap((event) => ledger.byEvent(event))))
+        return sorted(this.#spans.flatMap(({ ledger }) => request.events.flatMap((event) => ledger.byEvent(event))))
       case "revision":
-        return this.#memories
-          .map(({ ledger }) => ledger.byRevision(ask.revision))
+        return this.#spans
+          .map(({ ledger }) => ledger.byRevision(request.revision))
           .find((change) => change !== undefined)
       case "changes":
-        return this.#changes(ask.key)
+        return this.#changes(request.key)
       case "waits":
         // The machines' real state would reveal faults that the scenario hides.
-        return waitsOf(
-          ask.key,
-          seenIn(this.#chronicle.local.kernel, this.#play?.hides ? [] : await this.#chronicle.machines()),
+        return blockersOf(
+          request.key,
+          clusterSnapshot(this.#history.local.kernel, this.#scenarioRun?.hides ? [] : await this.#history.machines()),
         )
       case "play":
-        return this.#play
+        return this.#scenarioRun
       case "inputs":
-        return this.#chronicle.branch.inputs.filter(({ at }) => at <= this.#chronicle.now)
+        return this.#history.branch.inputs.filter(({ at }) => at <= this.#history.now)
       default:
-        return unreachable(ask)
+        return unreachable(request)
     }
   }
 
@@ -133,45 +143,45 @@ class Recollection {
   async #trace(event: EventId, at: Micros): Promise<Trace> {
     const steps: Step[] = []
     let rest: Trace["rest"] = { event, at, evidence: [] }
-    for (let i = 0; rest && i < this.#memories.length; i++) {
-      const part: Trace | undefined = await this.#memories[i]?.trace(rest.event, rest.at)
+    for (let i = 0; rest && i < this.#spans.length; i++) {
+      const part: Trace | undefined = await this.#spans[i]?.trace(rest.event, rest.at)
       if (part && part.steps.length > 0) {
         steps.push(...withEvidence(rest.evidence, part.steps))
         rest = part.rest
         // The event was handled in this span but sent earlier. Keep the evidence that its handler recorded here.
       } else rest = { ...rest, evidence: [...rest.evidence, ...(part?.rest?.evidence ?? [])] }
       // The event was sent before any recorded span, so replay an earlier one.
-      if (steps.length === 0 && i === this.#memories.length - 1) await this.#remember(rest?.at ?? at)
+      if (steps.length === 0 && i === this.#spans.length - 1) await this.#replayEarlierSpan(rest?.at ?? at)
     }
     return { steps, rest }
   }
 
   /** The recorded changes of an object. They go back to its creation if it still exists and has a creationTimestamp. */
   async #changes(key: string): Promise<readonly Change[]> {
-    const known = (): readonly Change[] => sorted(this.#memories.flatMap(({ ledger }) => ledger.byKey(key)))
-    const object = servedAt(this.#chronicle.local.kernel, storedKey(key))
-    const made = object && parseInstant(textAt(object, "metadata", "creationTimestamp"))
-    if (made === undefined || known().some(({ what }) => what === "made")) return known()
-    const at = (made - this.#chronicle.local.kernel.setup.epochMicros) as Micros
-    if (at <= this.#oldest) await this.#remember(at)
+    const known = (): readonly Change[] => sorted(this.#spans.flatMap(({ ledger }) => ledger.byKey(key)))
+    const object = servedAt(this.#history.local.kernel, storedKey(key))
+    const createdAt = object && parseInstant(textAt(object, "metadata", "creationTimestamp"))
+    if (createdAt === undefined || known().some(({ what }) => what === "made")) return known()
+    const at = (createdAt - this.#history.local.kernel.setup.epochMicros) as Micros
+    if (at <= this.#oldest) await this.#replayEarlierSpan(at)
     return known()
   }
 
   get #oldest(): Micros {
-    return this.#memories.at(-1)?.from ?? (0 as Micros)
+    return this.#spans.at(-1)?.from ?? (0 as Micros)
   }
 
   /** Replays an earlier span of the past that contains `at` and is longer than the previous ones. */
-  async #remember(at: Micros): Promise<void> {
+  async #replayEarlierSpan(at: Micros): Promise<void> {
     const until = this.#oldest
     if (until === 0) return
-    const stretch = stretchMicros * 2 ** this.#worlds.length
-    const from = Math.max(0, Math.min(until - stretch, at - stretchMicros)) as Micros
-    const world = await this.#chronicle.scratch(this.#branch, from, this.#turn)
+    const spanMicros = firstSpanMicros * 2 ** this.#worlds.length
+    const from = Math.max(0, Math.min(until - spanMicros, at - firstSpanMicros)) as Micros
+    const world = await this.#history.scratch(this.#branch, from, this.#yieldToTasks)
     this.#worlds.push(world)
-    const { ledger } = listen(localOf(world), from)
-    while (await world.advance(until, eventsPerTurn)) await this.#turn()
-    this.#memories.push({ from, ledger, trace: (event, when) => world.trace(event, when) })
+    const { ledger } = recordWrites(localOf(world), from)
+    while (await world.advance(until, eventsPerYield)) await this.#yieldToTasks()
+    this.#spans.push({ from, ledger, trace: (event, when) => world.trace(event, when) })
   }
 }
 

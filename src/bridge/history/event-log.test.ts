@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest"
 import { micros } from "../../base/time.ts"
 import type { HostId } from "../../sim/types.ts"
-import { Annals, type Place } from "./event-log.ts"
-import { Archive } from "./branch-logs.ts"
+import { EventLog, type EventPosition } from "./event-log.ts"
+import { BranchLogs } from "./branch-logs.ts"
 import type { Branch } from "./branches.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 
-const place = (at: number, from = 1, seq = 1): Place => ({ at: micros(at), from: from as HostId, seq })
-const line = (id: number, at: number, interesting = false): Line => ({
+const place = (at: number, from = 1, seq = 1): EventPosition => ({ at: micros(at), from: from as HostId, seq })
+const line = (id: number, at: number, interesting = false): EventLogLine => ({
   id,
   at: micros(at),
   event: 1,
@@ -21,35 +21,39 @@ const hours = 3_600_000_000
 
 describe("an event log", () => {
   it("tracks which events and whole instants it covers", () => {
-    const annals = new Annals()
-    annals.learn(place(5, 2, 7))
+    const eventLog = new EventLog()
+    eventLog.markCovered(place(5, 2, 7))
     expect(
-      [place(4, 9, 9), place(5, 2, 7), place(5, 2, 8), place(5, 3, 1), place(6)].map((each) => annals.knows(each)),
+      [place(4, 9, 9), place(5, 2, 7), place(5, 2, 8), place(5, 3, 1), place(6)].map((each) => eventLog.covers(each)),
     ).toEqual([true, true, false, false, false])
-    expect(annals.knownUntil).toBe(4)
-    annals.learn(place(5, 1, 1))
-    expect(annals.knows(place(5, 2, 7))).toBe(true)
-    annals.learnWhole(micros(5))
-    expect([annals.knows(place(5, 99, 1)), annals.knows(place(6)), annals.knownUntil]).toEqual([true, false, 5])
+    expect(eventLog.coveredUntil).toBe(4)
+    eventLog.markCovered(place(5, 1, 1))
+    expect(eventLog.covers(place(5, 2, 7))).toBe(true)
+    eventLog.markInstantCovered(micros(5))
+    expect([eventLog.covers(place(5, 99, 1)), eventLog.covers(place(6)), eventLog.coveredUntil]).toEqual([
+      true,
+      false,
+      5,
+    ])
   })
 
   it("stays bounded over ten hours, and counts the lines it drops", () => {
-    const annals = new Annals()
+    const eventLog = new EventLog()
     const sizes: number[] = []
-    let told = 0
+    let lineCount = 0
     for (let hour = 1; hour <= 10; hour++) {
       for (let i = 0; i < 1_500; i++) {
         const at = (hour - 1) * hours + i * 2_400_000
-        annals.addLines([line(++told, at, i % 3 === 0)])
-        annals.countWrite(micros(at))
-        annals.countReady(micros(at), i % 7)
+        eventLog.addLines([line(++lineCount, at, i % 3 === 0)])
+        eventLog.countWrite(micros(at))
+        eventLog.countReady(micros(at), i % 7)
       }
-      sizes.push(JSON.stringify([annals.lines, annals.activity, annals.ready]).length)
+      sizes.push(JSON.stringify([eventLog.lines, eventLog.activity, eventLog.ready]).length)
     }
     expect(sizes[9]).toBeLessThan(1.2 * Math.max(...sizes.slice(0, 3)))
-    const { lines, activity, ready, forgotten } = annals
-    expect(lines.length + (forgotten?.lines ?? 0)).toBe(told)
-    expect(forgotten?.until).toBeLessThanOrEqual(lines.filter(({ interesting }) => !interesting)[0]?.at ?? 0)
+    const { lines, activity, ready, dropped } = eventLog
+    expect(lines.length + (dropped?.lines ?? 0)).toBe(lineCount)
+    expect(dropped?.until).toBeLessThanOrEqual(lines.filter(({ interesting }) => !interesting)[0]?.at ?? 0)
     expect(lines.filter(({ interesting }) => interesting).length).toBeGreaterThan(1_500)
     expect(activity.counts.reduce((sum, count) => sum + count, 0)).toBe(15_000)
     expect(activity.counts.length * activity.widthMicros).toBeGreaterThanOrEqual(9.9 * hours)
@@ -58,7 +62,7 @@ describe("an event log", () => {
   })
 
   it("keeps the last value of a count that changes twice in one instant", () => {
-    const annals = new Annals()
+    const eventLog = new EventLog()
     for (const [at, count] of [
       [1, 0],
       [2, 1],
@@ -66,8 +70,8 @@ describe("an event log", () => {
       [3, 3],
       [4, 0],
     ] as const)
-      annals.countReady(micros(at), count)
-    expect(annals.ready).toEqual({ at: [2, 4], values: [3, 0] })
+      eventLog.countReady(micros(at), count)
+    expect(eventLog.ready).toEqual({ at: [2, 4], values: [3, 0] })
   })
 
   it("starts with exactly the part that its branch shares with another", () => {
@@ -83,24 +87,24 @@ describe("an event log", () => {
     })
     const [one, two] = [input(10), input(20)]
     const first = branch(1, [one, two], 30)
-    const archive = new Archive()
-    const annals = archive.of(first, [first])
-    annals.addLines([line(1, 5), line(2, 15), line(3, 25)])
-    annals.tellInputs(2)
-    for (const at of [5, 15, 25]) annals.countWrite(micros(at * 1_000_000))
-    annals.countReady(micros(12), 2)
-    annals.countReady(micros(22), 1)
-    annals.learnWhole(micros(30))
+    const branchLogs = new BranchLogs()
+    const eventLog = branchLogs.of(first, [first])
+    eventLog.addLines([line(1, 5), line(2, 15), line(3, 25)])
+    eventLog.setInputsLogged(2)
+    for (const at of [5, 15, 25]) eventLog.countWrite(micros(at * 1_000_000))
+    eventLog.countReady(micros(12), 2)
+    eventLog.countReady(micros(22), 1)
+    eventLog.markInstantCovered(micros(30))
     const fork = branch(2, [one], 17)
-    const copy = archive.of(fork, [first, fork])
-    expect([copy.lines.map(({ id }) => id), copy.knownUntil, copy.inputsTold, copy.ready]).toEqual([
+    const copy = branchLogs.of(fork, [first, fork])
+    expect([copy.lines.map(({ id }) => id), copy.coveredUntil, copy.inputsLogged, copy.ready]).toEqual([
       [1, 2],
       17,
       1,
       { at: [12], values: [2] },
     ])
     const other = branch(3, [one, input(14)], 40)
-    expect(archive.of(other, [first, fork, other]).knownUntil).toBe(13)
-    expect(archive.of(first, [first, fork])).toBe(annals)
+    expect(branchLogs.of(other, [first, fork, other]).coveredUntil).toBe(13)
+    expect(branchLogs.of(first, [first, fork])).toBe(eventLog)
   })
 })

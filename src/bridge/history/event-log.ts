@@ -1,10 +1,10 @@
 import { never, type Micros } from "../../base/time.ts"
 import type { Event } from "../../sim/types.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import type { Curve, TimelineView } from "../../protocol/time.ts"
 
 /** An event's position in the total order. */
-export type Place = Pick<Event, "at" | "from" | "seq">
+export type EventPosition = Pick<Event, "at" | "from" | "seq">
 
 /** The most lines per branch. Beyond it, ordinary lines are dropped before interesting ones. */
 const linesMax = 3_000
@@ -18,22 +18,22 @@ const pointsMax = 500
  * The bounded record of one branch: its event lines, its write activity and its ready Pods over time. Events for which
  * {@link covers} is true are already logged, so replaying them after a rewind adds nothing twice.
  */
-export class Annals {
-  #lines: readonly Line[] = []
-  #forgotten: TimelineView["forgotten"]
+export class EventLog {
+  #lines: readonly EventLogLine[] = []
+  #dropped: TimelineView["dropped"]
   #widthMicros = widthMicrosMin
   #counts: readonly number[] = []
   #ready: Curve = { at: [], values: [] }
   /** The position of the last logged event. Its `seq` is `never` if the whole instant is logged. */
-  #known: Place = { at: 0 as Micros, from: 0 as Event["from"], seq: 0 }
-  #inputsTold = 0
+  #covered: EventPosition = { at: 0 as Micros, from: 0 as Event["from"], seq: 0 }
+  #inputsLogged = 0
 
-  get lines(): readonly Line[] {
+  get lines(): readonly EventLogLine[] {
     return this.#lines
   }
 
-  get forgotten(): TimelineView["forgotten"] {
-    return this.#forgotten
+  get dropped(): TimelineView["dropped"] {
+    return this.#dropped
   }
 
   get activity(): TimelineView["activity"] {
@@ -46,46 +46,46 @@ export class Annals {
   }
 
   /** How many of the branch's inputs have been logged. */
-  get inputsTold(): number {
-    return this.#inputsTold
+  get inputsLogged(): number {
+    return this.#inputsLogged
   }
 
   /** The last instant whose events have all been logged. */
-  get knownUntil(): Micros {
-    return this.#known.seq === never ? this.#known.at : (Math.max(0, this.#known.at - 1) as Micros)
+  get coveredUntil(): Micros {
+    return this.#covered.seq === never ? this.#covered.at : (Math.max(0, this.#covered.at - 1) as Micros)
   }
 
   /** Whether the effects of an event have been logged. */
-  knows({ at, from, seq }: Place): boolean {
-    const known = this.#known
+  covers({ at, from, seq }: EventPosition): boolean {
+    const known = this.#covered
     return at !== known.at ? at < known.at : from !== known.from ? from < known.from : seq <= known.seq
   }
 
   /** Marks everything up to and including this event as logged. */
-  learn(place: Place): void {
-    if (!this.knows(place)) this.#known = place
+  markCovered(position: EventPosition): void {
+    if (!this.covers(position)) this.#covered = position
   }
 
-  learnWhole(at: Micros): void {
-    this.learn({ at, from: never as number as Event["from"], seq: never })
+  markInstantCovered(at: Micros): void {
+    this.markCovered({ at, from: never as number as Event["from"], seq: never })
   }
 
-  tellInputs(count: number): void {
-    this.#inputsTold = count
+  setInputsLogged(count: number): void {
+    this.#inputsLogged = count
   }
 
-  addLines(lines: readonly Line[]): void {
+  addLines(lines: readonly EventLogLine[]): void {
     if (lines.length === 0) return
     this.#lines = [...this.#lines, ...lines]
-    if (this.#lines.length > linesMax) this.#letGo()
+    if (this.#lines.length > linesMax) this.#trim()
   }
 
   /** Inserts lines in time order, and returns those that were new. */
-  insertLines(lines: readonly Line[]): readonly Line[] {
+  insertLines(lines: readonly EventLogLine[]): readonly EventLogLine[] {
     const known = new Set(this.#lines.map(nameOf))
-    const news = lines.filter((line) => line.at > (this.#forgotten?.until ?? -1) && !known.has(nameOf(line)))
-    if (news.length > 0) this.#lines = [...this.#lines, ...news].toSorted((a, b) => a.at - b.at)
-    return news
+    const added = lines.filter((line) => line.at > (this.#dropped?.until ?? -1) && !known.has(nameOf(line)))
+    if (added.length > 0) this.#lines = [...this.#lines, ...added].toSorted((a, b) => a.at - b.at)
+    return added
   }
 
   /** Counts one write to etcd. */
@@ -100,44 +100,44 @@ export class Annals {
 
   /** Records that `count` Pods are ready from `at` on. */
   countReady(at: Micros, count: number): void {
-    const { at: moments, values } = this.#ready
+    const { at: times, values } = this.#ready
     if (values.at(-1) === count || (values.length === 0 && count === 0)) return
-    const again = moments.at(-1) === at
-    this.#ready = thinned({
-      at: [...(again ? moments.slice(0, -1) : moments), at],
+    const again = times.at(-1) === at
+    this.#ready = downsample({
+      at: [...(again ? times.slice(0, -1) : times), at],
       values: [...(again ? values.slice(0, -1) : values), count],
     })
   }
 
   /** Copies the log for a branch that is identical until `at` and shares the first `inputs` inputs. */
-  upTo(at: Micros, inputs: number): Annals {
-    const copy = new Annals()
+  upTo(at: Micros, inputs: number): EventLog {
+    const copy = new EventLog()
     copy.#lines = this.#lines.filter((line) => line.at <= at)
-    copy.#forgotten = this.#forgotten
+    copy.#dropped = this.#dropped
     copy.#widthMicros = this.#widthMicros
     copy.#counts = countsUpTo(this.#counts, at / this.#widthMicros)
-    const points = this.#ready.at.filter((moment) => moment <= at).length
+    const points = this.#ready.at.filter((time) => time <= at).length
     copy.#ready = { at: this.#ready.at.slice(0, points), values: this.#ready.values.slice(0, points) }
-    copy.#inputsTold = Math.min(this.#inputsTold, inputs)
-    if (this.knows({ at, from: 0 as Event["from"], seq: 0 })) copy.learnWhole(at)
-    else copy.#known = this.#known
+    copy.#inputsLogged = Math.min(this.#inputsLogged, inputs)
+    if (this.covers({ at, from: 0 as Event["from"], seq: 0 })) copy.markInstantCovered(at)
+    else copy.#covered = this.#covered
     return copy
   }
 
-  #letGo(): void {
+  #trim(): void {
     const excess = this.#lines.length - linesKept
     let plain = this.#lines.filter(({ interesting }) => !interesting).length
     // Recent ordinary lines matter too, so a tenth of the log is reserved for them.
-    const plainGone = Math.min(excess, Math.max(0, plain - linesKept / 10))
-    plain = plainGone
-    let marked = excess - plainGone
-    const gone: Line[] = []
+    const plainDropped = Math.min(excess, Math.max(0, plain - linesKept / 10))
+    plain = plainDropped
+    let marked = excess - plainDropped
+    const dropped: EventLogLine[] = []
     this.#lines = this.#lines.filter((line) => {
-      const goes = line.interesting ? marked-- > 0 : plain-- > 0
-      if (goes) gone.push(line)
-      return !goes
+      const isDropped = line.interesting ? marked-- > 0 : plain-- > 0
+      if (isDropped) dropped.push(line)
+      return !isDropped
     })
-    this.#forgotten = { until: gone.at(-1)?.at ?? (0 as Micros), lines: (this.#forgotten?.lines ?? 0) + gone.length }
+    this.#dropped = { until: dropped.at(-1)?.at ?? (0 as Micros), lines: (this.#dropped?.lines ?? 0) + dropped.length }
   }
 
   #widen(): void {
@@ -149,7 +149,7 @@ export class Annals {
   }
 }
 
-const nameOf = ({ at, say, about }: Line): string => `${at} ${say} ${JSON.stringify(about)}`
+const nameOf = ({ at, say, about }: EventLogLine): string => `${at} ${say} ${JSON.stringify(about)}`
 
 /** Truncates the buckets at a fork. The bucket that contains the fork keeps a proportional share of its writes. */
 function countsUpTo(counts: readonly number[], end: number): readonly number[] {
@@ -159,7 +159,7 @@ function countsUpTo(counts: readonly number[], end: number): readonly number[] {
 }
 
 /** Downsamples a curve that exceeds the limit to half of it. Of points that are close together, the last is kept. */
-function thinned(curve: Curve): Curve {
+function downsample(curve: Curve): Curve {
   if (curve.at.length <= pointsMax) return curve
   let { at, values } = curve
   for (let width = 1_000; at.length > pointsMax / 2; width *= 2) {

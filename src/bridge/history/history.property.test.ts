@@ -8,8 +8,8 @@ import type { Input } from "../../sim/recording.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../../sim/types.ts"
 import type { TerminalInput } from "../../shell/terminal.ts"
-import type { Chronicle } from "./history.ts"
-import { openChronicle, runTo } from "../fixtures/history.ts"
+import type { History } from "./history.ts"
+import { openHistory, runTo } from "../fixtures/history.ts"
 import { epochMicros } from "../../cluster/epoch.ts"
 import { web } from "../fixtures/web.ts"
 import { caseCount } from "../../testing/case-count.ts"
@@ -19,16 +19,16 @@ const topology: Topology = { ...defaultTopology, nodes: 3, seed: 7 }
  * Each session simulates minutes and then replays every branch. That takes seconds of CPU time, and longer on a busy
  * machine.
  */
-const patienceMillis = 300_000
+const timeoutMillis = 300_000
 
 /** A learner's action. `by` (0 to 999) selects its target or amount. */
-interface Deed {
+interface LearnerAction {
   readonly type: "run" | "line" | "fault" | "seek" | "fork" | "switch" | "step" | "reopen" | "scratch"
   readonly by: number
 }
-const deeds = fc.array(
+const actions = fc.array(
   fc.record({
-    type: fc.constantFrom<Deed["type"]>(
+    type: fc.constantFrom<LearnerAction["type"]>(
       "run",
       "run",
       "line",
@@ -64,7 +64,7 @@ const lines = [
   { line: "kubectl delete pods --all --wait=false" },
 ]
 
-function inputOf({ type, by }: Deed, run: number): [ActorId, Body] {
+function inputOf({ type, by }: LearnerAction, run: number): [ActorId, Body] {
   if (type === "line") return [laptop, { type: "terminal/line", run: String(run), ...lines[by % 3] } as TerminalInput]
   if (by % 5 === 0)
     return [
@@ -77,7 +77,7 @@ function inputOf({ type, by }: Deed, run: number): [ActorId, Body] {
   return [actorId((2 + (by % 3)) as HostId, 0), { type: faults[by % faults.length], process: "kubelet" } as Body]
 }
 
-const straight = (inputs: readonly Input[], until: Micros): string => {
+const freshReplayHash = (inputs: readonly Input[], until: Micros): string => {
   const world = replay(
     {
       version: 1,
@@ -93,80 +93,80 @@ const straight = (inputs: readonly Input[], until: Micros): string => {
 }
 
 /** A session, with a model of the inputs that each branch should have. */
-class Told {
-  readonly given = new Map<number, readonly Input[]>([[1, []]])
-  chronicle: Chronicle
+class ModelSession {
+  readonly expectedInputs = new Map<number, readonly Input[]>([[1, []]])
+  history: History
   readonly #shards: 1 | 2
 
-  constructor(chronicle: Chronicle, shards: 1 | 2) {
-    this.chronicle = chronicle
+  constructor(history: History, shards: 1 | 2) {
+    this.history = history
     this.#shards = shards
   }
 
-  async do(deed: Deed, run: number): Promise<void> {
-    const { chronicle } = this
-    const { branch, branches, now } = chronicle
-    switch (deed.type) {
+  async do(action: LearnerAction, run: number): Promise<void> {
+    const { history } = this
+    const { branch, branches, now } = history
+    switch (action.type) {
       case "run":
-        return runTo(chronicle, (now + deed.by * 30_000) as Micros, 1 + (deed.by % 300))
+        return runTo(history, (now + action.by * 30_000) as Micros, 1 + (action.by % 300))
       case "step":
-        for (let i = 0; i < deed.by % 50; i++) await chronicle.step()
+        for (let i = 0; i < action.by % 50; i++) await history.step()
         return
       case "line":
       case "fault":
-        return this.#give(deed, run)
+        return this.#submit(action, run)
       case "seek":
-        return void (await chronicle.seek(Math.round((chronicle.end * deed.by) / 999) as Micros))
+        return void (await history.seek(Math.round((history.end * action.by) / 999) as Micros))
       case "switch": {
-        const other = branches[deed.by % branches.length] ?? branch
-        return void (await chronicle.seek(Math.round((other.end * deed.by) / 999) as Micros, other.id))
+        const other = branches[action.by % branches.length] ?? branch
+        return void (await history.seek(Math.round((other.end * action.by) / 999) as Micros, other.id))
       }
       case "fork":
-        return this.#noteFork(chronicle.fork().id, branch.id)
+        return this.#noteFork(history.fork().id, branch.id)
       case "reopen":
         return this.#reopen()
       default:
-        return this.#scratch(deed.by)
+        return this.#scratch(action.by)
     }
   }
 
-  async #give(deed: Deed, run: number): Promise<void> {
-    const { chronicle } = this
-    const before = chronicle.branch.id
-    const input = chronicle.input(...inputOf(deed, run))
-    if (chronicle.branch.id !== before) this.#noteFork(chronicle.branch.id, before)
-    this.given.set(chronicle.branch.id, [...(this.given.get(chronicle.branch.id) ?? []), input])
-    await runTo(chronicle, input.at)
+  async #submit(action: LearnerAction, run: number): Promise<void> {
+    const { history } = this
+    const before = history.branch.id
+    const input = history.input(...inputOf(action, run))
+    if (history.branch.id !== before) this.#noteFork(history.branch.id, before)
+    this.expectedInputs.set(history.branch.id, [...(this.expectedInputs.get(history.branch.id) ?? []), input])
+    await runTo(history, input.at)
   }
 
   #noteFork(branch: number, parent: number): void {
-    this.given.set(
+    this.expectedInputs.set(
       branch,
-      (this.given.get(parent) ?? []).filter(({ at }) => at <= this.chronicle.now),
+      (this.expectedInputs.get(parent) ?? []).filter(({ at }) => at <= this.history.now),
     )
   }
 
   async #reopen(): Promise<void> {
-    const { now, branch } = this.chronicle
-    await runTo(this.chronicle, now)
-    const hash = await this.chronicle.hash()
-    const saved = JSON.parse(JSON.stringify(this.chronicle.saved())) as ReturnType<Chronicle["saved"]>
-    this.chronicle.close()
-    this.chronicle = await openChronicle(topology, this.#shards, saved, branch.id)
-    await this.chronicle.seek(now)
-    expect(await this.chronicle.hash()).toBe(hash)
+    const { now, branch } = this.history
+    await runTo(this.history, now)
+    const hash = await this.history.hash()
+    const saved = JSON.parse(JSON.stringify(this.history.saved())) as ReturnType<History["saved"]>
+    this.history.close()
+    this.history = await openHistory(topology, this.#shards, saved, branch.id)
+    await this.history.seek(now)
+    expect(await this.history.hash()).toBe(hash)
   }
 
   /** Crashes a host in a scratch world, and checks that the real one is unaffected. */
   async #scratch(by: number): Promise<void> {
-    const { chronicle } = this
-    const { now, branch, end } = chronicle
-    const hash = await chronicle.hash()
-    const scratch = await chronicle.scratch(branch.id, Math.round((end * by) / 999) as Micros, () => Promise.resolve())
+    const { history } = this
+    const { now, branch, end } = history
+    const hash = await history.hash()
+    const scratch = await history.scratch(branch.id, Math.round((end * by) / 999) as Micros, () => Promise.resolve())
     scratch.input(actorId(2 as HostId, 0), { type: "host/crash" } as Body)
     while (await scratch.advance((scratch.now + seconds(5)) as Micros, 1_000));
     scratch.close()
-    expect([chronicle.now, chronicle.branch, await chronicle.hash()]).toEqual([now, branch, hash])
+    expect([history.now, history.branch, await history.hash()]).toEqual([now, branch, hash])
   }
 }
 
@@ -175,21 +175,21 @@ describe("a world's history", () => {
     "matches a fresh replay of every branch after any mix of runs, inputs, seeks, forks and saves (%i shards)",
     async (shards) => {
       await fc.assert(
-        fc.asyncProperty(deeds, async (list) => {
-          const told = new Told(await openChronicle(topology, shards), shards)
-          await runTo(told.chronicle, seconds(20))
-          for (const [i, deed] of list.entries()) await told.do(deed, i)
-          const { chronicle } = told
-          for (const { id, inputs, end } of chronicle.branches) {
-            await chronicle.seek(end, id)
-            expect(inputs).toEqual(told.given.get(id))
-            expect(await chronicle.hash(), `branch ${id}`).toBe(straight(inputs, end))
+        fc.asyncProperty(actions, async (list) => {
+          const session = new ModelSession(await openHistory(topology, shards), shards)
+          await runTo(session.history, seconds(20))
+          for (const [i, action] of list.entries()) await session.do(action, i)
+          const { history } = session
+          for (const { id, inputs, end } of history.branches) {
+            await history.seek(end, id)
+            expect(inputs).toEqual(session.expectedInputs.get(id))
+            expect(await history.hash(), `branch ${id}`).toBe(freshReplayHash(inputs, end))
           }
-          chronicle.close()
+          history.close()
         }),
         { numRuns: caseCount(8) },
       )
     },
-    patienceMillis,
+    timeoutMillis,
   )
 })

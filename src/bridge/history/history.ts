@@ -4,37 +4,37 @@ import type { Input } from "../../sim/recording.ts"
 import type { Trace } from "../../sim/causes.ts"
 import type { ActorId, Body, EventId } from "../../sim/types.ts"
 import { Branches, type Branch } from "./branches.ts"
-import { Engine, type Meter, type Moment, type Spread } from "../shards/sharded-world.ts"
-import type { Chain } from "../observers/causal-chain.ts"
-import type { LogWanted } from "../observers/log-watch.ts"
-import { Moments } from "./checkpoints.ts"
+import { ShardedWorld, type Meter, type Checkpoint, type ShardLayout } from "../shards/sharded-world.ts"
+import type { CausalChain } from "../observers/causal-chain.ts"
+import type { LogRequest } from "../observers/log-watch.ts"
+import { Checkpoints } from "./checkpoints.ts"
 import type { HostView } from "../../protocol/protocol.ts"
-import { LocalShard, type Look, type Shard } from "../shards/shard.ts"
+import { LocalShard, type ShardUpdate, type Shard } from "../shards/shard.ts"
 import type { SavedBranch } from "../../protocol/time.ts"
-import type { FlowCourse } from "../../protocol/traffic.ts"
+import type { TrafficSeries } from "../../protocol/traffic.ts"
 
 /** During a seek, the number of events between checks for cancellation. */
-const eventsBetweenQuestions = 500
+const eventsPerCancelCheck = 500
 /** While running forward, the number of events between checks for whether to take a checkpoint. */
-const eventsBetweenLooks = 100
+const eventsPerCheckpointCheck = 100
 
 /**
  * All branches of a world, and its state at the current time. Before the end of a branch, recorded inputs are replayed
  * at their times, and any new input forks. A seek replays from the nearest checkpoint.
  */
-export class Chronicle {
+export class History {
   /** Called whenever this thread's shard is replaced, so that observers can attach to the new one. */
   onWorld: (local: LocalShard) => void = () => {}
   readonly #branches: Branches
-  readonly #moments = new Moments()
-  #engine: Engine
+  readonly #checkpoints = new Checkpoints()
+  #world: ShardedWorld
   #branch: number
-  #lastMoment = 0
+  #nextCheckpointId = 0
   /** The event count at the last check for whether to take a checkpoint. */
-  #looked = 0
+  #lastChecked = 0
 
-  private constructor(engine: Engine, branches: Branches, branch: number) {
-    this.#engine = engine
+  private constructor(world: ShardedWorld, branches: Branches, branch: number) {
+    this.#world = world
     this.#branches = branches
     this.#branch = branch
   }
@@ -45,20 +45,20 @@ export class Chronicle {
    */
   static async open(
     shards: readonly Shard[],
-    spread: Spread,
+    layout: ShardLayout,
     saved: readonly SavedBranch[] = [],
     branch?: number,
     meter?: Meter,
-  ): Promise<Chronicle> {
+  ): Promise<History> {
     const branches = new Branches(saved)
     const shown = branches.get(branch ?? branches.all[0]?.id ?? 0)
-    const chronicle = new Chronicle(await Engine.open(shards, spread, shown.inputs, meter), branches, shown.id)
-    await chronicle.#keep(chronicle.#engine)
-    return chronicle
+    const history = new History(await ShardedWorld.open(shards, layout, shown.inputs, meter), branches, shown.id)
+    await history.#checkpoint(history.#world)
+    return history
   }
 
   get now(): Micros {
-    return this.#engine.now
+    return this.#world.now
   }
 
   /** How far the branch has been run. */
@@ -67,8 +67,8 @@ export class Chronicle {
   }
 
   /** Whether the current time is in the past: the branch has run further or has inputs still to replay. */
-  get isHistory(): boolean {
-    return this.now < this.end || this.#engine.coming !== undefined
+  get isInPast(): boolean {
+    return this.now < this.end || this.#world.nextInput !== undefined
   }
 
   get branch(): Branch {
@@ -85,42 +85,42 @@ export class Chronicle {
   }
 
   get eventsHandled(): number {
-    return this.#engine.eventsHandled
+    return this.#world.eventsHandled
   }
 
   /** The inputs received up to the current time. */
-  get given(): readonly Input[] {
-    return this.#engine.inputs
+  get receivedInputs(): readonly Input[] {
+    return this.#world.inputs
   }
 
   /** The time of the next event or replayed input. */
   get nextAt(): Micros {
-    return Math.min(this.#engine.nextAt, this.#engine.coming?.at ?? Infinity) as Micros
+    return Math.min(this.#world.nextAt, this.#world.nextInput?.at ?? Infinity) as Micros
   }
 
   /** The number of checkpoints. */
-  get kept(): number {
-    return this.#moments.size
+  get checkpointCount(): number {
+    return this.#checkpoints.size
   }
 
   /** The shard that runs in this thread. */
   get local(): LocalShard {
-    return localOf(this.#engine)
+    return localOf(this.#world)
   }
 
   /**
    * Runs one window of about `eventsMax` events at most towards `until` (inclusive). Returns false once it has arrived.
    */
   async advance(until: Micros, eventsMax: number): Promise<boolean> {
-    const more = await this.#engine.advance(until, eventsMax)
-    await this.#noted()
+    const more = await this.#world.advance(until, eventsMax)
+    await this.#afterRun()
     return more
   }
 
   /** Handles the next event of the total order. */
   async step(): Promise<void> {
-    await this.#engine.step()
-    await this.#noted()
+    await this.#world.step()
+    await this.#afterRun()
   }
 
   /**
@@ -128,9 +128,9 @@ export class Chronicle {
    * been reached.
    */
   input(to: ActorId, body: Body): Input {
-    if (this.isHistory) this.fork()
-    const input = this.#engine.input(to, body)
-    this.#branches.extend(this.#branch, this.#engine.inputs, this.now)
+    if (this.isInPast) this.fork()
+    const input = this.#world.input(to, body)
+    this.#branches.extend(this.#branch, this.#world.inputs, this.now)
     return input
   }
 
@@ -141,21 +141,21 @@ export class Chronicle {
   async seek(
     at: Micros,
     branch: number = this.#branch,
-    goesOn: () => boolean | Promise<boolean> = () => true,
+    shouldContinue: () => boolean | Promise<boolean> = () => true,
   ): Promise<boolean> {
     const target = this.#branches.get(branch)
     const goal = Math.min(at, target.end) as Micros
     // Checkpoint here, so that returning to the branch's end is instant and seeking forward replays nothing twice.
-    if (!this.isHistory || (branch === this.#branch && goal >= this.now)) await this.#keep(this.#engine)
-    const engine = await this.#fork(target, goal)
-    const reached = await this.#reach(engine, goal, async () => {
-      if (this.#moments.wants(target, engine)) await this.#keep(engine)
-      return goesOn()
+    if (!this.isInPast || (branch === this.#branch && goal >= this.now)) await this.#checkpoint(this.#world)
+    const world = await this.#fork(target, goal)
+    const reached = await this.#reach(world, goal, async () => {
+      if (this.#checkpoints.shouldAdd(target, world)) await this.#checkpoint(world)
+      return shouldContinue()
     })
-    await this.#thin()
+    await this.#prune()
     if (!reached) return false
-    this.#engine.close()
-    this.#engine = engine
+    this.#world.close()
+    this.#world = world
     this.#branch = branch
     // Discard terminal output from the replay: it has been shown before.
     this.local.kernel.takeOutputs()
@@ -165,9 +165,9 @@ export class Chronicle {
 
   /** Starts a branch at the current time, without the later inputs. The current state becomes its end. */
   fork(name?: string): Branch {
-    const branch = this.#branches.fork(this.branch, this.#engine.inputs, this.now, name)
+    const branch = this.#branches.fork(this.branch, this.#world.inputs, this.now, name)
     this.#branch = branch.id
-    this.#engine.forgetComing()
+    this.#world.discardFutureInputs()
     return branch
   }
 
@@ -179,7 +179,7 @@ export class Chronicle {
   async remove(id: number): Promise<void> {
     assert(id !== this.#branch, "the branch that is shown stays")
     this.#branches.remove(id)
-    await this.#thin()
+    await this.#prune()
   }
 
   /**
@@ -187,96 +187,96 @@ export class Chronicle {
    * the branch's inputs. The current world is unaffected, and the caller must close the result. `yieldToTasks` is
    * called regularly, since the replay may be long.
    */
-  async scratch(branch: number, at: Micros, turn: () => Promise<void>): Promise<Engine> {
-    const engine = await this.#fork(this.#branches.get(branch), at)
-    await this.#reach(engine, at, () => turn().then(() => true))
-    return engine
+  async scratch(branch: number, at: Micros, yieldToTasks: () => Promise<void>): Promise<ShardedWorld> {
+    const world = await this.#fork(this.#branches.get(branch), at)
+    await this.#reach(world, at, () => yieldToTasks().then(() => true))
+    return world
   }
 
   /** Takes a checkpoint of a scratch world, so that others can fork from it. The caller must discard it. */
-  keepAside(engine: Engine): Promise<Moment> {
-    return engine.keep(this.#lastMoment++)
+  checkpointScratch(world: ShardedWorld): Promise<Checkpoint> {
+    return world.checkpoint(this.#nextCheckpointId++)
   }
 
   hash(): Promise<string> {
-    return this.#engine.hash()
+    return this.#world.hash()
   }
 
-  look(logs: readonly LogWanted[]): Promise<Look> {
-    return this.#engine.look(logs)
+  takeUpdates(logs: readonly LogRequest[]): Promise<ShardUpdate> {
+    return this.#world.takeUpdates(logs)
   }
 
-  courses(): Promise<readonly FlowCourse[]> {
-    return this.#engine.courses()
+  trafficSeries(): Promise<readonly TrafficSeries[]> {
+    return this.#world.trafficSeries()
   }
 
   trace(event: EventId, at: Micros): Promise<Trace> {
-    return this.#engine.trace(event, at)
+    return this.#world.trace(event, at)
   }
 
   machines(): Promise<readonly HostView[]> {
-    return this.#engine.machines()
+    return this.#world.machines()
   }
 
-  chain(): Promise<Chain> {
-    return this.#engine.chain()
+  chain(): Promise<CausalChain> {
+    return this.#world.chain()
   }
 
   /** Releases the shards in other workers. */
   close(): void {
-    this.#engine.close()
+    this.#world.close()
   }
 
   saved(): readonly SavedBranch[] {
     return this.#branches.saved()
   }
 
-  async #fork(branch: Branch, at: Micros): Promise<Engine> {
-    const moment = this.#moments.nearest(branch, at)
-    assert(moment, "moment 0 is kept")
-    return this.#engine.fork(moment, branch.inputs)
+  async #fork(branch: Branch, at: Micros): Promise<ShardedWorld> {
+    const checkpoint = this.#checkpoints.nearest(branch, at)
+    assert(checkpoint, "moment 0 is kept")
+    return this.#world.fork(checkpoint, branch.inputs)
   }
 
   /** Runs a world until `at`. If cancelled, closes it and returns false. */
-  async #reach(engine: Engine, at: Micros, goesOn: () => boolean | Promise<boolean>): Promise<boolean> {
-    let asked = engine.eventsHandled
+  async #reach(world: ShardedWorld, at: Micros, shouldContinue: () => boolean | Promise<boolean>): Promise<boolean> {
+    let lastChecked = world.eventsHandled
     try {
-      while (await engine.advance(at, eventsBetweenQuestions)) {
-        if (engine.eventsHandled - asked < eventsBetweenQuestions) continue
-        asked = engine.eventsHandled
-        if (await goesOn()) continue
-        engine.close()
+      while (await world.advance(at, eventsPerCancelCheck)) {
+        if (world.eventsHandled - lastChecked < eventsPerCancelCheck) continue
+        lastChecked = world.eventsHandled
+        if (await shouldContinue()) continue
+        world.close()
         return false
       }
       return true
     } catch (error) {
-      engine.close()
+      world.close()
       throw error
     }
   }
 
-  async #noted(): Promise<void> {
-    const engine = this.#engine
-    const branch = this.#branches.extend(this.#branch, this.branch.inputs, engine.now)
-    if (Math.abs(engine.eventsHandled - this.#looked) < eventsBetweenLooks) return
-    this.#looked = engine.eventsHandled
-    if (!this.#moments.wants(branch, engine)) return
-    await this.#keep(engine)
-    await this.#thin()
+  async #afterRun(): Promise<void> {
+    const world = this.#world
+    const branch = this.#branches.extend(this.#branch, this.branch.inputs, world.now)
+    if (Math.abs(world.eventsHandled - this.#lastChecked) < eventsPerCheckpointCheck) return
+    this.#lastChecked = world.eventsHandled
+    if (!this.#checkpoints.shouldAdd(branch, world)) return
+    await this.#checkpoint(world)
+    await this.#prune()
   }
 
-  async #keep(engine: Engine): Promise<void> {
-    this.#moments.add(await engine.keep(this.#lastMoment++))
+  async #checkpoint(world: ShardedWorld): Promise<void> {
+    this.#checkpoints.add(await world.checkpoint(this.#nextCheckpointId++))
   }
 
-  async #thin(): Promise<void> {
-    const gone = this.#moments.thin(this.#branches.all)
-    if (gone.length > 0) await this.#engine.forget(gone)
+  async #prune(): Promise<void> {
+    const removed = this.#checkpoints.prune(this.#branches.all)
+    if (removed.length > 0) await this.#world.discardCheckpoints(removed)
   }
 }
 
 /** The shard of a world that runs in this thread. */
-export function localOf({ shards: [local] }: Engine): LocalShard {
+export function localOf({ shards: [local] }: ShardedWorld): LocalShard {
   assert(local instanceof LocalShard, "a world's first shard lives in this thread")
   return local
 }

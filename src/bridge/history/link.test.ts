@@ -43,11 +43,11 @@ const saved: Saved = {
 }
 const view: JsonObject = { selection: "nodes/node-1", note: "<script>alert(1)</script>" }
 
-const made = async (which: Saved = saved): Promise<string> => {
+const encode = async (which: Saved = saved): Promise<string> => {
   const link = await encodeLink({ saved: which, view })
   return link.ok ? link.value : link.error
 }
-const folded = (value: unknown): string =>
+const compressed = (value: unknown): string =>
   `orrery1.${deflateRawSync(typeof value === "string" ? value : JSON.stringify(value)).toString("base64url")}`
 const problem = async (link: string): Promise<string> => {
   const read = await decodeLink(link)
@@ -55,7 +55,7 @@ const problem = async (link: string): Promise<string> => {
 }
 
 it("encodes only the current branch, up to the current time", async () => {
-  const read = await decodeLink(`https://example.org/any/where#${await made()}`)
+  const read = await decodeLink(`https://example.org/any/where#${await encode()}`)
   const branch = { id: 1, name: "main", forkedAt: 0, shared: 0, inputs: [crash(1, 10), crash(2, 16)], end: seconds(4) }
   expect(read).toEqual({
     ok: true,
@@ -67,7 +67,7 @@ it("encodes only the current branch, up to the current time", async () => {
 })
 
 it.each([" ", "\r", "\r\n", ".", ").", "%20", ">"])("opens when followed by %j", async (end) => {
-  const link = `https://example.org/#${await made()}`
+  const link = `https://example.org/#${await encode()}`
   expect(await decodeLink(link + end)).toEqual({ ...(await decodeLink(link)), ok: true })
 })
 
@@ -83,7 +83,7 @@ it("refuses to create a link that is too long for browsers and chats", async () 
       stdin: Array.from({ length: 9_000 }, (_, i) => Math.imul(i * number, 0x9e3779b1).toString(36)).join(" "),
     } as object as { type: string },
   })
-  expect(await made({ ...saved, branches: [{ ...first, inputs: [line(1), line(2)] }], branch: 1 })).toMatch(
+  expect(await encode({ ...saved, branches: [{ ...first, inputs: [line(1), line(2)] }], branch: 1 })).toMatch(
     /^the link would have \d+ characters, more than the 16000/,
   )
 })
@@ -95,30 +95,30 @@ it.each<[string, string, string]>([
   ["invalid characters", "#orrery1.%3Cscript%3E", "contains invalid characters"],
   ["random bytes", "#orrery1.q83vASNFZ4mrze8BI0VniavN7wEjRWeJ", "damaged or incomplete"],
   ["ten megabytes", `#orrery1.${"A".repeat(10_000_000)}`, "more than 200000 characters"],
-  ["a decompression bomb", folded("1".repeat(50_000_000)), "exceeds the size limit"],
-  ["deep nesting", folded(`${"[".repeat(1_000_000)}${"]".repeat(1_000_000)}`), "the link contains no cluster"],
+  ["a decompression bomb", compressed("1".repeat(50_000_000)), "exceeds the size limit"],
+  ["deep nesting", compressed(`${"[".repeat(1_000_000)}${"]".repeat(1_000_000)}`), "the link contains no cluster"],
   [
     "a deep topology",
-    folded(`{"t":{"nodes":${"[".repeat(100_000)}${"]".repeat(100_000)}},"i":[],"n":1,"e":"e","s":1,"o":0}`),
+    compressed(`{"t":{"nodes":${"[".repeat(100_000)}${"]".repeat(100_000)}},"i":[],"n":1,"e":"e","s":1,"o":0}`),
     "nested too deeply",
   ],
   [
     "a script in place of a number",
-    folded({ i: [], n: "<script>", e: "e", s: 1, o: 0, t: {} }),
+    compressed({ i: [], n: "<script>", e: "e", s: 1, o: 0, t: {} }),
     "now: must be a whole number",
   ],
   [
     "a malformed input",
-    folded({ i: [[1, 0, "<script>"]], n: 5, e: "e", s: 1, o: 0, t: {} }),
+    compressed({ i: [[1, 0, "<script>"]], n: 5, e: "e", s: 1, o: 0, t: {} }),
     "inputs[0].body.type: is not a known input type",
   ],
-  ["malformed rows", folded({ i: [7], n: 5, e: "e", s: 1, o: 0, t: {} }), "inputs[0].at: must be a whole number"],
+  ["malformed rows", compressed({ i: [7], n: 5, e: "e", s: 1, o: 0, t: {} }), "inputs[0].at: must be a whole number"],
 ])("rejects %s with a readable message", async (_, link, words) => {
   expect(await problem(link)).toContain(words)
 })
 
 it("rejects or decodes a corrupted link, and never throws", async () => {
-  const link = await made()
+  const link = await encode()
   await fc.assert(
     fc.asyncProperty(
       fc.nat(link.length - 1),

@@ -6,7 +6,7 @@ import { writeSaved } from "../../cluster/recording/write.ts"
 import type { Saved } from "../../sim/recording.ts"
 
 /** The contents of a link: one branch of a world up to a point in time, and the sender's view settings. */
-export interface Linked {
+export interface LinkContents {
   readonly saved: Saved
   /** Opaque to the engine, which only limits its size and passes it to the page. */
   readonly view: JsonObject
@@ -18,11 +18,11 @@ const prefix = "orrery2."
 const linkCharactersMax = 16_000
 /** The longest link that is read, and its largest decompressed size. */
 const readCharactersMax = 200_000
-const unfoldedMax = 8_000_000
+const decompressedBytesMax = 8_000_000
 const viewCharactersMax = 2_000
 
 /** Encodes a URL fragment that opens `saved` at its current time. Later inputs and other branches are left out. */
-export async function encodeLink({ saved, view }: Linked): Promise<Result<string>> {
+export async function encodeLink({ saved, view }: LinkContents): Promise<Result<string>> {
   const stored = writeSaved(saved)
   const { engine, seed, epochMicros, topology, now, hash, outcomes } = stored
   const inputs = inputsOf(stored, saved.branch).filter(({ at }) => at <= now)
@@ -44,7 +44,8 @@ export async function encodeLink({ saved, view }: Linked): Promise<Result<string
     i: rows,
   })
   const link =
-    prefix + toBase64Url(await through(new TextEncoder().encode(text), new CompressionStream("deflate-raw"), Infinity))
+    prefix +
+    toBase64Url(await transform(new TextEncoder().encode(text), new CompressionStream("deflate-raw"), Infinity))
   return link.length > linkCharactersMax
     ? refusal(
         `the link would have ${link.length} characters, more than the ${linkCharactersMax} that can be shared reliably`,
@@ -53,7 +54,7 @@ export async function encodeLink({ saved, view }: Linked): Promise<Result<string
 }
 
 /** Decodes a URL fragment, or returns why it cannot be opened. Accepts any text. */
-export async function decodeLink(fragment: string): Promise<Result<Linked>> {
+export async function decodeLink(fragment: string): Promise<Result<LinkContents>> {
   const text = payloadOf(fragment)
   const version = /^orrery([12])\./.exec(text)?.[1]
   if (version === undefined)
@@ -69,12 +70,12 @@ export async function decodeLink(fragment: string): Promise<Result<Linked>> {
   try {
     value = JSON.parse(
       new TextDecoder("utf-8", { fatal: true }).decode(
-        await through(bytes, new DecompressionStream("deflate-raw"), unfoldedMax),
+        await transform(bytes, new DecompressionStream("deflate-raw"), decompressedBytesMax),
       ),
     ) as Json
   } catch (error) {
     return refusal(
-      error instanceof TooMuch
+      error instanceof SizeLimitError
         ? "the link exceeds the size limit when decompressed"
         : "the link is damaged or incomplete",
     )
@@ -90,7 +91,7 @@ function payloadOf(link: string): string {
   return text.slice(0, end)
 }
 
-function unpack(value: Json, version: number): Result<Linked> {
+function unpack(value: Json, version: number): Result<LinkContents> {
   if (!isObject(value)) return refusal("the link contains no cluster")
   const {
     e: engine = null,
@@ -123,10 +124,10 @@ function unpack(value: Json, version: number): Result<Linked> {
   })
 }
 
-class TooMuch extends Error {}
+class SizeLimitError extends Error {}
 
 /** Pipes bytes through a stream and collects the output. Stops and throws once it exceeds `bytesMax`. */
-async function through(
+async function transform(
   bytes: Uint8Array<ArrayBuffer>,
   stream: CompressionStream | DecompressionStream,
   bytesMax: number,
@@ -138,15 +139,15 @@ async function through(
     size += next.value.length
     if (size > bytesMax) {
       await reader.cancel()
-      throw new TooMuch()
+      throw new SizeLimitError()
     }
     parts.push(next.value)
   }
   const all = new Uint8Array(size)
-  let place = 0
+  let offset = 0
   for (const part of parts) {
-    all.set(part, place)
-    place += part.length
+    all.set(part, offset)
+    offset += part.length
   }
   return all
 }

@@ -1,17 +1,17 @@
 import { unreachable } from "../../base/assert.ts"
 import { success, type Result } from "../../base/result.ts"
 import { parseSaved, readSaved } from "../../cluster/recording/read.ts"
-import { decodeLink, type Linked } from "./link.ts"
+import { decodeLink, type LinkContents } from "./link.ts"
 import type { Saved } from "../../sim/recording.ts"
 import type { Source } from "../../protocol/time.ts"
 
 /** Reads a saved session, file or link, or returns a message that explains why it cannot be opened. */
-export async function readSource(source: Source): Promise<Result<Linked>> {
+export async function readSource(source: Source): Promise<Result<LinkContents>> {
   switch (source.type) {
     case "saved":
-      return alone(readSaved(source.saved))
+      return withoutView(readSaved(source.saved))
     case "file":
-      return alone(parseSaved(source.text))
+      return withoutView(parseSaved(source.text))
     case "link":
       return decodeLink(source.link)
     default:
@@ -19,4 +19,5 @@ export async function readSource(source: Source): Promise<Result<Linked>> {
   }
 }
 
-const alone = (read: Result<Saved>): Result<Linked> => (read.ok ? success({ saved: read.value, view: {} }) : read)
+const withoutView = (read: Result<Saved>): Result<LinkContents> =>
+  read.ok ? success({ saved: read.value, view: {} }) : read

@@ -5,37 +5,42 @@ import { replay } from "../../cluster/cluster.ts"
 import { readSaved } from "../../cluster/recording/read.ts"
 import type { Recording } from "../../sim/recording.ts"
 import { outage } from "../../testing/play-script.ts"
-import { Page } from "../fixtures/page.ts"
-import type { PlayInput, PlayView } from "../../protocol/scenario.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import { FakePage } from "../fixtures/page.ts"
+import type { ScenarioInput, ScenarioRunView } from "../../protocol/scenario.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 
 /** The latest scenario run that the page received. */
-const playOf = ({ answers }: Page): PlayView | null | undefined =>
-  answers.flatMap((answer) => (answer.type === "frame" && answer.play !== undefined ? [answer.play] : [])).at(-1)
+const scenarioRunOf = ({ responses }: FakePage): ScenarioRunView | null | undefined =>
+  responses
+    .flatMap((response) =>
+      response.type === "frame" && response.scenarioRun !== undefined ? [response.scenarioRun] : [],
+    )
+    .at(-1)
 
 /** The event lines that the page shows, taking resets into account. */
-const linesOf = ({ answers }: Page): readonly Line[] =>
-  answers.reduce<readonly Line[]>(
-    (lines, answer) => (answer.type === "frame" ? [...(answer.retold ? [] : lines), ...answer.lines] : lines),
+const linesOf = ({ responses }: FakePage): readonly EventLogLine[] =>
+  responses.reduce<readonly EventLogLine[]>(
+    (lines, response) =>
+      response.type === "frame" ? [...(response.resetLines ? [] : lines), ...response.lines] : lines,
     [],
   )
 
 /** Requests frames until no lines are left, since each frame holds only a limited number. */
-async function tellAll(page: Page): Promise<void> {
+async function drainLines(page: FakePage): Promise<void> {
   while ((await page.frame()).lines.length > 0);
 }
 
-async function until(page: Page, when: string): Promise<void> {
-  page.order({ type: "until", id: 1, when, within: seconds(600) })
+async function until(page: FakePage, when: string): Promise<void> {
+  page.send({ type: "until", id: 1, when, within: seconds(600) })
   for (let i = 0; i < 500 && page.last("reached") === undefined; i++) await page.frame()
 }
 
 it("a scenario run is reported as it progresses, runs until an expression is true, and replays from the recording", async () => {
-  const page = await new Page().boot(1)
-  page.order({ type: "play", input: { type: "play/start", script: outage } })
+  const page = await new FakePage().boot(1)
+  page.send({ type: "play", input: { type: "play/start", script: outage } })
   await until(page, "node(victim).ready == 'Unknown'")
   expect(page.last("reached")).toEqual({ type: "reached", id: 1, holds: true })
-  page.order({
+  page.send({
     type: "evaluate",
     id: 2,
     expressions: [
@@ -46,16 +51,16 @@ it("a scenario run is reported as it progresses, runs until an expression is tru
     ],
   })
   await page.frame()
-  const play = playOf(page)
+  const scenarioRun = scenarioRunOf(page)
   const values = page.last("evaluated")?.values ?? []
-  const victim = play?.params["victim"] as string
+  const victim = scenarioRun?.params["victim"] as string
   expect(values).toMatchObject([
     { text: "50s" },
     { text: victim },
     { value: true },
     { error: "undeclared reference to 'vctim'" },
   ])
-  expect(play).toMatchObject({
+  expect(scenarioRun).toMatchObject({
     title: "A node dies",
     status: "playing",
     cues: [
@@ -74,8 +79,8 @@ it("a scenario run is reported as it progresses, runs until an expression is tru
 })
 
 it("an invalid script is refused with the field's name, and nothing runs", async () => {
-  const page = await new Page().boot(1)
-  page.order({
+  const page = await new FakePage().boot(1)
+  page.send({
     type: "play",
     input: { type: "play/start", script: { goals: [{ name: "a", expect: "pods().sise() > 1" }] } },
   })
@@ -84,38 +89,38 @@ it("an invalid script is refused with the field's name, and nothing runs", async
     say: "problem",
     about: { problem: "goals[0].expect: undeclared reference to 'sise'" },
   })
-  expect(playOf(page)).toBeUndefined()
+  expect(scenarioRunOf(page)).toBeUndefined()
 })
 
 const [crash, ...rest] = outage["timeline"] as readonly JsonObject[]
 
-it.each<readonly [who: string, start: Extract<PlayInput, { type: "play/start" }>]>([
+it.each<readonly [who: string, start: Extract<ScenarioInput, { type: "play/start" }>]>([
   ["the script", { type: "play/start", script: { ...outage, timeline: [{ ...crash, reveal: "Never" }, ...rest] } }],
   ["the player", { type: "play/start", script: outage, hides: true }],
 ])(
   'a fault that %s hides appears in neither the event log nor "why" until revealed, and then at its original time',
   async (_, start) => {
-    const page = await new Page().boot(1)
-    page.order({ type: "play", input: start })
+    const page = await new FakePage().boot(1)
+    page.send({ type: "play", input: start })
     await until(page, "node(victim).ready == 'Unknown'")
-    expect(playOf(page)).toMatchObject({ params: {}, hides: true })
-    await tellAll(page)
+    expect(scenarioRunOf(page)).toMatchObject({ params: {}, hides: true })
+    await drainLines(page)
     const victim = linesOf(page).find(({ say }) => say === "node/unknown")?.about["name"] as string
     const why = async (): Promise<string> => {
-      page.order({ type: "why", id: 3, question: { type: "condition", key: `nodes/${victim}`, condition: "Ready" } })
-      const before = page.answers.length
-      for (let i = 0; i < 500 && !page.answers.slice(before).some(({ type }) => type === "explained"); i++)
+      page.send({ type: "why", id: 3, question: { type: "condition", key: `nodes/${victim}`, condition: "Ready" } })
+      const before = page.responses.length
+      for (let i = 0; i < 500 && !page.responses.slice(before).some(({ type }) => type === "explained"); i++)
         await page.frame()
-      return JSON.stringify(page.last("explained")?.story)
+      return JSON.stringify(page.last("explained")?.explanation)
     }
     expect(victim).toMatch(/^node-/)
     expect(await why()).toContain("why/hidden")
-    const told = (): readonly string[] => linesOf(page).map(({ say }) => say)
-    expect([await why(), ...told()].join()).not.toMatch(/fault\/|not\/machine/)
-    page.order({ type: "play", input: { type: "play/reveal" } })
-    await tellAll(page)
+    const lineKeys = (): readonly string[] => linesOf(page).map(({ say }) => say)
+    expect([await why(), ...lineKeys()].join()).not.toMatch(/fault\/|not\/machine/)
+    page.send({ type: "play", input: { type: "play/reveal" } })
+    await drainLines(page)
     const line = linesOf(page).find(({ say }) => say === "fault/NodeCrash")
-    expect(line).toMatchObject({ about: { on: victim }, at: playOf(page)?.cues[0]?.at })
+    expect(line).toMatchObject({ about: { on: victim }, at: scenarioRunOf(page)?.cues[0]?.at })
     expect(await why()).toContain("fault/NodeCrash")
   },
 )

@@ -1,23 +1,24 @@
 import { equalJson, whyNotJson, type Json } from "../../base/json.ts"
 import { because, type Reason } from "../../base/reason.ts"
-import { directorOf } from "../../cluster/hosts.ts"
-import { sightOfKernel } from "../../cluster/sight.ts"
+import { scenarioRunnerOf } from "../../cluster/hosts.ts"
+import { readerOfKernel } from "../../cluster/sight.ts"
 import type { Topology } from "../../cluster/topology.ts"
-import { ask, type Asked } from "../../scenarios/ask.ts"
+import { evaluateExpression, type ExpressionResult } from "../../scenarios/ask.ts"
 import { studentSeed } from "../../scenarios/exam.ts"
-import type { DirectorState } from "../../scenarios/performance.ts"
-import { readPlay } from "../../scenarios/script/play.ts"
-import { viewPlay, type Curtain, type PlayView } from "../../scenarios/view.ts"
+import type { RunnerState } from "../../scenarios/performance.ts"
+import { readScenario } from "../../scenarios/script/play.ts"
+import { viewScenarioRun, type RevealLevel, type ScenarioRunView } from "../../scenarios/view.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import type { ActorId, Body } from "../../sim/types.ts"
-import { linesOfPlay, type Told } from "../../why/lines/plays.ts"
-import type { Evaluated, PlayInput, PlayOrder, Reached } from "../../protocol/scenario.ts"
+import { linesOfScenarioRun, type TimedMessage } from "../../why/lines/plays.ts"
+import type { Evaluated, ScenarioInput, ScenarioRequest, Reached } from "../../protocol/scenario.ts"
 
-const directorIn = (kernel: Kernel): DirectorState | undefined =>
-  kernel.overlook("director")[0] as DirectorState | undefined
+const runnerStateIn = (kernel: Kernel): RunnerState | undefined =>
+  kernel.inspect("director")[0] as RunnerState | undefined
 
 /** Evaluates an expression in the world's current state. */
-const askIn = (kernel: Kernel, text: string): Asked => ask(text, directorIn(kernel), sightOfKernel(kernel))
+const evaluateIn = (kernel: Kernel, text: string): ExpressionResult =>
+  evaluateExpression(text, runnerStateIn(kernel), readerOfKernel(kernel))
 
 type Awaited = Omit<Reached, "holds"> & { holds: boolean }
 
@@ -25,11 +26,11 @@ type Awaited = Omit<Reached, "holds"> & { holds: boolean }
  * Handles the page's requests about scenario runs, and tracks what it was sent of the current one. `kernel` returns the
  * current world.
  */
-export class Playbill {
+export class ScenarioRuns {
   readonly #kernel: () => Kernel
-  #told: PlayView | undefined
+  #reported: ScenarioRunView | undefined
   /** How much of each run has been revealed to the player, by run key. */
-  readonly #known = new Map<string, Curtain>()
+  readonly #revealed = new Map<string, RevealLevel>()
   /** The pending `until` request, and whether its expression is true. */
   #awaited: Awaited | undefined
   /** The run and time of the last pause request that was honored. */
@@ -39,20 +40,20 @@ export class Playbill {
     this.#kernel = kernel
   }
 
-  evaluate({ id, expressions }: Extract<PlayOrder, { readonly type: "evaluate" }>): Evaluated {
-    return { type: "evaluated", id, values: expressions.map((text) => askIn(this.#kernel(), text)) }
+  evaluate({ id, expressions }: Extract<ScenarioRequest, { readonly type: "evaluate" }>): Evaluated {
+    return { type: "evaluated", id, values: expressions.map((text) => evaluateIn(this.#kernel(), text)) }
   }
 
   /** Starts waiting for an expression. Returns a function that tests it, or undefined if it is already true. */
-  expect({ id, when }: Extract<PlayOrder, { readonly type: "until" }>): (() => boolean) | undefined {
+  expect({ id, when }: Extract<ScenarioRequest, { readonly type: "until" }>): (() => boolean) | undefined {
     const awaited: Awaited = { type: "reached", id, holds: false }
-    const look = (): boolean => {
-      const asked = askIn(this.#kernel(), when)
-      awaited.holds = "value" in asked && asked.value === true
+    const test = (): boolean => {
+      const result = evaluateIn(this.#kernel(), when)
+      awaited.holds = "value" in result && result.value === true
       return awaited.holds
     }
     this.#awaited = awaited
-    return look() ? undefined : look
+    return test() ? undefined : test
   }
 
   /** Takes the result of the `until` request. Call it once the run towards it has ended. */
@@ -66,51 +67,52 @@ export class Playbill {
    * The scenario run at the current time, without what is still hidden. Once revealed, it stays revealed after a
    * rewind.
    */
-  get view(): PlayView | undefined {
+  get view(): ScenarioRunView | undefined {
     const kernel = this.#kernel()
-    const state = directorIn(kernel)
-    const name = nameOf(state)
-    const view = state && viewPlay(state, kernel.now, this.#known.get(name))
-    if (view && view.curtain !== "down") this.#known.set(name, view.curtain)
+    const state = runnerStateIn(kernel)
+    const name = runKeyOf(state)
+    const view = state && viewScenarioRun(state, kernel.now, this.#revealed.get(name))
+    if (view && view.curtain !== "down") this.#revealed.set(name, view.curtain)
     return view
   }
 
   /** Reveals hidden faults without recording an input, for a player who is viewing the past. */
-  lift(): void {
-    this.#known.set(nameOf(directorIn(this.#kernel())), "lifted")
+  reveal(): void {
+    this.#revealed.set(runKeyOf(runnerStateIn(this.#kernel())), "lifted")
   }
 
   /** Returns the scenario run if it changed since it was last sent, or null if there no longer is one. */
-  take(): PlayView | null | undefined {
+  take(): ScenarioRunView | null | undefined {
     const { view } = this
-    if (view === this.#told || (view && this.#told && equalJson(asJson(view), asJson(this.#told)))) return undefined
-    this.#told = view
+    if (view === this.#reported || (view && this.#reported && equalJson(asJson(view), asJson(this.#reported))))
+      return undefined
+    this.#reported = view
     return view ?? null
   }
 
   /** The event lines for the run's visible steps. */
-  linesOf(play: PlayView): readonly Told[] {
-    return linesOfPlay(play)
+  linesOf(scenarioRun: ScenarioRunView): readonly TimedMessage[] {
+    return linesOfScenarioRun(scenarioRun)
   }
 
   /** Whether the scenario has requested a pause since the last call. */
   pauses(): boolean {
-    const performance = directorIn(this.#kernel())?.performance
-    const paused = performance?.pausedAt === undefined ? "" : `${performance.number}/${performance.pausedAt}`
+    const runState = runnerStateIn(this.#kernel())?.runState
+    const paused = runState?.pausedAt === undefined ? "" : `${runState.number}/${runState.pausedAt}`
     const isNew = paused !== this.#paused && paused !== ""
     this.#paused = paused
     return isNew
   }
 }
 
-const nameOf = (state: DirectorState | undefined): string =>
-  `${state?.performance?.number ?? 0}/${state?.performance?.begunAt ?? 0}`
+const runKeyOf = (state: RunnerState | undefined): string =>
+  `${state?.runState?.number ?? 0}/${state?.runState?.begunAt ?? 0}`
 
-const asJson = (view: PlayView): Json => view as unknown as Json
+const asJson = (view: ScenarioRunView): Json => view as unknown as Json
 
 /** Validates an input and addresses it to the scenario runner, or returns why it is refused. */
-export function inputOfPlay(
-  input: PlayInput,
+export function inputForScenario(
+  input: ScenarioInput,
   topology: Topology,
 ): { readonly to: ActorId; readonly body: Body } | { readonly refused: Reason<"problem"> } {
   const script =
@@ -121,14 +123,14 @@ export function inputOfPlay(
         : undefined
   if (script) {
     const problem = whyNotJson(script, "", 30)
-    const read = problem === undefined ? readPlay(script) : { problems: [{ path: "", message: problem }] }
+    const read = problem === undefined ? readScenario(script) : { problems: [{ path: "", message: problem }] }
     if ("problems" in read)
       return { refused: because("problem", { problem: `${read.problems[0]?.path}: ${read.problems[0]?.message}` }) }
   }
   // For an exam the page sends the scenario's seed, and the student's own is recorded.
-  const body: PlayInput =
+  const body: ScenarioInput =
     input.type === "play/start" && input.student !== undefined
       ? { ...input, seed: studentSeed(input.student, input.seed ?? 0), hides: true }
       : input
-  return { to: directorOf(topology), body }
+  return { to: scenarioRunnerOf(topology), body }
 }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest"
 import { micros, millis, never, seconds, type Micros } from "../../base/time.ts"
-import { Follower, leadersOf, type Chain, type Flight } from "./causal-chain.ts"
+import { ChainFollower, earliestPerLane, type CausalChain, type Flight } from "./causal-chain.ts"
 
-const flight = (sentAt: number, arrivesAt: number, within = false, lane = `${sentAt}`): Flight => ({
+const flight = (sentAt: number, arrivesAt: number, sameMachine = false, lane = `${sentAt}`): Flight => ({
   sentAt: micros(sentAt),
   arrivesAt: micros(arrivesAt),
-  within,
+  sameMachine,
   lane,
 })
 
@@ -17,7 +17,7 @@ function play(
   speed = 1,
   step = 1,
 ): { readonly moments: readonly (readonly [at: number, wallMillis: number])[]; readonly ended: number } {
-  const follower = new Follower(1000, speed)
+  const follower = new ChainFollower(1000, speed)
   const moments: [number, number][] = []
   let now = micros(0)
   for (let wall = 1000; ; wall += step) {
@@ -28,9 +28,9 @@ function play(
       const flying = events.filter(
         (event): event is Flight => typeof event !== "number" && event.sentAt <= now && event.arrivesAt > now,
       )
-      const chain: Chain = {
+      const chain: CausalChain = {
         at: (ahead.length === 0 ? never : Math.min(...ahead)) as Micros,
-        flights: leadersOf(flying),
+        flights: earliestPerLane(flying),
       }
       const leg = follower.next(chain, wall, now)
       if (!leg) return { moments, ended: wall - 1000 }

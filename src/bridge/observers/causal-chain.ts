@@ -1,7 +1,7 @@
 import { never, type Micros } from "../../base/time.ts"
 
 /** The pending effects of the learner's last action. */
-export interface Chain {
+export interface CausalChain {
   /** The time of its next event, or `never` if there is none. */
   readonly at: Micros
   /** Its in-flight messages: the earliest of each lane. */
@@ -13,7 +13,7 @@ export interface Flight {
   readonly sentAt: Micros
   readonly arrivesAt: Micros
   /** Whether both processes are on the same machine. */
-  readonly within: boolean
+  readonly sameMachine: boolean
   /**
    * Sender, receiver and kind of message, regardless of machine: "kubelet kube-apiserver request patch pods/status".
    */
@@ -28,10 +28,10 @@ const hopMillis = 350
  */
 const innerHopMillis = 80
 /** After the first message of a lane, the others play this many times faster, so identical Pods add little time. */
-const repeatShare = 8
+const repeatSpeedUp = 8
 /** After this wall time, playback accelerates: its speed doubles every {@link doublingMillis}. */
-const calmMillis = 10_000
-const hasteMillis = 1_000
+const accelerateAfterMillis = 10_000
+const doublingMillis = 1_000
 /** A wait plays in real time, but takes no more wall time than this. */
 const waitMillisMax = 350
 /** A longer wait (a back-off, a deadline, a toleration) ends slow motion. */
@@ -42,13 +42,13 @@ const followMillisMax = 15_000
 const followedMax = 60_000_000
 
 /** The earliest message of each lane. */
-export function leadersOf(flights: Iterable<Flight>): readonly Flight[] {
-  const leaders = new Map<string, Flight>()
+export function earliestPerLane(flights: Iterable<Flight>): readonly Flight[] {
+  const earliest = new Map<string, Flight>()
   for (const flight of flights) {
-    const other = leaders.get(flight.lane)
-    if (!other || flight.sentAt < other.sentAt) leaders.set(flight.lane, flight)
+    const other = earliest.get(flight.lane)
+    if (!other || flight.sentAt < other.sentAt) earliest.set(flight.lane, flight)
   }
-  return [...leaders.values()]
+  return [...earliest.values()]
 }
 
 /**
@@ -56,7 +56,7 @@ export function leadersOf(flights: Iterable<Flight>): readonly Flight[] {
  * and waits are compressed. A long chain accelerates. Following ends when the chain has no more events, at a long wait,
  * or after a simulated minute.
  */
-export class Follower {
+export class ChainFollower {
   readonly #since: number
   /** The top speed while a message is in flight, in simulated microseconds per wall millisecond. */
   readonly #paceMax: number
@@ -72,7 +72,11 @@ export class Follower {
   }
 
   /** Returns the simulated time to run to and the current pace, or undefined if there is nothing more to follow. */
-  next(chain: Chain, wallMillis: number, now: Micros): { readonly until: Micros; readonly pace: number } | undefined {
+  next(
+    chain: CausalChain,
+    wallMillis: number,
+    now: Micros,
+  ): { readonly until: Micros; readonly pace: number } | undefined {
     if (chain.at === never || chain.at - now > waitMax || wallMillis - this.#since > followMillisMax) return undefined
     this.#start ??= now
     if (chain.at - this.#start > followedMax) return undefined
@@ -82,23 +86,23 @@ export class Follower {
     return { until: Math.min(chain.at, Math.floor(from + (wallMillis - since) * pace)) as Micros, pace }
   }
 
-  #paceFor({ at, flights }: Chain, wallMillis: number, now: Micros): number {
-    const haste = hasteAfter(wallMillis - this.#since)
-    if (flights.length === 0) return Math.max(1000, (at - now) / waitMillisMax) * haste
-    return Math.min(haste * Math.min(...flights.map((flight) => this.#paceOf(flight))), this.#paceMax)
+  #paceFor({ at, flights }: CausalChain, wallMillis: number, now: Micros): number {
+    const speedUp = speedUpAfter(wallMillis - this.#since)
+    if (flights.length === 0) return Math.max(1000, (at - now) / waitMillisMax) * speedUp
+    return Math.min(speedUp * Math.min(...flights.map((flight) => this.#paceOf(flight))), this.#paceMax)
   }
 
-  #paceOf({ lane, sentAt, arrivesAt, within }: Flight): number {
+  #paceOf({ lane, sentAt, arrivesAt, sameMachine }: Flight): number {
     const first = this.#seen.get(lane) ?? sentAt
     this.#seen.set(lane, first)
-    return ((arrivesAt - sentAt) * (first === sentAt ? 1 : repeatShare)) / (within ? innerHopMillis : hopMillis)
+    return ((arrivesAt - sentAt) * (first === sentAt ? 1 : repeatSpeedUp)) / (sameMachine ? innerHopMillis : hopMillis)
   }
 }
 
 /** The speed-up after this much wall time: 1 at first, then doubling continuously. */
-function hasteAfter(millis: number): number {
-  let haste = 1
-  let late = (millis - calmMillis) / hasteMillis
-  for (; late > 1; late--) haste *= 2
-  return late > 0 ? haste * (1 + late) : haste
+function speedUpAfter(millis: number): number {
+  let speedUp = 1
+  let late = (millis - accelerateAfterMillis) / doublingMillis
+  for (; late > 1; late--) speedUp *= 2
+  return late > 0 ? speedUp * (1 + late) : speedUp
 }

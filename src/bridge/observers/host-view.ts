@@ -1,11 +1,11 @@
 import type { Candidate } from "../../client/candidate.ts"
-import { etcdAddressOf, standingInStore } from "../../cluster/observe.ts"
+import { etcdAddressOf, raftRoleOf } from "../../cluster/observe.ts"
 import { hasConsole } from "../../cluster/hosts.ts"
 import { isJoining } from "../../cluster/kubeadm-setup.ts"
-import { containedOn, keptOn } from "../../cluster/processes.ts"
+import { containerProcesses, stoppableProcesses } from "../../cluster/processes.ts"
 import { runtimes, runtimeUnits } from "../../config/runtimes.ts"
 import { kubeletRuntime } from "../../containers/runtime/records.ts"
-import { isCut } from "../../net/rules.ts"
+import { isPartitioned } from "../../net/rules.ts"
 import type { FabricState } from "../../net/places.ts"
 import type { Host } from "../../sim/host.ts"
 import { isInstalled } from "../../sim/init.ts"
@@ -37,10 +37,10 @@ export function viewHost(kernel: Kernel, host: Host): HostView {
     ...(hasConsole(host.spec) ? { console: true as const } : {}),
     ...(text("role") === "cloud" ? { loadBalancers: viewLoadBalancers(host), volumes: viewCloudVolumes(host) } : {}),
     processes: [
-      ...keptOn(host.spec)
+      ...stoppableProcesses(host.spec)
         .filter((process) => isShown(host, process))
         .map((process) => viewProcess(host, process)),
-      ...containedIn(host),
+      ...viewContainerProcesses(host),
     ],
   }
 }
@@ -54,44 +54,45 @@ function isShown(host: Host, name: string): boolean {
 }
 
 /** The cluster components that currently run in containers on this host. */
-const containedIn = (host: Host): readonly ProcessView[] =>
-  containedOn(host.spec).flatMap((name) =>
+const viewContainerProcesses = (host: Host): readonly ProcessView[] =>
+  containerProcesses(host.spec).flatMap((name) =>
     host.actors.some((actor) => actor?.name === name && actor.condition !== "ended")
-      ? [{ ...viewProcess(host, name), contained: true }]
+      ? [{ ...viewProcess(host, name), inContainer: true }]
       : [],
   )
 
 function viewProcess(host: Host, name: string): ProcessView {
-  const view = viewStanding(host, name)
-  const kept = view.condition === "stopped" ? host.spec.kept?.find((each) => each.name === name) : undefined
-  if (kept && host.disk.view.get(kept.away) === undefined) return { ...view, missingManifest: kept.file }
+  const view = viewProcessStatus(host, name)
+  const staticPod = view.condition === "stopped" ? host.spec.fileManaged?.find((each) => each.name === name) : undefined
+  if (staticPod && host.disk.view.get(staticPod.stoppedFile) === undefined)
+    return { ...view, missingManifest: staticPod.file }
   const error = host.condition === "up" && view.condition !== "stopped" ? errorOf(host, name) : undefined
   return error === undefined ? view : { ...view, error }
 }
 
-function viewStanding(host: Host, name: string): ProcessView {
+function viewProcessStatus(host: Host, name: string): ProcessView {
   const actor = host.actors.find((each) => each?.name === name && each.condition !== "ended" && each.slot !== 0)
   const condition =
     actor && actor.condition !== "ended"
       ? actor.condition
       : isStopped(host, name)
         ? "stopped"
-        : isToCome(host, name)
+        : isNotYetStarted(host, name)
           ? "starting"
           : "ended"
   const { leads, config, election } = (actor?.state ?? {}) as Partial<Candidate>
-  const standing = actor?.program === "etcd" ? standingInStore(actor.state) : undefined
+  const etcdRole = actor?.program === "etcd" ? raftRoleOf(actor.state) : undefined
   // A hung process still considers itself the leader, but its Lease expires anyway.
   const works = condition === "running" && host.condition === "up"
   const etcdAddress = actor?.program === "kube-apiserver" ? etcdAddressOf(actor.state) : undefined
-  if (etcdAddress !== undefined && !host.spec.kept?.some((each) => each.name === "etcd"))
+  if (etcdAddress !== undefined && !host.spec.fileManaged?.some((each) => each.name === "etcd"))
     return { name, condition, etcdAddress }
-  if (standing !== undefined)
+  if (etcdRole !== undefined)
     return {
       name,
       condition,
-      leads: standing === "leads" && works,
-      ...(standing === "leaderless" && works && { leaderless: true as const }),
+      leads: etcdRole === "leads" && works,
+      ...(etcdRole === "leaderless" && works && { leaderless: true as const }),
     }
   return typeof leads === "boolean" && config?.leaderElect !== false && election?.settings.enabled !== false
     ? { name, condition, leads: leads && works, lease: `leases/kube-system/${name}` }
@@ -99,20 +100,20 @@ function viewStanding(host: Host, name: string): ProcessView {
 }
 
 /** Whether a unit has yet to start for the first time on a new machine. */
-const isToCome = ({ spec, actors }: Host, name: string): boolean =>
+const isNotYetStarted = ({ spec, actors }: Host, name: string): boolean =>
   spec.units.some((unit) => unit.name === name) && !actors.some((actor) => actor?.name === name)
 
 /** Whether the unit was stopped, or its static Pod manifest was moved away. */
 function isStopped({ spec, stopped, disk }: Host, name: string): boolean {
-  const kept = spec.kept?.find((each) => each.name === name)
-  return kept ? disk.view.get(kept.file) === undefined : stopped.includes(name)
+  const staticPod = spec.fileManaged?.find((each) => each.name === name)
+  return staticPod ? disk.view.get(staticPod.file) === undefined : stopped.includes(name)
 }
 
 /** Whether a partition separates a host from all others, or from most of the control plane machines that are still connected. */
 function isCutOff(kernel: Kernel, host: HostId): boolean {
   const fabric = kernel.fabric as FabricState
   if (fabric.rules.length === 0) return false
-  const areApart = (a: HostId, b: HostId): boolean => isCut(fabric, a, b) || isCut(fabric, b, a)
+  const areApart = (a: HostId, b: HostId): boolean => isPartitioned(fabric, a, b) || isPartitioned(fabric, b, a)
   const isIsolated = (one: HostId): boolean =>
     kernel.hosts.every(({ id, removed }) => id === one || removed || areApart(one, id))
   if (isIsolated(host)) return true

@@ -2,7 +2,7 @@ import { containerLog } from "../../containers/log-lines.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 
 /** A container whose log is watched: its watch key ("logs/default/web-5d7f-x2k/nginx") and its location. */
-export interface LogWanted {
+export interface LogRequest {
   readonly key: string
   /** The name of the Pod's node, which is also the host's name. */
   readonly host: string
@@ -25,21 +25,21 @@ export const logPrefix = "logs/"
 /** Reports the logs of containers on a kernel's hosts whenever they change. */
 export class LogWatch {
   readonly #kernel: Kernel
-  #told = new Map<string, string>()
+  #reported = new Map<string, string>()
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel
   }
 
-  take(wanted: readonly LogWanted[]): readonly LogLines[] {
-    const before = this.#told
-    this.#told = new Map()
-    return wanted.flatMap(({ key, host: name, uid, container }) => {
+  take(requested: readonly LogRequest[]): readonly LogLines[] {
+    const before = this.#reported
+    this.#reported = new Map()
+    return requested.flatMap(({ key, host: name, uid, container }) => {
       const host = this.#kernel.hosts.find(({ id, spec }) => spec.name === name && this.#kernel.owns(id))
       if (!host) return []
       const lines = newest(containerLog(host, { uid }, container, this.#kernel.setup.epochMicros) ?? [])
       const now = `${uid} ${lines.join("\n")}`
-      this.#told.set(key, now)
+      this.#reported.set(key, now)
       return before.get(key) === now ? [] : [{ key, lines }]
     })
   }

@@ -4,7 +4,7 @@ import type { Micros } from "../../base/time.ts"
 import { isDatagram, type Datagram } from "../../net/datagram.ts"
 import { isPacket, type Frame as NetFrame, type Packet } from "../../net/sockets.ts"
 import type { HttpRequest } from "../../net/http.ts"
-import { isExchange, type Exchange, type Passed } from "../../net/exchange.ts"
+import { isExchange, type Exchange, type RequestPath } from "../../net/exchange.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import { hostOf, slotOf, type ActorId, type Body, type Event } from "../../sim/types.ts"
 import type { Hop } from "../../protocol/protocol.ts"
@@ -25,16 +25,16 @@ export const isMessage = (event: Event): event is Event & { readonly body: Packe
   event.from !== 0 && (isPacket(event.body) || isDatagram(event.body))
 
 /** A response to a request over the network, or its failure. */
-interface Answer extends Body {
-  readonly passed: Passed
+interface ExchangeResponse extends Body {
+  readonly passed: RequestPath
   readonly result?: { readonly status?: number }
   readonly error?: { readonly code: string }
 }
 
-const isAnswer = (body: Body): body is Answer => "passed" in body
+const isResponse = (body: Body): body is ExchangeResponse => "passed" in body
 
 /** Collects a kernel's messages between processes for the diagram. A message that it misses is simply not drawn. */
-export class Tap {
+export class MessageTap {
   readonly #kernel: Kernel
   #hops: Hop[] = []
   #losses = 0
@@ -93,7 +93,7 @@ export class Tap {
 
   /** Records host-to-host network requests and their responses. */
   #exchanged({ at, from, seq, to, body, followed }: Event, now: Micros): void {
-    if (from === 0 || !(isExchange(body) || isAnswer(body))) return
+    if (from === 0 || !(isExchange(body) || isResponse(body))) return
     this.#addExchange(from, hostOf(to), body, {
       id: from * 2 ** 32 + seq,
       sentAt: now,
@@ -106,7 +106,7 @@ export class Tap {
   #addExchange(
     from: number,
     to: number,
-    body: Exchange | Answer,
+    body: Exchange | ExchangeResponse,
     rest: Pick<Hop, "id" | "sentAt" | "arrivesAt" | "followed" | "lost">,
   ): void {
     const failure = rest.lost || "error" in body
@@ -152,10 +152,10 @@ export class Tap {
     const host = this.#kernel.hosts[hostOf(actor) - 1]
     // For a host in another shard, only the units are known; their slots follow their start order. Static Pods have no
     // fixed slot, but the API server is the only one that other hosts talk to.
-    const kept = host?.spec.kept?.find(({ name }) => name === "kube-apiserver")
+    const staticPod = host?.spec.fileManaged?.find(({ name }) => name === "kube-apiserver")
     return slotOf(actor) === 0
       ? ""
-      : (host?.actors[slotOf(actor)]?.name ?? host?.spec.units[slotOf(actor) - 1]?.name ?? kept?.name ?? "")
+      : (host?.actors[slotOf(actor)]?.name ?? host?.spec.units[slotOf(actor) - 1]?.name ?? staticPod?.name ?? "")
   }
 }
 

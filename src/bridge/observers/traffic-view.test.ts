@@ -15,14 +15,14 @@ class Net {
   constructor() {
     this.run(1)
     for (const index of [1, 2, 3])
-      this.give(index, 1, {
+      this.input(index, 1, {
         type: "do",
         do: (context: never) => connect(context, index, ["10.244.1.2", "10.244.2.2"]),
       } as Body)
     this.run(1)
   }
 
-  give(host: number, slot: number, body: Body): void {
+  input(host: number, slot: number, body: Body): void {
     const { kernel } = this.shard
     kernel.input((kernel.now + 1) as Micros, ++this.#number, actorId(host as HostId, slot), body)
   }
@@ -33,14 +33,15 @@ class Net {
     kernel.run(until, Infinity)
   }
 
-  look(): TrafficView | undefined {
-    return this.shard.look([]).traffic
+  takeTraffic(): TrafficView | undefined {
+    return this.shard.takeUpdates([]).traffic
   }
 
   /** Takes all pending spans. */
   all(): readonly SpanView[] {
     const spans: SpanView[] = []
-    for (let view = this.look(); view; view = this.look()) spans.push(...view.flows.flatMap((flow) => flow.spans))
+    for (let view = this.takeTraffic(); view; view = this.takeTraffic())
+      spans.push(...view.flows.flatMap((flow) => flow.spans))
     return spans
   }
 }
@@ -49,47 +50,47 @@ const sentOf = (spans: readonly SpanView[]): number => spans.reduce((sum, { sent
 
 it("reports the absence of traffic once, then only changes, in bounded batches", () => {
   const net = new Net()
-  expect(net.look()).toEqual({ ids: [], flows: [] })
-  expect(net.look()).toBeUndefined()
-  net.give(3, 2, start() as Body)
+  expect(net.takeTraffic()).toEqual({ ids: [], flows: [] })
+  expect(net.takeTraffic()).toBeUndefined()
+  net.input(3, 2, start() as Body)
   net.run(2)
-  const first = net.look()
-  expect(first).toMatchObject({ ids: ["f"], flows: [{ id: "f", target: "10.96.0.7:80", whole: true, failed: 0 }] })
-  expect(net.look()).toBeUndefined()
+  const first = net.takeTraffic()
+  expect(first).toMatchObject({ ids: ["f"], flows: [{ id: "f", target: "10.96.0.7:80", reset: true, failed: 0 }] })
+  expect(net.takeTraffic()).toBeUndefined()
   net.run(60)
-  const next = net.look()
-  expect(next?.flows[0]?.whole).toBe(false)
+  const next = net.takeTraffic()
+  expect(next?.flows[0]?.reset).toBe(false)
   expect(next?.flows[0]?.spans.length).toBe(300)
   expect((next?.flows[0]?.spans[0]?.at ?? 0) > (first?.flows[0]?.spans.at(-1)?.at ?? 0)).toBe(true)
   const rest = net.all()
-  const told = [...(first?.flows[0]?.spans ?? []), ...(next?.flows[0]?.spans ?? []), ...rest].map(({ at }) => at)
-  expect(new Set(told).size).toBe(told.length)
+  const times = [...(first?.flows[0]?.spans ?? []), ...(next?.flows[0]?.spans ?? []), ...rest].map(({ at }) => at)
+  expect(new Set(times).size).toBe(times.length)
   expect(sentOf([...(first?.flows[0]?.spans ?? []), ...(next?.flows[0]?.spans ?? []), ...rest])).toBeGreaterThan(610)
 })
 
 it("resends everything after the world is replaced, and reports the path of failed requests", () => {
   const net = new Net()
-  net.give(3, 2, start() as Body)
+  net.input(3, 2, start() as Body)
   net.run(5)
   net.all()
-  net.shard.keep(1)
-  net.give(2, 0, { type: "host/crash" })
+  net.shard.checkpoint(1)
+  net.input(2, 0, { type: "host/crash" })
   net.run(10)
-  const view = net.look()
+  const view = net.takeTraffic()
   const failing = view?.flows[0]?.paths.find(({ outcome }) => outcome === "timeout")
   expect(failing).toMatchObject({ endpoint: "10.244.2.2:80", micros: 2_000_000 })
   expect(failing?.steps[0]).toMatchObject({ host: "users", to: "10.244.2.2:80" })
   expect(failing?.steps[0]?.chains).toContain("KUBE-SVC-WEB")
   net.shard = net.shard.fork(1)
-  const again = net.look()
-  expect(again?.flows[0]).toMatchObject({ whole: true, failed: 0 })
+  const again = net.takeTraffic()
+  expect(again?.flows[0]).toMatchObject({ reset: true, failed: 0 })
 })
 
 it("shows a limited sample of in-flight requests, plus the failures", () => {
   const net = new Net()
-  net.give(3, 2, start({ rate: 2_000 }) as Body)
+  net.input(3, 2, start({ rate: 2_000 }) as Body)
   net.run(1)
-  const hops = net.shard.look([]).hops
+  const hops = net.shard.takeUpdates([]).hops
   expect(hops.length).toBe(120)
   expect(hops.find(({ kind }) => kind === "visit")).toMatchObject({
     from: "users",
@@ -97,9 +98,9 @@ it("shows a limited sample of in-flight requests, plus the failures", () => {
     label: "GET /",
   })
   expect(hops.find(({ kind }) => kind === "answer")).toMatchObject({ to: "users", label: "200" })
-  net.give(2, 0, { type: "process/kill", process: "pod-2" } as Body)
+  net.input(2, 0, { type: "process/kill", process: "pod-2" } as Body)
   net.run(0.2)
-  expect(net.shard.look([]).hops.filter(({ kind }) => kind === "failure")[0]).toMatchObject({
+  expect(net.shard.takeUpdates([]).hops.filter(({ kind }) => kind === "failure")[0]).toMatchObject({
     from: "node-2",
     to: "users",
     label: "refused",
@@ -108,11 +109,11 @@ it("shows a limited sample of in-flight requests, plus the failures", () => {
 
 it("aggregates traffic into one point per second", () => {
   const net = new Net()
-  net.give(3, 2, start({ rate: 20 }) as Body)
+  net.input(3, 2, start({ rate: 20 }) as Body)
   net.run(10)
-  const [course] = net.shard.courses()
-  expect(course).toMatchObject({ id: "f", failed: 0 })
-  expect(course?.ok.slice(1, -1).every((rate) => rate >= 19 && rate <= 21)).toBe(true)
+  const [series] = net.shard.trafficSeries()
+  expect(series).toMatchObject({ id: "f", failed: 0 })
+  expect(series?.ok.slice(1, -1).every((rate) => rate >= 19 && rate <= 21)).toBe(true)
 })
 
 it("can be started by the page if there is a user machine, and is otherwise refused with a reason", () => {

@@ -5,15 +5,15 @@ import type { Kernel } from "../../sim/kernel.ts"
 import { bucketsOf } from "../../traffic/buckets.ts"
 import type { FlowState, TrafficState } from "../../traffic/memory.ts"
 import type { Trace } from "../../traffic/traces.ts"
-import type { FlowCourse, FlowView, PathView, TrafficView } from "../../protocol/traffic.ts"
+import type { TrafficSeries, FlowView, PathView, TrafficView } from "../../protocol/traffic.ts"
 
 /** The most spans in one frame. The rest follow in the next. */
 const spansMax = 300
 const paths = 5
 /** Limits the length of a branch's traffic series. */
-const courseMax = 1_000
+const seriesPointsMax = 1_000
 
-interface Told {
+interface ReportedFlow {
   /** The start of the last span that was sent. */
   until: number
   startedAt: number
@@ -23,7 +23,7 @@ interface Told {
 /** Reports changes in the traffic that a kernel's user machine sends. */
 export class TrafficWatch {
   readonly #kernel: Kernel
-  readonly #told = new Map<string, Told>()
+  readonly #reported = new Map<string, ReportedFlow>()
   #ids: string | undefined
 
   constructor(kernel: Kernel) {
@@ -43,7 +43,7 @@ export class TrafficWatch {
       if (view) flows.push(view)
     }
     const ids = Object.keys(states)
-    for (const id of this.#told.keys()) if (!Object.hasOwn(states, id)) this.#told.delete(id)
+    for (const id of this.#reported.keys()) if (!Object.hasOwn(states, id)) this.#reported.delete(id)
     const same = this.#ids === ids.join(" ")
     this.#ids = ids.join(" ")
     return same && flows.length === 0 ? undefined : { ids, flows }
@@ -51,13 +51,13 @@ export class TrafficWatch {
 
   #viewOf(id: string, flow: FlowState, most: number): FlowView | undefined {
     const startedAt = flow.startedAt
-    const known = this.#told.get(id)
+    const known = this.#reported.get(id)
     const before = known?.startedAt === startedAt ? known : undefined
     const fresh = before ? flow.history.tenths.values(before.until + 1) : bucketsOf(flow.history)
     const spans = fresh.slice(0, most)
     const head = `${flow.spec.rate} ${flow.stopped} ${flow.unsent} ${flow.traces.last()?.[0]} ${[...flow.failing.values()].map(({ number }) => number).join()}`
     if (before && spans.length === 0 && before.head === head) return undefined
-    this.#told.set(id, { until: spans.at(-1)?.at ?? before?.until ?? -1, startedAt, head })
+    this.#reported.set(id, { until: spans.at(-1)?.at ?? before?.until ?? -1, startedAt, head })
     const { sent, answered, failed, unsent, stopped, spec, open } = flow
     const counts = { sent, answered, failed, unsent, open: open.size }
     const seen = [...flow.traces.values().slice(-paths), ...flow.failing.values()].map((trace) => this.#pathOf(trace))
@@ -66,7 +66,7 @@ export class TrafficWatch {
       startedAt,
       stopped,
       ...counts,
-      whole: !before,
+      reset: !before,
       spans,
       paths: seen.filter(({ number }, i) => seen.findIndex((each) => each.number === number) === i),
     }
@@ -112,9 +112,9 @@ function clientOf(kernel: Kernel): TrafficState | undefined {
 }
 
 /** All traffic as coarse time series, for comparing branches. */
-export function coursesOf(kernel: Kernel): readonly FlowCourse[] {
+export function trafficSeriesOf(kernel: Kernel): readonly TrafficSeries[] {
   return Object.entries(clientOf(kernel)?.flows ?? {}).map(([id, { history, now, sent, answered, failed, spec }]) => {
-    const buckets = bucketsOf(history).slice(-courseMax * 10)
+    const buckets = bucketsOf(history).slice(-seriesPointsMax * 10)
     const at: Micros[] = []
     const ok: number[] = []
     const failures: number[] = []

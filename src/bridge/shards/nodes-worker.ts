@@ -5,13 +5,13 @@ import { serveShard } from "./remote-shard.ts"
 import { LocalShard, type ShardSetup } from "./shard.ts"
 
 /** Asks the nodes' worker to open its shard of a world and serve it on `port`. */
-export interface NodesOrder extends ShardSetup {
+export interface OpenShardRequest extends ShardSetup {
   readonly port: MessagePort
 }
 
 /** Opens the shard that runs the nodes. Requests that arrive in the meantime wait in the channel. */
-export function serveNodes({ topology: wanted, seed, epochMicros, shards, port }: NodesOrder): void {
-  const topology = readTopology({ ...wanted, seed })
+export function serveNodes({ topology: requested, seed, epochMicros, shards, port }: OpenShardRequest): void {
+  const topology = readTopology({ ...requested, seed })
   if ("error" in topology) return
   const { setup, split } = openCluster(topology, { epochMicros, shards })
   serveShard(port, new LocalShard(new Kernel({ ...setup, owns: (host) => split?.shardOf(host) === 1 })))

@@ -3,16 +3,16 @@ import { deepFreeze } from "../../base/freeze.ts"
 import type { Micros } from "../../base/time.ts"
 import type { Trace } from "../../sim/causes.ts"
 import type { EventId, HostId } from "../../sim/types.ts"
-import type { Chain } from "../observers/causal-chain.ts"
-import type { LogWanted } from "../observers/log-watch.ts"
+import type { CausalChain } from "../observers/causal-chain.ts"
+import type { LogRequest } from "../observers/log-watch.ts"
 import type { HostView } from "../../protocol/protocol.ts"
-import type { LocalShard, Look, Order, Shard, Standing } from "./shard.ts"
-import type { FlowCourse } from "../../protocol/traffic.ts"
+import type { LocalShard, ShardUpdate, RunRequest, Shard, ShardStatus } from "./shard.ts"
+import type { TrafficSeries } from "../../protocol/traffic.ts"
 
 /** The requests to a shard in another worker, and its replies. */
-type Question =
-  | { readonly type: "run"; readonly order: Order }
-  | { readonly type: "look"; readonly logs: readonly LogWanted[] }
+type ShardRequest =
+  | { readonly type: "run"; readonly request: RunRequest }
+  | { readonly type: "look"; readonly logs: readonly LogRequest[] }
   | { readonly type: "chains" }
   | { readonly type: "chain" }
   | { readonly type: "trace"; readonly event: EventId; readonly at: Micros }
@@ -37,98 +37,98 @@ export class RemoteShard implements Shard {
     port.onmessage = ({ data }: MessageEvent<Reply>) => this.#waiting.shift()?.(data)
   }
 
-  run(order: Order): Promise<Standing> {
-    return this.#ask({ type: "run", order }) as Promise<Standing>
+  run(request: RunRequest): Promise<ShardStatus> {
+    return this.#call({ type: "run", request }) as Promise<ShardStatus>
   }
 
-  look(logs: readonly LogWanted[]): Promise<Look> {
-    return this.#ask({ type: "look", logs }) as Promise<Look>
+  takeUpdates(logs: readonly LogRequest[]): Promise<ShardUpdate> {
+    return this.#call({ type: "look", logs }) as Promise<ShardUpdate>
   }
 
   chains(): Promise<ReadonlyMap<HostId, string>> {
-    return this.#ask({ type: "chains" }) as Promise<ReadonlyMap<HostId, string>>
+    return this.#call({ type: "chains" }) as Promise<ReadonlyMap<HostId, string>>
   }
 
-  chain(): Promise<Chain> {
-    return this.#ask({ type: "chain" }) as Promise<Chain>
+  chain(): Promise<CausalChain> {
+    return this.#call({ type: "chain" }) as Promise<CausalChain>
   }
 
   trace(event: EventId, at: Micros): Promise<Trace> {
-    return this.#ask({ type: "trace", event, at }) as Promise<Trace>
+    return this.#call({ type: "trace", event, at }) as Promise<Trace>
   }
 
   machines(): Promise<readonly HostView[]> {
-    return this.#ask({ type: "machines" }) as Promise<readonly HostView[]>
+    return this.#call({ type: "machines" }) as Promise<readonly HostView[]>
   }
 
-  courses(): Promise<readonly FlowCourse[]> {
-    return this.#ask({ type: "courses" }) as Promise<readonly FlowCourse[]>
+  trafficSeries(): Promise<readonly TrafficSeries[]> {
+    return this.#call({ type: "courses" }) as Promise<readonly TrafficSeries[]>
   }
 
-  async keep(id: number): Promise<void> {
-    await this.#ask({ type: "keep", id })
+  async checkpoint(id: number): Promise<void> {
+    await this.#call({ type: "keep", id })
   }
 
-  async forget(ids: readonly number[]): Promise<void> {
-    await this.#ask({ type: "forget", ids })
+  async discardCheckpoints(ids: readonly number[]): Promise<void> {
+    await this.#call({ type: "forget", ids })
   }
 
   async fork(id: number): Promise<RemoteShard> {
     const { port1, port2 } = new MessageChannel()
-    await this.#ask({ type: "fork", id, port: port2 }, [port2])
+    await this.#call({ type: "fork", id, port: port2 }, [port2])
     return new RemoteShard(port1)
   }
 
   close(): void {
-    this.#port.postMessage({ type: "close" } satisfies Question)
+    this.#port.postMessage({ type: "close" } satisfies ShardRequest)
     this.#port.close()
   }
 
-  #ask(question: Question, handOver: Transferable[] = []): Promise<unknown> {
+  #call(request: ShardRequest, transfer: Transferable[] = []): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#waiting.push((reply) =>
         "failed" in reply ? reject(new Error(reply.failed)) : resolve(deepFreeze(reply.ok)),
       )
-      this.#port.postMessage(question, handOver)
+      this.#port.postMessage(request, transfer)
     })
   }
 }
 
 /** Serves `shard` to the {@link RemoteShard} at the other end of `port`. */
 export function serveShard(port: MessagePort, shard: LocalShard): void {
-  port.onmessage = ({ data }: MessageEvent<Question>) => {
+  port.onmessage = ({ data }: MessageEvent<ShardRequest>) => {
     if (data.type === "close") return port.close()
     try {
-      port.postMessage({ ok: answer(shard, data) } satisfies Reply)
+      port.postMessage({ ok: handleRequest(shard, data) } satisfies Reply)
     } catch (error) {
       port.postMessage({ failed: String(error) } satisfies Reply)
     }
   }
 }
 
-function answer(shard: LocalShard, question: Exclude<Question, { readonly type: "close" }>): unknown {
-  switch (question.type) {
+function handleRequest(shard: LocalShard, request: Exclude<ShardRequest, { readonly type: "close" }>): unknown {
+  switch (request.type) {
     case "run":
-      return shard.run(deepFreeze(question.order))
+      return shard.run(deepFreeze(request.request))
     case "look":
-      return shard.look(question.logs)
+      return shard.takeUpdates(request.logs)
     case "chains":
       return shard.chains()
     case "chain":
       return shard.chain()
     case "trace":
-      return shard.trace(question.event, question.at)
+      return shard.trace(request.event, request.at)
     case "machines":
       return shard.machines()
     case "courses":
-      return shard.courses()
+      return shard.trafficSeries()
     case "keep":
-      return shard.keep(question.id)
+      return shard.checkpoint(request.id)
     case "forget":
-      return shard.forget(question.ids)
+      return shard.discardCheckpoints(request.ids)
     case "fork":
-      return serveShard(question.port, shard.fork(question.id))
+      return serveShard(request.port, shard.fork(request.id))
     default:
-      return unreachable(question)
+      return unreachable(request)
   }
 }

@@ -6,17 +6,17 @@ import { Kernel, type Checkpoint } from "../../sim/kernel.ts"
 import type { Input } from "../../sim/recording.ts"
 import { Causes, type Trace } from "../../sim/causes.ts"
 import { hostOf, nothing, type Event, type EventId, type Evidence, type HostId } from "../../sim/types.ts"
-import type { Scribe } from "../../why/scribe.ts"
-import { leadersOf, type Chain, type Flight } from "../observers/causal-chain.ts"
+import type { ChangeRecorder } from "../../why/scribe.ts"
+import { earliestPerLane, type CausalChain, type Flight } from "../observers/causal-chain.ts"
 import { viewHosts } from "../observers/host-view.ts"
-import { LogWatch, type LogLines, type LogWanted } from "../observers/log-watch.ts"
+import { LogWatch, type LogLines, type LogRequest } from "../observers/log-watch.ts"
 import type { Hop, HostView } from "../../protocol/protocol.ts"
-import { isMessage, Tap } from "../observers/message-tap.ts"
-import type { FlowCourse, TrafficView } from "../../protocol/traffic.ts"
-import { coursesOf, TrafficWatch } from "../observers/traffic-view.ts"
+import { isMessage, MessageTap } from "../observers/message-tap.ts"
+import type { TrafficSeries, TrafficView } from "../../protocol/traffic.ts"
+import { trafficSeriesOf, TrafficWatch } from "../observers/traffic-view.ts"
 
 /** A shard's status after a run. */
-export interface Standing {
+export interface ShardStatus {
   readonly now: Micros
   readonly nextAt: Micros
   /** The next event's position in the total order, for stepping. */
@@ -34,7 +34,7 @@ export interface ShardSetup {
   readonly shards: number
 }
 
-export interface Order {
+export interface RunRequest {
   /** Messages from other shards and external inputs, which are enqueued before running. */
   readonly events: readonly Event[]
   readonly inputs: readonly Input[]
@@ -47,7 +47,7 @@ export interface Order {
 }
 
 /** The changes since the last poll: changed hosts and sent messages. */
-export interface Look {
+export interface ShardUpdate {
   readonly hosts: readonly HostView[]
   /** The names of previously reported hosts that have been removed. */
   readonly gone: readonly string[]
@@ -64,14 +64,14 @@ const hostsMax = 150
 
 /** One part of a world, in this worker or in another one. */
 export interface Shard {
-  run(order: Order): Standing | Promise<Standing>
-  look(logs: readonly LogWanted[]): Look | Promise<Look>
+  run(request: RunRequest): ShardStatus | Promise<ShardStatus>
+  takeUpdates(logs: readonly LogRequest[]): ShardUpdate | Promise<ShardUpdate>
   chains(): ReadonlyMap<HostId, string> | Promise<ReadonlyMap<HostId, string>>
   /** The pending effects of the learner's last action in this shard. */
-  chain(): Chain | Promise<Chain>
+  chain(): CausalChain | Promise<CausalChain>
   /** Takes a checkpoint under `id`. It excludes messages and inputs not yet delivered to the shard. */
-  keep(id: number): void | Promise<void>
-  forget(ids: readonly number[]): void | Promise<void>
+  checkpoint(id: number): void | Promise<void>
+  discardCheckpoints(ids: readonly number[]): void | Promise<void>
   /** Creates a shard in the same worker from checkpoint `id`. Forked shards share their checkpoints. */
   fork(id: number): Shard | Promise<Shard>
   /** Traces the causes of an event handled at `at`, as far as this shard recorded them. */
@@ -79,7 +79,7 @@ export interface Shard {
   /** The real state of all machines in this shard. */
   machines(): readonly HostView[] | Promise<readonly HostView[]>
   /** The time series of the user traffic that this shard sends. */
-  courses(): readonly FlowCourse[] | Promise<readonly FlowCourse[]>
+  trafficSeries(): readonly TrafficSeries[] | Promise<readonly TrafficSeries[]>
   /** Releases resources in another worker. */
   close?(): void
 }
@@ -89,24 +89,24 @@ export class LocalShard implements Shard {
   readonly kernel: Kernel
   readonly causes = new Causes()
   /** Records writes to etcd. Created on demand. */
-  scribe: Scribe | undefined
+  changeRecorder: ChangeRecorder | undefined
   /** Called after each event is handled, with the name of the process that handled it. */
-  heard: ((event: Event, actor: string) => void) | undefined
+  onHandled: ((event: Event, actor: string) => void) | undefined
   /** Called when a component records the evidence for a decision. */
-  explained: ((event: EventId, evidence: Evidence) => void) | undefined
-  readonly #tap: Tap
+  onEvidence: ((event: EventId, evidence: Evidence) => void) | undefined
+  readonly #tap: MessageTap
   #logs: LogWatch
   #traffic: TrafficWatch
   /** In-flight messages that the learner's action caused. */
   #flights: Flight[] = []
   /** The last reported state of each host. */
-  readonly #told = new Map<string, string>()
-  readonly #kept: Map<number, Checkpoint>
+  readonly #reported = new Map<string, string>()
+  readonly #checkpoints: Map<number, Checkpoint>
 
-  constructor(kernel: Kernel, kept = new Map<number, Checkpoint>()) {
+  constructor(kernel: Kernel, checkpoints = new Map<number, Checkpoint>()) {
     this.kernel = kernel
-    this.#kept = kept
-    this.#tap = new Tap(kernel)
+    this.#checkpoints = checkpoints
+    this.#tap = new MessageTap(kernel)
     this.#logs = new LogWatch(kernel)
     this.#traffic = new TrafficWatch(kernel)
     kernel.observer = {
@@ -118,24 +118,24 @@ export class LocalShard implements Shard {
           this.#flights.push({
             sentAt: now,
             arrivesAt: event.at,
-            within: hostOf(event.to) === event.from,
+            sameMachine: hostOf(event.to) === event.from,
             lane: this.#tap.laneOf(event),
           })
       },
       lost: (from, to, body, now) => this.#tap.lost(from, to, body, now),
       handled: (event, actor) => {
         if (event.cause === nothing) this.causes.began(event)
-        this.scribe?.handled(actor, event.at)
-        this.heard?.(event, actor)
+        this.changeRecorder?.handled(actor, event.at)
+        this.onHandled?.(event, actor)
       },
       explained: (event, evidence, sent) => {
         this.causes.explained(event, evidence, sent)
-        this.explained?.(event, evidence)
+        this.onEvidence?.(event, evidence)
       },
     }
   }
 
-  run({ events, inputs, until, floor, eventsMax }: Order): Standing {
+  run({ events, inputs, until, floor, eventsMax }: RunRequest): ShardStatus {
     const { kernel } = this
     kernel.accept(events)
     for (const { at, number, to, body } of inputs) kernel.input(at, number, to, body)
@@ -151,21 +151,21 @@ export class LocalShard implements Shard {
   /** Processes what the kernel has done. A caller that runs the kernel itself calls this every few hundred events. */
   afterRun(): void {
     const { now } = this.kernel
-    this.scribe?.look()
+    this.changeRecorder?.poll()
     if (this.#flights.length > 0) this.#flights = this.#flights.filter(({ arrivesAt }) => arrivesAt > now)
   }
 
   /** Makes the next updates report everything again, for a page that has just connected. */
   resendAll(): void {
-    this.#told.clear()
+    this.#reported.clear()
     this.#tap.take()
     this.#logs = new LogWatch(this.kernel)
     this.#traffic = new TrafficWatch(this.kernel)
   }
 
-  look(logs: readonly LogWanted[]): Look {
+  takeUpdates(logs: readonly LogRequest[]): ShardUpdate {
     const hosts: HostView[] = []
-    for (const host of viewHosts(this.kernel)) if (hosts.length < hostsMax && this.#isNews(host)) hosts.push(host)
+    for (const host of viewHosts(this.kernel)) if (hosts.length < hostsMax && this.#hasChanged(host)) hosts.push(host)
     return {
       hosts,
       gone: this.#forgetRemoved(),
@@ -179,7 +179,7 @@ export class LocalShard implements Shard {
   /** Returns and stops tracking the hosts that were removed since they were reported. */
   #forgetRemoved(): string[] {
     return this.kernel.hosts.flatMap(({ removed, spec }) =>
-      removed && this.#told.delete(spec.name) ? [spec.name] : [],
+      removed && this.#reported.delete(spec.name) ? [spec.name] : [],
     )
   }
 
@@ -191,36 +191,36 @@ export class LocalShard implements Shard {
     return viewHosts(this.kernel)
   }
 
-  courses(): readonly FlowCourse[] {
-    return coursesOf(this.kernel)
+  trafficSeries(): readonly TrafficSeries[] {
+    return trafficSeriesOf(this.kernel)
   }
 
   chains(): ReadonlyMap<HostId, string> {
     return this.kernel.chains()
   }
 
-  chain(): Chain {
-    return { at: this.kernel.followedAt, flights: leadersOf(this.#flights) }
+  chain(): CausalChain {
+    return { at: this.kernel.followedAt, flights: earliestPerLane(this.#flights) }
   }
 
-  keep(id: number): void {
-    this.#kept.set(id, this.kernel.checkpoint())
+  checkpoint(id: number): void {
+    this.#checkpoints.set(id, this.kernel.checkpoint())
   }
 
-  forget(ids: readonly number[]): void {
-    for (const id of ids) this.#kept.delete(id)
+  discardCheckpoints(ids: readonly number[]): void {
+    for (const id of ids) this.#checkpoints.delete(id)
   }
 
   fork(id: number): LocalShard {
-    const checkpoint = this.#kept.get(id)
+    const checkpoint = this.#checkpoints.get(id)
     assert(checkpoint, `no moment ${id} is kept`)
-    return new LocalShard(new Kernel(this.kernel.setup, checkpoint), this.#kept)
+    return new LocalShard(new Kernel(this.kernel.setup, checkpoint), this.#checkpoints)
   }
 
-  #isNews({ name, condition, cut, processes, loadBalancers }: HostView): boolean {
+  #hasChanged({ name, condition, cut, processes, loadBalancers }: HostView): boolean {
     const now = `${condition} ${String(cut)} ${processes.map((each) => `${each.name}=${each.condition}${each.leads ? "*" : ""}${each.leaderless ? "?" : ""}`).join(" ")} ${JSON.stringify(loadBalancers ?? "")}`
-    if (this.#told.get(name) === now) return false
-    this.#told.set(name, now)
+    if (this.#reported.get(name) === now) return false
+    this.#reported.set(name, now)
     return true
   }
 }

@@ -5,14 +5,14 @@ import { withEvidence, type Step, type Trace } from "../../sim/causes.ts"
 import type { Input } from "../../sim/recording.ts"
 import { hostOf, type ActorId, type Body, type Event, type EventId, type HostId } from "../../sim/types.ts"
 import { windowEnds } from "../../sim/windows.ts"
-import { leadersOf, type Chain } from "../observers/causal-chain.ts"
-import type { LogWanted } from "../observers/log-watch.ts"
+import { earliestPerLane, type CausalChain } from "../observers/causal-chain.ts"
+import type { LogRequest } from "../observers/log-watch.ts"
 import type { HostView } from "../../protocol/protocol.ts"
-import type { Look, Order, Shard, Standing } from "./shard.ts"
-import type { FlowCourse } from "../../protocol/traffic.ts"
+import type { ShardUpdate, RunRequest, Shard, ShardStatus } from "./shard.ts"
+import type { TrafficSeries } from "../../protocol/traffic.ts"
 
 /** Which shard runs each host, and the minimum latency between shards. */
-export interface Spread {
+export interface ShardLayout {
   readonly shardOf: (host: HostId) => number
   readonly floor: Micros
 }
@@ -24,16 +24,16 @@ const stepsMax = 2_000
 export type Meter = () => number
 
 /** A checkpoint of a world. Each shard stores its own state under `id`. */
-export interface Moment {
+export interface Checkpoint {
   readonly id: number
   readonly now: Micros
-  readonly standing: readonly Standing[]
+  readonly statuses: readonly ShardStatus[]
   /** The number of events handled since time 0, and the wall time they took. */
   readonly handled: number
   readonly workMillis: number
   /** The number of inputs received, and the last of them. */
-  readonly given: number
-  readonly last: Input | undefined
+  readonly inputCount: number
+  readonly lastInput: Input | undefined
 }
 
 /**
@@ -41,43 +41,43 @@ export interface Moment {
  * boundaries. A replayed input is submitted one microsecond before its time, so the world never holds inputs from its
  * future.
  */
-export class Engine {
+export class ShardedWorld {
   readonly shards: readonly Shard[]
-  readonly #spread: Spread
+  readonly #layout: ShardLayout
   readonly #meter: Meter
-  #standing: Standing[] = []
+  #statuses: ShardStatus[] = []
   /** Undelivered messages for each shard. */
-  #mail: Event[][]
+  #inboxes: Event[][]
   /** The inputs already submitted, followed by those still to be replayed. */
   #inputs: readonly Input[]
-  #given = 0
+  #submittedCount = 0
   /** Inputs that were submitted but not yet delivered to the shards. */
-  #fresh: readonly Input[] = []
+  #undeliveredInputs: readonly Input[] = []
   #handled = 0
   #workMillis = 0
 
-  private constructor(shards: readonly Shard[], spread: Spread, inputs: readonly Input[], meter: Meter) {
+  private constructor(shards: readonly Shard[], layout: ShardLayout, inputs: readonly Input[], meter: Meter) {
     this.shards = shards
-    this.#spread = spread
+    this.#layout = layout
     this.#meter = meter
     this.#inputs = inputs
-    this.#mail = shards.map(() => [])
+    this.#inboxes = shards.map(() => [])
   }
 
   /** Opens a world at time 0 that replays `inputs` at their times. */
   static async open(
     shards: readonly Shard[],
-    spread: Spread,
+    layout: ShardLayout,
     inputs: readonly Input[] = [],
     meter: Meter = () => performance.now(),
-  ): Promise<Engine> {
-    const engine = new Engine(shards, spread, inputs, meter)
-    await engine.#handOver()
-    return engine
+  ): Promise<ShardedWorld> {
+    const world = new ShardedWorld(shards, layout, inputs, meter)
+    await world.#deliver()
+    return world
   }
 
   get now(): Micros {
-    return Math.max(...this.#standing.map(({ now }) => now)) as Micros
+    return Math.max(...this.#statuses.map(({ now }) => now)) as Micros
   }
 
   get eventsHandled(): number {
@@ -91,12 +91,14 @@ export class Engine {
 
   /** The inputs submitted so far. */
   get inputs(): readonly Input[] {
-    return this.#inputs.length === this.#given ? this.#inputs : Object.freeze(this.#inputs.slice(0, this.#given))
+    return this.#inputs.length === this.#submittedCount
+      ? this.#inputs
+      : Object.freeze(this.#inputs.slice(0, this.#submittedCount))
   }
 
   /** The next input to replay. */
-  get coming(): Input | undefined {
-    return this.#inputs[this.#given]
+  get nextInput(): Input | undefined {
+    return this.#inputs[this.#submittedCount]
   }
 
   /** The time of the next event, ignoring inputs still to be replayed. */
@@ -109,16 +111,16 @@ export class Engine {
    * handles it.
    */
   input(to: ActorId, body: Body): Input {
-    const at = Math.max(this.now, this.#inputs[this.#given - 1]?.at ?? 0) + 1
-    const input: Input = Object.freeze({ at: at as Micros, number: this.#given + 1, to, body })
-    this.forgetComing()
+    const at = Math.max(this.now, this.#inputs[this.#submittedCount - 1]?.at ?? 0) + 1
+    const input: Input = Object.freeze({ at: at as Micros, number: this.#submittedCount + 1, to, body })
+    this.discardFutureInputs()
     this.#inputs = Object.freeze([...this.#inputs, input])
-    this.#give(1)
+    this.#submit(1)
     return input
   }
 
   /** Discards the inputs still to be replayed. */
-  forgetComing(): void {
+  discardFutureInputs(): void {
     this.#inputs = this.inputs
   }
 
@@ -126,17 +128,17 @@ export class Engine {
    * Runs one window of about `eventsMax` events at most towards `until` (inclusive). Returns false once it has arrived.
    */
   async advance(until: Micros, eventsMax: number): Promise<boolean> {
-    const { coming } = this
-    if (!coming || coming.at > until) return this.#window(until, eventsMax)
-    if (!(await this.#window((coming.at - 1) as Micros, eventsMax))) this.#giveComing()
+    const { nextInput } = this
+    if (!nextInput || nextInput.at > until) return this.#window(until, eventsMax)
+    if (!(await this.#window((nextInput.at - 1) as Micros, eventsMax))) this.#submitNextInput()
     return true
   }
 
   async #window(until: Micros, eventsMax: number): Promise<boolean> {
     const end = (until + 1) as Micros
-    if (this.now >= until && this.#fresh.length === 0 && this.nextAt > until) return false
-    const ends = windowEnds(this.#nextTimes(), this.#spread.floor, end)
-    await this.#each((shard) => ends[shard] ?? end, eventsMax)
+    if (this.now >= until && this.#undeliveredInputs.length === 0 && this.nextAt > until) return false
+    const ends = windowEnds(this.#nextTimes(), this.#layout.floor, end)
+    await this.#runAll((shard) => ends[shard] ?? end, eventsMax)
     return this.now < until || this.nextAt <= until
   }
 
@@ -144,27 +146,27 @@ export class Engine {
   async step(): Promise<void> {
     const before = this.#handled
     while (this.#handled === before) {
-      if (this.coming && this.coming.at <= this.nextAt) this.#giveComing()
-      await this.#handOver()
+      if (this.nextInput && this.nextInput.at <= this.nextAt) this.#submitNextInput()
+      await this.#deliver()
       const first = this.#firstShard()
       if (first === undefined) return
-      this.#take(first, await this.#shard(first).run(this.#orderFor(first, undefined, 1)))
+      this.#take(first, await this.#shard(first).run(this.#requestFor(first, undefined, 1)))
     }
   }
 
   /** Takes a checkpoint in every shard. */
-  async keep(id: number): Promise<Moment> {
-    if (this.#fresh.length > 0 || this.#mail.some((mail) => mail.length > 0)) await this.#handOver()
-    await Promise.all(this.shards.map(async (shard) => shard.keep(id)))
-    const standing = this.#standing.map((each) => ({ ...each, sent: [] }))
+  async checkpoint(id: number): Promise<Checkpoint> {
+    if (this.#undeliveredInputs.length > 0 || this.#inboxes.some((inbox) => inbox.length > 0)) await this.#deliver()
+    await Promise.all(this.shards.map(async (shard) => shard.checkpoint(id)))
+    const status = this.#statuses.map((each) => ({ ...each, sent: [] }))
     return Object.freeze({
       id,
       now: this.now,
-      standing,
+      statuses: status,
       handled: this.#handled,
       workMillis: this.#workMillis,
-      given: this.#given,
-      last: this.#inputs[this.#given - 1],
+      inputCount: this.#submittedCount,
+      lastInput: this.#inputs[this.#submittedCount - 1],
     })
   }
 
@@ -172,62 +174,65 @@ export class Engine {
    * Creates a world in the same workers from a checkpoint. It replays those `inputs` that the checkpoint has not yet
    * received.
    */
-  async fork(moment: Moment, inputs: readonly Input[]): Promise<Engine> {
-    const fork = new Engine(
-      await Promise.all(this.shards.map(async (shard) => shard.fork(moment.id))),
-      this.#spread,
+  async fork(checkpoint: Checkpoint, inputs: readonly Input[]): Promise<ShardedWorld> {
+    const fork = new ShardedWorld(
+      await Promise.all(this.shards.map(async (shard) => shard.fork(checkpoint.id))),
+      this.#layout,
       inputs,
       this.#meter,
     )
-    fork.#standing = [...moment.standing]
-    fork.#handled = moment.handled
-    fork.#workMillis = moment.workMillis
-    fork.#given = moment.given
+    fork.#statuses = [...checkpoint.statuses]
+    fork.#handled = checkpoint.handled
+    fork.#workMillis = checkpoint.workMillis
+    fork.#submittedCount = checkpoint.inputCount
     return fork
   }
 
-  async forget(moments: readonly Moment[]): Promise<void> {
-    const ids = moments.map(({ id }) => id)
-    await Promise.all(this.shards.map(async (shard) => shard.forget(ids)))
+  async discardCheckpoints(checkpoints: readonly Checkpoint[]): Promise<void> {
+    const ids = checkpoints.map(({ id }) => id)
+    await Promise.all(this.shards.map(async (shard) => shard.discardCheckpoints(ids)))
   }
 
   /** Submits the next recorded input, and any others with the same time. */
-  #giveComing(): void {
-    const { coming } = this
+  #submitNextInput(): void {
+    const { nextInput } = this
     let count = 0
-    while (coming && this.#inputs[this.#given + count]?.at === coming.at) count++
-    this.#give(count)
+    while (nextInput && this.#inputs[this.#submittedCount + count]?.at === nextInput.at) count++
+    this.#submit(count)
   }
 
-  #give(count: number): void {
-    this.#fresh = [...this.#fresh, ...this.#inputs.slice(this.#given, this.#given + count)]
-    this.#given += count
+  #submit(count: number): void {
+    this.#undeliveredInputs = [
+      ...this.#undeliveredInputs,
+      ...this.#inputs.slice(this.#submittedCount, this.#submittedCount + count),
+    ]
+    this.#submittedCount += count
   }
 
   /** Delivers pending messages and inputs to the shards without running them. */
-  #handOver(): Promise<void> {
-    return this.#each(() => 0 as Micros)
+  #deliver(): Promise<void> {
+    return this.#runAll(() => 0 as Micros)
   }
 
   /** The shard whose next event comes first in the total order. */
   #firstShard(): number | undefined {
     let first: number | undefined
-    this.#standing.forEach(({ head }, shard) => {
-      if (head && (first === undefined || isBefore(head, this.#standing[first]?.head ?? head))) first = shard
+    this.#statuses.forEach(({ head }, shard) => {
+      if (head && (first === undefined || isBefore(head, this.#statuses[first]?.head ?? head))) first = shard
     })
     return first
   }
 
   /** Collects the changed hosts, new hops and requested container logs from all shards. */
-  async look(logs: readonly LogWanted[]): Promise<Look> {
-    const looks = await Promise.all(this.shards.map(async (shard) => shard.look(logs)))
+  async takeUpdates(logs: readonly LogRequest[]): Promise<ShardUpdate> {
+    const updates = await Promise.all(this.shards.map(async (shard) => shard.takeUpdates(logs)))
     return {
-      hosts: looks.flatMap(({ hosts }) => hosts),
-      gone: looks.flatMap(({ gone }) => gone),
-      hops: looks.flatMap(({ hops }) => hops),
-      logs: looks.flatMap((look) => look.logs),
-      traffic: looks.find(({ traffic }) => traffic)?.traffic,
-      outputs: looks.flatMap(({ outputs }) => outputs),
+      hosts: updates.flatMap(({ hosts }) => hosts),
+      gone: updates.flatMap(({ gone }) => gone),
+      hops: updates.flatMap(({ hops }) => hops),
+      logs: updates.flatMap((update) => update.logs),
+      traffic: updates.find(({ traffic }) => traffic)?.traffic,
+      outputs: updates.flatMap(({ outputs }) => outputs),
     }
   }
 
@@ -241,13 +246,13 @@ export class Engine {
       const { event: next, at: handledAt, evidence } = rest
       // The sender's shard has the rest of the chain and the handler's shard has the evidence, so both may contribute.
       const parts: readonly Trace[] = await Promise.all(this.shards.map(async (shard) => shard.trace(next, handledAt)))
-      const said =
+      const knownEvidence =
         evidence.length > 0
           ? evidence
           : parts.flatMap((part) => (part.steps.length === 0 ? (part.rest?.evidence ?? []) : []))
       const part = parts.find((each) => each.steps.length > 0)
-      if (!part) return { steps, rest: { event: next, at: handledAt, evidence: said } }
-      steps.push(...withEvidence(said, part.steps))
+      if (!part) return { steps, rest: { event: next, at: handledAt, evidence: knownEvidence } }
+      steps.push(...withEvidence(knownEvidence, part.steps))
       rest = part.rest
     }
     return { steps, rest }
@@ -259,18 +264,18 @@ export class Engine {
   }
 
   /** The time series of the simulated user traffic. */
-  async courses(): Promise<readonly FlowCourse[]> {
-    return (await Promise.all(this.shards.map(async (shard) => shard.courses()))).flat()
+  async trafficSeries(): Promise<readonly TrafficSeries[]> {
+    return (await Promise.all(this.shards.map(async (shard) => shard.trafficSeries()))).flat()
   }
 
   /** The pending effects of the learner's last action, across all shards. */
-  async chain(): Promise<Chain> {
+  async chain(): Promise<CausalChain> {
     const chains = await Promise.all(this.shards.map(async (shard) => shard.chain()))
-    let at: number = this.#fresh[0]?.at ?? never
-    for (const event of this.#mail.flat()) if (event.followed) at = Math.min(at, event.at)
+    let at: number = this.#undeliveredInputs[0]?.at ?? never
+    for (const event of this.#inboxes.flat()) if (event.followed) at = Math.min(at, event.at)
     return {
       at: Math.min(at, ...chains.map((chain) => chain.at)) as Micros,
-      flights: leadersOf(chains.flatMap(({ flights }) => flights)),
+      flights: earliestPerLane(chains.flatMap(({ flights }) => flights)),
     }
   }
 
@@ -288,25 +293,25 @@ export class Engine {
   }
 
   #nextTimes(): Micros[] {
-    const input = this.#fresh[0]?.at ?? never
-    return this.#standing.map(
+    const input = this.#undeliveredInputs[0]?.at ?? never
+    return this.#statuses.map(
       ({ nextAt }, shard) =>
-        (this.#mail[shard] ?? []).reduce((least, { at }) => Math.min(least, at), Math.min(nextAt, input)) as Micros,
+        (this.#inboxes[shard] ?? []).reduce((least, { at }) => Math.min(least, at), Math.min(nextAt, input)) as Micros,
     )
   }
 
-  async #each(end: (shard: number) => Micros, eventsMax = Infinity): Promise<void> {
-    const begun = this.#meter()
-    const orders = this.shards.map((_, shard) => this.#orderFor(shard, end(shard), eventsMax))
-    this.#fresh = []
+  async #runAll(end: (shard: number) => Micros, eventsMax = Infinity): Promise<void> {
+    const startedAt = this.#meter()
+    const requests = this.shards.map((_, shard) => this.#requestFor(shard, end(shard), eventsMax))
+    this.#undeliveredInputs = []
     // Start the remote shards first, so that they run while this thread runs its own.
-    const later = this.shards.map((shard, i) => (i === 0 ? undefined : shard.run(orders[i] as Order)))
+    const later = this.shards.map((shard, i) => (i === 0 ? undefined : shard.run(requests[i] as RunRequest)))
     const [firstShard] = this.shards
-    const [firstOrder] = orders
-    assert(firstShard && firstOrder, "a world has a shard")
-    this.#take(0, await firstShard.run(firstOrder))
-    for (let i = 1; i < later.length; i++) this.#take(i, (await later[i]) as Standing)
-    this.#workMillis += this.#meter() - begun
+    const [firstRequest] = requests
+    assert(firstShard && firstRequest, "a world has a shard")
+    this.#take(0, await firstShard.run(firstRequest))
+    for (let i = 1; i < later.length; i++) this.#take(i, (await later[i]) as ShardStatus)
+    this.#workMillis += this.#meter() - startedAt
   }
 
   #shard(index: number): Shard {
@@ -315,20 +320,20 @@ export class Engine {
     return shard
   }
 
-  #orderFor(shard: number, until: Micros | undefined, eventsMax: number): Order {
-    const events = this.#mail[shard] ?? []
-    this.#mail[shard] = []
-    const floor = this.shards.length > 1 ? this.#spread.floor : undefined
-    return { events, inputs: this.#fresh, until, floor, eventsMax }
+  #requestFor(shard: number, until: Micros | undefined, eventsMax: number): RunRequest {
+    const events = this.#inboxes[shard] ?? []
+    this.#inboxes[shard] = []
+    const floor = this.shards.length > 1 ? this.#layout.floor : undefined
+    return { events, inputs: this.#undeliveredInputs, until, floor, eventsMax }
   }
 
-  #take(shard: number, standing: Standing): void {
-    this.#standing[shard] = standing
-    this.#handled += standing.count
-    for (const event of standing.sent) {
+  #take(shard: number, status: ShardStatus): void {
+    this.#statuses[shard] = status
+    this.#handled += status.count
+    for (const event of status.sent) {
       // A message for the network fabric goes to every other shard. The sender's shard already has it.
-      if (event.to === 0) this.#mail.forEach((mail, other) => void (other === shard || mail.push(event)))
-      else this.#mail[this.#spread.shardOf(hostOf(event.to))]?.push(event)
+      if (event.to === 0) this.#inboxes.forEach((inbox, other) => void (other === shard || inbox.push(event)))
+      else this.#inboxes[this.#layout.shardOf(hostOf(event.to))]?.push(event)
     }
   }
 }

@@ -4,8 +4,8 @@ import { minutes, seconds, type Micros } from "../../base/time.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../../sim/types.ts"
 import { World } from "../../sim/world.ts"
 import { Lab } from "../../testing/lab.ts"
-import { seenIn } from "../../why/not/seen.ts"
-import { waitsOf } from "../../why/not/waits.ts"
+import { clusterSnapshot } from "../../why/not/seen.ts"
+import { blockersOf } from "../../why/not/waits.ts"
 import { LocalShard } from "../shards/shard.ts"
 import { viewHosts } from "../observers/host-view.ts"
 import type { Kernel } from "../../sim/kernel.ts"
@@ -54,7 +54,7 @@ class CloudLab extends Lab {
   whyNot(key: string): readonly string[] {
     const keys = (reasons: readonly Reason[]): string[] =>
       reasons.flatMap(({ say, reasons: below }) => [say, ...keys(below)])
-    return keys(waitsOf(key, seenIn(this.#kernel, viewHosts(this.#kernel))))
+    return keys(blockersOf(key, clusterSnapshot(this.#kernel, viewHosts(this.#kernel))))
   }
 }
 
@@ -109,9 +109,9 @@ describe("the cloud controller manager", () => {
   it("has its load balancers sent to the page when they change", () => {
     const lab = new CloudLab(1, { nodes: 1 })
     const shard = new LocalShard(lab.world.kernels[0] as Kernel)
-    shard.look([])
+    shard.takeUpdates([])
     lab.shell(exposeWeb, seconds(5))
-    expect(shard.look([]).hosts).toMatchObject([{ name: "cloud", loadBalancers: [{ service: "default/web" }] }])
+    expect(shard.takeUpdates([]).hosts).toMatchObject([{ name: "cloud", loadBalancers: [{ service: "default/web" }] }])
   })
 
   it("is absent on bare metal, where a LoadBalancer stays pending", () => {

@@ -1,58 +1,58 @@
 import fc from "fast-check"
 import { expect, it } from "vitest"
 import { micros } from "../../base/time.ts"
-import { Page } from "../fixtures/page.ts"
+import { FakePage } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"
-import type { Answer, Frame } from "../../protocol/protocol.ts"
-import type { SavedAnswer } from "../../protocol/time.ts"
+import type { WorkerResponse, Frame } from "../../protocol/protocol.ts"
+import type { SaveResponse } from "../../protocol/time.ts"
 import { caseCount } from "../../testing/case-count.ts"
 
 /** The state that the page shows after applying these frames, each of which is a delta. */
-function pictureOf(answers: readonly Answer[]): unknown {
+function pageStateOf(responses: readonly WorkerResponse[]): unknown {
   const shown = new Map<string, unknown>()
-  for (const answer of answers) {
-    if (answer.type !== "frame") continue
-    for (const key of answer.gone) shown.delete(key)
-    for (const host of answer.hosts) shown.set(`hosts/${host.name}`, host)
-    for (const node of answer.nodes) shown.set(`nodes/${node.name}`, node)
-    for (const each of [...answer.pods, ...answer.resources]) shown.set(each.key, each)
-    for (const { key, object } of answer.objects) shown.set(`watched ${key}`, object)
+  for (const response of responses) {
+    if (response.type !== "frame") continue
+    for (const key of response.gone) shown.delete(key)
+    for (const host of response.hosts) shown.set(`hosts/${host.name}`, host)
+    for (const node of response.nodes) shown.set(`nodes/${node.name}`, node)
+    for (const each of [...response.pods, ...response.resources]) shown.set(each.key, each)
+    for (const { key, object } of response.objects) shown.set(`watched ${key}`, object)
   }
   return [...shown].sort(([a], [b]) => (a < b ? -1 : 1))
 }
 
 const watched = ["deployments/default/web", "nodes/node-2", "leases/kube-node-lease/node-2", "pods/default/nobody"]
 
-async function see(page: Page): Promise<Frame> {
+async function drainFrames(page: FakePage): Promise<Frame> {
   let frame = await page.frame(...watched)
   for (let i = 0; i < 4; i++) frame = await page.frame(...watched)
   return frame
 }
 
-async function play(page: Page, millis: number): Promise<void> {
-  page.order({ type: "pace", playing: true, speed: 1000 })
-  await page.pass(millis)
-  page.order({ type: "pace", playing: false, speed: 1 })
-  await see(page)
+async function play(page: FakePage, millis: number): Promise<void> {
+  page.send({ type: "pace", playing: true, speed: 1000 })
+  await page.advance(millis)
+  page.send({ type: "pace", playing: false, speed: 1 })
+  await drainFrames(page)
 }
 
 /**
  * Two branches: in one a node crashed and another was added; in the other the Deployment was scaled and then deleted.
  */
-async function twoBranches(): Promise<Page> {
-  const page = await new Page().boot()
-  page.order({ type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
+async function twoBranches(): Promise<FakePage> {
+  const page = await new FakePage().boot()
+  page.send({ type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
   await play(page, 30)
-  page.order(
+  page.send(
     { type: "act", action: { type: "host/crash", host: "node-2" } },
     { type: "act", action: { type: "topology/add-zone" } },
   )
   await play(page, 60)
-  page.order({ type: "seek", at: micros(95_000_000) })
-  await page.pass()
-  page.order({ type: "run", run: "2", line: "kubectl scale deployment web --replicas=5", follow: false })
+  page.send({ type: "seek", at: micros(95_000_000) })
+  await page.advance()
+  page.send({ type: "run", run: "2", line: "kubectl scale deployment web --replicas=5", follow: false })
   await play(page, 30)
-  page.order(
+  page.send(
     { type: "run", run: "3", line: "kubectl delete deployment web", follow: false },
     { type: "act", action: { type: "link/partition", host: "node-3" } },
   )
@@ -65,7 +65,7 @@ it(
   { timeout: 120_000 },
   async () => {
     const page = await twoBranches()
-    const { answers } = page
+    const { responses } = page
     const move = fc.record({
       at: fc.integer({ min: 20_000_000, max: 180_000_000 }),
       branch: fc.constantFrom(1, 2),
@@ -75,22 +75,22 @@ it(
     await fc.assert(
       fc.asyncProperty(fc.array(move, { minLength: 1, maxLength: 3 }), async (moves) => {
         for (const { at, branch, steps, played } of moves) {
-          page.order({ type: "seek", at: micros(at), branch })
-          await page.pass()
-          for (let i = 0; i < steps; i++) page.order({ type: "step" })
+          page.send({ type: "seek", at: micros(at), branch })
+          await page.advance()
+          for (let i = 0; i < steps; i++) page.send({ type: "step" })
           if (played > 0) await play(page, played)
           await page.frame(...watched)
         }
         // A step may stop in the middle of an instant. Recording completes the instant.
         await page.record()
-        const { now } = await see(page)
-        page.order({ type: "save", id: 1 })
-        await page.pass()
-        const fresh = new Page()
-        fresh.order({ type: "open", from: { type: "saved", saved: (page.last("saved") as SavedAnswer).saved } })
-        while (!fresh.last("opened")) await fresh.pass(20)
-        expect((await see(fresh)).now).toBe(now)
-        expect(pictureOf(answers)).toEqual(pictureOf(fresh.answers))
+        const { now } = await drainFrames(page)
+        page.send({ type: "save", id: 1 })
+        await page.advance()
+        const fresh = new FakePage()
+        fresh.send({ type: "open", from: { type: "saved", saved: (page.last("saved") as SaveResponse).saved } })
+        while (!fresh.last("opened")) await fresh.advance(20)
+        expect((await drainFrames(fresh)).now).toBe(now)
+        expect(pageStateOf(responses)).toEqual(pageStateOf(fresh.responses))
         expect((await page.record()).hash).toBe((await fresh.record()).hash)
       }),
       { numRuns: caseCount(8) },

@@ -2,10 +2,10 @@ import { equalJson, type JsonObject } from "../../base/json.ts"
 import { textAt } from "../../base/json-path.ts"
 import {
   changesAfter,
-  everythingIn,
+  etcdSnapshot,
   isReplacedSince,
   servedAt,
-  storeRevision,
+  etcdRevision,
   type ObjectChange,
 } from "../../cluster/observe.ts"
 import { storedKey } from "../../cluster/store-keys.ts"
@@ -15,11 +15,11 @@ import { eventId, nothing, outside, type Event, type EventId, type Evidence } fr
 import { linesOfChange } from "../../why/lines/changes.ts"
 import { linesOfDecision } from "../../why/lines/decisions.ts"
 import { lineOfInput } from "../../why/lines/inputs.ts"
-import type { Said } from "../../why/said.ts"
-import type { Place } from "../history/event-log.ts"
-import type { Journal } from "../history/event-feed.ts"
-import { logPrefix, type LogWanted } from "../observers/log-watch.ts"
-import { Objects, type Told } from "./object-changes.ts"
+import type { Message } from "../../why/said.ts"
+import type { EventPosition } from "../history/event-log.ts"
+import type { EventFeed } from "../history/event-feed.ts"
+import { logPrefix, type LogRequest } from "../observers/log-watch.ts"
+import { ObjectTracker, type ObjectUpdates } from "./object-changes.ts"
 import type { HostView, ObjectView } from "../../protocol/protocol.ts"
 import type { LocalShard } from "../shards/shard.ts"
 
@@ -27,57 +27,57 @@ import type { LocalShard } from "../shards/shard.ts"
  * Lines to log, with the event that caused them. `input` marks inputs, which are tracked separately because they occur
  * in all shards.
  */
-interface Telling {
-  readonly place: Place
+interface PendingLines {
+  readonly position: EventPosition
   readonly event: EventId
-  readonly lines: readonly Said[]
+  readonly lines: readonly Message[]
   /** The etcd revision, if the lines report a write. */
   readonly revision?: number
   readonly input: boolean
 }
 
 /** Observes etcd for the page and reports what changed since the last poll. It reads the world and never writes. */
-export class View {
+export class ClusterObserver {
   #kernel: Kernel
-  readonly #journal: Journal
+  readonly #eventFeed: EventFeed
   #revision = 0
   /** The event that produced each etcd revision since the last poll. */
-  #reached: (readonly [revision: number, place: Place])[] = []
+  #revisionEvents: (readonly [revision: number, place: EventPosition])[] = []
   /** The last event that was handled in this shard. */
-  #last: Place | undefined
-  readonly #objects: Objects
+  #last: EventPosition | undefined
+  readonly #objects: ObjectTracker
   /** Whether the objects are from before a seek, because etcd has not run since. */
   #stale = false
   /**
    * Decisions made while handling the current event. They take its position, but are attributed to the event that they
    * react to.
    */
-  #deciding: { readonly event: EventId; readonly lines: readonly Said[] }[] = []
+  #deciding: { readonly event: EventId; readonly lines: readonly Message[] }[] = []
   /** Decisions since the last poll. */
-  #decided: Telling[] = []
+  #decided: PendingLines[] = []
   /** The names of the machines reported so far. */
   readonly #hosts = new Set<string>()
   /** Whether a seek has happened, after which some of those machines may not exist. */
   #moved = false
   #watched = new Map<string, JsonObject | undefined>()
   /** For each node found unresponsive, the Lease renewal time that the controller read. */
-  readonly #silences = new Map<string, string>()
+  readonly #lastRenewals = new Map<string, string>()
 
-  constructor(local: LocalShard, journal: Journal) {
-    this.#journal = journal
-    this.#objects = new Objects(local.kernel.setup.epochMicros)
+  constructor(local: LocalShard, eventFeed: EventFeed) {
+    this.#eventFeed = eventFeed
+    this.#objects = new ObjectTracker(local.kernel.setup.epochMicros)
     this.#kernel = this.#attach(local)
   }
 
   /** The objects as of the last poll. They stay readable while etcd is down. */
-  get objects(): Objects {
+  get objects(): ObjectTracker {
     return this.#objects
   }
 
   /** Switches to another world or time. Only objects that differ are reported as changed. */
-  turnTo(local: LocalShard): void {
+  switchTo(local: LocalShard): void {
     this.#kernel = this.#attach(local)
-    this.#reached = []
+    this.#revisionEvents = []
     this.#last = undefined
     this.#deciding = []
     this.#decided = []
@@ -91,42 +91,42 @@ export class View {
   resendAll(): void {
     this.#objects.resendAll()
     this.#watched = new Map()
-    this.#journal.turnTo(this.#journal.annals)
+    this.#eventFeed.switchTo(this.#eventFeed.eventLog)
   }
 
   #attach(local: LocalShard): Kernel {
-    local.heard = (event, actor) => this.#note(event, actor)
-    local.explained = (event, evidence) => this.#explain(event, evidence)
+    local.onHandled = (event, actor) => this.#onHandled(event, actor)
+    local.onEvidence = (event, evidence) => this.#onEvidence(event, evidence)
     return local.kernel
   }
 
   #refresh(): void {
-    const everything = everythingIn(this.#kernel)
+    const everything = etcdSnapshot(this.#kernel)
     if (!everything) return
     this.#stale = false
     this.#revision = everything.revision
-    this.#objects.turnTo(everything.changes)
+    this.#objects.replaceAll(everything.changes)
   }
 
   /** Called after a process handles an event. Remembers the event if it advanced etcd's revision. */
-  #note(event: Event, actor: string): void {
+  #onHandled(event: Event, actor: string): void {
     this.#last = event
     for (const { event: because, lines } of this.#deciding)
-      this.#decided.push({ place: event, event: because, lines, input: false })
+      this.#decided.push({ position: event, event: because, lines, input: false })
     this.#deciding = []
     if (actor !== "etcd") return
-    const revision = storeRevision(this.#kernel)
+    const revision = etcdRevision(this.#kernel)
     if (revision !== this.#revision && isReplacedSince(this.#kernel, this.#revision)) {
-      this.#reached = []
+      this.#revisionEvents = []
       this.#refresh()
     }
-    if (revision > (this.#reached.at(-1)?.[0] ?? this.#revision)) this.#reached.push([revision, event])
+    if (revision > (this.#revisionEvents.at(-1)?.[0] ?? this.#revision)) this.#revisionEvents.push([revision, event])
   }
 
   /** Called when a component records the evidence for a decision. */
-  #explain(event: EventId, evidence: Evidence): void {
+  #onEvidence(event: EventId, evidence: Evidence): void {
     const { say, about } = evidence
-    if (say === "node-lifecycle/silent") this.#silences.set(textAt(about, "name"), textAt(about, "renewed"))
+    if (say === "node-lifecycle/silent") this.#lastRenewals.set(textAt(about, "name"), textAt(about, "renewed"))
     const lines = linesOfDecision(evidence)
     if (lines.length > 0) this.#deciding.push({ event, lines })
   }
@@ -135,56 +135,61 @@ export class View {
    * Logs the changes and `inputs` since the last poll, skipping those already logged. Returns whether anything
    * interesting happened, and whether anything happened at all. `whole` means that the current instant is complete.
    */
-  look(inputs: readonly Input[], whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
+  poll(inputs: readonly Input[], whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
     if (this.#stale) this.#refresh()
-    const { annals } = this.#journal
+    const { eventLog } = this.#eventFeed
     const { revision, changes } = changesAfter(this.#kernel, this.#revision)
     this.#revision = revision
-    const told = [...this.#given(inputs), ...this.#decided, ...changes.map((change) => this.#tellingOf(change))]
-    const news = told
-      .filter(({ place, input }) => input || !annals.knows(place))
-      .sort((a, b) => a.place.at - b.place.at)
-    for (const { place, lines, event, revision } of news) this.#journal.add(place.at, lines, event, revision)
-    if (this.#last) annals.learn(this.#last)
-    if (whole) annals.learnWhole(this.#kernel.now)
-    this.#reached = []
+    const reported = [
+      ...this.#unloggedInputs(inputs),
+      ...this.#decided,
+      ...changes.map((change) => this.#linesOfChange(change)),
+    ]
+    const unlogged = reported
+      .filter(({ position, input }) => input || !eventLog.covers(position))
+      .sort((a, b) => a.position.at - b.position.at)
+    for (const { position, lines, event, revision } of unlogged)
+      this.#eventFeed.add(position.at, lines, event, revision)
+    if (this.#last) eventLog.markCovered(this.#last)
+    if (whole) eventLog.markInstantCovered(this.#kernel.now)
+    this.#revisionEvents = []
     this.#decided = []
-    const happened = told.filter(({ input }) => !input).flatMap(({ lines }) => lines)
+    const happened = reported.filter(({ input }) => !input).flatMap(({ lines }) => lines)
     return { interesting: happened.some(({ interesting }) => interesting), busy: happened.length > 0 }
   }
 
   /** Takes the changed objects not yet sent, up to a frame's limit. Watched objects come first. */
-  takeChanged(watched: readonly string[]): Told {
+  takeChanged(watched: readonly string[]): ObjectUpdates {
     return this.#objects.take(watched)
   }
 
   /** The watched objects that changed since they were last sent. */
   takeObjects(keys: readonly string[]): readonly ObjectView[] {
-    const told = this.#watched
+    const reported = this.#watched
     this.#watched = new Map(
       keys.filter((key) => !key.startsWith(logPrefix)).map((key) => [key, servedAt(this.#kernel, storedKey(key))]),
     )
     return [...this.#watched].flatMap(([key, object]) =>
-      told.has(key) && equalJson(told.get(key), object) ? [] : [{ key, object }],
+      reported.has(key) && equalJson(reported.get(key), object) ? [] : [{ key, object }],
     )
   }
 
   /**
    * The keys of removed machines: those that a shard reports, or after a seek those that do not exist at the new time.
    */
-  goneHosts(told: readonly HostView[], gone: readonly string[]): readonly string[] {
-    for (const { name } of told) this.#hosts.add(name)
-    const there = new Set(
+  goneHosts(reported: readonly HostView[], gone: readonly string[]): readonly string[] {
+    for (const { name } of reported) this.#hosts.add(name)
+    const existing = new Set(
       this.#moved ? this.#kernel.hosts.flatMap(({ removed, spec }) => (removed ? [] : [spec.name])) : [],
     )
-    const all = this.#moved ? [...this.#hosts].filter((name) => !there.has(name)) : gone
+    const all = this.#moved ? [...this.#hosts].filter((name) => !existing.has(name)) : gone
     this.#moved = false
     for (const name of all) this.#hosts.delete(name)
     return all.map((name) => `hosts/${name}`)
   }
 
   /** Locates the containers whose logs are watched. */
-  logsOf(keys: readonly string[]): readonly LogWanted[] {
+  logsOf(keys: readonly string[]): readonly LogRequest[] {
     return keys
       .filter((key) => key.startsWith(logPrefix))
       .flatMap((key) => {
@@ -197,30 +202,30 @@ export class View {
   }
 
   /** The branch's inputs that have happened and are not yet logged. */
-  #given(inputs: readonly Input[]): readonly Telling[] {
-    const { annals } = this.#journal
-    const due = inputs.slice(annals.inputsTold).filter(({ at }) => at <= this.#kernel.now)
-    annals.tellInputs(annals.inputsTold + due.length)
+  #unloggedInputs(inputs: readonly Input[]): readonly PendingLines[] {
+    const { eventLog } = this.#eventFeed
+    const due = inputs.slice(eventLog.inputsLogged).filter(({ at }) => at <= this.#kernel.now)
+    eventLog.setInputsLogged(eventLog.inputsLogged + due.length)
     return due.map((input) => ({
-      place: { at: input.at, from: outside, seq: input.number },
+      position: { at: input.at, from: outside, seq: input.number },
       event: eventId(outside, input.number),
       lines: [lineOfInput(input, this.#hostName)],
       input: true,
     }))
   }
 
-  #tellingOf(change: ObjectChange): Telling {
-    const place = this.#reached.find(([reached]) => reached >= change.revision)?.[1]
+  #linesOfChange(change: ObjectChange): PendingLines {
+    const place = this.#revisionEvents.find(([reached]) => reached >= change.revision)?.[1]
     const lines = linesOfChange(change).map((line) => this.#withEvidence(line))
-    this.#objects.note(change)
-    const { annals } = this.#journal
+    this.#objects.apply(change)
+    const { eventLog } = this.#eventFeed
     const known = place ?? { at: this.#kernel.now, from: outside, seq: 0 }
-    if (!annals.knows(known)) {
-      if (!isHeartbeat(change)) annals.countWrite(known.at)
-      annals.countReady(known.at, this.#objects.ready)
+    if (!eventLog.covers(known)) {
+      if (!isHeartbeat(change)) eventLog.countWrite(known.at)
+      eventLog.countReady(known.at, this.#objects.ready)
     }
     return {
-      place: known,
+      position: known,
       event: place ? eventId(place.from, place.seq) : nothing,
       lines,
       revision: change.revision,
@@ -234,10 +239,10 @@ export class View {
    * Adds context to a line: for an unresponsive node, its last Lease renewal; for an unready Pod, that its node is
    * unresponsive.
    */
-  #withEvidence(line: Said): Said {
+  #withEvidence(line: Message): Message {
     if (line.say === "pod/not-ready" && this.#objects.isUnknown(String(line.about["node"])))
       return { ...line, about: { ...line.about, context: "node" } }
-    const renewed = line.say === "node/unknown" ? clockOf(this.#silences.get(String(line.about["name"]))) : ""
+    const renewed = line.say === "node/unknown" ? clockOf(this.#lastRenewals.get(String(line.about["name"]))) : ""
     return renewed === "" ? line : { ...line, about: { ...line.about, renewed, context: "since" } }
   }
 }

@@ -3,9 +3,9 @@ import type { JsonObject } from "../../base/json.ts"
 import { seconds } from "../../base/time.ts"
 import { defaultTopology } from "../../cluster/topology.ts"
 import { actorId, type HostId } from "../../sim/types.ts"
-import { Annals } from "../history/event-log.ts"
+import { EventLog } from "../history/event-log.ts"
 import { compareAt, differencesOf } from "./compare.ts"
-import { openChronicle, runTo } from "../fixtures/history.ts"
+import { openHistory, runTo } from "../fixtures/history.ts"
 
 const web = (metadata: JsonObject, rest: JsonObject = {}): JsonObject => ({
   kind: "Deployment",
@@ -71,12 +71,12 @@ describe("comparing two objects", () => {
     ],
     ["truncates long values", web({}, { x: "a".repeat(500) }), web({}, { x: "" }), [`x: ${"a".repeat(120)}… | `]],
   ]
-  it.each(table)("%s", (_, a, b, said) => {
+  it.each(table)("%s", (_, a, b, expected) => {
     expect(
       between(a, b).flatMap(({ fields }) =>
         fields.map(({ path, first = "-", second = "-" }) => `${path}: ${first} | ${second}`),
       ),
-    ).toEqual(said)
+    ).toEqual(expected)
   })
 })
 
@@ -104,19 +104,19 @@ it("lists objects in both branches first, spec changes before status changes, an
 })
 
 it("yields to other tasks while it replays a branch, both from a checkpoint and beyond the branch's end", async () => {
-  const chronicle = await openChronicle(defaultTopology, 1)
-  await runTo(chronicle, seconds(20))
-  const left = chronicle.branch.id
-  chronicle.fork()
-  chronicle.input(actorId(2 as HostId, 0), { type: "host/crash" })
-  await runTo(chronicle, seconds(200))
-  const turnsWith = async (known: Annals): Promise<number> => {
-    let turns = 0
-    await compareAt(chronicle, left, [new Annals(), known], async () => void turns++)
-    return turns
+  const history = await openHistory(defaultTopology, 1)
+  await runTo(history, seconds(20))
+  const left = history.branch.id
+  history.fork()
+  history.input(actorId(2 as HostId, 0), { type: "host/crash" })
+  await runTo(history, seconds(200))
+  const yieldsWith = async (known: EventLog): Promise<number> => {
+    let yields = 0
+    await compareAt(history, left, [new EventLog(), known], async () => void yields++)
+    return yields
   }
-  const whole = new Annals()
-  whole.learnWhole(seconds(200))
-  expect(await turnsWith(new Annals())).toBeGreaterThan(10)
-  expect(await turnsWith(whole)).toBeGreaterThan(1)
+  const whole = new EventLog()
+  whole.markInstantCovered(seconds(200))
+  expect(await yieldsWith(new EventLog())).toBeGreaterThan(10)
+  expect(await yieldsWith(whole)).toBeGreaterThan(1)
 })

@@ -1,15 +1,15 @@
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { textAt } from "../../base/json-path.ts"
 import type { Micros } from "../../base/time.ts"
-import { everythingIn } from "../../cluster/observe.ts"
+import { etcdSnapshot } from "../../cluster/observe.ts"
 import { pageKey } from "../../cluster/store-keys.ts"
 import type { Kernel } from "../../sim/kernel.ts"
-import type { Annals } from "../history/event-log.ts"
-import { localOf, type Chronicle } from "../history/history.ts"
-import type { Engine } from "../shards/sharded-world.ts"
-import { Journal } from "../history/event-feed.ts"
+import type { EventLog } from "../history/event-log.ts"
+import { localOf, type History } from "../history/history.ts"
+import type { ShardedWorld } from "../shards/sharded-world.ts"
+import { EventFeed } from "../history/event-feed.ts"
 import type { Compared, Curve, Difference } from "../../protocol/time.ts"
-import { View } from "./cluster-view.ts"
+import { ClusterObserver } from "./cluster-view.ts"
 
 /** Limits on the objects reported, the fields per object and the characters per value. */
 const objectsMax = 200
@@ -20,7 +20,7 @@ type Objects = ReadonlyMap<string, JsonObject>
 type Field = Difference["fields"][number]
 
 /** The number of events between two polls of the other branch. */
-const eventsPerLook = 200
+const eventsPerPoll = 200
 
 /**
  * Compares the current branch with another at the current time. The other branch runs in a scratch world that is then
@@ -28,26 +28,29 @@ const eventsPerLook = 200
  * the replay.
  */
 export async function compareAt(
-  chronicle: Chronicle,
+  history: History,
   branch: number,
-  annals: readonly [Annals, Annals],
-  turn: () => Promise<void>,
+  eventLogs: readonly [EventLog, EventLog],
+  yieldToTasks: () => Promise<void>,
 ): Promise<Omit<Compared, "type" | "id" | "branches">> {
-  const at = chronicle.now
-  const other = await chronicle.scratch(branch, Math.min(at, annals[1].knownUntil) as Micros, turn)
+  const at = history.now
+  const other = await history.scratch(branch, Math.min(at, eventLogs[1].coveredUntil) as Micros, yieldToTasks)
   try {
-    const [shown, left] = annals
-    const ends = [latest(at, shown.knownUntil), latest(at, left.knownUntil)] as const
+    const [shown, left] = eventLogs
+    const ends = [latest(at, shown.coveredUntil), latest(at, left.coveredUntil)] as const
     // If the other branch has run further, its whole curve is reported.
-    const ready = [shown.ready, left.knownUntil > at ? left.ready : await readyUntil(other, at, left, turn)] as const
-    const forkedAt = forkOf(chronicle, branch)
+    const ready = [
+      shown.ready,
+      left.coveredUntil > at ? left.ready : await readyUntil(other, at, left, yieldToTasks),
+    ] as const
+    const forkedAt = forkOf(history, branch)
     return {
       at,
       forkedAt,
       ready,
       ends,
-      traffic: [await chronicle.courses(), await other.courses()],
-      ...differencesOf(objectsIn(chronicle.local.kernel), objectsIn(localOf(other).kernel)),
+      traffic: [await history.trafficSeries(), await other.trafficSeries()],
+      ...differencesOf(objectsIn(history.local.kernel), objectsIn(localOf(other).kernel)),
     }
   } finally {
     other.close()
@@ -59,31 +62,36 @@ const latest = (a: Micros, b: Micros): Micros => (a > b ? a : b)
 /**
  * Runs a world until `at` and returns its ready Pods over time: the curve already in the log, extended by the replay.
  */
-async function readyUntil(world: Engine, at: Micros, known: Annals, turn: () => Promise<void>): Promise<Curve> {
-  const journal = new Journal(known.upTo(at, world.inputs.length))
-  const view = new View(localOf(world), journal)
-  view.turnTo(localOf(world))
-  while (await world.advance(at, eventsPerLook)) {
-    view.look(world.inputs, false)
-    await turn()
+async function readyUntil(
+  world: ShardedWorld,
+  at: Micros,
+  known: EventLog,
+  yieldToTasks: () => Promise<void>,
+): Promise<Curve> {
+  const eventFeed = new EventFeed(known.upTo(at, world.inputs.length))
+  const view = new ClusterObserver(localOf(world), eventFeed)
+  view.switchTo(localOf(world))
+  while (await world.advance(at, eventsPerPoll)) {
+    view.poll(world.inputs, false)
+    await yieldToTasks()
   }
-  view.look(world.inputs, true)
-  return journal.annals.ready
+  view.poll(world.inputs, true)
+  return eventFeed.eventLog.ready
 }
 
 /** The time at which two branches diverge: that of the first input that only one of them received. */
-function forkOf({ branch: shown, branches, now }: Chronicle, other: number): Micros {
-  const theirs = branches.find(({ id }) => id === other)?.inputs ?? []
-  const i = shown.inputs.findIndex((input, n) => input !== theirs[n])
+function forkOf({ branch: shown, branches, now }: History, other: number): Micros {
+  const otherInputs = branches.find(({ id }) => id === other)?.inputs ?? []
+  const i = shown.inputs.findIndex((input, n) => input !== otherInputs[n])
   const next = Math.min(
     shown.inputs[i === -1 ? shown.inputs.length : i]?.at ?? Infinity,
-    theirs[i === -1 ? shown.inputs.length : i]?.at ?? Infinity,
+    otherInputs[i === -1 ? shown.inputs.length : i]?.at ?? Infinity,
   )
   return Math.min(next, now) as Micros
 }
 
 function objectsIn(kernel: Kernel): Objects {
-  const { changes = [] } = everythingIn(kernel) ?? {}
+  const { changes = [] } = etcdSnapshot(kernel) ?? {}
   return new Map(
     changes.flatMap(({ key, object }) =>
       object && object["kind"] !== "Event" ? [[pageKey(key), object] as const] : [],
@@ -117,7 +125,7 @@ const rankOf = ({ only, fields }: Difference): number =>
  * Fields that differ between any two worlds and are not informative: UIDs, versions, timestamps and copies of other
  * fields.
  */
-const noise: ReadonlySet<string> = new Set([
+const ignoredFields: ReadonlySet<string> = new Set([
   "uid",
   "resourceVersion",
   "managedFields",
@@ -137,12 +145,12 @@ function* fieldsThatDiffer(path: string, first: Json | undefined, second: Json |
   if (first === second) return
   if (isObject(first) && isObject(second)) {
     for (const key of [...new Set([...Object.keys(first), ...Object.keys(second)])].sort())
-      if (!noise.has(key)) yield* fieldsThatDiffer(joined(path, key), first[key], second[key])
+      if (!ignoredFields.has(key)) yield* fieldsThatDiffer(joined(path, key), first[key], second[key])
     return
   }
   if (Array.isArray(first) && Array.isArray(second)) {
     const [a, b] = [byName(first), byName(second)]
-    const named = a && b ? [a, b] : [byPlace(first), byPlace(second)]
+    const named = a && b ? [a, b] : [byIndex(first), byIndex(second)]
     for (const key of new Set(named.flatMap((items) => [...(items?.keys() ?? [])])))
       yield* fieldsThatDiffer(`${path}[${key}]`, named[0]?.get(key), named[1]?.get(key))
     return
@@ -167,7 +175,7 @@ function byName(items: readonly Json[]): ReadonlyMap<string, Json> | undefined {
   return undefined
 }
 
-const byPlace = (items: readonly Json[]): ReadonlyMap<string, Json> =>
+const byIndex = (items: readonly Json[]): ReadonlyMap<string, Json> =>
   new Map(items.map((item, i) => [String(i), item]))
 
 function textOf(value: Json): string {

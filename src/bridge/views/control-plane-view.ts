@@ -1,7 +1,7 @@
 import { numberAt, textAt } from "../../base/json-path.ts"
 import { seconds } from "../../base/time.ts"
 import { raftMembers } from "../../cluster/observe-raft.ts"
-import { etcdCluster, everythingIn, objectAt, storeRevision } from "../../cluster/observe.ts"
+import { etcdCluster, etcdSnapshot, objectAt, etcdRevision } from "../../cluster/observe.ts"
 import { storagePrefixes } from "../../etcdctl/registry-keys.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import { decisionsIn } from "../../why/not/seen.ts"
@@ -30,7 +30,7 @@ export function viewEtcd(kernel: Kernel): EtcdView {
   const hasLeader = size === 1 || available.some(({ leads }) => leads)
   const whenLed = cluster?.isFull ? "noSpace" : "healthy"
   const state = available.length < quorum ? "noQuorum" : hasLeader ? whenLed : "noLeader"
-  return { revision: storeRevision(kernel), size, available: available.length, quorum, state }
+  return { revision: etcdRevision(kernel), size, available: available.length, quorum, state }
 }
 
 /** Raft, leader election, etcd's keys, and the scheduler's decision for the selected Pod or else its latest. */
@@ -57,7 +57,7 @@ function viewLeases(kernel: Kernel): ControlPlaneView["leases"] {
 
 function viewKeys(kernel: Kernel): ControlPlaneView["keys"] {
   const groups = new Map<string, ControlPlaneView["keys"][number]>()
-  for (const { key, revision } of everythingIn(kernel)?.changes ?? []) {
+  for (const { key, revision } of etcdSnapshot(kernel)?.changes ?? []) {
     const split = key.indexOf("/") + 1
     const plural = key.slice(0, split - 1)
     const prefix = `/registry/${storagePrefixes.get(plural) ?? plural}/`

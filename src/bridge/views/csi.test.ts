@@ -1,12 +1,12 @@
 import { expect, it } from "vitest"
 import { viewHosts } from "../observers/host-view.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { sayLine } from "../../messages/say.ts"
+import { formatLine } from "../../messages/say.ts"
 import { actorId, outside, type Body } from "../../sim/types.ts"
 import { Laptop } from "../../testing/laptop.ts"
 import type { Reason } from "../../why/contract.ts"
-import { seenIn } from "../../why/not/seen.ts"
-import { waitsOf } from "../../why/not/waits.ts"
+import { clusterSnapshot } from "../../why/not/seen.ts"
+import { blockersOf } from "../../why/not/waits.ts"
 
 openCatalogue()
 
@@ -26,15 +26,15 @@ spec:
   volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]`
 
 const apply = (laptop: Laptop, manifest: string, within = 20): string =>
-  laptop.ask("kubectl apply -f -", within, manifest)
+  laptop.exec("kubectl apply -f -", within, manifest)
 const phaseOf = (laptop: Laptop, name: string): string =>
-  laptop.ask(`kubectl get ${name} -o jsonpath={.status.phase}`, 1)
+  laptop.exec(`kubectl get ${name} -o jsonpath={.status.phase}`, 1)
 
 function why({ world }: Laptop, key: string): string {
   const [kernel] = world.kernels
   const lines = (reasons: readonly Reason[]): string[] =>
-    reasons.flatMap((reason) => [sayLine(reason).what, ...lines(reason.reasons)])
-  return kernel ? lines(waitsOf(key, seenIn(kernel, viewHosts(kernel)))).join("\n") : ""
+    reasons.flatMap((reason) => [formatLine(reason).what, ...lines(reason.reasons)])
+  return kernel ? lines(blockersOf(key, clusterSnapshot(kernel, viewHosts(kernel)))).join("\n") : ""
 }
 
 /** Pod first has the disk on node-1, and Pod second wants it on node-2. */
@@ -47,14 +47,14 @@ function contested(): Laptop {
 
 it("forces the detach from a dead node six minutes after its Pod is gone, and the data follows", () => {
   const laptop = contested()
-  expect(laptop.ask("kubectl describe pod second")).toMatch(/Multi-Attach .* Volume is already used by pod\(s\) first/)
+  expect(laptop.exec("kubectl describe pod second")).toMatch(/Multi-Attach .* Volume is already used by pod\(s\) first/)
   laptop.machine("node-1", { type: "host/crash" })
-  laptop.ask("kubectl delete pod first --wait=false", 450)
+  laptop.exec("kubectl delete pod first --wait=false", 450)
   expect(why(laptop, "pods/default/second")).toMatch(/node-1 still has it\.\n.*while Pod first exists on node-1/)
-  laptop.ask("kubectl delete pod first --force", 350)
+  laptop.exec("kubectl delete pod first --force", 350)
   expect(why(laptop, "pods/default/second")).toContain("the detach is forced 6 minutes after")
   laptop.run(30)
-  expect(laptop.ask("kubectl exec second -- cat /data/log")).toBe("first\nsecond\n[0]")
+  expect(laptop.exec("kubectl exec second -- cat /data/log")).toBe("first\nsecond\n[0]")
 })
 
 it("detaches at once from a node that is out of service, and a container that still runs there cannot write", () => {
@@ -62,13 +62,13 @@ it("detaches at once from a node that is out of service, and a container that st
   const rule = { id: "cut", from: ["node-1"], to: ["*"], effect: { type: "partition" } }
   laptop.world.input(actorId(outside, 0), { type: "net/rule", rule } as Body)
   laptop.run(60)
-  laptop.ask("kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", 50)
-  expect(laptop.ask("kubectl exec second -- cat /data/log")).toBe("first\nsecond\n[0]")
+  laptop.exec("kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", 50)
+  expect(laptop.exec("kubectl exec second -- cat /data/log")).toBe("first\nsecond\n[0]")
   const write = "crictl exec $(crictl ps -q --name main) sh -c 'echo late >> /data/log'"
-  expect(laptop.ask(write, 5, undefined, "node-1")).toContain("Input/output error")
+  expect(laptop.exec(write, 5, undefined, "node-1")).toContain("Input/output error")
   laptop.world.input(actorId(outside, 0), { type: "net/unrule", id: rule.id } as Body)
   laptop.run(90)
-  expect(laptop.ask("kubectl get node node-1 -o jsonpath={.status.volumesInUse}")).toBe("[0]")
+  expect(laptop.exec("kubectl get node node-1 -o jsonpath={.status.volumesInUse}")).toBe("[0]")
 })
 
 it("keeps a mounted disk through a kubelet restart and a reboot, and a retained one for a new claim", () => {
@@ -76,15 +76,15 @@ it("keeps a mounted disk through a kubelet restart and a reboot, and a retained 
   apply(laptop, `${claim("data")}\n---${pod("first", "node-1")}`)
   laptop.machine("node-1", { type: "process/kill", process: "kubelet" })
   laptop.run(30)
-  laptop.ask("kubectl exec first -- sh -c 'echo more >> /data/log; chmod 600 /data/log'")
+  laptop.exec("kubectl exec first -- sh -c 'echo more >> /data/log; chmod 600 /data/log'")
   laptop.machine("node-1", { type: "host/restart" })
   laptop.run(60)
   const patch = (spec: string): string => `kubectl patch $(kubectl get pv -o name) -p '{"spec": ${spec}}'`
-  laptop.ask(`${patch('{"persistentVolumeReclaimPolicy": "Retain"}')}; kubectl delete pod/first pvc/data`, 30)
-  expect(laptop.ask("kubectl get pv")).toMatch(/Retain +Released/)
-  laptop.ask(patch('{"claimRef": null}'))
+  laptop.exec(`${patch('{"persistentVolumeReclaimPolicy": "Retain"}')}; kubectl delete pod/first pvc/data`, 30)
+  expect(laptop.exec("kubectl get pv")).toMatch(/Retain +Released/)
+  laptop.exec(patch('{"claimRef": null}'))
   apply(laptop, `${claim("data")}\n---${pod("second", "node-1")}`, 30)
-  expect(laptop.ask("kubectl exec second -- sh -c 'cat /data/log; ls -l /data/log'")).toMatch(
+  expect(laptop.exec("kubectl exec second -- sh -c 'cat /data/log; ls -l /data/log'")).toMatch(
     /^first\nmore\nfirst\nsecond\n-rw------- /,
   )
 })
@@ -94,11 +94,11 @@ it("explains a Pending claim, and provisions it when the driver is back", () => 
   apply(laptop, `${claim("data")}\n---\n${claim("typo", "storageClassName: fast,")}`, 2)
   expect(why(laptop, "persistentvolumeclaims/default/data")).toContain("until a Pod uses it")
   expect(why(laptop, "persistentvolumeclaims/default/typo")).toContain("the StorageClass fast does not exist")
-  laptop.ask("kubectl -n kube-system scale deployment csi-controller --replicas=0")
+  laptop.exec("kubectl -n kube-system scale deployment csi-controller --replicas=0")
   apply(laptop, pod("first", "node-1"))
   expect(why(laptop, "pods/default/first")).toContain("The CSI controller is not working")
   laptop.machine("cloud", { type: "process/stop", process: "cloud-api" })
-  laptop.ask("kubectl -n kube-system scale deployment csi-controller --replicas=1", 10)
+  laptop.exec("kubectl -n kube-system scale deployment csi-controller --replicas=1", 10)
   expect(why(laptop, "persistentvolumeclaims/default/data")).toMatch(/cloud API is unreachable[^]*code = Unavailable/)
   laptop.machine("cloud", { type: "process/start", process: "cloud-api" })
   laptop.run(40)

@@ -1,9 +1,9 @@
 import { expect, test, vi } from "vitest"
 import type { JsonObject } from "../../base/json.ts"
 import { seconds, type Micros } from "../../base/time.ts"
-import { Page } from "../fixtures/page.ts"
+import { FakePage } from "../fixtures/page.ts"
 import type { DiagramData, DiagramRequest } from "../../protocol/diagram.ts"
-import type { Frame, Order } from "../../protocol/protocol.ts"
+import type { Frame, WorkerRequest } from "../../protocol/protocol.ts"
 import { ObjectIndex } from "./graph/object-index.ts"
 
 const everything: DiagramRequest = {
@@ -13,19 +13,19 @@ const everything: DiagramRequest = {
 
 /** A paused cluster, and the diagram as a page would have it. */
 async function openCluster(topology: JsonObject = {}, request = everything) {
-  const page = await new Page(1).boot(1, topology)
+  const page = await new FakePage(1).boot(1, topology)
   const diagram: DiagramData = {}
   const look = async (more: Partial<DiagramRequest> = {}): Promise<Frame> => {
-    page.order({ type: "frame", watch: [], diagram: { ...request, ...more } })
-    await page.pass()
+    page.send({ type: "frame", watch: [], diagram: { ...request, ...more } })
+    await page.advance()
     const frame = page.last("frame") as Frame
     Object.assign(diagram, frame.diagram)
     return frame
   }
-  const after = async (order: Order, duration: number): Promise<Frame> => {
+  const after = async (request: WorkerRequest, duration: number): Promise<Frame> => {
     const { now } = await look()
-    page.order(order, { type: "seek", at: (now + seconds(duration)) as Micros, beyond: true })
-    await page.pass()
+    page.send(request, { type: "seek", at: (now + seconds(duration)) as Micros, beyond: true })
+    await page.advance()
     return look()
   }
   const run = (line: string, duration = 15, stdin = "") =>
@@ -159,7 +159,7 @@ test("a second branch runs in lockstep, and no view changes the history", async 
   for (const isWatched of [true, false]) {
     const { page, run, look } = await openCluster({}, isWatched ? everything : { parts: [], hiddenNamespaces: [] })
     const { branch } = await run(createWeb, 0.1)
-    page.order({ type: "fork" })
+    page.send({ type: "fork" })
     const { now } = await run("kubectl scale deployment web --replicas=4")
     const { otherBranch } = await look({ otherBranch: isWatched ? branch : undefined })
     const ready = otherBranch?.diagram.graph?.objects.find(({ role }) => role === "workload")?.count

@@ -1,11 +1,11 @@
-import type { Chronicle } from "../history/history.ts"
+import type { History } from "../history/history.ts"
 import type { DiagramData, DiagramRequest } from "../../protocol/diagram.ts"
 import type { Frame } from "../../protocol/protocol.ts"
 import { viewControlPlane, viewEtcd } from "./control-plane-view.ts"
 import { desiredPods } from "./desired-pods.ts"
 import { viewGraph } from "./graph/graph.ts"
 import { viewNetwork } from "./network-view.ts"
-import type { Objects } from "./object-changes.ts"
+import type { ObjectTracker } from "./object-changes.ts"
 import { OtherBranch } from "./other-branch.ts"
 import { viewPodDetail } from "./pod-detail.ts"
 import { SequenceTracer } from "./sequence-view.ts"
@@ -16,12 +16,12 @@ const intervalMillis = 90
 const intervalMillisPerObject = 0.1
 
 /** A served cluster has no history, and so no Sequence view and no other branches. */
-type Source = Chronicle | Pick<Chronicle, "local">
+type Source = History | Pick<History, "local">
 
 /** Computes what the visible view asks for and returns what changed. It only reads the simulation. */
 export class DiagramFeed {
   readonly #history: Source
-  readonly #objects: Objects
+  readonly #objects: ObjectTracker
   readonly #turn: () => Promise<void>
   readonly #sequence = new SequenceTracer()
   readonly #other = new OtherBranch()
@@ -29,7 +29,7 @@ export class DiagramFeed {
   readonly #sent = new Map([["error", "null"]])
   #last = { request: "", version: -1, wallMillis: -Infinity }
 
-  constructor(history: Source, objects: Objects, turn: () => Promise<void>) {
+  constructor(history: Source, objects: ObjectTracker, turn: () => Promise<void>) {
     this.#history = history
     this.#objects = objects
     this.#turn = turn

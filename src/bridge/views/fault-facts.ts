@@ -9,7 +9,7 @@ export const faultFacts = (): readonly FaultFacts[] => faultKinds.map((kind) => 
 function factsOf(kind: string, fault: Fault): FaultFacts {
   const { properties } = fault.settings.schema
   const settings = isObject(properties) ? properties : {}
-  if (fault.everywhere) return { kind, hits: "nothing", roles: [], settings }
-  if (fault.hits === "pods") return { kind, hits: "pods", roles: [], settings }
-  return { kind, hits: fault.images ? "images" : "machines", roles: fault.images ? [] : fault.roles, settings }
+  if (fault.everywhere) return { kind, targets: "nothing", roles: [], settings }
+  if (fault.hits === "pods") return { kind, targets: "pods", roles: [], settings }
+  return { kind, targets: fault.images ? "images" : "machines", roles: fault.images ? [] : fault.roles, settings }
 }

@@ -82,8 +82,8 @@ function groupsOf(index: ObjectIndex, nodes: ReadonlyMap<string, Node>): readonl
     if (group.ends.size < variantsMax) group.ends.set(slot, { address, node })
     groups.set(key, group)
   }
-  const order = ({ peer }: Group): string => `${peer.namespace} ${peer.name}`
-  return [...groups.values()].sort((a, b) => (order(a) < order(b) ? -1 : 1))
+  const request = ({ peer }: Group): string => `${peer.namespace} ${peer.name}`
+  return [...groups.values()].sort((a, b) => (request(a) < request(b) ? -1 : 1))
 }
 
 function reachBetween(from: Group, to: Group): Reach {

@@ -8,13 +8,13 @@ const node = {
 const lease = (renewTime: string) => ({ spec: { renewTime } })
 
 test("a node's last heartbeat is the later of its status update and its Lease renewal", () => {
-  const heard = [undefined, lease("1970-01-01T00:00:19.500000Z"), lease("1970-01-01T00:00:25.500000Z")].map((each) =>
+  const views = [undefined, lease("1970-01-01T00:00:19.500000Z"), lease("1970-01-01T00:00:25.500000Z")].map((each) =>
     viewNode(node, each, 0),
   )
-  expect(heard.map(({ heardAt, renewedAt }) => [heardAt, renewedAt])).toEqual([
+  expect(views.map(({ lastHeartbeatAt, renewedAt }) => [lastHeartbeatAt, renewedAt])).toEqual([
     [20_000_000, undefined],
     [20_000_000, 19_500_000],
     [25_500_000, 25_500_000],
   ])
-  expect(viewNode({ metadata: { name: "node-1" } }, undefined, 0).heardAt).toBeUndefined()
+  expect(viewNode({ metadata: { name: "node-1" } }, undefined, 0).lastHeartbeatAt).toBeUndefined()
 })

@@ -17,7 +17,7 @@ export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochM
       "lastHeartbeatTime",
     ),
   )
-  const heard = Math.max(renewed ?? 0, reported ?? 0)
+  const lastHeartbeat = Math.max(renewed ?? 0, reported ?? 0)
   const kubelet = textAt(node, "status", "nodeInfo", "kubeletVersion")
   const isOlder = Number(kubelet.split(".")[1]) < simulatedRelease.minor
   return {
@@ -31,7 +31,7 @@ export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochM
       key: textAt(taint, "key"),
       effect: textAt(taint, "effect"),
     })),
-    heardAt: heard === 0 ? undefined : (Math.max(0, heard - epochMicros) as Micros),
+    lastHeartbeatAt: lastHeartbeat === 0 ? undefined : (Math.max(0, lastHeartbeat - epochMicros) as Micros),
     renewedAt: renewed === undefined ? undefined : ((renewed - epochMicros) as Micros),
     graceMicros: monitorGrace,
     conditions: conditions.map(viewCondition),

@@ -4,7 +4,7 @@ import type { JsonObject } from "../../base/json.ts"
 import { textAt } from "../../base/json-path.ts"
 import type { ObjectChange } from "../../cluster/observe.ts"
 import { storedKey } from "../../cluster/store-keys.ts"
-import { Objects, type Told } from "./object-changes.ts"
+import { ObjectTracker, type ObjectUpdates } from "./object-changes.ts"
 
 const change = (key: string, object: JsonObject | undefined, before?: JsonObject): ObjectChange => ({
   key,
@@ -40,14 +40,14 @@ const node = (name: string, ready: string): JsonObject => ({
   metadata: { name },
   status: { conditions: [{ type: "Ready", status: ready }] },
 })
-const put = (objects: Objects, object: JsonObject): void => {
+const put = (objects: ObjectTracker, object: JsonObject): void => {
   const { name, namespace } = object["metadata"] as { readonly name: string; readonly namespace?: string }
-  objects.note(
+  objects.apply(
     change(`${textAt(object, "kind").toLowerCase()}s/${namespace === undefined ? "" : `${namespace}/`}${name}`, object),
   )
 }
-const told = (object: JsonObject): Told => {
-  const objects = new Objects(0)
+const viewsOf = (object: JsonObject): ObjectUpdates => {
+  const objects = new ObjectTracker(0)
   put(objects, object)
   return objects.take([])
 }
@@ -115,7 +115,7 @@ describe("a Pod's view", () => {
       pod("a", { metadata: { deletionTimestamp: "1970-01-01T00:00:20Z" }, status: running(started, true) }),
     ],
   ])("is %s when kubectl prints %s", (look, status, object) => {
-    expect(told(object).pods).toMatchObject([{ key: "pods/default/a", look, status, createdAt: 9_000_000 }])
+    expect(viewsOf(object).pods).toMatchObject([{ key: "pods/default/a", look, status, createdAt: 9_000_000 }])
   })
 
   it("has its printer columns, its owner, and whether an image is a placeholder", () => {
@@ -130,7 +130,7 @@ describe("a Pod's view", () => {
       spec: { nodeName: "node-1", containers: [{ name: "a", image: "example.com/shop:1" }] },
       status: { ...running(started, true), containerStatuses: [container], podIP: "10.244.0.3" },
     })
-    expect(told(owned).pods).toMatchObject([
+    expect(viewsOf(owned).pods).toMatchObject([
       {
         node: "node-1",
         ready: "1/1",
@@ -145,7 +145,7 @@ describe("a Pod's view", () => {
   })
 
   it("is unknown while its node is unresponsive, and is resent when that changes", () => {
-    const objects = new Objects(0)
+    const objects = new ObjectTracker(0)
     put(objects, node("node-1", "True"))
     put(objects, pod("a", { spec: { nodeName: "node-1" }, status: running(started, true) }))
     expect(objects.take([]).pods).toMatchObject([{ look: "ready" }])
@@ -190,7 +190,7 @@ describe("a Deployment's status", () => {
       },
     ],
   ] as const)("%s", (look, status) => {
-    expect(told(deployment(status)).resources).toMatchObject([
+    expect(viewsOf(deployment(status)).resources).toMatchObject([
       { key: "deployments/default/web", look, simulated: true },
     ])
   })
@@ -198,30 +198,30 @@ describe("a Deployment's status", () => {
 
 describe("changed objects", () => {
   it("are sent once each, within the frame limit, watched ones first and the rest in order", () => {
-    const objects = new Objects(0)
+    const objects = new ObjectTracker(0)
     for (let i = 0; i < 1_000; i++) put(objects, pod(`p-${String(i).padStart(3, "0")}`))
-    const frames: Told[] = []
-    for (let told = objects.take(["pods/default/p-900"]); told.pods.length > 0; told = objects.take([])) {
-      frames.push(told)
+    const frames: ObjectUpdates[] = []
+    for (let viewsOf = objects.take(["pods/default/p-900"]); viewsOf.pods.length > 0; viewsOf = objects.take([])) {
+      frames.push(viewsOf)
       put(objects, pod("p-000"))
       if (frames.length > 20) break
     }
     expect(frames[0]?.pods.slice(0, 2).map(({ name }) => name)).toEqual(["p-900", "p-000"])
     const names = frames.flatMap(({ pods }) => pods.map(({ name }) => name))
     expect(new Set(names).size).toBe(1_000)
-    expect(Math.max(...frames.map((told) => JSON.stringify(told.pods).length))).toBeLessThan(66_000)
+    expect(Math.max(...frames.map((viewsOf) => JSON.stringify(viewsOf.pods).length))).toBeLessThan(66_000)
   })
 
   it("report only the key of an object created and deleted between two frames", () => {
-    const objects = new Objects(0)
+    const objects = new ObjectTracker(0)
     put(objects, pod("a"))
-    objects.note(change("pods/default/a", undefined, pod("a")))
+    objects.apply(change("pods/default/a", undefined, pod("a")))
     expect(objects.take([])).toEqual({ nodes: [], pods: [], resources: [], gone: ["pods/default/a"] })
     expect(objects.take([]).gone).toEqual([])
   })
 
   it("include a Service when its EndpointSlices change", () => {
-    const objects = new Objects(0)
+    const objects = new ObjectTracker(0)
     put(objects, {
       apiVersion: "v1",
       kind: "Service",
@@ -254,7 +254,7 @@ describe("changed objects", () => {
     ])
     put(objects, slice(true))
     expect(objects.take([]).resources[0]).toMatchObject({ look: "ready" })
-    objects.note(change("endpointslices/default/web-1", undefined, slice(true)))
+    objects.apply(change("endpointslices/default/web-1", undefined, slice(true)))
     expect(objects.take([])).toMatchObject({
       resources: [{ look: "none", endpoints: [] }],
       gone: ["endpointslices/default/web-1"],
@@ -266,7 +266,7 @@ describe("changed objects", () => {
     [{ a: "1", b: "2" }, "2 keys"],
     [{}, "0 keys"],
   ])("summarize a ConfigMap by its number of keys: %j", (data, summary) => {
-    const objects = new Objects(0)
+    const objects = new ObjectTracker(0)
     put(objects, { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", namespace: "default" }, data })
     expect(objects.take([]).resources).toMatchObject([{ summary }])
   })
@@ -275,7 +275,7 @@ describe("changed objects", () => {
     ["Deployment", "deployment.kubernetes.io/revision", "3"],
     ["DaemonSet", "deprecated.daemonset.template.generation", "3"],
   ])("include the template revision of a %s", (kind, annotation, value) => {
-    const objects = new Objects(0)
+    const objects = new ObjectTracker(0)
     put(objects, {
       apiVersion: "apps/v1",
       kind,
@@ -289,12 +289,12 @@ describe("changed objects", () => {
   it("do not treat a mirror Pod's Node as its controller", () => {
     const kept = (kind: string): JsonObject =>
       pod("a", { metadata: { ownerReferences: [{ kind, uid: "u", controller: true }] } })
-    expect(told(kept("Node")).pods).toMatchObject([{ owner: "", mirror: true }])
-    expect(told(kept("ReplicaSet")).pods).toMatchObject([{ owner: "u", mirror: false }])
+    expect(viewsOf(kept("Node")).pods).toMatchObject([{ owner: "", mirror: true }])
+    expect(viewsOf(kept("ReplicaSet")).pods).toMatchObject([{ owner: "u", mirror: false }])
   })
 
   it("list a Service's endpoint addresses that are not Pods", () => {
-    const objects = new Objects(0)
+    const objects = new ObjectTracker(0)
     put(objects, {
       apiVersion: "v1",
       kind: "Service",
@@ -310,14 +310,14 @@ describe("changed objects", () => {
       endpoints: [{ addresses: ["10.0.0.10"], conditions: { ready: true } }],
     })
     expect(objects.take([]).resources).toMatchObject([
-      { look: "ready", endpoints: [], podless: ["10.0.0.10"] },
+      { look: "ready", endpoints: [], nonPodAddresses: ["10.0.0.10"] },
       { kind: "EndpointSlice" },
     ])
   })
 
   it("use the plural alone as the key of a built-in kind stored under its group", () => {
-    const objects = new Objects(0)
-    objects.note(
+    const objects = new ObjectTracker(0)
+    objects.apply(
       change("apiextensions.k8s.io/customresourcedefinitions/a.b", {
         apiVersion: "apiextensions.k8s.io/v1",
         kind: "CustomResourceDefinition",
@@ -328,9 +328,9 @@ describe("changed objects", () => {
   })
 
   it("treat custom resources as such, even if named like a built-in kind", () => {
-    const objects = new Objects(0)
+    const objects = new ObjectTracker(0)
     for (const kind of ["Pod", "Node", "Service"])
-      objects.note(
+      objects.apply(
         change(`example.com/${kind.toLowerCase()}s/default/a`, {
           apiVersion: "example.com/v1",
           kind,

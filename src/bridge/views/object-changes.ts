@@ -10,7 +10,7 @@ import { viewResource } from "./resource-view.ts"
 import { isCustom, pageKey } from "../../cluster/store-keys.ts"
 
 /** The object changes in one frame. */
-export interface Told {
+export interface ObjectUpdates {
   readonly nodes: readonly NodeView[]
   readonly pods: readonly PodView[]
   readonly resources: readonly ResourceView[]
@@ -28,7 +28,7 @@ const goneMax = 2_000
  * The page's copy of the objects in etcd. It queues each changed object once, in the order of its first change. The
  * cost is proportional to the changes, not to the number of objects.
  */
-export class Objects {
+export class ObjectTracker {
   readonly #epochMicros: number
   readonly #all = new Map<string, JsonObject>()
   readonly #leases = new Map<string, JsonObject>()
@@ -46,7 +46,7 @@ export class Objects {
     this.#epochMicros = epochMicros
   }
 
-  note({ key: stored, object, before }: ObjectChange): void {
+  apply({ key: stored, object, before }: ObjectChange): void {
     const either = object ?? before
     const key = pageKey(stored)
     // A custom resource's kind may also be "Pod".
@@ -67,15 +67,15 @@ export class Objects {
   }
 
   /** Replaces all objects after a seek. Those that differ from before are marked as changed. */
-  turnTo(objects: readonly ObjectChange[]): void {
-    const there = new Set<string>()
+  replaceAll(objects: readonly ObjectChange[]): void {
+    const present = new Set<string>()
     for (const change of objects) {
       const key = pageKey(change.key)
-      there.add(key)
-      if (!equalJson(this.#known(key), change.object)) this.note(change)
+      present.add(key)
+      if (!equalJson(this.#known(key), change.object)) this.apply(change)
     }
     for (const [key, before] of [...this.#all, ...this.#leasesByKey()])
-      if (!there.has(key)) this.note({ key, object: undefined, before, revision: 0 })
+      if (!present.has(key)) this.apply({ key, object: undefined, before, revision: 0 })
   }
 
   /** Marks every object as not yet sent. */
@@ -116,28 +116,28 @@ export class Objects {
   }
 
   /** Takes the changes not yet sent, up to a frame's limit. Watched objects come first. */
-  take(watched: readonly string[]): Told {
-    const told = { nodes: [] as NodeView[], pods: [] as PodView[], resources: [] as ResourceView[] }
+  take(watched: readonly string[]): ObjectUpdates {
+    const updates = { nodes: [] as NodeView[], pods: [] as PodView[], resources: [] as ResourceView[] }
     let size = 0
     let count = 0
-    for (const key of this.#inTurn(watched)) {
+    for (const key of this.#inSendOrder(watched)) {
       if (count >= objectsMax || size >= sizeMax) break
       this.#changed.delete(key)
       const object = this.#all.get(key)
       if (!object) continue
       const view = this.#view(key, object)
-      if (view.type === "node") told.nodes.push(view.view)
-      else if (view.type === "pod") told.pods.push(view.view)
-      else told.resources.push(view.view)
+      if (view.type === "node") updates.nodes.push(view.view)
+      else if (view.type === "pod") updates.pods.push(view.view)
+      else updates.resources.push(view.view)
       count++
       size += JSON.stringify(view.view).length
     }
     const gone = [...this.#gone].slice(0, goneMax)
     for (const key of gone) this.#gone.delete(key)
-    return { ...told, gone }
+    return { ...updates, gone }
   }
 
-  *#inTurn(watched: readonly string[]): Iterable<string> {
+  *#inSendOrder(watched: readonly string[]): Iterable<string> {
     for (const key of watched) if (this.#changed.has(key)) yield key
     yield* this.#changed
   }
@@ -186,17 +186,17 @@ export class Objects {
     if (this.#all.has(serviceKey)) this.#changed.add(serviceKey)
   }
 
-  #notePod(key: string, was: string, pod: JsonObject | undefined): void {
+  #notePod(key: string, oldNode: string, pod: JsonObject | undefined): void {
     if (pod && isReady(pod)) this.#ready.add(key)
     else this.#ready.delete(key)
-    const is = textAt(pod, "spec", "nodeName")
-    if (was === is) return
-    const left = this.#podsOn.get(was)
+    const newNode = textAt(pod, "spec", "nodeName")
+    if (oldNode === newNode) return
+    const left = this.#podsOn.get(oldNode)
     left?.delete(key)
-    if (left?.size === 0) this.#podsOn.delete(was)
-    if (is === "") return
-    const there = this.#podsOn.get(is) ?? new Set<string>()
-    this.#podsOn.set(is, there.add(key))
+    if (left?.size === 0) this.#podsOn.delete(oldNode)
+    if (newNode === "") return
+    const present = this.#podsOn.get(newNode) ?? new Set<string>()
+    this.#podsOn.set(newNode, present.add(key))
   }
 }
 

@@ -1,17 +1,17 @@
-import { everythingIn, isReplacedSince, storeRevision } from "../../cluster/observe.ts"
-import { localOf, type Chronicle } from "../history/history.ts"
+import { etcdSnapshot, isReplacedSince, etcdRevision } from "../../cluster/observe.ts"
+import { localOf, type History } from "../history/history.ts"
 import type { OtherBranchView } from "../../protocol/protocol.ts"
-import type { Engine } from "../shards/sharded-world.ts"
+import type { ShardedWorld } from "../shards/sharded-world.ts"
 import { viewEtcd } from "./control-plane-view.ts"
 import { viewGraph } from "./graph/graph.ts"
-import { Objects } from "./object-changes.ts"
+import { ObjectTracker } from "./object-changes.ts"
 
 const eventsPerTurn = 500
 
 interface Copy {
   readonly branch: number
-  readonly engine: Engine
-  readonly objects: Objects
+  readonly engine: ShardedWorld
+  readonly objects: ObjectTracker
   revision: number
   /** The time and filter of the last view. */
   shown: string
@@ -23,7 +23,7 @@ export class OtherBranch {
 
   /** The branch at the current time; undefined if that was already returned. */
   async view(
-    history: Chronicle,
+    history: History,
     branch: number,
     hiddenNamespaces: readonly string[],
     turn: () => Promise<void>,
@@ -31,7 +31,7 @@ export class OtherBranch {
     const { now } = history
     if (this.#copy?.branch !== branch || this.#copy.engine.now > now) {
       this.close()
-      const objects = new Objects(history.local.kernel.setup.epochMicros)
+      const objects = new ObjectTracker(history.local.kernel.setup.epochMicros)
       this.#copy = { branch, engine: await history.scratch(branch, now, turn), objects, revision: 0, shown: "" }
     }
     const copy = this.#copy
@@ -41,10 +41,10 @@ export class OtherBranch {
     const { engine, objects } = copy
     while (await engine.advance(now, eventsPerTurn)) await turn()
     const { kernel } = localOf(engine)
-    const hasChanged = storeRevision(kernel) > copy.revision || isReplacedSince(kernel, copy.revision)
-    const stored = hasChanged ? everythingIn(kernel) : undefined
+    const hasChanged = etcdRevision(kernel) > copy.revision || isReplacedSince(kernel, copy.revision)
+    const stored = hasChanged ? etcdSnapshot(kernel) : undefined
     if (stored) {
-      objects.turnTo(stored.changes)
+      objects.replaceAll(stored.changes)
       copy.revision = stored.revision
     }
     return {
@@ -52,7 +52,7 @@ export class OtherBranch {
       now,
       hosts: await engine.machines(),
       nodes: objects.nodeViews(),
-      traffic: (await engine.look([])).traffic,
+      traffic: (await engine.takeUpdates([])).traffic,
       diagram: { graph: viewGraph(objects, hiddenNamespaces), etcd: viewEtcd(kernel) },
     }
   }

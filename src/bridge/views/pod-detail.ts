@@ -16,13 +16,13 @@ import {
   volumeDependencies,
 } from "./graph/pod-dependencies.ts"
 import { shortImage } from "./graph/replicas.ts"
-import type { Objects } from "./object-changes.ts"
+import type { ObjectTracker } from "./object-changes.ts"
 import type { ResourceList } from "../../api/rules/resources.ts"
 import type { Throttling } from "./throttling.ts"
 
 /** The inside of the selected Pod, or of a Pod of the selected workload, or else of the first visible Pod. */
 export function viewPodDetail(
-  objects: Objects,
+  objects: ObjectTracker,
   selection: string | undefined,
   hiddenNamespaces: readonly string[],
   throttling: Throttling = {},

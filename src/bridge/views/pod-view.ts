@@ -45,20 +45,20 @@ function lookOf(pod: Pod, nodeUnknown: boolean): Look {
   if (status.phase === "Succeeded") return "completed"
   if (status.phase === "Failed") return "failed"
   if (status.phase === "Unknown" || nodeUnknown) return "unknown"
-  if ([...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].some(isInTrouble)) return "failed"
+  if ([...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].some(isFailing)) return "failed"
   if (isReady(pod)) return "ready"
   return status.phase === "Running" ? "notReady" : "starting"
 }
 
 /** The waiting reasons of a normal startup. */
-const wellWaits: readonly string[] = ["ContainerCreating", "PodInitializing"]
+const normalWaitingReasons: readonly string[] = ["ContainerCreating", "PodInitializing"]
 
 /**
  * Whether a container exited with an error or is waiting because of one: CrashLoopBackOff, ErrImagePull,
  * CreateContainerConfigError …
  */
-function isInTrouble({ state }: ContainerStatus): boolean {
+function isFailing({ state }: ContainerStatus): boolean {
   const { waiting, terminated } = state ?? {}
   if (terminated) return terminated.exitCode !== 0
-  return waiting?.reason !== undefined && !wellWaits.includes(waiting.reason)
+  return waiting?.reason !== undefined && !normalWaitingReasons.includes(waiting.reason)
 }

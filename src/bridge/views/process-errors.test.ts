@@ -2,8 +2,8 @@ import { expect, test } from "vitest"
 import type { Kernel } from "../../sim/kernel.ts"
 import { Laptop } from "../../testing/laptop.ts"
 import type { Reason } from "../../why/contract.ts"
-import { seenIn } from "../../why/not/seen.ts"
-import { waitsOf } from "../../why/not/waits.ts"
+import { clusterSnapshot } from "../../why/not/seen.ts"
+import { blockersOf } from "../../why/not/waits.ts"
 import { viewHosts } from "../observers/host-view.ts"
 
 const errorsIn = (reasons: readonly Reason[]): readonly unknown[] =>
@@ -13,13 +13,13 @@ test('"why not" quotes the error of a misconfigured component', () => {
   const laptop = new Laptop()
   const errorsOf = (key: string): readonly unknown[] => {
     const kernel = laptop.world.kernels[0] as Kernel
-    return errorsIn(waitsOf(key, seenIn(kernel, viewHosts(kernel))))
+    return errorsIn(blockersOf(key, clusterSnapshot(kernel, viewHosts(kernel))))
   }
-  const edit = (machine: string, line: string): string => laptop.ask(line, 15, undefined, machine)
+  const edit = (machine: string, line: string): string => laptop.exec(line, 15, undefined, machine)
   const manifests = "/etc/kubernetes/manifests"
 
   edit("control-plane", `sed -i s/--leader-elect/--elect/ ${manifests}/kube-scheduler.yaml`)
-  laptop.ask("kubectl run web --image=nginx")
+  laptop.exec("kubectl run web --image=nginx")
   expect(errorsOf("pods/default/web")).toEqual(["unknown flag: --elect"])
 
   edit("control-plane", `echo 'spec: [' >> ${manifests}/kube-scheduler.yaml`)

@@ -20,7 +20,7 @@ export function viewResource(
   const known = builtinRegistry.byKind(apiVersion, kind)
   const endpoints = known?.kind === "Service" ? endpointsOf(slices) : undefined
   const revision = revisionOf(object)
-  const podless = known?.kind === "Service" ? podlessOf(slices) : []
+  const nonPodAddresses = known?.kind === "Service" ? nonPodAddressesOf(slices) : []
   return {
     key,
     kind,
@@ -33,7 +33,7 @@ export function viewResource(
       ? "terminating"
       : !known
         ? "none"
-        : lookOf(object as unknown as JsonObject, endpoints, podless),
+        : lookOf(object as unknown as JsonObject, endpoints, nonPodAddresses),
     summary: known ? summaryOf(known, object) : "",
     createdAt: modelTime(metadata.creationTimestamp, epochMicros),
     deleting: metadata.deletionTimestamp !== undefined,
@@ -43,7 +43,7 @@ export function viewResource(
       ? { replicas: numberAt(object as unknown as JsonObject, "spec", "replicas") }
       : {}),
     ...(revision > 0 ? { revision } : {}),
-    ...(endpoints ? { endpoints, podless } : {}),
+    ...(endpoints ? { endpoints, nonPodAddresses } : {}),
   }
 }
 
@@ -90,7 +90,7 @@ function summaryOf(kind: Kind, object: ApiObject): string {
 function lookOf(
   object: JsonObject,
   endpoints: readonly EndpointView[] | undefined,
-  podless: readonly string[],
+  nonPodAddresses: readonly string[],
 ): Look | "none" {
   switch (object["kind"]) {
     case "Deployment":
@@ -124,7 +124,7 @@ function lookOf(
             ? "none"
             : "starting"
     case "Service":
-      if (podless.length > 0) return "ready"
+      if (nonPodAddresses.length > 0) return "ready"
       return !endpoints || endpoints.length === 0 ? "none" : endpoints.some(({ ready }) => ready) ? "ready" : "notReady"
     case "Namespace":
       return textAt(object, "status", "phase") === "Active" ? "ready" : "none"
@@ -138,20 +138,20 @@ function lookOf(
  * since its rollout completed.
  */
 function lookOfDeployment(object: JsonObject): Look | "none" {
-  const wanted = numberAt(object, "spec", "replicas")
+  const desired = numberAt(object, "spec", "replicas")
   const at = (key: string): number => numberAt(object, "status", key)
   const progressing = conditionOf(object, "Progressing")
   if (isTrue(object, "ReplicaFailure") || textAt(progressing, "status") === "False") return "failed"
   const seen = at("observedGeneration") >= numberAt(object, "metadata", "generation")
-  if (seen && at("updatedReplicas") === wanted && at("readyReplicas") === wanted && at("replicas") === wanted)
-    return wanted === 0 ? "none" : "ready"
+  if (seen && at("updatedReplicas") === desired && at("readyReplicas") === desired && at("replicas") === desired)
+    return desired === 0 ? "none" : "ready"
   return seen && textAt(progressing, "reason") === "NewReplicaSetAvailable" ? "notReady" : "starting"
 }
 
-function lookOfCounts(wanted: number, ready: number, present: number): Look | "none" {
-  if (wanted === 0 && present === 0) return "none"
-  if (ready >= wanted) return "ready"
-  return present >= wanted ? "notReady" : "starting"
+function lookOfCounts(desired: number, ready: number, present: number): Look | "none" {
+  if (desired === 0 && present === 0) return "none"
+  if (ready >= desired) return "ready"
+  return present >= desired ? "notReady" : "starting"
 }
 
 const conditionOf = (object: JsonObject, type: string): JsonObject | undefined =>
@@ -175,7 +175,7 @@ function endpointsOf(slices: readonly JsonObject[]): readonly EndpointView[] {
 }
 
 /** The addresses of endpoints that are not Pods. */
-function podlessOf(slices: readonly JsonObject[]): readonly string[] {
+function nonPodAddressesOf(slices: readonly JsonObject[]): readonly string[] {
   const found = slices.flatMap((slice) =>
     listAt(slice, "endpoints").filter((endpoint) => textAt(endpoint, "targetRef", "kind") !== "Pod"),
   )

@@ -3,12 +3,12 @@ import { isPacket } from "../../net/sockets.ts"
 import type { Input } from "../../sim/recording.ts"
 import { eventId, outside, type ActorId, type Event, type EventId } from "../../sim/types.ts"
 import { lineOfInput } from "../../why/lines/inputs.ts"
-import { localOf, type Chronicle } from "../history/history.ts"
+import { localOf, type History } from "../history/history.ts"
 import type { SequenceMessage, SequenceView } from "../../protocol/diagram.ts"
-import type { Engine } from "../shards/sharded-world.ts"
+import type { ShardedWorld } from "../shards/sharded-world.ts"
 import { criMessageOf } from "./cri-message.ts"
 import { labelOf } from "../observers/message-label.ts"
-import { Tap } from "../observers/message-tap.ts"
+import { MessageTap } from "../observers/message-tap.ts"
 
 const actionsMax = 50
 const messagesMax = 800
@@ -27,7 +27,7 @@ export class SequenceTracer {
   #replay: Replay | undefined
   #inputs: readonly Input[] = []
 
-  async view(history: Chronicle, wanted: number | undefined, turn: () => Promise<void>): Promise<SequenceView> {
+  async view(history: History, requested: number | undefined, turn: () => Promise<void>): Promise<SequenceView> {
     const { inputs, id } = history.branch
     const hostName = (host: number): string => history.local.kernel.hosts[host - 1]?.spec.name ?? ""
     const actions = inputs
@@ -35,7 +35,7 @@ export class SequenceTracer {
       .slice(-actionsMax)
       .map((input) => ({ number: input.number, at: input.at, line: lineOfInput(input, hostName) }))
     const action =
-      actions.find(({ number }) => number === wanted) ??
+      actions.find(({ number }) => number === requested) ??
       actions.findLast(({ line }) => line.interesting) ??
       actions.at(-1)
     if (!action) return { actions, action: undefined, messages: [], truncated: false }
@@ -60,9 +60,9 @@ const isAction = ({ body: { type } }: Input): boolean =>
 type Described = Omit<SequenceMessage, "id" | "sentAt">
 
 class Replay {
-  readonly engine: Engine
+  readonly engine: ShardedWorld
   readonly action: Pick<Input, "number" | "at">
-  readonly #tap: Tap
+  readonly #tap: MessageTap
   readonly #messages: SequenceMessage[] = []
   /** For each message, the index of the one before it in its chain of causes. */
   readonly #previous: number[] = []
@@ -71,11 +71,11 @@ class Replay {
   /** The first node that starts or stops a Pod. Its CRI calls are essential, as an example of what every node does. */
   #exampleNode: string | undefined
 
-  constructor(engine: Engine, action: Pick<Input, "number" | "at">) {
+  constructor(engine: ShardedWorld, action: Pick<Input, "number" | "at">) {
     this.engine = engine
     this.action = action
     const { kernel } = localOf(engine)
-    this.#tap = new Tap(kernel)
+    this.#tap = new MessageTap(kernel)
     this.#effects.set(eventId(outside, action.number), -1)
     kernel.observer = { sent: (event, now, sender) => this.#record(event, now, sender?.id) }
   }

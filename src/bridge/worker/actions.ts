@@ -1,5 +1,5 @@
 import { because } from "../../base/reason.ts"
-import type { Member } from "../../sim/machine.ts"
+import type { HostEntry } from "../../sim/machine.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../../sim/types.ts"
 import { processesFor } from "../../cluster/processes.ts"
 import { nextZone, refusalOf, type TopologyInput } from "../../cluster/topology-inputs.ts"
@@ -21,28 +21,36 @@ interface Addressed {
   readonly body: Body
 }
 
-type Answer = Addressed | { readonly refused: RefusalReason }
+type InputResult = Addressed | { readonly refused: RefusalReason }
 
 /**
  * Converts a learner's action to an input, given the world's hosts and earlier inputs. Returns a reason if it is
  * refused.
  */
-export function inputOf(action: Action, hosts: readonly Member[], given: readonly Pick<Input, "body">[] = []): Answer {
-  if (isTrafficInput(action)) return ofTraffic(action, hosts, given)
+export function inputOf(
+  action: Action,
+  hosts: readonly HostEntry[],
+  pastInputs: readonly Pick<Input, "body">[] = [],
+): InputResult {
+  if (isTrafficInput(action)) return ofTraffic(action, hosts, pastInputs)
   return isOfTopology(action) ? ofTopology(action, hosts) : ofMachine(action, hosts)
 }
 
-function ofTraffic(action: TrafficInput, hosts: readonly Member[], given: readonly Pick<Input, "body">[]): Answer {
+function ofTraffic(
+  action: TrafficInput,
+  hosts: readonly HostEntry[],
+  pastInputs: readonly Pick<Input, "body">[],
+): InputResult {
   const to = trafficOf(hosts)
   if (to === undefined) return { refused: because("users/none") }
-  const running = given.reduce((all, { body }) => (isTrafficInput(body) ? runningAfter(all, body) : all), noFlows)
+  const running = pastInputs.reduce((all, { body }) => (isTrafficInput(body) ? runningAfter(all, body) : all), noFlows)
   const refused = refusalOfTraffic(running, action)
   return refused === undefined ? { to, body: action } : { refused }
 }
 
 const isOfTopology = (action: Action): action is TopologyAction => action.type.startsWith("topology/")
 
-function ofTopology(action: TopologyAction, hosts: readonly Member[]): Answer {
+function ofTopology(action: TopologyAction, hosts: readonly HostEntry[]): InputResult {
   const place = action.type === "topology/add-zone" ? nextZone(hosts) : undefined
   if (place && "refused" in place) return place
   const input: TopologyInput = place
@@ -52,7 +60,7 @@ function ofTopology(action: TopologyAction, hosts: readonly Member[]): Answer {
   return refused === undefined ? toFabric(input) : { refused }
 }
 
-function ofMachine(action: MachineAction, hosts: readonly Member[]): Answer {
+function ofMachine(action: MachineAction, hosts: readonly HostEntry[]): InputResult {
   const index = hosts.findIndex(({ spec, removed }) => spec.name === action.host && !removed)
   const host = hosts[index]
   if (!host) return { refused: because("host/none", { host: action.host }) }

@@ -1,114 +1,119 @@
 import type { Micros } from "../../base/time.ts"
-import type { Deed, Findings, Measuring, Sight } from "../../resilience/failure-impact/contract.ts"
+import type { Action, Findings, Measurement, MeasurementReader } from "../../resilience/failure-impact/contract.ts"
 import { measure } from "../../resilience/failure-impact/measure.ts"
-import { partsOf, type Part } from "../../resilience/failure-impact/parts.ts"
+import { outagesOf, type Outage } from "../../resilience/failure-impact/parts.ts"
 import { setUp } from "../../resilience/failure-impact/workload.ts"
 import type { TerminalInput, TerminalOutput } from "../../shell/terminal.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import { actorId, type ActorId, type HostId } from "../../sim/types.ts"
-import { seenIn } from "../../why/not/seen.ts"
+import { clusterSnapshot } from "../../why/not/seen.ts"
 import { inputOf } from "./actions.ts"
-import { localOf, type Chronicle } from "../history/history.ts"
-import type { Engine } from "../shards/sharded-world.ts"
-import type { Survey, SurveyAnswer, SurveyOrder } from "../../protocol/survey.ts"
+import { localOf, type History } from "../history/history.ts"
+import type { ShardedWorld } from "../shards/sharded-world.ts"
+import type { FailureImpact, FailureImpactResponse, FailureImpactRequest } from "../../protocol/survey.ts"
 
 /** The number of events to run before yielding to other tasks. */
-const eventsPerTurn = 200
+const eventsPerYield = 200
 
 /**
  * Measures which capabilities work by trying them in scratch worlds forked at the current time. The current world is
  * unaffected.
  */
-export class Surveyor {
-  readonly #chronicle: Chronicle
+export class FailureImpactAnalyzer {
+  readonly #history: History
   /** Yields to other pending tasks. */
-  readonly #turn: () => Promise<void>
+  readonly #yieldToTasks: () => Promise<void>
   /** The series in progress: its start time and the components still to take down. */
-  #row: { readonly at: Micros; readonly parts: AsyncGenerator<Survey> } | undefined
+  #series: { readonly at: Micros; readonly parts: AsyncGenerator<FailureImpact> } | undefined
 
-  constructor(chronicle: Chronicle, turn: () => Promise<void>) {
-    this.#chronicle = chronicle
-    this.#turn = turn
+  constructor(history: History, turn: () => Promise<void>) {
+    this.#history = history
+    this.#yieldToTasks = turn
   }
 
   /** Handles a request. Calls must not overlap. */
-  async tell({ id, of, address, part }: SurveyOrder): Promise<SurveyAnswer> {
-    const { now } = this.#chronicle
-    if (of === "now") return { type: "surveyed", id, at: now, survey: await this.now(address) }
+  async handle({ id, of, address, component }: FailureImpactRequest): Promise<FailureImpactResponse> {
+    const { now } = this.#history
+    if (of === "now") return { type: "surveyed", id, at: now, impact: await this.measureNow(address) }
     if (of !== "next") {
-      await this.#row?.parts.return(undefined)
-      this.#row = of === "first" ? { at: now, parts: this.#parts(part) } : undefined
+      await this.#series?.parts.return(undefined)
+      this.#series = of === "first" ? { at: now, parts: this.#measureComponents(component) } : undefined
     }
-    const next = await this.#row?.parts.next()
+    const next = await this.#series?.parts.next()
     // No "next" follows a request for a single component, so release the series.
-    if (part !== undefined) await this.#row?.parts.return(undefined)
-    return { type: "surveyed", id, at: this.#row?.at ?? now, survey: next?.done === false ? next.value : undefined }
+    if (component !== undefined) await this.#series?.parts.return(undefined)
+    return { type: "surveyed", id, at: this.#series?.at ?? now, impact: next?.done === false ? next.value : undefined }
   }
 
   /**
    * Measures the current state. Traffic goes to `address`, a Service with Pods; without it, a test workload is deployed
    * first.
    */
-  async now(address: string | undefined): Promise<Survey> {
+  async measureNow(address: string | undefined): Promise<FailureImpact> {
     const world = await this.#fork()
     try {
-      const door = address ?? (await this.#drive(world, setUp()))
-      return { part: undefined, findings: await this.#drive(world, measure(door)) }
+      const serviceAddress = address ?? (await this.#drive(world, setUp()))
+      return { component: undefined, findings: await this.#drive(world, measure(serviceAddress)) }
     } finally {
       world.close()
     }
   }
 
   /** Measures what still works while each component is down in turn, or only the named one. */
-  async *#parts(only: string | undefined): AsyncGenerator<Survey> {
+  async *#measureComponents(only: string | undefined): AsyncGenerator<FailureImpact> {
     const base = await this.#fork()
     try {
       const address = await this.#drive(base, setUp())
-      const moment = await this.#chronicle.keepAside(base)
+      const checkpoint = await this.#history.checkpointScratch(base)
       try {
-        for (const part of partsOf(await base.machines()).filter(({ name }) => only === undefined || name === only)) {
-          const world = await base.fork(moment, base.inputs)
-          const findings = await this.#without(world, part, address).finally(() => world.close())
-          yield { part: { name: part.name, host: part.host, how: part.how, micros: part.micros }, findings }
+        for (const component of outagesOf(await base.machines()).filter(
+          ({ name }) => only === undefined || name === only,
+        )) {
+          const world = await base.fork(checkpoint, base.inputs)
+          const findings = await this.#without(world, component, address).finally(() => world.close())
+          yield {
+            component: { name: component.name, host: component.host, how: component.how, micros: component.micros },
+            findings,
+          }
         }
       } finally {
-        await base.forget([moment])
+        await base.discardCheckpoints([checkpoint])
       }
     } finally {
       base.close()
     }
   }
 
-  async #without(world: Engine, part: Part, address: string | undefined): Promise<Findings> {
-    await this.#drive(world, change(part.ends, part.micros))
+  async #without(world: ShardedWorld, component: Outage, address: string | undefined): Promise<Findings> {
+    await this.#drive(world, change(component.failActions, component.micros))
     return this.#drive(world, measure(address))
   }
 
-  #fork(): Promise<Engine> {
-    return this.#chronicle.scratch(this.#chronicle.branch.id, this.#chronicle.now, this.#turn)
+  #fork(): Promise<ShardedWorld> {
+    return this.#history.scratch(this.#history.branch.id, this.#history.now, this.#yieldToTasks)
   }
 
   /** Runs a measurement: performs the actions it yields and passes back the resulting state. */
-  async #drive<T>(world: Engine, measuring: Measuring<T>): Promise<T> {
-    const lines = new Lines()
+  async #drive<T>(world: ShardedWorld, measuring: Measurement<T>): Promise<T> {
+    const lines = new CommandResults()
     let turn = measuring.next()
     while (!turn.done) {
-      const { deeds, micros } = turn.value
-      for (const deed of deeds) this.#give(world, deed)
+      const { actions, micros } = turn.value
+      for (const action of actions) this.#perform(world, action)
       const until = (world.now + micros) as Micros
-      while (await world.advance(until, eventsPerTurn)) await this.#turn()
-      turn = measuring.next(await sightOf(world, lines))
+      while (await world.advance(until, eventsPerYield)) await this.#yieldToTasks()
+      turn = measuring.next(await readerOf(world, lines))
     }
     return turn.value
   }
 
-  #give(world: Engine, deed: Deed): void {
-    if (deed.type === "line") {
-      const { run, line, stdin } = deed
+  #perform(world: ShardedWorld, action: Action): void {
+    if (action.type === "line") {
+      const { run, line, stdin } = action
       const entered: TerminalInput = { type: "terminal/line", run, line, ...(stdin === undefined ? {} : { stdin }) }
       world.input(laptopIn(localOf(world).kernel), entered)
     } else {
-      const input = inputOf(deed, localOf(world).kernel.hosts, world.inputs)
+      const input = inputOf(action, localOf(world).kernel.hosts, world.inputs)
       if (!("refused" in input)) world.input(input.to, input.body)
     }
   }
@@ -119,23 +124,23 @@ const laptopIn = ({ hosts }: Kernel): ActorId =>
   actorId((hosts.findIndex(({ spec }) => spec.facts["role"] === "laptop") + 1) as HostId, 1)
 
 /** Performs actions, then runs for `micros`. */
-function* change(deeds: readonly Deed[], micros: Micros): Measuring<void> {
-  yield { deeds, micros }
+function* change(actions: readonly Action[], micros: Micros): Measurement<void> {
+  yield { actions, micros }
 }
 
-async function sightOf(world: Engine, lines: Lines): Promise<Sight> {
+async function readerOf(world: ShardedWorld, lines: CommandResults): Promise<MeasurementReader> {
   const { kernel } = localOf(world)
   lines.add(kernel.takeOutputs() as unknown as readonly TerminalOutput[])
-  const courses = await world.courses()
+  const trafficSeries = await world.trafficSeries()
   return {
-    ...seenIn(kernel, []),
+    ...clusterSnapshot(kernel, []),
     line: (run) => lines.of(run),
-    flow: (id) => courses.find((course) => course.id === id),
+    flow: (id) => trafficSeries.find((series) => series.id === id),
   }
 }
 
 /** Collects the output and exit codes of commands on the laptop. */
-class Lines {
+class CommandResults {
   readonly #texts = new Map<string, string>()
   readonly #ended = new Map<string, number>()
 
@@ -146,7 +151,7 @@ class Lines {
     }
   }
 
-  of(run: string): ReturnType<Sight["line"]> {
+  of(run: string): ReturnType<MeasurementReader["line"]> {
     const exit = this.#ended.get(run)
     return exit === undefined ? undefined : { exit, text: this.#texts.get(run) ?? "" }
   }

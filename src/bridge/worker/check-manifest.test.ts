@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest"
 import { checkText } from "./check-manifest.ts"
 
 /** The severity, path and message of every problem in a text. */
-const said = (text: string): readonly string[] =>
+const problemsIn = (text: string): readonly string[] =>
   checkText(text).documents.flatMap(({ problems }) =>
     problems.map(({ severity, path, message }) => `${severity} ${path}: ${message}`),
   )
@@ -16,7 +16,7 @@ const examples = new URL("../../../lessons/examples/", import.meta.url)
 describe("validating a manifest", () => {
   it.each(readdirSync(examples))("finds nothing wrong with the example %s", (file) => {
     expect(
-      said(readFileSync(new URL(file, examples), "utf8")).filter((problem) => !problem.startsWith("info")),
+      problemsIn(readFileSync(new URL(file, examples), "utf8")).filter((problem) => !problem.startsWith("info")),
     ).toEqual([])
   })
 
@@ -72,7 +72,7 @@ describe("validating a manifest", () => {
       [expect.stringMatching(/^warning : line 4: .*the last value is used$/)],
     ],
   ])("reports %s", (_, text, problems) => {
-    expect(said(text)).toEqual(problems)
+    expect(problemsIn(text)).toEqual(problems)
   })
 
   it("reports the line of a duplicate key", () => {

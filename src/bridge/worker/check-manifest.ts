@@ -11,7 +11,7 @@ import { readDocuments, type YamlDocument } from "../../api/yaml.ts"
 import { withSyntaxHint } from "../../api/yaml-words.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
-import { readScenario } from "../../cluster/scenario-file.ts"
+import { readScenarioFile } from "../../cluster/scenario-file.ts"
 import { standIn } from "../../containers/images/index.ts"
 import type { Checked, CheckedDocument, CheckedProblem } from "../../protocol/protocol.ts"
 
@@ -45,7 +45,7 @@ function checkScenario(
   files: Readonly<Record<string, string>>,
   { value, line }: YamlDocument,
 ): CheckedDocument {
-  const read = readScenario(text, (name) => (Object.hasOwn(files, name) ? files[name] : undefined))
+  const read = readScenarioFile(text, (name) => (Object.hasOwn(files, name) ? files[name] : undefined))
   // A problem without a field path uses the parser's position.
   const problems =
     "problems" in read
@@ -60,14 +60,14 @@ function checkScenario(
   }
 }
 
-function checkDocument({ value, line, twice }: YamlDocument, index: number, registry: Registry): CheckedDocument {
+function checkDocument({ value, line, duplicate }: YamlDocument, index: number, registry: Registry): CheckedDocument {
   const object = isObject(value) ? value : undefined
   const problems = [
-    ...(twice
+    ...(duplicate
       ? [
           {
-            ...warning("", `line ${twice.line}: ${twice.message}; the last value is used`),
-            at: { line: twice.line, column: twice.column },
+            ...warning("", `line ${duplicate.line}: ${duplicate.message}; the last value is used`),
+            at: { line: duplicate.line, column: duplicate.column },
           },
         ]
       : []),
@@ -106,7 +106,7 @@ function problemsOf(value: Json, registry: Registry): readonly CheckedProblem[] 
   const { value: object, unknownFields } = decoded.value
   return [
     ...unknownFields.map((field) => error(field, `unknown field "${field}"`)),
-    ...ruled(kind, object),
+    ...validationProblems(kind, object),
     ...notes(kind, object),
   ]
 }
@@ -115,7 +115,7 @@ function problemsOf(value: Json, registry: Registry): readonly CheckedProblem[] 
 const typePath = (message: string): string => /Go struct field \w+\.(\S+) of type/.exec(message)?.[1] ?? ""
 
 /** Applies the kind's defaults, then returns its validation errors and warnings. */
-function ruled(kind: Kind, object: ApiObject): readonly CheckedProblem[] {
+function validationProblems(kind: Kind, object: ApiObject): readonly CheckedProblem[] {
   const draft = draftOf(object)
   if (kind.namespaced) draft.metadata.namespace ??= "default"
   kind.defaults(draft)

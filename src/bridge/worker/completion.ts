@@ -4,17 +4,17 @@ import { collectionKey } from "../../apiserver/resources.ts"
 import { objectAt, servedUnder } from "../../cluster/observe.ts"
 import { resourcesIn } from "../../cluster/served.ts"
 import type { Outcome } from "../../command-kit/asks.ts"
-import { completions, type Surroundings } from "../../kubectl/completion.ts"
+import { completions, type CompletionContext } from "../../kubectl/completion.ts"
 import { runAgainst } from "../../kubectl/drive.ts"
 import { laptop } from "../../laptop/laptop.ts"
 import { nodeMachine as node } from "../../cluster/node-machine.ts"
 import { programNames } from "../../terminal/commands/index.ts"
 import { foldersOn } from "../../terminal/files.ts"
 import type { Shell, TerminalState } from "../../terminal/memory.ts"
-import { pathsFrom } from "../../terminal/paths.ts"
+import { completePath } from "../../terminal/paths.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import { hostOf, slotOf, type ActorId } from "../../sim/types.ts"
-import type { Completed, Order } from "../../protocol/protocol.ts"
+import type { Completed, WorkerRequest } from "../../protocol/protocol.ts"
 
 /** The most completions returned. */
 const candidatesMax = 1_000
@@ -26,7 +26,7 @@ const candidatesMax = 1_000
 export function completeAt(
   kernel: Kernel,
   terminal: ActorId | undefined,
-  { shell, line, cursor }: Extract<Order, { type: "complete" }>,
+  { shell, line, cursor }: Extract<WorkerRequest, { type: "complete" }>,
 ): Pick<Completed, "from" | "candidates"> {
   // Keep only the command at the cursor, without anything before a pipe or semicolon.
   const written = line
@@ -86,12 +86,12 @@ function shellOn(kernel: Kernel, terminal: ActorId | undefined, shell: string): 
 /**
  * Completes paths on a terminal's machine, relative to the shell's directory. A machine in another worker yields none.
  */
-function pathsIn(kernel: Kernel, terminal: ActorId | undefined, shell: string): Surroundings["paths"] {
+function pathsIn(kernel: Kernel, terminal: ActorId | undefined, shell: string): CompletionContext["paths"] {
   const host = terminal === undefined ? undefined : kernel.hosts[hostOf(terminal) - 1]
   if (!host || !kernel.owns(host.id)) return () => []
   const { directory, variables } = shellOn(kernel, terminal, shell)
   const folders = foldersOn(host.disk.view, directory)
-  return (written) => pathsFrom(folders, written, variables["HOME"] ?? directory)
+  return (written) => completePath(folders, written, variables["HOME"] ?? directory)
 }
 
 /** The output of `kubectl config` on that machine, whose shells share one home directory; "" without a kubeconfig. */
@@ -105,9 +105,9 @@ function configOn(kernel: Kernel, terminal: ActorId | undefined, argv: readonly 
 
 function surroundingsIn(
   kernel: Kernel,
-  paths: Surroundings["paths"],
+  paths: CompletionContext["paths"],
   config: (...argv: readonly string[]) => string,
-): Surroundings {
+): CompletionContext {
   const resources = resourcesIn(kernel)
   return {
     paths,

@@ -2,55 +2,55 @@ import { because } from "../../base/reason.ts"
 import type { Micros } from "../../base/time.ts"
 import { epochMicros } from "../../cluster/epoch.ts"
 import { engineId } from "../../cluster/engine-id.ts"
-import type { LessonOrder } from "../../protocol/lesson.ts"
-import { answerLesson } from "./lesson-reader.ts"
-import type { Order } from "../../protocol/protocol.ts"
-import { openingOf, openingOfSaved } from "./open-world.ts"
+import type { LessonRequest } from "../../protocol/lesson.ts"
+import { handleLessonRequest } from "./lesson-reader.ts"
+import type { WorkerRequest } from "../../protocol/protocol.ts"
+import { newWorldOptions, savedWorldOptions } from "./open-world.ts"
 import { Session } from "./session.ts"
 import { readSource } from "../history/saved-source.ts"
-import type { Surroundings } from "./environment.ts"
+import type { WorkerEnvironment } from "./environment.ts"
 
-const isOfLessons = (order: Order): order is LessonOrder => /^(lesson|scenario)\//.test(order.type)
+const isLessonRequest = (request: WorkerRequest): request is LessonRequest => /^(lesson|scenario)\//.test(request.type)
 
 /**
  * The entry point for the page's requests. It opens worlds one at a time and forwards other requests to the open one.
  * Requests wait while a world boots. If a world cannot be opened, the previous one stays.
  */
-export class Desk {
-  readonly #around: Surroundings
+export class Dispatcher {
+  readonly #env: WorkerEnvironment
   #session: Promise<Session | undefined> = Promise.resolve(undefined)
 
-  constructor(around: Surroundings) {
-    this.#around = around
+  constructor(env: WorkerEnvironment) {
+    this.#env = env
   }
 
-  take(order: Order): void {
+  dispatch(request: WorkerRequest): void {
     // Lesson requests need no world.
-    if (isOfLessons(order)) return this.#read(order)
+    if (isLessonRequest(request)) return this.#read(request)
     this.#session = this.#session.then((session) => {
-      if (order.type === "boot") return this.#boot(order, session)
-      if (order.type === "open") return this.#open(order, session)
-      session?.order(order)
+      if (request.type === "boot") return this.#boot(request, session)
+      if (request.type === "open") return this.#open(request, session)
+      session?.handle(request)
       return session
     })
   }
 
-  #read(order: LessonOrder): void {
+  #read(request: LessonRequest): void {
     try {
-      this.#around.answer(answerLesson(order))
+      this.#env.respond(handleLessonRequest(request))
     } catch (error) {
-      this.#around.answer({ type: "refused", id: order.id, why: because("problem", { problem: String(error) }) })
+      this.#env.respond({ type: "refused", id: request.id, why: because("problem", { problem: String(error) }) })
     }
   }
 
   async #boot(
-    { seed, topology, start, workers }: Extract<Order, { type: "boot" }>,
+    { seed, topology, start, workers }: Extract<WorkerRequest, { type: "boot" }>,
     before: Session | undefined,
   ): Promise<Session | undefined> {
     try {
-      return this.#follow(await Session.open(this.#around, openingOf(seed, topology, { start, workers })), before)
+      return this.#replace(await Session.open(this.#env, newWorldOptions(seed, topology, { start, workers })), before)
     } catch (error) {
-      this.#around.answer({
+      this.#env.respond({
         type: "failed",
         message: String(error),
         seed,
@@ -63,20 +63,23 @@ export class Desk {
   }
 
   /** Saved and shared data is external, so a failure to open it is a refusal, not a bug. */
-  async #open({ from }: Extract<Order, { type: "open" }>, before: Session | undefined): Promise<Session | undefined> {
+  async #open(
+    { from }: Extract<WorkerRequest, { type: "open" }>,
+    before: Session | undefined,
+  ): Promise<Session | undefined> {
     try {
       const read = await readSource(from)
       if (read.ok)
-        return this.#follow(await Session.open(this.#around, openingOfSaved(read.value.saved), read.value), before)
-      this.#around.answer({ type: "refused", why: because("problem", { problem: read.error }), unopened: true })
+        return this.#replace(await Session.open(this.#env, savedWorldOptions(read.value.saved), read.value), before)
+      this.#env.respond({ type: "refused", why: because("problem", { problem: read.error }), unopened: true })
     } catch (error) {
-      this.#around.answer({ type: "refused", why: because("problem", { problem: String(error) }), unopened: true })
+      this.#env.respond({ type: "refused", why: because("problem", { problem: String(error) }), unopened: true })
     }
     return before
   }
 
   /** Returns the session to use from now on, and closes the previous one if it was replaced. */
-  #follow(session: Session | undefined, before: Session | undefined): Session | undefined {
+  #replace(session: Session | undefined, before: Session | undefined): Session | undefined {
     if (session) before?.close()
     return session ?? before
   }

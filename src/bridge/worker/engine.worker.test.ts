@@ -1,24 +1,27 @@
 import { afterAll, expect, test, vi } from "vitest"
 
-type Hear = (event: { readonly data: object }) => void
+type MessageHandler = (event: { readonly data: object }) => void
 
-const answers: { readonly type: string }[] = []
-const hearsNothing: Hear = () => undefined
-const page = { postMessage: (answer: { readonly type: string }) => void answers.push(answer), onmessage: hearsNothing }
-const pings = (): number => answers.filter(({ type }) => type === "ping").length
+const responses: { readonly type: string }[] = []
+const ignoreMessage: MessageHandler = () => undefined
+const page = {
+  postMessage: (response: { readonly type: string }) => void responses.push(response),
+  onmessage: ignoreMessage,
+}
+const pings = (): number => responses.filter(({ type }) => type === "ping").length
 
 /** A fake for the nodes' worker, which is still loading. */
-class Second {
-  static last: Second | undefined
-  onmessage = hearsNothing
+class FakeNodesWorker {
+  static last: FakeNodesWorker | undefined
+  onmessage = ignoreMessage
   postMessage = (): void => undefined
   constructor() {
-    Second.last = this
+    FakeNodesWorker.last = this
   }
 }
 
 vi.stubGlobal("self", page)
-vi.stubGlobal("Worker", Second)
+vi.stubGlobal("Worker", FakeNodesWorker)
 vi.stubGlobal("location", { href: "", protocol: "https:" })
 afterAll(() => void vi.unstubAllGlobals())
 
@@ -26,10 +29,10 @@ test("the engine answers pings itself until its second worker has loaded, and th
   await import("./engine.worker.ts")
   const ping = (): void => page.onmessage({ data: { type: "ping" } })
   page.onmessage({ data: { type: "boot", seed: 1, topology: {}, workers: 2 } })
-  await expect.poll(() => Second.last).toBeDefined()
+  await expect.poll(() => FakeNodesWorker.last).toBeDefined()
   ping()
   expect(pings()).toBe(1)
-  Second.last?.onmessage({ data: { type: "ping" } })
+  FakeNodesWorker.last?.onmessage({ data: { type: "ping" } })
   ping()
   expect(pings()).toBe(2)
 })

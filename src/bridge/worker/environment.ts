@@ -1,10 +1,10 @@
 import type { Topology } from "../../cluster/topology.ts"
-import type { Answer } from "../../protocol/protocol.ts"
+import type { WorkerResponse } from "../../protocol/protocol.ts"
 import type { Shard, ShardSetup } from "../shards/shard.ts"
 
 /** The services that the engine needs from the worker that hosts it. */
-export interface Surroundings {
-  readonly answer: (answer: Answer) => void
+export interface WorkerEnvironment {
+  readonly respond: (response: WorkerResponse) => void
   readonly wallMillis: () => number
   /** Calls back as soon as pending messages have been handled. */
   readonly soon: (action: () => void) => void
@@ -13,5 +13,5 @@ export interface Surroundings {
   /** How many workers share a new world, this one included. */
   readonly workers: (topology: Topology) => number
   /** Opens the shards in the other workers. */
-  readonly others: (setup: ShardSetup) => readonly Shard[]
+  readonly openRemoteShards: (setup: ShardSetup) => readonly Shard[]
 }

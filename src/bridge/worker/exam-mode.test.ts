@@ -2,33 +2,33 @@ import { expect, test } from "vitest"
 import type { JsonObject } from "../../base/json.ts"
 import { seconds } from "../../base/time.ts"
 import { examText, scenarioOf } from "../fixtures/exam.ts"
-import { Page } from "../fixtures/page.ts"
+import { FakePage } from "../fixtures/page.ts"
 import { grade } from "../grading/grade.ts"
-import type { Order } from "../../protocol/protocol.ts"
+import type { WorkerRequest } from "../../protocol/protocol.ts"
 
-async function startExam(text: string): Promise<Page> {
+async function startExam(text: string): Promise<FakePage> {
   const { topology, script, seed } = scenarioOf(text)
-  const page = await new Page(1).boot(topology.seed, topology as unknown as JsonObject)
-  page.order({ type: "play", input: { type: "play/start", script, seed, student: "a" } })
+  const page = await new FakePage(1).boot(topology.seed, topology as unknown as JsonObject)
+  page.send({ type: "play", input: { type: "play/start", script, seed, student: "a" } })
   await run(page, 3)
   return page
 }
 
-async function run(page: Page, duration: number): Promise<void> {
-  page.order({ type: "pace", playing: true, speed: 100 })
-  await page.pass(duration * 10, 5)
-  page.order({ type: "pace", playing: false, speed: 1 })
-  await page.pass()
+async function run(page: FakePage, duration: number): Promise<void> {
+  page.send({ type: "pace", playing: true, speed: 100 })
+  await page.advance(duration * 10, 5)
+  page.send({ type: "pace", playing: false, speed: 1 })
+  await page.advance()
 }
 
-async function isRefused(page: Page, order: Order): Promise<boolean> {
-  page.answers.length = 0
-  page.order(order)
-  await page.pass()
+async function isRefused(page: FakePage, request: WorkerRequest): Promise<boolean> {
+  page.responses.length = 0
+  page.send(request)
+  await page.advance()
   return page.last("refused")?.why.say === "exam/off"
 }
 
-const restricted: readonly Order[] = [
+const restricted: readonly WorkerRequest[] = [
   { type: "act", action: { type: "process/start", host: "node-2", process: "kubelet" } },
   { type: "play", input: { type: "play/reveal" } },
   { type: "play", input: { type: "play/recover", cue: "stop" } },
@@ -38,18 +38,18 @@ const restricted: readonly Order[] = [
 
 test("an exam hides the cause and refuses the sandbox's tools, also when reopened; its result grades cleanly", async () => {
   const page = await startExam(examText)
-  for (const order of restricted) expect(await isRefused(page, order), JSON.stringify(order)).toBe(true)
-  page.order({ type: "run", run: "r", line: "kubectl create namespace shop", follow: true })
+  for (const request of restricted) expect(await isRefused(page, request), JSON.stringify(request)).toBe(true)
+  page.send({ type: "run", run: "r", line: "kubectl create namespace shop", follow: true })
   await run(page, 6)
-  page.order({ type: "result", id: 1 })
+  page.send({ type: "result", id: 1 })
   const { files: _laptopFiles, ...frame } = await page.frame("nodes/node-2")
   expect(JSON.stringify(frame)).not.toMatch(/kubelet|shop/i)
   const text = JSON.stringify(page.last("result")?.result)
   expect(await grade(scenarioOf(examText), { file: "a", text })).toMatchObject({ warnings: [], points: 5 })
 
-  page.order({ type: "open", from: { type: "file", text } })
-  while (!page.last("opened")) await page.pass()
-  expect(await page.frame()).toMatchObject({ exam: { student: "a" }, lines: [], pods: [], play: { points: 5 } })
+  page.send({ type: "open", from: { type: "file", text } })
+  while (!page.last("opened")) await page.advance()
+  expect(await page.frame()).toMatchObject({ exam: { student: "a" }, lines: [], pods: [], scenarioRun: { points: 5 } })
 })
 
 test("the author can allow features, but not replacing the script or rewinding to before the exam", async () => {
@@ -57,7 +57,7 @@ test("the author can allow features, but not replacing the script or rewinding t
   const { hosts, lines } = await page.frame()
   expect(hosts.flatMap(({ processes }) => processes)).toContainEqual({ name: "kubelet", condition: "stopped" })
   expect(lines).not.toEqual([])
-  for (const order of restricted) expect(await isRefused(page, order), JSON.stringify(order)).toBe(false)
+  for (const request of restricted) expect(await isRefused(page, request), JSON.stringify(request)).toBe(false)
   expect(await isRefused(page, { type: "play", input: { type: "play/update", script: {} } })).toBe(true)
   expect(await isRefused(page, { type: "seek", at: seconds(30) })).toBe(true)
 })
@@ -67,14 +67,14 @@ test("a timed exam can be submitted early, keeps its solutions secret and grades
   const tasks = `  minutes: 90\n  tasks: [{name: a, title: A, text: A, solution: [secret], checks: [${check}]}]\n`
   const timed = examText.replace(/ {2}goals:.*/s, tasks)
   const page = await startExam(timed)
-  page.order({ type: "run", run: "r", line: "kubectl create namespace shop", follow: true })
+  page.send({ type: "run", run: "r", line: "kubectl create namespace shop", follow: true })
   await run(page, 1)
-  page.order({ type: "play", input: { type: "play/submit" } })
+  page.send({ type: "play", input: { type: "play/submit" } })
   await run(page, 40)
-  page.order({ type: "result", id: 1 })
+  page.send({ type: "result", id: 1 })
   const frame = await page.frame()
-  expect(frame.play?.taskList?.tasks).toMatchObject([{ points: 1 }])
-  expect(JSON.stringify(frame.play)).not.toContain("secret")
+  expect(frame.scenarioRun?.taskList?.tasks).toMatchObject([{ points: 1 }])
+  expect(JSON.stringify(frame.scenarioRun)).not.toContain("secret")
   const text = JSON.stringify(page.last("result")?.result)
   expect(await grade(scenarioOf(timed), { file: "a", text })).toMatchObject({ status: "ok", points: 1 })
 })

@@ -5,8 +5,8 @@ import type { Input } from "../../sim/recording.ts"
 import { isStart, type Start } from "../grading/result.ts"
 import type { ExamView } from "../../protocol/grading.ts"
 import type { Frame } from "../../protocol/protocol.ts"
-import type { PlayView } from "../../protocol/scenario.ts"
-import type { WorldOrder } from "./order-categories.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import type { WorldRequest } from "./order-categories.ts"
 
 /** The exam that is taken in a cluster. It applies to all branches, and also after the scenario has ended. */
 export interface Exam extends ExamView {
@@ -22,7 +22,7 @@ export function findExam(inputs: readonly Input[]): Exam | undefined {
   return undefined
 }
 
-const requiredFeature: Readonly<Record<Exclude<WorldOrder["type"], "play" | "act">, ExamFeature | "none">> = {
+const requiredFeature: Readonly<Record<Exclude<WorldRequest["type"], "play" | "act">, ExamFeature | "none">> = {
   frame: "none",
   pace: "none",
   run: "none",
@@ -55,12 +55,12 @@ const requiredFeature: Readonly<Record<Exclude<WorldOrder["type"], "play" | "act
 }
 
 /** Whether a student may make this request. */
-export function isAllowedOrder({ allowed, startedAt }: Exam, order: WorldOrder): boolean {
-  if (order.type === "play") return isAllowedInput(order.input.type, allowed)
+export function isAllowedRequest({ allowed, startedAt }: Exam, request: WorldRequest): boolean {
+  if (request.type === "play") return isAllowedInput(request.input.type, allowed)
   // Link actions are recorded as network rules.
-  if (order.type === "act") return isAllowedInput(order.action.type.replace(/^link\//, "net/"), allowed)
-  if (order.type === "seek" && order.at < startedAt) return false
-  const feature = requiredFeature[order.type]
+  if (request.type === "act") return isAllowedInput(request.action.type.replace(/^link\//, "net/"), allowed)
+  if (request.type === "seek" && request.at < startedAt) return false
+  const feature = requiredFeature[request.type]
   return feature === "none" || allowed.includes(feature)
 }
 
@@ -70,7 +70,10 @@ export function redactFrame({ student, allowed }: Exam, frame: Frame): Frame {
     ...(allowed.includes("diagram") ? frame : withoutCluster(frame)),
     exam: { student, allowed },
     lines: allowed.includes("narration") ? frame.lines : [],
-    play: frame.play && !allowed.includes("instructor") ? redactScenario(frame.play, allowed) : frame.play,
+    scenarioRun:
+      frame.scenarioRun && !allowed.includes("instructor")
+        ? redactScenario(frame.scenarioRun, allowed)
+        : frame.scenarioRun,
   }
 }
 
@@ -92,7 +95,10 @@ const withoutCluster = ({ diagram: _diagram, otherBranch: _otherBranch, ...frame
   },
 })
 
-const redactScenario = ({ debrief: _debrief, ...view }: PlayView, allowed: readonly ExamFeature[]): PlayView => ({
+const redactScenario = (
+  { debrief: _debrief, ...view }: ScenarioRunView,
+  allowed: readonly ExamFeature[],
+): ScenarioRunView => ({
   ...view,
   params: {},
   cues: [],

@@ -1,21 +1,21 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { openEngine, type Ping } from "./handle.ts"
-import type { Answer, EngineHandle, Order } from "../../protocol/protocol.ts"
+import type { WorkerResponse, EngineHandle, WorkerRequest } from "../../protocol/protocol.ts"
 
 /** A fake worker that answers pings while it is alive. */
-class StandIn {
-  readonly orders: (Order | Ping)[] = []
+class FakeWorker {
+  readonly requests: (WorkerRequest | Ping)[] = []
   onmessage: (event: { readonly data: unknown }) => void = () => undefined
-  lives: boolean
+  isAlive: boolean
   ended = false
 
-  constructor(lives: boolean) {
-    this.lives = lives
+  constructor(isAlive: boolean) {
+    this.isAlive = isAlive
   }
 
-  postMessage(order: Order | Ping): void {
-    this.orders.push(order)
-    if (order.type === "ping" && this.lives) queueMicrotask(() => this.onmessage({ data: order }))
+  postMessage(request: WorkerRequest | Ping): void {
+    this.requests.push(request)
+    if (request.type === "ping" && this.isAlive) queueMicrotask(() => this.onmessage({ data: request }))
   }
 
   terminate(): void {
@@ -23,40 +23,42 @@ class StandIn {
   }
 }
 
-let workers: StandIn[]
-let told: Answer["type"][]
+let workers: FakeWorker[]
+let received: WorkerResponse["type"][]
 
-function open(lives: boolean): EngineHandle {
+function open(isAlive: boolean): EngineHandle {
   const engine = openEngine(() => {
-    const worker = new StandIn(lives)
+    const worker = new FakeWorker(isAlive)
     workers.push(worker)
     return worker as unknown as Worker
   })
-  engine.listen(({ type }) => told.push(type))
+  engine.listen(({ type }) => received.push(type))
   return engine
 }
 
 beforeEach(() => {
   vi.useFakeTimers()
   workers = []
-  told = []
+  received = []
 })
 afterEach(() => vi.useRealTimers())
 
 test("replaces an engine that stops answering pings, and requests frames from the new one", async () => {
   const engine = open(true)
   await vi.advanceTimersByTimeAsync(60_000)
-  expect(told).toEqual([])
-  engine.ask([])
-  const [first] = workers as [StandIn]
-  first.lives = false
+  expect(received).toEqual([])
+  engine.requestFrame([])
+  const [first] = workers as [FakeWorker]
+  first.isAlive = false
   await vi.advanceTimersByTimeAsync(10_000)
-  expect(told).toEqual([])
+  expect(received).toEqual([])
   await vi.advanceTimersByTimeAsync(10_000)
-  expect(told).toEqual(["replaced"])
+  expect(received).toEqual(["replaced"])
   expect(first.ended).toBe(true)
-  engine.ask(["nodes/node-1"])
-  expect(workers[1]?.orders.filter(({ type }) => type !== "ping")).toEqual([{ type: "frame", watch: ["nodes/node-1"] }])
+  engine.requestFrame(["nodes/node-1"])
+  expect(workers[1]?.requests.filter(({ type }) => type !== "ping")).toEqual([
+    { type: "frame", watch: ["nodes/node-1"] },
+  ])
   await vi.advanceTimersByTimeAsync(60_000)
   expect(workers).toHaveLength(2)
 })
@@ -69,11 +71,11 @@ test("does not time out an engine that is still loading", async () => {
 
 test("keeps an engine that a download blocks, and monitors it again afterwards", async () => {
   open(false)
-  const [worker] = workers as [StandIn]
+  const [worker] = workers as [FakeWorker]
   worker.onmessage({ data: { type: "ping", blocked: true } satisfies Ping })
   await vi.advanceTimersByTimeAsync(60_000)
-  expect(told).toEqual([])
+  expect(received).toEqual([])
   worker.onmessage({ data: { type: "ping" } satisfies Ping })
   await vi.advanceTimersByTimeAsync(20_000)
-  expect(told).toEqual(["replaced"])
+  expect(received).toEqual(["replaced"])
 })

@@ -1,5 +1,5 @@
 import type { Micros } from "../../base/time.ts"
-import type { Answer, EngineHandle } from "../../protocol/protocol.ts"
+import type { WorkerResponse, EngineHandle } from "../../protocol/protocol.ts"
 
 /** The interval between liveness pings. */
 const pingMillis = 1_000
@@ -18,26 +18,26 @@ export interface Ping {
 
 /** Opens an engine in a worker created by `start`, and replaces the worker if it hangs. */
 export function openEngine(start: () => Worker): EngineHandle {
-  const listeners = new Set<(answer: Answer) => void>()
-  const tell = (answer: Answer): void => {
-    for (const listener of listeners) listener(answer)
+  const listeners = new Set<(response: WorkerResponse) => void>()
+  const notify = (response: WorkerResponse): void => {
+    for (const listener of listeners) listener(response)
   }
-  let asked = false
+  let isFramePending = false
   /** Pings since the last reply; undefined while the worker is loading or blocked, which may take any time. */
   let unanswered: number | undefined
   /** An error saved for later listeners. A worker that cannot be loaded fails before any listener is registered. */
-  let broken: Answer | undefined
-  const begin = (): Worker => {
+  let broken: WorkerResponse | undefined
+  const startWorker = (): Worker => {
     const worker = start()
-    asked = false
+    isFramePending = false
     unanswered = undefined
-    worker.onmessage = ({ data }: MessageEvent<Answer | Ping>) => {
+    worker.onmessage = ({ data }: MessageEvent<WorkerResponse | Ping>) => {
       if (data.type === "ping") return void (unanswered = data.blocked ? undefined : 0)
-      if (data.type === "frame") asked = false
-      tell(data)
+      if (data.type === "frame") isFramePending = false
+      notify(data)
     }
     worker.onerror = ({ message }) =>
-      tell(
+      notify(
         (broken = {
           type: "failed",
           message: message || "a simulation worker exited",
@@ -50,7 +50,7 @@ export function openEngine(start: () => Worker): EngineHandle {
     worker.postMessage({ type: "ping" } satisfies Ping)
     return worker
   }
-  let worker = begin()
+  let worker = startWorker()
   const watch = setInterval(() => {
     if (unanswered === undefined) return
     if (unanswered < unansweredMax) {
@@ -58,14 +58,14 @@ export function openEngine(start: () => Worker): EngineHandle {
       return worker.postMessage({ type: "ping" } satisfies Ping)
     }
     worker.terminate()
-    worker = begin()
-    tell({ type: "replaced" })
+    worker = startWorker()
+    notify({ type: "replaced" })
   }, pingMillis)
   return {
-    order: (order) => worker.postMessage(order),
-    ask(watch, diagram) {
-      if (asked) return
-      asked = true
+    send: (request) => worker.postMessage(request),
+    requestFrame(watch, diagram) {
+      if (isFramePending) return
+      isFramePending = true
       worker.postMessage({ type: "frame", watch, diagram })
     },
     listen(listener) {

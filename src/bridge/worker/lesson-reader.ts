@@ -1,36 +1,38 @@
 import type { JsonObject } from "../../base/json.ts"
 import { readSaved } from "../../cluster/recording/read.ts"
-import { readScenario } from "../../cluster/scenario-file.ts"
-import { stagedIn, writeScenario } from "../../cluster/scenario-writing.ts"
+import { readScenarioFile } from "../../cluster/scenario-file.ts"
+import { startedScenarioIn, writeScenario } from "../../cluster/scenario-writing.ts"
 import { readDebrief } from "../../lessons/read/debrief.ts"
-import { readShelf } from "../../lessons/read/shelf.ts"
+import { readLibrary } from "../../lessons/read/shelf.ts"
 import { readLesson } from "../../lessons/read/lesson.ts"
 import { faultFacts } from "../views/fault-facts.ts"
-import type { LessonAnswer, LessonOrder } from "../../protocol/lesson.ts"
+import type { LessonResponse, LessonRequest } from "../../protocol/lesson.ts"
 import { typedCommands } from "../views/typed-commands.ts"
 
 /** Handles the page's requests about lessons and scenarios. */
-export function answerLesson(order: LessonOrder): LessonAnswer {
-  if (order.type === "scenario/read") {
-    const read = readScenario(order.text, (name) => (Object.hasOwn(order.files, name) ? order.files[name] : undefined))
+export function handleLessonRequest(request: LessonRequest): LessonResponse {
+  if (request.type === "scenario/read") {
+    const read = readScenarioFile(request.text, (name) =>
+      Object.hasOwn(request.files, name) ? request.files[name] : undefined,
+    )
     return {
       type: "scenario/read",
-      id: order.id,
+      id: request.id,
       ...("problems" in read
         ? { scenario: undefined, problems: read.problems }
         : { scenario: read.scenario, problems: [] }),
     }
   }
-  if (order.type === "scenario/faults") return { type: order.type, id: order.id, faults: faultFacts() }
-  if (order.type === "scenario/write") {
-    const saved = readSaved(order.saved)
+  if (request.type === "scenario/faults") return { type: request.type, id: request.id, faults: faultFacts() }
+  if (request.type === "scenario/write") {
+    const saved = readSaved(request.saved)
     if (!saved.ok) throw new Error(saved.error)
-    const staged = stagedIn(saved.value)
+    const staged = startedScenarioIn(saved.value)
     return {
-      type: order.type,
-      id: order.id,
-      ...writeScenario(saved.value, order.from),
-      staged: staged && {
+      type: request.type,
+      id: request.id,
+      ...writeScenario(saved.value, request.from),
+      setup: staged && {
         name: "",
         cluster: staged.topology as unknown as JsonObject,
         script: staged.script,
@@ -38,18 +40,23 @@ export function answerLesson(order: LessonOrder): LessonAnswer {
       },
     }
   }
-  if (order.type === "scenario/debrief") {
-    const saved = readSaved(order.saved)
+  if (request.type === "scenario/debrief") {
+    const saved = readSaved(request.saved)
     if (!saved.ok) throw new Error(saved.error)
-    return { type: order.type, id: order.id, blocks: readDebrief(order.markdown), commands: typedCommands(saved.value) }
+    return {
+      type: request.type,
+      id: request.id,
+      blocks: readDebrief(request.markdown),
+      commands: typedCommands(saved.value),
+    }
   }
-  if (order.type === "lesson/list") {
-    return { type: "lesson/listed", id: order.id, library: readShelf(order.files) }
+  if (request.type === "lesson/list") {
+    return { type: "lesson/listed", id: request.id, library: readLibrary(request.files) }
   }
-  const read = readLesson(order.files, order.language)
+  const read = readLesson(request.files, request.language)
   return {
     type: "lesson/read",
-    id: order.id,
+    id: request.id,
     ...("problems" in read ? { lesson: undefined, problems: read.problems } : { lesson: read, problems: [] }),
   }
 }

@@ -2,62 +2,67 @@ import { describe, expect, it } from "vitest"
 import { micros } from "../../base/time.ts"
 import { replay } from "../../cluster/cluster.ts"
 import type { Recording } from "../../sim/recording.ts"
-import { Page } from "../fixtures/page.ts"
+import { FakePage } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"
-import type { Answer, Frame, Line, Order, Recorded } from "../../protocol/protocol.ts"
-import type { Compared, Opened, SavedAnswer, Shared, TimelineView } from "../../protocol/time.ts"
+import type { WorkerResponse, Frame, EventLogLine, WorkerRequest, Recorded } from "../../protocol/protocol.ts"
+import type { Compared, Opened, SaveResponse, Shared, TimelineView } from "../../protocol/time.ts"
 
 const second = (at: number) => micros(at * 1_000_000)
-const framesOf = (answers: readonly Answer[]): readonly Frame[] => answers.filter((answer) => answer.type === "frame")
+const framesOf = (responses: readonly WorkerResponse[]): readonly Frame[] =>
+  responses.filter((response) => response.type === "frame")
 
 /** The event lines that the page would show after these responses. */
-function linesOf(answers: readonly Answer[]): readonly Line[] {
-  return framesOf(answers).reduce<readonly Line[]>(
-    (lines, frame) => [...(frame.retold ? [] : lines), ...frame.lines],
+function linesOf(responses: readonly WorkerResponse[]): readonly EventLogLine[] {
+  return framesOf(responses).reduce<readonly EventLogLine[]>(
+    (lines, frame) => [...(frame.resetLines ? [] : lines), ...frame.lines],
     [],
   )
 }
 
-const timelineOf = (page: Page): TimelineView | undefined =>
-  framesOf(page.answers).findLast(({ timeline }) => timeline)?.timeline
+const timelineOf = (page: FakePage): TimelineView | undefined =>
+  framesOf(page.responses).findLast(({ timeline }) => timeline)?.timeline
 
 /** Plays at 1000× for `millis` of wall time, pauses, and drains the pending frames. */
-async function play(page: Page, millis: number): Promise<Frame> {
-  page.order({ type: "pace", playing: true, speed: 1000 })
-  await page.pass(millis)
-  page.order({ type: "pace", playing: false, speed: 1 })
+async function play(page: FakePage, millis: number): Promise<Frame> {
+  page.send({ type: "pace", playing: true, speed: 1000 })
+  await page.advance(millis)
+  page.send({ type: "pace", playing: false, speed: 1 })
   return read(page)
 }
 
-async function read(page: Page): Promise<Frame> {
-  await page.pass(300, 100)
+async function read(page: FakePage): Promise<Frame> {
+  await page.advance(300, 100)
   let frame = await page.frame()
   for (let i = 0; i < 20; i++) frame = await page.frame()
   return frame
 }
 
-async function go(page: Page, at: number, branch?: number): Promise<Frame> {
-  page.order({ type: "seek", at: second(at), ...(branch === undefined ? {} : { branch }) })
-  await page.pass(50)
+async function seek(page: FakePage, at: number, branch?: number): Promise<Frame> {
+  page.send({ type: "seek", at: second(at), ...(branch === undefined ? {} : { branch }) })
+  await page.advance(50)
   return page.frame()
 }
 
-async function ask<T extends Answer>(page: Page, order: Order, type: T["type"]): Promise<T> {
-  page.order(order)
-  await page.pass()
-  return page.last<Answer["type"]>(type) as T
+async function roundTrip<T extends WorkerResponse>(
+  page: FakePage,
+  request: WorkerRequest,
+  type: T["type"],
+): Promise<T> {
+  page.send(request)
+  await page.advance()
+  return page.last<WorkerResponse["type"]>(type) as T
 }
 
 /** A world in which node-2 crashed at two minutes, `seconds` ago. */
-async function crashed(seconds = 60): Promise<Page> {
-  const page = await new Page().boot()
+async function crashed(seconds = 60): Promise<FakePage> {
+  const page = await new FakePage().boot()
   await play(page, 60)
-  page.order({ type: "act", action: { type: "host/crash", host: "node-2" } })
+  page.send({ type: "act", action: { type: "host/crash", host: "node-2" } })
   await play(page, seconds)
   return page
 }
 
-const straight = ({ recording, now }: Recorded): string => {
+const freshReplayHash = ({ recording, now }: Recorded): string => {
   const world = replay(recording as unknown as Recording, now)
   return "error" in world ? world.error : world.hash()
 }
@@ -66,15 +71,15 @@ describe("history", () => {
   it("forks on a change in the past, and both branches match their inputs", async () => {
     const page = await crashed()
     const first = await page.record()
-    const past = await go(page, 90)
+    const past = await seek(page, 90)
     expect([past.now, past.branch, past.end, past.playing]).toEqual([second(90), 1, first.now, false])
-    page.order({ type: "act", action: { type: "host/crash", host: "node-3" } })
+    page.send({ type: "act", action: { type: "host/crash", host: "node-3" } })
     const forked = await play(page, 60)
     expect([forked.branch, forked.end === forked.now]).toEqual([2, true])
     const other = await page.record()
-    expect(other.hash).toBe(straight(other))
+    expect(other.hash).toBe(freshReplayHash(other))
     expect(other.hash).not.toBe(first.hash)
-    expect((await go(page, 10_000, 1)).now).toBe(first.now)
+    expect((await seek(page, 10_000, 1)).now).toBe(first.now)
     expect((await page.record()).hash).toBe(first.hash)
     await read(page)
     expect(timelineOf(page)?.branches).toMatchObject([
@@ -86,25 +91,25 @@ describe("history", () => {
   it("plays from the past into the present without duplicating event lines", async () => {
     const page = await crashed(20)
     const { end } = await read(page)
-    const told = linesOf(page.answers)
-    await go(page, 70)
-    page.order({ type: "step" })
+    const earlierLines = linesOf(page.responses)
+    await seek(page, 70)
+    page.send({ type: "step" })
     const frame = await play(page, 300)
     expect(frame.now).toBeGreaterThan(end)
     expect(frame.branch).toBe(1)
-    const lines = linesOf(page.answers)
-    expect(lines.slice(0, told.length)).toEqual(told)
-    expect(lines.slice(told.length).every(({ at }) => at > end)).toBe(true)
-    expect(lines.length).toBeGreaterThan(told.length)
+    const lines = linesOf(page.responses)
+    expect(lines.slice(0, earlierLines.length)).toEqual(earlierLines)
+    expect(lines.slice(earlierLines.length).every(({ at }) => at > end)).toBe(true)
+    expect(lines.length).toBeGreaterThan(earlierLines.length)
     expect(lines.every(({ event }) => event > 0)).toBe(true)
   })
 
   it("skips to an interesting event that is already in the log", async () => {
     const page = await crashed()
-    await go(page, 130)
-    const marks = linesOf(page.answers).filter(({ interesting, at }) => interesting && at > second(130))
-    page.order({ type: "skip", to: "interesting" })
-    await page.pass(50)
+    await seek(page, 130)
+    const marks = linesOf(page.responses).filter(({ interesting, at }) => interesting && at > second(130))
+    page.send({ type: "skip", to: "interesting" })
+    await page.advance(50)
     const { now, branch } = await page.frame()
     expect(branch).toBe(1)
     expect(marks.some(({ at }) => Math.abs(at - now) < 1_000_000)).toBe(true)
@@ -113,35 +118,35 @@ describe("history", () => {
   it("keeps the event lines up to a fork, then logs only the new branch's", async () => {
     const page = await crashed()
     await read(page)
-    const told = linesOf(page.answers)
-    await go(page, 90)
-    page.order({ type: "fork", name: "calm" })
-    expect(await page.frame()).toMatchObject({ branch: 2, retold: true, now: second(90), end: second(90) })
+    const earlierLines = linesOf(page.responses)
+    await seek(page, 90)
+    page.send({ type: "fork", name: "calm" })
+    expect(await page.frame()).toMatchObject({ branch: 2, resetLines: true, now: second(90), end: second(90) })
     await play(page, 60)
-    const lines = linesOf(page.answers)
-    expect(told.some(({ say }) => say === "node/unknown")).toBe(true)
+    const lines = linesOf(page.responses)
+    expect(earlierLines.some(({ say }) => say === "node/unknown")).toBe(true)
     expect(lines.some(({ say }) => say === "node/unknown" || say === "host/crash")).toBe(false)
-    expect(lines.filter(({ at }) => at <= second(90))).toEqual(told.filter(({ at }) => at <= second(90)))
-    await go(page, 10_000, 1)
+    expect(lines.filter(({ at }) => at <= second(90))).toEqual(earlierLines.filter(({ at }) => at <= second(90)))
+    await seek(page, 10_000, 1)
     await read(page)
-    expect(linesOf(page.answers)).toEqual(told)
+    expect(linesOf(page.responses)).toEqual(earlierLines)
   })
 })
 
 describe("a seek", () => {
   it("pauses, stops following and interrupts a running command", async () => {
-    const page = await new Page().boot()
-    page.order({ type: "pace", playing: true, speed: 1 })
-    await page.pass(10)
-    page.order({ type: "run", run: "r", line: "kubectl get pods -A", follow: true })
-    await page.pass(10)
+    const page = await new FakePage().boot()
+    page.send({ type: "pace", playing: true, speed: 1 })
+    await page.advance(10)
+    page.send({ type: "run", run: "r", line: "kubectl get pods -A", follow: true })
+    await page.advance(10)
     expect((await page.frame()).following.on).toBe(true)
-    const frame = await go(page, 30)
+    const frame = await seek(page, 30)
     expect(frame).toMatchObject({ now: second(30), playing: false, skipping: false, following: { on: false } })
     expect(page.last("output")).toMatchObject({
       outputs: expect.arrayContaining([{ type: "terminal/end", run: "r", exit: 130 }]),
     })
-    page.answers.length = 0
+    page.responses.length = 0
     await play(page, 100)
     expect(page.last("output")).toBeUndefined()
   })
@@ -149,35 +154,38 @@ describe("a seek", () => {
   it("is superseded by a later one: of ten sent together, only the last takes effect", async () => {
     const page = await crashed()
     const before = page.forks
-    for (let i = 1; i <= 10; i++) page.order({ type: "seek", at: second(60 + 4 * i) })
-    await page.pass(50)
+    for (let i = 1; i <= 10; i++) page.send({ type: "seek", at: second(60 + 4 * i) })
+    await page.advance(50)
     expect((await page.frame()).now).toBe(second(100))
     expect(page.forks - before).toBeLessThanOrEqual(2)
   })
 
   it("that precedes a fork is not superseded by a later one", async () => {
     const page = await crashed()
-    page.order({ type: "seek", at: second(80) }, { type: "fork" }, { type: "seek", at: second(70) })
-    await page.pass(50)
+    page.send({ type: "seek", at: second(80) }, { type: "fork" }, { type: "seek", at: second(70) })
+    await page.advance(50)
     expect(await page.frame()).toMatchObject({ now: second(70), branch: 2, end: second(80) })
   })
 
   it("to an invalid time or branch is refused and changes nothing", async () => {
     const page = await crashed()
     const { hash } = await page.record()
-    page.order({ type: "seek", at: second(-1) }, { type: "seek", at: second(1), branch: 7 })
-    await page.pass()
-    page.order(
+    page.send({ type: "seek", at: second(-1) }, { type: "seek", at: second(1), branch: 7 })
+    await page.advance()
+    page.send(
       { type: "branch/delete", branch: 1 },
       { type: "branch/delete", branch: 9 },
       { type: "branch/name", branch: 9, name: "x" },
       { type: "compare", id: 1, branch: 1 },
     )
-    await page.pass()
+    await page.advance()
     expect(
-      page.answers
+      page.responses
         .filter(({ type }) => type === "refused")
-        .map((answer) => answer.type === "refused" && [answer.why.say, ...Object.values(answer.why.about)].join(" ")),
+        .map(
+          (response) =>
+            response.type === "refused" && [response.why.say, ...Object.values(response.why.about)].join(" "),
+        ),
     ).toEqual([
       "moment/none -1000000",
       "branch/none 7",
@@ -187,7 +195,7 @@ describe("a seek", () => {
       "branch/same",
     ])
     // The page may request a comparison while its world is being replaced.
-    expect(page.answers.findLast(({ type }) => type === "refused")).toMatchObject({ compared: true })
+    expect(page.responses.findLast(({ type }) => type === "refused")).toMatchObject({ compared: true })
     expect((await page.record()).hash).toBe(hash)
   })
 })
@@ -195,46 +203,46 @@ describe("a seek", () => {
 describe("a saved world", () => {
   it("reopens at the same time, with the same hash, branches and event lines", async () => {
     const page = await crashed()
-    await go(page, 90)
-    page.order({ type: "act", action: { type: "host/hang", host: "node-3" } })
+    await seek(page, 90)
+    page.send({ type: "act", action: { type: "host/hang", host: "node-3" } })
     await play(page, 60)
-    const { saved } = await ask<SavedAnswer>(page, { type: "save", id: 1 }, "saved")
-    const lines = linesOf(page.answers)
+    const { saved } = await roundTrip<SaveResponse>(page, { type: "save", id: 1 }, "saved")
+    const lines = linesOf(page.responses)
     const timeline = timelineOf(page)
-    const again = new Page()
-    again.order(
+    const again = new FakePage()
+    again.send(
       { type: "open", from: { type: "saved", saved: JSON.parse(JSON.stringify(saved)) } },
       { type: "frame", watch: [] },
     )
     while (!again.last("opened")) {
-      await again.pass(20)
+      await again.advance(20)
       await again.frame()
     }
     expect(again.last("opened")).toEqual({ type: "opened", engine: saved.engine, same: true, view: {} })
     const frame = await read(again)
     expect(frame).toMatchObject({ branch: 2, now: saved.now, end: saved.now, playing: false })
-    expect(framesOf(again.answers)[0]).toMatchObject({ skipping: true, now: 0, end: saved.now })
-    const sorted = (all: readonly Line[]): readonly string[] =>
+    expect(framesOf(again.responses)[0]).toMatchObject({ skipping: true, now: 0, end: saved.now })
+    const sorted = (all: readonly EventLogLine[]): readonly string[] =>
       all.map((line) => JSON.stringify({ ...line, id: 0 })).sort()
-    expect(sorted(linesOf(again.answers))).toEqual(sorted(lines))
+    expect(sorted(linesOf(again.responses))).toEqual(sorted(lines))
     expect(timelineOf(again)).toEqual(timeline)
-    await go(again, 10_000, 1)
-    await again.pass(200)
+    await seek(again, 10_000, 1)
+    await again.advance(200)
     const { hash } = await again.record()
-    await go(page, 10_000, 1)
+    await seek(page, 10_000, 1)
     expect((await page.record()).hash).toBe(hash)
   })
 
   it("opens from a link at the same time, with the sender's view", async () => {
     const page = await crashed()
-    await go(page, 70)
+    await seek(page, 70)
     const view = { selection: "nodes/node-2" }
-    page.order({ type: "share", view })
-    while (!page.last("shared")) await page.pass()
+    page.send({ type: "share", view })
+    while (!page.last("shared")) await page.advance()
     const { link } = page.last("shared") as Shared
-    const again = new Page()
-    again.order({ type: "open", from: { type: "link", link: `https://example.org/#${link ?? ""}` } })
-    while (!again.last("opened")) await again.pass(20)
+    const again = new FakePage()
+    again.send({ type: "open", from: { type: "link", link: `https://example.org/#${link ?? ""}` } })
+    while (!again.last("opened")) await again.advance(20)
     expect(again.last("booted")).toMatchObject({ until: second(70) })
     expect(again.last("opened")).toMatchObject({ same: true, view })
     expect(await again.record()).toMatchObject({ now: second(70), hash: (await page.record()).hash })
@@ -242,16 +250,16 @@ describe("a saved world", () => {
 
   it("reports a history whose hash does not match", async () => {
     const page = await crashed()
-    const { saved } = await ask<SavedAnswer>(page, { type: "save", id: 1 }, "saved")
-    const again = new Page()
-    again.order({ type: "open", from: { type: "saved", saved: { ...saved, hash: "0".repeat(16) } } })
-    while (!again.last("opened")) await again.pass(20)
+    const { saved } = await roundTrip<SaveResponse>(page, { type: "save", id: 1 }, "saved")
+    const again = new FakePage()
+    again.send({ type: "open", from: { type: "saved", saved: { ...saved, hash: "0".repeat(16) } } })
+    while (!again.last("opened")) await again.advance(20)
     expect((again.last("opened") as Opened).same).toBe(false)
   })
 
   it("leaves the open world unchanged if it cannot be read", async () => {
-    const page = await new Page().boot()
-    const { saved } = await ask<SavedAnswer>(page, { type: "save", id: 1 }, "saved")
+    const page = await new FakePage().boot()
+    const { saved } = await roundTrip<SaveResponse>(page, { type: "save", id: 1 }, "saved")
     const bad: readonly unknown[] = [
       { ...saved, version: 3 },
       { ...saved, branch: 9 },
@@ -259,14 +267,14 @@ describe("a saved world", () => {
       { ...saved, branches: 7 },
       { ...saved, branches: [{ ...saved.branches[0], parent: 4 }] },
     ]
-    for (const each of bad) page.order({ type: "open", from: { type: "saved", saved: each } })
-    page.order(
+    for (const each of bad) page.send({ type: "open", from: { type: "saved", saved: each } })
+    page.send(
       { type: "open", from: { type: "link", link: "#orrery1.q83vASNFZ4mrze8B" } },
       { type: "open", from: { type: "file", text: "<script>" } },
     )
-    await page.pass(20)
+    await page.advance(20)
     expect(
-      page.answers.flatMap((answer) => (answer.type === "refused" && answer.unopened ? [answer.why] : [])),
+      page.responses.flatMap((response) => (response.type === "refused" && response.unopened ? [response.why] : [])),
     ).toHaveLength(bad.length + 2)
     expect((await page.frame()).now).toBe(second(60))
   })
@@ -274,16 +282,16 @@ describe("a saved world", () => {
 
 describe("two branches", () => {
   it("differ in tolerationSeconds, and in the resulting Pods", async () => {
-    const page = await new Page().boot()
-    page.order({ type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
+    const page = await new FakePage().boot()
+    page.send({ type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
     await play(page, 30)
     const { now } = await page.frame()
     const crash = { type: "act", action: { type: "host/crash", host: "node-2" } } as const
-    page.order(crash)
+    page.send(crash)
     // Leave the branch before the cluster notices the crash, so that the comparison has to run it further.
     await play(page, 5)
-    await go(page, now / 1e6)
-    page.order({
+    await seek(page, now / 1e6)
+    page.send({
       type: "run",
       run: "2",
       line: "kubectl apply -f -",
@@ -294,10 +302,10 @@ describe("two branches", () => {
       follow: false,
     })
     await play(page, 30)
-    page.order(crash)
+    page.send(crash)
     await play(page, 170)
     const { hash } = await page.record()
-    const compared = await ask<Compared>(page, { type: "compare", id: 5, branch: 1 }, "compared")
+    const compared = await roundTrip<Compared>(page, { type: "compare", id: 5, branch: 1 }, "compared")
     expect(compared).toMatchObject({ id: 5, branches: [2, 1], more: 0 })
     expect(compared.differences.find(({ key }) => key === "deployments/default/web")?.fields).toContainEqual({
       path: "spec.template.spec.tolerations",
@@ -310,8 +318,8 @@ describe("two branches", () => {
     expect(compared.ready.map(({ values }) => values.at(-1))).toEqual([3, 2])
     expect((await page.record()).hash).toBe(hash)
     // A branch that has run further reports its whole curve.
-    await go(page, now / 1e6 + 4, 1)
-    const early = await ask<Compared>(page, { type: "compare", id: 6, branch: 2 }, "compared")
+    await seek(page, now / 1e6 + 4, 1)
+    const early = await roundTrip<Compared>(page, { type: "compare", id: 6, branch: 2 }, "compared")
     expect(early).toMatchObject({
       id: 6,
       at: now + 4e6,

@@ -2,17 +2,17 @@ import { assert } from "../../base/assert.ts"
 import type { Micros } from "../../base/time.ts"
 import type { ActorId, Body } from "../../sim/types.ts"
 import type { Input } from "../../sim/recording.ts"
-import { Archive, viewTimeline } from "../history/branch-logs.ts"
-import type { Chronicle } from "../history/history.ts"
+import { BranchLogs, viewTimeline } from "../history/branch-logs.ts"
+import type { History } from "../history/history.ts"
 import { compareAt } from "../views/compare.ts"
-import { listen, type Heard } from "../history/write-listener.ts"
-import { Historian } from "../history/causal-query.ts"
-import { Journal } from "../history/event-feed.ts"
-import type { PlayView } from "../../protocol/scenario.ts"
-import { Playbill } from "../history/scenario-runs.ts"
-import { Surveyor } from "./capability-survey.ts"
+import { recordWrites, type RecordedWrites } from "../history/write-listener.ts"
+import { CausalQuery } from "../history/causal-query.ts"
+import { EventFeed } from "../history/event-feed.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import { ScenarioRuns } from "../history/scenario-runs.ts"
+import { FailureImpactAnalyzer } from "./capability-survey.ts"
 import type { Compared, TimelineView } from "../../protocol/time.ts"
-import { View } from "../views/cluster-view.ts"
+import { ClusterObserver } from "../views/cluster-view.ts"
 
 /** The shortest wall time between two timeline updates. */
 const timelineMillis = 250
@@ -21,90 +21,94 @@ const timelineMillis = 250
  * A world's history, with the views and logs that the page receives of it. Across seeks, nothing is reported twice or
  * left out.
  */
-export class Past {
-  readonly chronicle: Chronicle
-  readonly journal: Journal
-  readonly view: View
-  readonly playbill: Playbill
-  readonly historian: Historian
-  readonly surveyor: Surveyor
-  readonly #archive = new Archive()
+export class ObservedHistory {
+  readonly history: History
+  readonly eventFeed: EventFeed
+  readonly view: ClusterObserver
+  readonly scenarioRuns: ScenarioRuns
+  readonly causalQuery: CausalQuery
+  readonly impactAnalyzer: FailureImpactAnalyzer
+  readonly #branchLogs = new BranchLogs()
   /** Yields to other pending tasks. */
-  readonly #turns: () => Promise<void>
-  #heard: Heard
+  readonly #yieldToTasks: () => Promise<void>
+  #recordedWrites: RecordedWrites
   #timeline = { told: "", wallMillis: -Infinity }
 
-  constructor(chronicle: Chronicle, turns: () => Promise<void>) {
-    this.chronicle = chronicle
-    this.journal = new Journal(this.#archive.of(chronicle.branch, chronicle.branches))
-    this.view = new View(chronicle.local, this.journal)
-    this.#turns = turns
-    this.#heard = listen(chronicle.local)
-    this.playbill = new Playbill(() => chronicle.local.kernel)
-    this.historian = new Historian(chronicle, this.playbill, () => this.#heard, turns)
-    this.surveyor = new Surveyor(chronicle, turns)
-    chronicle.onWorld = (local) => {
-      this.#heard = listen(local)
-      this.#turn()
-      this.view.turnTo(local)
+  constructor(history: History, yieldToTasks: () => Promise<void>) {
+    this.history = history
+    this.eventFeed = new EventFeed(this.#branchLogs.of(history.branch, history.branches))
+    this.view = new ClusterObserver(history.local, this.eventFeed)
+    this.#yieldToTasks = yieldToTasks
+    this.#recordedWrites = recordWrites(history.local)
+    this.scenarioRuns = new ScenarioRuns(() => history.local.kernel)
+    this.causalQuery = new CausalQuery(history, this.scenarioRuns, () => this.#recordedWrites, yieldToTasks)
+    this.impactAnalyzer = new FailureImpactAnalyzer(history, yieldToTasks)
+    history.onWorld = (local) => {
+      this.#recordedWrites = recordWrites(local)
+      this.#switchEventLog()
+      this.view.switchTo(local)
     }
   }
 
   /** Logs what has happened since the last call. `whole` means that the current instant is complete. */
-  look(whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
-    return this.view.look(this.chronicle.branch.inputs, whole)
+  poll(whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
+    return this.view.poll(this.history.branch.inputs, whole)
   }
 
   /** Returns the scenario run if it has changed, and adds its visible steps to the event log. */
-  play(): PlayView | null | undefined {
-    const { playbill } = this
-    const play = playbill.take()
-    if (play) this.journal.insert(playbill.linesOf(play))
-    return play
+  takeScenarioRun(): ScenarioRunView | null | undefined {
+    const { scenarioRuns } = this
+    const scenarioRun = scenarioRuns.take()
+    if (scenarioRun) this.eventFeed.insert(scenarioRuns.linesOf(scenarioRun))
+    return scenarioRun
   }
 
   /** Submits an input. In the past, this forks a branch. */
   input(to: ActorId, body: Body): Input {
-    const input = this.chronicle.input(to, body)
-    this.#turn()
+    const input = this.history.input(to, body)
+    this.#switchEventLog()
     return input
   }
 
   fork(name?: string): void {
-    this.chronicle.fork(name)
-    this.#turn()
+    this.history.fork(name)
+    this.#switchEventLog()
   }
 
   async remove(branch: number): Promise<void> {
-    await this.chronicle.remove(branch)
-    this.#archive.remove(branch)
+    await this.history.remove(branch)
+    this.#branchLogs.remove(branch)
   }
 
   /**
    * Seeks as far towards the target as the event log covers, and returns the time to which the caller must then run
    * with logging. Returns undefined, with nothing changed, if `shouldContinue` cancels.
    */
-  async seek(wanted: Micros, branch: number, goesOn: () => boolean | Promise<boolean>): Promise<Micros | undefined> {
-    const { chronicle } = this
-    const target = chronicle.branches.find(({ id }) => id === branch) ?? chronicle.branch
-    const at = Math.min(wanted, target.end) as Micros
-    const known = this.#archive.of(target, chronicle.branches).knownUntil
-    if (target === chronicle.branch && chronicle.now === at) return at
-    return (await chronicle.seek(Math.min(at, known) as Micros, branch, goesOn)) ? at : undefined
+  async seek(
+    requested: Micros,
+    branch: number,
+    shouldContinue: () => boolean | Promise<boolean>,
+  ): Promise<Micros | undefined> {
+    const { history } = this
+    const target = history.branches.find(({ id }) => id === branch) ?? history.branch
+    const at = Math.min(requested, target.end) as Micros
+    const known = this.#branchLogs.of(target, history.branches).coveredUntil
+    if (target === history.branch && history.now === at) return at
+    return (await history.seek(Math.min(at, known) as Micros, branch, shouldContinue)) ? at : undefined
   }
 
   /** Compares the current branch with another at the current time. */
   async compare(branch: number): Promise<Omit<Compared, "type" | "id">> {
-    const { branch: shown, branches } = this.chronicle
+    const { branch: shown, branches } = this.history
     const other = branches.find(({ id }) => id === branch)
     assert(other, "the branch to compare must exist")
     return {
       branches: [shown.id, branch],
       ...(await compareAt(
-        this.chronicle,
+        this.history,
         branch,
-        [this.journal.annals, this.#archive.of(other, branches)],
-        this.#turns,
+        [this.eventFeed.eventLog, this.#branchLogs.of(other, branches)],
+        this.#yieldToTasks,
       )),
     }
   }
@@ -112,17 +116,17 @@ export class Past {
   /** Returns the timeline if it has changed, at most a few times a second. */
   timeline(wallMillis: number): TimelineView | undefined {
     if (wallMillis - this.#timeline.wallMillis < timelineMillis) return undefined
-    const view = viewTimeline(this.chronicle.branches, this.journal.annals)
-    const told = JSON.stringify(view)
-    const changed = told !== this.#timeline.told
-    this.#timeline = { told, wallMillis }
+    const view = viewTimeline(this.history.branches, this.eventFeed.eventLog)
+    const json = JSON.stringify(view)
+    const changed = json !== this.#timeline.told
+    this.#timeline = { told: json, wallMillis }
     return changed ? view : undefined
   }
 
   /** Switches the event feed to the current branch's log, if the branch has changed. */
-  #turn(): void {
-    const { branch, branches } = this.chronicle
-    const annals = this.#archive.of(branch, branches)
-    if (annals !== this.journal.annals) this.journal.turnTo(annals)
+  #switchEventLog(): void {
+    const { branch, branches } = this.history
+    const eventLog = this.#branchLogs.of(branch, branches)
+    if (eventLog !== this.eventFeed.eventLog) this.eventFeed.switchTo(eventLog)
   }
 }

@@ -4,15 +4,15 @@ import { epochMicros } from "../../cluster/epoch.ts"
 import { openCluster } from "../../cluster/cluster.ts"
 import { readTopology, type Topology } from "../../cluster/topology.ts"
 import { Kernel } from "../../sim/kernel.ts"
-import { Chronicle } from "../history/history.ts"
+import { History } from "../history/history.ts"
 import { LocalShard } from "../shards/shard.ts"
-import type { Surroundings } from "./environment.ts"
+import type { WorkerEnvironment } from "./environment.ts"
 import type { Saved } from "../../sim/recording.ts"
-import type { Run, SavedBranch } from "../../protocol/time.ts"
+import type { FastForward, SavedBranch } from "../../protocol/time.ts"
 import { firstMinute } from "./timing.ts"
 
 /** The parameters for opening a world. */
-export interface Opening {
+export interface WorldOptions {
   readonly seed: number
   readonly topology: JsonObject
   readonly epochMicros: number
@@ -20,20 +20,30 @@ export interface Opening {
   /** The branch to show. */
   readonly branch: number | undefined
   /** The initial fast-forward. */
-  readonly start: Run
+  readonly start: FastForward
   /** Overrides the number of workers, to test that it does not affect the history. */
   readonly workers?: number | undefined
 }
 
 /** The options for a new world. */
-export const openingOf = (
+export const newWorldOptions = (
   seed: number,
   topology: JsonObject,
-  { start = firstMinute, workers }: { readonly start?: Run | undefined; readonly workers?: number | undefined } = {},
-): Opening => ({ seed, topology, workers, epochMicros, branches: [], branch: undefined, start })
+  {
+    start = firstMinute,
+    workers,
+  }: { readonly start?: FastForward | undefined; readonly workers?: number | undefined } = {},
+): WorldOptions => ({ seed, topology, workers, epochMicros, branches: [], branch: undefined, start })
 
 /** The options for reopening a saved world at the time it was saved. */
-export const openingOfSaved = ({ seed, topology, epochMicros: epoch, branches, branch, now }: Saved): Opening => ({
+export const savedWorldOptions = ({
+  seed,
+  topology,
+  epochMicros: epoch,
+  branches,
+  branch,
+  now,
+}: Saved): WorldOptions => ({
   seed,
   topology,
   epochMicros: epoch,
@@ -44,24 +54,26 @@ export const openingOfSaved = ({ seed, topology, epochMicros: epoch, branches, b
 
 /** Opens a world at time 0, in this worker and any others, or returns an error. */
 export async function openWorld(
-  opening: Opening,
-  around: Pick<Surroundings, "workers" | "others">,
-): Promise<{ readonly topology: Topology; readonly chronicle: Chronicle } | { readonly error: string }> {
-  const { seed, topology: wanted } = opening
-  const topology = readTopology({ ...wanted, seed })
+  options: WorldOptions,
+  env: Pick<WorkerEnvironment, "workers" | "openRemoteShards">,
+): Promise<{ readonly topology: Topology; readonly history: History } | { readonly error: string }> {
+  const { seed, topology: requested } = options
+  const topology = readTopology({ ...requested, seed })
   if ("error" in topology) return topology
-  const workers = opening.workers ?? around.workers(topology)
-  const { setup, split } = openCluster(topology, { epochMicros: opening.epochMicros, shards: workers })
+  const workers = options.workers ?? env.workers(topology)
+  const { setup, split } = openCluster(topology, { epochMicros: options.epochMicros, shards: workers })
   const local = new LocalShard(new Kernel(split ? { ...setup, owns: (host) => split.shardOf(host) === 0 } : setup))
   const rest =
-    workers > 1 ? around.others({ seed, topology: wanted, epochMicros: opening.epochMicros, shards: workers }) : []
+    workers > 1
+      ? env.openRemoteShards({ seed, topology: requested, epochMicros: options.epochMicros, shards: workers })
+      : []
   return {
     topology,
-    chronicle: await Chronicle.open(
+    history: await History.open(
       [local, ...rest],
       split ?? { shardOf: () => 0, floor: 1 as Micros },
-      opening.branches,
-      opening.branch,
+      options.branches,
+      options.branch,
     ),
   }
 }

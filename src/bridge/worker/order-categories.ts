@@ -1,18 +1,25 @@
-import type { LessonOrder } from "../../protocol/lesson.ts"
-import type { Order } from "../../protocol/protocol.ts"
+import type { LessonRequest } from "../../protocol/lesson.ts"
+import type { WorkerRequest } from "../../protocol/protocol.ts"
 
 /** A request that needs an open world. */
-export type WorldOrder = Exclude<Order, { readonly type: "boot" | "open" } | LessonOrder>
+export type WorldRequest = Exclude<WorkerRequest, { readonly type: "boot" | "open" } | LessonRequest>
 
 /** Read-only requests, which may run between two seeks. */
-export const looks: readonly Order["type"][] = ["frame", "peek", "check", "complete", "evaluate"]
+export const readOnlyRequests: readonly WorkerRequest["type"][] = ["frame", "peek", "check", "complete", "evaluate"]
 /** Requests from a terminal. */
-export const terminalOrders: readonly Order["type"][] = ["run", "type", "interrupt", "eof", "edited", "downloaded"]
+export const terminalRequests: readonly WorkerRequest["type"][] = [
+  "run",
+  "type",
+  "interrupt",
+  "eof",
+  "edited",
+  "downloaded",
+]
 /** Requests that would change a saved world while it is still being replayed. */
-export const changes: readonly Order["type"][] = [
+export const mutatingRequests: readonly WorkerRequest["type"][] = [
   "act",
   "play",
-  ...terminalOrders,
+  ...terminalRequests,
   "fork",
   "step",
   "skip",

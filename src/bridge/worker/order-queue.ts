@@ -1,31 +1,31 @@
-import { looks, type WorldOrder } from "./order-categories.ts"
+import { readOnlyRequests, type WorldRequest } from "./order-categories.ts"
 
 /** The session that receives the requests. */
-interface Taker {
+interface RequestTarget {
   /** Whether it is fast-forwarding to a target time, as a new world does for its first minute. */
-  hurries(): boolean
+  isFastForwarding(): boolean
   /** Yields, so that the world can run briefly. */
   soon(): Promise<void>
-  take(order: WorldOrder): void
+  take(request: WorldRequest): void
 }
 
 /**
  * Holds back actions, and the requests behind them, while the world fast-forwards. Otherwise their effects would be
  * over before the user could see them.
  */
-export class Lobby {
-  readonly #world: Taker
-  readonly #waiting: WorldOrder[] = []
+export class RequestQueue {
+  readonly #world: RequestTarget
+  readonly #waiting: WorldRequest[] = []
 
-  constructor(world: Taker) {
+  constructor(world: RequestTarget) {
     this.#world = world
   }
 
-  enter(order: WorldOrder): void {
-    const goesPast = order.type === "save" || looks.includes(order.type)
-    if (this.#waiting.length > 0 ? goesPast : !this.#wouldPassUnseen(order)) return this.#world.take(order)
-    this.#waiting.push(order)
-    if (this.#waiting.length === 1) void this.#admit()
+  enqueue(request: WorldRequest): void {
+    const bypassesQueue = request.type === "save" || readOnlyRequests.includes(request.type)
+    if (this.#waiting.length > 0 ? bypassesQueue : !this.#wouldPassUnseen(request)) return this.#world.take(request)
+    this.#waiting.push(request)
+    if (this.#waiting.length === 1) void this.#flush()
   }
 
   /** Drops all queued requests without responding. */
@@ -33,13 +33,13 @@ export class Lobby {
     this.#waiting.length = 0
   }
 
-  readonly #wouldPassUnseen = ({ type }: WorldOrder): boolean =>
-    (type === "act" || type === "run") && this.#world.hurries()
+  readonly #wouldPassUnseen = ({ type }: WorldRequest): boolean =>
+    (type === "act" || type === "run") && this.#world.isFastForwarding()
 
-  async #admit(): Promise<void> {
+  async #flush(): Promise<void> {
     // A seek supersedes the fast-forward, so stop waiting.
     while (this.#waiting.some(this.#wouldPassUnseen) && !this.#waiting.some(({ type }) => type === "seek"))
       await this.#world.soon()
-    for (const order of this.#waiting.splice(0)) this.#world.take(order)
+    for (const request of this.#waiting.splice(0)) this.#world.take(request)
   }
 }

@@ -8,7 +8,7 @@ export class Pacer {
   #speed = 1
   #wallMillis: number
   #model: number
-  #reached = 0
+  #actualSpeed = 0
   readonly #behindMillisMax: number
 
   /** If the engine lags by more than `behindMillisMax` of wall time, it does not try to catch up. */
@@ -23,8 +23,8 @@ export class Pacer {
   }
 
   /** The speed recently achieved. */
-  get reached(): number {
-    return this.#playing ? this.#reached : 0
+  get actualSpeed(): number {
+    return this.#playing ? this.#actualSpeed : 0
   }
 
   set(playing: boolean, speed: number, wallMillis: number, now: Micros): void {
@@ -47,7 +47,7 @@ export class Pacer {
   /** Records that the engine reached `now`, and re-anchors if it lags too far. */
   arrived(wallMillis: number, now: Micros): void {
     const elapsed = wallMillis - this.#wallMillis
-    if (elapsed > 0) this.#reached = (now - this.#model) / 1000 / elapsed
+    if (elapsed > 0) this.#actualSpeed = (now - this.#model) / 1000 / elapsed
     if ((this.target(wallMillis) - now) / 1000 / this.#speed > this.#behindMillisMax) this.anchor(wallMillis, now)
   }
 }

@@ -1,7 +1,7 @@
 import { instant, type Instant } from "../../base/instant.ts"
 import { collectionKey, objectKey, serve } from "../../apiserver/resources.ts"
-import { answerStill, type StillObjects } from "../../apiserver/still.ts"
-import { servedUnder, servedAtKey, storeRevision } from "../../cluster/observe.ts"
+import { serveSnapshot, type ObjectSnapshot } from "../../apiserver/still.ts"
+import { servedUnder, servedAtKey, etcdRevision } from "../../cluster/observe.ts"
 import { lineMax } from "../../cluster/recording/limits.ts"
 import type { Outcome, Request } from "../../command-kit/asks.ts"
 import { runAgainst } from "../../kubectl/drive.ts"
@@ -18,14 +18,14 @@ export function peekAt(kernel: Kernel, line: string): Omit<Peeked, "type" | "id"
   if (line.length > lineMax) return { text: `a command can have at most ${lineMax} characters\n`, exit: 1 }
   const [program, ...argv] = splitWords(line) ?? []
   if (program !== "kubectl") return { text: `${program ?? ""}: command not found\n`, exit: 127 }
-  const { stdout, stderr, exit } = runAgainst({ argv }, (request) => answer(kernel, request), nowIn(kernel))
+  const { stdout, stderr, exit } = runAgainst({ argv }, (request) => handleRequest(kernel, request), nowIn(kernel))
   const text = stdout + stderr
   return { text: text.length > textMax ? `${text.slice(0, textMax)}\n…\n` : text, exit }
 }
 
 /** Reads objects directly from etcd, like an API server without a cache. */
-const objectsOf = (kernel: Kernel): StillObjects => ({
-  revision: String(storeRevision(kernel)),
+const objectsOf = (kernel: Kernel): ObjectSnapshot => ({
+  revision: String(etcdRevision(kernel)),
   under: (resource, namespace) =>
     servedUnder(kernel, collectionKey(resource, namespace)).map((object) => serve(resource, object)),
   at(resource, namespace, name) {
@@ -34,9 +34,9 @@ const objectsOf = (kernel: Kernel): StillObjects => ({
   },
 })
 
-function answer(kernel: Kernel, request: Request): Outcome {
-  if (storeRevision(kernel) === 0) return { error: { code: "refused", message: "connection refused" } }
-  return answerStill(resourcesIn(kernel), objectsOf(kernel), request, nowIn(kernel))
+function handleRequest(kernel: Kernel, request: Request): Outcome {
+  if (etcdRevision(kernel) === 0) return { error: { code: "refused", message: "connection refused" } }
+  return serveSnapshot(resourcesIn(kernel), objectsOf(kernel), request, nowIn(kernel))
 }
 
 const nowIn = (kernel: Kernel): Instant => instant(kernel.setup.epochMicros + kernel.now)

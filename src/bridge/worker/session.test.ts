@@ -3,32 +3,32 @@ import { textAt } from "../../base/json-path.ts"
 import { headStart } from "../../cluster/epoch.ts"
 import { replay } from "../../cluster/cluster.ts"
 import type { Recording } from "../../sim/recording.ts"
-import { Page } from "../fixtures/page.ts"
+import { FakePage } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"
-import type { Answer, Line, PodView, ResourceView, TerminalOutput } from "../../protocol/protocol.ts"
+import type { WorkerResponse, EventLogLine, PodView, ResourceView, TerminalOutput } from "../../protocol/protocol.ts"
 
 /** The page's state after all its frames. */
-class Seen {
+class PageState {
   readonly pods = new Map<string, PodView>()
   readonly resources = new Map<string, ResourceView>()
-  readonly said: string[] = []
+  readonly output: string[] = []
 
-  take(answers: readonly Answer[]): this {
-    for (const answer of answers) {
-      if (answer.type === "output") this.said.push(...answer.outputs.map(wordsOf))
-      if (answer.type !== "frame") continue
-      for (const key of answer.gone) {
+  take(responses: readonly WorkerResponse[]): this {
+    for (const response of responses) {
+      if (response.type === "output") this.output.push(...response.outputs.map(describeOutput))
+      if (response.type !== "frame") continue
+      for (const key of response.gone) {
         this.pods.delete(key)
         this.resources.delete(key)
       }
-      for (const pod of answer.pods) this.pods.set(pod.key, pod)
-      for (const resource of answer.resources) this.resources.set(resource.key, resource)
+      for (const pod of response.pods) this.pods.set(pod.key, pod)
+      for (const resource of response.resources) this.resources.set(resource.key, resource)
     }
     return this
   }
 }
 
-function wordsOf(output: TerminalOutput): string {
+function describeOutput(output: TerminalOutput): string {
   if (output.type === "terminal/out") return output.text.trimEnd()
   if (output.type === "terminal/end") return `exit ${output.exit}`
   return output.type !== "terminal/document"
@@ -37,21 +37,21 @@ function wordsOf(output: TerminalOutput): string {
 }
 
 /** Runs a command, then plays at 1000× long enough for its effects to settle. */
-async function run(page: Page, line: string, stdin?: string): Promise<Seen> {
-  page.order(
+async function run(page: FakePage, line: string, stdin?: string): Promise<PageState> {
+  page.send(
     { type: "run", run: "1", line, follow: false, ...(stdin === undefined ? {} : { stdin }) },
     { type: "pace", playing: true, speed: 1000 },
   )
-  await page.pass(40)
-  page.order({ type: "pace", playing: false, speed: 1 })
+  await page.advance(40)
+  page.send({ type: "pace", playing: false, speed: 1 })
   for (let i = 0; i < 8; i++) await page.frame()
-  return new Seen().take(page.answers)
+  return new PageState().take(page.responses)
 }
 
 it("a manifest applied on the laptop creates Pods and a Service with endpoints, and replays from the recording", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
-  expect(seen.said).toEqual([
+  expect(seen.output).toEqual([
     "deployment.apps/web created",
     "document 0: ok",
     "service/web created",
@@ -97,31 +97,31 @@ it("a manifest applied on the laptop creates Pods and a Service with endpoints, 
 })
 
 it("an action during a new world's first minute is deferred to its end, where it is visible", async () => {
-  const page = await new Page().boot(1)
-  page.order(
+  const page = await new FakePage().boot(1)
+  page.send(
     { type: "boot", seed: 2, topology: {} },
     { type: "pace", playing: false, speed: 1 },
     { type: "run", run: "1", line: "kubectl get pods", follow: false },
     { type: "record" },
   )
-  while (!page.last("recorded")) await page.pass()
+  while (!page.last("recorded")) await page.advance()
   expect(page.last("recorded")?.recording).toMatchObject({ seed: 2, inputs: [{ at: headStart + 1 }] })
 })
 
 it("check and peek requests are answered by ID and do not change the history", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   const { hash } = await page.record()
-  page.order(
+  page.send(
     { type: "check", id: 7, text: "kind: Pod" },
     { type: "peek", id: 8, line: "kubectl delete service kubernetes" },
     { type: "peek", id: 9, line: "ls" },
   )
-  await page.pass()
+  await page.advance()
   expect(page.last("checked")).toMatchObject({
     id: 7,
     documents: [{ kind: "Pod", problems: [{ path: "apiVersion", severity: "error" }] }],
   })
-  expect(page.answers.filter(({ type }) => type === "peeked")).toEqual([
+  expect(page.responses.filter(({ type }) => type === "peeked")).toEqual([
     {
       type: "peeked",
       id: 8,
@@ -137,9 +137,9 @@ it("check and peek requests are answered by ID and do not change the history", a
     "kubectl annotate node node-1 a=b",
     "kubectl apply -f -",
   ])
-    page.order({ type: "peek", id: 10, line })
-  page.order({ type: "peek", id: 11, line: `kubectl get pods ${"a".repeat(200_000)}` })
-  await page.pass()
+    page.send({ type: "peek", id: 10, line })
+  page.send({ type: "peek", id: 11, line: `kubectl get pods ${"a".repeat(200_000)}` })
+  await page.advance()
   expect(page.last("peeked")).toEqual({
     type: "peeked",
     id: 11,
@@ -147,12 +147,12 @@ it("check and peek requests are answered by ID and do not change the history", a
     exit: 1,
   })
   expect((await page.record()).hash).toBe(hash)
-  page.order({
+  page.send({
     type: "peek",
     id: 12,
     line: "kubectl get pods -A -l component=etcd --field-selector=status.phase=Running --no-headers",
   })
-  await page.pass()
+  await page.advance()
   expect(page.last("peeked")).toMatchObject({
     id: 12,
     exit: 0,
@@ -162,10 +162,10 @@ it("check and peek requests are answered by ID and do not change the history", a
 })
 
 it("custom kinds work in validation, describe and completion", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   const widget = "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: one}\nspec: {size: many, colour: red}\n"
-  page.order({ type: "check", id: 1, text: widget })
-  await page.pass()
+  page.send({ type: "check", id: 1, text: widget })
+  await page.advance()
   expect(page.last("checked")).toMatchObject({
     documents: [{ problems: [{ path: "kind", message: 'no matches for kind "Widget" in version "example.com/v1"' }] }],
   })
@@ -176,12 +176,12 @@ it("custom kinds work in validation, describe and completion", async () => {
     `apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: widgets.example.com}\nspec:\n  group: example.com\n  scope: Namespaced\n  names: {plural: widgets, kind: Widget, shortNames: [wd]}\n  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: ${schema}}}]\n`,
   )
   await run(page, "kubectl create -f -", widget.replace("many, colour: red", "3"))
-  page.order(
+  page.send(
     { type: "check", id: 2, text: widget },
     { type: "peek", id: 3, line: "kubectl describe widget.example.com/one" },
     { type: "complete", id: 4, shell: "1", line: "kubectl get wd ", cursor: 15 },
   )
-  await page.pass()
+  await page.advance()
   expect(page.last("checked")).toMatchObject({
     documents: [
       {
@@ -197,41 +197,41 @@ it("custom kinds work in validation, describe and completion", async () => {
 })
 
 it("refuses input beyond the recording's text limit", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   for (let i = 0; i < 23; i++)
-    page.order({ type: "run", run: `${i}`, line: "true", stdin: "#".repeat(999_000), follow: false })
-  await page.pass()
-  expect(page.answers.filter(({ type }) => type === "refused")).toHaveLength(2)
+    page.send({ type: "run", run: `${i}`, line: "true", stdin: "#".repeat(999_000), follow: false })
+  await page.advance()
+  expect(page.responses.filter(({ type }) => type === "refused")).toHaveLength(2)
   expect(page.last("refused")).toMatchObject({ why: { say: "world/full" }, next: "full" })
 })
 
 it("refuses oversized standard input with a reason, and ends the command", async () => {
-  const page = await new Page().boot(1)
-  page.order({ type: "run", run: "1", line: "kubectl apply -f -", stdin: "a".repeat(2_000_000), follow: false })
-  await page.pass()
+  const page = await new FakePage().boot(1)
+  page.send({ type: "run", run: "1", line: "kubectl apply -f -", stdin: "a".repeat(2_000_000), follow: false })
+  await page.advance()
   expect(page.last("refused")).toMatchObject({ run: "1", why: { say: "line/long", about: { text: 1_000_000 } } })
   expect(page.last("output")).toMatchObject({ outputs: [{ type: "terminal/end", run: "1", exit: 1 }] })
 })
 
 it("runs console commands in another worker, and ends them when the machine loses power", async () => {
-  const page = await new Page().boot(1)
-  page.order(
+  const page = await new FakePage().boot(1)
+  page.send(
     { type: "run", run: "a", line: "hostname; systemctl stop kubelet", host: "node-2", follow: false },
     { type: "run", run: "b", line: "sleep 100", host: "node-2", shell: "1", follow: false },
   )
-  page.order({ type: "pace", playing: true, speed: 10 })
-  await page.pass(20)
+  page.send({ type: "pace", playing: true, speed: 10 })
+  await page.advance(20)
   expect((await page.frame()).hosts.find(({ name }) => name === "node-2")).toMatchObject({
     console: true,
     processes: expect.arrayContaining([{ name: "kubelet", condition: "stopped" }]) as unknown,
   })
-  page.order(
+  page.send(
     { type: "act", action: { type: "host/crash", host: "node-2" } },
     { type: "run", run: "c", line: "ls", host: "node-2", follow: false },
   )
-  await page.pass(20)
+  await page.advance(20)
   await page.frame()
-  const outputs = page.answers.flatMap((answer) => (answer.type === "output" ? answer.outputs : []))
+  const outputs = page.responses.flatMap((response) => (response.type === "output" ? response.outputs : []))
   expect(outputs).toEqual([
     { type: "terminal/out", run: "a", stream: "stdout", text: "node-2\n" },
     { type: "terminal/end", run: "a", exit: 0 },
@@ -241,10 +241,10 @@ it("runs console commands in another worker, and ends them when the machine lose
 })
 
 it("completes on a machine's console, with or without an existing shell", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   const completed = async (host: string, line: string): Promise<unknown> => {
-    page.order({ type: "complete", id: 1, shell: "s", host, line, cursor: line.length })
-    await page.pass()
+    page.send({ type: "complete", id: 1, shell: "s", host, line, cursor: line.length })
+    await page.advance()
     return (page.last("completed") as { readonly candidates: readonly { readonly text: string }[] }).candidates.map(
       ({ text }) => text,
     )
@@ -254,26 +254,26 @@ it("completes on a machine's console, with or without an existing shell", async 
   ])
   expect(await completed("node-2", "cat /etc/k")).toEqual([])
   expect(await completed("node-2", "cri")).toEqual(["crictl"])
-  page.order(
+  page.send(
     { type: "run", run: "a", line: "cd /etc/kubernetes", host: "control-plane", shell: "s", follow: false },
     { type: "pace", playing: true, speed: 1 },
   )
-  await page.pass(20)
+  await page.advance(20)
   expect(await completed("control-plane", "ls mani")).toEqual(["manifests/"])
 })
 
 it("interrupts a running command by ID, and ignores input for unknown commands", async () => {
-  const page = await new Page().boot(1)
-  page.order(
+  const page = await new FakePage().boot(1)
+  page.send(
     { type: "run", run: "w", line: "kubectl rollout status deploy/nobody --timeout=9m", follow: false },
     { type: "interrupt", run: "w" },
     { type: "interrupt", run: "x" },
     { type: "eof", run: "x" },
   )
-  page.order({ type: "run", run: "n", line: "ls", host: "node-9", follow: false })
-  await page.pass(40)
+  page.send({ type: "run", run: "n", line: "ls", host: "node-9", follow: false })
+  await page.advance(40)
   await page.frame()
-  const outputs = page.answers.flatMap((answer) => (answer.type === "output" ? answer.outputs : []))
+  const outputs = page.responses.flatMap((response) => (response.type === "output" ? response.outputs : []))
   expect(outputs).toEqual(
     expect.arrayContaining([
       expect.objectContaining({ type: "terminal/end", run: "w", exit: 130 }),
@@ -289,12 +289,13 @@ it("interrupts a running command by ID, and ignores input for unknown commands",
 })
 
 /** Skips from one interesting event to the next until a line has this key. Returns all lines so far. */
-async function skim(page: Page, until: string): Promise<readonly Line[]> {
-  const lines = (): readonly Line[] => page.answers.flatMap((answer) => (answer.type === "frame" ? answer.lines : []))
+async function skim(page: FakePage, until: string): Promise<readonly EventLogLine[]> {
+  const lines = (): readonly EventLogLine[] =>
+    page.responses.flatMap((response) => (response.type === "frame" ? response.lines : []))
   for (let i = 0; i < 12 && !lines().some(({ say }) => say === until); i++) {
     const { length } = lines()
-    page.order({ type: "skip", to: "interesting" })
-    await page.pass(30)
+    page.send({ type: "skip", to: "interesting" })
+    await page.advance(30)
     for (let n = 0; n < 3; n++) await page.frame()
     expect(
       lines()
@@ -307,14 +308,14 @@ async function skim(page: Page, until: string): Promise<readonly Line[]> {
 }
 
 it("logs how a deleted Pod is replaced, and by which components", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
   const [victim] = [...seen.pods.values()].filter(({ namespace }) => namespace === "default")
-  page.answers.length = 0
-  page.order({ type: "run", run: "2", line: `kubectl delete pod ${victim?.name} --wait=false`, follow: false })
+  page.responses.length = 0
+  page.send({ type: "run", run: "2", line: `kubectl delete pod ${victim?.name} --wait=false`, follow: false })
   const lines = (await skim(page, "pod/ready")).filter(({ interesting }) => interesting)
-  const said = lines.map(({ say }) => say)
-  expect(said.filter((say, i) => said.indexOf(say) === i)).toEqual([
+  const keys = lines.map(({ say }) => say)
+  expect(keys.filter((say, i) => keys.indexOf(say) === i)).toEqual([
     "terminal/line",
     "replicaset/too-few",
     "pod/scheduled",
@@ -329,25 +330,25 @@ it("logs how a deleted Pod is replaced, and by which components", async () => {
 })
 
 it("skips the idle toleration period between a node becoming unreachable and the eviction of its Pods", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   await run(page, "kubectl apply -f -", web)
-  page.order({ type: "act", action: { type: "host/crash", host: "node-2" } })
+  page.send({ type: "act", action: { type: "host/crash", host: "node-2" } })
   const moments: number[] = []
-  const evicted = (answer: Answer): boolean =>
-    answer.type === "frame" && answer.lines.some(({ say }) => say === "taint-eviction/not-tolerated")
-  for (let i = 0; i < 16 && !page.answers.some(evicted); i++) {
-    page.order({ type: "skip", to: "busy" })
-    await page.pass(30)
+  const evicted = (response: WorkerResponse): boolean =>
+    response.type === "frame" && response.lines.some(({ say }) => say === "taint-eviction/not-tolerated")
+  for (let i = 0; i < 16 && !page.responses.some(evicted); i++) {
+    page.send({ type: "skip", to: "busy" })
+    await page.advance(30)
     moments.push((await page.frame()).now / 1e6)
   }
   const gaps = moments.slice(1).map((at, i) => at - (moments[i] ?? 0))
-  expect(page.answers.some(evicted)).toBe(true)
+  expect(page.responses.some(evicted)).toBe(true)
   expect(Math.max(...gaps)).toBeGreaterThan(295)
   expect(Math.max(...gaps)).toBeLessThan(305)
 })
 
 it("sends a watched container's log from either shard, and again only when it changes", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
   const [pod] = [...seen.pods.values()].filter(({ namespace }) => namespace === "default")
   const key = `logs/default/${pod?.name}/nginx`
@@ -360,12 +361,12 @@ it("sends a watched container's log from either shard, and again only when it ch
 })
 
 it("completes commands without changing the history", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   await run(page, "mkdir shop; echo a > shop/web.yaml")
   const before = await page.record()
-  page.order({ type: "complete", id: 7, shell: "a", line: "kubectl get nodes node- -o wide | wc", cursor: 23 })
+  page.send({ type: "complete", id: 7, shell: "a", line: "kubectl get nodes node- -o wide | wc", cursor: 23 })
   await page.frame()
-  expect(page.answers.find((answer) => answer.type === "completed")).toEqual({
+  expect(page.responses.find((response) => response.type === "completed")).toEqual({
     type: "completed",
     id: 7,
     from: 18,
@@ -380,25 +381,25 @@ it("completes commands without changing the history", async () => {
     "watch -n 1 kubectl get nodes node-1",
     "k config use-context ",
   ].entries())
-    page.order({ type: "complete", id, shell: "a", line, cursor: line.length })
+    page.send({ type: "complete", id, shell: "a", line, cursor: line.length })
   await page.frame()
   expect(
-    page.answers.flatMap((answer) =>
-      answer.type === "completed" && answer.id < 7 ? [answer.candidates.map(({ text }) => text)] : [],
+    page.responses.flatMap((response) =>
+      response.type === "completed" && response.id < 7 ? [response.candidates.map(({ text }) => text)] : [],
     ),
   ).toEqual([["shop/"], ["shop/web.yaml"], [], ["shop/"], ["HOSTNAME"], ["node-1"], ["kubernetes-admin@orrery"]])
   expect((await page.record()).hash).toBe(before.hash)
 })
 
 it("completes names from the kubeconfig's namespace", async () => {
-  const page = await new Page().boot(1)
+  const page = await new FakePage().boot(1)
   await run(page, "kubectl config set-context --current --namespace=kube-system; kubectl get pods")
-  page.order(
+  page.send(
     { type: "complete", id: 7, shell: "a", line: "kubectl logs kube-sch", cursor: 21 },
     { type: "complete", id: 8, shell: "a", line: "cat ~/.k", cursor: 8 },
   )
   await page.frame()
-  expect(page.answers.flatMap((answer) => (answer.type === "completed" ? [answer.candidates] : []))).toEqual([
+  expect(page.responses.flatMap((response) => (response.type === "completed" ? [response.candidates] : []))).toEqual([
     [{ text: "kube-scheduler-control-plane" }],
     [{ text: "~/.kube/" }],
   ])

@@ -10,174 +10,174 @@ import type { Topology } from "../../cluster/topology.ts"
 import type { Recording, Saved } from "../../sim/recording.ts"
 import { inputOf } from "./actions.ts"
 import { checkText } from "./check-manifest.ts"
-import type { Chronicle } from "../history/history.ts"
+import type { History } from "../history/history.ts"
 import { completeAt } from "./completion.ts"
 import { findExam, redactFrame, type Exam } from "./exam-mode.ts"
 import { writeResult } from "../grading/result.ts"
-import { nothingCame } from "../history/event-feed.ts"
+import { skipFoundNothing } from "../history/event-feed.ts"
 import { kindFacts } from "../views/kind-facts.ts"
-import { inputOfOrder, sizeOfInput } from "./terminal-input.ts"
-import { encodeLink, type Linked } from "../history/link.ts"
-import { Lobby } from "./order-queue.ts"
-import { openWorld, type Opening } from "./open-world.ts"
-import { looks, type WorldOrder } from "./order-categories.ts"
+import { inputOfRequest, sizeOfInput } from "./terminal-input.ts"
+import { encodeLink, type LinkContents } from "../history/link.ts"
+import { RequestQueue } from "./order-queue.ts"
+import { openWorld, type WorldOptions } from "./open-world.ts"
+import { readOnlyRequests, type WorldRequest } from "./order-categories.ts"
 import { Outbox } from "./terminal-output.ts"
-import { Past } from "./observed-history.ts"
+import { ObservedHistory } from "./observed-history.ts"
 import { peekAt } from "./read-only-command.ts"
-import { inputOfPlay } from "../history/scenario-runs.ts"
-import type { Frame, Order, TerminalOrder } from "../../protocol/protocol.ts"
-import { nextAfter, refusalAnswers, whyNot, type Refusal } from "./refusals.ts"
-import type { Surroundings } from "./environment.ts"
+import { inputForScenario } from "../history/scenario-runs.ts"
+import type { Frame, WorkerRequest, TerminalRequest } from "../../protocol/protocol.ts"
+import { nextStepFor, refusalResponses, whyNot, type Refusal } from "./refusals.ts"
+import type { WorkerEnvironment } from "./environment.ts"
 import { Timing } from "./timing.ts"
 import { DiagramFeed } from "../views/diagram-feed.ts"
 import { FileFeed } from "../views/file-feed.ts"
 
 /** The longest that the worker runs before handling messages, and the number of events between checks of the clock. */
 const sliceMillis = 8
-const eventsPerLook = 200
+const eventsPerPoll = 200
 
 /** A seek in progress: queued, running, or superseded by the seek right after it. */
 interface Seek {
-  order: Extract<Order, { type: "seek" }>
+  request: Extract<WorkerRequest, { type: "seek" }>
   state: "waits" | "obeyed" | "given up"
 }
 
 /** The page's session with one world: it takes requests and produces frames. */
 export class Session {
-  readonly #around: Surroundings
+  readonly #env: WorkerEnvironment
   readonly #topology: Topology
   readonly #epochMicros: number
-  readonly #chronicle: Chronicle
-  readonly #past: Past
+  readonly #history: History
+  readonly #observed: ObservedHistory
   readonly #timing: Timing
   readonly #diagram: DiagramFeed
   readonly #files = new FileFeed()
   readonly #outbox = new Outbox()
   /** Set while a saved world is being replayed to the time it was saved. */
-  #opening: Linked | undefined
+  #opening: LinkContents | undefined
   /** The last seek, as long as only read-only requests have followed it; and the seek that is running. */
   #seek: Seek | undefined
-  #obeyed: Seek | undefined
+  #runningSeek: Seek | undefined
   /** The total characters of the commands and texts recorded so far. */
   #textSize: number
-  readonly #lobby = new Lobby({
-    hurries: () => this.#timing.hurries && !this.#opening,
+  readonly #queue = new RequestQueue({
+    isFastForwarding: () => this.#timing.isFastForwarding && !this.#opening,
     soon: () => this.#soon(),
-    take: (order) => this.#take(order),
+    take: (request) => this.#schedule(request),
   })
   #exam: Exam | undefined
   #running = false
   /** Whether the world has stopped, because an assertion failed or another world replaced it. */
-  #over = false
-  #telling: Promise<unknown> = Promise.resolve()
+  #stopped = false
+  #queryQueue: Promise<unknown> = Promise.resolve()
   /** Serializes all access to the world. */
-  #turn: Promise<unknown> = Promise.resolve()
+  #lock: Promise<unknown> = Promise.resolve()
 
   private constructor(
-    around: Surroundings,
+    env: WorkerEnvironment,
     topology: Topology,
-    opening: Opening,
-    chronicle: Chronicle,
-    from: Linked | undefined,
+    options: WorldOptions,
+    history: History,
+    from: LinkContents | undefined,
   ) {
-    this.#around = around
+    this.#env = env
     this.#topology = topology
-    this.#epochMicros = opening.epochMicros
-    this.#chronicle = chronicle
-    this.#past = new Past(chronicle, this.#soon)
-    this.#diagram = new DiagramFeed(chronicle, this.#past.view.objects, this.#soon)
-    this.#timing = new Timing(around.wallMillis, chronicle.now, opening.start)
-    this.#textSize = opening.branches
+    this.#epochMicros = options.epochMicros
+    this.#history = history
+    this.#observed = new ObservedHistory(history, this.#soon)
+    this.#diagram = new DiagramFeed(history, this.#observed.view.objects, this.#soon)
+    this.#timing = new Timing(env.wallMillis, history.now, options.start)
+    this.#textSize = options.branches
       .flatMap(({ inputs }) => inputs)
       .reduce((sum, input) => sum + sizeOfInput(input), 0)
     this.#opening = from
-    this.#exam = findExam(opening.branches.flatMap(({ inputs }) => inputs))
+    this.#exam = findExam(options.branches.flatMap(({ inputs }) => inputs))
   }
 
   /** Opens a world, or responds with a refusal. `from` is the saved session to restore, if any. */
-  static async open(around: Surroundings, opening: Opening, from?: Linked): Promise<Session | undefined> {
-    const world = await openWorld(opening, around)
+  static async open(env: WorkerEnvironment, options: WorldOptions, from?: LinkContents): Promise<Session | undefined> {
+    const world = await openWorld(options, env)
     if ("error" in world) {
-      around.answer({ type: "refused", why: because("problem", { problem: world.error }), unopened: true })
+      env.respond({ type: "refused", why: because("problem", { problem: world.error }), unopened: true })
       return undefined
     }
-    around.answer({
+    env.respond({
       type: "booted",
-      seed: opening.seed,
-      epochMicros: opening.epochMicros,
+      seed: options.seed,
+      epochMicros: options.epochMicros,
       engine: engineId,
       ...(from ? { until: from.saved.now } : {}),
       kinds: kindFacts(),
     })
-    const session = new Session(around, world.topology, opening, world.chronicle, from)
-    session.#go()
+    const session = new Session(env, world.topology, options, world.history, from)
+    session.#startLoop()
     return session
   }
 
-  order(order: WorldOrder): void {
-    this.#lobby.enter(order)
+  handle(request: WorldRequest): void {
+    this.#queue.enqueue(request)
   }
 
   /** Queues a request behind the work in progress, and merges consecutive seeks. */
-  #take(order: WorldOrder): void {
-    const seek = order.type === "seek" && this.#whyNot(order) === undefined ? order : undefined
+  #schedule(request: WorldRequest): void {
+    const seek = request.type === "seek" && this.#whyNot(request) === undefined ? request : undefined
     if (seek && this.#seek && this.#seek.state !== "obeyed") {
-      this.#seek.order = seek
+      this.#seek.request = seek
       return
     }
-    const waits: Seek | undefined = seek && { order: seek, state: "waits" }
-    if (!looks.includes(order.type)) {
+    const queuedSeek: Seek | undefined = seek && { request: seek, state: "waits" }
+    if (!readOnlyRequests.includes(request.type)) {
       if (seek && this.#seek) this.#seek.state = "given up"
-      this.#seek = waits
+      this.#seek = queuedSeek
     }
-    void this.#serially(() => this.#obey(waits ? this.#taken(waits) : order))
+    void this.#serially(() => this.#execute(queuedSeek ? this.#startSeek(queuedSeek) : request))
   }
 
   /** Marks a seek as running. A seek that directly follows can still cancel it. */
-  #taken(waits: Seek): WorldOrder {
-    waits.state = "obeyed"
-    this.#obeyed = waits
-    return waits.order
+  #startSeek(queuedSeek: Seek): WorldRequest {
+    queuedSeek.state = "obeyed"
+    this.#runningSeek = queuedSeek
+    return queuedSeek.request
   }
 
   /** Stops this world silently, because another one replaces it. */
   close(): void {
-    this.#over = true
-    this.#lobby.clear()
+    this.#stopped = true
+    this.#queue.clear()
     void this.#serially(() => {
       this.#diagram.close()
-      this.#chronicle.close()
+      this.#history.close()
     })
   }
 
   #serially<T>(action: () => T | Promise<T>): Promise<T | undefined> {
-    const done = this.#turn.then(action).catch(this.#fail)
-    this.#turn = done
+    const done = this.#lock.then(action).catch(this.#fail)
+    this.#lock = done
     return done
   }
 
-  #obey(order: WorldOrder): void | Promise<void> {
-    const why = this.#whyNot(order)
-    if (why) return this.#refuse(why, order)
-    switch (order.type) {
+  #execute(request: WorldRequest): void | Promise<void> {
+    const why = this.#whyNot(request)
+    if (why) return this.#refuse(why, request)
+    switch (request.type) {
       case "frame":
-        return this.#frame(order)
+        return this.#frame(request)
       case "pace":
-        this.#timing.pace(order.playing, order.speed, this.#chronicle.now)
-        return this.#go()
+        this.#timing.pace(request.playing, request.speed, this.#history.now)
+        return this.#startLoop()
       case "step":
         return this.#step()
       case "skip":
-        this.#timing.skip(order.to, this.#chronicle.now)
-        return this.#go()
+        this.#timing.skip(request.to, this.#history.now)
+        return this.#startLoop()
       case "follow":
-        this.#timing.follow(order.on, this.#chronicle.now)
-        return this.#go()
+        this.#timing.follow(request.on, this.#history.now)
+        return this.#startLoop()
       case "act":
-        return this.#give(
-          inputOf(order.action, this.#chronicle.local.kernel.hosts, this.#chronicle.given),
-          order.follow ?? false,
-          order,
+        return this.#submit(
+          inputOf(request.action, this.#history.local.kernel.hosts, this.#history.receivedInputs),
+          request.follow ?? false,
+          request,
         )
       case "run":
       case "type":
@@ -185,170 +185,174 @@ export class Session {
       case "eof":
       case "edited":
       case "downloaded":
-        return this.#enter(order)
+        return this.#enter(request)
       case "play":
-        return this.#play(order)
+        return this.#sendToScenario(request)
       case "until":
-        return this.#until(order)
+        return this.#until(request)
       case "evaluate":
-        return this.#around.answer(this.#past.playbill.evaluate(order))
+        return this.#env.respond(this.#observed.scenarioRuns.evaluate(request))
       case "complete":
-        return this.#around.answer({
+        return this.#env.respond({
           type: "completed",
-          id: order.id,
+          id: request.id,
           ...completeAt(
-            this.#chronicle.local.kernel,
-            terminalAt(order.host, this.#chronicle.local.kernel.hosts, this.#topology),
-            order,
+            this.#history.local.kernel,
+            terminalAt(request.host, this.#history.local.kernel.hosts, this.#topology),
+            request,
           ),
         })
       case "seek":
-        return this.#seekTo(order)
+        return this.#seekTo(request)
       case "fork":
-        return this.#past.fork(order.name)
+        return this.#observed.fork(request.name)
       case "branch/name":
-        return this.#chronicle.rename(order.branch, order.name)
+        return this.#history.rename(request.branch, request.name)
       case "branch/delete":
-        return this.#past.remove(order.branch)
+        return this.#observed.remove(request.branch)
       case "record":
         return this.#record()
       case "save":
-        return this.#save(order.id)
+        return this.#save(request.id)
       case "result":
-        return this.#result(order.id)
+        return this.#result(request.id)
       case "share":
-        return this.#share(order.view)
+        return this.#share(request.view)
       case "compare":
-        return this.#compare(order)
+        return this.#compare(request)
       case "check":
-        return this.#around.answer({
+        return this.#env.respond({
           type: "checked",
-          id: order.id,
-          ...checkText(order.text, order.files, resourcesIn(this.#chronicle.local.kernel).registry),
+          id: request.id,
+          ...checkText(request.text, request.files, resourcesIn(this.#history.local.kernel).registry),
         })
       case "peek":
-        return this.#around.answer({
+        return this.#env.respond({
           type: "peeked",
-          id: order.id,
-          ...peekAt(this.#chronicle.local.kernel, order.line),
+          id: request.id,
+          ...peekAt(this.#history.local.kernel, request.line),
         })
       case "why":
       case "survey":
-        return this.#tell(order)
+        return this.#runQuery(request)
       default:
-        return order satisfies never
+        return request satisfies never
     }
   }
 
-  #whyNot(order: WorldOrder): Refusal | undefined {
-    return whyNot(order, {
+  #whyNot(request: WorldRequest): Refusal | undefined {
+    return whyNot(request, {
       exam: this.#exam,
-      isOver: this.#over,
+      isStopped: this.#stopped,
       isOpening: this.#opening !== undefined,
       textSize: this.#textSize,
-      chronicle: this.#chronicle,
+      history: this.#history,
     })
   }
 
-  #refuse(refusal: Refusal, order: Order): void {
-    for (const answer of refusalAnswers(refusal, order)) this.#around.answer(answer)
+  #refuse(refusal: Refusal, request: WorkerRequest): void {
+    for (const response of refusalResponses(refusal, request)) this.#env.respond(response)
   }
 
-  #until(order: Extract<WorldOrder, { type: "until" }>): void {
-    const holds = this.#past.playbill.expect(order)
-    if (holds) this.#timing.runUntil(holds, order.within, this.#chronicle.now, order.speed)
-    return this.#go()
+  #until(request: Extract<WorldRequest, { type: "until" }>): void {
+    const holds = this.#observed.scenarioRuns.expect(request)
+    if (holds) this.#timing.runUntil(holds, request.within, this.#history.now, request.speed)
+    return this.#startLoop()
   }
 
   async #step(): Promise<void> {
-    this.#timing.halt(this.#chronicle.now)
-    await this.#chronicle.step()
-    this.#past.look(false)
+    this.#timing.halt(this.#history.now)
+    await this.#history.step()
+    this.#observed.poll(false)
   }
 
   /** Forwards input to a terminal. Input for a command that has ended is dropped, like keys pressed too late. */
-  async #enter(order: TerminalOrder): Promise<void> {
+  async #enter(request: TerminalRequest): Promise<void> {
     const terminal =
-      order.type === "run"
-        ? terminalAt(order.host, this.#chronicle.local.kernel.hosts, this.#topology)
-        : this.#outbox.terminalOf(order.run)
+      request.type === "run"
+        ? terminalAt(request.host, this.#history.local.kernel.hosts, this.#topology)
+        : this.#outbox.terminalOf(request.run)
     if (terminal === undefined)
-      return order.type === "run"
-        ? this.#refuse({ why: because("console/none", { host: order.host ?? "" }) }, order)
+      return request.type === "run"
+        ? this.#refuse({ why: because("console/none", { host: request.host ?? "" }) }, request)
         : undefined
-    const input = inputOfOrder(order)
-    if ("refused" in input) return this.#refuse({ why: input.refused }, order)
-    if (order.type === "run") this.#outbox.expect(order.run, terminal, this.#chronicle.now)
-    return this.#give({ to: terminal, body: input }, order.type === "run" && order.follow, order)
+    const input = inputOfRequest(request)
+    if ("refused" in input) return this.#refuse({ why: input.refused }, request)
+    if (request.type === "run") this.#outbox.expect(request.run, terminal, this.#history.now)
+    return this.#submit({ to: terminal, body: input }, request.type === "run" && request.follow, request)
   }
 
   /** Sends an input to the scenario runner. */
-  async #play(order: Extract<WorldOrder, { type: "play" }>): Promise<void> {
+  async #sendToScenario(request: Extract<WorldRequest, { type: "play" }>): Promise<void> {
     // Revealing faults while viewing the past must not fork a branch.
-    if (order.input.type === "play/reveal" && this.#chronicle.isHistory) return this.#past.playbill.lift()
-    return this.#give(inputOfPlay(order.input, this.#topology), false, order)
+    if (request.input.type === "play/reveal" && this.#history.isInPast) return this.#observed.scenarioRuns.reveal()
+    return this.#submit(inputForScenario(request.input, this.#topology), false, request)
   }
 
   /** Submits an input to the world. A command's output arrives with later frames. */
-  async #give(wanted: ReturnType<typeof inputOf>, follow: boolean, order: Order): Promise<void> {
-    if ("refused" in wanted) return this.#refuse({ why: wanted.refused, ...nextAfter(order) }, order)
-    const input = this.#past.input(wanted.to, wanted.body)
+  async #submit(requested: ReturnType<typeof inputOf>, follow: boolean, request: WorkerRequest): Promise<void> {
+    if ("refused" in requested) return this.#refuse({ why: requested.refused, ...nextStepFor(request) }, request)
+    const input = this.#observed.input(requested.to, requested.body)
     const { at, body } = input
     this.#exam ??= findExam([input])
     this.#textSize += sizeOfInput({ body })
     // Handle the action even while paused, which advances time by one microsecond.
-    while (await this.#chronicle.advance(at, eventsPerLook));
-    if (!this.#timing.skips) this.#past.look(true)
-    this.#timing.acted(follow && !this.#whyNot({ type: "follow", on: true }), this.#chronicle.now)
+    while (await this.#history.advance(at, eventsPerPoll));
+    if (!this.#timing.isSkipping) this.#observed.poll(true)
+    this.#timing.acted(follow && !this.#whyNot({ type: "follow", on: true }), this.#history.now)
   }
 
   /** Moves to another time, unless a later seek cancels it. Events on the way that were never logged are logged. */
-  async #seekTo({ at, beyond, branch = this.#chronicle.branch.id }: Extract<Order, { type: "seek" }>): Promise<void> {
+  async #seekTo({
+    at,
+    beyond,
+    branch = this.#history.branch.id,
+  }: Extract<WorkerRequest, { type: "seek" }>): Promise<void> {
     this.#drain()
-    const wanted = async (): Promise<boolean> => {
+    const requested = async (): Promise<boolean> => {
       await this.#soon()
-      return this.#obeyed?.state === "obeyed"
+      return this.#runningSeek?.state === "obeyed"
     }
-    const reached = await this.#past.seek(at, branch, wanted)
-    this.#timing.halt(this.#chronicle.now)
+    const reached = await this.#observed.seek(at, branch, requested)
+    this.#timing.halt(this.#history.now)
     if (reached === undefined) return
     this.#outbox.abandon()
     const goal = beyond ? at : reached
-    if (goal <= this.#chronicle.now) return
+    if (goal <= this.#history.now) return
     this.#timing.runTo(goal)
     await this.#slice()
-    this.#go()
+    this.#startLoop()
   }
 
-  async #frame({ watch, diagram }: Extract<Order, { type: "frame" }>): Promise<void> {
+  async #frame({ watch, diagram }: Extract<WorkerRequest, { type: "frame" }>): Promise<void> {
     const views =
-      diagram && !this.#over && (await this.#diagram.take(diagram, this.#around.wallMillis(), this.#timing.runs))
+      diagram && !this.#stopped && (await this.#diagram.take(diagram, this.#env.wallMillis(), this.#timing.isRunning))
     const {
       hosts,
       gone,
       hops,
       logs,
       traffic,
-      outputs: handedOut,
-    } = await this.#chronicle.look(this.#past.view.logsOf(watch))
-    this.#outbox.add(handedOut)
+      outputs: worldOutputs,
+    } = await this.#history.takeUpdates(this.#observed.view.logsOf(watch))
+    this.#outbox.add(worldOutputs)
     const outputs = this.#outbox.take()
-    if (outputs.length > 0) this.#around.answer({ type: "output", outputs })
-    const changed = this.#past.view.takeChanged(watch)
-    const { now, end, eventsHandled, branch } = this.#chronicle
+    if (outputs.length > 0) this.#env.respond({ type: "output", outputs })
+    const changed = this.#observed.view.takeChanged(watch)
+    const { now, end, eventsHandled, branch } = this.#history
     const objects = [
-      ...this.#past.view.takeObjects(watch),
+      ...this.#observed.view.takeObjects(watch),
       ...logs.map(({ key, lines }) => ({ key, object: { lines } })),
     ]
-    const allGone = [...changed.gone, ...this.#past.view.goneHosts(hosts, gone)]
-    const timeline = this.#past.timeline(this.#around.wallMillis())
-    const laptop = this.#chronicle.local.kernel.hosts[laptopOf(this.#topology) - 1]
-    const play = this.#past.play()
-    const reached = this.#timing.awaits ? undefined : this.#past.playbill.reached()
+    const allGone = [...changed.gone, ...this.#observed.view.goneHosts(hosts, gone)]
+    const timeline = this.#observed.timeline(this.#env.wallMillis())
+    const laptop = this.#history.local.kernel.hosts[laptopOf(this.#topology) - 1]
+    const scenarioRun = this.#observed.takeScenarioRun()
+    const reached = this.#timing.isAwaitingCondition ? undefined : this.#observed.scenarioRuns.reached()
     const frame: Frame = {
       type: "frame",
       now,
-      ...this.#timing.shown,
+      ...this.#timing.playback,
       eventsHandled,
       branch: branch.id,
       end,
@@ -361,12 +365,12 @@ export class Session {
       hops,
       ...views,
       traffic,
-      play,
-      ...this.#past.journal.take(),
+      scenarioRun,
+      ...this.#observed.eventFeed.take(),
     }
-    this.#around.answer(this.#exam ? redactFrame(this.#exam, frame) : frame)
+    this.#env.respond(this.#exam ? redactFrame(this.#exam, frame) : frame)
     // Send this after the frame, because its recipient reads the page's clock.
-    if (reached) this.#around.answer(reached)
+    if (reached) this.#env.respond(reached)
   }
 
   /**
@@ -374,63 +378,67 @@ export class Session {
    * per frame.
    */
   #drain(): void {
-    this.#outbox.add(this.#chronicle.local.kernel.takeOutputs())
+    this.#outbox.add(this.#history.local.kernel.takeOutputs())
   }
 
   async #record(): Promise<void> {
     const hash = await this.#hash()
-    this.#around.answer({ type: "recorded", recording: this.#recording(), now: this.#chronicle.now, hash })
+    this.#env.respond({ type: "recorded", recording: this.#recording(), now: this.#history.now, hash })
   }
 
   async #save(id: number): Promise<void> {
     // Saving must not advance the world. In the middle of an instant, as after a step, there is no hash yet.
-    const { now, nextAt } = this.#chronicle
-    this.#around.answer({
+    const { now, nextAt } = this.#history
+    this.#env.respond({
       type: "saved",
       id,
-      saved: writeSaved(this.#saved(nextAt > now ? await this.#chronicle.hash() : undefined)),
+      saved: writeSaved(this.#saved(nextAt > now ? await this.#history.hash() : undefined)),
     })
   }
 
   async #result(id: number): Promise<void> {
     const saved = this.#saved(await this.#hash())
-    const result = this.#exam && writeResult(saved, this.#exam.start, this.#past.playbill.view?.points ?? 0)
-    this.#around.answer({ type: "result", id, result })
+    const result = this.#exam && writeResult(saved, this.#exam.start, this.#observed.scenarioRuns.view?.points ?? 0)
+    this.#env.respond({ type: "result", id, result })
   }
 
   async #share(view: JsonObject): Promise<void> {
     const link = await encodeLink({ saved: this.#saved(await this.#hash()), view })
-    this.#around.answer({ type: "shared", ...(link.ok ? { link: link.value } : { refused: link.error }) })
+    this.#env.respond({ type: "shared", ...(link.ok ? { link: link.value } : { refused: link.error }) })
   }
 
   #saved(hash: string | undefined): Saved {
     // While a saved world is still being replayed, return its original data.
     if (this.#opening) return this.#opening.saved
-    const { branch, now, local, given } = this.#chronicle
+    const { branch, now, local, receivedInputs } = this.#history
     return {
       version: 2,
       engine: engineId,
       seed: this.#topology.seed,
       epochMicros: this.#epochMicros,
       topology: this.#topology as unknown as JsonObject,
-      branches: this.#chronicle.saved(),
+      branches: this.#history.saved(),
       branch: branch.id,
       now,
-      ...(hash === undefined ? {} : { hash, outcomes: outcomesOf(local.kernel, given) }),
+      ...(hash === undefined ? {} : { hash, outcomes: outcomesOf(local.kernel, receivedInputs) }),
     }
   }
 
   /** Runs queries that need scratch worlds one at a time, while this world keeps running. */
-  #tell(order: Extract<Order, { type: "why" | "survey" }>): void {
-    const told = this.#telling.then(async () => {
-      if (!this.#over)
-        this.#around.answer(
-          order.type === "survey"
-            ? await this.#past.surveyor.tell(order)
-            : { type: "explained", id: order.id, story: await this.#past.historian.tell(order.question) },
+  #runQuery(request: Extract<WorkerRequest, { type: "why" | "survey" }>): void {
+    const query = this.#queryQueue.then(async () => {
+      if (!this.#stopped)
+        this.#env.respond(
+          request.type === "survey"
+            ? await this.#observed.impactAnalyzer.handle(request)
+            : {
+                type: "explained",
+                id: request.id,
+                explanation: await this.#observed.causalQuery.explain(request.question),
+              },
         )
     })
-    this.#telling = told.catch(this.#fail)
+    this.#queryQueue = query.catch(this.#fail)
   }
 
   /**
@@ -438,17 +446,17 @@ export class Session {
    * finish it first.
    */
   async #hash(): Promise<string> {
-    const { now } = this.#chronicle
-    if (!this.#over) while (await this.#chronicle.advance(now, eventsPerLook));
-    return this.#chronicle.hash()
+    const { now } = this.#history
+    if (!this.#stopped) while (await this.#history.advance(now, eventsPerPoll));
+    return this.#history.hash()
   }
 
-  async #compare({ id, branch }: Extract<Order, { type: "compare" }>): Promise<void> {
-    this.#around.answer({ type: "compared", id, ...(await this.#past.compare(branch)) })
+  async #compare({ id, branch }: Extract<WorkerRequest, { type: "compare" }>): Promise<void> {
+    this.#env.respond({ type: "compared", id, ...(await this.#observed.compare(branch)) })
   }
 
   #recording(): JsonObject {
-    const { inputs } = this.#chronicle.branch
+    const { inputs } = this.#history.branch
     const recording: Recording = {
       version: 1,
       engine: engineId,
@@ -461,17 +469,17 @@ export class Session {
   }
 
   /** Runs slice after slice while there is a reason to run. */
-  #go(): void {
+  #startLoop(): void {
     if (this.#running) return
     this.#running = true
-    const turn = (): void => {
+    const runSlice = (): void => {
       void this.#serially(() => this.#slice()).then((next) => {
-        if (next === "more") return this.#around.soon(turn)
-        if (next === "rest") return this.#around.later(turn)
+        if (next === "more") return this.#env.soon(runSlice)
+        if (next === "rest") return this.#env.later(runSlice)
         this.#running = false
       })
     }
-    this.#around.soon(turn)
+    this.#env.soon(runSlice)
   }
 
   /**
@@ -480,48 +488,48 @@ export class Session {
    */
   async #slice(): Promise<"more" | "rest" | "done"> {
     const timing = this.#timing
-    const start = this.#around.wallMillis()
-    for (let wall = start; wall - start < sliceMillis; wall = this.#around.wallMillis()) {
-      if (this.#over || !timing.runs) return "done"
-      const chain = timing.follows ? await this.#chronicle.chain() : undefined
-      const target = timing.target(this.#chronicle.now, chain)
+    const start = this.#env.wallMillis()
+    for (let wall = start; wall - start < sliceMillis; wall = this.#env.wallMillis()) {
+      if (this.#stopped || !timing.isRunning) return "done"
+      const chain = timing.isFollowing ? await this.#history.chain() : undefined
+      const target = timing.target(this.#history.now, chain)
       if (target === undefined) continue
-      const there = !(await this.#chronicle.advance(target, eventsPerLook))
+      const atTarget = !(await this.#history.advance(target, eventsPerPoll))
       this.#drain()
-      const seen = this.#past.look(there)
-      if (this.#past.playbill.pauses()) timing.halt(this.#chronicle.now)
-      const { skips } = timing
-      const missed = timing.arrived(this.#chronicle.now, there, seen)
-      if (missed) this.#past.journal.add(this.#chronicle.now, [nothingCame(missed)])
-      if (this.#opening && !timing.skips) await this.#opened(this.#opening)
-      if (skips && !timing.skips) this.#around.answer({ type: "arrived" })
+      const seen = this.#observed.poll(atTarget)
+      if (this.#observed.scenarioRuns.pauses()) timing.halt(this.#history.now)
+      const { isSkipping } = timing
+      const missed = timing.arrived(this.#history.now, atTarget, seen)
+      if (missed) this.#observed.eventFeed.add(this.#history.now, [skipFoundNothing(missed)])
+      if (this.#opening && !timing.isSkipping) await this.#opened(this.#opening)
+      if (isSkipping && !timing.isSkipping) this.#env.respond({ type: "arrived" })
       // A followed chain continues at once after its next event. Otherwise wait for the wall clock.
-      if (there && !skips && target !== chain?.at) return "rest"
+      if (atTarget && !isSkipping && target !== chain?.at) return "rest"
     }
     return "more"
   }
 
   /** Reports that the replay has reached the saved time, and whether its history matches. */
-  async #opened({ saved: { engine, hash, outcomes }, view }: Linked): Promise<void> {
+  async #opened({ saved: { engine, hash, outcomes }, view }: LinkContents): Promise<void> {
     this.#opening = undefined
-    const { local, given } = this.#chronicle
-    const same = hash === undefined ? undefined : hash === (await this.#chronicle.hash())
-    this.#around.answer({
+    const { local, receivedInputs } = this.#history
+    const same = hash === undefined ? undefined : hash === (await this.#history.hash())
+    this.#env.respond({
       type: "opened",
       engine,
       same,
-      ...(outcomes && !same ? { differences: compareOutcomes(outcomes, local.kernel, given) } : {}),
+      ...(outcomes && !same ? { differences: compareOutcomes(outcomes, local.kernel, receivedInputs) } : {}),
       view,
     })
   }
 
-  readonly #soon = (): Promise<void> => new Promise((resolve) => this.#around.soon(resolve))
+  readonly #soon = (): Promise<void> => new Promise((resolve) => this.#env.soon(resolve))
 
   readonly #fail = (error: unknown): undefined => {
-    this.#over = true
-    const { now, eventsHandled } = this.#chronicle
+    this.#stopped = true
+    const { now, eventsHandled } = this.#history
     this.#timing.halt(now)
-    this.#around.answer({
+    this.#env.respond({
       type: "failed",
       message: String(error),
       seed: this.#topology.seed,

@@ -4,16 +4,16 @@ import { because, type Reason } from "../../base/reason.ts"
 import { lineMax } from "../../cluster/recording/limits.ts"
 import type { TerminalInput } from "../../shell/terminal.ts"
 import type { Input } from "../../sim/recording.ts"
-import type { TerminalOrder } from "../../protocol/protocol.ts"
+import type { TerminalRequest } from "../../protocol/protocol.ts"
 
 /** Converts a terminal request to an input, or returns why it is refused. */
-export function inputOfOrder(
-  order: TerminalOrder,
+export function inputOfRequest(
+  request: TerminalRequest,
 ): TerminalInput | { readonly refused: Reason<"line/long" | "text/long"> } {
-  const { run } = order
-  switch (order.type) {
+  const { run } = request
+  switch (request.type) {
     case "run": {
-      const { line, stdin, shell } = order
+      const { line, stdin, shell } = request
       if (line.length > lineMax || (stdin?.length ?? 0) > yamlCharactersMax)
         return { refused: because("line/long", { line: lineMax, text: yamlCharactersMax }) }
       return {
@@ -25,18 +25,18 @@ export function inputOfOrder(
       }
     }
     case "type":
-      return order.text.length > yamlCharactersMax ? tooLong : { type: "terminal/type", run, text: order.text }
+      return request.text.length > yamlCharactersMax ? tooLong : { type: "terminal/type", run, text: request.text }
     case "edited":
     case "downloaded":
-      return (order.text?.length ?? 0) > yamlCharactersMax
+      return (request.text?.length ?? 0) > yamlCharactersMax
         ? tooLong
-        : { type: `terminal/${order.type}`, run, text: order.text }
+        : { type: `terminal/${request.type}`, run, text: request.text }
     case "interrupt":
       return { type: "terminal/interrupt", run }
     case "eof":
       return { type: "terminal/eof", run }
     default:
-      return unreachable(order)
+      return unreachable(request)
   }
 }
 

@@ -4,7 +4,7 @@ import { hostOf, type ActorId, type HostLost } from "../../sim/types.ts"
 import type { TerminalOutput } from "../../protocol/protocol.ts"
 
 /** The most characters in one response, and in the queue. Beyond that, the oldest text is replaced with a notice. */
-const answerMax = 64_000
+const responseMax = 64_000
 const waitingMax = 1_000_000
 
 const leftOut = "… (output truncated)\n"
@@ -14,7 +14,7 @@ const abandonedMax = 100
 
 /** Exit codes: a shell's for an interrupted command, and ssh's for a lost connection. */
 const interrupted = 130
-const cutOff = 255
+const connectionLost = 255
 
 /** The terminal where a command was entered, and the time just before. */
 interface Entered {
@@ -74,7 +74,7 @@ export class Outbox {
     for (const [run, { terminal, after }] of this.#open) {
       if (hostOf(terminal) !== host || at <= after) continue
       this.#open.delete(run)
-      this.#push({ type: "terminal/end", run, exit: cutOff, lost: true })
+      this.#push({ type: "terminal/end", run, exit: connectionLost, lost: true })
     }
   }
 
@@ -95,7 +95,7 @@ export class Outbox {
   take(): readonly TerminalOutput[] {
     let size = 0
     let count = 0
-    for (; count < this.#waiting.length && size < answerMax; count++)
+    for (; count < this.#waiting.length && size < responseMax; count++)
       size += sizeOf(this.#waiting[count] as TerminalOutput)
     this.#size -= size
     return this.#waiting.splice(0, count)

@@ -11,7 +11,7 @@ function opened(): Timing {
   timing.pace(false, 1, at(0))
   expect(timing.target(at(0), undefined)).toBe(at(60))
   timing.arrived(at(60), true, quiet)
-  expect(timing.runs).toBe(false)
+  expect(timing.isRunning).toBe(false)
   return timing
 }
 
@@ -22,26 +22,26 @@ test("a paced run until a condition plays at its own speed, and pauses when the 
   timing.arrived(at(60), true, quiet)
   let holds = false
   timing.runUntil(() => holds, at(600), at(60), 20)
-  expect([timing.skips, timing.awaits, timing.shown.playing]).toEqual([false, true, true])
+  expect([timing.isSkipping, timing.isAwaitingCondition, timing.playback.playing]).toEqual([false, true, true])
   wall = 4
   expect(timing.target(at(60), undefined)).toBe(at(60.08))
   timing.arrived(at(60.08), true, quiet)
   holds = true
   timing.arrived(at(60.09), true, quiet)
-  expect(timing.awaits).toBe(true)
+  expect(timing.isAwaitingCondition).toBe(true)
   wall = 50
   expect(timing.target(at(60.09), undefined)).toBe(at(60.1))
   timing.arrived(at(60.1), true, quiet)
-  expect([timing.awaits, timing.runs]).toEqual([false, false])
+  expect([timing.isAwaitingCondition, timing.isRunning]).toEqual([false, false])
 })
 
 describe("a skip", () => {
   it("to a time reports whether playback will resume, so that changing speed on the way does not pause it", () => {
     const timing = new Timing(() => 0, at(0), firstMinute)
-    expect(timing.shown).toMatchObject({ playing: true, skipping: true })
-    timing.pace(timing.shown.playing, 10, at(2))
+    expect(timing.playback).toMatchObject({ playing: true, skipping: true })
+    timing.pace(timing.playback.playing, 10, at(2))
     timing.arrived(at(60), true, quiet)
-    expect(timing.runs).toBe(true)
+    expect(timing.isRunning).toBe(true)
   })
 
   it("to an interesting event pauses at that event, or after an hour without one", () => {
@@ -49,12 +49,12 @@ describe("a skip", () => {
     timing.skip("interesting", at(60))
     expect(timing.target(at(60), undefined)).toBe(at(3_660))
     expect(timing.arrived(at(70), false, { interesting: false, busy: true })).toBeUndefined()
-    expect(timing.skips).toBe(true)
+    expect(timing.isSkipping).toBe(true)
     expect(timing.arrived(at(80), false, { interesting: true, busy: true })).toBeUndefined()
-    expect([timing.skips, timing.runs]).toEqual([false, false])
+    expect([timing.isSkipping, timing.isRunning]).toEqual([false, false])
     timing.skip("interesting", at(80))
     expect(timing.arrived(at(3_680), true, quiet)).toBe("interesting")
-    expect(timing.runs).toBe(false)
+    expect(timing.isRunning).toBe(false)
   })
 
   it("over idle time resumes at the learner's speed if it was playing", () => {
@@ -62,7 +62,7 @@ describe("a skip", () => {
     timing.pace(true, 5, at(60))
     timing.skip("busy", at(60))
     expect(timing.arrived(at(90), false, { interesting: false, busy: true })).toBeUndefined()
-    expect(timing.shown).toMatchObject({ playing: true, skipping: false })
+    expect(timing.playback).toMatchObject({ playing: true, skipping: false })
   })
 
   it("over idle time ends after ten minutes without activity", () => {
@@ -71,19 +71,19 @@ describe("a skip", () => {
     expect(timing.target(at(60), undefined)).toBe(at(660))
     expect(timing.arrived(at(600), false, quiet)).toBeUndefined()
     expect(timing.arrived(at(660), true, quiet)).toBe("busy")
-    expect([timing.skips, timing.runs]).toEqual([false, false])
+    expect([timing.isSkipping, timing.isRunning]).toEqual([false, false])
   })
 
   it("stops following, and no action is followed while skipping or paused", () => {
     const timing = opened()
     timing.acted(true, at(60))
-    expect(timing.follows).toBe(false)
+    expect(timing.isFollowing).toBe(false)
     timing.pace(true, 1, at(60))
     timing.acted(true, at(60))
-    expect(timing.follows).toBe(true)
+    expect(timing.isFollowing).toBe(true)
     timing.skip("busy", at(60))
-    expect(timing.follows).toBe(false)
+    expect(timing.isFollowing).toBe(false)
     timing.acted(true, at(61))
-    expect(timing.follows).toBe(false)
+    expect(timing.isFollowing).toBe(false)
   })
 })

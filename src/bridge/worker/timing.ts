@@ -1,24 +1,24 @@
 import { skipMinutes } from "../history/event-feed.ts"
 import { nextOnGrid, type Micros } from "../../base/time.ts"
 import { headStart } from "../../cluster/epoch.ts"
-import { Follower, type Chain } from "../observers/causal-chain.ts"
+import { ChainFollower, type CausalChain } from "../observers/causal-chain.ts"
 import { Pacer } from "./pacer.ts"
 import type { Frame } from "../../protocol/protocol.ts"
-import type { Run } from "../../protocol/time.ts"
+import type { FastForward } from "../../protocol/time.ts"
 
 /** A new world runs its first minute at full speed, so that the page opens on a running cluster. */
-export const firstMinute: Run = { until: headStart, resume: true }
+export const firstMinute: FastForward = { until: headStart, resume: true }
 
-interface Skip extends Run {
+interface Skip extends FastForward {
   readonly to: "interesting" | "busy" | "moment" | "condition"
   /** The condition to test on the way to `until`, and the time of the next test. */
-  readonly looks?: { readonly holds: () => boolean; next: Micros }
+  readonly condition?: { readonly holds: () => boolean; next: Micros }
   /** Whether to run at a set speed, so that it can be watched, instead of at full speed. */
   readonly paced?: boolean
 }
 
 /** The interval between tests of a condition. */
-const lookPeriod = 100_000 as Micros
+const pollInterval = 100_000 as Micros
 
 /**
  * Decides how far to run, in one mode at a time: playing at the learner's speed, skipping, or following a causal chain.
@@ -28,48 +28,48 @@ export class Timing {
   readonly #pacer: Pacer
   #speed = 1
   #skip: Skip | undefined
-  #follow: { readonly follower: Follower; readonly resume: boolean; pace: number; until: Micros } | undefined
+  #follow: { readonly follower: ChainFollower; readonly resume: boolean; pace: number; until: Micros } | undefined
 
   /** `start` is the initial fast-forward of a newly opened world. */
-  constructor(wallMillis: () => number, now: Micros, start: Run) {
+  constructor(wallMillis: () => number, now: Micros, start: FastForward) {
     this.#wallMillis = wallMillis
     this.#skip = { ...start, to: "moment" }
     this.#pacer = new Pacer(wallMillis(), now)
   }
 
   /** Whether the world should run. */
-  get runs(): boolean {
+  get isRunning(): boolean {
     return this.#skip !== undefined || this.#follow !== undefined || this.#pacer.playing
   }
 
-  get skips(): boolean {
+  get isSkipping(): boolean {
     return this.#skip !== undefined && !this.#skip.paced
   }
 
   /** Whether the world is fast-forwarding to a target time. */
-  get hurries(): boolean {
+  get isFastForwarding(): boolean {
     return this.#skip?.to === "moment"
   }
 
   /** Whether it is running until a condition is true. */
-  get awaits(): boolean {
-    return this.#skip?.looks !== undefined
+  get isAwaitingCondition(): boolean {
+    return this.#skip?.condition !== undefined
   }
 
-  get follows(): boolean {
+  get isFollowing(): boolean {
     return this.#follow !== undefined
   }
 
   /** The playback fields of a frame. */
-  get shown(): Pick<Frame, "playing" | "skipping" | "reached" | "following"> {
+  get playback(): Pick<Frame, "playing" | "skipping" | "actualSpeed" | "following"> {
     const factor = (this.#follow?.pace ?? 0) / 1000
-    const following = { on: this.follows, factor, until: this.#follow?.until ?? (0 as Micros) }
+    const following = { on: this.isFollowing, factor, until: this.#follow?.until ?? (0 as Micros) }
     // During a skip, report whether playback will resume, so that changing speed on the way does not pause it.
-    const playing = this.skips ? this.#skip?.resume === true : this.#pacer.playing
+    const playing = this.isSkipping ? this.#skip?.resume === true : this.#pacer.playing
     return {
-      playing: playing || this.follows,
-      skipping: this.skips,
-      reached: this.follows ? factor : this.#pacer.reached,
+      playing: playing || this.isFollowing,
+      skipping: this.isSkipping,
+      actualSpeed: this.isFollowing ? factor : this.#pacer.actualSpeed,
       following,
     }
   }
@@ -109,7 +109,7 @@ export class Timing {
       to: "condition",
       until: (now + within) as Micros,
       resume: false,
-      looks: { holds, next: nextOnGrid(0 as Micros, lookPeriod, now) },
+      condition: { holds, next: nextOnGrid(0 as Micros, pollInterval, now) },
       paced: speed !== undefined,
     }
     this.#pacer.set(speed !== undefined, speed ?? this.#speed, this.#wallMillis(), now)
@@ -124,7 +124,7 @@ export class Timing {
     if (this.#skip?.to === "moment") return
     const resume = this.#follow?.resume ?? this.#skip?.resume ?? this.#pacer.playing
     this.#skip = undefined
-    this.#follow = { follower: new Follower(this.#wallMillis(), this.#speed), resume, pace: 0, until: now }
+    this.#follow = { follower: new ChainFollower(this.#wallMillis(), this.#speed), resume, pace: 0, until: now }
   }
 
   /** Called after an action. Starts following it if requested, unless paused or skipping. */
@@ -136,12 +136,12 @@ export class Timing {
    * The time to run to now. `chain` is required while {@link isFollowing}. Returns undefined when the followed chain
    * has ended.
    */
-  target(now: Micros, chain: Chain | undefined): Micros | undefined {
+  target(now: Micros, chain: CausalChain | undefined): Micros | undefined {
     const wall = this.#wallMillis()
     if (this.#skip)
       return Math.min(
         this.#skip.until,
-        this.#skip.looks?.next ?? Infinity,
+        this.#skip.condition?.next ?? Infinity,
         this.#skip.paced ? this.#pacer.target(wall) : Infinity,
       ) as Micros
     if (!this.#follow) return this.#pacer.target(wall)
@@ -161,7 +161,7 @@ export class Timing {
    */
   arrived(
     now: Micros,
-    there: boolean,
+    atTarget: boolean,
     seen: { readonly interesting: boolean; readonly busy: boolean },
   ): "interesting" | "busy" | undefined {
     const skip = this.#skip
@@ -170,11 +170,14 @@ export class Timing {
       return undefined
     }
     if (skip.paced) this.#pacer.arrived(this.#wallMillis(), now)
-    const looks = there && skip.looks && now >= Math.min(skip.looks.next, skip.until) ? skip.looks : undefined
+    const condition =
+      atTarget && skip.condition && now >= Math.min(skip.condition.next, skip.until) ? skip.condition : undefined
     const found =
-      (skip.to === "interesting" && seen.interesting) || (skip.to === "busy" && seen.busy) || looks?.holds() === true
-    if (looks) looks.next = nextOnGrid(0 as Micros, lookPeriod, now)
-    if (!found && (!there || now < skip.until)) return undefined
+      (skip.to === "interesting" && seen.interesting) ||
+      (skip.to === "busy" && seen.busy) ||
+      condition?.holds() === true
+    if (condition) condition.next = nextOnGrid(0 as Micros, pollInterval, now)
+    if (!found && (!atTarget || now < skip.until)) return undefined
     this.#skip = undefined
     this.#settle(skip.resume, now)
     return skip.to === "moment" || skip.to === "condition" || found ? undefined : skip.to

@@ -1,47 +1,47 @@
 import { describe, expect, it } from "vitest"
 import { replay } from "../../cluster/cluster.ts"
 import type { Recording } from "../../sim/recording.ts"
-import { Page } from "../fixtures/page.ts"
-import type { Action, Answer } from "../../protocol/protocol.ts"
+import { FakePage } from "../fixtures/page.ts"
+import type { Action, WorkerResponse } from "../../protocol/protocol.ts"
 
 /** The worker machines that the page knows after all its frames. */
-function machinesOf(answers: readonly Answer[]): readonly string[] {
+function machinesOf(responses: readonly WorkerResponse[]): readonly string[] {
   const known = new Map<string, string>()
-  for (const answer of answers) {
-    if (answer.type !== "frame") continue
-    for (const key of answer.gone) known.delete(key.replace(/^hosts\//, ""))
-    for (const { name, zone, address } of answer.hosts) known.set(name, `${name} ${zone} ${address}`)
+  for (const response of responses) {
+    if (response.type !== "frame") continue
+    for (const key of response.gone) known.delete(key.replace(/^hosts\//, ""))
+    for (const { name, zone, address } of response.hosts) known.set(name, `${name} ${zone} ${address}`)
   }
   return [...known.values()].filter((machine) => machine.startsWith("node-"))
 }
 
-async function doing(page: Page, ...actions: readonly Action[]): Promise<readonly string[]> {
-  page.order({ type: "pace", playing: false, speed: 1 }, ...actions.map((action) => ({ type: "act", action }) as const))
+async function machinesAfter(page: FakePage, ...actions: readonly Action[]): Promise<readonly string[]> {
+  page.send({ type: "pace", playing: false, speed: 1 }, ...actions.map((action) => ({ type: "act", action }) as const))
   await page.frame()
   await page.frame()
-  return machinesOf(page.answers)
+  return machinesOf(page.responses)
 }
 
 describe("added and removed machines", () => {
   it("get unused names and addresses, and disappear with their zone", async () => {
-    const page = await new Page().boot()
-    expect(await doing(page)).toEqual([
+    const page = await new FakePage().boot()
+    expect(await machinesAfter(page)).toEqual([
       "node-1 zone-a 10.0.16.11",
       "node-2 zone-b 10.0.16.12",
       "node-3 zone-c 10.0.16.13",
     ])
     expect(
-      await doing(
+      await machinesAfter(
         page,
         { type: "topology/remove-node", node: "node-3" },
         { type: "topology/add-node", zone: "zone-b" },
       ),
     ).toEqual(["node-1 zone-a 10.0.16.11", "node-2 zone-b 10.0.16.12", "node-4 zone-b 10.0.16.14"])
     // zone-c was free again.
-    expect(await doing(page, { type: "topology/add-zone" }, { type: "topology/add-zone" })).toEqual(
+    expect(await machinesAfter(page, { type: "topology/add-zone" }, { type: "topology/add-zone" })).toEqual(
       expect.arrayContaining(["node-5 zone-c 10.0.16.15", "node-6 zone-d 10.0.16.16"]),
     )
-    expect(await doing(page, { type: "topology/remove-zone", zone: "zone-b" })).toEqual([
+    expect(await machinesAfter(page, { type: "topology/remove-zone", zone: "zone-b" })).toEqual([
       "node-1 zone-a 10.0.16.11",
       "node-5 zone-c 10.0.16.15",
       "node-6 zone-d 10.0.16.16",
@@ -49,11 +49,11 @@ describe("added and removed machines", () => {
   })
 
   it("replay from the recording with the same hash", async () => {
-    const page = await new Page().boot()
-    await doing(page, { type: "topology/add-zone" }, { type: "topology/remove-node", node: "node-1" })
-    page.order({ type: "pace", playing: true, speed: 100 })
-    await page.pass(40)
-    page.order({ type: "pace", playing: false, speed: 1 })
+    const page = await new FakePage().boot()
+    await machinesAfter(page, { type: "topology/add-zone" }, { type: "topology/remove-node", node: "node-1" })
+    page.send({ type: "pace", playing: true, speed: 100 })
+    await page.advance(40)
+    page.send({ type: "pace", playing: false, speed: 1 })
     const { recording, now, hash } = await page.record()
     const world = replay(recording as unknown as Recording, now)
     expect("error" in world || world.hash()).toBe(hash)
@@ -68,17 +68,17 @@ it.each<[string, Action]>([
   ["zone/plane zone-a", { type: "topology/remove-zone", zone: "zone-a" }],
   ["zone/empty zone-x", { type: "topology/remove-zone", zone: "zone-x" }],
 ])("refuses an invalid topology change: %s", async (reason, action) => {
-  const page = await new Page().boot()
-  await doing(page, action)
+  const page = await new FakePage().boot()
+  await machinesAfter(page, action)
   const { say = "", about = {} } = page.last("refused")?.why ?? {}
   expect([say, ...Object.values(about)].join(" ")).toBe(reason)
   expect((await page.record()).recording["inputs"]).toEqual([])
 })
 
 it("refuses a 27th zone, and actions on a removed machine", async () => {
-  const page = await new Page().boot()
-  await doing(page, ...Array.from({ length: 24 }, (): Action => ({ type: "topology/add-zone" })))
+  const page = await new FakePage().boot()
+  await machinesAfter(page, ...Array.from({ length: 24 }, (): Action => ({ type: "topology/add-zone" })))
   expect(page.last("refused")).toMatchObject({ why: { say: "zone/many", about: { max: 26 } }, next: "room" })
-  await doing(page, { type: "topology/remove-node", node: "node-2" }, { type: "host/restart", host: "node-2" })
+  await machinesAfter(page, { type: "topology/remove-node", node: "node-2" }, { type: "host/restart", host: "node-2" })
   expect(page.last("refused")).toMatchObject({ why: { say: "host/none", about: { host: "node-2" } } })
 })

@@ -4,7 +4,7 @@ import { parseDuration } from "../../base/duration.ts"
 import { formatQuantity } from "../../base/quantity.ts"
 import { civil, daysSince1970, formatTime, instant, parseInstant } from "../../base/instant.ts"
 import { checked } from "./lists.ts"
-import { textOf, wholeOf, type Standard } from "./strings.ts"
+import { textOf, intOf, type LibraryFunction } from "./strings.ts"
 import {
   isFields,
   isList,
@@ -22,7 +22,7 @@ const day = 86_400n * second
 
 export const isA = <T extends Special["is"]>(value: Value | undefined, is: T): value is Value & SpecialOf<T> =>
   typeof value === "object" && value !== null && "is" in value && value.is === is
-export function only<T extends Special["is"]>(value: Value | undefined, is: T): Specials[T] {
+export function unwrap<T extends Special["is"]>(value: Value | undefined, is: T): Specials[T] {
   if (!isA(value, is)) throw noOverload()
   return value.value
 }
@@ -39,7 +39,7 @@ function durationOf(text: string): Value {
   return { is: "duration", value: BigInt(value) }
 }
 
-function toWhole(value: Value | undefined): bigint {
+function toInt(value: Value | undefined): bigint {
   if (typeof value === "bigint") return value
   if (typeof value === "number") {
     if (!Number.isFinite(value)) throw new NoValue("integer overflow")
@@ -47,19 +47,19 @@ function toWhole(value: Value | undefined): bigint {
   }
   if (typeof value === "string" && /^[+-]?\d+$/.test(value)) return checked(BigInt(value))
   if (typeof value === "string") throw new NoValue(`strconv.ParseInt: parsing ${JSON.stringify(value)}: invalid syntax`)
-  return isA(value, "timestamp") ? value.value / second : only(value, "uint")
+  return isA(value, "timestamp") ? value.value / second : unwrap(value, "uint")
 }
 
 function toDouble(value: Value | undefined): number {
   if (typeof value === "number" || typeof value === "bigint") return Number(value)
-  if (typeof value !== "string") return Number(only(value, "uint"))
+  if (typeof value !== "string") return Number(unwrap(value, "uint"))
   if (!/^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(value))
     throw new NoValue(`strconv.ParseFloat: parsing ${JSON.stringify(value)}: invalid syntax`)
   return Number(value)
 }
 
 /** Implements string(). */
-export function written(value: Value | undefined): string {
+export function celString(value: Value | undefined): string {
   if (typeof value === "string") return value
   if (typeof value === "number" || typeof value === "bigint" || typeof value === "boolean") return String(value)
   if (isA(value, "timestamp"))
@@ -70,7 +70,7 @@ export function written(value: Value | undefined): string {
   if (isA(value, "quantity")) return formatQuantity(value.value)
   if (isA(value, "ip")) return formatAddress(value.value)
   if (isA(value, "cidr")) return formatCidr(value.value)
-  return String(only(value, "uint"))
+  return String(unwrap(value, "uint"))
 }
 
 const magnitude = (value: bigint): bigint => (value < 0n ? -value : value)
@@ -80,7 +80,7 @@ const fraction = (micros: bigint): string =>
 function size([value]: readonly Value[]): Value {
   if (typeof value === "string") return BigInt(Array.from(value).length)
   if (value !== undefined && isList(value)) return BigInt(value.items.length)
-  return BigInt(value !== undefined && isFields(value) ? value.size : only(value, "bytes").length)
+  return BigInt(value !== undefined && isFields(value) ? value.size : unwrap(value, "bytes").length)
 }
 
 /**
@@ -88,7 +88,7 @@ function size([value]: readonly Value[]): Value {
  * that unit.
  */
 const part =
-  (unit: bigint, within: bigint): Standard =>
+  (unit: bigint, within: bigint): LibraryFunction =>
   ([value, zone]) => {
     if (isA(value, "duration")) return value.value / unit
     const rest = shifted(value, zone) % within
@@ -97,7 +97,7 @@ const part =
 
 /** A timestamp shifted to local time in `zone`. */
 function shifted(value: Value | undefined, zone: Value | undefined): bigint {
-  const at = only(value, "timestamp")
+  const at = unwrap(value, "timestamp")
   if (zone === undefined || zone === "UTC" || zone === "") return at
   const [, sign, hours, minutes] = /^([+-]?)(\d\d):(\d\d)$/.exec(textOf(zone)) ?? []
   if (hours === undefined || minutes === undefined) throw new NoValue(`unknown time zone ${textOf(zone)}`)
@@ -106,7 +106,7 @@ function shifted(value: Value | undefined, zone: Value | undefined): bigint {
 
 /** A getter for one component of a date. `pick` receives the date and the days since 1970. */
 const ofDate =
-  (pick: (date: readonly [year: number, month: number, date: number], day: number) => number): Standard =>
+  (pick: (date: readonly [year: number, month: number, date: number], day: number) => number): LibraryFunction =>
   ([value, zone]) => {
     const at = shifted(value, zone)
     const days = Number((at - (((at % day) + day) % day)) / day)
@@ -117,15 +117,15 @@ const ofDate =
  * Type conversions and time functions.
  * https://github.com/google/cel-spec/blob/master/doc/langdef.md#list-of-standard-definitions
  */
-export const conversions: Readonly<Record<string, Standard>> = {
+export const conversions: Readonly<Record<string, LibraryFunction>> = {
   size,
-  int: ([value]) => toWhole(value),
+  int: ([value]) => toInt(value),
   double: ([value]) => toDouble(value),
-  string: ([value]) => written(value),
+  string: ([value]) => celString(value),
   dyn: ([value = null]) => value,
   type: ([value = null]) => ({ is: "type", value: typeName(value) }),
   uint([value]) {
-    const whole = toWhole(value)
+    const whole = toInt(value)
     if (whole < 0n) throw new NoValue("unsigned integer overflow")
     return { is: "uint", value: whole }
   },
@@ -142,7 +142,7 @@ export const conversions: Readonly<Record<string, Standard>> = {
     isA(value, "timestamp")
       ? value
       : typeof value === "bigint"
-        ? { is: "timestamp", value: BigInt(wholeOf(value)) * second }
+        ? { is: "timestamp", value: BigInt(intOf(value)) * second }
         : timeOf(textOf(value)),
   getHours: part(3_600n * second, day),
   getMinutes: part(60n * second, 3_600n * second),

@@ -1,9 +1,9 @@
-import { written } from "./conversions.ts"
-import { textOf, type Standard } from "./strings.ts"
+import { celString } from "./conversions.ts"
+import { textOf, type LibraryFunction } from "./strings.ts"
 import { isFields, isList, noOverload, NoValue, typeName, type Value } from "../values.ts"
 
 /** "%s and %d".format([…]). https://pkg.go.dev/github.com/google/cel-go/ext#Strings */
-export const format: Standard = ([pattern, list = null], spend) => {
+export const format: LibraryFunction = ([pattern, list = null], spend) => {
   const items = isList(list) ? [...list.items] : []
   return textOf(pattern).replaceAll(
     /%(?:%|(?:\.(\d{1,2}))?([a-zA-Z]))/g,
@@ -52,5 +52,5 @@ function shown(value: Value): string {
     ? value.value
     : typeof value === "object" && value.is === "optional"
       ? typeName(value)
-      : written(value)
+      : celString(value)
 }

@@ -10,7 +10,7 @@ import {
   type Spend,
   type Value,
 } from "../values.ts"
-import { indexOfText, lastIndexOfText, textOf, wholeOf, type Standard } from "./strings.ts"
+import { indexOfText, lastIndexOfText, textOf, intOf, type LibraryFunction } from "./strings.ts"
 
 const itemsOf = (value: Value | undefined): readonly Value[] => {
   if (value === undefined || !isList(value)) throw noOverload()
@@ -18,9 +18,9 @@ const itemsOf = (value: Value | undefined): readonly Value[] => {
 }
 
 const extreme =
-  (sign: 1 | -1, name: string): Standard =>
-  (taken) => {
-    const items = itemsOf(taken[0])
+  (sign: 1 | -1, name: string): LibraryFunction =>
+  (args) => {
+    const items = itemsOf(args[0])
     if (items.length === 0) throw new NoValue(`${name} called on empty list`)
     return items.reduce((best, each) => (compare(each, best) * sign > 0 ? each : best))
   }
@@ -41,11 +41,11 @@ export function add(a: Value, b: Value, spend: Spend): Value {
   throw noOverload()
 }
 
-const wholeMax = 9_223_372_036_854_775_807n
+const int64Max = 9_223_372_036_854_775_807n
 
 /** Throws if the value overflows int64. */
 export function checked(value: bigint): bigint {
-  if (value > wholeMax || value < -wholeMax - 1n) throw new NoValue("integer overflow")
+  if (value > int64Max || value < -int64Max - 1n) throw new NoValue("integer overflow")
   return value
 }
 
@@ -58,8 +58,8 @@ function joined(a: List, b: List, spend: Spend): List {
       : isFields(one) &&
         isFields(other) &&
         a.keys.every((key) => equal(one.get(key) ?? null, other.get(key) ?? null, spend))
-  const kept = a.items.map((item) => b.items.find((each) => isSame(item, each)) ?? item)
-  return { ...a, items: [...kept, ...b.items.filter((item) => !a.items.some((each) => isSame(each, item)))] }
+  const merged = a.items.map((item) => b.items.find((each) => isSame(item, each)) ?? item)
+  return { ...a, items: [...merged, ...b.items.filter((item) => !a.items.some((each) => isSame(each, item)))] }
 }
 
 const contains = (all: readonly Value[], some: readonly Value[], spend: Spend): boolean =>
@@ -69,14 +69,14 @@ function flattened(items: readonly Value[], depth: number): readonly Value[] {
   return items.flatMap((item) => (isList(item) && depth > 0 ? flattened(item.items, depth - 1) : [item]))
 }
 
-function indexIn(taken: readonly Value[], last: boolean, spend: Spend): Value {
-  const [list, wanted = null] = taken
-  if (typeof list === "string") return last ? lastIndexOfText(taken, spend) : indexOfText(taken, spend)
+function indexIn(args: readonly Value[], last: boolean, spend: Spend): Value {
+  const [list, needle = null] = args
+  if (typeof list === "string") return last ? lastIndexOfText(args, spend) : indexOfText(args, spend)
   const items = itemsOf(list)
   return BigInt(
     last
-      ? items.findLastIndex((item) => equal(item, wanted, spend))
-      : items.findIndex((item) => equal(item, wanted, spend)),
+      ? items.findLastIndex((item) => equal(item, needle, spend))
+      : items.findIndex((item) => equal(item, needle, spend)),
   )
 }
 
@@ -84,14 +84,14 @@ const reversed = (value: Value | undefined): Value =>
   typeof value === "string" ? Array.from(value).toReversed().join("") : listOf(itemsOf(value).toReversed())
 
 /** List and set functions. https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-list-library */
-export const lists: Readonly<Record<string, Standard>> = {
+export const lists: Readonly<Record<string, LibraryFunction>> = {
   isSorted: ([list]) => itemsOf(list).every((item, i, items) => i === 0 || compare(items[i - 1] ?? null, item) <= 0),
   sum: ([list], spend) =>
     itemsOf(list).length === 0 ? 0n : itemsOf(list).reduce((sum, each) => add(sum, each, spend)),
   min: extreme(-1, "min"),
   max: extreme(1, "max"),
-  indexOf: (taken, spend) => indexIn(taken, false, spend),
-  lastIndexOf: (taken, spend) => indexIn(taken, true, spend),
+  indexOf: (args, spend) => indexIn(args, false, spend),
+  lastIndexOf: (args, spend) => indexIn(args, true, spend),
   join([list, between], spend) {
     const parts = itemsOf(list).map(textOf)
     const sign = between === undefined ? "" : textOf(between)
@@ -103,12 +103,12 @@ export const lists: Readonly<Record<string, Standard>> = {
   distinct: ([list], spend) =>
     listOf(itemsOf(list).filter((item, i, items) => items.findIndex((each) => equal(each, item, spend)) === i)),
   flatten([list, depth]) {
-    const levels = depth === undefined ? 1 : wholeOf(depth)
+    const levels = depth === undefined ? 1 : intOf(depth)
     if (levels < 0) throw new NoValue("level must be non-negative")
     return listOf(flattened(itemsOf(list), levels))
   },
   slice([list, from, to]) {
-    const [items, start, end] = [itemsOf(list), wholeOf(from), wholeOf(to)]
+    const [items, start, end] = [itemsOf(list), intOf(from), intOf(to)]
     if (start < 0 || end < 0) throw new NoValue(`cannot slice(${start}, ${end}), negative indexes not supported`)
     if (start > end)
       throw new NoValue(`cannot slice(${start}, ${end}), start index must be less than or equal to end index`)
@@ -116,7 +116,7 @@ export const lists: Readonly<Record<string, Standard>> = {
     return listOf(items.slice(start, end))
   },
   "lists.range"([count], spend) {
-    const length = Math.max(0, Math.min(wholeOf(count), 100_000))
+    const length = Math.max(0, Math.min(intOf(count), 100_000))
     spend(length / 10)
     return listOf(Array.from({ length }, (_, i) => BigInt(i)))
   },

@@ -1,8 +1,8 @@
 import { noOverload, NoValue, optionalOf, type Value } from "../values.ts"
-import type { Standard } from "./strings.ts"
+import type { LibraryFunction } from "./strings.ts"
 
 /** The functions of optional values. https://pkg.go.dev/github.com/google/cel-go/cel#OptionalTypes */
-export const optionals: Readonly<Record<string, Standard>> = {
+export const optionals: Readonly<Record<string, LibraryFunction>> = {
   "optional.of": ([value]) => optionalOf(value),
   "optional.none": () => optionalOf(undefined),
   hasValue: ([value]) => insideOf(value) !== undefined,

@@ -3,13 +3,13 @@ import { memoised } from "../../base/memo.ts"
 import { listOf, noOverload, NoValue, type Spend, type Value } from "../values.ts"
 
 /** A library function. A method's receiver is the first argument. */
-export type Standard = (taken: readonly Value[], spend: Spend) => Value
+export type LibraryFunction = (args: readonly Value[], spend: Spend) => Value
 
 export const textOf = (value: Value | undefined): string => {
   if (typeof value !== "string") throw noOverload()
   return value
 }
-export const wholeOf = (value: Value | undefined): number => {
+export const intOf = (value: Value | undefined): number => {
   if (typeof value !== "bigint") throw noOverload()
   return Number(value)
 }
@@ -25,7 +25,7 @@ const within = (index: number, length: number): number => {
 /** Cached, because goals and policies evaluate the same few patterns repeatedly. */
 const compiled = memoised((pattern) => RE2JS.compile(pattern), 100)
 
-function expressionOf(pattern: string): RE2JS {
+function regexOf(pattern: string): RE2JS {
   try {
     return compiled(pattern)
   } catch (error) {
@@ -35,9 +35,9 @@ function expressionOf(pattern: string): RE2JS {
 }
 
 /** The syntax error in a regular expression, if any. */
-export function expressionFault(pattern: string): string | undefined {
+export function regexError(pattern: string): string | undefined {
   try {
-    expressionOf(pattern)
+    regexOf(pattern)
     return undefined
   } catch (error) {
     if (error instanceof NoValue) return error.message
@@ -46,16 +46,16 @@ export function expressionFault(pattern: string): string | undefined {
 }
 
 const onTexts =
-  (run: (text: string, other: string) => Value): Standard =>
+  (run: (text: string, other: string) => Value): LibraryFunction =>
   ([text, other]) =>
     run(textOf(text), textOf(other))
 
 function indexIn([text, part, from]: readonly Value[], last: boolean, spend: Spend): Value {
-  const [characters, wanted] = [charactersOf(text), charactersOf(part)]
-  spend((characters.length * wanted.length) / 1_000)
-  const start = from === undefined ? (last ? characters.length : 0) : within(wholeOf(from), characters.length)
-  const fits = (i: number): boolean => wanted.every((character, j) => characters[i + j] === character)
-  const places = characters.length - wanted.length
+  const [characters, needle] = [charactersOf(text), charactersOf(part)]
+  spend((characters.length * needle.length) / 1_000)
+  const start = from === undefined ? (last ? characters.length : 0) : within(intOf(from), characters.length)
+  const fits = (i: number): boolean => needle.every((character, j) => characters[i + j] === character)
+  const places = characters.length - needle.length
   for (let i = last ? Math.min(start, places) : start; last ? i >= 0 : i <= places; i += last ? -1 : 1)
     if (fits(i)) return BigInt(i)
   return -1n
@@ -63,8 +63,8 @@ function indexIn([text, part, from]: readonly Value[], last: boolean, spend: Spe
 
 function substring([text, from, to]: readonly Value[]): Value {
   const characters = charactersOf(text)
-  const start = within(wholeOf(from), characters.length)
-  const end = to === undefined ? characters.length : within(wholeOf(to), characters.length)
+  const start = within(intOf(from), characters.length)
+  const end = to === undefined ? characters.length : within(intOf(to), characters.length)
   if (start > end) throw new NoValue(`invalid substring range. start: ${start}, end: ${end}`)
   return characters.slice(start, end).join("")
 }
@@ -72,7 +72,7 @@ function substring([text, from, to]: readonly Value[]): Value {
 function replace([text, old, by, count]: readonly Value[], spend: Spend): Value {
   const parts = textOf(text).split(textOf(old))
   spend((parts.length * textOf(by).length) / 10)
-  const times = count === undefined || wholeOf(count) < 0 ? parts.length : wholeOf(count)
+  const times = count === undefined || intOf(count) < 0 ? parts.length : intOf(count)
   return parts.reduce(
     (whole, part, i) => (i === 0 ? part : `${whole}${i <= times ? textOf(by) : textOf(old)}${part}`),
     "",
@@ -81,14 +81,14 @@ function replace([text, old, by, count]: readonly Value[], spend: Spend): Value 
 
 function split([text, between, limit]: readonly Value[]): Value {
   const parts = textOf(text).split(textOf(between))
-  const most = limit === undefined ? -1 : wholeOf(limit)
+  const most = limit === undefined ? -1 : intOf(limit)
   if (most < 0 || parts.length <= most) return listOf(parts)
   return listOf(most === 0 ? [] : [...parts.slice(0, most - 1), parts.slice(most - 1).join(textOf(between))])
 }
 
 /** The successive matches of a pattern, up to `most`. */
 function found(text: string, pattern: string, most: number, spend: Spend): readonly string[] {
-  const expression = expressionOf(pattern)
+  const expression = regexOf(pattern)
   const parts: string[] = []
   spend((text.length * expression.programSize()) / 1_000)
   for (const [part] of most === 0 ? [] : expression.matchAll(text)) {
@@ -101,19 +101,19 @@ function found(text: string, pattern: string, most: number, spend: Spend): reado
 const spaces = /^[\s\u0085]+|[\s\u0085]+$/g
 
 /** String functions. https://pkg.go.dev/github.com/google/cel-go/ext#Strings */
-export const texts: Readonly<Record<string, Standard>> = {
+export const stringFunctions: Readonly<Record<string, LibraryFunction>> = {
   contains: onTexts((text, part) => text.includes(part)),
   startsWith: onTexts((text, part) => text.startsWith(part)),
   endsWith: onTexts((text, part) => text.endsWith(part)),
   matches([text, pattern], spend) {
-    const expression = expressionOf(textOf(pattern))
+    const expression = regexOf(textOf(pattern))
     spend((textOf(text).length * expression.programSize()) / 1_000)
     return expression.test(textOf(text))
   },
   find: ([text, pattern], spend) => found(textOf(text), textOf(pattern), 1, spend)[0] ?? "",
   findAll: ([text, pattern, most], spend) =>
-    listOf(found(textOf(text), textOf(pattern), most === undefined ? -1 : wholeOf(most), spend)),
-  charAt: ([text, at]) => charactersOf(text)[within(wholeOf(at), charactersOf(text).length)] ?? "",
+    listOf(found(textOf(text), textOf(pattern), most === undefined ? -1 : intOf(most), spend)),
+  charAt: ([text, at]) => charactersOf(text)[within(intOf(at), charactersOf(text).length)] ?? "",
   substring,
   replace,
   split,
@@ -123,5 +123,5 @@ export const texts: Readonly<Record<string, Standard>> = {
   "strings.quote": ([text]) => JSON.stringify(textOf(text)),
 }
 
-export const indexOfText: Standard = (taken, spend) => indexIn(taken, false, spend)
-export const lastIndexOfText: Standard = (taken, spend) => indexIn(taken, true, spend)
+export const indexOfText: LibraryFunction = (args, spend) => indexIn(args, false, spend)
+export const lastIndexOfText: LibraryFunction = (args, spend) => indexIn(args, true, spend)

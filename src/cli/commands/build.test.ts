@@ -3,8 +3,8 @@ import { expect, test, vi } from "vitest"
 import { buildCommand } from "./build.ts"
 
 test("rejects an invalid base path, and an output directory that contains the sources", async () => {
-  const said = vi.spyOn(console, "error").mockImplementation(() => undefined)
-  for (const words of [
+  const output = vi.spyOn(console, "error").mockImplementation(() => undefined)
+  for (const args of [
     ["--base", "docs"],
     ["--base", "https://example.com/"],
     ["--base", "/a b/"],
@@ -13,9 +13,9 @@ test("rejects an invalid base path, and an output directory that contains the so
     ["--out", fileURLToPath(new URL("../../..", import.meta.url))],
     ["--out", "/"],
   ])
-    expect(await buildCommand.run(words)).toBe(2)
-  expect(said.mock.calls[0]?.[0]).toBe(
+    expect(await buildCommand.run(args)).toBe(2)
+  expect(output.mock.calls[0]?.[0]).toBe(
     'orrery build: --base: must be a path from the root of the server, such as /docs/orrery/, not "docs"',
   )
-  said.mockRestore()
+  output.mockRestore()
 })

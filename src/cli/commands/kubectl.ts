@@ -7,10 +7,10 @@ import type { Command } from "../command.ts"
 export const kubectlCommand: Command = {
   name: "kubectl",
   summary: "Run the built-in kubectl against any API server",
-  run: (words) =>
-    runKubectl(words, {
+  run: (args) =>
+    runKubectl(args, {
       out: (text) => void process.stdout.write(text),
-      complain: (text) => void process.stderr.write(text),
+      err: (text) => void process.stderr.write(text),
       stdin: async () => decodeText(await buffer(process.stdin)),
       variables: process.env,
       folder: process.cwd(),

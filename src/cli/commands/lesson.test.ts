@@ -15,12 +15,12 @@ test("applies a fault or machine action in a learner script, or reports why it c
   const files = filesIn(join(lessons, "template"))
   const lesson = readLesson(files)
   if ("problems" in lesson) throw new Error(JSON.stringify(lesson.problems))
-  const ways = [
+  const attempts = [
     "fault NodeCrash node-99",
     "kill node-1/kublet",
     "fault ZoneOutage zone-b\nrun until node('node-2').ready == 'Unknown'",
   ].map((text) => ({ file: "way", ...readActions({ way: text }, "way") }))
-  expect([...runAttempts(lesson, ways, [1])]).toEqual([
+  expect([...runAttempts(lesson, attempts, [1])]).toEqual([
     [expect.stringContaining("there is no machine node-99"), expect.stringContaining("not found on node-1"), ""],
   ])
   expect(readActions({ way: "fault Nonsense node-1" }, "way").problems).toMatchObject([
@@ -29,23 +29,23 @@ test("applies a fault or machine action in a learner script, or reports why it c
 })
 
 test("creates a lesson in the given directory, and reports invalid files by line and field before running anything", async () => {
-  const said: string[] = []
-  const hear = [vi.spyOn(console, "log"), vi.spyOn(console, "error")].map((spy) =>
-    spy.mockImplementation((line: string) => void said.push(line)),
+  const output: string[] = []
+  const spies = [vi.spyOn(console, "log"), vi.spyOn(console, "error")].map((spy) =>
+    spy.mockImplementation((line: string) => void output.push(line)),
   )
-  const place = mkdtempSync(join(tmpdir(), "orrery-"))
-  const folder = join(place, "40-quiet")
+  const directory = mkdtempSync(join(tmpdir(), "orrery-"))
+  const folder = join(directory, "40-quiet")
   expect(await lessonCommand.run(["new", folder])).toBe(0)
-  const spoil = (name: string, right: string, wrong: string): void =>
+  const corrupt = (name: string, right: string, wrong: string): void =>
     writeFileSync(join(folder, name), readFileSync(join(folder, name), "utf8").replace(right, wrong))
   writeFileSync(
     join(folder, "lesson.de.md"),
     readFileSync(join(folder, "lesson.md"), "utf8").replace("\n:::debrief", "\n:::nachlese"),
   )
-  spoil("lesson.md", "minutes: 5", "minutes: five")
-  spoil("start/web.yaml", "replicas:", "replicaas:")
+  corrupt("lesson.md", "minutes: 5", "minutes: five")
+  corrupt("start/web.yaml", "replicas:", "replicaas:")
   expect(await lessonCommand.run(["check", folder])).toBe(2)
-  expect(said.slice(1).map((line) => line.replace(folder, ""))).toEqual([
+  expect(output.slice(1).map((line) => line.replace(folder, ""))).toEqual([
     '/lesson.md:4: minutes: must be a whole number from 1 to 120, not "five"',
     expect.stringMatching(/^\/lesson\.de\.md:44: there is no directive nachlese/),
     expect.stringContaining("/lesson.de.md:1: "),
@@ -53,6 +53,6 @@ test("creates a lesson in the given directory, and reports invalid files by line
   ])
   expect(await lessonCommand.run(["new", folder])).toBe(2)
   expect(readFileSync(join(folder, "lesson.md"), "utf8")).toContain("id: quiet\n")
-  for (const spy of hear) spy.mockRestore()
-  rmSync(place, { recursive: true })
+  for (const spy of spies) spy.mockRestore()
+  rmSync(directory, { recursive: true })
 })

@@ -12,11 +12,11 @@ import { replayCommand } from "./replay.ts"
 const folder = mkdtempSync(join(tmpdir(), "replay-"))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const said = vi.spyOn(console, "log").mockImplementation(() => {})
-const complained = vi.spyOn(console, "error").mockImplementation(() => {})
+const output = vi.spyOn(console, "log").mockImplementation(() => {})
+const errors = vi.spyOn(console, "error").mockImplementation(() => {})
 beforeEach(() => {
-  said.mockClear()
-  complained.mockClear()
+  output.mockClear()
+  errors.mockClear()
 })
 
 const crash = { at: seconds(3), number: 1, to: actorId(2 as HostId, 0), body: { type: "host/crash" } }
@@ -40,9 +40,9 @@ it("reports whether a recording replays to its saved hash", async () => {
   const world = replay(recording, now)
   const hash = "error" in world ? world.error : world.hash()
   expect(await replayed({ recording, now, hash })).toBe(0)
-  expect(said).toHaveBeenLastCalledWith(`${hash}  the same history`)
+  expect(output).toHaveBeenLastCalledWith(`${hash}  the same history`)
   expect(await replayed({ recording: { ...recording, inputs: [] }, now, hash })).toBe(1)
-  expect(said).toHaveBeenLastCalledWith(expect.stringContaining(`another history: recorded was ${hash}`))
+  expect(output).toHaveBeenLastCalledWith(expect.stringContaining(`another history: recorded was ${hash}`))
 })
 
 it("accepts a link instead of a file, and reports when another engine gives the same history", async () => {
@@ -50,21 +50,21 @@ it("accepts a link instead of a file, and reports when another engine gives the 
   const hash = "error" in world ? world.error : world.hash()
   const branch = { id: 1, name: "main", forkedAt: micros(0), shared: 0, inputs: recording.inputs, end: now }
   const link = async (engine: string): Promise<string> => {
-    const made = await encodeLink({
+    const encoded = await encodeLink({
       saved: { ...recording, engine, branches: [branch], branch: 1, now, hash },
       view: {},
     })
-    return `https://example.org/orrery/#${made.ok ? made.value : made.error}`
+    return `https://example.org/orrery/#${encoded.ok ? encoded.value : encoded.error}`
   }
   expect(await replayCommand.run([await link(engineId)])).toBe(0)
-  expect(said).toHaveBeenCalledExactlyOnceWith(`${hash}  the same history`)
+  expect(output).toHaveBeenCalledExactlyOnceWith(`${hash}  the same history`)
   expect(await replayCommand.run([await link("another")])).toBe(0)
-  expect(said.mock.calls.slice(1)).toEqual([
+  expect(output.mock.calls.slice(1)).toEqual([
     [`recorded by engine another; this is ${engineId}`],
     [`${hash}  the same history`],
   ])
   expect(await replayCommand.run(["https://example.org/#orrery1.AAAA"])).toBe(2)
-  expect(complained).toHaveBeenLastCalledWith("orrery replay: the link: the link is damaged or incomplete")
+  expect(errors).toHaveBeenLastCalledWith("orrery replay: the link: the link is damaged or incomplete")
 })
 
 it("compares outcomes instead of hashes for a recording from another engine", async () => {
@@ -73,7 +73,7 @@ it("compares outcomes instead of hashes for a recording from another engine", as
   const saved = { recording: { ...recording, version: 2, engine: "another", inputs }, now, hash: "0".repeat(16) }
   expect(await replayed({ ...saved, outcomes: { actions: { 1: "exit code 0 with errors" }, state: {} } })).toBe(0)
   expect(await replayed({ ...saved, outcomes: { actions: { 1: "exit code 0" }, state: {} } })).toBe(1)
-  expect(said).toHaveBeenCalledWith(`Action 1 (${body.line}): recorded exit code 0, now exit code 0 with errors`)
+  expect(output).toHaveBeenCalledWith(`Action 1 (${body.line}): recorded exit code 0, now exit code 0 with errors`)
 })
 
 it.each([
@@ -93,5 +93,5 @@ it.each([
   ],
 ])("rejects %s", async (_, saved, problem) => {
   expect(await replayed(saved)).toBe(2)
-  expect(complained).toHaveBeenLastCalledWith(expect.stringContaining(problem))
+  expect(errors).toHaveBeenLastCalledWith(expect.stringContaining(problem))
 })

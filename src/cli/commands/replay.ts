@@ -17,11 +17,11 @@ engine must have the same hash; one from another engine, the same outcomes.
 Exit code: 0 if no difference was found, 1 if one was, 2 for invalid input.`,
   async run([source, ...rest]) {
     if (source === undefined || rest.length > 0 || source.startsWith("-"))
-      return complain("give one link or file: orrery replay LINK|FILE")
+      return fail("give one link or file: orrery replay LINK|FILE")
     const recorded = await readRecorded(source)
-    if (!recorded.ok) return complain(`${nameOfSource(source)}: ${recorded.error}`)
+    if (!recorded.ok) return fail(`${nameOfSource(source)}: ${recorded.error}`)
     const world = run(recorded.value)
-    return "error" in world ? complain(`${nameOfSource(source)}: ${world.error}`) : report(recorded.value, world)
+    return "error" in world ? fail(`${nameOfSource(source)}: ${world.error}`) : report(recorded.value, world)
   },
 }
 
@@ -56,7 +56,7 @@ function run({ recording, now }: Recorded): ReturnType<typeof replay> {
   }
 }
 
-function complain(problem: string): number {
+function fail(problem: string): number {
   console.error(`orrery replay: ${problem}`)
   return 2
 }

@@ -11,14 +11,14 @@ import { outcomesOf } from "../../cluster/outcomes.ts"
 import { savedAt } from "../../cluster/recording/saved-at.ts"
 import { writeSaved } from "../../cluster/recording/write.ts"
 import {
-  problemsOfCue,
+  problemsOfStep,
   problemText,
-  readScenario,
+  readScenarioFile,
   readSolution,
   warningText,
-  type Scenario,
+  type ScenarioFile,
 } from "../../cluster/scenario-file.ts"
-import { Theatre, type Performed } from "../../cluster/theatre.ts"
+import { BatchRunner, type RunResult } from "../../cluster/theatre.ts"
 import type { Saved } from "../../sim/recording.ts"
 import type { Command } from "../command.ts"
 import { readFileAt } from "../kubectl/files.ts"
@@ -58,9 +58,9 @@ is invalid.`,
   run: (args) =>
     reportingErrors("scenario", () => {
       if (args[0] === "grade") return grade(args.slice(1))
-      const asked = read(args)
-      const opened = open(asked)
-      return "scenario" in opened ? play(asked, opened) : complain(opened)
+      const options = read(args)
+      const opened = open(options)
+      return "scenario" in opened ? runScenario(options, opened) : fail(opened)
     }),
 }
 
@@ -76,10 +76,10 @@ function grade(args: readonly string[]): number | Promise<number> {
   if (values.csv && values.json) throw new CliError("use either --csv or --json")
   const opened = open({ file, solution: undefined })
   const format = values.csv ? "csv" : values.json ? "json" : "table"
-  return "scenario" in opened ? gradeFiles(opened.scenario, results, format) : complain(opened)
+  return "scenario" in opened ? gradeFiles(opened.scenario, results, format) : fail(opened)
 }
 
-interface Asked {
+interface Options {
   readonly file: string
   readonly solution: string | undefined
   readonly seeds: number
@@ -88,7 +88,7 @@ interface Asked {
   readonly record: string | undefined
 }
 
-function read(args: readonly string[]): Asked {
+function read(args: readonly string[]): Options {
   const { values, positionals } = parseFlags({
     args: [...args],
     allowPositionals: true,
@@ -110,24 +110,24 @@ function read(args: readonly string[]): Asked {
 }
 
 interface Opened {
-  readonly scenario: Scenario
+  readonly scenario: ScenarioFile
   readonly script: JsonObject
   /** Found by reading the file, without running it. */
   readonly fileWarnings: readonly string[]
 }
 
 /** Reads the scenario and solution files, or returns their problems, one per line. */
-function open({ file, solution }: Pick<Asked, "file" | "solution">): Opened | readonly string[] {
+function open({ file, solution }: Pick<Options, "file" | "solution">): Opened | readonly string[] {
   try {
-    const read = readScenario(textOf(file), besides(file))
+    const read = readScenarioFile(textOf(file), siblingFiles(file))
     if ("problems" in read) return read.problems.map((problem) => problemText(file, problem))
-    const refused = listAt(read.scenario.script, "manifests").flatMap(({ name, text: manifest }) =>
+    const manifestErrors = listAt(read.scenario.script, "manifests").flatMap(({ name, text: manifest }) =>
       manifestProblems(join(dirname(file), text(name)), text(manifest)),
     )
-    if (refused.length > 0) return refused
+    if (manifestErrors.length > 0) return manifestErrors
     const fileWarnings = read.warnings.map((warning) => problemText(file, warning))
     if (solution === undefined) return { scenario: read.scenario, script: read.scenario.script, fileWarnings }
-    const solved = readSolution(textOf(solution), besides(solution), read.scenario)
+    const solved = readSolution(textOf(solution), siblingFiles(solution), read.scenario)
     return "problems" in solved
       ? solved.problems.map((problem) => problemText(solution, problem))
       : { scenario: read.scenario, script: solved.script, fileWarnings }
@@ -144,7 +144,7 @@ function textOf(file: string): string {
 }
 
 /** Reads files from the same directory as `file`. */
-const besides =
+const siblingFiles =
   (file: string) =>
   (name: string): string | undefined => {
     const read = readFileAt(".", join(dirname(file), name))
@@ -172,27 +172,27 @@ interface Verdict {
   readonly link?: string
 }
 
-async function play(
-  { file, solution, seeds, from, json, record }: Asked,
+async function runScenario(
+  { file, solution, seeds, from, json, record }: Options,
   { scenario, script, fileWarnings }: Opened,
 ): Promise<number> {
-  const theatre = new Theatre(scenario.topology)
+  const runner = new BatchRunner(scenario.topology)
   const first = from ?? scenario.seed
   const verdicts: Verdict[] = []
-  let suspected: readonly Problem[] | undefined
+  let commonWarnings: readonly Problem[] | undefined
   if (!json) console.log(`${"SEED".padEnd(11)}${"VERDICT".padEnd(9)}${"POINTS".padEnd(9)}${"TIME".padEnd(10)}WHY`)
   for (let seed = first; seed < first + seeds; seed++) {
-    const performed = theatre.play(script, seed)
+    const result = runner.run(script, seed)
     // A warning that does not occur on every seed is due to chance, not a mistake in the file.
-    suspected = (suspected ?? performed.warnings).filter(({ path }) =>
-      performed.warnings.some((each) => each.path === path),
+    commonWarnings = (commonWarnings ?? result.warnings).filter(({ path }) =>
+      result.warnings.some((each) => each.path === path),
     )
-    const verdict = verdictOf(seed, performed)
+    const verdict = verdictOf(seed, result)
     const isFirstFailure = verdict.verdict !== "passed" && verdicts.every((each) => each.verdict === "passed")
     // Outcomes cost a replay, so only the run that is printed and recorded gets them.
-    const saved = isFirstFailure ? withOutcomes(savedOf(performed), performed) : savedOf(performed)
+    const saved = isFirstFailure ? withOutcomes(savedOf(result), result) : savedOf(result)
     const link = verdict.verdict === "passed" ? undefined : await encodeLink({ saved, view: { plays: true } })
-    const problems = cueProblems(performed, solution === undefined ? [file] : [file, solution])
+    const problems = stepProblems(result, solution === undefined ? [file] : [file, solution])
     verdicts.push({
       ...verdict,
       ...(problems.length > 0 ? { problems } : {}),
@@ -209,7 +209,7 @@ async function play(
       )
   }
   const passed = verdicts.filter(({ verdict }) => verdict === "passed").length
-  const warnings = [...fileWarnings, ...warningLines(suspected ?? [], file, solution)].filter(
+  const warnings = [...fileWarnings, ...warningLines(commonWarnings ?? [], file, solution)].filter(
     (line) => !verdicts[0]?.problems?.includes(line),
   )
   if (!json) for (const warning of warnings) console.error(`warning: ${warning}`)
@@ -227,24 +227,26 @@ function warningLines(warnings: readonly Problem[], scenario: string, solution: 
 }
 
 /** The errors of failed steps, each with its position in the file that defines the step. */
-const cueProblems = ({ play: { cues } }: Performed, files: readonly string[]): readonly string[] =>
-  cues
+const stepProblems = ({ scenarioRun: { cues: steps } }: RunResult, files: readonly string[]): readonly string[] =>
+  steps
     .filter(({ problem }) => problem !== "")
     .flatMap(({ name, problem }) =>
-      files.flatMap((file) => problemsOfCue(textOf(file), name, problem.trim()).map((each) => problemText(file, each))),
+      files.flatMap((file) =>
+        problemsOfStep(textOf(file), name, problem.trim()).map((each) => problemText(file, each)),
+      ),
     )
 
-function verdictOf(seed: number, { play, until }: Performed): Verdict {
-  const { status, points, pointsMax, startedAt, begunAt, goals, why } = play
+function verdictOf(seed: number, { scenarioRun: runScenario, until }: RunResult): Verdict {
+  const { status, points, pointsMax, startedAt, begunAt, goals, why } = runScenario
   const began = startedAt ?? begunAt
-  const told = goals.map(({ name, state, decidedAt, evidence, why: reason }) => ({
+  const goalResults = goals.map(({ name, state, decidedAt, evidence, why: reason }) => ({
     name,
     state,
     atSeconds: decidedAt === undefined ? undefined : (decidedAt - began) / 1e6,
     evidence,
     why: reason,
   }))
-  const failed = told.find(({ state }) => state === "failed")
+  const failed = goalResults.find(({ state }) => state === "failed")
   const reason = failed
     ? `${failed.name}: ${failed.why || failed.evidence}`
     : status === "playing"
@@ -256,7 +258,7 @@ function verdictOf(seed: number, { play, until }: Performed): Verdict {
     points,
     pointsMax,
     seconds: (until - began) / 1e6,
-    goals: told,
+    goals: goalResults,
     why: reason,
   }
 }
@@ -265,7 +267,7 @@ const lineOf = ({ seed, verdict, points, pointsMax, seconds, why }: Verdict): st
   `${String(seed).padEnd(11)}${verdict.padEnd(9)}${`${points}/${pointsMax}`.padEnd(9)}${formatDuration((Math.round(seconds) * 1e6) as Micros).padEnd(10)}${why.replaceAll(/\s+/g, " ")}`.trimEnd()
 
 /** The recording up to the first goal failure, or to the end. */
-function savedOf({ play: { goals }, until, recording }: Performed): Saved {
+function savedOf({ scenarioRun: { goals }, until, recording }: RunResult): Saved {
   const failures = goals.flatMap(({ state, decidedAt }) =>
     state === "failed" && decidedAt !== undefined ? [decidedAt] : [],
   )
@@ -273,13 +275,13 @@ function savedOf({ play: { goals }, until, recording }: Performed): Saved {
 }
 
 /** Adds the outcomes that another engine needs to check its replay. */
-function withOutcomes(saved: Saved, { recording }: Performed): Saved {
+function withOutcomes(saved: Saved, { recording }: RunResult): Saved {
   const world = replay(recording, saved.now)
   const kernel = "error" in world ? undefined : world.kernels[0]
   return kernel ? { ...saved, outcomes: outcomesOf(kernel, recording.inputs) } : saved
 }
 
-function complain(problems: readonly string[]): number {
+function fail(problems: readonly string[]): number {
   for (const problem of problems) console.error(problem)
   return 2
 }

@@ -17,7 +17,7 @@ const kubeconfig = join(folder, "kubeconfig")
 
 /** Starts `orrery serve` in a child process. */
 function start(
-  words: readonly string[],
+  args: readonly string[],
   [program, ...before]: readonly [string, ...string[]] = [process.execPath, orrery],
 ): {
   readonly child: ChildProcess
@@ -25,7 +25,7 @@ function start(
   readonly ready: Promise<void>
   readonly ended: Promise<number | string>
 } {
-  const child = spawn(program, [...before, "serve", "--kubeconfig", kubeconfig, ...words], {
+  const child = spawn(program, [...before, "serve", "--kubeconfig", kubeconfig, ...args], {
     stdio: ["ignore", "pipe", "pipe"],
     cwd: root,
   })
@@ -52,12 +52,12 @@ it.each([
   ["SIGTERM", 0, [process.execPath, orrery]],
   ["SIGINT", 130, [process.execPath, orrery]],
 ] as const)("prints one line when it is ready and ends quietly on %s with %i", async (signal, code, program) => {
-  const { child, said, ready, ended } = start(bare, program)
+  const { child, said: output, ready, ended } = start(bare, program)
   await ready
   expect(readFileSync(kubeconfig, "utf8")).toContain("token: admin-token")
   child.kill(signal)
   expect(await ended).toBe(code)
-  expect(said()).toMatch(
+  expect(output()).toMatch(
     new RegExp(`^orrery: serving at https://127\\.0\\.0\\.1:\\d+ with KUBECONFIG=${kubeconfig}\n$`),
   )
   expect(existsSync(kubeconfig)).toBe(false)
@@ -69,7 +69,7 @@ it("accepts only the token in its kubeconfig with --token random", async () => {
     let output = ""
     const out = (text: string): void => void (output += text)
     const variables = { HOME: folder, KUBECONFIG: kubeconfig }
-    await runKubectl(line.split(" "), { out, complain: out, stdin: () => Promise.resolve(""), variables, folder })
+    await runKubectl(line.split(" "), { out, err: out, stdin: () => Promise.resolve(""), variables, folder })
     return output
   }
   try {
@@ -90,17 +90,17 @@ it("reports that its port is in use", async () => {
   const other = createServer()
   await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve))
   const { port } = other.address() as AddressInfo
-  const { said, ended } = start(["--port", String(port)])
+  const { said: output, ended } = start(["--port", String(port)])
   expect(await ended).toBe(1)
-  expect(said()).toBe(
+  expect(output()).toBe(
     `orrery serve: port ${port} is already in use. Choose another with --port, or --port 0 for any free port.\n`,
   )
   other.close()
 })
 
-const complained = vi.spyOn(console, "error").mockImplementation(() => {})
+const errors = vi.spyOn(console, "error").mockImplementation(() => {})
 beforeEach(() => {
-  complained.mockClear()
+  errors.mockClear()
 })
 
 it.each([
@@ -122,22 +122,22 @@ it.each([
   [["--ui", "--ui-port", "x"], '--ui-port: must be a whole number from 0 to 65535, not "x"'],
   [["--ui", "--ui-port", "6443"], "--ui-port: must differ from --port"],
   [["now"], undefined],
-])("refuses %j", async (words, problem) => {
-  expect(await serveCommand.run(words)).toBe(2)
-  expect(complained).toHaveBeenCalledExactlyOnceWith(
-    problem === undefined ? expect.stringContaining(String(words[0])) : `orrery serve: ${problem}`,
+])("refuses %j", async (args, problem) => {
+  expect(await serveCommand.run(args)).toBe(2)
+  expect(errors).toHaveBeenCalledExactlyOnceWith(
+    problem === undefined ? expect.stringContaining(String(args[0])) : `orrery serve: ${problem}`,
   )
 })
 
 it("documents its flags in --help", async () => {
-  const { said, ended } = start(["--help"])
+  const { said: output, ended } = start(["--help"])
   expect(await ended).toBe(0)
-  expect(said()).toMatch(/Usage: orrery serve[^]*--without PARTS +Leave out some of scheduler,/)
+  expect(output()).toMatch(/Usage: orrery serve[^]*--without PARTS +Leave out some of scheduler,/)
 })
 
 it("reports that the kubeconfig's directory does not exist", async () => {
   expect(await serveCommand.run(["--kubeconfig", join(folder, "none", "kubeconfig")])).toBe(2)
-  expect(complained).toHaveBeenCalledExactlyOnceWith(
+  expect(errors).toHaveBeenCalledExactlyOnceWith(
     `orrery serve: cannot write the kubeconfig: the directory ${join(folder, "none")} does not exist`,
   )
 })
@@ -146,7 +146,7 @@ it("overwrites only a kubeconfig that it wrote itself", async () => {
   const file = join(folder, "mine")
   writeFileSync(file, "apiVersion: v1\n")
   expect(await serveCommand.run(["--kubeconfig", file])).toBe(2)
-  expect(complained).toHaveBeenCalledExactlyOnceWith(
+  expect(errors).toHaveBeenCalledExactlyOnceWith(
     `orrery serve: ${file} exists and was not written by orrery serve. Choose another file with --kubeconfig.`,
   )
 })

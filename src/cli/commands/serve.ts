@@ -5,10 +5,10 @@ import type { LiveCluster, Speed } from "../../serve/live-cluster.ts"
 import type { PageServer } from "../../serve/page/page-server.ts"
 import { serve, type Served } from "../../serve/serve.ts"
 import { defaultToken, randomToken } from "../../serve/token.ts"
-import { controlPlanesMax, nodesMax, parts, readTopology, type Topology } from "../../cluster/topology.ts"
+import { controlPlanesMax, nodesMax, optionalComponents, readTopology, type Topology } from "../../cluster/topology.ts"
 import type { Command } from "../command.ts"
 
-interface Asked {
+interface Options {
   readonly topology: Topology
   readonly port: number
   readonly speed: Speed
@@ -31,16 +31,16 @@ Serves the Kubernetes API over HTTPS on 127.0.0.1 until Ctrl-C. Writes a kubecon
   --control-planes N    Number of control plane nodes, up to ${controlPlanesMax} (default 1)
   --seed S              Random seed of the simulation (default 1)
   --speed X|max         Simulated seconds per second; max runs at full speed while a client waits (default 1)
-  --without PARTS       Leave out some of ${parts.join(",")}
+  --without PARTS       Leave out some of ${optionalComponents.join(",")}
   --kubeconfig FILE     Kubeconfig to write; entries that you add are kept (default orrery.kubeconfig)
   --token VALUE|random  The administrator's bearer token. The default, ${defaultToken}, lets every user and
                         program on this machine control the simulated cluster
   --ui                  Also serve a page that shows this cluster, and print its address
   --ui-port P           Port of that page (default: a free port)`,
-  async run(words) {
-    const asked = read(words)
-    if (typeof asked === "string") return complain(asked, 2)
-    const page = asked.uiPort === undefined ? undefined : await openPage(asked.uiPort)
+  async run(args) {
+    const options = read(args)
+    if (typeof options === "string") return fail(options, 2)
+    const page = options.uiPort === undefined ? undefined : await openPage(options.uiPort)
     const stop = new AbortController()
     let code = 0
     process.on("SIGINT", () => {
@@ -49,15 +49,15 @@ Serves the Kubernetes API over HTTPS on 127.0.0.1 until Ctrl-C. Writes a kubecon
     })
     process.on("SIGTERM", () => stop.abort())
     const ready = ({ port }: Served): void => {
-      console.log(`orrery: serving at https://127.0.0.1:${port} with KUBECONFIG=${asked.kubeconfig}`)
+      console.log(`orrery: serving at https://127.0.0.1:${port} with KUBECONFIG=${options.kubeconfig}`)
       if (page) console.log(`orrery: open the diagram at ${page.url}`)
     }
-    const created = (cluster: LiveCluster): void => page?.observe(cluster, asked.topology)
+    const created = (cluster: LiveCluster): void => page?.observe(cluster, options.topology)
     try {
-      await serve({ ...asked, created, ready }, stop.signal)
+      await serve({ ...options, created, ready }, stop.signal)
       return code
     } catch (error) {
-      return complain(whyNot(error, asked), 1)
+      return fail(failureMessage(error, options), 1)
     } finally {
       await page?.close()
     }
@@ -75,11 +75,11 @@ const speedMin = 0.001
 const speedMax = 1_000
 const portMax = 65_535
 
-function read(words: readonly string[]): Asked | string {
+function read(args: readonly string[]): Options | string {
   try {
     const text = { type: "string" } as const
     const { values } = parseArgs({
-      args: [...words],
+      args: [...args],
       options: {
         port: { ...text, default: "6443" },
         nodes: { ...text, default: "3" },
@@ -93,14 +93,14 @@ function read(words: readonly string[]): Asked | string {
         "ui-port": text,
       },
     })
-    const port = whole("port", values.port, portMax)
-    const nodes = whole("nodes", values.nodes, nodesMax)
-    const controlPlanes = whole("control-planes", values["control-planes"], controlPlanesMax)
-    const seed = whole("seed", values.seed, 2 ** 31 - 1)
+    const port = integerOption("port", values.port, portMax)
+    const nodes = integerOption("nodes", values.nodes, nodesMax)
+    const controlPlanes = integerOption("control-planes", values["control-planes"], controlPlanesMax)
+    const seed = integerOption("seed", values.seed, 2 ** 31 - 1)
     if (values["ui-port"] !== undefined && !values.ui) return "--ui-port: can only be used with --ui"
-    const uiPort = values.ui ? whole("ui-port", values["ui-port"] ?? "0", portMax) : undefined
+    const uiPort = values.ui ? integerOption("ui-port", values["ui-port"] ?? "0", portMax) : undefined
     if (uiPort === port && port !== 0) return "--ui-port: must differ from --port"
-    const without = partsIn(values.without)
+    const without = componentsIn(values.without)
     const topology = readTopology({ nodes, controlPlanes, seed, without })
     if ("error" in topology) return topology.error
     const kubeconfig = resolve(values.kubeconfig)
@@ -111,7 +111,7 @@ function read(words: readonly string[]): Asked | string {
   }
 }
 
-function whole(flag: string, text: string, max: number): number {
+function integerOption(flag: string, text: string, max: number): number {
   if (!/^\d{1,10}$/.test(text) || Number(text) > max)
     throw new Error(`--${flag}: must be a whole number from 0 to ${max}, not ${JSON.stringify(text)}`)
   return Number(text)
@@ -130,15 +130,17 @@ function tokenOf(text: string): string {
   return text === "random" ? randomToken() : text
 }
 
-function partsIn(text: string): readonly string[] {
+function componentsIn(text: string): readonly string[] {
   const named = text === "" ? [] : text.split(",")
-  const wrong = named.find((part) => !parts.includes(part))
+  const wrong = named.find((component) => !optionalComponents.includes(component))
   if (wrong !== undefined)
-    throw new Error(`--without: must be a comma-separated list of ${parts.join(", ")}, not ${JSON.stringify(wrong)}`)
+    throw new Error(
+      `--without: must be a comma-separated list of ${optionalComponents.join(", ")}, not ${JSON.stringify(wrong)}`,
+    )
   return [...new Set(named)]
 }
 
-function whyNot(error: unknown, { port, topology }: Asked): string {
+function failureMessage(error: unknown, { port, topology }: Options): string {
   const { code, message, stack } = error as NodeJS.ErrnoException
   if (code === "EADDRINUSE")
     return `port ${port} is already in use. Choose another with --port, or --port 0 for any free port.`
@@ -148,7 +150,7 @@ function whyNot(error: unknown, { port, topology }: Asked): string {
   return `internal error in the simulation (seed ${topology.seed}): ${stack ?? message}`
 }
 
-function complain(problem: string, code: number): number {
+function fail(problem: string, code: number): number {
   console.error(`orrery serve: ${problem}`)
   return code
 }

@@ -11,11 +11,11 @@ import { whyCommand } from "./why.ts"
 const folder = mkdtempSync(join(tmpdir(), "why-"))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const said = vi.spyOn(console, "log").mockImplementation(() => {})
-const complained = vi.spyOn(console, "error").mockImplementation(() => {})
+const output = vi.spyOn(console, "log").mockImplementation(() => {})
+const errors = vi.spyOn(console, "error").mockImplementation(() => {})
 beforeEach(() => {
-  said.mockClear()
-  complained.mockClear()
+  output.mockClear()
+  errors.mockClear()
 })
 
 const crash = { at: seconds(30), number: 1, to: actorId(2 as HostId, 0), body: { type: "host/crash" } }
@@ -32,7 +32,7 @@ writeFileSync(file, JSON.stringify({ recording, now: seconds(100) }))
 
 it("traces a condition back to the learner's action, with times of day", async () => {
   expect(await whyCommand.run([file, "nodes/node-1", "--condition", "Ready"])).toBe(0)
-  const [text] = said.mock.calls[0] as [string]
+  const [text] = output.mock.calls[0] as [string]
   expect(text).toMatch(
     /^What caused this condition\?\n {2}12:01:\d\d\.\d{3} {2}The Ready condition of node-1 is Unknown/,
   )
@@ -41,7 +41,7 @@ it("traces a condition back to the learner's action, with times of day", async (
 
 it.each([["12:00:25"], ["+25s"]])("explains the state at an earlier time, before the fault (--at %s)", async (at) => {
   expect(await whyCommand.run([file, "nodes/node-1", "--condition=Ready", `--at=${at}`])).toBe(0)
-  expect(said.mock.calls[0]?.[0]).toMatch(/Ready condition of node-1 is True/)
+  expect(output.mock.calls[0]?.[0]).toMatch(/Ready condition of node-1 is True/)
 })
 
 it.each([
@@ -50,7 +50,7 @@ it.each([
   [[file, "nodes/node-1", "--because"], 2, /does not know --because/],
   [[`${file}x`, "nodes/node-1"], 2, /no such file/],
   [[file, "nodes/nobody"], 1, /no history found for nodes\/nobody/],
-])("reports a readable error for %j", async (words, code, words2) => {
-  expect(await whyCommand.run(words)).toBe(code)
-  expect(complained.mock.calls[0]?.[0]).toMatch(words2)
+])("reports a readable error for %j", async (args, code, message) => {
+  expect(await whyCommand.run(args)).toBe(code)
+  expect(errors.mock.calls[0]?.[0]).toMatch(message)
 })

@@ -3,10 +3,10 @@ import { openCluster } from "../../cluster/cluster.ts"
 import { viewHosts } from "../../bridge/observers/host-view.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { textOf } from "../../messages/say.ts"
-import { storyText } from "../../messages/story-text.ts"
+import { explanationText } from "../../messages/story-text.ts"
 import type { Micros } from "../../base/time.ts"
-import { Past } from "../../why/past.ts"
-import { storyOf } from "../../why/story.ts"
+import { TracedWorld } from "../../why/past.ts"
+import { explain } from "../../why/story.ts"
 import type { Command } from "../command.ts"
 import { nameOfSource, readRecorded, type Recorded } from "../recorded.ts"
 
@@ -24,22 +24,22 @@ export const whyCommand: Command = {
   --at TIME         12:07:30 or +450s (default: the end of the recording)
 
 Exit code: 0 if explained, 1 if the object is unknown, 2 for invalid input.`,
-  async run(words) {
-    const wanted = wantedOf(words)
-    if (typeof wanted === "string") return complain(wanted)
-    const recorded = await readRecorded(wanted.source)
-    if (!recorded.ok) return complain(`${nameOfSource(wanted.source)}: ${recorded.error}`)
-    const at = wanted.at === undefined ? recorded.value.now : momentOf(wanted.at, recorded.value)
+  async run(args) {
+    const requested = parseOptions(args)
+    if (typeof requested === "string") return fail(requested)
+    const recorded = await readRecorded(requested.source)
+    if (!recorded.ok) return fail(`${nameOfSource(requested.source)}: ${recorded.error}`)
+    const at = requested.at === undefined ? recorded.value.now : parseTime(requested.at, recorded.value)
     if (at === undefined)
-      return complain(
-        `--at ${wanted.at ?? ""}: give a time of day (12:07:30) or a time since the beginning (+450s) within the recording`,
+      return fail(
+        `--at ${requested.at ?? ""}: give a time of day (12:07:30) or a time since the beginning (+450s) within the recording`,
       )
     openCatalogue()
-    return tell(recorded.value, at, wanted)
+    return printExplanation(recorded.value, at, requested)
   },
 }
 
-interface Wanted {
+interface Options {
   /** A link, or the name of a file. */
   readonly source: string
   readonly subject: string
@@ -47,15 +47,15 @@ interface Wanted {
   readonly at: string | undefined
 }
 
-function wantedOf(words: readonly string[]): Wanted | string {
+function parseOptions(args: readonly string[]): Options | string {
   const flags = new Map<string, string>()
   const rest: string[] = []
-  for (let i = 0; i < words.length; i++) {
-    const word = words[i] ?? ""
-    if (!word.startsWith("--")) rest.push(word)
+  for (let i = 0; i < args.length; i++) {
+    const arg = args[i] ?? ""
+    if (!arg.startsWith("--")) rest.push(arg)
     else {
-      const [name = "", value = words[++i]] = word.split("=")
-      if ((name !== "--condition" && name !== "--at") || value === undefined) return `does not know ${word}`
+      const [name = "", value = args[++i]] = arg.split("=")
+      if ((name !== "--condition" && name !== "--at") || value === undefined) return `does not know ${arg}`
       flags.set(name, value)
     }
   }
@@ -66,7 +66,7 @@ function wantedOf(words: readonly string[]): Wanted | string {
 }
 
 /** Parses `--at` into simulated time; undefined if it is invalid or outside the recording. */
-function momentOf(text: string, { now, recording: { epochMicros } }: Recorded): Micros | undefined {
+function parseTime(text: string, { now, recording: { epochMicros } }: Recorded): Micros | undefined {
   const since = /^\+(\d+(?:\.\d+)?)s$/.exec(text)?.[1]
   const at = since === undefined ? timeOfDay(text, epochMicros) : Math.round(Number(since) * 1e6)
   return at === undefined || at < 0 || at > now ? undefined : (at as Micros)
@@ -78,24 +78,27 @@ const dayMicros = 86_400_000_000
 function timeOfDay(text: string, epochMicros: number): number | undefined {
   const [, hours = "", minutes = "", seconds = ""] = /^(\d\d):(\d\d):(\d\d(?:\.\d+)?)$/.exec(text) ?? []
   if (hours === "") return undefined
-  const wanted = Math.round((Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds)) * 1e6)
-  return (wanted - (epochMicros % dayMicros) + dayMicros) % dayMicros
+  const requested = Math.round((Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds)) * 1e6)
+  return (requested - (epochMicros % dayMicros) + dayMicros) % dayMicros
 }
 
-function tell({ recording }: Recorded, at: Micros, { source, subject, condition }: Wanted): number {
+function printExplanation({ recording }: Recorded, at: Micros, { source, subject, condition }: Options): number {
   const topology = readTopology({ ...recording.topology, seed: recording.seed })
-  if ("error" in topology) return complain(`${nameOfSource(source)}: ${topology.error}`)
-  const past = new Past(openCluster(topology, { epochMicros: recording.epochMicros, shards: 1 }).setup, viewHosts)
+  if ("error" in topology) return fail(`${nameOfSource(source)}: ${topology.error}`)
+  const past = new TracedWorld(
+    openCluster(topology, { epochMicros: recording.epochMicros, shards: 1 }).setup,
+    viewHosts,
+  )
   try {
     past.give(recording.inputs)
     past.run(at)
   } catch (error) {
-    return complain(`${nameOfSource(source)}: can't be run: ${error instanceof Error ? error.message : String(error)}`)
+    return fail(`${nameOfSource(source)}: can't be run: ${error instanceof Error ? error.message : String(error)}`)
   }
-  const story = past.tell(
-    storyOf(
+  const story = past.runQuery(
+    explain(
       condition === undefined ? { type: "object", key: subject } : { type: "condition", key: subject, condition },
-      past.scene,
+      past.facts,
     ),
   )
   if (!story) {
@@ -103,12 +106,12 @@ function tell({ recording }: Recorded, at: Micros, { source, subject, condition 
     return 1
   }
   console.log(
-    storyText(story, (moment) => new Date((recording.epochMicros + moment) / 1_000).toISOString().slice(11, 23)),
+    explanationText(story, (time) => new Date((recording.epochMicros + time) / 1_000).toISOString().slice(11, 23)),
   )
   return 0
 }
 
-function complain(problem: string): number {
+function fail(problem: string): number {
   console.error(`orrery why: ${problem}`)
   return 2
 }

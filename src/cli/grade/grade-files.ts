@@ -13,7 +13,7 @@ import {
   sheetJson,
 } from "../../bridge/grading/sheet.ts"
 import type { Grade, Submission } from "../../protocol/grading.ts"
-import type { Scenario } from "../../cluster/scenario-file.ts"
+import type { ScenarioFile } from "../../cluster/scenario-file.ts"
 import { archiveOf, builtinScenarios } from "../../tools/scenario-archive.ts"
 import { CliError } from "../errors.ts"
 import { readFileAt } from "../kubectl/files.ts"
@@ -22,7 +22,7 @@ import { startThread } from "./thread.ts"
 
 /** Grades files, folders and links on all cores, prints the sheet and returns the exit code. */
 export async function gradeFiles(
-  scenario: Scenario,
+  scenario: ScenarioFile,
   sources: readonly string[],
   format: "table" | "csv" | "json",
 ): Promise<number> {

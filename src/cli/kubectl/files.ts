@@ -18,10 +18,10 @@ export const readExactFileAt = (folder: string, path: string): FileContent | Fil
 /** Downloads a URL. Errors are worded as in Go's HTTP client. */
 export async function readUrl(url: string): Promise<string | FileProblem> {
   try {
-    const answer = await fetch(url)
-    return answer.ok
-      ? await readText(answer)
-      : { problem: `server reported ${answer.status} ${answer.statusText}, status code=${answer.status}` }
+    const response = await fetch(url)
+    return response.ok
+      ? await readText(response)
+      : { problem: `server reported ${response.status} ${response.statusText}, status code=${response.status}` }
   } catch (error) {
     const { message, cause } = error as Error
     return { problem: cause instanceof Error ? cause.message : message }
@@ -38,7 +38,7 @@ export function readFolderAt(folder: string, path: string): readonly string[] | 
 }
 
 /** Writes a file, creating its parent folders. Only the owner can read it, because it may contain tokens. */
-export function keepFile(folder: string, path: string, text: string): null | FileProblem {
+export function writePrivateFile(folder: string, path: string, text: string): null | FileProblem {
   return attempt(() => {
     const full = resolve(folder, path)
     mkdirSync(dirname(full), { recursive: true })
@@ -47,7 +47,7 @@ export function keepFile(folder: string, path: string, text: string): null | Fil
   })
 }
 
-const words: Readonly<Record<string, string>> = {
+const errorMessages: Readonly<Record<string, string>> = {
   ENOENT: "no such file or directory",
   EISDIR: "is a directory",
   ENOTDIR: "not a directory",
@@ -61,6 +61,6 @@ function attempt<T>(action: () => T): T | FileProblem {
     return action()
   } catch (error) {
     const { code = "", message } = error as NodeJS.ErrnoException
-    return { problem: words[code] ?? message }
+    return { problem: errorMessages[code] ?? message }
   }
 }

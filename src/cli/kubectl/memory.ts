@@ -13,7 +13,7 @@ const pathOf = (variables: Variables, key: string): string =>
   join(folderOf(variables), `${createHash("sha256").update(key).digest("hex")}.json`)
 
 /** The value that an earlier command cached under the key, or null. */
-export function recall(variables: Variables, key: string): Json {
+export function readCache(variables: Variables, key: string): Json {
   try {
     return JSON.parse(readFileSync(pathOf(variables, key), "utf8")) as Json
   } catch {
@@ -22,7 +22,7 @@ export function recall(variables: Variables, key: string): Json {
 }
 
 /** Caches a value for later commands, on a best-effort basis. */
-export function remember(variables: Variables, key: string, value: Json): null {
+export function writeCache(variables: Variables, key: string, value: Json): null {
   try {
     mkdirSync(folderOf(variables), { recursive: true })
     const draft = `${pathOf(variables, key)}.${process.pid}`

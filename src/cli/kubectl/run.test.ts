@@ -27,7 +27,7 @@ const web = {
 /** A mock API server for ConfigMaps, with gzip-compressed responses. */
 function serve(request: IncomingMessage, response: ServerResponse): void {
   let body = ""
-  request.on("data", (piece: Buffer) => (body += piece.toString()))
+  request.on("data", (chunk: Buffer) => (body += chunk.toString()))
   request.on("end", () => {
     const { method = "", url = "", headers } = request
     seen.push({ method, url, authorization: headers.authorization ?? "", body })
@@ -41,7 +41,7 @@ function serve(request: IncomingMessage, response: ServerResponse): void {
           `${JSON.stringify({ type: "ADDED", object: { ...web, metadata: { ...web.metadata, name: "new" } } })}\n<html>\n`,
         )
     const found = url.includes("/configmaps/web") || method === "POST"
-    const answer = found
+    const result = found
       ? web
       : {
           kind: "Status",
@@ -53,22 +53,22 @@ function serve(request: IncomingMessage, response: ServerResponse): void {
         }
     response
       .writeHead(found ? 200 : 404, { "content-type": "application/json", "content-encoding": "gzip" })
-      .end(gzipSync(JSON.stringify(answer)))
+      .end(gzipSync(JSON.stringify(result)))
   })
 }
 
 /** Runs a command in the test folder. Returns its output and exit code. */
-async function run(words: string, stdin = "", variables: Readonly<Record<string, string>> = {}): Promise<string> {
-  let said = ""
-  const put = (text: string): void => void (said += text)
-  const exit = await runKubectl(words.split(" "), {
+async function run(command: string, stdin = "", variables: Readonly<Record<string, string>> = {}): Promise<string> {
+  let output = ""
+  const put = (text: string): void => void (output += text)
+  const exit = await runKubectl(command.split(" "), {
     out: put,
-    complain: put,
+    err: put,
     stdin: () => Promise.resolve(stdin),
     variables: { HOME: folder, ...variables },
     folder,
   })
-  return `${said}exit ${exit}`
+  return `${output}exit ${exit}`
 }
 
 describe("kubectl over real connections", () => {

@@ -2,18 +2,18 @@ import { instant } from "../../base/instant.ts"
 import { unreachable } from "../../base/assert.ts"
 import type { KubectlAsk } from "../../command-kit/asks.ts"
 import { kubectl } from "../../kubectl/kubectl.ts"
-import type { KernelAsk } from "../../sim/flows.ts"
+import type { KernelRequest } from "../../sim/flows.ts"
 import { isUrl } from "../../terminal/asks.ts"
 import { edit } from "./editor.ts"
-import { keepFile, readExactFileAt, readFileAt, readFolderAt, readUrl } from "./files.ts"
+import { writePrivateFile, readExactFileAt, readFileAt, readFolderAt, readUrl } from "./files.ts"
 import { homeDirectory } from "./home.ts"
-import { recall, remember } from "./memory.ts"
+import { readCache, writeCache } from "./memory.ts"
 import { Transport } from "./transport.ts"
 
 /** kubectl's access to the machine that it runs on. */
-export interface Surroundings {
+export interface Environment {
   out(text: string): void
-  complain(text: string): void
+  err(text: string): void
   /** Reads all of standard input. */
   stdin(): Promise<string>
   readonly variables: Readonly<Record<string, string | undefined>>
@@ -24,14 +24,14 @@ export interface Surroundings {
 /** Runs one kubectl command with real files and a real network. Returns its exit code. */
 export async function runKubectl(
   argv: readonly string[],
-  around: Surroundings,
+  environment: Environment,
   transport = new Transport(),
 ): Promise<number> {
-  const stdin = readsStdin(argv) ? { stdin: await around.stdin() } : {}
+  const stdin = readsStdin(argv) ? { stdin: await environment.stdin() } : {}
   const flow = kubectl({ argv, ...stdin })
   try {
     let step = flow.next()
-    while (!step.done) step = flow.next(await answerTo(step.value, around, transport))
+    while (!step.done) step = flow.next(await handleRequest(step.value, environment, transport))
     return step.value
   } finally {
     transport.close()
@@ -39,10 +39,10 @@ export async function runKubectl(
 }
 
 /** Runs commands concurrently. The first failure ends the others. */
-async function runTogether(commands: readonly (readonly string[])[], around: Surroundings): Promise<number> {
+async function runConcurrently(commands: readonly (readonly string[])[], environment: Environment): Promise<number> {
   const parts = commands.map((argv) => ({ argv, transport: new Transport() }))
   const codes = parts.map(async ({ argv, transport }) => {
-    const code = await runKubectl(argv, around, transport)
+    const code = await runKubectl(argv, environment, transport)
     if (code !== 0) for (const part of parts) part.transport.close()
     return code
   })
@@ -51,44 +51,48 @@ async function runTogether(commands: readonly (readonly string[])[], around: Sur
 
 /** Whether the arguments include `-f -` or an equivalent. Other commands must not wait for standard input. */
 const readsStdin = (argv: readonly string[]): boolean =>
-  argv.some((word) => /^(-|-f=?-|--(filename|env-file|from-file)=-)$/.test(word))
+  argv.some((arg) => /^(-|-f=?-|--(filename|env-file|from-file)=-)$/.test(arg))
 
-async function answerTo(ask: KubectlAsk | KernelAsk, around: Surroundings, transport: Transport): Promise<unknown> {
-  switch (ask.type) {
+async function handleRequest(
+  request: KubectlAsk | KernelRequest,
+  environment: Environment,
+  transport: Transport,
+): Promise<unknown> {
+  switch (request.type) {
     case "http":
-      return await transport.call(ask.request)
+      return await transport.call(request.request)
     case "watch":
-      return await transport.open(ask.request)
+      return await transport.open(request.request)
     case "next":
-      return await transport.next(ask.withinMicros / 1_000)
+      return await transport.next(request.withinMicros / 1_000)
     case "unwatch":
       return transport.drop()
     case "out":
-      return ask.stream === "stdout" ? around.out(ask.text) : around.complain(ask.text)
+      return request.stream === "stdout" ? environment.out(request.text) : environment.err(request.text)
     // The result of each document is already in the printed output.
     case "document":
       return null
     case "instant":
       return instant(Date.now() * 1_000)
     case "file":
-      if (ask.exact) return readExactFileAt(around.folder, ask.path)
-      return isUrl(ask.path) ? await readUrl(ask.path) : readFileAt(around.folder, ask.path)
+      if (request.exact) return readExactFileAt(environment.folder, request.path)
+      return isUrl(request.path) ? await readUrl(request.path) : readFileAt(environment.folder, request.path)
     case "folder":
-      return readFolderAt(around.folder, ask.path)
+      return readFolderAt(environment.folder, request.path)
     case "keep":
-      return keepFile(around.folder, ask.path, ask.text)
+      return writePrivateFile(environment.folder, request.path, request.text)
     case "variable":
-      if (ask.name === "HOME") return homeDirectory(around.variables)
-      if (ask.name === "PWD") return around.folder
-      return around.variables[ask.name] ?? null
+      if (request.name === "HOME") return homeDirectory(environment.variables)
+      if (request.name === "PWD") return environment.folder
+      return environment.variables[request.name] ?? null
     case "recall":
-      return recall(around.variables, ask.key)
+      return readCache(environment.variables, request.key)
     case "remember":
-      return remember(around.variables, ask.key, ask.value)
+      return writeCache(environment.variables, request.key, request.value)
     case "together":
-      return await runTogether(ask.commands, around)
+      return await runConcurrently(request.commands, environment)
     case "edit":
-      return await edit(around.variables, ask.name, ask.text)
+      return await edit(environment.variables, request.name, request.text)
     // Bidirectional streams need SPDY or WebSockets, which this transport does not implement, so none is ever open.
     case "upload":
     case "send":
@@ -96,12 +100,12 @@ async function answerTo(ask: KubectlAsk | KernelAsk, around: Surroundings, trans
     case "reply":
       return null
     case "sleep":
-      return await new Promise((resolve) => setTimeout(resolve, ask.micros / 1_000, null))
+      return await new Promise((resolve) => setTimeout(resolve, request.micros / 1_000, null))
     case "now":
       return Math.round(performance.now() * 1_000)
     case "draw":
-      return Math.floor(Math.random() * ask.below)
+      return Math.floor(Math.random() * request.below)
     default:
-      return unreachable(ask)
+      return unreachable(request)
   }
 }

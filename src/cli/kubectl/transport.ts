@@ -2,12 +2,12 @@ import { Agent as PlainAgent, request as plainRequest, type ClientRequest, type 
 import { Agent, request as secureRequest } from "node:https"
 import { gunzipSync } from "node:zlib"
 import type { Json } from "../../base/json.ts"
-import type { Endpoint, Outcome, Request, Told } from "../../command-kit/asks.ts"
+import type { Endpoint, Outcome, Request, WatchBatch } from "../../command-kit/asks.ts"
 import type { HttpResponse } from "../../net/http.ts"
 import { problemOf } from "./problems.ts"
 
 /** The timeout for response headers. Upstream has none for requests that may block, and 32 s for discovery. */
-const patienceMillis = 64_000
+const timeoutMillis = 64_000
 
 /** Sends requests over real connections, and holds the one stream that a command may have open. */
 export class Transport {
@@ -43,7 +43,7 @@ export class Transport {
     }
   }
 
-  next(withinMillis: number): Promise<Told> {
+  next(withinMillis: number): Promise<WatchBatch> {
     return this.#stream?.next(withinMillis) ?? Promise.resolve("over")
   }
 
@@ -83,12 +83,12 @@ export class Transport {
     }
     return new Promise((resolve, reject) => {
       const sent = url.protocol === "https:" ? secureRequest(options) : plainRequest(options)
-      const late =
+      const timeoutMessage =
         withinMicros === undefined
           ? "net/http: timeout awaiting response headers"
           : "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
-      sent.setTimeout(withinMicros === undefined ? patienceMillis : withinMicros / 1_000, () =>
-        sent.destroy(new Error(late)),
+      sent.setTimeout(withinMicros === undefined ? timeoutMillis : withinMicros / 1_000, () =>
+        sent.destroy(new Error(timeoutMessage)),
       )
       sent.on("error", reject)
       sent.on("response", (response) => {
@@ -125,9 +125,9 @@ const headOf = ({ statusCode = 0, headers }: IncomingMessage): Omit<HttpResponse
 })
 
 async function bytesOf(response: IncomingMessage): Promise<Buffer> {
-  const pieces: Buffer[] = []
-  for await (const piece of response) pieces.push(piece as Buffer)
-  return Buffer.concat(pieces)
+  const chunks: Buffer[] = []
+  for await (const chunk of response) chunks.push(chunk as Buffer)
+  return Buffer.concat(chunks)
 }
 
 function bodyOf({ headers }: IncomingMessage, bytes: Buffer): Json {
@@ -138,8 +138,8 @@ function bodyOf({ headers }: IncomingMessage, bytes: Buffer): Json {
 /** Buffers the items of a watch or log stream as they arrive: one JSON event per line, or text. */
 class Stream {
   readonly #sent: ClientRequest
-  readonly #told: unknown[] = []
-  #over = false
+  readonly #items: unknown[] = []
+  #ended = false
   #wake: () => void = () => {}
 
   constructor(sent: ClientRequest, response: IncomingMessage) {
@@ -147,27 +147,27 @@ class Stream {
     const isJson = (response.headers["content-type"] ?? "").includes("json")
     let rest = ""
     response.setEncoding("utf8")
-    response.on("data", (piece: string) => {
-      const lines = isJson ? (rest + piece).split("\n") : [piece]
+    response.on("data", (chunk: string) => {
+      const lines = isJson ? (rest + chunk).split("\n") : [chunk]
       if (isJson) rest = lines.pop() ?? ""
       try {
-        for (const line of lines.filter(Boolean)) this.#told.push(isJson ? (JSON.parse(line) as unknown) : line)
+        for (const line of lines.filter(Boolean)) this.#items.push(isJson ? (JSON.parse(line) as unknown) : line)
       } catch {
         // The server or a proxy sent truncated or invalid JSON. That ends the stream, as with Go's decoder.
-        this.#over = true
+        this.#ended = true
         sent.destroy()
       }
       this.#wake()
     })
     const end = (): void => {
-      this.#over = true
+      this.#ended = true
       this.#wake()
     }
     response.on("end", end).on("error", end).on("close", end)
   }
 
-  async next(withinMillis: number): Promise<Told> {
-    if (this.#told.length === 0 && !this.#over) {
+  async next(withinMillis: number): Promise<WatchBatch> {
+    if (this.#items.length === 0 && !this.#ended) {
       // setTimeout allows at most 24 days. A caller that waits longer calls again.
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, Math.min(withinMillis, 2 ** 31 - 1))
@@ -177,8 +177,8 @@ class Stream {
         }
       })
     }
-    if (this.#told.length > 0) return this.#told.splice(0) as unknown as Told
-    return this.#over ? "over" : []
+    if (this.#items.length > 0) return this.#items.splice(0) as unknown as WatchBatch
+    return this.#ended ? "over" : []
   }
 
   close(): void {

@@ -1,5 +1,5 @@
 import { join } from "node:path"
-import { problemText, readScenario } from "../../cluster/scenario-file.ts"
+import { problemText, readScenarioFile } from "../../cluster/scenario-file.ts"
 import type { Library, Problem } from "../../lessons/contract.ts"
 import { readLesson } from "../../lessons/read/lesson.ts"
 import { lessonWarnings } from "../../lessons/read/warnings.ts"
@@ -60,9 +60,9 @@ export function courseWarnings({ courses, drills, bundles }: Library, directory:
 function readDrill(
   bundle: Readonly<Record<string, string>> | undefined,
   file: string,
-): ReturnType<typeof readScenario> {
+): ReturnType<typeof readScenarioFile> {
   const files = new Map(Object.entries(bundle ?? {}))
-  return readScenario(files.get(file) ?? "", (name) => files.get(name))
+  return readScenarioFile(files.get(file) ?? "", (name) => files.get(name))
 }
 
 /** "10-pods/lesson.md:12: needs: must be a list" */

@@ -3,13 +3,13 @@ import { deepFreeze } from "../../base/freeze.ts"
 import { type Json } from "../../base/json.ts"
 import { Table } from "../../base/table.ts"
 import { type Micros, plus } from "../../base/time.ts"
-import { seenFrom } from "../../containers/files/working-directory.ts"
+import { withWorkingDirectory } from "../../containers/files/working-directory.ts"
 import {
-  answerAsk,
-  type Asker,
-  askerOf,
+  respondToRequest,
+  type ExecCaller,
+  execCallerOf,
   filesOf,
-  type ProcessAsk,
+  type ProcessRequest,
   type ProcessConfig,
 } from "../../containers/programs/contract.ts"
 import { baseName } from "../../containers/programs/tools/listed.ts"
@@ -19,9 +19,9 @@ import { type Delivery, hangUp, receive } from "../../net/rpc.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
 import { type FlowDriver, type Flows, type FlowTimer, noFlows, resume, start } from "../../sim/flows.ts"
 import type { ActorId, Context, Program } from "../../sim/types.ts"
-import type { Ask } from "../../terminal/asks.ts"
-import { answerFile } from "../../terminal/files.ts"
-import type { NetworkAsk } from "../../terminal/network/asks.ts"
+import type { Effect } from "../../terminal/asks.ts"
+import { performFileEffect } from "../../terminal/files.ts"
+import type { NetworkEffect } from "../../terminal/network/asks.ts"
 import { sendRpc } from "../../terminal/rpc.ts"
 
 const tools = { etcdctl: etcdctl.run, etcdutl: etcdutl.run }
@@ -36,17 +36,17 @@ export interface Executions {
 interface ToolConfig {
   readonly process: ProcessConfig
   readonly argv: readonly string[]
-  readonly asker: Asker
+  readonly asker: ExecCaller
 }
 
 /** Starts or ends a tool for the kubelet. Returns false for any other request. */
-export function forwardExec(state: Executions, context: Context, process: ProcessConfig, ask: ProcessAsk): boolean {
+export function forwardExec(state: Executions, context: Context, process: ProcessConfig, ask: ProcessRequest): boolean {
   if (ask.type === "container/exec") {
     const name = baseName(ask.argv[0] ?? "")
     if (!Object.hasOwn(tools, name)) return false
     const executions = (state.executions ??= new Table())
     for (const [tag, actor] of executions.clone().entries()) if (!context.conditionOf(actor)) executions.delete(tag)
-    const config: ToolConfig = { process, argv: [name, ...ask.argv.slice(1)], asker: askerOf(ask) }
+    const config: ToolConfig = { process, argv: [name, ...ask.argv.slice(1)], asker: execCallerOf(ask) }
     executions.set(ask.tag, context.spawn(name, etcdTool.name, deepFreeze(config as unknown as Json)))
     return true
   }
@@ -54,7 +54,7 @@ export function forwardExec(state: Executions, context: Context, process: Proces
   const actor = isInterrupt || ask.type === "container/hangup" ? state.executions?.get(ask.tag) : undefined
   if (actor === undefined || !context.conditionOf(actor)) return false
   context.kill(actor, interruptedCode)
-  if (isInterrupt) answerAsk(context, ask, { type: "exited", code: interruptedCode, output: "" })
+  if (isInterrupt) respondToRequest(context, ask, { type: "exited", code: interruptedCode, output: "" })
   return true
 }
 
@@ -72,13 +72,13 @@ interface ToolState {
 
 const onlyFlow = 1
 
-const driver: FlowDriver<Ask | NetworkAsk, ToolState> = {
+const driver: FlowDriver<Effect | NetworkEffect, ToolState> = {
   bodies: tools,
   resultsMax: stepsMax,
   flows: ({ flows }) => flows,
-  ask: (state, context, _flow, ask) => answerTo(state, context, ask),
+  request: (state, context, _flow, ask) => answerTo(state, context, ask),
   done: (state, context, _flow, _record, code) => finish(state, context, code as number),
-  spent: (state, context) => finish(state, context, 1),
+  onLimitExceeded: (state, context) => finish(state, context, 1),
 }
 
 /** One run of etcdctl or etcdutl, with the container's files and variables. */
@@ -107,16 +107,20 @@ export const etcdTool: Program<ToolState> = {
 
 /** Exits a moment later, because what a process sends in its last turn is lost. */
 function finish({ config }: ToolState, context: Context, code: number): void {
-  answerAsk(context, config.asker, { type: "exited", code, output: "" })
+  respondToRequest(context, config.asker, { type: "exited", code, output: "" })
   context.timer("exit", plus(context.now, 1 as Micros), { type: "tool/exit" })
 }
 
-function answerTo(state: ToolState, context: Context, ask: Ask | NetworkAsk): { readonly now: unknown } | "later" {
+function answerTo(
+  state: ToolState,
+  context: Context,
+  ask: Effect | NetworkEffect,
+): { readonly now: unknown } | "later" {
   const { process, asker } = state.config
   switch (ask.type) {
     case "out":
       if (asker.session)
-        answerAsk(context, asker, {
+        respondToRequest(context, asker, {
           type: "said",
           text: ask.text,
           ...(ask.stream === "stderr" ? { stderr: true } : {}),
@@ -125,7 +129,7 @@ function answerTo(state: ToolState, context: Context, ask: Ask | NetworkAsk): { 
     case "file":
     case "folder":
     case "keep":
-      return { now: answerFile(ask, seenFrom(filesOf(context, process), process.directory)) }
+      return { now: performFileEffect(ask, withWorkingDirectory(filesOf(context, process), process.directory)) }
     case "variable":
       return { now: process.env[ask.name] ?? null }
     case "instant":

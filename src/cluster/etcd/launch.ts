@@ -3,9 +3,9 @@ import { formatMicroTime, type Instant, instantAt } from "../../base/instant.ts"
 import { fail } from "../../config/startup.ts"
 import { commandLine, loadedUnitFiles } from "../../config/systemd.ts"
 import { layerOf } from "../../containers/files/disk-layout.ts"
-import { normal } from "../../containers/files/filesystem.ts"
-import { placeOf } from "../../containers/files/mounts.ts"
-import { fileOf, type ProcessConfig, say } from "../../containers/programs/contract.ts"
+import { normalizePath } from "../../containers/files/filesystem.ts"
+import { locationOf } from "../../containers/files/mounts.ts"
+import { fileOf, type ProcessConfig, writeOutput } from "../../containers/programs/contract.ts"
 import { baseName } from "../../containers/programs/tools/listed.ts"
 import type { LogLine } from "../../etcd/log-line.ts"
 import { logService } from "../../kubelet/journal.ts"
@@ -31,23 +31,23 @@ export function commandOf(context: Context, launch: Launch): Pick<ProcessConfig,
 }
 
 export function readFile(context: Context, launch: Launch, path: string): string | undefined {
-  const file = launch ? fileOf(context, launch, normal(path)) : context.disk.read(normal(path))
+  const file = launch ? fileOf(context, launch, normalizePath(path)) : context.disk.read(normalizePath(path))
   return typeof file === "string" ? file : undefined
 }
 
 /** Where a directory is on the machine's disk. In a container and outside its volumes, it is lost with the container. */
 export function onHost(launch: Launch, path: string): string {
-  const inside = normal(absolute(launch?.directory ?? "/", path))
+  const inside = normalizePath(absolute(launch?.directory ?? "/", path))
   if (!launch) return inside
-  const place = placeOf(launch.mounts, inside, () => ({}))
+  const place = locationOf(launch.mounts, inside, () => ({}))
   if (place.type === "files" || place.readOnly)
     fail(`cannot access data directory: open ${path}/.touch: read-only file system`)
-  return place.type === "disk" ? normal(place.key) : layerOf(launch.container) + inside
+  return place.type === "disk" ? normalizePath(place.key) : layerOf(launch.container) + inside
 }
 
 /** Writes a line to the container's log or to the journal. */
 export function print(context: Context, launch: Launch, text: string): void {
-  if (launch) say(context, launch, `${text}\n`)
+  if (launch) writeOutput(context, launch, `${text}\n`)
   else logService(context, unit, "plain", text)
 }
 

@@ -4,7 +4,7 @@ import { textAt } from "../../base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { StartupError } from "../../config/startup.ts"
 import { noteError } from "../../containers/programs/startup.ts"
-import { answerAsk, exitWith, isProcessAsk, type ProcessConfig } from "../../containers/programs/contract.ts"
+import { respondToRequest, exitWith, isProcessRequest, type ProcessConfig } from "../../containers/programs/contract.ts"
 import { etcd } from "../../etcd/etcd.ts"
 import { pageAt } from "../../etcd/http.ts"
 import { noLogLines } from "../../etcd/log-line.ts"
@@ -25,7 +25,7 @@ const usageErrorCode = 2
 
 const member = component(etcd, {
   ports: [2381],
-  paths: { "/livez": () => true, "/readyz": ({ leader, group }) => leader !== "" && group.votesItself },
+  paths: { "/livez": () => true, "/readyz": ({ leader, group }) => leader !== "" && group.isVoter },
 }) as Program<ServerState>
 
 export const etcdServer: Program = { name: etcd.name, start, handle }
@@ -77,9 +77,9 @@ function handle(given: object, body: Body, context: Context): void {
     if (error) return sendClose(context, body.connection, body.source, body.sourceIncarnation, error)
   } else if (body.type === "etcd/purge") loadCertificates(state, context)
   else if (body.type === "process/ended") return
-  else if (isProcessAsk(body) && body.type === "container/get" && /^\/(health|metrics)(\?|$)/.test(body.path))
-    return answerAsk(context, body, { type: "http", ...pageAt(state, body.path) })
-  else if (state.process && isProcessAsk(body) && forwardExec(state, context, state.process, body)) return
+  else if (isProcessRequest(body) && body.type === "container/get" && /^\/(health|metrics)(\?|$)/.test(body.path))
+    return respondToRequest(context, body, { type: "http", ...pageAt(state, body.path) })
+  else if (state.process && isProcessRequest(body) && forwardExec(state, context, state.process, body)) return
   member.handle(state, body, context)
   if (state.logLines.length > 0) flushLog(state, context)
 }

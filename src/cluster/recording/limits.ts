@@ -8,7 +8,7 @@ export const lineMax = 200_000
 export const branchesMax = 20
 export const branchNameMax = 60
 /** The maximum simulated duration of a recording: one week. Opening a recording replays all of it. */
-export const momentMax = minutes(7 * 24 * 60)
+export const durationMax = minutes(7 * 24 * 60)
 /** The maximum size of a recording file, in characters. */
 export const charactersMax = 50_000_000
 /** The maximum length of a student's name or code. */

@@ -1,12 +1,12 @@
 import { isObject, whyNotJson, type JsonObject } from "../../base/json.ts"
 import { yamlCharactersMax } from "../../api/yaml-limits.ts"
-import type { PlayInput } from "../../scenarios/inputs.ts"
-import { readPlay } from "../../scenarios/script/play.ts"
-import { Refused, type Reader } from "./fields.ts"
+import type { ScenarioInput } from "../../scenarios/inputs.ts"
+import { readScenario } from "../../scenarios/script/play.ts"
+import { RecordingError, type FieldReader } from "./fields.ts"
 import { studentMax } from "./limits.ts"
 
 /** The allowed fields of each scenario runner input. */
-export const playFields: Readonly<Record<PlayInput["type"], readonly string[]>> = {
+export const scenarioInputFields: Readonly<Record<ScenarioInput["type"], readonly string[]>> = {
   "play/start": ["script", "seed", "hides", "student"],
   "play/update": ["script"],
   "play/mark": ["name"],
@@ -22,13 +22,13 @@ export const playFields: Readonly<Record<PlayInput["type"], readonly string[]>> 
 const nameMax = 100
 
 /** Validates a scenario runner input from an untrusted recording. */
-export function readPlayInput(fields: Reader, type: PlayInput["type"]): PlayInput {
+export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type"]): ScenarioInput {
   switch (type) {
     case "play/start":
       return {
         type,
         script: scriptIn(fields, "script", (script) => script),
-        ...(fields.get("seed") === undefined ? {} : { seed: fields.whole("seed", 0, 2 ** 31 - 1) }),
+        ...(fields.get("seed") === undefined ? {} : { seed: fields.integer("seed", 0, 2 ** 31 - 1) }),
         ...(fields.get("hides") === true ? { hides: true as const } : {}),
         ...(fields.get("student") === undefined ? {} : { student: fields.text("student", studentMax) }),
       }
@@ -39,7 +39,7 @@ export function readPlayInput(fields: Reader, type: PlayInput["type"]): PlayInpu
     case "play/answer":
       return { type, id: fields.text("id", nameMax), answer: fields.text("answer", nameMax) }
     case "play/hint":
-      return { type, hint: fields.whole("hint", 0, 1_000) }
+      return { type, hint: fields.integer("hint", 0, 1_000) }
     case "play/recover":
       return { type, cue: fields.text("cue", nameMax) }
     case "play/fault":
@@ -50,16 +50,16 @@ export function readPlayInput(fields: Reader, type: PlayInput["type"]): PlayInpu
 }
 
 /** Reads a script or a part of one, and throws unless it is valid. */
-function scriptIn(fields: Reader, field: string, whole: (part: JsonObject) => JsonObject): JsonObject {
+function scriptIn(fields: FieldReader, field: string, toScript: (part: JsonObject) => JsonObject): JsonObject {
   const value = fields.get(field)
   if (
     !isObject(value) ||
     whyNotJson(value, "", 30) !== undefined ||
     JSON.stringify(value).length > 2 * yamlCharactersMax
   )
-    throw new Refused(`${fields.at(field)}: must be a mapping within the size and nesting limits`)
-  const read = readPlay(whole(value))
+    throw new RecordingError(`${fields.pathOf(field)}: must be a mapping within the size and nesting limits`)
+  const read = readScenario(toScript(value))
   if ("play" in read) return value
   const [problem] = read.problems
-  throw new Refused(`${fields.at(field)}.${problem?.path}: ${problem?.message}`)
+  throw new RecordingError(`${fields.pathOf(field)}.${problem?.path}: ${problem?.message}`)
 }

@@ -214,13 +214,13 @@ it("rejects invalid or oversized JSON, and never throws for any value", () => {
 
 it("either rejects a corrupted recording or replays it without error", () => {
   const paths = pathsOf(saved)
-  const spoil = fc.record({
+  const corruption = fc.record({
     path: fc.constantFrom(...paths),
     value: fc.oneof(fc.anything(), fc.integer(), fc.constantFrom(...inputs)),
   })
   fc.assert(
-    fc.property(spoil, ({ path, value }) => {
-      const read = readSaved(spoilt(saved, path, value))
+    fc.property(corruption, ({ path, value }) => {
+      const read = readSaved(replacedAt(saved, path, value))
       if (!read.ok) return
       const { now, branch, version, engine, seed, epochMicros, topology } = read.value
       const given = inputsOf(read.value, branch).filter(({ at }) => at <= now)
@@ -242,8 +242,8 @@ function pathsOf(value: unknown, path: readonly string[] = []): readonly (readon
 }
 
 /** A copy of `value` with `other` at the path. */
-function spoilt(value: unknown, [key, ...rest]: readonly string[], other: unknown): unknown {
+function replacedAt(value: unknown, [key, ...rest]: readonly string[], other: unknown): unknown {
   if (key === undefined) return other
-  const changed = spoilt((value as Record<string, unknown>)[key], rest, other)
+  const changed = replacedAt((value as Record<string, unknown>)[key], rest, other)
   return Array.isArray(value) ? value.with(Number(key), changed) : { ...(value as object), [key]: changed }
 }

@@ -10,9 +10,9 @@ import { hostsOf } from "../hosts.ts"
 import { firstProfile } from "../profile-ids.ts"
 import { readTopology, type Topology } from "../topology.ts"
 import { inputsOf } from "./branch-inputs.ts"
-import { Reader, Refused } from "./fields.ts"
-import { Machines, readInput } from "./inputs.ts"
-import { branchesMax, branchNameMax, charactersMax, inputsMax, momentMax } from "./limits.ts"
+import { FieldReader, RecordingError } from "./fields.ts"
+import { InputTracker, readInput } from "./inputs.ts"
+import { branchesMax, branchNameMax, charactersMax, inputsMax, durationMax } from "./limits.ts"
 
 /**
  * Validates an untrusted saved world or recording from a file, a link or browser storage. The result contains only
@@ -23,7 +23,7 @@ export function readSaved(value: unknown): Result<Saved> {
   try {
     return success(deepFreeze(read(unwrapResult(value))))
   } catch (error) {
-    if (error instanceof Refused) return refusal(error.message)
+    if (error instanceof RecordingError) return refusal(error.message)
     throw error
   }
 }
@@ -43,15 +43,16 @@ export function parseSaved(text: string): Result<Saved> {
 /** An exam result opens as the recording in it. */
 function unwrapResult(value: unknown): unknown {
   if (!isObject(value) || value["kind"] !== "ExamResult") return value
-  if (value["version"] !== 1) throw new Refused(`version: is ${short(value["version"])}; this release reads version 1`)
+  if (value["version"] !== 1)
+    throw new RecordingError(`version: is ${short(value["version"])}; this release reads version 1`)
   return value["recording"]
 }
 
 function read(value: unknown): Saved {
-  if (!isObject(value)) throw new Refused("is not a recording")
+  if (!isObject(value)) throw new RecordingError("is not a recording")
   if (isObject(value["recording"])) return fromRecording(value["recording"], value)
-  if (!("branches" in value)) throw new Refused("is not a recording")
-  const fields = new Reader("", value, [
+  if (!("branches" in value)) throw new RecordingError("is not a recording")
+  const fields = new FieldReader("", value, [
     "version",
     "engine",
     "seed",
@@ -65,100 +66,108 @@ function read(value: unknown): Saved {
   ])
   const world = readWorld(fields)
   const list = fields.list("branches", branchesMax)
-  if (list.length === 0) throw new Refused("branches: must not be empty")
+  if (list.length === 0) throw new RecordingError("branches: must not be empty")
   const branches: SavedBranch[] = []
   for (const [i, each] of list.entries())
     branches.push(
       readBranch(
-        new Reader(`branches[${i}]`, each, ["id", "name", "parent", "forkedAt", "shared", "inputs", "end"]),
+        new FieldReader(`branches[${i}]`, each, ["id", "name", "parent", "forkedAt", "shared", "inputs", "end"]),
         branches,
         world.machines(),
       ),
     )
-  const branch = fields.whole("branch", 1)
+  const branch = fields.integer("branch", 1)
   const shown = branches.find(({ id }) => id === branch)
-  if (!shown) throw new Refused(`branch: there is no branch ${branch}`)
-  return { ...world.head, branches, branch, ...readMoment(fields, shown.end) }
+  if (!shown) throw new RecordingError(`branch: there is no branch ${branch}`)
+  return { ...world.head, branches, branch, ...readPosition(fields, shown.end) }
 }
 
-function fromRecording(recording: JsonObject, around: JsonObject): Saved {
-  const outer = new Reader("", around, ["recording", "now", "hash", "outcomes"])
-  const fields = new Reader("recording", recording, ["version", "engine", "seed", "epochMicros", "topology", "inputs"])
+function fromRecording(recording: JsonObject, wrapper: JsonObject): Saved {
+  const outer = new FieldReader("", wrapper, ["recording", "now", "hash", "outcomes"])
+  const fields = new FieldReader("recording", recording, [
+    "version",
+    "engine",
+    "seed",
+    "epochMicros",
+    "topology",
+    "inputs",
+  ])
   const world = readWorld(fields)
   const inputs = readInputs(fields, [], world.machines())
-  const moment = readMoment(outer, momentMax)
-  const late = inputs.findIndex(({ at }) => at > moment.now)
-  if (late >= 0) throw new Refused(`recording.inputs[${late}].at: is after the end of the recording`)
+  const position = readPosition(outer, durationMax)
+  const late = inputs.findIndex(({ at }) => at > position.now)
+  if (late >= 0) throw new RecordingError(`recording.inputs[${late}].at: is after the end of the recording`)
   return {
     ...world.head,
-    branches: [{ id: 1, name: "main", forkedAt: 0 as Micros, shared: 0, inputs, end: moment.now }],
+    branches: [{ id: 1, name: "main", forkedAt: 0 as Micros, shared: 0, inputs, end: position.now }],
     branch: 1,
-    ...moment,
+    ...position,
   }
 }
 
 type Head = Pick<Saved, "version" | "engine" | "seed" | "epochMicros" | "topology">
 
-function readWorld(fields: Reader): { readonly head: Head; readonly machines: () => Machines } {
+function readWorld(fields: FieldReader): { readonly head: Head; readonly machines: () => InputTracker } {
   const version = fields.get("version")
   if (version !== 1 && version !== 2)
-    throw new Refused(`${fields.at("version")}: is ${short(version)}; this release reads versions 1 and 2`)
-  const seed = fields.whole("seed", 0, 2 ** 31 - 1)
-  const topology = readPlan(fields, seed)
+    throw new RecordingError(`${fields.pathOf("version")}: is ${short(version)}; this release reads versions 1 and 2`)
+  const seed = fields.integer("seed", 0, 2 ** 31 - 1)
+  const topology = readRecordedTopology(fields, seed)
   const head: Head = {
     version,
     engine: fields.text("engine", 100),
     seed,
-    epochMicros: fields.whole("epochMicros", 0, epochMax),
+    epochMicros: fields.integer("epochMicros", 0, epochMax),
     topology: topology as unknown as JsonObject,
   }
-  return { head, machines: () => new Machines(topology, hostsOf(topology)) }
+  return { head, machines: () => new InputTracker(topology, hostsOf(topology)) }
 }
 
 /** The year 2200. */
 const epochMax = 7_258_118_400_000_000
 
-function readPlan(fields: Reader, seed: number): Topology {
+function readRecordedTopology(fields: FieldReader, seed: number): Topology {
   const value = fields.get("topology")
-  const problem = whyNotJson(value, fields.at("topology"), 6)
-  if (problem !== undefined) throw new Refused(problem)
+  const problem = whyNotJson(value, fields.pathOf("topology"), 6)
+  if (problem !== undefined) throw new RecordingError(problem)
   const topology = readTopology({ profile: firstProfile, ...(isObject(value) ? value : {}), seed })
-  if (!isObject(value)) throw new Refused(`${fields.at("topology")}: must be a mapping`)
-  if ("error" in topology) throw new Refused(topology.error)
+  if (!isObject(value)) throw new RecordingError(`${fields.pathOf("topology")}: must be a mapping`)
+  if ("error" in topology) throw new RecordingError(topology.error)
   return topology
 }
 
-function readMoment(fields: Reader, end: Micros): Pick<Saved, "now" | "hash" | "outcomes"> {
-  const now = fields.whole("now", 0, end) as Micros
+function readPosition(fields: FieldReader, end: Micros): Pick<Saved, "now" | "hash" | "outcomes"> {
+  const now = fields.integer("now", 0, end) as Micros
   const hash = fields.get("hash")
   if (hash === undefined) return { now, ...readOutcomes(fields) }
   if (typeof hash !== "string" || !/^[0-9a-f]{16}$/.test(hash))
-    throw new Refused(`${fields.at("hash")}: must be 16 hexadecimal digits`)
+    throw new RecordingError(`${fields.pathOf("hash")}: must be 16 hexadecimal digits`)
   return { now, hash, ...readOutcomes(fields) }
 }
 
-function readOutcomes(fields: Reader): Pick<Saved, "outcomes"> {
+function readOutcomes(fields: FieldReader): Pick<Saved, "outcomes"> {
   const value = fields.get("outcomes")
   if (value === undefined) return {}
   const texts = dictionary(textShape({ max: 100 }), { name: /^.{1,400}$/, max: inputsMax })
   const shape = record({ actions: texts, state: texts })
-  const [problem] = shape.problems(value, fields.at("outcomes"))
-  if (problem) throw new Refused(`${problem.path}: ${problem.message}`)
-  return { outcomes: shape.take(value) }
+  const [problem] = shape.problems(value, fields.pathOf("outcomes"))
+  if (problem) throw new RecordingError(`${problem.path}: ${problem.message}`)
+  return { outcomes: shape.parse(value) }
 }
 
-function readBranch(fields: Reader, before: readonly SavedBranch[], machines: Machines): SavedBranch {
-  const id = fields.whole("id", 1)
-  if (before.some((other) => other.id === id)) throw new Refused(`${fields.at("id")}: duplicate branch ${id}`)
-  const parent = fields.get("parent") === undefined ? undefined : fields.whole("parent", 1)
+function readBranch(fields: FieldReader, before: readonly SavedBranch[], tracker: InputTracker): SavedBranch {
+  const id = fields.integer("id", 1)
+  if (before.some((other) => other.id === id))
+    throw new RecordingError(`${fields.pathOf("id")}: duplicate branch ${id}`)
+  const parent = fields.get("parent") === undefined ? undefined : fields.integer("parent", 1)
   if (parent !== undefined && !before.some((other) => other.id === parent))
-    throw new Refused(`${fields.at("parent")}: there is no branch ${parent} before this one`)
+    throw new RecordingError(`${fields.pathOf("parent")}: there is no branch ${parent} before this one`)
   const inherited = parent === undefined ? [] : inputsOf({ branches: before }, parent)
-  const shared = fields.whole("shared", 0, inherited.length)
+  const shared = fields.integer("shared", 0, inherited.length)
   const first = inherited.slice(0, shared)
-  const inputs = readInputs(fields, first, machines)
-  const end = fields.whole("end", (inputs.at(-1) ?? first.at(-1))?.at ?? 0, momentMax) as Micros
-  const forkedAt = fields.whole("forkedAt", 0, end) as Micros
+  const inputs = readInputs(fields, first, tracker)
+  const end = fields.integer("end", (inputs.at(-1) ?? first.at(-1))?.at ?? 0, durationMax) as Micros
+  const forkedAt = fields.integer("forkedAt", 0, end) as Micros
   return {
     id,
     name: fields.text("name", branchNameMax),
@@ -171,18 +180,18 @@ function readBranch(fields: Reader, before: readonly SavedBranch[], machines: Ma
 }
 
 /** Reads the inputs that follow `first`. They must be in order, and each must be valid for the world at its time. */
-function readInputs(fields: Reader, first: readonly Input[], machines: Machines): readonly Input[] {
+function readInputs(fields: FieldReader, first: readonly Input[], tracker: InputTracker): readonly Input[] {
   const list = fields.list("inputs", inputsMax - first.length)
-  for (const input of first) machines.take(input)
+  for (const input of first) tracker.accept(input)
   const inputs: Input[] = []
   for (const [i, value] of list.entries()) {
     const before = inputs.at(-1) ?? first.at(-1)
     const input = readInput(
-      new Reader(`${fields.at("inputs")}[${i}]`, value, ["at", "number", "to", "body"]),
-      machines,
+      new FieldReader(`${fields.pathOf("inputs")}[${i}]`, value, ["at", "number", "to", "body"]),
+      tracker,
       before,
     )
-    machines.take(input)
+    tracker.accept(input)
     inputs.push(input)
   }
   return inputs

@@ -3,8 +3,8 @@ import type { Json } from "../../base/json.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import { actorId, type HostId, type HostSpec } from "../../sim/types.ts"
 import { defaultTopology } from "../topology.ts"
-import { Reader } from "./fields.ts"
-import { Machines, readInput } from "./inputs.ts"
+import { FieldReader } from "./fields.ts"
+import { InputTracker, readInput } from "./inputs.ts"
 
 const users: HostSpec = {
   name: "users",
@@ -21,16 +21,16 @@ const users: HostSpec = {
 const client = actorId(1 as HostId, 2)
 
 /** Reads the inputs in order. Returns the first error, or "taken" if all are accepted. */
-function said(...bodies: readonly Json[]): string {
-  const machines = new Machines(defaultTopology, [users])
+function validate(...bodies: readonly Json[]): string {
+  const machines = new InputTracker(defaultTopology, [users])
   try {
     bodies.reduce<ReturnType<typeof readInput> | undefined>((before, body, i) => {
       const input = readInput(
-        new Reader("input", { at: i + 1, number: i + 1, to: client, body }, ["at", "number", "to", "body"]),
+        new FieldReader("input", { at: i + 1, number: i + 1, to: client, body }, ["at", "number", "to", "body"]),
         machines,
         before,
       )
-      machines.take(input)
+      machines.accept(input)
       return input
     }, undefined)
     return "taken"
@@ -51,9 +51,9 @@ const start = {
 }
 
 it("accepts traffic that starts, changes and stops", () => {
-  expect(said(start, { type: "traffic/rate", id: "web", rate: 100 }, { type: "traffic/stop", id: "web" }, start)).toBe(
-    "taken",
-  )
+  expect(
+    validate(start, { type: "traffic/rate", id: "web", rate: 100 }, { type: "traffic/stop", id: "web" }, start),
+  ).toBe("taken")
 })
 
 it.each([
@@ -68,5 +68,5 @@ it.each([
   [[{ type: "traffic/stop", id: "web" }], "input.body.type: action rejected: flow/none web"],
   [Array.from({ length: 3 }, (_, i) => ({ ...start, id: `f${i}`, rate: 8_000 })), "flow/total 20000 24000"],
 ] as const)("rejects %j and names the field", (bodies, problem) => {
-  expect(said(...(bodies as unknown as readonly Json[]))).toContain(problem)
+  expect(validate(...(bodies as unknown as readonly Json[]))).toContain(problem)
 })

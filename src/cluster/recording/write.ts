@@ -1,5 +1,5 @@
 import { assert } from "../../base/assert.ts"
-import type { Member } from "../../sim/machine.ts"
+import type { HostEntry } from "../../sim/machine.ts"
 import type { Saved } from "../../sim/recording.ts"
 import { hostsOf } from "../hosts.ts"
 import { membersAfter } from "../topology-inputs.ts"
@@ -11,7 +11,7 @@ import { inputsOf } from "./branch-inputs.ts"
 export function writeSaved(saved: Saved): Saved<string> {
   const topology = readTopology(saved.topology)
   assert(!("error" in topology), "a session has a valid topology")
-  const initial: readonly Member[] = hostsOf(topology).map((spec) => ({ spec, removed: false }))
+  const initial: readonly HostEntry[] = hostsOf(topology).map((spec) => ({ spec, removed: false }))
   const branches = saved.branches.map((branch) => {
     // A removed host keeps its position and its name, so the final list can name every recipient.
     const members = inputsOf(saved, branch.id).reduce((all, { body }) => membersAfter(topology, all, body), initial)

@@ -181,13 +181,13 @@ class Execution {
     }
   }
 
-  #if({ type, pipe, body, otherwise }: Branch, dot: Value): Ends {
+  #if({ type, pipe, body, otherwise: elseBody }: Branch, dot: Value): Ends {
     const value = this.#pipe(pipe, dot)
-    if (!isTrue(value)) return this.run(otherwise, dot)
+    if (!isTrue(value)) return this.run(elseBody, dot)
     return this.run(body, type === "with" ? value : dot)
   }
 
-  #range({ pipe, body, otherwise }: Branch, dot: Value): Ends {
+  #range({ pipe, body, otherwise: elseBody }: Branch, dot: Value): Ends {
     const over = unwrapped(this.#pipe({ ...pipe, variables: [] }, dot))
     const entries = entriesOf(over)
     if (!entries) {
@@ -195,7 +195,7 @@ class Execution {
       throw this.#error(placeOf(words.at(-1)) ?? place, `range can't iterate over ${valueText(over)}`)
     }
     this.#count(stepsToBuild(entries))
-    if (entries.length === 0) return this.run(otherwise, dot)
+    if (entries.length === 0) return this.run(elseBody, dot)
     for (const [key, value] of entries) {
       const ends = this.#scoped(() => {
         // One variable is the value, two are the key and the value.

@@ -17,7 +17,7 @@ const pod = {
 }
 
 /** Renders a template with the Pod. A parse or execution error is appended after "! ". */
-function made(template: string, allowMissingKeys = true): string {
+function render(template: string, allowMissingKeys = true): string {
   try {
     const { text, problem } = new GoTemplate(template, { allowMissingKeys }).text(pod)
     return problem === undefined ? text : `${text}! ${problem}`
@@ -74,7 +74,7 @@ test.each([
   ['{{define "x"}}<{{.}}>{{end}}{{template "x" .kind}}{{block "y" 1}}{{.}}{{end}}', "<Pod>1"],
   ["{{`raw\\n`}}{{\"tab\\t\"}}{{'a'}}", "raw\\ntab\t97"],
 ])("%s", (template, text) => {
-  expect(made(template)).toBe(text)
+  expect(render(template)).toBe(text)
 })
 
 test.each([
@@ -95,11 +95,11 @@ test.each([
   ['{{"abc}}', "template: output:1: unterminated quoted string"],
   ['{{define "x"}}{{template "x"}}{{end}}{{template "x"}}', "template: x: exceeded maximum template depth (100)"],
 ])("%s is refused", (template, why) => {
-  expect(made(template)).toBe(`! ${why}`)
+  expect(render(template)).toBe(`! ${why}`)
 })
 
 test("without allowMissingKeys, a missing key is an error that follows the output so far", () => {
-  expect(made("{{.kind}} {{.metadata.nosuch}}", false)).toBe(
+  expect(render("{{.kind}} {{.metadata.nosuch}}", false)).toBe(
     'Pod ! template: output:1:21: executing "output" at <.metadata.nosuch>: map has no entry for key "nosuch"',
   )
 })

@@ -15,7 +15,7 @@ export interface Token {
 const blank = /[ \t\r\n]/
 
 /** Splits a template into text and actions. `{{-` and `-}}` trim the adjacent whitespace. */
-export function pieces(source: Source): readonly Piece[] {
+export function lex(source: Source): readonly Piece[] {
   const template = source.text
   const found: Piece[] = []
   let trimsNext = false

@@ -1,6 +1,6 @@
 import { goQuote } from "../../api/go-text.ts"
 import { unquote } from "../../api/jsonpath/unquote.ts"
-import { at, pieces, type Piece, type Token } from "./lex.ts"
+import { at, lex, type Piece, type Token } from "./lex.ts"
 import type { Command, Part, Parts, Pipe, Source, Template, Term, TemplateError } from "./nodes.ts"
 import { Float } from "./values.ts"
 
@@ -30,12 +30,12 @@ class Parser {
   constructor(source: Source, isFunction: (name: string) => boolean) {
     this.#source = source
     this.#isFunction = isFunction
-    this.#pieces = pieces(source)
+    this.#pieces = lex(source)
   }
 
   templates(): readonly Template[] {
     const { parts, end } = this.#list()
-    if (end !== undefined) throw this.#wrong(`unexpected {{${end}}}`)
+    if (end !== undefined) throw this.#error(`unexpected {{${end}}}`)
     return [...this.#defined, { name: this.#source.name, source: this.#source, parts }]
   }
 
@@ -50,12 +50,12 @@ class Parser {
         const word = this.#peek()
         if (word?.type === "word" && (word.text === "end" || word.text === "else")) {
           this.#take()
-          if (word.text === "end") this.#nothingMore("end")
+          if (word.text === "end") this.#expectEnd("end")
           return { parts, end: word.text }
         }
         if (word?.type === "word" && word.text === "define") {
           const name = this.#templateName("define clause").value
-          this.#nothingMore("define clause")
+          this.#expectEnd("define clause")
           this.#define(name)
         } else parts.push(this.#action())
       }
@@ -65,7 +65,7 @@ class Parser {
 
   #action(): Part {
     const word = this.#peek()
-    if (!word) throw this.#wrong("missing value for command")
+    if (!word) throw this.#error("missing value for command")
     if (word.type === "word") {
       if (word.text === "if" || word.text === "with" || word.text === "range") {
         this.#take()
@@ -73,8 +73,8 @@ class Parser {
       }
       if (word.text === "break" || word.text === "continue") {
         this.#take()
-        this.#nothingMore(word.text)
-        if (this.#loops === 0) throw this.#wrong(`{{${word.text}}} outside {{range}}`)
+        this.#expectEnd(word.text)
+        if (this.#loops === 0) throw this.#error(`{{${word.text}}} outside {{range}}`)
         return { type: "jump", to: word.text }
       }
       if (word.text === "template" || word.text === "block") return this.#invocation(word)
@@ -87,7 +87,7 @@ class Parser {
     this.#take()
     this.#skipSpace()
     const token = this.#take()
-    if (!token) throw this.#wrong(`unexpected "}}" in ${context}`)
+    if (!token) throw this.#error(`unexpected "}}" in ${context}`)
     if (token.type !== "string") throw this.#unexpected(token, context)
     return { value: String(this.#quoted(token)), at: token.at }
   }
@@ -99,7 +99,7 @@ class Parser {
     this.#loops = 0
     const { parts, end } = this.#list()
     if (end === undefined) throw this.#eof()
-    if (end === "else") throw this.#wrong("unexpected {{else}} in define clause")
+    if (end === "else") throw this.#error("unexpected {{else}} in define clause")
     this.#known = outer.known
     this.#loops = outer.loops
     this.#defined.push({ name, source: this.#source, parts })
@@ -121,10 +121,10 @@ class Parser {
     if (type === "range") this.#loops++
     const then = this.#list()
     if (type === "range") this.#loops--
-    const otherwise = then.end === "else" ? this.#otherwise(type) : []
+    const elseBody = then.end === "else" ? this.#otherwise(type) : []
     if (then.end === undefined) throw this.#eof()
     this.#known = outer
-    return { type, pipe, body: then.parts, otherwise }
+    return { type, pipe, body: then.parts, otherwise: elseBody }
   }
 
   /** Parses what follows `{{else`. `{{else if …}}` and `{{else with …}}` share the outer `{{end}}`. */
@@ -134,10 +134,10 @@ class Parser {
       this.#take()
       return [this.#control(type)]
     }
-    this.#nothingMore("else")
+    this.#expectEnd("else")
     const { parts, end } = this.#list()
     if (end === undefined) throw this.#eof()
-    if (end === "else") throw this.#wrong("expected end; found {{else}}")
+    if (end === "else") throw this.#error("expected end; found {{else}}")
     return parts
   }
 
@@ -152,9 +152,9 @@ class Parser {
       if (sign?.text !== "|") break
       this.#take()
     }
-    if (closing !== "" && this.#take()?.text !== closing) throw this.#wrong("unclosed left paren")
+    if (closing !== "" && this.#take()?.text !== closing) throw this.#error("unclosed left paren")
     if (closing === "" && this.#tokens.length > 0) throw this.#unexpected(this.#tokens[0] as Token, context)
-    if (commands.length === 0) throw this.#wrong(`missing value for ${context}`)
+    if (commands.length === 0) throw this.#error(`missing value for ${context}`)
     this.#known.push(...(declared.assigns ? [] : declared.variables))
     return { ...declared, commands }
   }
@@ -169,7 +169,7 @@ class Parser {
     while (this.#take() !== sign);
     const variables = two ? [first.text, third.text] : [first.text]
     const assigns = sign.text === "="
-    for (const name of assigns ? variables : []) this.#mustKnow(name)
+    for (const name of assigns ? variables : []) this.#requireVariable(name)
     return { variables, assigns }
   }
 
@@ -186,7 +186,7 @@ class Parser {
       if (next && next.type !== "space" && next.text !== "|" && next.text !== ")")
         throw this.#unexpected(next, "operand")
     }
-    if (words.length === 0) throw this.#wrong(`missing value for ${context}`)
+    if (words.length === 0) throw this.#error(`missing value for ${context}`)
     return { words, place: { at: first.at, text: this.#source.text.slice(first.at, end) } }
   }
 
@@ -203,7 +203,7 @@ class Parser {
       this.#take()
     }
     if (fields.length === 0) return of
-    if (of.type === "constant") throw this.#wrong(`unexpected . after term ${goQuote(token.text)}`)
+    if (of.type === "constant") throw this.#error(`unexpected . after term ${goQuote(token.text)}`)
     const text = this.#source.text.slice(token.at, this.#place())
     return of.type === "fields" && token.type === "field"
       ? { ...of, fields: [...of.fields, ...fields], place: { at: place, text } }
@@ -217,7 +217,7 @@ class Parser {
       case "field":
         return { type: "fields", of: undefined, fields: [token.text.slice(1)], place: token }
       case "variable":
-        this.#mustKnow(token.text)
+        this.#requireVariable(token.text)
         return { type: "variable", name: token.text }
       case "word":
         return this.#word(token)
@@ -236,19 +236,19 @@ class Parser {
     if (text === "true" || text === "false") return { type: "constant", value: text === "true" }
     if (text === "nil") return { type: "constant", value: null }
     if (text !== "and" && text !== "or" && !this.#isFunction(text))
-      throw this.#wrong(`function ${goQuote(text)} not defined`)
+      throw this.#error(`function ${goQuote(text)} not defined`)
     return { type: "function", name: text, place: { at: place, text } }
   }
 
   #quoted({ type, text }: Token): string | number {
     if (text.startsWith("`")) return text.slice(1, -1)
     const value = unquote(text)
-    if (value === undefined) throw this.#wrong("invalid syntax")
+    if (value === undefined) throw this.#error("invalid syntax")
     return type === "string" ? value : (value.codePointAt(0) ?? 0)
   }
 
-  #mustKnow(name: string): void {
-    if (!this.#known.includes(name)) throw this.#wrong(`undefined variable ${goQuote(name)}`)
+  #requireVariable(name: string): void {
+    if (!this.#known.includes(name)) throw this.#error(`undefined variable ${goQuote(name)}`)
   }
 
   #peek(): Token | undefined {
@@ -268,16 +268,16 @@ class Parser {
     return this.#tokens[0]?.at ?? this.#end
   }
 
-  #nothingMore(context: string): void {
+  #expectEnd(context: string): void {
     const [token] = this.#skipSpace()
     if (token) throw this.#unexpected(token, context)
   }
 
   #unexpected({ text }: Token, context: string): TemplateError {
-    return this.#wrong(`unexpected ${/^[(){}]/.test(text) ? goQuote(text) : `<${text}>`} in ${context}`)
+    return this.#error(`unexpected ${/^[(){}]/.test(text) ? goQuote(text) : `<${text}>`} in ${context}`)
   }
 
-  #wrong(why: string): TemplateError {
+  #error(why: string): TemplateError {
     return at(this.#source, this.#end, why)
   }
 

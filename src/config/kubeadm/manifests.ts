@@ -13,7 +13,7 @@ import {
 } from "./settings.ts"
 
 /** The cluster and node settings that a manifest depends on. */
-export interface Plane {
+export interface ManifestSettings {
   readonly cluster: ClusterSettings
   readonly node: NodeSettings
   /** etcd's `--initial-cluster`: the members' addresses by name. Only this node unless given. */
@@ -30,21 +30,21 @@ export const imageOf = (
 export const manifestPath = (component: Component): string => `${kubernetesDirectory}/manifests/${component}.yaml`
 
 /** The manifest of one component's static Pod, as kubeadm 1.36 writes it. */
-export const manifestFile = (component: Component, plane: Plane): Files => ({
-  [manifestPath(component)]: toYaml(manifestOf(component, plane)),
+export const manifestFile = (component: Component, settings: ManifestSettings): Files => ({
+  [manifestPath(component)]: toYaml(manifestOf(component, settings)),
 })
 
-function manifestOf(part: Component, plane: Plane): JsonObject {
-  const { annotations = {}, cpu, memory, ports, probes, folders, flags } = facts[part](plane)
-  const words = Object.entries({ ...flags, ...plane.cluster.extraArgs?.[part] })
-    .filter(([flag]) => plane.onlyFlags?.includes(flag) ?? true)
+function manifestOf(component: Component, settings: ManifestSettings): JsonObject {
+  const { annotations = {}, cpu, memory, ports, probes, folders, flags } = componentSpecs[component](settings)
+  const args = Object.entries({ ...flags, ...settings.cluster.extraArgs?.[component] })
+    .filter(([flag]) => settings.onlyFlags?.includes(flag) ?? true)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([flag, value]) => `--${flag}=${value}`)
   const container = {
-    name: part,
-    image: imageOf(part, plane.cluster),
+    name: component,
+    image: imageOf(component, settings.cluster),
     imagePullPolicy: "IfNotPresent",
-    command: [part, ...words],
+    command: [component, ...args],
     ports: [{ containerPort: ports, name: "probe-port", protocol: "TCP" }],
     resources: { requests: { cpu, ...(memory === undefined ? {} : { memory }) } },
     volumeMounts: folders.map(({ name, path, readOnly }) => ({
@@ -58,9 +58,9 @@ function manifestOf(part: Component, plane: Plane): JsonObject {
     apiVersion: "v1",
     kind: "Pod",
     metadata: {
-      name: part,
+      name: component,
       namespace: "kube-system",
-      labels: { component: part, tier: "control-plane" },
+      labels: { component, tier: "control-plane" },
       ...(Object.keys(annotations).length > 0 ? { annotations } : {}),
     },
     spec: {
@@ -74,7 +74,7 @@ function manifestOf(part: Component, plane: Plane): JsonObject {
   }
 }
 
-interface Folder {
+interface HostPathVolume {
   readonly name: string
   readonly path: string
   readonly type: "DirectoryOrCreate" | "FileOrCreate"
@@ -90,18 +90,18 @@ interface ProbePaths {
   readonly ready?: string
 }
 
-interface Facts {
+interface ComponentSpec {
   readonly annotations?: Readonly<Record<string, string>>
   readonly cpu: string
   readonly memory?: string
   readonly ports: number
   readonly probes: ProbePaths
-  readonly folders: readonly Folder[]
+  readonly folders: readonly HostPathVolume[]
   readonly flags: Readonly<Record<string, string>>
 }
 
-const certificates: Folder = { name: "k8s-certs", path: pki, type: "DirectoryOrCreate", readOnly: true }
-const kubeconfig = (name: string): Folder => ({
+const certificates: HostPathVolume = { name: "k8s-certs", path: pki, type: "DirectoryOrCreate", readOnly: true }
+const kubeconfig = (name: string): HostPathVolume => ({
   name: "kubeconfig",
   path: `/etc/kubernetes/${name}.conf`,
   type: "FileOrCreate",
@@ -116,7 +116,7 @@ const clientFlags = (name: string): Readonly<Record<string, string>> => ({
   "leader-elect": "true",
 })
 
-const facts: Readonly<Record<Component, (plane: Plane) => Facts>> = {
+const componentSpecs: Readonly<Record<Component, (settings: ManifestSettings) => ComponentSpec>> = {
   etcd: ({ node: { name, address }, members = { [name]: address } }) => ({
     annotations: { "kubeadm.kubernetes.io/etcd.advertise-client-urls": `https://${address}:2379` },
     cpu: "100m",

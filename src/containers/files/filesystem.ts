@@ -1,7 +1,7 @@
 import { prefixEnd } from "../../base/table.ts"
 import type { Disk } from "../../sim/types.ts"
 import { isDataFile, textOfDataFile } from "../../etcd/data-files.ts"
-import { placeOf, type Mount, type Place } from "./mounts.ts"
+import { locationOf, type Mount, type FileLocation } from "./mounts.ts"
 import { isDirectoryEntry, isTree, removed } from "./tree.ts"
 import { ownershipRoot } from "./ownership.ts"
 import type { Permissions } from "../../shell/permissions.ts"
@@ -52,7 +52,7 @@ export interface View {
 }
 
 /** Directories that every image has. */
-const common: readonly string[] = [
+const commonDirectories: readonly string[] = [
   "/",
   "/bin",
   "/dev",
@@ -91,21 +91,21 @@ export function fileSystem(view: View): FileSystem {
       const text = readFile(view, path)
       return text === undefined ? undefined : sizeOfText(text)
     },
-    isDirectory: (path) => directoryAt(viewAt(view, normal(path)), normal(path)),
-    list: (path) => namesAt(viewAt(view, normal(path)), normal(path)),
+    isDirectory: (path) => directoryAt(viewAt(view, normalizePath(path)), normalizePath(path)),
+    list: (path) => namesAt(viewAt(view, normalizePath(path)), normalizePath(path)),
     write: (path, text) => {
-      const file = normal(path)
+      const file = normalizePath(path)
       if (directoryAt(view, file)) return "Is a directory"
       if (text.length > charactersMax) return "File too large"
       if (directoryAt(view, parentOf(file))) return put(view, file, text)
       return isBelowFile(view, file) ? notDirectory : "nonexistent directory"
     },
     makeDirectory: (path) => {
-      const directory = normal(path)
+      const directory = normalizePath(path)
       if (directoryAt(view, directory)) return "File exists"
       return isBelowFile(view, directory) ? notDirectory : put(view, directory, { type: "directory" })
     },
-    remove: (path) => take(view, normal(path)),
+    remove: (path) => removeAt(view, normalizePath(path)),
   }
   return self
 }
@@ -118,7 +118,7 @@ function isBelowFile(view: View, path: string): boolean {
 
 /** Reads one file without building a FileSystem. */
 export const readFile = (view: View, path: string): string | undefined => {
-  const file = normal(path)
+  const file = normalizePath(path)
   return readAt(viewAt(view, file), file)
 }
 
@@ -134,11 +134,11 @@ export function removeBelow(disk: Disk, directory: string): void {
 }
 
 /** Matches an already normalized path: single slashes, and no name that starts with a dot. */
-const plain = /^(?:\/[^/.][^/]*)+$/
+const normalizedPath = /^(?:\/[^/.][^/]*)+$/
 
 /** Normalizes a path by resolving ".", ".." and repeated slashes. */
-export function normal(path: string): string {
-  if (plain.test(path)) return path
+export function normalizePath(path: string): string {
+  if (normalizedPath.test(path)) return path
   const parts: string[] = []
   for (const part of path.split("/")) {
     if (part === "..") parts.pop()
@@ -152,28 +152,28 @@ export const parentOf = (path: string): string => path.slice(0, Math.max(1, path
 /** A path in a volume of a Pod, as the node sees it: the volume's directory, and the rest. */
 const inPodVolume = /^(\/var\/lib\/kubelet\/pods\/[^/]+\/volumes\/[^/]+\/[^/]+)\/?(.*)$/
 
-export function locate({ disk, mounts }: View, path: string): Place {
-  const place = placeOf(mounts, path, (from) => {
+export function locate({ disk, mounts }: View, path: string): FileLocation {
+  const location = locationOf(mounts, path, (from) => {
     const tree = disk.read(from)
     return isTree(tree) ? tree.files : {}
   })
-  const [, volume, inside = ""] = (place.type === "disk" && inPodVolume.exec(place.key)) || []
+  const [, volume, inside = ""] = (location.type === "disk" && inPodVolume.exec(location.key)) || []
   const tree = volume === undefined ? undefined : disk.read(volume)
-  return isTree(tree) ? { type: "files", files: tree.files, inside, readOnly: true, fsGroup: undefined } : place
+  return isTree(tree) ? { type: "files", files: tree.files, inside, readOnly: true, fsGroup: undefined } : location
 }
 
 /** The node's own view of its files, in which a volume's key is a path. */
 const hostView = ({ disk, hostFiles = {} }: View): View => ({ disk, mounts: [], layer: "", image: hostFiles })
 
 /** The disk key for a resolved path. */
-export const keyOf = ({ layer }: View, place: Exclude<Place, { type: "files" }>, path: string): string =>
-  place.type === "layer" ? layer + path : place.key
+export const keyOf = ({ layer }: View, location: Exclude<FileLocation, { type: "files" }>, path: string): string =>
+  location.type === "layer" ? layer + path : location.key
 
 function readAt(view: View, path: string): string | undefined {
-  const place = locate(view, path)
-  if (place.type === "files") return place.files[place.inside]?.text
-  if (place.type === "disk") return readAt(hostView(view), place.key || "/")
-  const entry = view.disk.read(keyOf(view, place, path))
+  const location = locate(view, path)
+  if (location.type === "files") return location.files[location.inside]?.text
+  if (location.type === "disk") return readAt(hostView(view), location.key || "/")
+  const entry = view.disk.read(keyOf(view, location, path))
   if (isRemoved(entry) || isDirectoryEntry(entry)) return undefined
   if (isDataFile(entry)) return textOfDataFile(entry)
   if (entry !== undefined) return typeof entry === "string" ? entry : JSON.stringify(entry)
@@ -181,16 +181,16 @@ function readAt(view: View, path: string): string | undefined {
 }
 
 function directoryAt(view: View, path: string): boolean {
-  if (common.includes(path) || view.mounts.some((mount) => mount.path.startsWith(slashed(path)))) return true
-  const place = locate(view, path)
-  if (place.type === "files")
+  if (commonDirectories.includes(path) || view.mounts.some((mount) => mount.path.startsWith(slashed(path)))) return true
+  const location = locate(view, path)
+  if (location.type === "files")
     return (
-      (place.inside === "" && place.files[""] === undefined) ||
-      Object.keys(place.files).some((file) => file.startsWith(`${place.inside}/`))
+      (location.inside === "" && location.files[""] === undefined) ||
+      Object.keys(location.files).some((file) => file.startsWith(`${location.inside}/`))
     )
-  if (place.type === "disk") return directoryAt(hostView(view), place.key || "/")
+  if (location.type === "disk") return directoryAt(hostView(view), location.key || "/")
   if (view.directories?.some((each) => slashed(each).startsWith(slashed(path)))) return true
-  const key = keyOf(view, place, path)
+  const key = keyOf(view, location, path)
   if (isDirectoryEntry(view.disk.read(key))) return true
   for (const [, entry] of view.disk.entries(slashed(key), prefixEnd(slashed(key)))) if (!isRemoved(entry)) return true
   return Object.keys(view.image).some((file) => file.startsWith(slashed(path)) && readAt(view, file) !== undefined)
@@ -204,17 +204,18 @@ function namesAt(view: View, path: string): readonly string[] {
     view.mounts.map((mount) => mount.path),
     slashed(path),
   )
-  const place = locate(view, path)
-  if (place.type === "files") return unique([...mounted, ...below(Object.keys(place.files), slashed(place.inside))])
-  if (place.type === "disk") return unique([...mounted, ...namesAt(hostView(view), place.key || "/")])
-  const prefix = slashed(keyOf(view, place, path))
+  const location = locate(view, path)
+  if (location.type === "files")
+    return unique([...mounted, ...below(Object.keys(location.files), slashed(location.inside))])
+  if (location.type === "disk") return unique([...mounted, ...namesAt(hostView(view), location.key || "/")])
+  const prefix = slashed(keyOf(view, location, path))
   const stored = [...view.disk.entries(prefix, prefixEnd(prefix))]
   const own = below(
     stored.filter(([, entry]) => !isRemoved(entry)).map(([key]) => key),
     prefix,
   )
   const ofImage = Object.keys(view.image).filter((file) => readAt(view, file) !== undefined)
-  const lower = below([...ofImage, ...common, ...(view.directories ?? [])], slashed(path))
+  const lower = below([...ofImage, ...commonDirectories, ...(view.directories ?? [])], slashed(path))
   return unique([...mounted, ...own, ...lower])
 }
 
@@ -229,19 +230,19 @@ const slashed = (path: string): string => (path === "" || path.endsWith("/") ? p
 const unique = (names: readonly string[]): readonly string[] => [...new Set(names)].toSorted((a, b) => (a < b ? -1 : 1))
 
 function put(view: View, path: string, entry: unknown): string | undefined {
-  const place = locate(view, path)
-  if (place.type === "files" || place.readOnly) return readOnly
-  view.disk.write(keyOf(view, place, path), entry)
+  const location = locate(view, path)
+  if (location.type === "files" || location.readOnly) return readOnly
+  view.disk.write(keyOf(view, location, path), entry)
   return undefined
 }
 
-function take(view: View, path: string): string | undefined {
-  const place = locate(view, path)
+function removeAt(view: View, path: string): string | undefined {
+  const location = locate(view, path)
   if (readAt(view, path) === undefined && !directoryAt(view, path)) return "No such file or directory"
-  if (place.type === "files" || place.readOnly) return readOnly
+  if (location.type === "files" || location.readOnly) return readOnly
   if (view.mounts.some(({ path: at }) => at === path || at.startsWith(slashed(path)))) return "Device or resource busy"
-  if (place.type === "disk") return take(hostView(view), place.key)
-  const key = keyOf(view, place, path)
+  if (location.type === "disk") return removeAt(hostView(view), location.key)
+  const key = keyOf(view, location, path)
   removeBelow(view.disk, key)
   view.disk.remove(ownershipRoot + key)
   const hidden = Object.keys(view.image).filter((file) => file === path || file.startsWith(slashed(path)))

@@ -2,8 +2,8 @@
 import { minutes } from "../../base/time.ts"
 import { directoryBytes, type Access, type Ownership, type Permissions } from "../../shell/permissions.ts"
 import { hasCapability, type ProcessSecurity } from "../security.ts"
-import { keyOf, locate, normal, parentOf, type FileSystem, type View } from "./filesystem.ts"
-import type { Place } from "./mounts.ts"
+import { keyOf, locate, normalizePath, parentOf, type FileSystem, type View } from "./filesystem.ts"
+import type { FileLocation } from "./mounts.ts"
 import {
   actsAsOwner,
   isAllowed,
@@ -44,17 +44,19 @@ export function guarded(files: FileSystem, view: View, security: ProcessSecurity
     ...files,
     read: (path) => (mayRead(view, security, path) ? files.read(path) : undefined),
     list: (path) => (guard.allows(path, "read") ? files.list(path) : []),
-    write: (path, text) => guard.create(normal(path), false, () => files.write(path, text)),
+    write: (path, text) => guard.create(normalizePath(path), false, () => files.write(path, text)),
     makeDirectory: (path) =>
-      files.isDirectory(path) ? "File exists" : guard.create(normal(path), true, () => files.makeDirectory(path)),
-    remove: (path) => guard.whyNotRemove(normal(path)) ?? files.remove(path),
+      files.isDirectory(path)
+        ? "File exists"
+        : guard.create(normalizePath(path), true, () => files.makeDirectory(path)),
+    remove: (path) => guard.whyNotRemove(normalizePath(path)) ?? files.remove(path),
     permissions: guard,
   }
 }
 
 /** Whether the user may read a file, if it exists. */
 export const mayRead = (view: View, security: ProcessSecurity, path: string): boolean =>
-  hasCapability(security, "DAC_OVERRIDE") || mayAccess(view, security, normal(path), false, "read")
+  hasCapability(security, "DAC_OVERRIDE") || mayAccess(view, security, normalizePath(path), false, "read")
 
 /** Access to a path also needs search permission on every directory above it. */
 function mayAccess(view: View, security: ProcessSecurity, path: string, isDirectory: boolean, access: Access): boolean {
@@ -64,17 +66,20 @@ function mayAccess(view: View, security: ProcessSecurity, path: string, isDirect
 }
 
 function ownershipAt(view: View, security: ProcessSecurity, path: string, isDirectory: boolean): Ownership {
-  const place = locate(view, path)
-  if (place.type === "files") return projectedOwnership(place, isDirectory)
-  const stored = storedOwnership(view.disk, keyOf(view, place, path))
+  const location = locate(view, path)
+  if (location.type === "files") return projectedOwnership(location, isDirectory)
+  const stored = storedOwnership(view.disk, keyOf(view, location, path))
   if (stored) return stored
-  if (!isDirectory && isPrivateHostFile(keyOf(view, place, path))) return { ...usualFile, mode: 0o600 }
-  if (place.type === "layer") return imageOwnership(view, security, path, isDirectory)
+  if (!isDirectory && isPrivateHostFile(keyOf(view, location, path))) return { ...usualFile, mode: 0o600 }
+  if (location.type === "layer") return imageOwnership(view, security, path, isDirectory)
   return isDirectory ? usualDirectory : usualFile
 }
 
 /** In a volume that the kubelet writes, such as a ConfigMap. An fsGroup may always read it. */
-function projectedOwnership({ files, inside, fsGroup }: Extract<Place, { type: "files" }>, isDirectory: boolean) {
+function projectedOwnership(
+  { files, inside, fsGroup }: Extract<FileLocation, { type: "files" }>,
+  isDirectory: boolean,
+) {
   const own = isDirectory ? (inside === "" ? 0o777 : usualDirectory.mode) : (files[inside]?.mode ?? usualFile.mode)
   const forGroup = fsGroup === undefined ? 0 : isDirectory ? setgidBit | 0o550 : 0o440
   return { uid: 0, gid: fsGroup ?? 0, mode: own | forGroup }
@@ -112,8 +117,8 @@ class Guard implements Permissions {
     if (sizeBytes === undefined) return undefined
     const { clock } = this.#view
     return {
-      ...(clock && { modifiedAt: clock.start - (this.#isFromImage(normal(path)) ? imageAge : 0) }),
-      ...this.#ownership(normal(path), isDirectory),
+      ...(clock && { modifiedAt: clock.start - (this.#isFromImage(normalizePath(path)) ? imageAge : 0) }),
+      ...this.#ownership(normalizePath(path), isDirectory),
       isDirectory,
       sizeBytes,
     }
@@ -121,16 +126,18 @@ class Guard implements Permissions {
 
   allows(path: string, access: Access): boolean {
     const status = this.stat(path)
-    if (!status || (access === "write" && this.#isReadOnly(normal(path)))) return false
-    return mayAccess(this.#view, this.#security, normal(path), status.isDirectory, access)
+    if (!status || (access === "write" && this.#isReadOnly(normalizePath(path)))) return false
+    return mayAccess(this.#view, this.#security, normalizePath(path), status.isDirectory, access)
   }
 
   setMode(path: string, mode: number): string | undefined {
-    return this.#change(normal(path), (file) => (actsAsOwner(this.#security, file) ? { ...file, mode } : undefined))
+    return this.#change(normalizePath(path), (file) =>
+      actsAsOwner(this.#security, file) ? { ...file, mode } : undefined,
+    )
   }
 
   setOwner(path: string, uid: number | undefined, gid: number | undefined): string | undefined {
-    return this.#change(normal(path), (file) => {
+    return this.#change(normalizePath(path), (file) => {
       const next = { ...file, uid: uid ?? file.uid, gid: gid ?? file.gid }
       return mayChangeOwner(this.#security, file, next) ? next : undefined
     })
@@ -163,7 +170,7 @@ class Guard implements Permissions {
     const isProtected = parent.mode & stickyBit && ![status, parent].some((each) => actsAsOwner(this.#security, each))
     if (isProtected) return notPermitted
     const children = status.isDirectory ? this.#files.list(path) : []
-    return children.map((name) => this.whyNotRemove(normal(`${path}/${name}`))).find((why) => why !== undefined)
+    return children.map((name) => this.whyNotRemove(normalizePath(`${path}/${name}`))).find((why) => why !== undefined)
   }
 
   #ownership(path: string, isDirectory: boolean): Ownership {
@@ -178,8 +185,8 @@ class Guard implements Permissions {
   }
 
   #isReadOnly(path: string): boolean {
-    const place = locate(this.#view, path)
-    if (place.type !== "layer") return place.readOnly
+    const location = locate(this.#view, path)
+    if (location.type !== "layer") return location.readOnly
     if (path.startsWith("/sys/") || path.startsWith("/proc/sys/")) return true
     const { readOnlyRoot = false, terminationLog } = this.#security
     return readOnlyRoot && path !== terminationLog && !path.startsWith("/dev/")
@@ -196,7 +203,7 @@ class Guard implements Permissions {
   }
 
   #store(path: string, ownership: Inode): void {
-    const place = locate(this.#view, path)
-    if (place.type !== "files") storeOwnership(this.#view.disk, keyOf(this.#view, place, path), ownership)
+    const location = locate(this.#view, path)
+    if (location.type !== "files") storeOwnership(this.#view.disk, keyOf(this.#view, location, path), ownership)
   }
 }

@@ -20,7 +20,7 @@ export type Mount = {
   )
 
 /** The storage location that a path resolves to. */
-export type Place =
+export type FileLocation =
   | { readonly type: "layer"; readonly readOnly: false }
   | { readonly type: "disk"; readonly key: string; readonly readOnly: boolean }
   | {
@@ -31,7 +31,7 @@ export type Place =
       readonly fsGroup: number | undefined
     }
 
-const ownLayer: Place = Object.freeze({ type: "layer", readOnly: false })
+const ownLayer: FileLocation = Object.freeze({ type: "layer", readOnly: false })
 
 /** The mount with the longest path wins. */
 export function mountAt(mounts: readonly Mount[], path: string): Mount | undefined {
@@ -46,7 +46,7 @@ export function mountAt(mounts: readonly Mount[], path: string): Mount | undefin
 }
 
 /** Resolves a path through the mounts. `treeAt` returns the current files of a kubelet-written volume. */
-export function placeOf(mounts: readonly Mount[], path: string, treeAt: (from: string) => Files): Place {
+export function locationOf(mounts: readonly Mount[], path: string, treeAt: (from: string) => Files): FileLocation {
   const best = mountAt(mounts, path)
   if (!best) return ownLayer
   const rest = path.slice(best.path.length)

@@ -3,7 +3,7 @@ import type { FileSystem } from "./filesystem.ts"
 import type { Permissions } from "../../shell/permissions.ts"
 
 /** Wraps a file system to resolve relative paths against `directory`. */
-export const seenFrom = (files: FileSystem, directory: string): FileSystem => ({
+export const withWorkingDirectory = (files: FileSystem, directory: string): FileSystem => ({
   read: (path) => files.read(absolute(directory, path)),
   isDirectory: (path) => files.isDirectory(absolute(directory, path)),
   list: (path) => files.list(absolute(directory, path)),

@@ -3,7 +3,7 @@ import { Laptop } from "../../testing/laptop.ts"
 
 it("responds with its Pod name and version, and logs each request", () => {
   const laptop = new Laptop()
-  const asks = {
+  const client = {
     name: "asks",
     image: "jocatalin/kubernetes-bootcamp:v2",
     command: [
@@ -12,7 +12,7 @@ it("responds with its Pod name and version, and logs each request", () => {
       "sleep 2; curl http://localhost:8080; curl -s localhost:9; echo $?; curl web; wget -qO- localhost:8080 | wc -l",
     ],
   }
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     25,
     JSON.stringify({
@@ -21,11 +21,11 @@ it("responds with its Pod name and version, and logs each request", () => {
       metadata: { name: "boot" },
       spec: {
         restartPolicy: "Never",
-        containers: [{ name: "server", image: "gcr.io/google-samples/kubernetes-bootcamp:v1" }, asks],
+        containers: [{ name: "server", image: "gcr.io/google-samples/kubernetes-bootcamp:v1" }, client],
       },
     }),
   )
-  expect(laptop.play("kubectl logs boot asks\nkubectl logs boot server")).toMatchInlineSnapshot(`
+  expect(laptop.transcript("kubectl logs boot asks\nkubectl logs boot server")).toMatchInlineSnapshot(`
     "$ kubectl logs boot asks
     Hello Kubernetes bootcamp! | Running on: boot | v=1
     7

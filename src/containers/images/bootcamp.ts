@@ -24,7 +24,7 @@ www.listen(8080,function () {
 });
 `
 
-const places: readonly string[] = [
+const repositories: readonly string[] = [
   "docker.io/jocatalin/kubernetes-bootcamp",
   "gcr.io/google-samples/kubernetes-bootcamp",
   "gcr.io/k8s-minikube/kubernetes-bootcamp",
@@ -32,7 +32,7 @@ const places: readonly string[] = [
 ]
 
 /** Both versions of the "Kubernetes Basics" tutorial app. It responds on port 8080 with its Pod's name. */
-export const bootcamps: readonly Image[] = places.flatMap((repository) => [
+export const bootcamps: readonly Image[] = repositories.flatMap((repository) => [
   bootcamp(repository, "1", /^(latest|v1)$/),
   bootcamp(repository, "2", /^v2$/),
 ])

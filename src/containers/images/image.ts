@@ -42,7 +42,7 @@ export function launch(
   given: ProcessConfig,
   isFile: (path: string) => boolean,
 ): Launch {
-  const argv = isFile(given.argv[0] ?? "") ? given.argv : behind(given, image)
+  const argv = isFile(given.argv[0] ?? "") ? given.argv : afterEntrypoint(given, image)
   const process: ProcessConfig = argv === given.argv ? given : { ...given, argv, viaEntrypoint: true }
   const [file = ""] = process.argv
   const asShell: Launch = { type: "run", program: "shell", config: process as unknown as Json }
@@ -54,7 +54,7 @@ export function launch(
  * The command that the image's entrypoint script would exec: its arguments, prefixed with the image's default command
  * if they start with a flag or a configuration file.
  */
-function behind(process: ProcessConfig, { cmd }: Pick<Image, "cmd">): readonly string[] {
+function afterEntrypoint(process: ProcessConfig, { cmd }: Pick<Image, "cmd">): readonly string[] {
   const { argv } = process
   const [file = "", first = ""] = argv
   // The curl images pass anything that is not a command to curl.

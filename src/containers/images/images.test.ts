@@ -1,6 +1,6 @@
 import { expect, it, test } from "vitest"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { PodStory } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-story.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { containerLog } from "../log-lines.ts"
 import { findImage, standIn } from "./index.ts"
@@ -9,7 +9,7 @@ import { parseReference } from "./reference.ts"
 const epoch = 1_767_268_800_000_000
 
 /** Runs one Pod on one node, and returns its first container's log, state and restart count. */
-function play(
+function runPod(
   spec: object,
   seconds: number,
   before: readonly string[] = [],
@@ -27,7 +27,7 @@ function play(
     metadata: { name: "p" },
     spec: { nodeName: "node-1", restartPolicy: "Never", ...spec },
   }
-  new PodStory(script).play(
+  new PodTranscript(script).execute(
     ["run 12s", ...before, `POST /api/v1/namespaces/default/pods ${JSON.stringify(pod)}`, `run ${seconds}s`].join("\n"),
   )
   const { metadata, status } = script.object("pods/default/p") as unknown as Pod
@@ -83,9 +83,9 @@ test.each([
   ["gcr.io/google-samples/hello-app:2.0", true],
   ["ubuntu:24.04", true],
   ["alpine:3", true],
-])("%s exists in a registry: %s", (name, isThere) => {
+])("%s exists in a registry: %s", (name, exists) => {
   const reference = parseReference(name)
-  expect("error" in reference ? "no name" : findImage(reference).type === "image").toBe(isThere)
+  expect("error" in reference ? "no name" : findImage(reference).type === "image").toBe(exists)
   expect(standIn(name)).toBe(false)
 })
 
@@ -97,13 +97,13 @@ it("an unknown third-party image gets a stand-in", () =>
   ]))
 
 it("the MySQL image exits without a password, and becomes ready with one", () => {
-  expect(play(only("mysql:9"), 4)).toMatchObject({
+  expect(runPod(only("mysql:9"), 4)).toMatchObject({
     exit: 1,
     log: expect.arrayContaining([expect.stringContaining("password option is not specified")]) as string[],
   })
   const probe = { exec: { command: ["mysqladmin", "ping"] } }
   expect(
-    play(only("mysql:9", { env: [{ name: "MYSQL_ROOT_PASSWORD", value: "x" }], readinessProbe: probe }), 4),
+    runPod(only("mysql:9", { env: [{ name: "MYSQL_ROOT_PASSWORD", value: "x" }], readinessProbe: probe }), 4),
   ).toMatchObject({
     ready: true,
     log: expect.arrayContaining([
@@ -115,11 +115,11 @@ it("the MySQL image exits without a password, and becomes ready with one", () =>
 test.each(["1.0", "2.0"])("hello-app:%s responds with its version", (tag) => {
   const client = { name: "client", image: "busybox", command: ["sh", "-c", "sleep 4; wget -qO- localhost:8080"] }
   const server = { name: "server", image: `gcr.io/google-samples/hello-app:${tag}` }
-  expect(play({ containers: [client, server] }, 10).log).toContain(`Version: ${tag}.0`)
+  expect(runPod({ containers: [client, server] }, 10).log).toContain(`Version: ${tag}.0`)
 })
 
 it("the Redis image accepts connections and responds to a ping", () => {
-  const { ready, log } = play(
+  const { ready, log } = runPod(
     only("redis", {
       readinessProbe: { tcpSocket: { port: 6379 } },
       livenessProbe: { exec: { command: ["redis-cli", "ping"] }, periodSeconds: 1, failureThreshold: 1 },
@@ -131,7 +131,7 @@ it("the Redis image accepts connections and responds to a ping", () => {
 })
 
 it("the Perl image computes pi, which takes seconds", () => {
-  const { exit, log } = play(only("perl:5.34.0", { command: ["perl", "-Mbignum=bpi", "-wle", "print bpi(2000)"] }), 9)
+  const { exit, log } = runPod(only("perl:5.34.0", { command: ["perl", "-Mbignum=bpi", "-wle", "print bpi(2000)"] }), 9)
   expect([exit, log[0]?.slice(0, 22), log[0]?.length, log[0]?.slice(998, 1_002)]).toEqual([
     0,
     "3.14159265358979323846",
@@ -145,7 +145,7 @@ it("the Perl image computes pi, which takes seconds", () => {
 it("agnhost liveness passes its probe for ten seconds, and is then restarted", () => {
   const probe = { httpGet: { path: "/healthz", port: 8080 }, initialDelaySeconds: 3, periodSeconds: 3 }
   expect(
-    play(
+    runPod(
       {
         restartPolicy: "Always",
         ...only("registry.k8s.io/e2e-test-images/agnhost:2.40", { args: ["liveness"], livenessProbe: probe }),
@@ -157,7 +157,7 @@ it("agnhost liveness passes its probe for ten seconds, and is then restarted", (
 
 it("takes the termination message from its file, or from the end of the log", () => {
   const message = (script: string, terminationMessagePolicy: string): string | undefined =>
-    play(only("busybox", { command: ["sh", "-c", script], terminationMessagePolicy }), 4).message
+    runPod(only("busybox", { command: ["sh", "-c", script], terminationMessagePolicy }), 4).message
   expect(message("echo because > /dev/termination-log; exit 1", "File")).toBe("because\n")
   expect(message("echo said; exit 1", "File")).toBeUndefined()
   expect(message("echo said; exit 1", "FallbackToLogsOnError")).toBe("said\n")
@@ -166,12 +166,12 @@ it("takes the termination message from its file, or from the end of the log", ()
 
 it("starts in the container's workingDir, and passes flag-only args to the image's server", () => {
   expect(
-    play(only("busybox", { workingDir: "/tmp", command: ["sh", "-c", "pwd; echo a > x; ls /tmp"] }), 4).log,
+    runPod(only("busybox", { workingDir: "/tmp", command: ["sh", "-c", "pwd; echo a > x; ls /tmp"] }), 4).log,
   ).toEqual(["/tmp", "x"])
-  expect(play(only("mongo:8", { args: ["--bind_ip", "0.0.0.0"] }), 4).log).toEqual([
+  expect(runPod(only("mongo:8", { args: ["--bind_ip", "0.0.0.0"] }), 4).log).toEqual([
     expect.stringContaining("Waiting for connections"),
   ])
-  expect(play(only("nginx", { args: ["sh", "-c", "echo not a server"] }), 4).log).toEqual(["not a server"])
+  expect(runPod(only("nginx", { args: ["sh", "-c", "echo not a server"] }), 4).log).toEqual(["not a server"])
 })
 
 it("runs a script from a volume", () => {
@@ -187,5 +187,5 @@ it("runs a script from a volume", () => {
       },
     ],
   }
-  expect(play(spec, 4, [map])).toMatchObject({ exit: 3, log: ["ran with this"] })
+  expect(runPod(spec, 4, [map])).toMatchObject({ exit: 3, log: ["ran with this"] })
 })

@@ -6,19 +6,22 @@ import type { Behaviour, Call } from "../programs/teaching-server.ts"
 
 /** A setting's default value, description and parser. The parser returns null for an invalid value. */
 interface Setting {
-  readonly usual: string
-  readonly does: string
+  readonly defaultValue: string
+  readonly description: string
   readonly read: (text: string) => Behaviour[keyof Behaviour] | null
 }
 
-const number = (usual: string, does: string, max = 1_000_000): Setting => ({
-  usual,
-  does,
+const number = (defaultValue: string, description: string, max = 1_000_000): Setting => ({
+  defaultValue,
+  description,
   read: (text) => (/^\d{1,7}$/.test(text) && Number(text) <= max ? Number(text) : null),
 })
 
 const settings: Readonly<Record<keyof Behaviour, readonly [name: string, setting: Setting]>> = {
-  text: ["TEXT", { usual: "", does: "response body; defaults to a greeting with the host name", read: (text) => text }],
+  text: [
+    "TEXT",
+    { defaultValue: "", description: "response body; defaults to a greeting with the host name", read: (text) => text },
+  ],
   port: ["PORT", number("8080", "port to listen on", 65_535)],
   latencyMillis: ["LATENCY_MS", number("0", "processing time per request")],
   jitterMillis: ["JITTER_MS", number("0", "maximum random delay added to each request")],
@@ -31,18 +34,26 @@ const settings: Readonly<Record<keyof Behaviour, readonly [name: string, setting
   hangSeconds: ["HANG_AFTER", number("0", "seconds until the server stops responding; 0: never")],
   calls: [
     "CALLS",
-    { usual: "", does: "upstream URLs to call for each request, such as http://backend:80/", read: callsOf },
+    {
+      defaultValue: "",
+      description: "upstream URLs to call for each request, such as http://backend:80/",
+      read: callsOf,
+    },
   ],
   callMillisMax: ["CALL_TIMEOUT_MS", number("1000", "timeout for each upstream call")],
   fallback: [
     "FALLBACK",
-    { usual: "", does: "fallback text for a failed upstream call; if unset, returns a 502", read: (text) => text },
+    {
+      defaultValue: "",
+      description: "fallback text for a failed upstream call; if unset, returns a 502",
+      read: (text) => text,
+    },
   ],
   shutdown: [
     "SHUTDOWN",
     {
-      usual: "graceful",
-      does: "behavior on SIGTERM: graceful (finish requests first), abrupt or never",
+      defaultValue: "graceful",
+      description: "behavior on SIGTERM: graceful (finish requests first), abrupt or never",
       read: (text) => (/^(graceful|abrupt|never)$/.test(text) ? text : null),
     },
   ],
@@ -59,21 +70,24 @@ function callsOf(text: string): readonly Call[] | null {
 }
 
 const help = `A demo HTTP server, configured with these environment variables.\n\n${Object.values(settings)
-  .map(([name, { usual, does }]) => `${name.padEnd(16)} ${does}${usual === "" ? "" : ` (${usual})`}\n`)
+  .map(
+    ([name, { defaultValue, description }]) =>
+      `${name.padEnd(16)} ${description}${defaultValue === "" ? "" : ` (${defaultValue})`}\n`,
+  )
   .join("")}`
 
 function start(process: ProcessConfig): Launch {
   if (process.argv.some((word) => word === "--help" || word === "-h")) return ends(process, help, 0)
-  const read = Object.entries(settings).map(([field, [name, { usual, read: of }]]) => ({
+  const read = Object.entries(settings).map(([field, [name, { defaultValue, read: of }]]) => ({
     field,
     name,
-    value: of(process.env[name] ?? usual),
+    value: of(process.env[name] ?? defaultValue),
   }))
   const wrong = read.find(({ value }) => value === null)
   if (wrong)
     return ends(
       process,
-      `invalid value ${wrong.name}=${process.env[wrong.name] ?? ""}: ${settings[wrong.field as keyof Behaviour][1].does}; see --help\n`,
+      `invalid value ${wrong.name}=${process.env[wrong.name] ?? ""}: ${settings[wrong.field as keyof Behaviour][1].description}; see --help\n`,
       1,
     )
   const behaviour = Object.fromEntries(read.map(({ field, value }) => [field, value]))

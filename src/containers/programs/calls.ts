@@ -1,6 +1,6 @@
 // One request that a program sends over the network, with a structured result.
 import { isObject, type Json } from "../../base/json.ts"
-import type { Answer } from "../../net/resolver.ts"
+import type { DnsResponse } from "../../net/resolver.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { WebRequest, WebResponse } from "../../net/web.ts"
 
@@ -47,7 +47,7 @@ export interface Lookup {
 export interface DnsReply {
   readonly type: "dns"
   readonly server: string
-  readonly answer: Answer
+  readonly answer: DnsResponse
 }
 
 const delayMicrosMax = 365 * 24 * 3_600_000_000

@@ -2,24 +2,24 @@
 import { deepFreeze } from "../../base/freeze.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import { Table } from "../../base/table.ts"
-import { openAgain, type OpenAgain } from "../../net/exchange.ts"
+import { retryOpen, type RetryOpen } from "../../net/exchange.ts"
 import { call, hangUp, receive } from "../../net/rpc.ts"
 import { dial, noSockets } from "../../net/sockets.ts"
 import { withDescriptors } from "../../shell/index.ts"
 import { drop, noFlows, resume, start, type FlowDriver } from "../../sim/flows.ts"
 import type { Body, Context } from "../../sim/types.ts"
-import { isUrl, type Ask, type Request } from "../../terminal/asks.ts"
+import { isUrl, type Effect, type Request } from "../../terminal/asks.ts"
 import { payloadOf, serverOf } from "../../terminal/calls.ts"
 import type { CallProgram, ProgramArgs } from "../../terminal/machine.ts"
-import { resultOf, sendAsk } from "../../terminal/network/answers.ts"
-import type { NetworkAsk } from "../../terminal/network/asks.ts"
+import { resultOf, sendNetworkRequest } from "../../terminal/network/answers.ts"
+import type { NetworkEffect } from "../../terminal/network/asks.ts"
 import { curl } from "../../terminal/network/curl.ts"
 import { dig } from "../../terminal/network/dig.ts"
 import { busyboxWget } from "../../terminal/network/wget.ts"
 import { noteFlow } from "../../net/conntrack.ts"
-import { seenFrom } from "../files/working-directory.ts"
+import { withWorkingDirectory } from "../files/working-directory.ts"
 import { filesOf, type ProcessConfig } from "./contract.ts"
-import { over, utterTo } from "./run-output.ts"
+import { completeCommand, writeCommandOutput } from "./run-output.ts"
 import type { Clients, Runs } from "./run-state.ts"
 
 /** Every image with a shell has wget; the others must be listed by the image. */
@@ -37,13 +37,13 @@ interface Place {
 /** Ids are negative, which keeps them apart from those of the container's other requests. */
 const idOf = (flow: number, count: number): number => -(flow * stepsMax + count)
 
-const driver: FlowDriver<Ask | NetworkAsk, Place> = {
+const driver: FlowDriver<Effect | NetworkEffect, Place> = {
   bodies: Object.fromEntries(Object.entries(clientPrograms).map(([name, { run }]) => [name, run])),
   resultsMax: stepsMax,
   flows: ({ clients }) => clients.flows,
-  ask: answerTo,
+  request: answerTo,
   done: (place, context, flow, _, code) => finish(place, context, flow, code as number, ""),
-  spent: (place, context, flow) => finish(place, context, flow, 1, `gave up after ${stepsMax} steps\n`),
+  onLimitExceeded: (place, context, flow) => finish(place, context, flow, 1, `gave up after ${stepsMax} steps\n`),
 }
 
 export function startClient(
@@ -62,7 +62,7 @@ export function startClient(
 function finish(place: Place, context: Context, flow: number, code: number, errors: string): void {
   const run = place.clients.calls.get(flow)?.run ?? 0
   release(place.clients, context, flow)
-  over(place.runs, context, place.config, run, { code, output: "", errors })
+  completeCommand(place.runs, context, place.config, run, { code, output: "", errors })
 }
 
 function release(clients: Clients, context: Context, flow: number): void {
@@ -75,7 +75,7 @@ function answerTo(
   { runs, clients, config }: Place,
   context: Context,
   flow: number,
-  ask: Ask | NetworkAsk,
+  request: Effect | NetworkEffect,
 ): { readonly now: unknown } | "later" {
   const known = clients.calls.get(flow)
   const shell = runs.active.get(known?.run ?? 0)?.shell
@@ -86,15 +86,20 @@ function answerTo(
     return "later"
   }
   const files = (): ReturnType<typeof filesOf> =>
-    withDescriptors(seenFrom(filesOf(context, config), shell.directory), shell)
-  switch (ask.type) {
+    withDescriptors(withWorkingDirectory(filesOf(context, config), shell.directory), shell)
+  switch (request.type) {
     case "out":
-      utterTo(runs, context, config, known.run, { fd: ask.stream === "stdout" ? 1 : 2, text: ask.text })
+      writeCommandOutput(runs, context, config, known.run, {
+        fd: request.stream === "stdout" ? 1 : 2,
+        text: request.text,
+      })
       return { now: null }
     case "file":
-      return { now: (isUrl(ask.path) ? undefined : files().read(ask.path)) ?? { problem: "no such file or directory" } }
+      return {
+        now: (isUrl(request.path) ? undefined : files().read(request.path)) ?? { problem: "no such file or directory" },
+      }
     case "keep": {
-      const problem = files().write(ask.path, ask.text)
+      const problem = files().write(request.path, request.text)
       return { now: problem === undefined ? null : { problem } }
     }
     case "instant":
@@ -102,7 +107,7 @@ function answerTo(
     case "http":
       clients.calls.set(
         flow,
-        Object.freeze({ ...known, connection: send(clients, context, config, flow, ask.request) }),
+        Object.freeze({ ...known, connection: send(clients, context, config, flow, request.request) }),
       )
       return "later"
     case "watch":
@@ -118,7 +123,7 @@ function answerTo(
     case "question": {
       const count = known.count + 1
       clients.calls.set(flow, Object.freeze({ ...known, count }))
-      sendAsk(context, `client/${flow}`, idOf(flow, count), ask, config.address)
+      sendNetworkRequest(context, `client/${flow}`, idOf(flow, count), request, config.address)
       return "later"
     }
     default:
@@ -158,7 +163,7 @@ export function hearClients(runs: Runs, context: Context, config: ProcessConfig,
       else if (delivery.type === "failed") answer(delivery.tag as number, { error: delivery.error })
     return true
   }
-  const again = body.type === "exchange/again" ? (body as OpenAgain) : undefined
+  const again = body.type === "exchange/again" ? (body as RetryOpen) : undefined
   const heard = again ? { id: Number(again.ask.tag), result: null } : resultOf(body)
   if (!heard || !(heard.id < 0)) return false
   if ("passed" in heard && heard.passed !== undefined)
@@ -166,7 +171,7 @@ export function hearClients(runs: Runs, context: Context, config: ProcessConfig,
   const flow = Math.floor(-heard.id / stepsMax)
   const known = clients.calls.get(flow)
   if (!known || idOf(flow, known.count) !== heard.id) return true
-  if (again) openAgain(context, again)
+  if (again) retryOpen(context, again)
   else {
     context.cancel(`client/${flow}`)
     clients.calls.set(flow, Object.freeze({ ...known, count: known.count + 1 }))

@@ -1,8 +1,8 @@
 import { instantAt, type Instant } from "../../base/instant.ts"
 import type { Micros } from "../../base/time.ts"
-import { answerExchange } from "../../net/exchange.ts"
-import { tellLocally, type LocalNews } from "../../net/local.ts"
-import type { Passage } from "../../net/passage.ts"
+import { respondToExchange } from "../../net/exchange.ts"
+import { notifyLocally, type LocalNotification } from "../../net/local.ts"
+import type { PacketHeader } from "../../net/passage.ts"
 import type { TlsHello, TlsReply, WebRequest, WebResponse } from "../../net/web.ts"
 import { processWatch, type ActorId, type Body, type Context } from "../../sim/types.ts"
 import { fileSystem, readFile, type FileSystem, type View } from "../files/filesystem.ts"
@@ -54,18 +54,17 @@ export interface ProcessConfig {
  * A request to a container's process, either from its node's kubelet or, if it has `passage`, over the network. The
  * response is an {@link Outcome}. A local call takes one event each way.
  */
-export type ProcessAsk = Body & { readonly from: ActorId; readonly tag: string; readonly passage?: Passage } & (
-    | ExecAsk
-    | AttachAsk
-    | PortAsk
-    | InputAsk
-  )
+export type ProcessRequest = Body & {
+  readonly from: ActorId
+  readonly tag: string
+  readonly passage?: PacketHeader
+} & (ExecRequest | AttachRequest | PortRequest | InputRequest)
 
 /**
  * Runs a command in the container. On timeout it is killed and the result is "late". With a session, output is streamed
  * to the caller.
  */
-export interface ExecAsk {
+export interface ExecRequest {
   readonly type: "container/exec"
   readonly argv: readonly string[]
   readonly timeoutMicros?: Micros
@@ -85,14 +84,14 @@ export type StandardInput = { readonly stdin: boolean; readonly tty: boolean; re
  * Attaches the caller to the container's main process until either ends. The caller receives its output and may send it
  * input.
  */
-export interface AttachAsk {
+export interface AttachRequest {
   readonly type: "container/attach"
 }
 
 /**
  * For the session with the same caller and tag: more stdin (`over` marks its end), or a hangup, which ends the session.
  */
-export type InputAsk =
+export type InputRequest =
   | { readonly type: "container/input"; readonly text: string; readonly over: boolean }
   | { readonly type: "container/hangup" }
 
@@ -100,7 +99,7 @@ export type InputAsk =
  * A request to the process that listens on an address and port; see net/local.ts. "container/health" is a gRPC health
  * check.
  */
-export type PortAsk = { readonly binding: string } & (
+export type PortRequest = { readonly binding: string } & (
   | TlsHello
   | { readonly type: "container/health" }
   | WebRequest
@@ -137,18 +136,23 @@ export interface Outcome extends Body {
 }
 
 /** Notifies watchers that a process's steady results are no longer valid. */
-export interface AnswersChanged extends LocalNews {
+export interface AnswersChanged extends LocalNotification {
   readonly type: "answers/changed"
   readonly actor: ActorId
 }
 
-export const isProcessAsk = (body: Body): body is ProcessAsk =>
+export const isProcessRequest = (body: Body): body is ProcessRequest =>
   body.type.startsWith("container/") && body.type !== "container/outcome"
 
 /** The caller of an exec, as stored with its run. */
-export type Asker = Pick<ProcessAsk, "from" | "tag"> & Omit<ExecAsk, "type" | "argv">
+export type ExecCaller = Pick<ProcessRequest, "from" | "tag"> & Omit<ExecRequest, "type" | "argv">
 
-export const askerOf = ({ from, tag, timeoutMicros, session }: ExecAsk & Pick<ProcessAsk, "from" | "tag">): Asker => ({
+export const execCallerOf = ({
+  from,
+  tag,
+  timeoutMicros,
+  session,
+}: ExecRequest & Pick<ProcessRequest, "from" | "tag">): ExecCaller => ({
   from,
   tag,
   ...(timeoutMicros === undefined ? {} : { timeoutMicros }),
@@ -156,14 +160,14 @@ export const askerOf = ({ from, tag, timeoutMicros, session }: ExecAsk & Pick<Pr
 })
 
 /** Responds to a request from the local kubelet or from the network. */
-export function answerAsk(
+export function respondToRequest(
   context: Context,
-  { from, tag, passage }: Pick<ProcessAsk, "from" | "tag" | "passage">,
+  { from, tag, passage }: Pick<ProcessRequest, "from" | "tag" | "passage">,
   result: Outcome["result"],
   steady = false,
 ): void {
   const outcome: Outcome = { type: "container/outcome", tag, result, ...(steady ? { steady } : {}) }
-  if (passage) answerExchange(context, { from, passage }, outcome)
+  if (passage) respondToExchange(context, { from, passage }, outcome)
   else context.send(from, 0, (context.now + 1) as Context["now"], outcome)
 }
 
@@ -173,9 +177,9 @@ export function exitWith(context: Context, { container }: Pick<ProcessConfig, "c
   context.exit(code)
 }
 
-type Holder = Pick<ProcessConfig, "container" | "mounts" | "files" | "security">
+type FileConfig = Pick<ProcessConfig, "container" | "mounts" | "files" | "security">
 
-const viewOf = (context: Context, { container, mounts, files, security }: Holder): View => ({
+const viewOf = (context: Context, { container, mounts, files, security }: FileConfig): View => ({
   disk: hasRemote(mounts) ? writingThrough(context) : context.disk,
   mounts,
   layer: layerOf(container),
@@ -196,39 +200,39 @@ const viewOf = (context: Context, { container, mounts, files, security }: Holder
 })
 
 /** The container's file system. */
-export function filesOf(context: Context, process: Holder): FileSystem {
+export function filesOf(context: Context, process: FileConfig): FileSystem {
   const view = viewOf(context, process)
   const files = process.security ? guarded(fileSystem(view), view, process.security) : fileSystem(view)
   return context.firstRelease ? files : metered(files, context, process)
 }
 
 /** Reads one of the container's files. Undefined if it does not exist or the process may not read it. */
-export function fileOf(context: Context, process: Holder, path: string): string | undefined {
+export function fileOf(context: Context, process: FileConfig, path: string): string | undefined {
   const view = viewOf(context, process)
   return !process.security || mayRead(view, process.security, path) ? readFile(view, path) : undefined
 }
 
-type Attached = Pick<ProcessAsk, "from" | "tag">
+type Attached = Pick<ProcessRequest, "from" | "tag">
 
 /** The clients attached to a container's main process. */
 export const attachedTo = ({ disk }: Context, container: string): readonly Attached[] =>
   (disk.read(attachedKey(container)) as readonly Attached[] | undefined) ?? []
 
 /** Sent when a container whose log is being followed writes output. */
-export interface LogGrown extends LocalNews {
+export interface LogGrown extends LocalNotification {
   readonly type: "log/grown"
   readonly container: string
 }
 
 /** Writes process output to the container's log and its attached clients, and notifies log followers. */
-export function say(context: Context, { container }: Pick<ProcessConfig, "container">, text: string): void {
+export function writeOutput(context: Context, { container }: Pick<ProcessConfig, "container">, text: string): void {
   appendLog(context.disk, container, text, context.now)
-  for (const asker of attachedTo(context, container))
-    answerAsk(context, asker, {
+  for (const caller of attachedTo(context, container))
+    respondToRequest(context, caller, {
       type: "said",
       text: stamped(text, instantAt(context.epochMicros as Instant, context.now)),
     })
   if (context.disk.read(followersKey(container)) === undefined) return
   const grown: LogGrown = { type: "log/grown", binding: processWatch, container }
-  tellLocally(context, grown)
+  notifyLocally(context, grown)
 }

@@ -1,8 +1,8 @@
 import { refuseExchange } from "../../net/exchange.ts"
 import type { Context } from "../../sim/types.ts"
 import type { Listen } from "./commands/contract.ts"
-import { answerAsk, bindPort, type PortAsk, type ProcessAsk, type ProcessConfig } from "./contract.ts"
-import { over } from "./run-output.ts"
+import { respondToRequest, bindPort, type PortRequest, type ProcessRequest, type ProcessConfig } from "./contract.ts"
+import { completeCommand } from "./run-output.ts"
 import type { Runs } from "./run-state.ts"
 import { bindError } from "../security.ts"
 
@@ -18,7 +18,7 @@ export function listen(
     ? !runs.active.has(runs.ports.get(port)?.run ?? 0)
     : bindPort(context, config, port)
   if (!isFree)
-    return over(runs, context, config, number, {
+    return completeCommand(runs, context, config, number, {
       code: 1,
       output: "",
       errors: `nc: bind: ${bindError(config.security, port)}\n`,
@@ -26,40 +26,40 @@ export function listen(
   runs.ports.set(port, Object.freeze({ run: number, text }))
 }
 
-const isPortAsk = (ask: ProcessAsk): ask is ProcessAsk & PortAsk => "binding" in ask
+const isPortRequest = (request: ProcessRequest): request is ProcessRequest & PortRequest => "binding" in request
 
 /**
  * Handles a request to a port on which a command listens or has listened. Returns false for any other request. The
  * command exits after its first connection.
  */
-export function onPort(runs: Runs, context: Context, config: ProcessConfig, ask: ProcessAsk): boolean {
+export function onPort(runs: Runs, context: Context, config: ProcessConfig, request: ProcessRequest): boolean {
   const listening =
-    runs.ports.size > 0 && isPortAsk(ask)
-      ? runs.ports.get(Number(ask.binding.slice(ask.binding.lastIndexOf(":") + 1)))
+    runs.ports.size > 0 && isPortRequest(request)
+      ? runs.ports.get(Number(request.binding.slice(request.binding.lastIndexOf(":") + 1)))
       : undefined
   if (!listening) return false
   const { run, text } = listening
   if (!runs.active.has(run)) {
-    if (ask.passage) refuseExchange(context, { ...ask, passage: ask.passage })
-    else answerAsk(context, ask, { type: "refused" })
+    if (request.passage) refuseExchange(context, { ...request, passage: request.passage })
+    else respondToRequest(context, request, { type: "refused" })
     return true
   }
   const [, status = "200", page = text] = /^HTTP\/1\.\d (\d{3})[^]*?\r?\n\r?\n([^]*)$/.exec(text) ?? []
-  answerAsk(
+  respondToRequest(
     context,
-    ask,
-    ask.type === "container/get"
+    request,
+    request.type === "container/get"
       ? { type: "http", status: Number(status), body: page }
-      : ask.type === "container/request" && ask.protocol === "text"
+      : request.type === "container/request" && request.protocol === "text"
         ? { type: "said", text }
         : { type: "connected" },
   )
-  const heard =
-    ask.type === "container/get"
-      ? `GET ${ask.path} HTTP/1.1\r\nUser-Agent: ${ask.agent}\r\nConnection: close\r\n\r\n`
-      : ask.type === "container/request" && typeof ask.message === "string"
-        ? ask.message
+  const received =
+    request.type === "container/get"
+      ? `GET ${request.path} HTTP/1.1\r\nUser-Agent: ${request.agent}\r\nConnection: close\r\n\r\n`
+      : request.type === "container/request" && typeof request.message === "string"
+        ? request.message
         : ""
-  over(runs, context, config, run, { code: 0, output: heard, errors: "" })
+  completeCommand(runs, context, config, run, { code: 0, output: received, errors: "" })
   return true
 }

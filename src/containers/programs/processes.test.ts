@@ -14,25 +14,25 @@ const pod = (name: string, script: string, fields: object = {}): object => ({
 })
 
 /** Starts a cluster with these Pods and runs it for some seconds. */
-function town(pods: readonly object[], seconds = 25): Laptop {
+function clusterWith(pods: readonly object[], seconds = 25): Laptop {
   const laptop = new Laptop()
-  laptop.ask("kubectl apply -f -", seconds, JSON.stringify({ apiVersion: "v1", kind: "List", items: pods }))
+  laptop.exec("kubectl apply -f -", seconds, JSON.stringify({ apiVersion: "v1", kind: "List", items: pods }))
   return laptop
 }
 
-const logs = (laptop: Laptop, name: string): string => laptop.ask(`kubectl logs ${name}`).replace(/\[0\]$/, "")
+const logs = (laptop: Laptop, name: string): string => laptop.exec(`kubectl logs ${name}`).replace(/\[0\]$/, "")
 
 describe("processes in a container", () => {
   it("run their SIGTERM trap, or are killed when the grace period ends", () => {
-    const laptop = town([
+    const laptop = clusterWith([
       pod("waits", "trap 'echo bye; exit 0' TERM; echo up; sleep 9999 & wait"),
       pod("loops", "trap 'echo enough; exit 3' TERM; while true; do sleep 1; done"),
       pod("deaf", "while true; do sleep 1; done"),
     ])
     const watching = laptop.enter("kubectl get pods -w -o json")
-    laptop.ask("kubectl delete pod waits loops deaf --wait=false", 12)
+    laptop.exec("kubectl delete pod waits loops deaf --wait=false", 12)
     const seen = laptop
-      .said(watching)
+      .output(watching)
       .replace(/\[0\]$/, "")
       .split(/^(?=\{)/m)
       .map((text) => JSON.parse(text.replace(/\n$/, "")) as Pod)
@@ -47,7 +47,7 @@ describe("processes in a container", () => {
   })
 
   it("run in the background, and can be waited for and killed", () => {
-    const laptop = town([
+    const laptop = clusterWith([
       pod(
         "jobs",
         "(sleep 1; echo late; exit 4) & first=$!; sleep 60 & echo early; kill $!; wait $first; echo $?; wait; echo all; kill 99",
@@ -60,12 +60,12 @@ describe("processes in a container", () => {
     ])
     expect(logs(laptop, "jobs")).toBe("early\nlate\n4\nall\nsh: can't kill pid 99: No such process\n")
     expect(logs(laptop, "live")).toMatch(/^(<[0-46-9]+>\n){8,}$/)
-    expect(laptop.ask("kubectl exec live -- tail -n 1 /tmp/log")).toMatch(/^\d\d\n\[0\]$/)
+    expect(laptop.exec("kubectl exec live -- tail -n 1 /tmp/log")).toMatch(/^\d\d\n\[0\]$/)
     expect(logs(laptop, "cut")).toBe("y\ny\n0\n")
   })
 
   it("that fork-bomb or busy-loop do not block other Pods", () => {
-    const laptop = town(
+    const laptop = clusterWith(
       [
         pod("bomb", "f() { f | f & }; f; sleep 60"),
         pod("busy", "while true; do echo a | cat > /dev/null; done"),
@@ -78,7 +78,7 @@ describe("processes in a container", () => {
   })
 
   it("exec the server that ends their script, which exits on SIGTERM", () => {
-    const laptop = town([
+    const laptop = clusterWith([
       pod(
         "web",
         "echo 'made here' > /usr/share/nginx/html/index.html; [ -n \"$HOSTNAME\" ] && nginx -g 'daemon off;'",
@@ -86,33 +86,33 @@ describe("processes in a container", () => {
       ),
       pod("lost", "echo a; exec nginx", {}),
     ])
-    expect(laptop.ask("kubectl exec web -- curl -s localhost")).toBe("made here\n[0]")
+    expect(laptop.exec("kubectl exec web -- curl -s localhost")).toBe("made here\n[0]")
     expect(logs(laptop, "lost")).toBe("a\nsh: nginx: not found\n")
-    laptop.ask("kubectl exec web -- sh -c 'kill 1'", 3)
-    expect(laptop.ask("kubectl get pod web --no-headers")).toMatch(/^web +0\/1 +Completed/)
+    laptop.exec("kubectl exec web -- sh -c 'kill 1'", 3)
+    expect(laptop.exec("kubectl get pod web --no-headers")).toMatch(/^web +0\/1 +Completed/)
   })
 
   it("write to the container's log through /proc/1/fd, as hooks do", () => {
-    const laptop = town([
+    const laptop = clusterWith([
       pod("box", "sleep 3600", {
         lifecycle: { postStart: { exec: { command: ["sh", "-c", "echo begun > /proc/1/fd/1"] } } },
       }),
     ])
-    expect(laptop.ask("kubectl exec box -- sh -c 'echo there > /proc/1/fd/2; echo here'")).toBe("here\n[0]")
+    expect(laptop.exec("kubectl exec box -- sh -c 'echo there > /proc/1/fd/2; echo here'")).toBe("here\n[0]")
     expect(logs(laptop, "box")).toBe("begun\nthere\n")
   })
 
   it("read an exec session's stdin as it is typed", () => {
-    const laptop = town([pod("box", "sleep 3600")])
+    const laptop = clusterWith([pod("box", "sleep 3600")])
     const run = laptop.enter("kubectl exec -i box -- sh -c 'read name; echo hello $name; grep -v no; echo end'", {
       shell: "1",
     })
     laptop.run(2)
-    laptop.tell({ type: "terminal/type", run, text: "you\nyes\nno\n" })
+    laptop.send({ type: "terminal/type", run, text: "you\nyes\nno\n" })
     laptop.run(2)
-    expect(laptop.said(run)).toBe("hello you\nyes\n")
-    laptop.tell({ type: "terminal/eof", run })
+    expect(laptop.output(run)).toBe("hello you\nyes\n")
+    laptop.send({ type: "terminal/eof", run })
     laptop.run(2)
-    expect(laptop.said(run)).toBe("hello you\nyes\nend\n[0]")
+    expect(laptop.output(run)).toBe("hello you\nyes\nend\n[0]")
   })
 })

@@ -1,26 +1,26 @@
-import type { Answer } from "../../net/resolver.ts"
+import type { DnsResponse } from "../../net/resolver.ts"
 import type { NetError } from "../../net/sockets.ts"
 import { statusLine } from "../../net/web.ts"
 import type { FileSystem } from "../files/filesystem.ts"
 import type { Call, CallResult, Lookup } from "./calls.ts"
-import type { Done, Get, Ping } from "./commands/contract.ts"
+import type { ContainerCommandResult, Get, Ping } from "./commands/contract.ts"
 import { argvOf } from "./commands/ping.ts"
 import type { Outcome } from "./contract.ts"
 
-export type Wish = Extract<Done, { readonly type: "get" | "ping" | "resolve" }> | Call | Lookup
+export type RequestSpec = Extract<ContainerCommandResult, { readonly type: "get" | "ping" | "resolve" }> | Call | Lookup
 
 /** A command's network request and its progress. */
-export interface Asked {
-  readonly wish: Wish
+export interface RequestProgress {
+  readonly spec: RequestSpec
   /** The resolved address. */
   readonly address: string
   /** The candidate names that did not resolve, with their DNS response codes. */
-  readonly missed: readonly Pick<Answer, "name" | "code">[]
+  readonly missed: readonly Pick<DnsResponse, "name" | "code">[]
 }
 
 /** How a request of a command ended. */
-export type End =
-  | { readonly type: "resolved"; readonly server: string; readonly answer: Answer }
+export type RequestOutcome =
+  | { readonly type: "resolved"; readonly server: string; readonly answer: DnsResponse }
   /** The name did not resolve. `server` is the name server that responded, if any. */
   | { readonly type: "unresolved"; readonly server: string | undefined }
   /** It timed out, during DNS resolution or afterwards. */
@@ -31,7 +31,7 @@ export type End =
   | { readonly type: "echoed" }
 
 /** A command's exit code and output. */
-export interface Ended {
+export interface CommandOutput {
   readonly code: number
   readonly output: string
   readonly errors: string
@@ -41,25 +41,25 @@ export interface Ended {
   readonly called?: CallResult
 }
 
-interface Around {
+interface FormatContext {
   readonly files: FileSystem
   readonly waitedMicros: number
 }
 
 /** Formats a request's result as its command would, and saves the response body if requested. */
-export function sayEnd(request: Asked, end: End, around: Around): Ended {
-  const { wish } = request
-  if (wish.type === "call" || "raw" in wish) return { ...prints(""), called: resultOf(request, end) }
-  if (wish.type === "resolve") return nslookup(request, end)
-  if (wish.type === "ping") return pinged(request, wish, end, around)
-  if (wish.client === "nc") return nc(request, wish, end)
-  return curl(wish, end, around)
+export function formatOutcome(request: RequestProgress, end: RequestOutcome, ctx: FormatContext): CommandOutput {
+  const { spec } = request
+  if (spec.type === "call" || "raw" in spec) return { ...prints(""), called: resultOf(request, end) }
+  if (spec.type === "resolve") return nslookup(request, end)
+  if (spec.type === "ping") return pinged(request, spec, end, ctx)
+  if (spec.client === "nc") return nc(request, spec, end)
+  return curl(spec, end, ctx)
 }
 
-function resultOf({ address, wish, missed }: Asked, end: End): CallResult {
+function resultOf({ address, spec, missed }: RequestProgress, end: RequestOutcome): CallResult {
   if (end.type === "resolved") return { type: "done", address, response: { ...end, type: "dns" } }
   const last = missed.at(-1)
-  if (wish.type === "resolve" && end.type === "unresolved" && end.server !== undefined && last) {
+  if (spec.type === "resolve" && end.type === "unresolved" && end.server !== undefined && last) {
     const answer = { ...last, id: 0, ttl: 0, addresses: [] }
     return { type: "done", address, response: { type: "dns", server: end.server, answer } }
   }
@@ -75,10 +75,10 @@ function resultOf({ address, wish, missed }: Asked, end: End): CallResult {
   }
 }
 
-const fails = (code: number, errors: string): Ended => ({ code, output: "", errors })
-const prints = (output: string, code = 0): Ended => ({ code, output, errors: "" })
+const fails = (code: number, errors: string): CommandOutput => ({ code, output: "", errors })
+const prints = (output: string, code = 0): CommandOutput => ({ code, output, errors: "" })
 
-function nslookup({ missed, wish: { host } }: Asked, end: End): Ended {
+function nslookup({ missed, spec: { host } }: RequestProgress, end: RequestOutcome): CommandOutput {
   const server = end.type === "resolved" || end.type === "unresolved" ? end.server : undefined
   if (server === undefined) return prints(";; connection timed out; no servers could be reached\n\n", 1)
   const head = `Server:\t\t${server}\nAddress:\t${server}:53\n\n`
@@ -97,30 +97,31 @@ function nslookup({ missed, wish: { host } }: Asked, end: End): Ended {
 }
 
 /** The address as the Pod sees it. */
-const seen = ({ wish, address }: Asked): string =>
-  wish.host === "localhost" || wish.host.startsWith("127.") ? "127.0.0.1" : address
+const seen = ({ spec, address }: RequestProgress): string =>
+  spec.host === "localhost" || spec.host.startsWith("127.") ? "127.0.0.1" : address
 
-function curl(wish: Get, end: End, { files, waitedMicros }: Around): Ended {
+function curl(spec: Get, end: RequestOutcome, { files, waitedMicros }: FormatContext): CommandOutput {
   const waitedMillis = Math.floor(waitedMicros / 1_000)
-  const says = (code: number, words: string): Ended => fails(code, wish.quiet ? "" : `curl: (${code}) ${words}\n`)
-  const cannot = `Failed to connect to ${wish.host} port ${wish.port} after ${waitedMillis} ms: Could not connect to server`
+  const curlError = (code: number, words: string): CommandOutput =>
+    fails(code, spec.quiet ? "" : `curl: (${code}) ${words}\n`)
+  const cannot = `Failed to connect to ${spec.host} port ${spec.port} after ${waitedMillis} ms: Could not connect to server`
   if (end.type === "got")
-    return page(end, wish, files, ({ status, after }) =>
-      wish.fail && status >= 400
-        ? { ...says(22, `The requested URL returned error: ${status}`), output: after }
+    return page(end, spec, files, ({ status, after }) =>
+      spec.fail && status >= 400
+        ? { ...curlError(22, `The requested URL returned error: ${status}`), output: after }
         : undefined,
     )
   if (end.type === "late")
-    return says(
+    return curlError(
       28,
       end.resolving
         ? `Resolving timed out after ${waitedMillis} milliseconds`
-        : wish.limitMicros === undefined
+        : spec.limitMicros === undefined
           ? cannot
           : `Connection timed out after ${waitedMillis} milliseconds`,
     )
-  if (end.type !== "failed") return says(6, `Could not resolve host: ${wish.host}`)
-  return end.why === "reset" ? says(56, "Recv failure: Connection reset by peer") : says(7, cannot)
+  if (end.type !== "failed") return curlError(6, `Could not resolve host: ${spec.host}`)
+  return end.why === "reset" ? curlError(56, "Recv failure: Connection reset by peer") : curlError(7, cannot)
 }
 
 /**
@@ -128,22 +129,26 @@ function curl(wish: Get, end: End, { files, waitedMicros }: Around): Ended {
  * status.
  */
 function page(
-  { result }: Extract<End, { readonly type: "got" }>,
-  wish: Get,
+  { result }: Extract<RequestOutcome, { readonly type: "got" }>,
+  spec: Get,
   files: FileSystem,
-  failure: (got: { readonly status: number; readonly after: string }) => Ended | undefined,
-): Ended {
+  failure: (got: { readonly status: number; readonly after: string }) => CommandOutput | undefined,
+): CommandOutput {
   const [status, body] = result.type === "http" ? [result.status, result.body] : [500, ""]
-  const after = (wish.suffix ?? "").replaceAll("%{http_code}", String(status)).replaceAll("\\n", "\n")
+  const after = (spec.suffix ?? "").replaceAll("%{http_code}", String(status)).replaceAll("\\n", "\n")
   const failed = failure({ status, after })
   if (failed) return failed
-  if (wish.into === "-") return prints(body + after)
-  const problem = wish.into === "/dev/null" ? undefined : files.write(wish.into, body)
-  return problem === undefined ? prints(after) : fails(1, `${wish.client}: can't open '${wish.into}': ${problem}\n`)
+  if (spec.into === "-") return prints(body + after)
+  const problem = spec.into === "/dev/null" ? undefined : files.write(spec.into, body)
+  return problem === undefined ? prints(after) : fails(1, `${spec.client}: can't open '${spec.into}': ${problem}\n`)
 }
 
 /** nc reports a refused connection only with -vv. */
-function nc(request: Asked, { host, port, path, quiet, fail, sends }: Get, end: End): Ended {
+function nc(
+  request: RequestProgress,
+  { host, port, path, quiet, fail, sends }: Get,
+  end: RequestOutcome,
+): CommandOutput {
   const place = `${host} (${seen(request)}:${port})`
   if (end.type === "unresolved" || (end.type === "late" && end.resolving))
     return fails(1, `nc: bad address '${host}'\n`)
@@ -171,22 +176,27 @@ const millisOf = (micros: number): string => (micros / 1_000).toFixed(3)
 const timesMax = 1_000
 
 /** Prints the result of one ping and schedules the next a second after it. After the last, prints the statistics. */
-function pinged({ address }: Asked, wish: Ping, end: End, { waitedMicros }: Around): Ended {
-  const { host, before, count } = wish
+function pinged(
+  { address }: RequestProgress,
+  spec: Ping,
+  end: RequestOutcome,
+  { waitedMicros }: FormatContext,
+): CommandOutput {
+  const { host, before, count } = spec
   if (end.type === "unresolved" || (end.type === "late" && end.resolving))
     return fails(1, `ping: bad address '${host}'\n`)
   if (!before)
     return {
       ...prints(`PING ${host} (${address}): 56 data bytes\n`),
-      again: { micros: 1, argv: argvOf(wish, { address, sent: 0, micros: [] }) },
+      again: { micros: 1, argv: argvOf(spec, { address, sent: 0, micros: [] }) },
     }
-  const heard = end.type === "echoed"
-  const [sent, micros] = [before.sent + 1, heard ? [...before.micros, waitedMicros].slice(-timesMax) : before.micros]
-  const line = heard ? `64 bytes from ${address}: seq=${before.sent} ttl=64 time=${millisOf(waitedMicros)} ms\n` : ""
+  const replied = end.type === "echoed"
+  const [sent, micros] = [before.sent + 1, replied ? [...before.micros, waitedMicros].slice(-timesMax) : before.micros]
+  const line = replied ? `64 bytes from ${address}: seq=${before.sent} ttl=64 time=${millisOf(waitedMicros)} ms\n` : ""
   if (sent < count)
     return {
       ...prints(line),
-      again: { micros: Math.max(1, second - waitedMicros), argv: argvOf(wish, { address, sent, micros }) },
+      again: { micros: Math.max(1, second - waitedMicros), argv: argvOf(spec, { address, sent, micros }) },
     }
   const times =
     micros.length === 0

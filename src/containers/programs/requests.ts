@@ -3,17 +3,17 @@ import { deepFreeze } from "../../base/freeze.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import { noteFlow } from "../../net/conntrack.ts"
 import { isDatagram, isDatagramRefused, sendDatagram, sendEcho } from "../../net/datagram.ts"
-import { exchange, openAgain, type ExchangeFailed, type OpenAgain } from "../../net/exchange.ts"
+import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../net/exchange.ts"
 import {
   attempts,
   candidatesOf,
   hasRecords,
   inHosts,
-  isAnswer,
+  isDnsResponse,
   parseResolvConf,
-  patienceSeconds,
-  type Answer,
-  type Question,
+  timeoutSeconds,
+  type DnsResponse,
+  type DnsQuery,
 } from "../../net/resolver.ts"
 import { hasPodRules } from "../../net/rules.ts"
 import type { Body, Context } from "../../sim/types.ts"
@@ -21,10 +21,16 @@ import type { FileSystem } from "../files/filesystem.ts"
 import { isTextPayload, type Call } from "./calls.ts"
 import type { Ping } from "./commands/contract.ts"
 import { filesOf, type Outcome, type ProcessConfig } from "./contract.ts"
-import { sayEnd, type Asked, type End, type Ended, type Wish } from "./request-results.ts"
+import {
+  formatOutcome,
+  type RequestProgress,
+  type RequestOutcome,
+  type CommandOutput,
+  type RequestSpec,
+} from "./request-results.ts"
 
 /** A command's network request in progress. Frozen. */
-export interface Request extends Asked {
+export interface Request extends RequestProgress {
   readonly startedAt: Micros
   /** The names still to query, starting with the current one. Empty once the address is known. */
   readonly candidates: readonly string[]
@@ -34,7 +40,7 @@ export interface Request extends Asked {
 }
 
 /** The process settings that a request needs: the source address, and the files that configure the resolver. */
-export type Requester = Pick<ProcessConfig, "container" | "address" | "env" | "mounts" | "files">
+export type RequestSource = Pick<ProcessConfig, "container" | "address" | "env" | "mounts" | "files">
 
 /** Linux gives up on a connection attempt after about two minutes. */
 const connectMicros = seconds(130)
@@ -52,10 +58,10 @@ export function runOf(body: Body): number | undefined {
     (isDatagram(body) || isDatagramRefused(body)) &&
     typeof (body.payload as { readonly id?: unknown } | null)?.id === "number"
   )
-    return Math.floor((body.payload as { readonly id: number }).id / questionsPerRun)
+    return Math.floor((body.payload as { readonly id: number }).id / queriesPerRun)
   const tag =
     body.type === "exchange/again"
-      ? (body as OpenAgain).ask.tag
+      ? (body as RetryOpen).ask.tag
       : body.type === "exchange/failed" || body.type === "container/outcome"
         ? (body as ExchangeFailed).tag
         : ""
@@ -63,39 +69,45 @@ export function runOf(body: Body): number | undefined {
 }
 
 /** More than one lookup can need: 33 candidates, three servers, two attempts each. */
-const questionsPerRun = 1_000
+const queriesPerRun = 1_000
 
 /** Starts a request, resolving its host first if necessary. */
-export function beginRequest(context: Context, config: Requester, run: number, wish: Wish): Request | Ended {
+export function beginRequest(
+  context: Context,
+  config: RequestSource,
+  run: number,
+  spec: RequestSpec,
+): Request | CommandOutput {
   const files = filesOf(context, config)
   const known =
-    wish.type === "resolve"
+    spec.type === "resolve"
       ? undefined
-      : wish.type === "ping" && wish.before
-        ? wish.before.address
-        : addressOf(config, files, wish.host)
+      : spec.type === "ping" && spec.before
+        ? spec.before.address
+        : addressOf(config, files, spec.host)
   const request: Request = {
-    wish,
+    spec,
     startedAt: context.now,
     candidates: [],
     tries: 0,
-    question: run * questionsPerRun,
+    question: run * queriesPerRun,
     address: known ?? "",
     missed: [],
   }
-  if ("limitMicros" in wish && wish.limitMicros !== undefined) late(context, run, request.question, wish.limitMicros)
+  if ("limitMicros" in spec && spec.limitMicros !== undefined)
+    armTimeout(context, run, request.question, spec.limitMicros)
   if (known !== undefined) return connect(context, config, run, request)
-  const names = candidatesOf(wish.host, parseResolvConf(files.read("/etc/resolv.conf") ?? ""))
-  return ask(context, config, run, { ...request, candidates: names })
+  const names = candidatesOf(spec.host, parseResolvConf(files.read("/etc/resolv.conf") ?? ""))
+  return queryDns(context, config, run, { ...request, candidates: names })
 }
 
 /** Resolves a host without DNS: an IP address, the Pod's own names, or an entry in /etc/hosts. */
-function addressOf({ address, env }: Requester, files: FileSystem, host: string): string | undefined {
+function addressOf({ address, env }: RequestSource, files: FileSystem, host: string): string | undefined {
   if (host === "localhost" || host.startsWith("127.") || host === env["HOSTNAME"]) return address
   return parseAddress(host)?.family === 4 ? host : inHosts(files.read("/etc/hosts") ?? "", host)
 }
 
-const late = (context: Context, run: number, question: number, micros: number): void =>
+const armTimeout = (context: Context, run: number, question: number, micros: number): void =>
   context.timer(
     `request/${run}`,
     (context.now + Math.max(1, micros)) as Micros,
@@ -103,8 +115,8 @@ const late = (context: Context, run: number, question: number, micros: number): 
   )
 
 /** The name servers to query, in turn. */
-function serversOf({ wish }: Request, files: FileSystem): readonly string[] {
-  if (wish.type === "resolve" && wish.server) return [wish.server]
+function serversOf({ spec }: Request, files: FileSystem): readonly string[] {
+  if (spec.type === "resolve" && spec.server) return [spec.server]
   const { servers } = parseResolvConf(files.read("/etc/resolv.conf") ?? "")
   return servers.length > 0 ? servers : ["127.0.0.1"]
 }
@@ -116,57 +128,57 @@ function serverOf(request: Request, files: FileSystem): string {
 }
 
 /** Queries the name server for the current candidate name. */
-function ask(context: Context, config: Requester, run: number, request: Request): Request | Ended {
+function queryDns(context: Context, config: RequestSource, run: number, request: Request): Request | CommandOutput {
   const [name] = request.candidates
   if (name === undefined) return ended(context, config, request, { type: "unresolved", server: undefined })
-  const asked = deepFreeze({ ...request, tries: request.tries + 1, question: request.question + 1 })
-  const record = request.wish.type === "resolve" ? request.wish.record : undefined
-  const question: Question = { id: asked.question, name, type: record ?? (name.endsWith(".arpa") ? "PTR" : "A") }
-  sendDatagram(context, serverOf(asked, filesOf(context, config)), 53, Object.freeze(question), config.address)
+  const queried = deepFreeze({ ...request, tries: request.tries + 1, question: request.question + 1 })
+  const record = request.spec.type === "resolve" ? request.spec.record : undefined
+  const question: DnsQuery = { id: queried.question, name, type: record ?? (name.endsWith(".arpa") ? "PTR" : "A") }
+  sendDatagram(context, serverOf(queried, filesOf(context, config)), 53, Object.freeze(question), config.address)
   context.timer(
     `dns/${run}`,
-    (context.now + seconds(patienceSeconds)) as Micros,
-    { type: "request/dns", run, question: asked.question } as Body,
+    (context.now + seconds(timeoutSeconds)) as Micros,
+    { type: "request/dns", run, question: queried.question } as Body,
   )
-  return asked
+  return queried
 }
 
 /** Handles an event for a request. Returns the updated request, or its result. */
-export function hearRequest(
+export function onRequestEvent(
   context: Context,
-  config: Requester,
+  config: RequestSource,
   run: number,
   request: Request,
   body: Body,
-): Request | Ended {
+): Request | CommandOutput {
   if (body.type === "exchange/again") {
-    const again = body as OpenAgain
+    const again = body as RetryOpen
     // An earlier command of the same script may have given up on its connection.
-    if (!again.dropped || again.dropped.at >= request.startedAt) openAgain(context, again)
+    if (!again.dropped || again.dropped.at >= request.startedAt) retryOpen(context, again)
     return request
   }
   if (body.type === "request/late")
     return ended(context, config, request, { type: "late", resolving: request.candidates.length > 0 })
   if (body.type === "request/dns")
-    return (body as RequestTimer).question === request.question ? unanswered(context, config, run, request) : request
+    return (body as RequestTimer).question === request.question ? onDnsTimeout(context, config, run, request) : request
   if ((isDatagram(body) || isDatagramRefused(body)) && isTextPayload(body.payload)) {
-    forget(context, run)
+    cancelRequestTimers(context, run)
     if (!isDatagram(body)) return ended(context, config, request, { type: "failed", why: "refused" })
     noteFlow(context, body.flow, "over")
     return ended(context, config, request, { type: "got", result: { type: "said", text: body.payload.text } })
   }
-  if (isDatagramRefused(body) && request.wish.type === "ping" && request.address !== "")
+  if (isDatagramRefused(body) && request.spec.type === "ping" && request.address !== "")
     return body.rejected ? request : echoed(context, config, run, request)
   if (isDatagramRefused(body))
     return (body.payload as { readonly id: number }).id === request.question
-      ? unanswered(context, config, run, request)
+      ? onDnsTimeout(context, config, run, request)
       : request
   if (isDatagram(body)) noteFlow(context, body.flow, "over")
   if (isDatagram(body))
-    return isAnswer(body.payload) && body.payload.id === request.question
-      ? answered(context, config, run, request, body.payload)
+    return isDnsResponse(body.payload) && body.payload.id === request.question
+      ? onDnsResponse(context, config, run, request, body.payload)
       : request
-  forget(context, run)
+  cancelRequestTimers(context, run)
   const { passed } = body as Partial<ExchangeFailed>
   if (passed) noteFlow(context, passed.flow, body.type === "exchange/failed" ? "refused" : "over")
   if (body.type === "exchange/failed")
@@ -175,36 +187,43 @@ export function hearRequest(
 }
 
 /** Cancels a request's timers. */
-export function forget(context: Context, run: number): void {
+export function cancelRequestTimers(context: Context, run: number): void {
   context.cancel(`dns/${run}`)
   context.cancel(`request/${run}`)
 }
 
 /** Retries after a DNS timeout, and gives up after all attempts, as musl and glibc do. */
-function unanswered(context: Context, config: Requester, run: number, request: Request): Request | Ended {
+function onDnsTimeout(context: Context, config: RequestSource, run: number, request: Request): Request | CommandOutput {
   if (request.tries < attempts * serversOf(request, filesOf(context, config)).length)
-    return ask(context, config, run, request)
-  forget(context, run)
+    return queryDns(context, config, run, request)
+  cancelRequestTimers(context, run)
   return ended(context, config, request, { type: "unresolved", server: undefined })
 }
 
-function answered(context: Context, config: Requester, run: number, request: Request, answer: Answer): Request | Ended {
+function onDnsResponse(
+  context: Context,
+  config: RequestSource,
+  run: number,
+  request: Request,
+  answer: DnsResponse,
+): Request | CommandOutput {
   context.cancel(`dns/${run}`)
-  const { wish, candidates } = request
+  const { spec, candidates } = request
   const [address] = answer.addresses
-  if (address !== undefined && wish.type !== "resolve")
+  if (address !== undefined && spec.type !== "resolve")
     return connect(context, config, run, { ...request, candidates: [], address })
   const server = serverOf(request, filesOf(context, config))
-  if (wish.type === "resolve" && hasRecords(answer))
+  if (spec.type === "resolve" && hasRecords(answer))
     return ended(context, config, request, { type: "resolved", server, answer })
   const next: Request = { ...request, missed: [...request.missed, { name: answer.name, code: answer.code }] }
-  if (candidates.length > 1) return ask(context, config, run, { ...next, candidates: candidates.slice(1), tries: 0 })
-  forget(context, run)
+  if (candidates.length > 1)
+    return queryDns(context, config, run, { ...next, candidates: candidates.slice(1), tries: 0 })
+  cancelRequestTimers(context, run)
   return ended(context, config, next, { type: "unresolved", server })
 }
 
-const ended = (context: Context, config: Requester, request: Request, end: End): Ended =>
-  sayEnd(request, end, { files: filesOf(context, config), waitedMicros: context.now - request.startedAt })
+const ended = (context: Context, config: RequestSource, request: Request, end: RequestOutcome): CommandOutput =>
+  formatOutcome(request, end, { files: filesOf(context, config), waitedMicros: context.now - request.startedAt })
 
 /**
  * Sends a ping. The host that has the address replies with a refusal, which counts as the echo. No host has a Service's
@@ -212,30 +231,41 @@ const ended = (context: Context, config: Requester, request: Request, end: End):
  */
 function echo(
   context: Context,
-  config: Requester,
+  config: RequestSource,
   run: number,
   request: Request,
-  { before, count, patienceMicros }: Ping,
-): Request | Ended {
+  { before, count, timeoutMicros }: Ping,
+): Request | CommandOutput {
   if (!before) return ended(context, config, request, { type: "echoed" })
   // Stored recordings expect a ping to leave from the node's address. Only policies and faults between Pods need the Pod's own.
   const source = !context.firstRelease || hasPodRules(context) ? config.address : undefined
   sendEcho(context, request.address, Object.freeze({ id: request.question }), source)
-  late(context, run, request.question, before.sent + 1 < count ? Math.min(patienceMicros, seconds(1)) : patienceMicros)
+  armTimeout(
+    context,
+    run,
+    request.question,
+    before.sent + 1 < count ? Math.min(timeoutMicros, seconds(1)) : timeoutMicros,
+  )
   return deepFreeze(request)
 }
 
-function echoed(context: Context, config: Requester, run: number, request: Request): Ended {
-  forget(context, run)
+function echoed(context: Context, config: RequestSource, run: number, request: Request): CommandOutput {
+  cancelRequestTimers(context, run)
   return ended(context, config, request, { type: "echoed" })
 }
 
-function send(context: Context, config: Requester, run: number, request: Request, call: Call): Request | Ended {
+function send(
+  context: Context,
+  config: RequestSource,
+  run: number,
+  request: Request,
+  call: Call,
+): Request | CommandOutput {
   if (!call.request) {
-    forget(context, run)
+    cancelRequestTimers(context, run)
     return ended(context, config, request, { type: "echoed" })
   }
-  if (call.limitMicros === undefined) late(context, run, request.question, connectMicros)
+  if (call.limitMicros === undefined) armTimeout(context, run, request.question, connectMicros)
   const to = { protocol: "tcp", address: request.address, port: call.port } as const
   if (call.request.type === "udp") {
     const payload = Object.freeze({ id: request.question, text: call.request.text })
@@ -246,19 +276,19 @@ function send(context: Context, config: Requester, run: number, request: Request
 
 const agents = { curl: "curl/8.14.1", nc: "-" } as const
 
-function connect(context: Context, config: Requester, run: number, request: Request): Request | Ended {
-  const { wish, address } = request
-  if (wish.type === "ping") return echo(context, config, run, request, wish)
-  if (wish.type === "call") return send(context, config, run, request, wish)
-  if (wish.type !== "get") return request
-  if (wish.sends) return send(context, config, run, request, { ...wish, type: "call", request: wish.sends })
-  if (wish.limitMicros === undefined) late(context, run, request.question, connectMicros)
-  const header = wish.hostHeader === undefined ? {} : { host: wish.hostHeader }
-  const client = wish.host === "localhost" || wish.host.startsWith("127.") ? "127.0.0.1" : config.address
+function connect(context: Context, config: RequestSource, run: number, request: Request): Request | CommandOutput {
+  const { spec, address } = request
+  if (spec.type === "ping") return echo(context, config, run, request, spec)
+  if (spec.type === "call") return send(context, config, run, request, spec)
+  if (spec.type !== "get") return request
+  if (spec.sends) return send(context, config, run, request, { ...spec, type: "call", request: spec.sends })
+  if (spec.limitMicros === undefined) armTimeout(context, run, request.question, connectMicros)
+  const header = spec.hostHeader === undefined ? {} : { host: spec.hostHeader }
+  const client = spec.host === "localhost" || spec.host.startsWith("127.") ? "127.0.0.1" : config.address
   const words =
-    wish.path === ""
+    spec.path === ""
       ? { type: "container/connect" }
-      : { type: "container/get", path: wish.path, agent: agents[wish.client], client, ...header }
-  exchange(context, config.address, { protocol: "tcp", address, port: wish.port }, { ...words, tag: `request/${run}` })
+      : { type: "container/get", path: spec.path, agent: agents[spec.client], client, ...header }
+  exchange(context, config.address, { protocol: "tcp", address, port: spec.port }, { ...words, tag: `request/${run}` })
   return deepFreeze(request)
 }

@@ -2,30 +2,30 @@ import { formatTime, instantAt, type Instant } from "../../base/instant.ts"
 import { millis, never, plus } from "../../base/time.ts"
 import { passThrough } from "../../shell/commands/filter.ts"
 import { parseTee, writeCopies, type Tee } from "../../shell/commands/tee.ts"
-import { feed, filters, type Reading } from "../../shell/commands/index.ts"
+import { feed, filters, type FilterSetup } from "../../shell/commands/index.ts"
 import {
   absolute,
   advance,
-  begun,
+  jobStarted,
   compile,
   detached,
   newShell,
   subshellOf,
   withDescriptors,
-  type Wanted,
-  type WantedJob,
-  type WantedPipeline,
+  type CommandRequest,
+  type JobRequest,
+  type PipelineRequest,
 } from "../../shell/index.ts"
 import type { Context } from "../../sim/types.ts"
-import { seenFrom } from "../files/working-directory.ts"
-import type { Done, Surroundings } from "./commands/contract.ts"
+import { withWorkingDirectory } from "../files/working-directory.ts"
+import type { ContainerCommandResult, ContainerCommandContext } from "./commands/contract.ts"
 import { canRun, runCommand } from "./commands/index.ts"
 import { startClient } from "./clients.ts"
 import { filesOf, type ProcessConfig } from "./contract.ts"
 import { listen } from "./listening.ts"
-import { beginRequest, type hearRequest } from "./requests.ts"
-import { isOpen, NotYet, readsStandardInput, take, takeAll } from "./run-input.ts"
-import { end, over, settled, tell, utterTo } from "./run-output.ts"
+import { beginRequest, type onRequestEvent } from "./requests.ts"
+import { isOpen, InputPending, readsStandardInput, takeInput, takeAll } from "./run-input.ts"
+import { endRun, completeCommand, applyResult, routeOutput, writeCommandOutput } from "./run-output.ts"
 import { add, change, forkMicros, isLast, wake, type Run, type Runs, type RunTimer } from "./run-state.ts"
 import { isSession, nextLine } from "./sessions.ts"
 import { isListed } from "./tools/listed.ts"
@@ -50,14 +50,14 @@ export function go(runs: Runs, context: Context, config: ProcessConfig, number: 
   for (let commands = 0; commands < commandsMax; commands++) {
     const run = runs.active.get(number)
     if (!run || run.waits) return
-    const { state, said, wants } = advance(run.script, run.shell, files, { now: context.now, process: number })
+    const { state, output, wants } = advance(run.script, run.shell, files, { now: context.now, process: number })
     change(runs, number, { shell: state })
-    for (const piece of said) tell(runs, context, config, number, piece)
+    for (const piece of output) routeOutput(runs, context, config, number, piece)
     if (wants.type === "pause") break
     if (wants.type === "exit")
       return run.session && state.at >= run.script.length
         ? nextLine(runs, context, config, number)
-        : end(runs, context, config, number, wants.code)
+        : endRun(runs, context, config, number, wants.code)
     if (wants.type === "pipeline") return pipeline(runs, context, config, number, wants)
     if (wants.type === "job") job(runs, context, config, number, wants)
     else if (wants.type === "command" ? !command(runs, context, config, number, wants) : !readOn(runs, number)) return
@@ -67,10 +67,10 @@ export function go(runs: Runs, context: Context, config: ProcessConfig, number: 
 
 /** A shell that reads lines gets more of them; false where it has to wait. */
 function readOn(runs: Runs, number: number): boolean {
-  const text = take(runs, number)
+  const text = takeInput(runs, number)
   const run = runs.active.get(number)
   if (!run) return false
-  if (text === undefined) change(runs, number, { hungry: true })
+  if (text === undefined) change(runs, number, { needsInput: true })
   else
     change(runs, number, {
       shell: text === null ? { ...run.shell, open: false } : { ...run.shell, input: run.shell.input + text },
@@ -79,7 +79,7 @@ function readOn(runs: Runs, number: number): boolean {
 }
 
 /** Begins a command; true where it is over at once and its run has not ended with it. */
-function command(runs: Runs, context: Context, config: ProcessConfig, number: number, wants: Wanted): boolean {
+function command(runs: Runs, context: Context, config: ProcessConfig, number: number, wants: CommandRequest): boolean {
   change(runs, number, { waits: wants })
   const did = begin(runs, context, config, number, wants, wants.argv)
   if (did?.type !== "done") {
@@ -87,7 +87,7 @@ function command(runs: Runs, context: Context, config: ProcessConfig, number: nu
     return false
   }
   change(runs, number, { waits: undefined })
-  return settled(runs, context, config, number, wants, did)
+  return applyResult(runs, context, config, number, wants, did)
 }
 
 /** Has a command do what it can now; undefined where it waits for something. */
@@ -96,9 +96,9 @@ function begin(
   context: Context,
   config: ProcessConfig,
   number: number,
-  wants: Wanted,
+  wants: CommandRequest,
   argv: readonly string[],
-): Done | undefined {
+): ContainerCommandResult | undefined {
   const [name = ""] = argv
   if (name === "wait") return waitFor(runs, number, argv)
   if (name === "kill") return kill(runs, context, config, argv)
@@ -110,7 +110,7 @@ function begin(
   if (isListed(config, name) && !canRun(argv, around.files, config))
     return runTool({ runs, context, config, number, wants: { ...wants, argv } })
   if (!canRun(argv, around.files, config) && isLast(runs, number)) {
-    runs.becomes = { run: number, argv, env: wants.variables }
+    runs.pendingExec = { run: number, argv, env: wants.variables }
     return undefined
   }
   if (isSession(argv) && isAtTerminal(runs, config, number, wants)) {
@@ -123,18 +123,18 @@ function begin(
   try {
     return runCommand(argv, around)
   } catch (error) {
-    if (!(error instanceof NotYet)) throw error
-    change(runs, number, { hungry: true })
+    if (!(error instanceof InputPending)) throw error
+    change(runs, number, { needsInput: true })
     return undefined
   }
 }
 
 /** Whether a command's input and output are both a terminal, which makes a shell interactive. */
-const isAtTerminal = (runs: Runs, config: ProcessConfig, number: number, wants: Wanted): boolean =>
+const isAtTerminal = (runs: Runs, config: ProcessConfig, number: number, wants: CommandRequest): boolean =>
   wants.input === undefined && readsStandardInput(runs, number) && isTerminal({ runs, config, number })
 
 /** A command that reads line by line, and goes on before it has all; `copies`: files that get what it reads. */
-type Reader = Reading & { readonly copies?: Tee }
+type Reader = FilterSetup & { readonly copies?: Tee }
 
 function readerOf([name = "", ...args]: readonly string[]): Reader | undefined {
   const copies = name === "tee" ? parseTee(args) : undefined
@@ -150,27 +150,27 @@ function filterOn(
   config: ProcessConfig,
   number: number,
   reader: Reader,
-): Done | undefined {
+): ContainerCommandResult | undefined {
   const { filter, copies } = reader
   const known = runs.active.get(number)?.filter
   const { held, inner } = known ?? { held: "", inner: filter.start }
-  const files = seenFrom(filesOf(context, config), runs.active.get(number)?.shell.directory ?? "/")
+  const files = withWorkingDirectory(filesOf(context, config), runs.active.get(number)?.shell.directory ?? "/")
   const opened = !known && copies ? writeCopies(copies, "", files) : undefined
   if (opened?.failed) return { type: "done", code: 1, output: "", errors: opened.errors }
   if (!known) change(runs, number, { filter: { held, inner } })
-  const text = take(runs, number)
+  const text = takeInput(runs, number)
   if (text === undefined) {
-    change(runs, number, { hungry: true })
+    change(runs, number, { needsInput: true })
     return undefined
   }
   const all = held + (text ?? "")
   // Only whole lines are read, but for the last one.
   const cut = text === null ? all.length : all.lastIndexOf("\n") + 1
   const copied = copies && writeCopies({ ...copies, append: true }, all.slice(0, cut), files)
-  if (copied) utterTo(runs, context, config, number, { fd: 2, text: copied.errors })
+  if (copied) writeCommandOutput(runs, context, config, number, { fd: 2, text: copied.errors })
   const next = feed(filter, inner, all.slice(0, cut))
   const ended = next.over === undefined && text === null ? filter.end(next.state) : undefined
-  utterTo(runs, context, config, number, { fd: 1, text: next.output })
+  writeCommandOutput(runs, context, config, number, { fd: 1, text: next.output })
   if (next.over !== undefined || ended)
     return {
       type: "done",
@@ -179,7 +179,7 @@ function filterOn(
       errors: ended?.errors ?? "",
     }
   const open = isOpen(runs, number)
-  change(runs, number, { filter: { held: all.slice(cut), inner: next.state }, hungry: open })
+  change(runs, number, { filter: { held: all.slice(cut), inner: next.state }, needsInput: open })
   return open ? undefined : filterOn(runs, context, config, number, reader)
 }
 
@@ -196,19 +196,26 @@ export function resume(
   if (did && wants?.type === "command") goOn(runs, context, config, number, wants, did)
 }
 
-function goOn(runs: Runs, context: Context, config: ProcessConfig, number: number, wants: Wanted, did: Done): void {
+function goOn(
+  runs: Runs,
+  context: Context,
+  config: ProcessConfig,
+  number: number,
+  wants: CommandRequest,
+  did: ContainerCommandResult,
+): void {
   switch (did.type) {
     case "done":
-      return over(runs, context, config, number, did)
+      return completeCommand(runs, context, config, number, did)
     case "sleep":
       return did.micros < never - context.now ? wake(context, number, did.micros) : undefined
     case "later":
-      utterTo(runs, context, config, number, { fd: 1, text: did.output })
+      writeCommandOutput(runs, context, config, number, { fd: 1, text: did.output })
       return wake(context, number, did.micros, did.argv)
     case "load":
-      utterTo(runs, context, config, number, { fd: 1, text: did.output })
+      writeCommandOutput(runs, context, config, number, { fd: 1, text: did.output })
       if (did.forkError !== undefined && !canFork(context.disk, did.load.processes ?? 0))
-        return over(runs, context, config, number, { code: 1, output: "", errors: did.forkError })
+        return completeCommand(runs, context, config, number, { code: 1, output: "", errors: did.forkError })
       return startLoad(runs, context, config, number, did)
     case "listen":
       return listen(runs, context, config, number, did)
@@ -238,16 +245,16 @@ export function answered(
   context: Context,
   config: ProcessConfig,
   number: number,
-  next: ReturnType<typeof hearRequest>,
+  next: ReturnType<typeof onRequestEvent>,
 ): void {
   if (!("code" in next)) return runs.requests.set(number, next)
   runs.requests.delete(number)
   if (next.called) return resumeTool(runs, context, number, next.called)
   if (next.again) {
-    utterTo(runs, context, config, number, { fd: 1, text: next.output })
+    writeCommandOutput(runs, context, config, number, { fd: 1, text: next.output })
     return wake(context, number, next.again.micros, next.again.argv)
   }
-  over(runs, context, config, number, next)
+  completeCommand(runs, context, config, number, next)
 }
 
 function nested(
@@ -255,8 +262,15 @@ function nested(
   context: Context,
   config: ProcessConfig,
   number: number,
-  { variables: inherited, input }: Wanted,
-  { text, parameters, variables = inherited, options = [], dialect, limitMicros }: Extract<Done, { type: "script" }>,
+  { variables: inherited, input }: CommandRequest,
+  {
+    text,
+    parameters,
+    variables = inherited,
+    options = [],
+    dialect,
+    limitMicros,
+  }: Extract<ContainerCommandResult, { type: "script" }>,
   session?: Run["session"],
 ): void {
   const script = compile(text, {
@@ -265,11 +279,15 @@ function nested(
     jobs: true,
   })
   if ("error" in script)
-    return over(runs, context, config, number, { code: 2, output: "", errors: `${script.error}\n` })
+    return completeCommand(runs, context, config, number, { code: 2, output: "", errors: `${script.error}\n` })
   let depth = 0
   for (let each = number; each > 0; each = runs.active.get(each)?.parent ?? 0) depth++
   if (depth > depthMax)
-    return over(runs, context, config, number, { code: 2, output: "", errors: "sh: scripts are nested too deep\n" })
+    return completeCommand(runs, context, config, number, {
+      code: 2,
+      output: "",
+      errors: "sh: scripts are nested too deep\n",
+    })
   const directory = runs.active.get(number)?.shell.directory ?? "/"
   const fields = {
     input: input ?? "",
@@ -280,7 +298,7 @@ function nested(
     script,
     shell: newShell(variables, parameters, directory, fields),
     parent: number,
-    readsOn: true,
+    inheritsInput: true,
     session,
   })
   const limit: RunTimer = { type: "run/limit", run }
@@ -290,11 +308,11 @@ function nested(
 }
 
 /** The commands of a pipe run at the same time, each in a shell of its own that reads what the one before it says. */
-function pipeline(runs: Runs, context: Context, config: ProcessConfig, number: number, wants: WantedPipeline): void {
+function pipeline(runs: Runs, context: Context, config: ProcessConfig, number: number, wants: PipelineRequest): void {
   const shell = runs.active.get(number)?.shell
   change(runs, number, { waits: wants, pipe: { left: wants.stages.length, codes: {} } })
   if (!shell || runs.active.size + wants.stages.length > runsMax || !canFork(context.disk, wants.stages.length))
-    return over(runs, context, config, number, {
+    return completeCommand(runs, context, config, number, {
       code: 2,
       output: "",
       errors: cannotFork,
@@ -307,7 +325,7 @@ function pipeline(runs: Runs, context: Context, config: ProcessConfig, number: n
         script,
         shell: subshellOf(shell, { open: true }),
         parent: number,
-        readsOn: i === 0,
+        inheritsInput: i === 0,
         feeds: i < wants.stages.length - 1 ? first + i + 1 : 0,
       }),
       forkMicros(runs),
@@ -316,7 +334,7 @@ function pipeline(runs: Runs, context: Context, config: ProcessConfig, number: n
 }
 
 /** Something goes on beside a run. */
-function job(runs: Runs, context: Context, config: ProcessConfig, number: number, { body, sinks }: WantedJob): void {
+function job(runs: Runs, context: Context, config: ProcessConfig, number: number, { body, sinks }: JobRequest): void {
   const run = runs.active.get(number)
   if (!run) return
   const isFull = runs.active.size >= runsMax
@@ -329,9 +347,9 @@ function job(runs: Runs, context: Context, config: ProcessConfig, number: number
           isJob: true,
         })
       : 0
-  change(runs, number, { shell: begun(run.shell, at), jobs: { ...run.jobs, [at]: at === 0 ? 1 : null } })
+  change(runs, number, { shell: jobStarted(run.shell, at), jobs: { ...run.jobs, [at]: at === 0 ? 1 : null } })
   if (at === 0)
-    return tell(runs, context, config, number, {
+    return routeOutput(runs, context, config, number, {
       fd: 2,
       text: isFull ? `sh: more than ${runsMax} processes in a shell are not simulated\n` : cannotFork,
     })
@@ -345,11 +363,11 @@ function surroundingsOf(
   context: Context,
   config: ProcessConfig,
   number: number,
-  { input, variables }: Wanted,
-): Surroundings {
+  { input, variables }: CommandRequest,
+): ContainerCommandContext {
   const { directory = "/", captures = {} } = runs.active.get(number)?.shell ?? {}
   return {
-    files: withDescriptors(seenFrom(filesOf(context, config), directory), { captures }),
+    files: withDescriptors(withWorkingDirectory(filesOf(context, config), directory), { captures }),
     directory,
     env: variables,
     process: config,

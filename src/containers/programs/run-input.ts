@@ -2,10 +2,10 @@ import type { Context } from "../../sim/types.ts"
 import { change, wake, type Runs } from "./run-state.ts"
 
 /** Thrown when a command needs all of its input but more may arrive. The command is restarted when it does. */
-export class NotYet extends Error {}
+export class InputPending extends Error {}
 
 /** Consumes a run's available input. Returns null at end of input, or undefined if there is nothing yet. */
-export function take(runs: Runs, number: number): string | null | undefined {
+export function takeInput(runs: Runs, number: number): string | null | undefined {
   const run = runs.active.get(number)
   if (!run) return null
   const { input, open } = run.shell
@@ -14,16 +14,16 @@ export function take(runs: Runs, number: number): string | null | undefined {
     return input
   }
   if (!open) return null
-  return run.readsOn ? take(runs, run.parent) : undefined
+  return run.inheritsInput ? takeInput(runs, run.parent) : undefined
 }
 
 /** Consumes all of a run's input. Throws {@link InputPending} if it is not complete. */
 export function takeAll(runs: Runs, number: number): string {
   let all = ""
-  for (let text = take(runs, number); text !== null; text = take(runs, number)) {
+  for (let text = takeInput(runs, number); text !== null; text = takeInput(runs, number)) {
     if (text === undefined) {
-      hold(runs, number, all)
-      throw new NotYet()
+      putBack(runs, number, all)
+      throw new InputPending()
     }
     all += text
   }
@@ -31,7 +31,7 @@ export function takeAll(runs: Runs, number: number): string {
 }
 
 /** Puts text back as a run's unread input. */
-function hold(runs: Runs, number: number, text: string): void {
+function putBack(runs: Runs, number: number, text: string): void {
   const shell = runs.active.get(number)?.shell
   if (shell) change(runs, number, { shell: { ...shell, input: text } })
 }
@@ -39,30 +39,30 @@ function hold(runs: Runs, number: number, text: string): void {
 /** Lets a run that reads its parent's input take one more line of it. Later lines stay for whichever run reads next. */
 export function inheritLine(runs: Runs, number: number): void {
   const run = runs.active.get(number)
-  if (!run?.readsOn || !run.shell.open || run.shell.input.includes("\n")) return
-  const text = take(runs, run.parent)
+  if (!run?.inheritsInput || !run.shell.open || run.shell.input.includes("\n")) return
+  const text = takeInput(runs, run.parent)
   if (text === undefined) return
   if (text === null) return change(runs, number, { shell: { ...run.shell, open: false } })
   const length = text.indexOf("\n") + 1 || text.length
-  hold(runs, number, run.shell.input + text.slice(0, length))
-  hold(runs, run.parent, text.slice(length))
+  putBack(runs, number, run.shell.input + text.slice(0, length))
+  putBack(runs, run.parent, text.slice(length))
   inheritLine(runs, number)
 }
 
 /** Whether a run reads the standard input of the container or the exec session, instead of a pipe or a file. */
 export function readsStandardInput(runs: Runs, number: number): boolean {
   const run = runs.active.get(number)
-  return run?.shell.open === true && (run.parent === 0 || (run.readsOn && readsStandardInput(runs, run.parent)))
+  return run?.shell.open === true && (run.parent === 0 || (run.inheritsInput && readsStandardInput(runs, run.parent)))
 }
 
 /** Whether more input may arrive for a run. */
 export function isOpen(runs: Runs, number: number): boolean {
   const run = runs.active.get(number)
-  return run !== undefined && run.shell.open && (!run.readsOn || isOpen(runs, run.parent))
+  return run !== undefined && run.shell.open && (!run.inheritsInput || isOpen(runs, run.parent))
 }
 
 /** Appends to a run's input. Returns false if the run has ended. */
-export function give(runs: Runs, context: Context, number: number, text: string): boolean {
+export function appendInput(runs: Runs, context: Context, number: number, text: string): boolean {
   const run = runs.active.get(number)
   if (!run) return false
   change(runs, number, { shell: { ...run.shell, input: (run.shell.input + text).slice(0, inputMax) } })
@@ -74,16 +74,16 @@ export function give(runs: Runs, context: Context, number: number, text: string)
 const inputMax = 1_000_000
 
 /** Closes a run's input. */
-export function close(runs: Runs, context: Context, number: number): void {
+export function closeInput(runs: Runs, context: Context, number: number): void {
   const run = runs.active.get(number)
   if (run) change(runs, number, { shell: { ...run.shell, open: false } })
   wakeReaders(runs, context)
 }
 
 function wakeReaders(runs: Runs, context: Context): void {
-  for (const [number, { hungry, waits }] of runs.active.clone().entries()) {
-    if (!hungry) continue
-    change(runs, number, { hungry: false })
+  for (const [number, { needsInput, waits }] of runs.active.clone().entries()) {
+    if (!needsInput) continue
+    change(runs, number, { needsInput: false })
     wake(context, number, 1, waits?.type === "command" ? waits.argv : undefined)
   }
 }

@@ -1,108 +1,131 @@
-import { pipelineCode, settle, utter, type Piece } from "../../shell/index.ts"
+import { pipelineCode, finishCommand, writeToSinks, type OutputChunk } from "../../shell/index.ts"
 import type { Context } from "../../sim/types.ts"
-import { answerAsk, exitWith, filesOf, say, type ProcessConfig } from "./contract.ts"
-import { forget } from "./requests.ts"
-import { close, give } from "./run-input.ts"
+import { respondToRequest, exitWith, filesOf, writeOutput, type ProcessConfig } from "./contract.ts"
+import { cancelRequestTimers } from "./requests.ts"
+import { closeInput, appendInput } from "./run-input.ts"
 import { change, forkMicros, releaseClients, wake, type Run, type Runs } from "./run-state.ts"
 import { compute } from "./usage.ts"
 import { endLoad } from "./loads.ts"
 
 /** The maximum output buffered for an exec's caller, in characters. A kubelet also truncates a probe's output. */
-const saidMax = 1_000_000
+const outputMax = 1_000_000
 
 /**
  * Routes a run's output to the next pipeline stage, its parent run (which may redirect it), its exec caller, or the
  * container's log.
  */
-export function tell(runs: Runs, context: Context, config: ProcessConfig, number: number, piece: Piece): void {
-  const run = runs.active.get(number)
-  if (!run || piece.text === "") return
-  if (piece.first) say(context, config, piece.text)
-  else if (run.feeds > 0 && piece.fd === 1) {
-    // The reader has exited: SIGPIPE.
-    if (!give(runs, context, run.feeds, piece.text)) end(runs, context, config, number, 141)
-  } else if (run.isJob) tell(runs, context, config, run.parent, piece)
-  else if (run.parent > 0) utterTo(runs, context, config, run.parent, piece)
-  else if (run.asker?.session) {
-    // A terminal has one output for both streams.
-    const stream = piece.fd === 2 && !run.asker.session.tty ? { stderr: true as const } : {}
-    answerAsk(context, run.asker, { type: "said", text: piece.text, ...stream })
-  } else if (run.asker) change(runs, number, { said: (run.said + piece.text).slice(0, saidMax) })
-  else say(context, config, piece.text)
-}
-
-/** Writes output from the command that a run is waiting for, through that command's redirections. */
-export function utterTo(runs: Runs, context: Context, config: ProcessConfig, number: number, piece: Piece): void {
-  const run = runs.active.get(number)
-  if (!run?.waits || piece.text === "") return
-  const { state, said } = utter(run.shell, run.waits.sinks, piece, filesOf(context, config))
-  change(runs, number, { shell: state })
-  for (const each of said) tell(runs, context, config, number, each)
-}
-
-/** Completes the command that a run was waiting for. The run then continues or ends. */
-export function over(
+export function routeOutput(
   runs: Runs,
   context: Context,
   config: ProcessConfig,
   number: number,
-  outcome: Parameters<typeof settle>[2],
+  piece: OutputChunk,
+): void {
+  const run = runs.active.get(number)
+  if (!run || piece.text === "") return
+  if (piece.first) writeOutput(context, config, piece.text)
+  else if (run.feeds > 0 && piece.fd === 1) {
+    // The reader has exited: SIGPIPE.
+    if (!appendInput(runs, context, run.feeds, piece.text)) endRun(runs, context, config, number, 141)
+  } else if (run.isJob) routeOutput(runs, context, config, run.parent, piece)
+  else if (run.parent > 0) writeCommandOutput(runs, context, config, run.parent, piece)
+  else if (run.caller?.session) {
+    // A terminal has one output for both streams.
+    const stream = piece.fd === 2 && !run.caller.session.tty ? { stderr: true as const } : {}
+    respondToRequest(context, run.caller, { type: "said", text: piece.text, ...stream })
+  } else if (run.caller) change(runs, number, { output: (run.output + piece.text).slice(0, outputMax) })
+  else writeOutput(context, config, piece.text)
+}
+
+/** Writes output from the command that a run is waiting for, through that command's redirections. */
+export function writeCommandOutput(
+  runs: Runs,
+  context: Context,
+  config: ProcessConfig,
+  number: number,
+  piece: OutputChunk,
+): void {
+  const run = runs.active.get(number)
+  if (!run?.waits || piece.text === "") return
+  const { state, output } = writeToSinks(run.shell, run.waits.sinks, piece, filesOf(context, config))
+  change(runs, number, { shell: state })
+  for (const each of output) routeOutput(runs, context, config, number, each)
+}
+
+/** Completes the command that a run was waiting for. The run then continues or ends. */
+export function completeCommand(
+  runs: Runs,
+  context: Context,
+  config: ProcessConfig,
+  number: number,
+  outcome: Parameters<typeof finishCommand>[2],
 ): void {
   const waits = runs.active.get(number)?.waits
   if (!waits) return
   endLoad(runs, context, number)
-  change(runs, number, { waits: undefined, filter: undefined, pipe: undefined, awaits: undefined, hungry: false })
+  change(runs, number, { waits: undefined, filter: undefined, pipe: undefined, awaits: undefined, needsInput: false })
   compute(context, config, forkMicros(runs))
-  if (settled(runs, context, config, number, waits, outcome)) wake(context, number, forkMicros(runs))
+  if (applyResult(runs, context, config, number, waits, outcome)) wake(context, number, forkMicros(runs))
 }
 
 /** Writes a finished command's output through its redirections. Returns false if the run has ended as a result. */
-export function settled(
+export function applyResult(
   runs: Runs,
   context: Context,
   config: ProcessConfig,
   number: number,
   wants: NonNullable<Run["waits"]>,
-  outcome: Parameters<typeof settle>[2],
+  outcome: Parameters<typeof finishCommand>[2],
 ): boolean {
   const run = runs.active.get(number)
   if (!run) return false
-  const next = settle(run.shell, wants, outcome, filesOf(context, config))
+  const next = finishCommand(run.shell, wants, outcome, filesOf(context, config))
   change(runs, number, { shell: next.state })
-  for (const piece of next.said) tell(runs, context, config, number, piece)
-  if (next.wants.type === "exit") end(runs, context, config, number, next.wants.code)
+  for (const piece of next.output) routeOutput(runs, context, config, number, piece)
+  if (next.wants.type === "exit") endRun(runs, context, config, number, next.wants.code)
   return runs.active.has(number)
 }
 
 /** Ends a run and its children. A nested script's background jobs keep running. */
-export function end(runs: Runs, context: Context, config: ProcessConfig, number: number, code: number): void {
+export function endRun(runs: Runs, context: Context, config: ProcessConfig, number: number, code: number): void {
   const run = runs.active.get(number)
   if (!run) return
   for (const [other, { parent, isJob }] of runs.active.clone().entries())
     if (run.parent > 0 && parent === number && isJob) change(runs, other, { parent: run.parent })
   remove(runs, context, number)
-  if (run.feeds > 0) close(runs, context, run.feeds)
-  if (run.parent > 0) ended(runs, context, config, run, number, code)
-  else if (run.asker) answerAsk(context, run.asker, { type: "exited", code, output: run.said })
+  if (run.feeds > 0) closeInput(runs, context, run.feeds)
+  if (run.parent > 0) onChildEnded(runs, context, config, run, number, code)
+  else if (run.caller) respondToRequest(context, run.caller, { type: "exited", code, output: run.output })
   else exitWith(context, config, code)
 }
 
 /** Notifies the parent run that a child has ended. */
-function ended(runs: Runs, context: Context, config: ProcessConfig, run: Run, number: number, code: number): void {
+function onChildEnded(
+  runs: Runs,
+  context: Context,
+  config: ProcessConfig,
+  run: Run,
+  number: number,
+  code: number,
+): void {
   const parent = runs.active.get(run.parent)
   if (!parent) return
   if (run.isJob) {
     const jobs = { ...parent.jobs, [number]: code }
     change(runs, run.parent, { jobs })
     if (parent.awaits?.every((each) => jobs[each] !== null))
-      over(runs, context, config, run.parent, { code: jobs[parent.awaits.at(-1) ?? 0] ?? 0, output: "", errors: "" })
+      completeCommand(runs, context, config, run.parent, {
+        code: jobs[parent.awaits.at(-1) ?? 0] ?? 0,
+        output: "",
+        errors: "",
+      })
     return
   }
-  if (!parent.pipe) return over(runs, context, config, run.parent, { code, output: "", errors: "" })
+  if (!parent.pipe) return completeCommand(runs, context, config, run.parent, { code, output: "", errors: "" })
   const pipe = { left: parent.pipe.left - 1, codes: { ...parent.pipe.codes, [number]: code } }
   change(runs, run.parent, { pipe })
   if (pipe.left === 0)
-    over(runs, context, config, run.parent, {
+    completeCommand(runs, context, config, run.parent, {
       code: pipelineCode(parent.shell, Object.values(pipe.codes)),
       output: "",
       errors: "",
@@ -114,7 +137,7 @@ export function remove(runs: Runs, context: Context, number: number): void {
   for (const [other, { parent }] of runs.active.clone().entries()) if (parent === number) remove(runs, context, other)
   endLoad(runs, context, number)
   runs.active.delete(number)
-  if (runs.requests.delete(number)) forget(context, number)
+  if (runs.requests.delete(number)) cancelRequestTimers(context, number)
   releaseClients(runs, number)
   context.cancel(`run/${number}`)
   context.cancel(`limit/${number}`)

@@ -1,11 +1,11 @@
 import { deepFreeze } from "../../base/freeze.ts"
 import { Table } from "../../base/table.ts"
 import type { Micros } from "../../base/time.ts"
-import { newShell, type Script, type ShellState, type Wanted, type WantedPipeline } from "../../shell/index.ts"
+import { newShell, type Script, type ShellState, type CommandRequest, type PipelineRequest } from "../../shell/index.ts"
 import type { Sockets } from "../../net/sockets.ts"
 import type { Flows } from "../../sim/flows.ts"
 import type { Body, Context } from "../../sim/types.ts"
-import type { Asker } from "./contract.ts"
+import type { ExecCaller } from "./contract.ts"
 import type { Request } from "./requests.ts"
 
 /** The results of a tool's effects so far, and input that it has taken but not yet read as a line. */
@@ -23,7 +23,7 @@ export interface Runs {
   /** The ports that have been listened on, with the last run that did so. */
   readonly ports: Table<number, Listening>
   /** Set when the main process is about to exec one of the image's programs. */
-  becomes: Becoming | undefined
+  pendingExec: PendingExec | undefined
   /** Absent until curl, wget or dig has run. */
   clients?: Clients
 }
@@ -40,7 +40,7 @@ export interface Listening {
   readonly text: string
 }
 
-interface Becoming {
+interface PendingExec {
   readonly run: number
   readonly argv: readonly string[]
   readonly env: Readonly<Record<string, string>>
@@ -51,18 +51,18 @@ export interface Run {
   readonly script: Script
   readonly shell: ShellState
   /** The command or pipeline that it is waiting for. */
-  readonly waits: (Wanted & { readonly progress?: ToolProgress }) | WantedPipeline | undefined
+  readonly waits: (CommandRequest & { readonly progress?: ToolProgress }) | PipelineRequest | undefined
   /** The parent run, or 0, and the exec's caller, if any. A run with neither is the container's main process. */
   readonly parent: number
-  readonly asker: Asker | undefined
+  readonly caller: ExecCaller | undefined
   /** The output buffered for the exec's caller, which is returned when the run ends. */
-  readonly said: string
+  readonly output: string
   /** The run that reads its output through a pipe, or 0. */
   readonly feeds: number
   /** Whether it reads its parent's input after its own. */
-  readonly readsOn: boolean
+  readonly inheritsInput: boolean
   /** Whether it is blocked until more input arrives. */
-  readonly hungry: boolean
+  readonly needsInput: boolean
   /** The state of a command that reads line by line. */
   readonly filter: { readonly held: string; readonly inner: unknown } | undefined
   /** For a pipeline: the number of stages still running, and the exit codes of the others, by run. */
@@ -92,7 +92,7 @@ export const noRuns = (): Runs => ({
   active: new Table(),
   requests: new Table(),
   ports: new Table(),
-  becomes: undefined,
+  pendingExec: undefined,
 })
 
 const idle: Run = deepFreeze({
@@ -100,11 +100,11 @@ const idle: Run = deepFreeze({
   shell: newShell({}),
   waits: undefined,
   parent: 0,
-  asker: undefined,
-  said: "",
+  caller: undefined,
+  output: "",
   feeds: 0,
-  readsOn: false,
-  hungry: false,
+  inheritsInput: false,
+  needsInput: false,
   filter: undefined,
   pipe: undefined,
   isJob: false,
@@ -145,7 +145,7 @@ export function isLast(runs: Pick<Runs, "active">, number: number): boolean {
   const run = runs.active.get(number)
   if (
     !run ||
-    run.asker ||
+    run.caller ||
     run.isJob ||
     run.feeds > 0 ||
     run.pipe ||
@@ -157,7 +157,7 @@ export function isLast(runs: Pick<Runs, "active">, number: number): boolean {
 }
 
 /** The run that is the container's main process: the first run, or the one that it has exec'd. */
-export function ownRun({ active }: Runs): number {
+export function mainRun({ active }: Runs): number {
   let own = 1
   for (let next: number | undefined = own; next !== undefined;) {
     own = next

@@ -3,46 +3,56 @@ import { newShell, signalNumber, type Script } from "../../shell/index.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import { hearClients } from "./clients.ts"
 import { canRun, shellOptions } from "./commands/index.ts"
-import { answerAsk, askerOf, filesOf, type Asker, type ProcessAsk, type ProcessConfig } from "./contract.ts"
+import {
+  respondToRequest,
+  execCallerOf,
+  filesOf,
+  type ExecCaller,
+  type ProcessRequest,
+  type ProcessConfig,
+} from "./contract.ts"
 import { onPort } from "./listening.ts"
-import { hearRequest, runOf } from "./requests.ts"
+import { onRequestEvent, runOf } from "./requests.ts"
 import { answered, go, resume } from "./run-commands.ts"
-import { attach, hearAttached, isAttached } from "./attached.ts"
-import { close } from "./run-input.ts"
-import { end, over, remove } from "./run-output.ts"
+import { attach, onAttachedInput, isAttached } from "./attached.ts"
+import { closeInput } from "./run-input.ts"
+import { endRun, completeCommand, remove } from "./run-output.ts"
 import { add, type Runs, type RunTimer } from "./run-state.ts"
 import { isSession, nextLine } from "./sessions.ts"
 import { isListed } from "./tools/listed.ts"
-import { type } from "./tty-input.ts"
+import { typeInput } from "./tty-input.ts"
 
 /** Takes what a kubelet asks of the runs of a container; false where it asks something else. */
-export function onExec(runs: Runs, context: Context, config: ProcessConfig, ask: ProcessAsk): boolean {
-  if (ask.type === "container/exec") {
-    const { argv, session } = ask
+export function onExec(runs: Runs, context: Context, config: ProcessConfig, request: ProcessRequest): boolean {
+  if (request.type === "container/exec") {
+    const { argv, session } = request
     if (
       session &&
       !(config.commands && (isListed(config, argv[0] ?? "") || canRun(argv, filesOf(context, config), config)))
     )
-      answerAsk(context, ask, { type: "missing", file: argv[0] ?? "" })
-    else begin(runs, context, config, argv, askerOf(ask))
+      respondToRequest(context, request, { type: "missing", file: argv[0] ?? "" })
+    else begin(runs, context, config, argv, execCallerOf(request))
     return true
   }
-  if (ask.type === "container/attach") {
-    attach(context, config, ask)
+  if (request.type === "container/attach") {
+    attach(context, config, request)
     return true
   }
-  if (ask.type !== "container/input" && ask.type !== "container/hangup") return onPort(runs, context, config, ask)
-  if (isAttached(context, config, ask)) {
-    hearAttached(runs, context, config, ask)
+  if (request.type !== "container/input" && request.type !== "container/hangup")
+    return onPort(runs, context, config, request)
+  if (isAttached(context, config, request)) {
+    onAttachedInput(runs, context, config, request)
     return true
   }
   const [number] =
-    [...runs.active.clone().entries()].find(([, { asker }]) => asker?.from === ask.from && asker.tag === ask.tag) ?? []
+    [...runs.active.clone().entries()].find(
+      ([, { caller }]) => caller?.from === request.from && caller.tag === request.tag,
+    ) ?? []
   if (number === undefined) return true
-  if (ask.type === "container/hangup") cutShort(runs, context, number)
+  if (request.type === "container/hangup") cutShort(runs, context, number)
   else {
-    type(runs, context, config, number, ask.text)
-    if (ask.over) close(runs, context, number)
+    typeInput(runs, context, config, number, request.text)
+    if (request.over) closeInput(runs, context, number)
   }
   return true
 }
@@ -63,9 +73,9 @@ export function begin(
   context: Context,
   config: ProcessConfig,
   argv: readonly string[],
-  asker?: Asker,
+  caller?: ExecCaller,
 ): void {
-  const reads = asker ? asker.session : config.reads
+  const reads = caller ? caller.session : config.reads
   const open = reads?.stdin === true
   const session = open && isSession(argv) ? { argv, tty: reads.tty } : undefined
   const number = add(runs, {
@@ -74,31 +84,31 @@ export function begin(
       open,
       options: session ? shellOptions(argv[0] ?? "", config) : [],
     }),
-    asker,
+    caller,
     session,
   })
   if (session) nextLine(runs, context, config, number)
   else go(runs, context, config, number)
   const limit: RunTimer = { type: "run/limit", run: number }
-  if (asker?.timeoutMicros !== undefined && runs.active.has(number))
-    context.timer(`limit/${number}`, (context.now + asker.timeoutMicros) as Micros, limit)
+  if (caller?.timeoutMicros !== undefined && runs.active.has(number))
+    context.timer(`limit/${number}`, (context.now + caller.timeoutMicros) as Micros, limit)
 }
 
 /** The time that an execution was given is over: it is ended, and what runs for it. */
 function cutShort(runs: Runs, context: Context, number: number): void {
-  const asker = runs.active.get(number)?.asker
+  const caller = runs.active.get(number)?.caller
   remove(runs, context, number)
-  if (asker) answerAsk(context, asker, { type: "late" })
+  if (caller) respondToRequest(context, caller, { type: "late" })
 }
 
 /** The time of a probe is over, or that of `timeout`, which BusyBox ends with SIGTERM. */
 function timeOut(runs: Runs, context: Context, config: ProcessConfig, number: number): void {
-  if (runs.active.get(number)?.asker) cutShort(runs, context, number)
-  else end(runs, context, config, number, 128 + signalNumber("TERM"))
+  if (runs.active.get(number)?.caller) cutShort(runs, context, number)
+  else endRun(runs, context, config, number, 128 + signalNumber("TERM"))
 }
 
 /** Takes a message that is about a run; false where it is not. */
-export function hearRuns(runs: Runs, context: Context, config: ProcessConfig, body: Body): boolean {
+export function onRunEvent(runs: Runs, context: Context, config: ProcessConfig, body: Body): boolean {
   if (hearClients(runs, context, config, body)) return true
   if (body.type === "run/limit") timeOut(runs, context, config, (body as RunTimer).run)
   else if (body.type === "run/wake") wakened(runs, context, config, body as RunTimer)
@@ -106,7 +116,7 @@ export function hearRuns(runs: Runs, context: Context, config: ProcessConfig, bo
     const asked = runOf(body)
     if (asked === undefined) return false
     const request = runs.requests.get(asked)
-    if (request) answered(runs, context, config, asked, hearRequest(context, config, asked, request, body))
+    if (request) answered(runs, context, config, asked, onRequestEvent(context, config, asked, request, body))
   }
   return true
 }
@@ -114,7 +124,7 @@ export function hearRuns(runs: Runs, context: Context, config: ProcessConfig, bo
 function wakened(runs: Runs, context: Context, config: ProcessConfig, { run: number, argv }: RunTimer): void {
   const run = runs.active.get(number)
   if (run?.waits && argv) resume(runs, context, config, number, argv)
-  else if (run?.waits) over(runs, context, config, number, { code: 0, output: "", errors: "" })
+  else if (run?.waits) completeCommand(runs, context, config, number, { code: 0, output: "", errors: "" })
   else if (run?.session && run.shell.at >= run.script.length) nextLine(runs, context, config, number, true)
   else if (run) go(runs, context, config, number)
 }

@@ -5,7 +5,7 @@ let laptop: Laptop
 
 beforeAll(() => {
   laptop = new Laptop({ nodes: 1 })
-  laptop.ask("kubectl run web --image=nginx:1.27; kubectl run box --image=busybox:1.37 -- sleep 3600")
+  laptop.exec("kubectl run web --image=nginx:1.27; kubectl run box --image=busybox:1.37 -- sleep 3600")
   laptop.run(20)
 })
 
@@ -14,10 +14,10 @@ function exec(args: string, ...typed: readonly string[]): string {
   const run = laptop.enter(`kubectl exec ${args}`, { shell: "1" })
   laptop.run(1)
   for (const text of typed) {
-    laptop.tell(text === "^C" ? { type: "terminal/interrupt", run } : { type: "terminal/type", run, text: `${text}\n` })
+    laptop.send(text === "^C" ? { type: "terminal/interrupt", run } : { type: "terminal/type", run, text: `${text}\n` })
     laptop.run(1)
   }
-  return laptop.said(run)
+  return laptop.output(run)
 }
 
 it("makes a shell that a script starts interactive, as k9s needs", () => {

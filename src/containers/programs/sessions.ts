@@ -1,8 +1,8 @@
-import { aliased, compile, type Script, type ShellState } from "../../shell/index.ts"
+import { expandAliases, compile, type Script, type ShellState } from "../../shell/index.ts"
 import type { Context } from "../../sim/types.ts"
 import type { ProcessConfig } from "./contract.ts"
 import { inheritLine } from "./run-input.ts"
-import { end, tell } from "./run-output.ts"
+import { endRun, routeOutput } from "./run-output.ts"
 import { change, wake, type Run, type Runs } from "./run-state.ts"
 
 const shells: readonly string[] = ["sh", "ash", "bash"]
@@ -26,11 +26,12 @@ export function nextLine(
   inheritLine(runs, number)
   const run = runs.active.get(number)
   if (!run?.session) return
-  if (!isPrompted) tell(runs, context, config, number, { fd: 1, text: promptOf(run.session, run.shell, config.env) })
+  if (!isPrompted)
+    routeOutput(runs, context, config, number, { fd: 1, text: promptOf(run.session, run.shell, config.env) })
   const line = lineOf(run)
-  if (line === null) return end(runs, context, config, number, run.shell.code)
-  if (line === undefined) return change(runs, number, { hungry: true })
-  const script = compile(aliased(line, run.shell.aliases), {
+  if (line === null) return endRun(runs, context, config, number, run.shell.code)
+  if (line === undefined) return change(runs, number, { needsInput: true })
+  const script = compile(expandAliases(line, run.shell.aliases), {
     dialect: nameOf(run.session.argv) === "bash" ? "bash" : "sh",
     pipes: "together",
     jobs: true,
@@ -38,7 +39,7 @@ export function nextLine(
   const shell = { ...run.shell, input: run.shell.input.slice(line.length + 1) }
   if ("error" in script) {
     change(runs, number, { shell: { ...shell, code: 2 } })
-    tell(runs, context, config, number, { fd: 2, text: `${script.error}\n` })
+    routeOutput(runs, context, config, number, { fd: 2, text: `${script.error}\n` })
     return nextLine(runs, context, config, number)
   }
   change(runs, number, { script: finishesLine(script), shell: { ...shell, at: 0, frames: [], loops: {} } })

@@ -1,17 +1,17 @@
 import { expect, test } from "vitest"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { PodStory } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-story.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { containerLog } from "../log-lines.ts"
 
 const epoch = 1_767_268_800_000_000
 
 /** Runs a Pod with these containers for some seconds. Returns a function that gives a container's log and exit code. */
-function play(containers: readonly object[], seconds: number): (name: string, container?: string) => string {
+function runPod(containers: readonly object[], seconds: number): (name: string, container?: string) => string {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays: { pull: "500ms" } })
-  const story = new PodStory(script)
+  const story = new PodTranscript(script)
   const spec = { nodeName: "node-1", restartPolicy: "Never", volumes: [{ name: "shared", emptyDir: {} }], containers }
-  story.play(
+  story.execute(
     `run 12s\nPOST /api/v1/namespaces/default/pods ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "p" }, spec })}\nrun ${seconds}s`,
   )
   return (container) => {
@@ -32,7 +32,7 @@ const shell = (name: string, ...command: readonly string[]): object => ({
 })
 
 test("the commands of a minimal image work in simulated time", () => {
-  const said = play(
+  const outputOf = runPod(
     [
       shell(
         "dates",
@@ -63,8 +63,9 @@ test("the commands of a minimal image work in simulated time", () => {
     ],
     14,
   )
-  expect(["dates", "files", "text", "words", "unknown", "nested"].map((name) => `${name}:\n${said(name)}`).join("\n"))
-    .toMatchInlineSnapshot(`
+  expect(
+    ["dates", "files", "text", "words", "unknown", "nested"].map((name) => `${name}:\n${outputOf(name)}`).join("\n"),
+  ).toMatchInlineSnapshot(`
       "dates:
       0: Thu Jan  1 12:00:13 UTC 2026
       1: Thu Jan  1 12:00:14 UTC 2026
@@ -100,7 +101,7 @@ test("the commands of a minimal image work in simulated time", () => {
 })
 
 test("the containers of a Pod reach each other as localhost, and follow each other's files", () => {
-  const said = play(
+  const outputOf = runPod(
     [
       { name: "web", image: "nginx:1.27" },
       shell(
@@ -114,7 +115,7 @@ test("the containers of a Pod reach each other as localhost, and follow each oth
     ],
     14,
   )
-  expect(["asks", "follows", "web"].map((name) => `${name}:\n${said(name)}`).join("\n")).toMatchInlineSnapshot(`
+  expect(["asks", "follows", "web"].map((name) => `${name}:\n${outputOf(name)}`).join("\n")).toMatchInlineSnapshot(`
     "asks:
     <title>Welcome to nginx!</title>
     Connecting to 127.0.0.1 (127.0.0.1:80)

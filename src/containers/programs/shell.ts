@@ -1,11 +1,11 @@
 import type { Body, Context, Program, State } from "../../sim/types.ts"
 import { launch } from "../images/image.ts"
 import { pulledImage } from "../images/pulled.ts"
-import { isProcessAsk, type ProcessConfig } from "./contract.ts"
-import { over } from "./run-output.ts"
-import { noRuns, ownRun, type Runs } from "./run-state.ts"
-import { begin, hearRuns, onExec } from "./runs.ts"
-import { signalled } from "./signals.ts"
+import { isProcessRequest, type ProcessConfig } from "./contract.ts"
+import { completeCommand } from "./run-output.ts"
+import { noRuns, mainRun, type Runs } from "./run-state.ts"
+import { begin, onRunEvent, onExec } from "./runs.ts"
+import { deliverSignal } from "./signals.ts"
 import { task } from "./task.ts"
 import { teachingServer } from "./teaching-server.ts"
 import { isListed, notSimulated } from "./tools/listed.ts"
@@ -24,7 +24,7 @@ interface ShellProcess {
 }
 
 /** The programs that a shell can `exec`. Minimal shells do this automatically for their last command. */
-const others: Readonly<Record<string, Program>> = {
+const execTargets: Readonly<Record<string, Program>> = {
   task: task as Program,
   "teaching-server": teachingServer as Program,
   "web-server": webServer as Program,
@@ -43,28 +43,32 @@ export const shell: Program<ShellProcess> = {
   },
   handle(state, body, context) {
     const { config, runs, program, memory } = state
-    if (program !== "") return others[program]?.handle(memory, body, context)
+    if (program !== "") return execTargets[program]?.handle(memory, body, context)
     if (body.type === "shell/begin") begin(runs, context, config, config.argv)
     else if (body.type === "process/impaired") state.impaired = Object.freeze(body)
-    else if (body.type === "signal/term") signalled(runs, context, config, ownRun(runs), "TERM")
-    else if (!hearRuns(runs, context, config, body) && isProcessAsk(body)) onExec(runs, context, config, body)
-    if (runs.becomes) become(state, context, runs.becomes)
+    else if (body.type === "signal/term") deliverSignal(runs, context, config, mainRun(runs), "TERM")
+    else if (!onRunEvent(runs, context, config, body) && isProcessRequest(body)) onExec(runs, context, config, body)
+    if (runs.pendingExec) execProgram(state, context, runs.pendingExec)
   },
 }
 
 /** Execs one of the image's programs, if it has one of this name. */
-function become(state: ShellProcess, context: Context, { run, argv, env }: NonNullable<Runs["becomes"]>): void {
+function execProgram(
+  state: ShellProcess,
+  context: Context,
+  { run, argv, env }: NonNullable<Runs["pendingExec"]>,
+): void {
   const { config, runs } = state
   const [file = ""] = argv
   const found = pulledImage(context, config.image)
   const directory = runs.active.get(run)?.shell.directory ?? config.directory
   const launched = found ? launch(found.image, { ...config, argv, env, directory }, () => false) : undefined
-  runs.becomes = undefined
+  runs.pendingExec = undefined
   const notFound = { code: 127, output: "", errors: `sh: ${file}: not found\n` }
-  if (launched?.type !== "run" || !others[launched.program])
-    return over(runs, context, config, run, isListed(config, file) ? notSimulated(file) : notFound)
+  if (launched?.type !== "run" || !execTargets[launched.program])
+    return completeCommand(runs, context, config, run, isListed(config, file) ? notSimulated(file) : notFound)
   updateCgroup(context, config.container, { restingBytes: restingUsage(config.image).bytes })
   state.program = launched.program
-  state.memory = others[launched.program]?.start(context, launched.config) ?? {}
-  if (state.impaired) others[launched.program]?.handle(state.memory, state.impaired, context)
+  state.memory = execTargets[launched.program]?.start(context, launched.config) ?? {}
+  if (state.impaired) execTargets[launched.program]?.handle(state.memory, state.impaired, context)
 }

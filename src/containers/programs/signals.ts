@@ -1,23 +1,28 @@
-import { done, type Ended } from "../../shell/commands/contract.ts"
+import { done, type CommandExit } from "../../shell/commands/contract.ts"
 import { signalName, signalNumber } from "../../shell/index.ts"
 import type { Context, TermSignal } from "../../sim/types.ts"
 import type { ProcessConfig } from "./contract.ts"
-import { end, over } from "./run-output.ts"
-import { change, ownRun, type Runs } from "./run-state.ts"
+import { endRun, completeCommand } from "./run-output.ts"
+import { change, mainRun, type Runs } from "./run-state.ts"
 
 /** `wait`: blocks until all of a run's background jobs, or the listed ones, have ended. */
-export function waitFor(runs: Runs, number: number, [, ...words]: readonly string[]): Ended | undefined {
+export function waitFor(runs: Runs, number: number, [, ...words]: readonly string[]): CommandExit | undefined {
   const { jobs = {} } = runs.active.get(number) ?? {}
-  const wanted = words.length > 0 ? words.map(Number) : Object.keys(jobs).map(Number)
-  const unknown = wanted.some((each) => jobs[each] === undefined)
-  if (unknown || wanted.every((each) => jobs[each] !== null))
-    return done(unknown ? 127 : words.length > 0 ? (jobs[wanted.at(-1) ?? 0] ?? 0) : 0)
-  change(runs, number, { awaits: wanted })
+  const awaited = words.length > 0 ? words.map(Number) : Object.keys(jobs).map(Number)
+  const unknown = awaited.some((each) => jobs[each] === undefined)
+  if (unknown || awaited.every((each) => jobs[each] !== null))
+    return done(unknown ? 127 : words.length > 0 ? (jobs[awaited.at(-1) ?? 0] ?? 0) : 0)
+  change(runs, number, { awaits: awaited })
   return undefined
 }
 
 /** `kill`. PID 1 is the container's main process, which may be a server. */
-export function kill(runs: Runs, context: Context, config: ProcessConfig, [, ...words]: readonly string[]): Ended {
+export function kill(
+  runs: Runs,
+  context: Context,
+  config: ProcessConfig,
+  [, ...words]: readonly string[],
+): CommandExit {
   const [first = ""] = words
   const named = first.startsWith("-")
   const signal = named ? signalName(first === "-s" ? (words[1] ?? "") : first.slice(1)) : "TERM"
@@ -26,7 +31,7 @@ export function kill(runs: Runs, context: Context, config: ProcessConfig, [, ...
   if (missing !== undefined) return done(1, "", `sh: can't kill pid ${missing}: No such process\n`)
   const term: TermSignal = { type: "signal/term" }
   for (const each of numbers)
-    if (each !== "1") signalled(runs, context, config, Number(each), signal)
+    if (each !== "1") deliverSignal(runs, context, config, Number(each), signal)
     // The kernel does not deliver a signal to a container's PID 1 unless it has a handler for it.
     else if (signal === "TERM") context.send(context.self, 0, (context.now + 1) as Context["now"], term)
   return done(0)
@@ -36,11 +41,18 @@ export function kill(runs: Runs, context: Context, config: ProcessConfig, [, ...
  * Delivers a signal to a run. It runs the trap between two commands, or else terminates. The container's main process
  * is not terminated.
  */
-export function signalled(runs: Runs, context: Context, config: ProcessConfig, number: number, signal: string): void {
+export function deliverSignal(
+  runs: Runs,
+  context: Context,
+  config: ProcessConfig,
+  number: number,
+  signal: string,
+): void {
   const run = runs.active.get(number)
   if (!run || signal === "0") return
   if (run.shell.traps[signal] === undefined || signal === "KILL")
-    return number === ownRun(runs) ? undefined : end(runs, context, config, number, 128 + signalNumber(signal))
+    return number === mainRun(runs) ? undefined : endRun(runs, context, config, number, 128 + signalNumber(signal))
   change(runs, number, { shell: { ...run.shell, signals: [...run.shell.signals, signal] } })
-  if (run.awaits) over(runs, context, config, number, { code: 128 + signalNumber(signal), output: "", errors: "" })
+  if (run.awaits)
+    completeCommand(runs, context, config, number, { code: 128 + signalNumber(signal), output: "", errors: "" })
 }

@@ -2,8 +2,8 @@ import { instantAt, type Instant } from "../../base/instant.ts"
 import { commandFailed, klogLine, type Level } from "../../config/klog.ts"
 import { StartupError, type Startup } from "../../config/startup.ts"
 import type { Context } from "../../sim/types.ts"
-import { normal } from "../files/filesystem.ts"
-import { exitWith, fileOf, say, type ProcessConfig } from "./contract.ts"
+import { normalizePath } from "../files/filesystem.ts"
+import { exitWith, fileOf, writeOutput, type ProcessConfig } from "./contract.ts"
 import { isAddress } from "../../api/x509/certificates.ts"
 import { textAt } from "../../base/json-path.ts"
 import { ownAddress } from "../../net/host-network.ts"
@@ -12,7 +12,7 @@ const timeOf = ({ epochMicros, now }: Context): Instant => instantAt(epochMicros
 
 /** Writes a line in klog's format to a container's log. */
 export function klog(context: Context, process: Pick<ProcessConfig, "container">, level: Level, text: string): void {
-  say(context, process, `${klogLine(level, timeOf(context), 1, text)}\n`)
+  writeOutput(context, process, `${klogLine(level, timeOf(context), 1, text)}\n`)
 }
 
 export function machineOf(context: Context): Pick<Startup, "hostName" | "address" | "resolve"> {
@@ -57,12 +57,12 @@ export function configure<T>(context: Context, process: ProcessConfig, read: (st
       env: process.env,
       argv: process.argv,
       now: timeOf(context),
-      read: (path) => fileOf(context, process, normal(path)),
+      read: (path) => fileOf(context, process, normalizePath(path)),
       log: (level, text) => klog(context, process, level, text),
     })
   } catch (error) {
     if (!(error instanceof StartupError)) throw error
-    if (error.isUsage) say(context, process, `Error: ${error.message}\n`)
+    if (error.isUsage) writeOutput(context, process, `Error: ${error.message}\n`)
     else klog(context, process, "E", commandFailed(error.message))
     noteError(context, error.message)
     exitWith(context, process, 1)

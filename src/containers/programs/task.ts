@@ -1,6 +1,6 @@
 import type { Program } from "../../sim/types.ts"
-import { exitWith, isProcessAsk, say, type ProcessConfig } from "./contract.ts"
-import { hearRuns, onExec } from "./runs.ts"
+import { exitWith, isProcessRequest, writeOutput, type ProcessConfig } from "./contract.ts"
+import { onRunEvent, onExec } from "./runs.ts"
 import { noRuns, type Runs } from "./run-state.ts"
 import { compute } from "./usage.ts"
 import { finishAt } from "../resources/cpu.ts"
@@ -25,9 +25,9 @@ export const task: Program<Task> = {
   handle({ config, runs }, body, context) {
     if (body.type === "task/done") {
       compute(context, config, config.task.micros)
-      say(context, config, config.task.says)
+      writeOutput(context, config, config.task.says)
       exitWith(context, config, config.task.code)
-    } else if (hearRuns(runs, context, config, body) || !isProcessAsk(body)) return
+    } else if (onRunEvent(runs, context, config, body) || !isProcessRequest(body)) return
     else onExec(runs, context, config, body)
   },
 }

@@ -2,10 +2,18 @@ import { Table } from "../../base/table.ts"
 import { millis, seconds, type Micros } from "../../base/time.ts"
 import { refuseExchange } from "../../net/exchange.ts"
 import type { Body, Context, Impaired, Program } from "../../sim/types.ts"
-import { answerAsk, exitWith, isProcessAsk, bindPort, say, type ProcessAsk, type ProcessConfig } from "./contract.ts"
-import { beginRequest, hearRequest, runOf, type Request } from "./requests.ts"
+import {
+  respondToRequest,
+  exitWith,
+  isProcessRequest,
+  bindPort,
+  writeOutput,
+  type ProcessRequest,
+  type ProcessConfig,
+} from "./contract.ts"
+import { beginRequest, onRequestEvent, runOf, type Request } from "./requests.ts"
 import { noRuns, type Runs } from "./run-state.ts"
-import { hearRuns, onExec } from "./runs.ts"
+import { onRunEvent, onExec } from "./runs.ts"
 import { compute, hold } from "./usage.ts"
 import { finishAt, isNodeBusy } from "../resources/cpu.ts"
 import { mayBind } from "../security.ts"
@@ -41,12 +49,12 @@ export interface TeachingConfig extends ProcessConfig {
   readonly behaviour: Behaviour
 }
 
-type Get = Extract<ProcessAsk, { readonly type: "container/get" }>
+type Get = Extract<ProcessRequest, { readonly type: "container/get" }>
 
 /** A request being processed: its start time, and the upstream responses so far. Frozen. */
 interface Work {
   readonly since: Micros
-  readonly heard: readonly string[]
+  readonly responses: readonly string[]
 }
 
 interface TeachingServer {
@@ -67,12 +75,12 @@ interface TeachingServer {
 }
 
 /** The default CPU time per request, which is negligible. */
-const answerMicros = 500
+const defaultCpuMicros = 500
 
 /** The memory used per request in flight. */
 const requestBytes = 1_048_576
 
-interface Moment extends Body {
+interface ServerTimer extends Body {
   readonly type: "teaching/listen" | "teaching/crash" | "teaching/hang" | "teaching/worked"
   readonly work: number
 }
@@ -87,10 +95,10 @@ export const teachingServer: Program<TeachingServer> = {
   start(context, config) {
     const own = config as unknown as TeachingConfig
     const { startSeconds, crashSeconds, hangSeconds } = own.behaviour
-    at(context, "listen", seconds(startSeconds))
-    if (crashSeconds > 0) at(context, "crash", seconds(crashSeconds))
-    if (hangSeconds > 0) at(context, "hang", seconds(hangSeconds))
-    if (startSeconds > 0) say(context, own, `starting, which takes ${startSeconds} s (START_SECONDS)\n`)
+    schedule(context, "listen", seconds(startSeconds))
+    if (crashSeconds > 0) schedule(context, "crash", seconds(crashSeconds))
+    if (hangSeconds > 0) schedule(context, "hang", seconds(hangSeconds))
+    if (startSeconds > 0) writeOutput(context, own, `starting, which takes ${startSeconds} s (START_SECONDS)\n`)
     return {
       config: own,
       runs: noRuns(),
@@ -105,47 +113,47 @@ export const teachingServer: Program<TeachingServer> = {
     }
   },
   handle(state, body, context) {
-    if (body.type.startsWith("teaching/")) return onMoment(state, context, body as Moment)
+    if (body.type.startsWith("teaching/")) return onTimer(state, context, body as ServerTimer)
     if (body.type === "signal/term") return onTerm(state, context)
     if (body.type === "process/impaired") return void (state.failing = (body as Impaired).failing)
     const call = state.calls.get(runOf(body) ?? 0)
     if (call)
-      return heard(
+      return onUpstreamProgress(
         state,
         context,
         runOf(body) ?? 0,
         call.work,
-        hearRequest(context, state.config, runOf(body) ?? 0, call.request, body),
+        onRequestEvent(context, state.config, runOf(body) ?? 0, call.request, body),
       )
-    if (!hearRuns(state.runs, context, state.config, body) && isProcessAsk(body)) onAsk(state, context, body)
+    if (!onRunEvent(state.runs, context, state.config, body) && isProcessRequest(body)) onRequest(state, context, body)
   },
 }
 
-function at(context: Context, what: "listen" | "crash" | "hang", after: Micros): void {
-  const moment: Moment = { type: `teaching/${what}`, work: 0 }
-  context.timer(what, (context.now + Math.max(1, after)) as Micros, moment)
+function schedule(context: Context, what: "listen" | "crash" | "hang", after: Micros): void {
+  const timer: ServerTimer = { type: `teaching/${what}`, work: 0 }
+  context.timer(what, (context.now + Math.max(1, after)) as Micros, timer)
 }
 
-function onMoment(state: TeachingServer, context: Context, { type, work }: Moment): void {
+function onTimer(state: TeachingServer, context: Context, { type, work }: ServerTimer): void {
   const { config } = state
   const { port, crashSeconds, hangSeconds } = config.behaviour
   if (type === "teaching/worked") return worked(state, context, work)
   if (type === "teaching/crash") {
-    say(context, config, `crashing after ${crashSeconds} s (CRASH_AFTER)\n`)
+    writeOutput(context, config, `crashing after ${crashSeconds} s (CRASH_AFTER)\n`)
     return exitWith(context, config, 1)
   }
   if (type === "teaching/hang") {
-    say(context, config, `hanging after ${hangSeconds} s (HANG_AFTER)\n`)
+    writeOutput(context, config, `hanging after ${hangSeconds} s (HANG_AFTER)\n`)
     state.stage = "hung"
   } else if (!bindPort(context, config, port)) {
-    say(
+    writeOutput(
       context,
       config,
       mayBind(config.security, port) ? `port ${port} is already in use\n` : `port ${port}: permission denied\n`,
     )
     exitWith(context, config, 1)
   } else {
-    say(context, config, `listening on port ${port}\n`)
+    writeOutput(context, config, `listening on port ${port}\n`)
     state.stage = "serving"
   }
 }
@@ -154,7 +162,7 @@ function onTerm(state: TeachingServer, context: Context): void {
   const { config, unanswered } = state
   const { shutdown } = config.behaviour
   if (shutdown === "never") return
-  say(
+  writeOutput(
     context,
     config,
     shutdown === "abrupt" || unanswered.size === 0
@@ -166,54 +174,55 @@ function onTerm(state: TeachingServer, context: Context): void {
   else if (unanswered.size === 0) exitWith(context, config, 0)
 }
 
-function onAsk(state: TeachingServer, context: Context, ask: ProcessAsk): void {
-  if (onExec(state.runs, context, state.config, ask)) return
-  if (ask.type === "container/health")
-    return answerAsk(context, ask, { type: state.stage === "hung" ? "unimplemented" : "serving" })
-  if (ask.type === "container/connect") return answerAsk(context, ask, { type: "connected" })
-  if (ask.type === "container/request") return answerAsk(context, ask, { type: "http", status: 400, body: "" })
-  if (ask.type !== "container/get") return
+function onRequest(state: TeachingServer, context: Context, request: ProcessRequest): void {
+  if (onExec(state.runs, context, state.config, request)) return
+  if (request.type === "container/health")
+    return respondToRequest(context, request, { type: state.stage === "hung" ? "unimplemented" : "serving" })
+  if (request.type === "container/connect") return respondToRequest(context, request, { type: "connected" })
+  if (request.type === "container/request")
+    return respondToRequest(context, request, { type: "http", status: 400, body: "" })
+  if (request.type !== "container/get") return
   // During shutdown, finish the requests in flight but refuse new connections.
-  if (state.stage === "ending" && !ask.passage?.established)
-    return ask.passage
-      ? refuseExchange(context, { ...ask, passage: ask.passage })
-      : answerAsk(context, ask, { type: "refused" })
+  if (state.stage === "ending" && !request.passage?.established)
+    return request.passage
+      ? refuseExchange(context, { ...request, passage: request.passage })
+      : respondToRequest(context, request, { type: "refused" })
   const number = state.next++
   const { capacity, queue } = state.config.behaviour
-  state.unanswered.set(number, ask)
+  state.unanswered.set(number, request)
   // Memory is only updated on the next request, because most servers do not release it promptly.
   hold(context, state.config, state.unanswered.size * requestBytes)
   if (state.stage === "hung") return
-  if (state.failing) answer(state, context, number, 503, "503 Service Unavailable\n")
+  if (state.failing) respond(state, context, number, 503, "503 Service Unavailable\n")
   else if (capacity === 0 || state.work.size < capacity) begin(state, context, number)
   else if (state.waiting.size < queue) state.waiting.set(number, true)
-  else answer(state, context, number, 503, "request queue is full (QUEUE)\n")
+  else respond(state, context, number, 503, "request queue is full (QUEUE)\n")
 }
 
 function begin(state: TeachingServer, context: Context, number: number, atLeast = 0): void {
   const { latencyMillis, jitterMillis, processorMillis } = state.config.behaviour
-  state.work.set(number, Object.freeze({ since: context.now, heard: Object.freeze([]) }))
+  state.work.set(number, Object.freeze({ since: context.now, responses: Object.freeze([]) }))
   const micros =
     atLeast + millis(latencyMillis) + (jitterMillis > 0 ? context.draw("latency", millis(jitterMillis)) : 0)
-  const cpuMicros = millis(processorMillis) || (isNodeBusy(context) ? answerMicros : 0)
+  const cpuMicros = millis(processorMillis) || (isNodeBusy(context) ? defaultCpuMicros : 0)
   state.busyUntil = finishAt(context, state.config, state.busyUntil, cpuMicros)
-  const moment: Moment = { type: "teaching/worked", work: number }
+  const timer: ServerTimer = { type: "teaching/worked", work: number }
   const until = Math.max(context.now + micros, state.busyUntil) as Micros
-  if (until > context.now) context.timer(`work/${number}`, until, moment)
+  if (until > context.now) context.timer(`work/${number}`, until, timer)
   else worked(state, context, number)
 }
 
 /** Runs after a request's own work is done. Calls the upstreams one at a time, then responds. */
 function worked(state: TeachingServer, context: Context, number: number): void {
   const { calls, callMillisMax, failPercent } = state.config.behaviour
-  const { heard: known = [] } = state.work.get(number) ?? {}
+  const { responses: known = [] } = state.work.get(number) ?? {}
   const next = calls[known.length]
   if (!next)
     return context.draw("failures", 100) < failPercent
       ? finish(state, context, number, 500, "failed (FAIL_PERCENT)\n")
       : finish(state, context, number, 200, `${state.config.behaviour.text}\n${known.join("")}`)
   const call = state.runs.next++
-  heard(
+  onUpstreamProgress(
     state,
     context,
     call,
@@ -231,7 +240,7 @@ function worked(state: TeachingServer, context: Context, number: number): void {
 }
 
 /** Handles the progress or result of an upstream call. */
-function heard(
+function onUpstreamProgress(
   state: TeachingServer,
   context: Context,
   call: number,
@@ -242,37 +251,37 @@ function heard(
   state.calls.delete(call)
   const work = state.work.get(number)
   const { calls, fallback } = state.config.behaviour
-  const host = calls[work?.heard.length ?? 0]?.host ?? ""
+  const host = calls[work?.responses.length ?? 0]?.host ?? ""
   if (!work) return
   if (next.code !== 0 && fallback === undefined)
     return finish(state, context, number, 502, `${host}: ${next.errors.replace(/^curl: \(\d+\) /, "")}`)
-  const said = next.code === 0 ? next.output : `${fallback ?? ""}\n`
+  const response = next.code === 0 ? next.output : `${fallback ?? ""}\n`
   state.work.set(
     number,
-    Object.freeze({ ...work, heard: Object.freeze([...work.heard, said.replace(/^(?=.)/gm, "  ")]) }),
+    Object.freeze({ ...work, responses: Object.freeze([...work.responses, response.replace(/^(?=.)/gm, "  ")]) }),
   )
   worked(state, context, number)
 }
 
 function finish(state: TeachingServer, context: Context, number: number, status: number, body: string): void {
   const { since = context.now } = state.work.get(number) ?? {}
-  compute(context, state.config, millis(state.config.behaviour.processorMillis) || answerMicros)
+  compute(context, state.config, millis(state.config.behaviour.processorMillis) || defaultCpuMicros)
   state.work.delete(number)
-  say(
+  writeOutput(
     context,
     state.config,
     `${state.unanswered.get(number)?.path ?? ""} ${status} after ${Math.round((context.now - since) / 1_000)} ms\n`,
   )
-  answer(state, context, number, status, body)
+  respond(state, context, number, status, body)
   const first = state.waiting.first()
   if (!first) return
   state.waiting.delete(first[0])
   begin(state, context, first[0], 1)
 }
 
-function answer(state: TeachingServer, context: Context, number: number, status: number, body: string): void {
-  const ask = state.unanswered.get(number)
+function respond(state: TeachingServer, context: Context, number: number, status: number, body: string): void {
+  const request = state.unanswered.get(number)
   state.unanswered.delete(number)
-  if (ask) answerAsk(context, ask, { type: "http", status, body })
+  if (request) respondToRequest(context, request, { type: "http", status, body })
   if (state.stage === "ending" && state.unanswered.size === 0) exitWith(context, state.config, 0)
 }

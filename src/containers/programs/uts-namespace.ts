@@ -2,10 +2,13 @@
 import type { Disk } from "../../sim/types.ts"
 import { hostNameKey } from "../files/disk-layout.ts"
 import { cgroupOf } from "../resources/cgroups.ts"
-import type { Surroundings } from "./commands/contract.ts"
+import type { ContainerCommandContext } from "./commands/contract.ts"
 import type { ProcessConfig } from "./contract.ts"
 
-export function utsNamespaceOf(disk: Disk, process: ProcessConfig): Pick<Surroundings, "hostName" | "setHostName"> {
+export function utsNamespaceOf(
+  disk: Disk,
+  process: ProcessConfig,
+): Pick<ContainerCommandContext, "hostName" | "setHostName"> {
   const original = process.files["/etc/hostname"]?.trim() ?? ""
   const pod = cgroupOf(disk, process.container)?.uid
   if (pod === undefined || process.security?.hostNetwork) return { hostName: original }

@@ -2,18 +2,18 @@ import type { Micros } from "../../base/time.ts"
 import type { Body, Context, Impaired, Program } from "../../sim/types.ts"
 import { stamps } from "../logs.ts"
 import {
-  answerAsk,
+  respondToRequest,
   exitWith,
   fileOf,
   filesOf,
-  isProcessAsk,
+  isProcessRequest,
   bindPort,
   portBinding,
-  say,
+  writeOutput,
   type Outcome,
-  type ProcessAsk,
+  type ProcessRequest,
 } from "./contract.ts"
-import { hearRuns, onExec } from "./runs.ts"
+import { onRunEvent, onExec } from "./runs.ts"
 import { noRuns, type Runs } from "./run-state.ts"
 import type { ServerConfig } from "./server-config.ts"
 import { http } from "./servers/handler.ts"
@@ -37,14 +37,14 @@ interface ServerState {
 }
 
 /** Fires when the CPU work for a response is done. */
-interface Worked extends Body {
+interface WorkDone extends Body {
   readonly type: "server/worked"
-  readonly ask: ProcessAsk
+  readonly ask: ProcessRequest
   readonly result: Outcome["result"]
 }
 
 /** The CPU time charged for other responses, which are sent immediately. */
-const answerMicros = 500
+const defaultCpuMicros = 500
 
 /** Serves its ports until it is terminated. With no ports it only waits. */
 export const webServer: Program<ServerState> = {
@@ -55,7 +55,7 @@ export const webServer: Program<ServerState> = {
     const { greeting = "", taken = "" } = own.server
     const free = own.ports.every((port) => bindPort(context, own, port))
     const denied = own.ports.find((port) => !mayBind(own.security, port))
-    say(
+    writeOutput(
       context,
       own,
       free ? greeting : denied === undefined ? taken : `cannot bind port ${denied}: Permission denied\n`,
@@ -75,17 +75,17 @@ export const webServer: Program<ServerState> = {
   },
   handle(state, body, context) {
     const { config, runs } = state
-    if (!isProcessAsk(body) && serverOf(state, context)?.hear(body)) return
+    if (!isProcessRequest(body) && serverOf(state, context)?.hear(body)) return
     if (body.type === "server/taken") exitWith(context, config, config.server.takenCode)
     else if (body.type === "signal/term") {
       if (config.server.ignoresTerm) return
-      say(context, config, config.server.farewell ?? "")
+      writeOutput(context, config, config.server.farewell ?? "")
       exitWith(context, config, config.server.termCode)
     } else if (body.type === "server/worked") {
-      compute(context, config, config.server.workMicros ?? answerMicros)
-      answerAsk(context, (body as Worked).ask, (body as Worked).result)
+      compute(context, config, config.server.workMicros ?? defaultCpuMicros)
+      respondToRequest(context, (body as WorkDone).ask, (body as WorkDone).result)
     } else if (body.type === "process/impaired") state.failing = (body as Impaired).failing
-    else if (!hearRuns(runs, context, config, body) && isProcessAsk(body)) answer(state, context, body)
+    else if (!onRunEvent(runs, context, config, body) && isProcessRequest(body)) onRequest(state, context, body)
   },
 }
 
@@ -93,25 +93,25 @@ export const webServer: Program<ServerState> = {
 function serverOf(state: ServerState, context: Context): ServerProcess | undefined {
   const { handler } = state.config.server
   if (!handler) return undefined
-  return new ServerProcess(handlerOf(handler), state, context, (ask, result) => {
+  return new ServerProcess(handlerOf(handler), state, context, (request, result) => {
     state.answers++
-    respond(state, context, ask, result)
+    respond(state, context, request, result)
   })
 }
 
-function answer(state: ServerState, context: Context, ask: ProcessAsk): void {
+function onRequest(state: ServerState, context: Context, request: ProcessRequest): void {
   const { config, runs, startedAt } = state
-  if (onExec(runs, context, config, ask)) return
-  if (ask.type === "container/request" && (state.failing || !config.server.handler))
-    return answerAsk(context, ask, http(400, ""))
-  const server = state.failing && ask.type === "container/get" ? undefined : serverOf(state, context)
-  if (server && "binding" in ask) return server.accept(ask)
-  if (ask.type === "container/health")
-    return answerAsk(context, ask, { type: config.server.health ? "serving" : "unimplemented" })
-  if (ask.type === "container/connect") return answerAsk(context, ask, { type: "connected" })
-  if (ask.type !== "container/get") return
+  if (onExec(runs, context, config, request)) return
+  if (request.type === "container/request" && (state.failing || !config.server.handler))
+    return respondToRequest(context, request, http(400, ""))
+  const server = state.failing && request.type === "container/get" ? undefined : serverOf(state, context)
+  if (server && "binding" in request) return server.accept(request)
+  if (request.type === "container/health")
+    return respondToRequest(context, request, { type: config.server.health ? "serving" : "unimplemented" })
+  if (request.type === "container/connect") return respondToRequest(context, request, { type: "connected" })
+  if (request.type !== "container/get") return
   state.answers++
-  const page = pageAt(config, context, ask.path.replace(/[?#].*$/, ""))
+  const page = pageAt(config, context, request.path.replace(/[?#].*$/, ""))
   const failing = context.now >= startedAt + (config.server.failsAfterMicros ?? Infinity)
   const [status, body] = state.failing
     ? [503, "503 Service Unavailable\n"]
@@ -122,33 +122,33 @@ function answer(state: ServerState, context: Context, ask: ProcessAsk): void {
         : [200, page]
   const uptime = (context.now - startedAt) / 1_000_000
   if (config.server.access === "bootcamp")
-    say(
+    writeOutput(
       context,
       config,
       `Running On: ${config.env["HOSTNAME"] ?? ""} | Total Requests: ${state.answers} | App Uptime: ${uptime.toFixed(3)} seconds | Log Time: ${stamps.milli}\n`,
     )
   else if (config.server.access)
-    say(
+    writeOutput(
       context,
       config,
       accessLine(
         config.server.access,
-        ask.passage && ask.client !== "127.0.0.1" ? { ...ask, client: ask.passage.client } : ask,
+        request.passage && request.client !== "127.0.0.1" ? { ...request, client: request.passage.client } : request,
         status,
         body.length,
       ),
     )
-  respond(state, context, ask, { type: "http", status, body })
+  respond(state, context, request, { type: "http", status, body })
 }
 
-function respond(state: ServerState, context: Context, ask: ProcessAsk, result: Outcome["result"]): void {
-  const { workMicros = isNodeBusy(context) ? answerMicros : undefined } = state.config.server
+function respond(state: ServerState, context: Context, request: ProcessRequest, result: Outcome["result"]): void {
+  const { workMicros = isNodeBusy(context) ? defaultCpuMicros : undefined } = state.config.server
   if (workMicros === undefined) {
-    compute(context, state.config, answerMicros)
-    return answerAsk(context, ask, result)
+    compute(context, state.config, defaultCpuMicros)
+    return respondToRequest(context, request, result)
   }
   state.busyUntil = finishAt(context, state.config, state.busyUntil, workMicros)
-  const worked: Worked = { type: "server/worked", ask, result }
+  const worked: WorkDone = { type: "server/worked", ask: request, result }
   context.timer(`answer/${state.answers}`, state.busyUntil, worked)
 }
 
@@ -169,7 +169,7 @@ function listing(config: ServerConfig, context: Context, directory: string): str
 /** An access log line in the real servers' format. */
 function accessLine(
   format: "combined" | "common",
-  { path, agent, client }: Extract<ProcessAsk, { type: "container/get" }>,
+  { path, agent, client }: Extract<ProcessRequest, { type: "container/get" }>,
   status: number,
   bytes: number,
 ): string {

@@ -7,7 +7,15 @@ import { millis, plus, seconds, type Micros } from "../../base/time.ts"
 import { fromJson } from "../../cel/json.ts"
 import type { WebRequest, WebResponse } from "../../net/web.ts"
 import type { Body, Context, Impaired, Program } from "../../sim/types.ts"
-import { answerAsk, exitWith, isProcessAsk, bindPort, say, type ProcessAsk, type ProcessConfig } from "./contract.ts"
+import {
+  respondToRequest,
+  exitWith,
+  isProcessRequest,
+  bindPort,
+  writeOutput,
+  type ProcessRequest,
+  type ProcessConfig,
+} from "./contract.ts"
 import { goListenError } from "./servers/handler.ts"
 
 /** See the help text in images/webhook.ts. */
@@ -31,7 +39,7 @@ interface WebhookState {
 
 interface Reviewed extends Body {
   readonly type: "webhook/reviewed"
-  readonly ask: ProcessAsk
+  readonly ask: ProcessRequest
   readonly response: WebResponse
 }
 
@@ -43,7 +51,7 @@ export const webhookServer: Program<WebhookState> = {
     const config = given as unknown as WebhookState["config"]
     const { port } = config.settings
     const isFree = bindPort(context, config, port)
-    say(context, config, isFree ? `listening on :${port}\n` : goListenError(config, port))
+    writeOutput(context, config, isFree ? `listening on :${port}\n` : goListenError(config, port))
     if (!isFree) context.timer("exit", plus(context.now, 1 as Micros), { type: "webhook/exit" })
     return { config, startedAt: context.now, reviews: 0, failing: false }
   },
@@ -51,8 +59,9 @@ export const webhookServer: Program<WebhookState> = {
     if (body.type === "webhook/exit") exitWith(context, state.config, 1)
     else if (body.type === "signal/term") exitWith(context, state.config, 0)
     else if (body.type === "process/impaired") state.failing = (body as Impaired).failing
-    else if (body.type === "webhook/reviewed") answerAsk(context, (body as Reviewed).ask, (body as Reviewed).response)
-    else if (isProcessAsk(body)) answer(state, context, body)
+    else if (body.type === "webhook/reviewed")
+      respondToRequest(context, (body as Reviewed).ask, (body as Reviewed).response)
+    else if (isProcessRequest(body)) answer(state, context, body)
   },
 }
 
@@ -63,34 +72,39 @@ const json = (status: number, body: Json): WebResponse => ({
   headers: { "content-type": "application/json" },
 })
 
-function answer(state: WebhookState, context: Context, ask: ProcessAsk): void {
+function answer(state: WebhookState, context: Context, call: ProcessRequest): void {
   const { config } = state
-  if (ask.type === "container/exec") return answerAsk(context, ask, { type: "missing", file: ask.argv[0] ?? "" })
-  if (ask.type === "container/connect") return answerAsk(context, ask, { type: "connected" })
-  if (ask.type === "container/health") return answerAsk(context, ask, { type: "unimplemented" })
-  if (ask.type !== "container/get") return
-  const [path] = ask.path.split("?")
-  if (state.failing) return answerAsk(context, ask, json(503, "unavailable"))
-  if (path === "/healthz") return answerAsk(context, ask, json(200, "ok"))
-  if (path !== "/validate" && path !== "/mutate") return answerAsk(context, ask, json(404, "not found"))
-  const request = reviewIn(ask)
-  if (!request) return answerAsk(context, ask, json(400, "expected a POST with an AdmissionReview"))
+  if (call.type === "container/exec")
+    return respondToRequest(context, call, { type: "missing", file: call.argv[0] ?? "" })
+  if (call.type === "container/connect") return respondToRequest(context, call, { type: "connected" })
+  if (call.type === "container/health") return respondToRequest(context, call, { type: "unimplemented" })
+  if (call.type !== "container/get") return
+  const [path] = call.path.split("?")
+  if (state.failing) return respondToRequest(context, call, json(503, "unavailable"))
+  if (path === "/healthz") return respondToRequest(context, call, json(200, "ok"))
+  if (path !== "/validate" && path !== "/mutate") return respondToRequest(context, call, json(404, "not found"))
+  const request = reviewIn(call)
+  if (!request) return respondToRequest(context, call, json(400, "expected a POST with an AdmissionReview"))
 
   const { hangSeconds, latencyMillis, warning } = config.settings
   const name = textAt(request, "name") || textAt(request, "object", "metadata", "generateName")
   const target = [textAt(request, "namespace"), name].filter(Boolean).join("/")
   const subject = `${textAt(request, "operation")} ${textAt(request, "kind", "kind")} ${target}`
   if (hangSeconds > 0 && context.now >= state.startedAt + seconds(hangSeconds))
-    return say(context, config, `${subject}: waiting for a free worker\n`)
+    return writeOutput(context, config, `${subject}: waiting for a free worker\n`)
   const decision = (path === "/mutate" ? mutate : validate)(config.settings, variablesOf(request))
-  say(context, config, `${subject}: ${decision["allowed"] ? (decision["patch"] ? "patched" : "allowed") : "denied"}\n`)
+  writeOutput(
+    context,
+    config,
+    `${subject}: ${decision["allowed"] ? (decision["patch"] ? "patched" : "allowed") : "denied"}\n`,
+  )
   const response = json(200, {
     kind: "AdmissionReview",
     apiVersion: "admission.k8s.io/v1",
     response: { uid: textAt(request, "uid"), ...decision, ...(warning ? { warnings: [warning] } : {}) },
   })
-  if (latencyMillis === 0) return answerAsk(context, ask, response)
-  const reviewed: Reviewed = { type: "webhook/reviewed", ask, response }
+  if (latencyMillis === 0) return respondToRequest(context, call, response)
+  const reviewed: Reviewed = { type: "webhook/reviewed", ask: call, response }
   context.timer(`review/${++state.reviews}`, plus(context.now, millis(latencyMillis)), reviewed)
 }
 

@@ -1,7 +1,7 @@
 // A container's file system with finite space: writes can fail, count as memory in a tmpfs, and reach the kubelet.
 import { isLargeFile, largeFile, sizeOfText } from "../../shell/large-files.ts"
 import type { Context } from "../../sim/types.ts"
-import { normal, type FileSystem, type Usage } from "../files/filesystem.ts"
+import { normalizePath, type FileSystem, type Usage } from "../files/filesystem.ts"
 import { isInMemory } from "../files/mount-table.ts"
 import { mountAt, type Mount } from "../files/mounts.ts"
 import { remoteOf } from "../files/remote-volumes.ts"
@@ -21,10 +21,10 @@ interface Writer {
 }
 
 export function metered(files: FileSystem, context: Context, writer: Writer): FileSystem {
-  const remoteAt = (path: string) => remoteOf(context.disk, mountAt(writer.mounts, normal(path)))
+  const remoteAt = (path: string) => remoteOf(context.disk, mountAt(writer.mounts, normalizePath(path)))
   return {
     ...files,
-    usage: (path) => usageAt(context, writer, normal(path)),
+    usage: (path) => usageAt(context, writer, normalizePath(path)),
     makeDirectory: (path) => (remoteAt(path)?.revoked ? ioError : files.makeDirectory(path)),
     write(path, text) {
       const tmpfs = tmpfsAt(writer, path)
@@ -68,7 +68,7 @@ function usageAt({ disk }: Context, { mounts }: Writer, path: string): Usage | u
 const tmpfsAt = ({ mounts }: Writer, path: string): Tmpfs | undefined =>
   mounts.find(
     (mount): mount is Tmpfs =>
-      mount.type === "disk" && mount.tmpfsBytes !== undefined && normal(path).startsWith(`${mount.path}/`),
+      mount.type === "disk" && mount.tmpfsBytes !== undefined && normalizePath(path).startsWith(`${mount.path}/`),
   )
 
 /** Adding up the whole disk is too slow for every write, so it is done only for large files and while a fault fills it. */

@@ -1,4 +1,4 @@
-import { tellLocally, type LocalNews } from "../../net/local.ts"
+import { notifyLocally, type LocalNotification } from "../../net/local.ts"
 import { processWatch, type Body, type Context, type Program } from "../../sim/types.ts"
 import { processIn } from "../runtime/records.ts"
 import { countMemory, setLoad } from "./accounting.ts"
@@ -23,7 +23,7 @@ export interface FillFault extends Body {
 }
 
 /** Tells the kubelet that memory, disk space or process IDs may be short. `oomVictim` is set if the node ran out of memory. */
-export interface UsageNews extends LocalNews {
+export interface UsageNews extends LocalNotification {
   readonly type: "usage/changed"
   readonly oomVictim?: string
 }
@@ -46,7 +46,7 @@ export const resourceMonitor: Program = {
 
 export function tellUsage(context: Context, details: Pick<UsageNews, "oomVictim"> = {}): void {
   const news: UsageNews = { type: "usage/changed", binding: processWatch, ...details }
-  tellLocally(context, news)
+  notifyLocally(context, news)
 }
 
 function injectLoad(context: Context, { process, name, load }: LoadFault): void {

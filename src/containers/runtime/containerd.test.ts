@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { PodStory } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-story.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { conditionsOf } from "../../kubelet/node-status/node-status.ts"
 
@@ -8,21 +8,21 @@ const pod = (name: string): string =>
   `POST ${path} ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name }, spec: { nodeName: "node-1", containers: [{ name: "web", image: "nginx:1.27" }] } })}`
 
 /** A ready node with one Pod. */
-function node(): PodStory {
+function node(): PodTranscript {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays: { pull: "500ms" } })
-  script.play("run 12s")
-  const story = new PodStory(script)
-  story.play(`${pod("web")}\nrun 20s`)
+  script.execute("run 12s")
+  const story = new PodTranscript(script)
+  story.execute(`${pod("web")}\nrun 20s`)
   return story
 }
 
 /** The status and message of the node's Ready condition. */
-function readiness({ script }: PodStory): string {
+function readiness({ script }: PodTranscript): string {
   const ready = conditionsOf(script.object("nodes/node-1")).find(({ type }) => type === "Ready")
   return `${ready?.status}: ${ready?.message}`
 }
 
-const servers = ({ script }: PodStory): number =>
+const servers = ({ script }: PodTranscript): number =>
   (script.world.kernels[0]?.hosts ?? [])
     .flatMap(({ actors }) => actors)
     .filter((actor) => actor?.program === "web-server" && actor.condition !== "ended").length
@@ -30,7 +30,7 @@ const servers = ({ script }: PodStory): number =>
 describe("a node without its container runtime", () => {
   it("keeps containers running but starts and stops none, is NotReady after 30 s, and catches up when the runtime returns", () => {
     const story = node()
-    expect(story.play(`stop containerd on node-1\nrun 5s\n${pod("late")}\nDELETE ${path}/web\nrun 40s`))
+    expect(story.execute(`stop containerd on node-1\nrun 5s\n${pod("late")}\nDELETE ${path}/web\nrun 40s`))
       .toMatchInlineSnapshot(`
       "  37.05  late is created
         37.05  web: grace 30
@@ -40,11 +40,11 @@ describe("a node without its container runtime", () => {
         37.55  late FailedCreatePodSandBox: Failed to create pod sandbox: rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused""
     `)
     expect([servers(story), readiness(story)]).toEqual([1, "False: container runtime is down"])
-    story.play("run 180s")
+    story.execute("run 180s")
     expect(readiness(story)).toMatch(
       /^False: \[container runtime is down, PLEG is not healthy: pleg was last seen active 3m\d+\.\d+s ago; threshold is 3m0s\]$/,
     )
-    expect(story.play("start containerd on node-1\nrun 20s")).toMatchInlineSnapshot(`
+    expect(story.execute("start containerd on node-1\nrun 20s")).toMatchInlineSnapshot(`
       " 260.65  web/web Killing x2: Stopping container web
        260.75  web: phase Succeeded, PodReadyToStartContainers False, Initialized True(PodCompleted), Ready False(PodCompleted), ContainersReady False(PodCompleted), web ended(0 Completed)
        260.90  web: grace 0
@@ -60,14 +60,14 @@ describe("a node without its container runtime", () => {
 
   it("is unaffected by a quick restart of the runtime", () => {
     const story = node()
-    expect(story.play("kill containerd on node-1\nrun 60s")).toBe("")
+    expect(story.execute("kill containerd on node-1\nrun 60s")).toBe("")
     expect(readiness(story)).toBe("True: kubelet is posting ready status")
   })
 
   it("detects afterwards that a container exited in the meantime", () => {
     const story = node()
-    expect(story.play("stop containerd on node-1\nrun 1s\nkill web/web on node-1\nrun 20s")).toBe("")
-    expect(story.play("start containerd on node-1\nrun 5s")).toMatchInlineSnapshot(`
+    expect(story.execute("stop containerd on node-1\nrun 1s\nkill web/web on node-1\nrun 20s")).toBe("")
+    expect(story.execute("start containerd on node-1\nrun 5s")).toMatchInlineSnapshot(`
       "  53.85  web/web Pulled: Container image "nginx:1.27" already present on machine and can be accessed by the pod
         53.90  web: Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), web ended(137 Error)
         53.90  web/web Created x2: Container created
@@ -78,13 +78,13 @@ describe("a node without its container runtime", () => {
 
   it("waits two minutes for a runtime that hangs", () => {
     const story = node()
-    expect(story.play(`hang containerd on node-1\nrun 1s\n${pod("late")}\nrun 130s`)).toMatchInlineSnapshot(`
+    expect(story.execute(`hang containerd on node-1\nrun 1s\n${pod("late")}\nrun 130s`)).toMatchInlineSnapshot(`
       "  33.05  late is created
         33.05  late: PodReadyToStartContainers False, Initialized True, Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), PodScheduled True, web ContainerCreating
        152.05  late FailedCreatePodSandBox: Failed to create pod sandbox: rpc error: code = DeadlineExceeded desc = context deadline exceeded"
     `)
     expect(readiness(story)).toBe("False: container runtime is down")
-    expect(story.play("resume containerd on node-1\nrun 15s")).toMatchInlineSnapshot(`
+    expect(story.execute("resume containerd on node-1\nrun 15s")).toMatchInlineSnapshot(`
       " 165.60  late/web Pulled: Container image "nginx:1.27" already present on machine and can be accessed by the pod
        165.65  late: PodReadyToStartContainers True, ip 10.244.0.3
        165.65  late/web Created: Container created
@@ -95,9 +95,9 @@ describe("a node without its container runtime", () => {
 
   it("cannot start its kubelet either", () => {
     const story = node()
-    story.play("stop containerd on node-1\nrun 1s\nkill kubelet on node-1\nrun 35s")
+    story.execute("stop containerd on node-1\nrun 1s\nkill kubelet on node-1\nrun 35s")
     expect(story.script.runs("node-1", "kubelet")).toBe(false)
-    story.play("start containerd on node-1\nrun 15s")
+    story.execute("start containerd on node-1\nrun 15s")
     expect([story.script.runs("node-1", "kubelet"), servers(story)]).toEqual([true, 1])
   })
 })

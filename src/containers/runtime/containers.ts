@@ -1,20 +1,20 @@
 import { deepFreeze } from "../../base/freeze.ts"
 import { isObject } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
-import { tellLocally } from "../../net/local.ts"
+import { notifyLocally } from "../../net/local.ts"
 import { processWatch, type ActorId, type Context, type TermSignal } from "../../sim/types.ts"
 import { removeBelow } from "../files/filesystem.ts"
 import { attachedKey, exitKey, hostNameKey, layerOf, logKey, usageKey } from "../files/disk-layout.ts"
 import { argvOf, launch, type Image } from "../images/image.ts"
 import { pulledImage } from "../images/pulled.ts"
 import { filesOf, type ProcessConfig } from "../programs/contract.ts"
-import type { ContainerEnded, NewContainer, NewProcess, RuntimeAsk } from "./cri.ts"
+import type { ContainerEnded, NewContainer, NewProcess, RuntimeRequest } from "./cri.ts"
 import { imageIn, podIn, podsIn, podKey, processIn, storeRoots, type RuntimeContainer } from "./records.ts"
 import { familiarName, startError } from "./errors.ts"
 import { stopSandboxes } from "./sandboxes.ts"
-import { hexadecimal, store, sync, type Running, type RuntimeState } from "./state.ts"
+import { hexadecimal, store, sync, type RunningContainer, type RuntimeState } from "./state.ts"
 import { terminationMessage } from "./termination-message.ts"
-import { seenFrom } from "../files/working-directory.ts"
+import { withWorkingDirectory } from "../files/working-directory.ts"
 import { resolveSecurity } from "../security.ts"
 import { createCgroup, removeCgroup, updateCgroup } from "../resources/accounting.ts"
 import { cgroupOf } from "../resources/cgroups.ts"
@@ -75,14 +75,14 @@ export function createContainer(
 export function startContainer(
   state: RuntimeState,
   context: Context,
-  { uid, id, process: asked }: Extract<RuntimeAsk, { type: "cri/StartContainer" }>,
+  { uid, id, process: asked }: Extract<RuntimeRequest, { type: "cri/StartContainer" }>,
 ): string | undefined {
   const { sandboxes, containers } = podIn(context.disk, uid, state.name)
   const container = containers.find((each) => each.id === id)
   const found = pulledImage(context, container?.image ?? "", state.name)
   if (!container || !found) return `container "${id}" in namespace "k8s.io": not found`
   const process = processOf(container, found.image, sandboxes[0]?.ip ?? "", asked)
-  const files = seenFrom(filesOf(context, process), process.directory)
+  const files = withWorkingDirectory(filesOf(context, process), process.directory)
   const launched = launch(found.image, process, (path) => files.size(path) !== undefined)
   const [executable = ""] = process.argv
   const isDenied =
@@ -155,7 +155,7 @@ const processOf = (
 export function updateResources(
   state: RuntimeState,
   context: Context,
-  { uid, updates }: Extract<RuntimeAsk, { type: "cri/UpdateContainerResources" }>,
+  { uid, updates }: Extract<RuntimeRequest, { type: "cri/UpdateContainerResources" }>,
 ): void {
   const containers = podIn(context.disk, uid, state.name).containers.map((record) => {
     const { resources } = updates.find(({ id }) => id === record.id) ?? {}
@@ -168,7 +168,7 @@ export function updateResources(
 /** Sends SIGTERM to the containers' processes or, with `force`, kills them. */
 export function stopContainers(
   context: Context,
-  { uid, ids, force }: Extract<RuntimeAsk, { type: "cri/StopContainer" }>,
+  { uid, ids, force }: Extract<RuntimeRequest, { type: "cri/StopContainer" }>,
 ): void {
   const signal: TermSignal = { type: "signal/term" }
   for (const id of ids) {
@@ -216,7 +216,7 @@ function wipe(context: Context, id: string): void {
 }
 
 /** Marks a container as exited when its process exits. */
-export function ended(state: RuntimeState, context: Context, actor: ActorId, exitCode: number): void {
+export function onProcessExited(state: RuntimeState, context: Context, actor: ActorId, exitCode: number): void {
   const running = state.running.get(actor)
   if (!running) return
   state.running.delete(actor)
@@ -226,7 +226,7 @@ export function ended(state: RuntimeState, context: Context, actor: ActorId, exi
 function end(
   state: RuntimeState,
   context: Context,
-  { uid, id }: Running,
+  { uid, id }: RunningContainer,
   exitCode: number,
   reason = exitCode === 0 ? "Completed" : cgroupOf(context.disk, id)?.oomKilled ? "OOMKilled" : "Error",
 ): void {
@@ -235,11 +235,16 @@ function end(
   const lastWords = podIn(context.disk, uid, state.name).containers.find((each) => each.id === id)?.lastWords
   const message = lastWords ? terminationMessage(context.disk, id, lastWords, exitCode, context.epochMicros) : ""
   change(state, context, { uid, id }, { state: "exited", exitCode, reason, message, finishedAt: context.now })
-  const news: ContainerEnded = { type: "cri/ended", binding: processWatch, uid, id, exitCode }
-  tellLocally(context, news)
+  const notification: ContainerEnded = { type: "cri/ended", binding: processWatch, uid, id, exitCode }
+  notifyLocally(context, notification)
 }
 
-function change(state: RuntimeState, context: Context, { uid, id }: Running, fields: Partial<RuntimeContainer>): void {
+function change(
+  state: RuntimeState,
+  context: Context,
+  { uid, id }: RunningContainer,
+  fields: Partial<RuntimeContainer>,
+): void {
   const changed = ({ process: _process, ...record }: RuntimeContainer): RuntimeContainer => ({ ...record, ...fields })
   store(state, context, uid, {
     containers: podIn(context.disk, uid, state.name).containers.map((each) => (each.id === id ? changed(each) : each)),

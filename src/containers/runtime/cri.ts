@@ -2,11 +2,11 @@ import { runtimes, type RuntimeName } from "../../config/runtimes.ts"
 import type { PortMapping } from "../../net/host-network.ts"
 import type { Result } from "../../base/result.ts"
 import type { Micros } from "../../base/time.ts"
-import type { LocalAsk, LocalNews } from "../../net/local.ts"
+import type { LocalRequest, LocalNotification } from "../../net/local.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import type { Mount } from "../files/mounts.ts"
-import type { AttachAsk, ExecAsk, InputAsk, StandardInput } from "../programs/contract.ts"
-import type { LastWords, Requirements } from "./records.ts"
+import type { AttachRequest, ExecRequest, InputRequest, StandardInput } from "../programs/contract.ts"
+import type { TerminationMessageSource, Requirements } from "./records.ts"
 import type { SecurityRequest } from "../security.ts"
 import type { CgroupSettings } from "../resources/cgroups.ts"
 
@@ -23,7 +23,7 @@ export interface NewContainer {
   readonly asked: string
   readonly image: string
   readonly restartCount: number
-  readonly lastWords: LastWords
+  readonly lastWords: TerminationMessageSource
 }
 
 /** The parameters for starting a container's process, besides its image and its Pod's address. */
@@ -57,7 +57,7 @@ export type SandboxAddress = { readonly host: string } | { readonly range: strin
  * records.ts. One request can stop several containers. The kubelet times their grace period, and `force` kills them
  * immediately.
  */
-export type RuntimeAsk =
+export type RuntimeRequest =
   | { readonly type: "cri/Version" }
   | {
       readonly type: "cri/RunPodSandbox"
@@ -89,17 +89,17 @@ export type RuntimeAsk =
       readonly type: "cri/Exec"
       readonly uid: string
       readonly id: string
-      readonly words: ExecAsk | AttachAsk | InputAsk
+      readonly words: ExecRequest | AttachRequest | InputRequest
     }
 
 /** A request as a message. An empty tag means that no response is expected. */
-export type RuntimeCall = LocalAsk & RuntimeAsk
+export type RuntimeCall = LocalRequest & RuntimeRequest
 
 /** The caller, and the tag that identifies its request. */
-export type Caller = Pick<LocalAsk, "from" | "tag">
+export type Caller = Pick<LocalRequest, "from" | "tag">
 
 /** The result of a call, or its gRPC error. */
-export interface RuntimeAnswer extends Body {
+export interface RuntimeResponse extends Body {
   readonly type: "cri/answer"
   readonly tag: string
   readonly result: Result<unknown>
@@ -112,13 +112,13 @@ export interface PulledImage {
   readonly waitedMicros: Micros
 }
 
-export function answer(context: Context, { from, tag }: Caller, result: Result<unknown>): void {
-  const answered: RuntimeAnswer = { type: "cri/answer", tag, result }
-  if (tag) context.send(from, 0, (context.now + 1) as Micros, answered)
+export function respondToCall(context: Context, { from, tag }: Caller, result: Result<unknown>): void {
+  const response: RuntimeResponse = { type: "cri/answer", tag, result }
+  if (tag) context.send(from, 0, (context.now + 1) as Micros, response)
 }
 
 /** Sent to the watcher of the host's processes when the runtime detects that a container has exited. */
-export interface ContainerEnded extends LocalNews {
+export interface ContainerEnded extends LocalNotification {
   readonly type: "cri/ended"
   readonly uid: string
   readonly id: string

@@ -2,11 +2,11 @@
 import { refusal } from "../../base/result.ts"
 import type { Micros } from "../../base/time.ts"
 import { dockerSocket, runtimes } from "../../config/runtimes.ts"
-import { askLocally, type LocalRefused } from "../../net/local.ts"
+import { requestLocally, type LocalRefused } from "../../net/local.ts"
 import type { ActorId, Context, Program } from "../../sim/types.ts"
 import { unitCondition } from "./connection.ts"
-import { ended } from "./containers.ts"
-import { answer, criSockets, isRuntimeCall, type RuntimeAnswer } from "./cri.ts"
+import { onProcessExited } from "./containers.ts"
+import { respondToCall, criSockets, isRuntimeCall, type RuntimeResponse } from "./cri.ts"
 import { podsIn } from "./records.ts"
 import { stopSandboxes } from "./sandboxes.ts"
 import { handleRuntimeEvent, startRuntime } from "./service.ts"
@@ -34,14 +34,14 @@ export const dockerd: Program<RuntimeState> = {
     }
     // containerd starts the processes of Docker's containers.
     if (isRuntimeCall(body) && body.type === "cri/StartContainer" && unitCondition(context, "containerd") !== "running")
-      return answer(context, body, refusal(containerdDown))
+      return respondToCall(context, body, refusal(containerdDown))
     handleRuntimeEvent(state, body, context)
   },
 }
 
 function stopEverything(state: RuntimeState, context: Context): void {
   for (const process of [...state.running.keys()] as ActorId[]) {
-    ended(state, context, process, killedExitCode)
+    onProcessExited(state, context, process, killedExitCode)
     context.kill(process, killedExitCode)
   }
   for (const [uid] of podsIn(context.disk, "docker")) stopSandboxes(state, context, uid)
@@ -62,9 +62,9 @@ export const criDockerd: Program = {
       // The output of a command is streamed from its container straight to the caller.
       const isRelayed = body.type !== "cri/Exec" && Boolean(body.tag)
       const caller = isRelayed ? { from: context.self, tag: `${body.from} ${body.tag}` } : {}
-      askLocally(context, { ...body, ...caller, binding: dockerApi })
+      requestLocally(context, { ...body, ...caller, binding: dockerApi })
     } else if (body.type === "cri/answer" || body.type === "local/refused") {
-      const { tag } = body as RuntimeAnswer | LocalRefused
+      const { tag } = body as RuntimeResponse | LocalRefused
       const space = tag.indexOf(" ")
       const reply = { ...body, tag: tag.slice(space + 1) }
       context.send(Number(tag.slice(0, space)) as ActorId, 0, (context.now + 1) as Micros, reply)

@@ -3,8 +3,8 @@ import { seconds, type Micros } from "../../base/time.ts"
 import { call, hangUp, type Delivery } from "../../net/rpc.ts"
 import { dial } from "../../net/sockets.ts"
 import type { Body, Context } from "../../sim/types.ts"
-import { registryPort, type RegistryAnswer, type RegistryAsk } from "../registry.ts"
-import { answer, type Caller, type PulledImage } from "./cri.ts"
+import { registryPort, type RegistryResponse, type RegistryRequest } from "../registry.ts"
+import { respondToCall, type Caller, type PulledImage } from "./cri.ts"
 import { missingImageError, unreachableRegistryError } from "./errors.ts"
 import { imageIn } from "./records.ts"
 import { storeImage, type RuntimeState } from "./state.ts"
@@ -17,14 +17,17 @@ interface PullTimer extends Body {
   readonly type: "pull/done"
 }
 
-const patience = seconds(300)
+const requestTimeout = seconds(300)
 
 const isPullTag = (tag: unknown): tag is PullTag => typeof tag === "object" && tag !== null && "pull" in tag
 
 /** Queues an image pull. Pulls are serialized, which is the kubelet's default. */
 export function pull(state: RuntimeState, context: Context, { from, tag }: Caller, reference: string): void {
   const { puller } = state
-  puller.queue.set(puller.next++, Object.freeze({ from, tag, reference, askedAt: context.now, cause: context.cause }))
+  puller.queue.set(
+    puller.next++,
+    Object.freeze({ from, tag, reference, requestedAt: context.now, cause: context.cause }),
+  )
   if (puller.current === 0) begin(state, context)
 }
 
@@ -42,41 +45,41 @@ function begin(state: RuntimeState, context: Context): void {
   })
 }
 
-function send({ net, puller }: RuntimeState, context: Context, ask: RegistryAsk): void {
+function send({ net, puller }: RuntimeState, context: Context, request: RegistryRequest): void {
   const tag: PullTag = Object.freeze({ pull: puller.current })
-  call(context, net, puller.connection, Object.freeze(ask), tag, patience)
+  call(context, net, puller.connection, Object.freeze(request), tag, requestTimeout)
 }
 
 /** Handles a network delivery for the current pull. */
-export function hearPull(state: RuntimeState, context: Context, delivery: Delivery): void {
+export function onPullDelivery(state: RuntimeState, context: Context, delivery: Delivery): void {
   const { puller, config } = state
   if (!("tag" in delivery) || !isPullTag(delivery.tag) || delivery.tag.pull !== puller.current) return
   const reference = puller.queue.get(puller.current)?.reference ?? ""
   if (delivery.type === "failed")
     return settle(state, context, refusal(unreachableRegistryError(state.name, reference, delivery.error.message)))
   if (delivery.type !== "response") return
-  const said = delivery.payload as RegistryAnswer
-  if (said.type === "manifest") {
-    puller.manifest = said
+  const response = delivery.payload as RegistryResponse
+  if (response.type === "manifest") {
+    puller.manifest = response
     // The image was pulled while this request was queued.
     if (imageIn(context.disk, reference, state.name)) return finish(state, context, pulled(state, context))
-    if (config.pullMicros === undefined) return send(state, context, { type: "layers", bytes: said.sizeBytes })
+    if (config.pullMicros === undefined) return send(state, context, { type: "layers", bytes: response.sizeBytes })
   }
   settle(
     state,
     context,
-    said.type === "manifest" || said.type === "layers"
+    response.type === "manifest" || response.type === "layers"
       ? pulled(state, context)
-      : refusal(missingImageError(state.name, reference, said.type)),
+      : refusal(missingImageError(state.name, reference, response.type)),
   )
 }
 
 function pulled({ puller }: RuntimeState, { now }: Context): Result<PulledImage> {
-  const askedAt = puller.queue.get(puller.current)?.askedAt ?? now
+  const requestedAt = puller.queue.get(puller.current)?.requestedAt ?? now
   return success({
     sizeBytes: puller.manifest.sizeBytes,
     micros: (now - puller.since) as Micros,
-    waitedMicros: (now - askedAt) as Micros,
+    waitedMicros: (now - requestedAt) as Micros,
   })
 }
 
@@ -90,7 +93,7 @@ function settle(state: RuntimeState, context: Context, outcome: Result<PulledIma
 }
 
 /** Finishes a pull once its configured duration has passed. */
-export function pullTurn(state: RuntimeState, context: Context): void {
+export function onPullTimer(state: RuntimeState, context: Context): void {
   const { outcome } = state.puller
   if (outcome) finish(state, context, outcome.ok ? pulled(state, context) : outcome)
 }
@@ -105,5 +108,5 @@ function finish(state: RuntimeState, context: Context, outcome: Result<PulledIma
   begin(state, context)
   if (!done) return
   if (outcome.ok) storeImage(state, context, done.reference, manifest)
-  answer(context, done, outcome)
+  respondToCall(context, done, outcome)
 }

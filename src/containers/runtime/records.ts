@@ -14,7 +14,7 @@ import type { User } from "../../shell/permissions.ts"
  * The source of a container's termination message: a file that it writes or, with `fromLog`, the end of its log if it
  * fails without one.
  */
-export interface LastWords {
+export interface TerminationMessageSource {
   readonly path: string
   readonly fromLog: boolean
 }
@@ -42,7 +42,7 @@ export interface RuntimeContainer {
   readonly imageRef: string
   readonly restartCount: number
   /** The source of its termination message. */
-  readonly lastWords?: LastWords
+  readonly lastWords?: TerminationMessageSource
   /** The requests and limits that are in force. */
   readonly resources?: Requirements
   /** The user that its process was started as. */

@@ -1,7 +1,7 @@
 import { addressAt, formatAddress, parseCidr, sizeOf } from "../../base/cidr.ts"
 import { addInterface, networkOf, removeInterface } from "../../net/host-network.ts"
 import type { Context } from "../../sim/types.ts"
-import type { RuntimeAsk, SandboxAddress } from "./cri.ts"
+import type { RuntimeRequest, SandboxAddress } from "./cri.ts"
 import { podIn, type Sandbox } from "./records.ts"
 import { hexadecimal, store, type RuntimeState } from "./state.ts"
 
@@ -17,7 +17,7 @@ const interfaceName = (sandbox: string): string => `veth${sandbox.slice(0, 8)}`
 export function makeSandbox(
   state: RuntimeState,
   context: Context,
-  { uid, name, namespace, attempt, address, portMappings = [] }: Extract<RuntimeAsk, { type: "cri/RunPodSandbox" }>,
+  { uid, name, namespace, attempt, address, portMappings = [] }: Extract<RuntimeRequest, { type: "cri/RunPodSandbox" }>,
 ): Sandbox | undefined {
   const ip = addressFor(context, address)
   if (ip === undefined) return undefined

@@ -6,10 +6,10 @@ import { refusal, success } from "../../base/result.ts"
 import type { Micros } from "../../base/time.ts"
 import { receive } from "../../net/rpc.ts"
 import type { Body, Context, ProcessEnded } from "../../sim/types.ts"
-import type { ProcessAsk } from "../programs/contract.ts"
+import type { ProcessRequest } from "../programs/contract.ts"
 import {
   createContainer,
-  ended,
+  onProcessExited,
   recover,
   removeContainers,
   removePod,
@@ -17,8 +17,8 @@ import {
   stopContainers,
   updateResources,
 } from "./containers.ts"
-import { answer, isRuntimeCall, type RuntimeCall } from "./cri.ts"
-import { hearPull, pull, pullTurn } from "./puller.ts"
+import { respondToCall, isRuntimeCall, type RuntimeCall } from "./cri.ts"
+import { onPullDelivery, pull, onPullTimer } from "./puller.ts"
 import { processIn } from "./records.ts"
 import { makeSandbox, stopSandboxes } from "./sandboxes.ts"
 import { newRuntime, synced, type RuntimeConfig, type RuntimeState } from "./state.ts"
@@ -36,13 +36,13 @@ export function handleRuntimeEvent(state: RuntimeState, body: Body, context: Con
   if (isRuntimeCall(body)) return serve(state, context, body)
   switch (body.type) {
     case "process/ended":
-      return ended(state, context, (body as ProcessEnded).actor, (body as ProcessEnded).exitCode)
+      return onProcessExited(state, context, (body as ProcessEnded).actor, (body as ProcessEnded).exitCode)
     case "runtime/synced":
       return synced(state, context)
     case "pull/done":
-      return pullTurn(state, context)
+      return onPullTimer(state, context)
     default:
-      for (const delivery of receive(context, state.net, body) ?? []) hearPull(state, context, delivery)
+      for (const delivery of receive(context, state.net, body) ?? []) onPullDelivery(state, context, delivery)
   }
 }
 
@@ -52,19 +52,19 @@ const noAddress =
 function serve(state: RuntimeState, context: Context, call: RuntimeCall): void {
   switch (call.type) {
     case "cri/Version":
-      return answer(context, call, success(null))
+      return respondToCall(context, call, success(null))
     case "cri/RunPodSandbox":
-      return answer(context, call, makeSandbox(state, context, call) ? success(null) : refusal(noAddress))
+      return respondToCall(context, call, makeSandbox(state, context, call) ? success(null) : refusal(noAddress))
     case "cri/StopPodSandbox":
       stopSandboxes(state, context, call.uid)
-      return answer(context, call, success(null))
+      return respondToCall(context, call, success(null))
     case "cri/RemovePodSandbox":
       return removePod(state, context, call.uid)
     case "cri/CreateContainer":
-      return answer(context, call, success(createContainer(state, context, call.uid, call.container).id))
+      return respondToCall(context, call, success(createContainer(state, context, call.uid, call.container).id))
     case "cri/StartContainer": {
       const error = startContainer(state, context, call)
-      return answer(context, call, error === undefined ? success(null) : refusal(error))
+      return respondToCall(context, call, error === undefined ? success(null) : refusal(error))
     }
     case "cri/StopContainer":
       return stopContainers(context, call)
@@ -72,13 +72,13 @@ function serve(state: RuntimeState, context: Context, call: RuntimeCall): void {
       return removeContainers(state, context, call.uid, call.ids)
     case "cri/UpdateContainerResources":
       updateResources(state, context, call)
-      return answer(context, call, success(null))
+      return respondToCall(context, call, success(null))
     case "cri/PullImage":
       return pull(state, context, call, call.image)
     default: {
       const process = processIn(context.disk, call.uid, call.id)
-      const ask = { ...call.words, from: call.from, tag: call.tag } as ProcessAsk
-      if (process !== undefined) context.send(process, 0, (context.now + 1) as Micros, ask)
+      const request = { ...call.words, from: call.from, tag: call.tag } as ProcessRequest
+      if (process !== undefined) context.send(process, 0, (context.now + 1) as Micros, request)
     }
   }
 }

@@ -24,13 +24,13 @@ export interface RuntimeState {
   readonly net: Sockets
   readonly puller: Puller
   /** Running containers, by process. */
-  readonly running: Table<number, Running>
+  readonly running: Table<number, RunningContainer>
   /** Whether a disk sync is running, and whether something was written during it. */
   syncing: boolean
   unsynced: boolean
 }
 
-export interface Running {
+export interface RunningContainer {
   readonly uid: string
   readonly id: string
 }
@@ -51,7 +51,7 @@ interface Puller {
 /** A queued pull request. Frozen. */
 interface Pull extends Caller {
   readonly reference: string
-  readonly askedAt: Micros
+  readonly requestedAt: Micros
   /** The event that requested it, kept because it may wait for other pulls. */
   readonly cause: EventId
 }

@@ -2,13 +2,16 @@ import type { Container } from "../../api/kinds/core/pod/types.ts"
 import type { Disk } from "../../sim/types.ts"
 import { layerOf } from "../files/disk-layout.ts"
 import { logTail } from "../log-lines.ts"
-import type { LastWords } from "./records.ts"
+import type { TerminationMessageSource } from "./records.ts"
 
 const messageMax = 4_096
 const logMax = 2_048
 const logLinesMax = 80
 
-export const lastWordsOf = ({ terminationMessagePath, terminationMessagePolicy }: Container): LastWords =>
+export const terminationMessageSourceOf = ({
+  terminationMessagePath,
+  terminationMessagePolicy,
+}: Container): TerminationMessageSource =>
   Object.freeze({
     path: terminationMessagePath || "/dev/termination-log",
     fromLog: terminationMessagePolicy === "FallbackToLogsOnError",
@@ -18,7 +21,7 @@ export const lastWordsOf = ({ terminationMessagePath, terminationMessagePolicy }
 export function terminationMessage(
   disk: Disk,
   container: string,
-  { path, fromLog }: LastWords,
+  { path, fromLog }: TerminationMessageSource,
   exitCode: number,
   epochMicros: number,
 ): string {

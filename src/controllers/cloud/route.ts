@@ -6,7 +6,7 @@ import type { CloudRoute } from "../../cloud/routes.ts"
 import {
   readMax,
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   type Controller,
   type Plan,
@@ -87,7 +87,7 @@ function compare(routes: readonly CloudRoute[], view: View): Plan {
 function createRoute(node: Node): Write {
   const { name, uid } = node.metadata
   const cidr = routedCidr(node) ?? ""
-  const message = `Could not create route ${uid} ${cidr} for node ${name}: ${serverWords}`
+  const message = `Could not create route ${uid} ${cidr} for node ${name}: ${serverMessagePlaceholder}`
   return {
     method: "PUT",
     path: cloudPath("routes", name),

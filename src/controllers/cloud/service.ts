@@ -5,7 +5,15 @@ import { seconds } from "../../base/time.ts"
 import { cloudPath } from "../../cloud/api.ts"
 import { loadBalancerCollection, type LoadBalancerSpec } from "../../cloud/load-balancer.ts"
 import { involving, type EventDraft, type Involved } from "../../client/event-correlation.ts"
-import { readOf, settled, type Controller, type Plan, type Reply, type Told, type View } from "../runtime/contract.ts"
+import {
+  readOf,
+  settled,
+  type Controller,
+  type Plan,
+  type Reply,
+  type ControllerEvent,
+  type View,
+} from "../runtime/contract.ts"
 import { backingOff, callCloud, forgetCalls, replyFor, retryLater, type Backoff } from "./cloud-calls.ts"
 import { isTarget, loadBalancerName, specOf, wantsLoadBalancer } from "./load-balancer-spec.ts"
 import type { Node } from "./nodes.ts"
@@ -66,14 +74,15 @@ export const cloudService: Controller = {
 const isSame = (a: object | undefined, b: object | undefined): boolean => equalJson(a as Json, b as Json)
 
 function nextOperation(service: Service | undefined, applied: Applied | undefined, view: View): Operation | undefined {
-  const isWanted = service !== undefined && wantsLoadBalancer(service)
+  const isDesired = service !== undefined && wantsLoadBalancer(service)
   // Also if the finalizer was removed by hand, and the Service is gone or has been created again.
-  if (applied?.spec && (!isWanted || applied.name !== loadBalancerName(service)))
+  if (applied?.spec && (!isDesired || applied.name !== loadBalancerName(service)))
     return { type: "delete", name: applied.name, involved: applied.involved }
   if (!service) return undefined
   const name = loadBalancerName(service)
   const involved = involving({ apiVersion: "v1", kind: "Service" }, service.metadata)
-  if (!isWanted) return hasFinalizer(service) && applied?.name !== name ? { type: "delete", name, involved } : undefined
+  if (!isDesired)
+    return hasFinalizer(service) && applied?.name !== name ? { type: "delete", name, involved } : undefined
   const instances = view.list<Node>("nodes").flatMap((node) => (isTarget(node) ? [node.metadata.name] : []))
   const spec = { ...specOf(service), instances }
   if (isSame(spec, applied?.spec)) return undefined
@@ -81,7 +90,12 @@ function nextOperation(service: Service | undefined, applied: Applied | undefine
   return { type: onlyTargets ? "update" : "ensure", name, spec, involved }
 }
 
-const event = ({ involved }: Operation, type: EventDraft["type"], reason: string, message: string): Told => ({
+const event = (
+  { involved }: Operation,
+  type: EventDraft["type"],
+  reason: string,
+  message: string,
+): ControllerEvent => ({
   component: "service-controller",
   draft: { involved, type, reason, message },
 })
@@ -142,7 +156,7 @@ function conclude(key: string, operation: Operation, { status, body, error = "" 
 
 const loggedHostsMax = 20
 
-function failureEvent(operation: Operation, error: string): Told {
+function failureEvent(operation: Operation, error: string): ControllerEvent {
   const { type, spec: { instances = [] } = {} } = operation
   if (type !== "update")
     return event(

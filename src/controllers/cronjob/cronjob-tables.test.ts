@@ -3,11 +3,11 @@ import { equalJson, type Json } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
 import { parseInstant, type Instant } from "../../base/instant.ts"
 import type { CronJob, Job } from "../../api/kinds/batch/job-types.ts"
-import { describeJudged, type Judges, type Row } from "../../testing/tables.ts"
+import { describeRows, type RowCheckers, type Row } from "../../testing/tables.ts"
 import type { Plan, View } from "../runtime/contract.ts"
 import { cronJob } from "./cronjob.ts"
 import { byStart, jobFor, outdated } from "./jobs.ts"
-import { lastDue, nextLook } from "./times.ts"
+import { lastDue, nextSyncTime } from "./times.ts"
 
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 const at = (value: Row, field: string): Instant | undefined =>
@@ -15,7 +15,7 @@ const at = (value: Row, field: string): Instant | undefined =>
 const nowIn = (value: Row): Instant => at(value, "now") as Instant
 
 /** Reconciles a CronJob with at most one Job, which may be missing from the cache. */
-function look(own: CronJob, jobs: readonly Job[], instant: Instant): Plan {
+function reconcileOnce(own: CronJob, jobs: readonly Job[], instant: Instant): Plan {
   const view = {
     now: 0 as Micros,
     instant,
@@ -47,7 +47,7 @@ function syncs(value: Row): boolean {
     jobTemplate: { spec: {} },
   }
   const own = { metadata: { name: "mycronjob", uid: "cron", creationTimestamp: created }, spec } as unknown as CronJob
-  if (!ranBefore) return verdict(value, own, [], now)
+  if (!ranBefore) return matchesRow(value, own, [], now)
   const base = jobFor(own, at(value, "jobCreationTime") as Instant) as unknown as Job
   const job = {
     ...base,
@@ -60,11 +60,11 @@ function syncs(value: Row): boolean {
     lastScheduleTime: "2016-05-19T09:01:00Z",
     ...(isListed ? { active: [{ name: job.metadata.name, uid: "1234" }] } : {}),
   }
-  return verdict(value, { ...own, status } as unknown as CronJob, [job], now)
+  return matchesRow(value, { ...own, status } as unknown as CronJob, [job], now)
 }
 
-function verdict(value: Row, own: CronJob, jobs: readonly Job[], now: Instant): boolean {
-  const plan = look(own, jobs, now)
+function matchesRow(value: Row, own: CronJob, jobs: readonly Job[], now: Instant): boolean {
+  const plan = reconcileOnce(own, jobs, now)
   const writes = plan.type === "write" ? [...plan.writes, ...(plan.stages ?? []).flat()] : []
   const count = (method: string, end: string): boolean =>
     writes.some((write) => write.method === method && write.path.includes(end))
@@ -77,7 +77,7 @@ function verdict(value: Row, own: CronJob, jobs: readonly Job[], now: Instant): 
 const missed = ["none", "few", "many"] as const
 
 /** One check per upstream test. It returns undefined for rows that do not apply here. */
-const judges: Judges = {
+const checks: RowCheckers = {
   // Skips rows with API errors, which a pure reconcile cannot see, and schedules with "TZ=", which the API server
   // rejects.
   TestControllerV2SyncCronJob: (value) =>
@@ -95,7 +95,7 @@ const judges: Judges = {
     )
   },
   TestNextScheduleTimeDuration: (value) =>
-    (nextLook(given(value, "cj"), nowIn(value)) ?? 0) - nowIn(value) ===
+    (nextSyncTime(given(value, "cj"), nowIn(value)) ?? 0) - nowIn(value) ===
     parseDuration(given(value, "expectedDuration")),
   TestByJobStartTime: (value) =>
     equalJson(given<readonly Job[]>(value, "input").toSorted(byStart) as unknown as Json, given(value, "expected")),
@@ -112,6 +112,6 @@ const judges: Judges = {
 }
 
 /** Not applicable: Jobs are found through an owner index here, and every change is reconciled immediately. */
-const unanswered = ["TestControllerV2GetJobsToBeReconciled", "TestControllerV2UpdateCronJob"]
+const skippedTests = ["TestControllerV2GetJobsToBeReconciled", "TestControllerV2UpdateCronJob"]
 
-describeJudged("cronjob", judges, unanswered)
+describeRows("cronjob", checks, skippedTests)

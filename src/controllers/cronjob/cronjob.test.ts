@@ -28,15 +28,17 @@ it("creates a Job every minute, skips with Forbid, deletes the old Job with Repl
     world.create(path, object)
   const jobs = (): readonly string[] =>
     world.all("Job").map(({ metadata }) => (metadata as { readonly name: string }).name)
-  world.play("run 60s")
+  world.execute("run 60s")
   const [first] = /\d+$/.exec(jobs()[0] ?? "") ?? []
   expect(jobs()).toEqual([`all-${first}`, `new-${first}`, `one-${first}`])
-  world.play("run 60s")
+  world.execute("run 60s")
   const second = Number(first) + 1
   expect(jobs()).toEqual([`all-${first}`, `all-${second}`, `new-${second}`, `one-${first}`])
-  const told = world
+  const events = world
     .all("Event")
     .filter(({ source }) => (source as JsonObject | undefined)?.["component"] === "cronjob-controller")
     .map(({ reason, involvedObject }) => `${(involvedObject as JsonObject)["name"] as string} ${reason as string}`)
-  expect(told).toEqual(expect.arrayContaining(["one JobAlreadyActive", "new SuccessfulDelete", "all SuccessfulCreate"]))
+  expect(events).toEqual(
+    expect.arrayContaining(["one JobAlreadyActive", "new SuccessfulDelete", "all SuccessfulCreate"]),
+  )
 })

@@ -6,20 +6,29 @@ import { controllerOf } from "../../api/meta.ts"
 import { collectionPath, objectPath } from "../../api/path.ts"
 import { involving, type EventDraft } from "../../client/event-correlation.ts"
 import {
-  closedKey,
+  namespaceTerminatingKey,
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   sources,
   type Controller,
   type Plan,
-  type Told,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
 import { ownersOf } from "../ownership.ts"
-import { jobFor, jobName, kind, outdated, review, type Done, type Review, type Status } from "./jobs.ts"
-import { lastDue, nextLook } from "./times.ts"
+import {
+  jobFor,
+  jobName,
+  kind,
+  outdated,
+  computeStatus,
+  type PendingChanges,
+  type StatusUpdate,
+  type Status,
+} from "./jobs.ts"
+import { lastDue, nextSyncTime } from "./times.ts"
 
 /**
  * The CronJob controller: creates a Job at each scheduled time, subject to the concurrency policy, and deletes old
@@ -36,44 +45,50 @@ export const cronJob: Controller = {
     source === "cronJobs" ? [key] : ownersOf("cronJobs", kind.kind, view, before, object),
   reconcile(key, view) {
     const own = view.get<CronJob>("cronJobs", key)
-    if (!own) return { ...settled, remember: { [madeKey(key)]: null, [orderKey(key)]: null, [closedKey(key)]: null } }
+    if (!own)
+      return {
+        ...settled,
+        remember: { [createdKey(key)]: null, [requestKey(key)]: null, [namespaceTerminatingKey(key)]: null },
+      }
     const jobs = view
       .by<Job>("jobs", "owner", own.metadata.uid ?? "")
       .filter((job) => controllerOf(job)?.uid === own.metadata.uid)
-    const made = view.memory<Job>(madeKey(key))
-    const order = view.memory<Order>(orderKey(key))
-    const seen = review(own, jobs, made && order ? { made, ...order } : {})
-    const rests =
-      own.metadata.deletionTimestamp !== undefined || own.spec?.suspend === true || view.memory(closedKey(key)) === true
-    const plan = made || rests ? settled : start({ own, jobs, seen, key, view })
-    return plan.type === "write" ? plan : keepBooks({ own, jobs, seen, key, view }, rests, plan)
+    const created = view.memory<Job>(createdKey(key))
+    const request = view.memory<JobRequest>(requestKey(key))
+    const seen = computeStatus(own, jobs, created && request ? { made: created, ...request } : {})
+    const isIdle =
+      own.metadata.deletionTimestamp !== undefined ||
+      own.spec?.suspend === true ||
+      view.memory(namespaceTerminatingKey(key)) === true
+    const plan = created || isIdle ? settled : createDueJob({ own, jobs, seen, key, view })
+    return plan.type === "write" ? plan : cleanUpAndUpdateStatus({ own, jobs, seen, key, view }, isIdle, plan)
   },
 }
 
 /**
  * A requested Job's scheduled time and the Jobs that it replaces. The created Job is stored under a second memory key.
  */
-type Order = Pick<Done, "at" | "replaced">
-const orderKey = (key: string): string => `${key}|order`
-const madeKey = (key: string): string => `${key}|made`
+type JobRequest = Pick<PendingChanges, "at" | "replaced">
+const requestKey = (key: string): string => `${key}|order`
+const createdKey = (key: string): string => `${key}|made`
 
-interface Scene {
+interface SyncInput {
   readonly own: CronJob
   readonly jobs: readonly Job[]
-  readonly seen: Review
+  readonly seen: StatusUpdate
   readonly key: string
   readonly view: View
 }
 
 /** Creates the Job that is due, or records why not. Upstream: syncCronJob. */
-function start({ own, jobs, seen, key, view }: Scene): Plan {
+function createDueJob({ own, jobs, seen, key, view }: SyncInput): Plan {
   const { spec, status } = own
   const due = lastDue(own, view.instant, true)
   if (!due)
     return {
       ...settled,
       events: [
-        told(
+        newEvent(
           own,
           "Warning",
           "InvalidSchedule",
@@ -84,7 +99,7 @@ function start({ own, jobs, seen, key, view }: Scene): Plan {
   const late =
     due.missed === "many"
       ? [
-          told(
+          newEvent(
             own,
             "Warning",
             "TooManyMissedTimes",
@@ -99,7 +114,7 @@ function start({ own, jobs, seen, key, view }: Scene): Plan {
       ...settled,
       events: [
         ...late,
-        told(own, "Warning", "MissSchedule", `Missed scheduled time to start a job: ${formatRfc1123(at)}`),
+        newEvent(own, "Warning", "MissSchedule", `Missed scheduled time to start a job: ${formatRfc1123(at)}`),
       ],
     }
   const name = jobName(own, at)
@@ -110,7 +125,7 @@ function start({ own, jobs, seen, key, view }: Scene): Plan {
       ...settled,
       events: [
         ...late,
-        told(
+        newEvent(
           own,
           "Normal",
           "JobAlreadyActive",
@@ -118,7 +133,7 @@ function start({ own, jobs, seen, key, view }: Scene): Plan {
         ),
       ],
     }
-  const order = {
+  const request = {
     at: formatTime(at),
     replaced: spec?.concurrencyPolicy === "Replace" ? active.map(({ uid = "" }) => uid) : [],
   }
@@ -127,19 +142,19 @@ function start({ own, jobs, seen, key, view }: Scene): Plan {
   // this run.
   if (known)
     return jobs.includes(known)
-      ? { ...settled, remember: { [madeKey(key)]: known, [orderKey(key)]: order }, wake: [key] }
+      ? { ...settled, remember: { [createdKey(key)]: known, [requestKey(key)]: request }, wake: [key] }
       : settled
   const replaced = jobs
-    .filter(({ metadata }) => order.replaced.includes(metadata.uid ?? ""))
+    .filter(({ metadata }) => request.replaced.includes(metadata.uid ?? ""))
     .map((job) => removal(own, job))
   const post: Write = {
     method: "POST",
     path: collectionPath(sources.jobs, own.metadata.namespace),
     body: jobFor(own, at),
     sees: { source: "jobs" },
-    keep: madeKey(key),
-    done: told(own, "Normal", "SuccessfulCreate", "Created job {name}"),
-    refused: told(own, "Warning", "FailedCreate", `Error creating job: ${serverWords}`),
+    keep: createdKey(key),
+    done: newEvent(own, "Normal", "SuccessfulCreate", "Created job {name}"),
+    refused: newEvent(own, "Warning", "FailedCreate", `Error creating job: ${serverMessagePlaceholder}`),
   }
   const [writes = [], ...stages] = [replaced, [post]].filter((stage) => stage.length > 0)
   return {
@@ -147,7 +162,7 @@ function start({ own, jobs, seen, key, view }: Scene): Plan {
     writes,
     stages,
     events: late,
-    remember: { [orderKey(key)]: order },
+    remember: { [requestKey(key)]: request },
     because: {
       say: "cronjob/due",
       about: { name: own.metadata.name, job: name, replaced: replaced.length },
@@ -157,14 +172,16 @@ function start({ own, jobs, seen, key, view }: Scene): Plan {
 }
 
 /** Deletes old Jobs, updates the status, and waits for the next scheduled time. */
-function keepBooks({ own, jobs, seen, key, view }: Scene, rests: boolean, plan: Plan): Plan {
+function cleanUpAndUpdateStatus({ own, jobs, seen, key, view }: SyncInput, isIdle: boolean, plan: Plan): Plan {
   const events = [
     ...(plan.events ?? []),
-    ...seen.told.map(({ type, reason, message }) => told(own, type, reason, message)),
+    ...seen.events.map(({ type, reason, message }) => newEvent(own, type, reason, message)),
   ]
   const stale = outdated(own, jobs).map((job) => removal(own, job))
-  const isNews = !equalJson(seen.status as unknown as Json, (own.status ?? {}) as unknown as Json)
-  const [writes, ...stages] = [stale, isNews ? [statusWrite(own, seen.status)] : []].filter((stage) => stage.length > 0)
+  const hasChanged = !equalJson(seen.status as unknown as Json, (own.status ?? {}) as unknown as Json)
+  const [writes, ...stages] = [stale, hasChanged ? [statusWrite(own, seen.status)] : []].filter(
+    (stage) => stage.length > 0,
+  )
   if (writes)
     return {
       type: "write",
@@ -179,17 +196,17 @@ function keepBooks({ own, jobs, seen, key, view }: Scene, rests: boolean, plan: 
       },
     }
   // The created Job is now in the status, so the next run can start.
-  const booked =
-    view.memory(madeKey(key)) === undefined
+  const cleared =
+    view.memory(createdKey(key)) === undefined
       ? {}
-      : { remember: { [madeKey(key)]: null, [orderKey(key)]: null }, wake: [key] }
+      : { remember: { [createdKey(key)]: null, [requestKey(key)]: null }, wake: [key] }
   const rest = {
     events,
-    ...booked,
+    ...cleared,
     ...(plan.remember ? { remember: plan.remember } : {}),
     ...(plan.wake ? { wake: plan.wake } : {}),
   }
-  const next = rests ? undefined : nextLook(own, view.instant)
+  const next = isIdle ? undefined : nextSyncTime(own, view.instant)
   if (next === undefined) return { ...settled, ...rest }
   return {
     type: "wait",
@@ -207,8 +224,8 @@ const removal = (own: CronJob, { metadata: { namespace, name } }: Job): Write =>
   path: objectPath(sources.jobs, namespace, name),
   body: { propagationPolicy: "Background" },
   sees: { source: "jobs", key: `${namespace}/${name}` },
-  done: told(own, "Normal", "SuccessfulDelete", `Deleted job ${name}`),
-  refused: told(own, "Warning", "FailedDelete", `Deleted job: ${serverWords}`),
+  done: newEvent(own, "Normal", "SuccessfulDelete", `Deleted job ${name}`),
+  refused: newEvent(own, "Warning", "FailedDelete", `Deleted job: ${serverMessagePlaceholder}`),
 })
 
 function statusWrite(own: CronJob, status: Status): Write {
@@ -221,7 +238,7 @@ function statusWrite(own: CronJob, status: Status): Write {
   }
 }
 
-const told = (own: CronJob, type: EventDraft["type"], reason: string, message: string): Told => ({
+const newEvent = (own: CronJob, type: EventDraft["type"], reason: string, message: string): ControllerEvent => ({
   component: "cronjob-controller",
   draft: { involved: involving(kind, own.metadata), type, reason, message },
 })

@@ -2,8 +2,8 @@ import type { JsonObject } from "../../base/json.ts"
 import { formatTime, type Instant } from "../../base/instant.ts"
 import type { CronJob, Job } from "../../api/kinds/batch/job-types.ts"
 import { zoneOffset } from "../../api/time-zone.ts"
-import { endOf } from "../job/ends.ts"
-import { managedBy } from "../ownership.ts"
+import { finishedConditionOf } from "../job/ends.ts"
+import { controllerRefTo } from "../ownership.ts"
 
 export const kind = { apiVersion: "batch/v1", kind: "CronJob" }
 
@@ -24,7 +24,7 @@ export function jobFor(cronJob: CronJob, at: Instant): JsonObject {
       ...annotations,
       "batch.kubernetes.io/cronjob-scheduled-timestamp": zoned(at, cronJob.spec?.timeZone),
     },
-    ownerReferences: [{ ...managedBy(kind, cronJob) }],
+    ownerReferences: [{ ...controllerRefTo(kind, cronJob) }],
   }
   return { apiVersion: "batch/v1", kind: "Job", metadata, spec } as unknown as JsonObject
 }
@@ -42,30 +42,38 @@ const referenceTo = ({ metadata: { namespace, name, uid, resourceVersion } }: Jo
   ({ kind: "Job", namespace, name, uid, apiVersion: "batch/v1", resourceVersion }) as Reference
 
 /** Changes not yet in the status: the Job created for a scheduled time, and the Jobs that it replaced. */
-export interface Done {
+export interface PendingChanges {
   readonly made?: Job
   readonly at?: string
   readonly replaced?: readonly string[]
 }
 
 /** The status computed from the existing Jobs, and the Events to record for the changes. */
-export interface Review {
+export interface StatusUpdate {
   readonly status: Status
-  readonly told: readonly { readonly type: "Normal" | "Warning"; readonly reason: string; readonly message: string }[]
+  readonly events: readonly { readonly type: "Normal" | "Warning"; readonly reason: string; readonly message: string }[]
 }
 
-export function review({ status = {} }: CronJob, jobs: readonly Job[], { made, at, replaced = [] }: Done): Review {
+export function computeStatus(
+  { status = {} }: CronJob,
+  jobs: readonly Job[],
+  { made: created, at, replaced = [] }: PendingChanges,
+): StatusUpdate {
   const byUid = new Map(jobs.map((job) => [job.metadata.uid, job]))
   const before = (status.active ?? []).filter(({ uid }) => !replaced.includes(uid ?? ""))
-  const active = before.filter(({ uid }) => byUid.has(uid) && !endOf(byUid.get(uid) as Job))
+  const active = before.filter(({ uid }) => byUid.has(uid) && !finishedConditionOf(byUid.get(uid) as Job))
   const added =
-    made && !endOf(byUid.get(made.metadata.uid) ?? made) && !active.some(({ uid }) => uid === made.metadata.uid)
-      ? [referenceTo(made)]
+    created &&
+    !finishedConditionOf(byUid.get(created.metadata.uid) ?? created) &&
+    !active.some(({ uid }) => uid === created.metadata.uid)
+      ? [referenceTo(created)]
       : []
-  const ends = jobs.flatMap((job) => (endOf(job)?.type === "Complete" ? (job.status?.completionTime ?? []) : []))
+  const ends = jobs.flatMap((job) =>
+    finishedConditionOf(job)?.type === "Complete" ? (job.status?.completionTime ?? []) : [],
+  )
   const last = [...ends, ...(status.lastSuccessfulTime ? [status.lastSuccessfulTime] : [])].toSorted().at(-1)
   const { active: _, ...others } = status
-  const told = before
+  const events = before
     .filter((each) => !active.includes(each))
     .map(({ name = "", uid }) => {
       const job = byUid.get(uid)
@@ -73,13 +81,13 @@ export function review({ status = {} }: CronJob, jobs: readonly Job[], { made, a
         ? {
             type: "Normal" as const,
             reason: "SawCompletedJob",
-            message: `Saw completed job: ${name}, condition: ${endOf(job)?.type}`,
+            message: `Saw completed job: ${name}, condition: ${finishedConditionOf(job)?.type}`,
           }
         : { type: "Normal" as const, reason: "MissingJob", message: `Active job went missing: ${name}` }
     })
-  const strangers = jobs.filter(
+  const unexpected = jobs.filter(
     (job) =>
-      !endOf(job) &&
+      !finishedConditionOf(job) &&
       ![...active, ...added].some(({ uid }) => uid === job.metadata.uid) &&
       !replaced.includes(job.metadata.uid ?? ""),
   )
@@ -90,9 +98,9 @@ export function review({ status = {} }: CronJob, jobs: readonly Job[], { made, a
       ...(at === undefined ? {} : { lastScheduleTime: at }),
       ...(last === undefined ? {} : { lastSuccessfulTime: last }),
     },
-    told: [
-      ...told,
-      ...strangers.map(({ metadata }) => ({
+    events: [
+      ...events,
+      ...unexpected.map(({ metadata }) => ({
         type: "Warning" as const,
         reason: "UnexpectedJob",
         message: `Saw a job that the controller did not create or forgot: ${metadata.name}`,
@@ -104,7 +112,7 @@ export function review({ status = {} }: CronJob, jobs: readonly Job[], { made, a
 /** Finished Jobs beyond the history limits, earliest start first. Upstream: cleanupFinishedJobs. */
 export function outdated({ spec }: CronJob, jobs: readonly Job[]): readonly Job[] {
   const beyond = (end: string, limit: number | undefined): readonly Job[] => {
-    const ended = jobs.filter((job) => endOf(job)?.type === end).toSorted(byStart)
+    const ended = jobs.filter((job) => finishedConditionOf(job)?.type === end).toSorted(byStart)
     return limit === undefined ? [] : ended.slice(0, Math.max(0, ended.length - limit))
   }
   return [...beyond("Complete", spec?.successfulJobsHistoryLimit), ...beyond("Failed", spec?.failedJobsHistoryLimit)]

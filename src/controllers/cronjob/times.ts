@@ -31,12 +31,12 @@ const instantOf = (text: string | undefined): Instant | undefined =>
  */
 export function lastDue(cronJob: CronJob, now: Instant, withDeadline: boolean): Due | undefined {
   const { metadata, spec, status } = cronJob
-  const served = instantOf(status?.lastScheduleTime) ?? instantOf(metadata.creationTimestamp) ?? now
+  const lastScheduled = instantOf(status?.lastScheduleTime) ?? instantOf(metadata.creationTimestamp) ?? now
   const deadline =
     withDeadline && spec?.startingDeadlineSeconds !== undefined
       ? now - seconds(spec.startingDeadlineSeconds)
       : -Infinity
-  const since = Math.max(served, deadline) as Instant
+  const since = Math.max(lastScheduled, deadline) as Instant
   const schedule = scheduleOf(cronJob)
   const next = (after: Instant): Instant | undefined => schedule && nextTime(schedule, after, zoneOf(cronJob))
   const first = next(since)
@@ -54,7 +54,7 @@ export function lastDue(cronJob: CronJob, now: Instant, withDeadline: boolean): 
 }
 
 /** When to reconcile a CronJob next. Upstream: nextScheduleTimeDuration. */
-export function nextLook(cronJob: CronJob, now: Instant): Instant | undefined {
+export function nextSyncTime(cronJob: CronJob, now: Instant): Instant | undefined {
   const due = lastDue(cronJob, now, false)
   const from = due?.at ?? (due?.missed === "none" ? due.since : now)
   const schedule = scheduleOf(cronJob)

@@ -6,7 +6,7 @@ import { minutes, plus, seconds, type Micros } from "../../base/time.ts"
 import { cloudApiServer, cloudPath } from "../../cloud/api.ts"
 import type { CloudVolume } from "../../cloud/volumes.ts"
 import type { Evidence } from "../../sim/types.ts"
-import type { Plan, Reply, Told, View, Write } from "../runtime/contract.ts"
+import type { Plan, Reply, ControllerEvent, View, Write } from "../runtime/contract.ts"
 
 export const driverAccount = "csi-controller"
 export const driverUser = accountUser("kube-system", driverAccount)
@@ -46,9 +46,9 @@ export interface Call {
   /** The request to the cloud, or the error that the driver returns without making one. */
   readonly request: Write | string
   readonly because: Evidence
-  readonly started?: readonly Told[]
+  readonly started?: readonly ControllerEvent[]
   readonly succeeded: (volume: CloudVolume) => Plan
-  readonly failed: (error: string) => { readonly events?: readonly Told[]; readonly write?: Write }
+  readonly failed: (error: string) => { readonly events?: readonly ControllerEvent[]; readonly write?: Write }
 }
 
 interface Attempts {

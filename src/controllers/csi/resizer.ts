@@ -24,20 +24,20 @@ function resize(key: string, view: View): Plan {
   const volume = view.get<Volume>("persistentVolumes", claim?.spec?.volumeName ?? "")
   const csi = volume?.spec?.csi
   if (claim?.status?.phase !== "Bound" || !volume || !csi || !isCloudDriver(csi.driver)) return finished(key)
-  const wanted = requestedSize(claim)
+  const desired = requestedSize(claim)
   const { capacity, allocatedResources, allocatedResourceStatuses } = claim.status
   const step = allocatedResourceStatuses?.storage
-  const isLargeEnough = (size = "0"): boolean => compareQuantity(size, wanted) >= 0
+  const isLargeEnough = (size = "0"): boolean => compareQuantity(size, desired) >= 0
   const waitsForNode = step === "NodeResizePending" && isLargeEnough(volume.spec?.capacity?.storage)
   if ((isLargeEnough(capacity?.storage) && step !== inProgress) || waitsForNode) return finished(key)
   const { name } = volume.metadata
   const event = eventsOf(`external-resizer ${csi.driver}`)
-  const evidence = { about: { claim: claim.metadata.name, volume: name, size: wanted }, read: [readOf(claim)] }
+  const evidence = { about: { claim: claim.metadata.name, volume: name, size: desired }, read: [readOf(claim)] }
   const setStatus = (status: object): Write => mergePatch("persistentVolumeClaims", claim, { status }, "status")
   const condition = { status: "True", lastTransitionTime: formatTime(view.instant) }
-  if (step !== inProgress || allocatedResources?.storage !== wanted) {
+  if (step !== inProgress || allocatedResources?.storage !== desired) {
     const resizing = setStatus({
-      allocatedResources: { storage: wanted },
+      allocatedResources: { storage: desired },
       allocatedResourceStatuses: { storage: inProgress },
       conditions: [{ type: "Resizing", ...condition }],
     })
@@ -68,9 +68,9 @@ function resize(key: string, view: View): Plan {
   return advance(
     key,
     {
-      id: `${name} ${wanted}`,
+      id: `${name} ${desired}`,
       request: volumeRequest("POST", `${encodeURIComponent(csi.volumeHandle)}/resize`, {
-        sizeBytes: wholeValue(wanted),
+        sizeBytes: wholeValue(desired),
       }),
       because: { say: "storage/resize", ...evidence },
       succeeded: ({ sizeBytes }) => succeeded(sizeText(sizeBytes)),

@@ -4,16 +4,16 @@ import type { Instant } from "../../base/instant.ts"
 import type { DaemonSet } from "../../api/kinds/apps/daemon-set.ts"
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { type Case, describeJudged, describeTable, type Judges, type Row } from "../../testing/tables.ts"
+import { type Case, describeRows, describeTable, type RowCheckers, type Row } from "../../testing/tables.ts"
 import { ignoresChange } from "./daemonset.ts"
-import { affinityTo, verdictOn } from "./placement.ts"
-import { fleetOf, isUpdated, manage } from "./pods.ts"
+import { affinityTo, eligibilityOf } from "./placement.ts"
+import { stateOf, isUpdated, manage } from "./pods.ts"
 
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 const same = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json)
 
 /** One check per upstream test. It returns undefined for rows that do not apply here. */
-const judges: Judges = {
+const checks: RowCheckers = {
   TestShouldIgnoreNodeUpdate: (value) =>
     ignoresChange(given(value, "oldNode"), given(value, "newNode")) === given<boolean>(value, "expectedResult"),
   TestIsPodUpdated: (value) =>
@@ -25,7 +25,7 @@ const judges: Judges = {
   TestReplaceDaemonSetPodNodeNameNodeAffinity: (value) =>
     same(affinityTo(given(value, "hostname"), given(value, "affinity")), given(value, "expected")),
   TestNodeShouldRunDaemonPod: decides,
-  TestDaemonKillFailedPods: clearsAway,
+  TestDaemonKillFailedPods: checksFailedPods,
   TestGetNodesToDaemonPods: groups,
 }
 
@@ -39,14 +39,14 @@ function decides(value: Row): boolean {
     metadata: { name: "test-node", labels: { name: "simple-daemon", type: "production" } },
     spec: { taints: [...own, ...taints] },
   } as unknown as Node
-  const { shouldRun, mayStay } = verdictOn(node, given(value, "ds"))
+  const { shouldRun, mayStay } = eligibilityOf(node, given(value, "ds"))
   return shouldRun === given<boolean>(value, "shouldRun") && mayStay === given<boolean>(value, "shouldContinueRunning")
 }
 
 const podOf = (name: string, phase: string): Pod =>
   ({ metadata: { name }, spec: { nodeName: "node-0" }, status: { phase } }) as Pod
 
-function clearsAway(value: Row): boolean {
+function checksFailedPods(value: Row): boolean {
   const list = (count: number, phase: string): readonly Pod[] =>
     Array.from({ length: count }, (_, i) => podOf(`${phase}-${i}`, phase))
   const pods = [...list(given(value, "numFailedPods"), "Failed"), ...list(given(value, "numNormalPods"), "Running")]
@@ -55,7 +55,7 @@ function clearsAway(value: Row): boolean {
     metadata: { name: "foo" },
     spec: { template: { spec: { containers: [] } }, updateStrategy: { type: "OnDelete" } },
   } as unknown as DaemonSet
-  const { create, remove } = manage(fleetOf(set, "", [node], pods, 0 as Instant), () => undefined)
+  const { create, remove } = manage(stateOf(set, "", [node], pods, 0 as Instant), () => undefined)
   const failed = remove.filter(({ status }) => status.phase === "Failed").length
   return (
     create.length === given<number>(value, "expectedCreates") &&
@@ -66,27 +66,29 @@ function clearsAway(value: Row): boolean {
 
 /** The table encodes ownership in Pod names, so this only checks that the expected Pods are grouped by node. */
 function groups(value: Row): boolean | undefined {
-  const wanted = given<readonly Pod[] | undefined>(value, "wantedPods")
-  if (!wanted || given<boolean>(value, "includeDeletedTerminal")) return undefined
-  const { byNode } = fleetOf({ metadata: { name: "foo" } } as DaemonSet, "", [], wanted, 0 as Instant)
-  return [...byNode.values()].flat().length === wanted.length
+  const desired = given<readonly Pod[] | undefined>(value, "wantedPods")
+  if (!desired || given<boolean>(value, "includeDeletedTerminal")) return undefined
+  const { byNode } = stateOf({ metadata: { name: "foo" } } as DaemonSet, "", [], desired, 0 as Instant)
+  return [...byNode.values()].flat().length === desired.length
 }
 
 /** Checks a call recorded from upstream's tests against its recorded results. */
-function answers({ value }: Case): boolean {
+function matchesRecordedCall({ value }: Case): boolean {
   const { arguments: args, results } = value as unknown as {
     arguments: { node: Node; ds: DaemonSet }
     results: readonly boolean[]
   }
-  const { shouldRun, mayStay } = verdictOn(args.node, args.ds)
+  const { shouldRun, mayStay } = eligibilityOf(args.node, args.ds)
   return same([shouldRun, mayStay], results)
 }
 
 /** Not applicable: it checks that unrelated Pods add nothing to upstream's work queue. */
-const unanswered = ["TestDeleteNoDaemonPod"]
+const skippedTests = ["TestDeleteNoDaemonPod"]
 
-describeJudged("daemonset", judges, unanswered)
+describeRows("daemonset", checks, skippedTests)
 
 describeTable("daemonset-calls", (cases) => {
-  test.each(cases.map((item) => [item.id, answers(item)] as const))("%s", (_id, verdict) => expect(verdict).toBe(true))
+  test.each(cases.map((item) => [item.id, matchesRecordedCall(item)] as const))("%s", (_id, verdict) =>
+    expect(verdict).toBe(true),
+  )
 })

@@ -5,7 +5,7 @@ import type { DaemonSet } from "../../api/kinds/apps/daemon-set.ts"
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { templateOf, Workloads } from "../../testing/workloads.ts"
-import { fleetOf, roll } from "./pods.ts"
+import { stateOf, rollingUpdateStep } from "./pods.ts"
 
 const path = "/apis/apps/v1/namespaces/default/daemonsets"
 const agent = (spec: object = {}): object => ({
@@ -74,10 +74,10 @@ class Lab {
 describe("a DaemonSet", () => {
   it("creates a ControllerRevision, then a Pod on every node, and reports its counts", () => {
     const lab = new Lab()
-    const told = Workloads.plain(lab.world.create(path, agent()))
+    const lines = Workloads.plain(lab.world.create(path, agent()))
       .split("\n")
       .filter((line) => line.startsWith("daemon-set-controller"))
-    expect(told).toMatchInlineSnapshot(`
+    expect(lines).toMatchInlineSnapshot(`
       [
         "daemon-set-controller create controllerrevisions agent-#: owner agent",
         "daemon-set-controller create pods agent-…: owner agent, phase Pending",
@@ -132,7 +132,7 @@ describe("a DaemonSet", () => {
     const before = lab.pods.map(({ name }) => name).join()
     const second = fail()
     expect(second).not.toBe(before)
-    lab.world.play("run 100ms")
+    lab.world.execute("run 100ms")
     expect(fail()).not.toBe(second)
   })
 
@@ -152,7 +152,7 @@ describe("a DaemonSet", () => {
     lab.ready()
     lab.world.patch(`${path}/agent`, image("nginx:2"))
     expect([lab.places, lab.status()["updatedNumberScheduled"]]).toEqual(["node-1 nginx", undefined])
-    lab.world.play(`DELETE /api/v1/namespaces/default/pods/${lab.pods[0]?.name} {"gracePeriodSeconds":0}\nrun 1s`)
+    lab.world.execute(`DELETE /api/v1/namespaces/default/pods/${lab.pods[0]?.name} {"gracePeriodSeconds":0}\nrun 1s`)
     expect(lab.places).toBe("node-1 nginx:2")
   })
 
@@ -199,7 +199,7 @@ describe("a rolling update", () => {
       metadata: { name: "agent" },
       spec: { template: { spec: { containers: [] } }, updateStrategy: { type: "RollingUpdate", rollingUpdate } },
     } as unknown as DaemonSet
-    const { create, remove } = roll(fleetOf(set, "new", nodes, pods, 0 as Instant))
+    const { create, remove } = rollingUpdateStep(stateOf(set, "new", nodes, pods, 0 as Instant))
     return [create.join(), remove.map(({ metadata }) => metadata.name).join()]
   }
   const old = nodes.map(({ metadata }) => podOn(metadata.name, "old", true))

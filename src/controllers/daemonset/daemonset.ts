@@ -8,32 +8,32 @@ import { controllerOf, keyOf } from "../../api/meta.ts"
 import { collectionPath, objectPath } from "../../api/path.ts"
 import { involving } from "../../client/event-correlation.ts"
 import {
-  closedKey,
-  named,
+  namespaceTerminatingKey,
+  listNames,
   readMax,
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   sources,
   type Controller,
   type Plan,
-  type Seen,
-  type Told,
+  type SourceChange,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
-import { claim, managedBy, ownersOf, wantedBy } from "../ownership.ts"
+import { claim, controllerRefTo, ownersOf, adoptersOf } from "../ownership.ts"
 import { nextAvailability } from "../replicaset/pods.ts"
 import { snapshot } from "../revisions.ts"
-import { hashLabel, hashOf, historyOf, kind, mended, outdated, type History } from "./history.ts"
-import { affinityTo, tolerationsOf, verdictOn } from "./placement.ts"
-import { fleetOf, labelsOf, manage, roll, statusOf, type Fleet, type Moves } from "./pods.ts"
+import { hashLabel, hashOf, historyOf, kind, repairWrites, outdated, type History } from "./history.ts"
+import { affinityTo, tolerationsOf, eligibilityOf } from "./placement.ts"
+import { stateOf, labelsOf, manage, rollingUpdateStep, statusOf, type DaemonSetState, type PodChanges } from "./pods.ts"
 import { checkDaemonSetWrites } from "./invariants.ts"
 
 /** The most Pods to create, and to delete, in one reconcile. */
 const burst = 250
-const patienceFirst = seconds(1)
-const patienceMax = minutes(15)
+const backoffFirst = seconds(1)
+const backoffMax = minutes(15)
 
 /** By node: when a failed Pod was last deleted, and the back-off before the next deletion. */
 type Failures = Readonly<Record<string, { readonly at: Micros; readonly wait: Micros }>>
@@ -53,53 +53,53 @@ export const daemonSet: Controller = {
   watches: ["daemonSets", "pods", "nodes", "controllerRevisions"],
   wakes(seen, view) {
     if (seen.source === "daemonSets") return [seen.key]
-    if (seen.source === "nodes") return wokenByNode(seen, view)
+    if (seen.source === "nodes") return keysForNode(seen, view)
     return [
       ...ownersOf("daemonSets", kind.kind, view, seen.before, seen.object),
-      ...wantedBy("daemonSets", view, seen.object, seen.before),
+      ...adoptersOf("daemonSets", view, seen.object, seen.before),
     ]
   },
   checkWrites: checkDaemonSetWrites,
   reconcile(key, view) {
     const set = view.get<DaemonSet>("daemonSets", key)
-    if (!set) return { ...settled, remember: { [key]: null, [closedKey(key)]: null } }
+    if (!set) return { ...settled, remember: { [key]: null, [namespaceTerminatingKey(key)]: null } }
     if (set.metadata.deletionTimestamp !== undefined) return settled
     const revisions = claim<ControllerRevision>(set, view, { source: "controllerRevisions", of: kind })
     const pods = claim<Pod>(set, view, { source: "pods", of: kind })
     const claimed = [...revisions.changes, ...pods.changes]
     if (claimed.length > 0) return write(set, "daemonset/claim", claimed, { objects: claimed.length })
     const history = historyOf(set, revisions.mine)
-    const repairs = mended(history, pods.mine)
+    const repairs = repairWrites(history, pods.mine)
     if (repairs.length > 0) return write(set, "daemonset/revision", repairs)
     return history.current
       ? step(
           set,
           history,
-          fleetOf(set, hashOf(history.current), view.list<Node>("nodes"), pods.mine, view.instant),
+          stateOf(set, hashOf(history.current), view.list<Node>("nodes"), pods.mine, view.instant),
           pods.mine,
           view,
         )
-      : remembered(set, history, view)
+      : createRevision(set, history, view)
   },
 }
 
 export const ignoresChange = (before: Node, node: Node): boolean => equalJson(facts(before), facts(node))
 const facts = ({ metadata, spec }: Node): Json => [metadata.labels ?? {}, (spec?.taints ?? []) as unknown as Json]
 
-function wokenByNode({ key, object, before }: Seen, view: View): readonly string[] {
+function keysForNode({ key, object, before }: SourceChange, view: View): readonly string[] {
   if (!object || (before && ignoresChange(before as Node, object as Node))) return []
   const owners = new Set(view.by<Pod>("pods", "node", key).flatMap((pod) => controllerOf(pod)?.uid ?? []))
   return view.list<DaemonSet>("daemonSets").flatMap((set) => {
-    const { shouldRun, mayStay } = verdictOn(object as Node, set)
-    const isThere = owners.has(set.metadata.uid ?? "")
-    return (shouldRun && !isThere) || (!mayStay && isThere) || (isThere && (set.status?.numberMisscheduled ?? 0) > 0)
+    const { shouldRun, mayStay } = eligibilityOf(object as Node, set)
+    const exists = owners.has(set.metadata.uid ?? "")
+    return (shouldRun && !exists) || (!mayStay && exists) || (exists && (set.status?.numberMisscheduled ?? 0) > 0)
       ? [keyOf(set)]
       : []
   })
 }
 
 /** Creates a ControllerRevision for the current template, before any Pod uses it. */
-function remembered(set: DaemonSet, { old }: History, view: View): Plan {
+function createRevision(set: DaemonSet, { old }: History, view: View): Plan {
   const post = snapshot(
     set,
     kind,
@@ -110,48 +110,49 @@ function remembered(set: DaemonSet, { old }: History, view: View): Plan {
   if (post !== "collision") return write(set, "daemonset/new-template", [post])
   return write(set, "daemonset/collision", [
     statusWrite(set, {
-      ...statusOf(fleetOf(set, "", [], [], view.instant)),
+      ...statusOf(stateOf(set, "", [], [], view.instant)),
       ...set.status,
       collisionCount: (set.status?.collisionCount ?? 0) + 1,
     }),
   ])
 }
 
-function step(set: DaemonSet, history: History, fleet: Fleet, pods: readonly Pod[], view: View): Plan {
+function step(set: DaemonSet, history: History, state: DaemonSetState, pods: readonly Pod[], view: View): Plan {
   const failures = view.memory<Failures>(keyOf(set)) ?? {}
-  const patience = (node: string): Micros | undefined => {
+  const backoffUntil = (node: string): Micros | undefined => {
     const until = ((failures[node]?.at ?? 0) + (failures[node]?.wait ?? 0)) as Micros
     return until > view.now ? until : undefined
   }
-  const missing = manage(fleet, patience)
-  const managed = view.memory(closedKey(keyOf(set))) === true ? { ...missing, create: [] } : missing
-  if (count(managed) > 0) return move(set, "daemonset/nodes", managed, fleet, { failures, view })
-  const rolled = set.spec?.updateStrategy?.type === "RollingUpdate" ? roll(fleet) : { create: [], remove: [] }
-  if (count(rolled) > 0) return move(set, "daemonset/roll-out", rolled, fleet, { failures, view })
+  const missing = manage(state, backoffUntil)
+  const managed = view.memory(namespaceTerminatingKey(keyOf(set))) === true ? { ...missing, create: [] } : missing
+  if (count(managed) > 0) return applyChanges(set, "daemonset/nodes", managed, state, { failures, view })
+  const rolled =
+    set.spec?.updateStrategy?.type === "RollingUpdate" ? rollingUpdateStep(state) : { create: [], remove: [] }
+  if (count(rolled) > 0) return applyChanges(set, "daemonset/roll-out", rolled, state, { failures, view })
   const stale = outdated(set, history.old, pods)
   if (stale.length > 0) return write(set, "daemonset/history", stale)
-  const status = statusOf(fleet)
+  const status = statusOf(state)
   if (!equalJson(status as unknown as Json, (set.status ?? {}) as unknown as Json))
     return write(set, "daemonset/status", [statusWrite(set, status)], {
       wanted: status.desiredNumberScheduled,
       ready: status.numberReady,
     })
-  return nextLook(set, fleet, pods, patience, view)
+  return waitForNextSync(set, state, pods, backoffUntil, view)
 }
 
-const count = ({ create, remove }: Moves): number => create.length + remove.length
+const count = ({ create, remove }: PodChanges): number => create.length + remove.length
 
 /** Waits until a ready Pod becomes available or a failed Pod's back-off ends. */
-function nextLook(
+function waitForNextSync(
   set: DaemonSet,
-  fleet: Fleet,
+  state: DaemonSetState,
   pods: readonly Pod[],
-  patience: (node: string) => Micros | undefined,
+  backoffUntil: (node: string) => Micros | undefined,
   view: View,
 ): Plan {
   const available = nextAvailability(pods, set.spec?.minReadySeconds ?? 0, view.instant)
-  const failed = [...fleet.byNode].flatMap(([node, list]) =>
-    list.some(({ status }) => status.phase === "Failed") ? (patience(node) ?? []) : [],
+  const failed = [...state.byNode].flatMap(([node, list]) =>
+    list.some(({ status }) => status.phase === "Failed") ? (backoffUntil(node) ?? []) : [],
   )
   const times = [...failed, ...(available === undefined ? [] : [(view.now + available - view.instant) as Micros])]
   return times.length === 0
@@ -166,15 +167,15 @@ function nextLook(
 }
 
 /** Creates and deletes Pods. The status is updated once the cache shows them, or if a request is refused. */
-function move(
+function applyChanges(
   set: DaemonSet,
   say: string,
-  { create, remove }: Moves,
-  fleet: Fleet,
+  { create, remove }: PodChanges,
+  state: DaemonSetState,
   { failures, view }: { readonly failures: Failures; readonly view: View },
 ): Plan {
-  const made = create.slice(0, burst).map((node) => creation(set, node, fleet.hash))
-  const gone = remove.slice(0, burst).map((pod) => deletion(set, pod))
+  const created = create.slice(0, burst).map((node) => creation(set, node, state.hash))
+  const deleted = remove.slice(0, burst).map((pod) => deletion(set, pod))
   const ended = remove.slice(0, burst).filter(({ status }) => status.phase === "Failed" || status.phase === "Succeeded")
   const failed = ended.filter(({ status }) => status.phase === "Failed").map(({ spec }) => spec.nodeName ?? "")
   const waits = Object.fromEntries(
@@ -186,28 +187,28 @@ function move(
       name: set.metadata.name,
       nodes: create.slice(0, 5).join(", "),
       made: create.length,
-      pods: named(remove),
+      pods: listNames(remove),
       removed: remove.length,
     },
-    read: [set, ...remove, ...fleet.nodes.filter(({ metadata }) => create.includes(metadata.name))]
+    read: [set, ...remove, ...state.nodes.filter(({ metadata }) => create.includes(metadata.name))]
       .slice(0, readMax)
       .map(readOf),
   }
   return {
     type: "write",
-    writes: [...made, ...gone],
-    ...(made.length > 0 ? { slowStart: true } : {}),
-    otherwise: statusWrite(set, statusOf(fleet)),
+    writes: [...created, ...deleted],
+    ...(created.length > 0 ? { slowStart: true } : {}),
+    otherwise: statusWrite(set, statusOf(state)),
     because,
-    events: ended.map((pod) => cleared(set, pod)),
+    events: ended.map((pod) => endedPodEvent(set, pod)),
     remember: { [keyOf(set)]: { ...failures, ...waits } },
   }
 }
 
 function nextWait(known: Failures[string] | undefined, now: Micros): Micros {
   // The back-off resets after twice its maximum without a failure.
-  if (!known || now - known.at > 2 * patienceMax) return patienceFirst
-  return Math.min(patienceMax, known.wait * 2) as Micros
+  if (!known || now - known.at > 2 * backoffMax) return backoffFirst
+  return Math.min(backoffMax, known.wait * 2) as Micros
 }
 
 function creation(set: DaemonSet, node: string, hash: string): Write {
@@ -222,7 +223,7 @@ function creation(set: DaemonSet, node: string, hash: string): Write {
       labels: labelsOf(set, hash),
       ...(annotations ? { annotations } : {}),
       ...(finalizers ? { finalizers } : {}),
-      ownerReferences: [{ ...managedBy(kind, set) }],
+      ownerReferences: [{ ...controllerRefTo(kind, set) }],
     },
     spec: { ...spec, tolerations: tolerationsOf(spec), affinity: affinityTo(node, spec?.affinity) },
   } as unknown as JsonObject
@@ -231,8 +232,8 @@ function creation(set: DaemonSet, node: string, hash: string): Write {
     path: collectionPath(sources.pods, namespace),
     body,
     sees: { source: "pods" },
-    done: told(set, "Normal", "SuccessfulCreate", "Created pod: {name}"),
-    refused: told(set, "Warning", "FailedCreate", `Error creating: ${serverWords}`),
+    done: newEvent(set, "Normal", "SuccessfulCreate", "Created pod: {name}"),
+    refused: newEvent(set, "Warning", "FailedCreate", `Error creating: ${serverMessagePlaceholder}`),
   }
 }
 
@@ -241,17 +242,17 @@ function deletion(set: DaemonSet, { metadata: { namespace, name } }: Pod): Write
     method: "DELETE",
     path: objectPath(sources.pods, namespace, name),
     sees: { source: "pods", key: `${namespace}/${name}` },
-    done: told(set, "Normal", "SuccessfulDelete", `Deleted pod: ${name}`),
-    refused: told(set, "Warning", "FailedDelete", `Error deleting: ${serverWords}`),
+    done: newEvent(set, "Normal", "SuccessfulDelete", `Deleted pod: ${name}`),
+    refused: newEvent(set, "Warning", "FailedDelete", `Error deleting: ${serverMessagePlaceholder}`),
   }
 }
 
-function cleared(set: DaemonSet, { metadata: { namespace, name }, spec, status }: Pod): Told {
+function endedPodEvent(set: DaemonSet, { metadata: { namespace, name }, spec, status }: Pod): ControllerEvent {
   const [type, reason, what, aim] =
     status.phase === "Failed"
       ? (["Warning", "FailedDaemonPod", "failed", "kill"] as const)
       : (["Normal", "SucceededDaemonPod", "succeeded", "delete"] as const)
-  return told(
+  return newEvent(
     set,
     type,
     reason,
@@ -280,7 +281,7 @@ const write = (
   because: { say, about: { name: set.metadata.name, ...about }, read: [readOf(set)] },
 })
 
-function told(set: DaemonSet, type: "Normal" | "Warning", reason: string, message: string): Told {
+function newEvent(set: DaemonSet, type: "Normal" | "Warning", reason: string, message: string): ControllerEvent {
   return {
     component: "daemonset-controller",
     draft: { involved: involving(kind, set.metadata), type, reason, message },

@@ -12,13 +12,13 @@ export const hashLabel = "controller-revision-hash"
 export interface History {
   readonly current: ControllerRevision | undefined
   /** Other revisions with the same template as the current one. */
-  readonly doubles: readonly ControllerRevision[]
+  readonly duplicates: readonly ControllerRevision[]
   readonly old: readonly ControllerRevision[]
 }
 
 export function historyOf(set: DaemonSet, revisions: readonly ControllerRevision[]): History {
   const same = revisionsOf(set, revisions)
-  return { current: same[0], doubles: same.slice(1), old: revisions.filter((each) => !same.includes(each)) }
+  return { current: same[0], duplicates: same.slice(1), old: revisions.filter((each) => !same.includes(each)) }
 }
 
 export const hashOf = ({ metadata }: ControllerRevision): string => metadata.labels?.[hashLabel] ?? metadata.name
@@ -27,10 +27,10 @@ export const hashOf = ({ metadata }: ControllerRevision): string => metadata.lab
  * The writes that make the current revision the newest and remove its duplicates. Pods are first relabelled with its
  * hash.
  */
-export function mended({ current, doubles, old }: History, pods: readonly Pod[]): readonly Write[] {
+export function repairWrites({ current, duplicates, old }: History, pods: readonly Pod[]): readonly Write[] {
   if (!current) return []
   const relabelled =
-    doubles.length === 0 ? [] : pods.filter(({ metadata }) => metadata.labels?.[hashLabel] !== hashOf(current))
+    duplicates.length === 0 ? [] : pods.filter(({ metadata }) => metadata.labels?.[hashLabel] !== hashOf(current))
   const patches = relabelled.map(({ metadata }): Write => ({
     method: "PATCH",
     path: objectPath(sources.pods, metadata.namespace, metadata.name),
@@ -39,7 +39,7 @@ export function mended({ current, doubles, old }: History, pods: readonly Pod[])
   }))
   if (patches.length > 0) return patches
   const revision = newest(old) + 1
-  return [...doubles.map(removeRevision), ...(current.revision < revision ? [renumber(current, revision)] : [])]
+  return [...duplicates.map(removeRevision), ...(current.revision < revision ? [renumber(current, revision)] : [])]
 }
 
 /** Deletes the oldest revisions beyond the limit that no Pod uses. */

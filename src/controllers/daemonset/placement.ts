@@ -1,40 +1,42 @@
 import type { DaemonSet } from "../../api/kinds/apps/daemon-set.ts"
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod, PodSpec, PodTemplate } from "../../api/kinds/core/pod/types.ts"
-import { demandOf, meetsDemand } from "../../api/rules/node-affinity.ts"
-import { repelling, untoleratedTaint } from "../../api/rules/tolerations.ts"
+import { requiredNodeAffinityOf, matchesNodeAffinity } from "../../api/rules/node-affinity.ts"
+import { schedulingEffects, untoleratedTaint } from "../../api/rules/tolerations.ts"
 import { derived } from "../../base/memo.ts"
 
 type Toleration = NonNullable<PodSpec["tolerations"]>[number]
 type Affinity = NonNullable<PodSpec["affinity"]>
 
 /** Whether a node should run a DaemonSet's Pod, and whether an existing Pod may keep running. */
-export interface Verdict {
+export interface Eligibility {
   readonly shouldRun: boolean
   readonly mayStay: boolean
 }
 
-const judgeOf = derived((template: PodTemplate) => derived((node: Node) => judge(node, template)))
+const cachedEligibility = derived((template: PodTemplate) =>
+  derived((node: Node) => computeEligibility(node, template)),
+)
 
 /**
  * Checks a node's name, labels and taints against the template. Resources are left to the scheduler. Upstream:
  * NodeShouldRunDaemonPod.
  */
-export function verdictOn(node: Node, set: DaemonSet): Verdict {
-  return judgeOf(set.spec?.template ?? {})(node)
+export function eligibilityOf(node: Node, set: DaemonSet): Eligibility {
+  return cachedEligibility(set.spec?.template ?? {})(node)
 }
 
-function judge(node: Node, { spec }: PodTemplate): Verdict {
-  const none: Verdict = { shouldRun: false, mayStay: false }
+function computeEligibility(node: Node, { spec }: PodTemplate): Eligibility {
+  const none: Eligibility = { shouldRun: false, mayStay: false }
   if (spec?.nodeName && spec.nodeName !== node.metadata.name) return none
-  if (!meetsDemand(demandOf({ spec: spec ?? { containers: [] } } as Pod), node)) return none
+  if (!matchesNodeAffinity(requiredNodeAffinityOf({ spec: spec ?? { containers: [] } } as Pod), node)) return none
   const [taints, tolerations] = [node.spec?.taints ?? [], tolerationsOf(spec)]
-  const shouldRun = untoleratedTaint(taints, tolerations, repelling) === undefined
+  const shouldRun = untoleratedTaint(taints, tolerations, schedulingEffects) === undefined
   return { shouldRun, mayStay: shouldRun || untoleratedTaint(taints, tolerations, ["NoExecute"]) === undefined }
 }
 
 /** The node taints that every DaemonSet Pod tolerates. */
-const endured: readonly (readonly [key: string, effect: "NoExecute" | "NoSchedule"])[] = [
+const toleratedTaints: readonly (readonly [key: string, effect: "NoExecute" | "NoSchedule"])[] = [
   ["not-ready", "NoExecute"],
   ["unreachable", "NoExecute"],
   ["disk-pressure", "NoSchedule"],
@@ -47,7 +49,7 @@ const endured: readonly (readonly [key: string, effect: "NoExecute" | "NoSchedul
 export function tolerationsOf(spec: PodSpec | undefined): readonly Toleration[] {
   const own = (spec?.tolerations ?? []).map((toleration) => ({ ...toleration }))
   const added: readonly Toleration[] = [
-    ...endured,
+    ...toleratedTaints,
     ...(spec?.hostNetwork ? [["network-unavailable", "NoSchedule"] as const] : []),
   ].map(([key, effect]): Toleration => ({ key: `node.kubernetes.io/${key}`, operator: "Exists", effect }))
   const isSame = (a: Toleration, b: Toleration): boolean =>

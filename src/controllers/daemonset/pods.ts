@@ -7,10 +7,10 @@ import type { Node } from "../../api/kinds/core/node.ts"
 import { isReady, type Pod } from "../../api/kinds/core/pod/types.ts"
 import { isAvailable } from "../replicaset/pods.ts"
 import { hashLabel } from "./history.ts"
-import { targetOf, verdictOn } from "./placement.ts"
+import { targetOf, eligibilityOf } from "./placement.ts"
 
 /** A DaemonSet with the nodes and its Pods, grouped by target node. */
-export interface Fleet {
+export interface DaemonSetState {
   readonly set: DaemonSet
   readonly hash: string
   readonly nodes: readonly Node[]
@@ -19,23 +19,23 @@ export interface Fleet {
 }
 
 /** The nodes on which to create a Pod, and the Pods to delete. */
-export interface Moves {
+export interface PodChanges {
   readonly create: readonly string[]
   readonly remove: readonly Pod[]
 }
 
 const isEnded = ({ status }: Pod): boolean => status?.phase === "Succeeded" || status?.phase === "Failed"
-const isGoing = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
+const isDeleting = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
 
 /** Ignores Pods that have terminated and are being deleted, so that they can be replaced. */
-export function fleetOf(
+export function stateOf(
   set: DaemonSet,
   hash: string,
   nodes: readonly Node[],
   pods: readonly Pod[],
   now: Instant,
-): Fleet {
-  const counted = pods.filter((pod) => !(isEnded(pod) && isGoing(pod)) && targetOf(pod) !== undefined)
+): DaemonSetState {
+  const counted = pods.filter((pod) => !(isEnded(pod) && isDeleting(pod)) && targetOf(pod) !== undefined)
   return { set, hash, nodes, byNode: groupBy(counted, (pod) => targetOf(pod) ?? ""), now }
 }
 
@@ -66,52 +66,55 @@ const rolling = ({ spec }: DaemonSet): { readonly maxSurge?: IntOrString; readon
 const allowsSurge = (set: DaemonSet): boolean => allowed(rolling(set).maxSurge, 1) > 0
 
 /** Sorts bound Pods first, then by age, then by name. The first is kept. */
-function bySeniority(a: Pod, b: Pod): number {
+function byKeepOrder(a: Pod, b: Pod): number {
   const order = ({ metadata, spec }: Pod): string =>
     `${spec.nodeName ? 0 : 1} ${metadata.creationTimestamp ?? ""} ${metadata.name}`
   return order(a) < order(b) ? -1 : 1
 }
 
 /** When a node's failed-Pod back-off ends, if it is running. Each failure on the node doubles it. */
-export type Patience = (node: string) => Micros | undefined
+export type FailureBackoff = (node: string) => Micros | undefined
 
 /**
  * Ensures one Pod on each eligible node and none on the others, and deletes terminated Pods. Upstream:
  * podsShouldBeOnNode.
  */
-export function manage(fleet: Fleet, patience: Patience): Moves {
-  const known = new Set(fleet.nodes.map(({ metadata }) => metadata.name))
+export function manage(state: DaemonSetState, backoffUntil: FailureBackoff): PodChanges {
+  const known = new Set(state.nodes.map(({ metadata }) => metadata.name))
   // Unbound Pods whose target node is gone would stay pending forever.
-  const stray = [...fleet.byNode].flatMap(([node, pods]) =>
+  const stray = [...state.byNode].flatMap(([node, pods]) =>
     known.has(node)
       ? []
       : pods.filter(({ spec, metadata }) => !spec.nodeName && metadata.deletionTimestamp === undefined),
   )
-  const moves = fleet.nodes.map((node) => manageNode(fleet, node, patience))
-  return { create: moves.flatMap(({ create }) => create), remove: [...moves.flatMap(({ remove }) => remove), ...stray] }
+  const changes = state.nodes.map((node) => manageNode(state, node, backoffUntil))
+  return {
+    create: changes.flatMap(({ create }) => create),
+    remove: [...changes.flatMap(({ remove }) => remove), ...stray],
+  }
 }
 
-function manageNode(fleet: Fleet, node: Node, patience: Patience): Moves {
+function manageNode(state: DaemonSetState, node: Node, backoffUntil: FailureBackoff): PodChanges {
   const { name } = node.metadata
-  const { shouldRun, mayStay } = verdictOn(node, fleet.set)
-  const pods = fleet.byNode.get(name)
+  const { shouldRun, mayStay } = eligibilityOf(node, state.set)
+  const pods = state.byNode.get(name)
   if (!pods) return { create: shouldRun ? [name] : [], remove: [] }
-  const staying = pods.filter((pod) => !isGoing(pod))
+  const staying = pods.filter((pod) => !isDeleting(pod))
   if (!mayStay) return { create: [], remove: staying }
   const ended = staying
     .filter(isEnded)
-    .filter(({ status }) => status.phase === "Succeeded" || patience(name) === undefined)
-  const running = staying.filter((pod) => !isEnded(pod)).toSorted(bySeniority)
-  if (!allowsSurge(fleet.set)) return { create: [], remove: [...ended, ...running.slice(1)] }
+    .filter(({ status }) => status.phase === "Succeeded" || backoffUntil(name) === undefined)
+  const running = staying.filter((pod) => !isEnded(pod)).toSorted(byKeepOrder)
+  if (!allowsSurge(state.set)) return { create: [], remove: [...ended, ...running.slice(1)] }
   if (running.length <= 1) return { create: running.length === 0 && shouldRun ? [name] : [], remove: ended }
-  return { create: [], remove: [...ended, ...surplusOf(running, fleet)] }
+  return { create: [], remove: [...ended, ...surplusOf(running, state)] }
 }
 
 /**
  * During a surge, a node keeps its oldest new Pod and its oldest old Pod, until the new one is available or the old one
  * is not ready.
  */
-function surplusOf(running: readonly Pod[], { hash, set, now }: Fleet): readonly Pod[] {
+function surplusOf(running: readonly Pod[], { hash, set, now }: DaemonSetState): readonly Pod[] {
   const isNew = ({ metadata }: Pod): boolean => metadata.labels?.[hashLabel] === hash
   const [fresh, old] = [running.find(isNew), running.find((pod) => !isNew(pod))]
   const others = running.filter((pod) => pod !== fresh && pod !== old)
@@ -122,9 +125,9 @@ function surplusOf(running: readonly Pod[], { hash, set, now }: Fleet): readonly
 /** A node's new and old Pod; undefined if it has more than one of either. */
 function pairOn(
   pods: readonly Pod[],
-  { hash, set }: Fleet,
+  { hash, set }: DaemonSetState,
 ): { readonly fresh: Pod | undefined; readonly old: Pod | undefined } | undefined {
-  const staying = pods.filter((pod) => !isGoing(pod))
+  const staying = pods.filter((pod) => !isDeleting(pod))
   const [fresh, old] = [
     staying.filter((pod) => isUpdated(pod, hash, templateGeneration(set))),
     staying.filter((pod) => !isUpdated(pod, hash, templateGeneration(set))),
@@ -133,20 +136,22 @@ function pairOn(
 }
 
 /** The next step of a rolling update. Upstream: rollingUpdate. */
-export function roll(fleet: Fleet): Moves {
-  const wanted = fleet.nodes.filter((node) => verdictOn(node, fleet.set).shouldRun).map(({ metadata }) => metadata.name)
-  const { maxSurge, maxUnavailable } = rolling(fleet.set)
-  const [surge, unavailable] = [allowed(maxSurge, wanted.length), allowed(maxUnavailable, wanted.length)]
-  const names = [...new Set([...fleet.byNode.keys(), ...wanted])].toSorted()
+export function rollingUpdateStep(state: DaemonSetState): PodChanges {
+  const desired = state.nodes
+    .filter((node) => eligibilityOf(node, state.set).shouldRun)
+    .map(({ metadata }) => metadata.name)
+  const { maxSurge, maxUnavailable } = rolling(state.set)
+  const [surge, unavailable] = [allowed(maxSurge, desired.length), allowed(maxUnavailable, desired.length)]
+  const names = [...new Set([...state.byNode.keys(), ...desired])].toSorted()
   return surge === 0
-    ? replace(fleet, names, unavailable === 0 && wanted.length > 0 ? 1 : unavailable)
-    : surgeUp(fleet, names, wanted, surge)
+    ? replace(state, names, unavailable === 0 && desired.length > 0 ? 1 : unavailable)
+    : surgeUp(state, names, desired, surge)
 }
 
 /** Without surge: deletes old Pods up to maxUnavailable, plus all that are already unavailable. */
-function replace(fleet: Fleet, names: readonly string[], maxUnavailable: number): Moves {
-  const available = (pod: Pod): boolean => isAvailable(pod, fleet.set.spec?.minReadySeconds ?? 0, fleet.now)
-  const pairs = names.map((name) => pairOn(fleet.byNode.get(name) ?? [], fleet))
+function replace(state: DaemonSetState, names: readonly string[], maxUnavailable: number): PodChanges {
+  const available = (pod: Pod): boolean => isAvailable(pod, state.set.spec?.minReadySeconds ?? 0, state.now)
+  const pairs = names.map((name) => pairOn(state.byNode.get(name) ?? [], state))
   const olds = pairs.flatMap((pair) => (pair?.old && !pair.fresh ? [pair.old] : []))
   const broken = olds.filter((pod) => !available(pod))
   const missing = pairs.filter(
@@ -160,27 +165,32 @@ function replace(fleet: Fleet, names: readonly string[], maxUnavailable: number)
  * With surge: creates up to maxSurge new Pods beside old ones, and deletes an old Pod once its replacement is
  * available.
  */
-function surgeUp(fleet: Fleet, names: readonly string[], wanted: readonly string[], maxSurge: number): Moves {
+function surgeUp(
+  state: DaemonSetState,
+  names: readonly string[],
+  desired: readonly string[],
+  maxSurge: number,
+): PodChanges {
   const available = (pod: Pod | undefined): boolean =>
-    pod !== undefined && isAvailable(pod, fleet.set.spec?.minReadySeconds ?? 0, fleet.now)
-  const pairs = names.map((name) => ({ name, pair: pairOn(fleet.byNode.get(name) ?? [], fleet) }))
+    pod !== undefined && isAvailable(pod, state.set.spec?.minReadySeconds ?? 0, state.now)
+  const pairs = names.map((name) => ({ name, pair: pairOn(state.byNode.get(name) ?? [], state) }))
   const surging = pairs.filter(({ pair }) => !pair || (pair.old && pair.fresh && !available(pair.fresh))).length
   const replaced = pairs.flatMap(({ pair }) => (pair?.old && available(pair.fresh) ? [pair.old] : []))
   const lone = pairs.flatMap(({ name, pair }) =>
     pair?.old && !pair.fresh
-      ? [{ name, old: pair.old, isWanted: wanted.includes(name), isAvailable: available(pair.old) }]
+      ? [{ name, old: pair.old, isWanted: desired.includes(name), isAvailable: available(pair.old) }]
       : [],
   )
-  const spare = pairs.filter(({ pair }) => available(pair?.old ?? pair?.fresh)).length - wanted.length
-  const misplaced = lone.filter(({ isWanted, isAvailable: serves }) => !isWanted && serves)
+  const spare = pairs.filter(({ pair }) => available(pair?.old ?? pair?.fresh)).length - desired.length
+  const misplaced = lone.filter(({ isWanted: isDesired, isAvailable: isUp }) => !isDesired && isUp)
   const remove = [
     ...replaced,
-    ...lone.filter(({ isWanted, isAvailable: serves }) => !isWanted && !serves).map(({ old }) => old),
+    ...lone.filter(({ isWanted: isDesired, isAvailable: isUp }) => !isDesired && !isUp).map(({ old }) => old),
     ...misplaced.slice(0, Math.max(0, spare)).map(({ old }) => old),
   ]
-  const urgent = lone.filter(({ isWanted, isAvailable: serves }) => isWanted && !serves)
+  const urgent = lone.filter(({ isWanted: isDesired, isAvailable: isUp }) => isDesired && !isUp)
   const candidates = lone
-    .filter(({ isWanted, isAvailable: serves }) => isWanted && serves)
+    .filter(({ isWanted: isDesired, isAvailable: isUp }) => isDesired && isUp)
     .slice(0, Math.max(0, maxSurge - surging))
   return { create: [...urgent, ...candidates].map(({ name }) => name), remove }
 }
@@ -188,21 +198,21 @@ function surgeUp(fleet: Fleet, names: readonly string[], wanted: readonly string
 type Status = NonNullable<DaemonSet["status"]>
 
 /** Computes the status from the nodes and the oldest Pod on each. Optional counts are omitted when zero. */
-export function statusOf(fleet: Fleet): Status {
-  const { set, hash, nodes, byNode, now } = fleet
-  const wanted = nodes.filter((node) => verdictOn(node, set).shouldRun)
-  const oldest = wanted.flatMap(({ metadata }) => byNode.get(metadata.name)?.toSorted(bySeniority)[0] ?? [])
+export function statusOf(state: DaemonSetState): Status {
+  const { set, hash, nodes, byNode, now } = state
+  const desired = nodes.filter((node) => eligibilityOf(node, set).shouldRun)
+  const oldest = desired.flatMap(({ metadata }) => byNode.get(metadata.name)?.toSorted(byKeepOrder)[0] ?? [])
   const available = oldest.filter((pod) => isAvailable(pod, set.spec?.minReadySeconds ?? 0, now)).length
   const optional = {
     updatedNumberScheduled: oldest.filter((pod) => isUpdated(pod, hash, templateGeneration(set))).length,
     numberAvailable: available,
-    numberUnavailable: wanted.length - available,
+    numberUnavailable: desired.length - available,
   }
   return {
     currentNumberScheduled: oldest.length,
-    numberMisscheduled: nodes.filter((node) => !verdictOn(node, set).shouldRun && byNode.has(node.metadata.name))
+    numberMisscheduled: nodes.filter((node) => !eligibilityOf(node, set).shouldRun && byNode.has(node.metadata.name))
       .length,
-    desiredNumberScheduled: wanted.length,
+    desiredNumberScheduled: desired.length,
     numberReady: oldest.filter(isReady).length,
     ...(set.metadata.generation === undefined ? {} : { observedGeneration: set.metadata.generation }),
     ...Object.fromEntries(Object.entries(optional).filter(([, count]) => count > 0)),

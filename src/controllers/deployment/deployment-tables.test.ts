@@ -3,7 +3,7 @@ import { equalJson, type Json } from "../../base/json.ts"
 import { parseInstant, type Instant } from "../../base/instant.ts"
 import type { Deployment } from "../../api/kinds/apps/deployment.ts"
 import type { ReplicaSet } from "../../api/kinds/apps/replica-set.ts"
-import { Desk } from "../../testing/controllers.ts"
+import { ControllerHarness } from "../../testing/controllers.ts"
 import { describeTable, type Case, type Row } from "../../testing/tables.ts"
 import { conditionIn, withoutCondition } from "../conditions.ts"
 import { deployment as deploymentController } from "./deployment.ts"
@@ -46,7 +46,7 @@ const sizesAfter = (sets: readonly ReplicaSet[], resizes: readonly Resize[]): nu
   sets.map((set) => resizes.find((each) => each.set === set)?.to ?? sizeOf(set))
 const named = (sets: readonly ReplicaSet[]): string[] => sets.map(({ metadata }) => metadata.name).toSorted()
 
-const judges: Readonly<Record<string, (value: Row) => boolean>> = {
+const checks: Readonly<Record<string, (value: Row) => boolean>> = {
   TestSyncRolloutStatus: (value) => {
     const [deployment, newSet] = [given<Deployment>(value, "d"), given<ReplicaSet | undefined>(value, "newRS")]
     const all = [...given<ReplicaSet[]>(value, "allRSs"), ...(newSet ? [newSet] : [])]
@@ -198,7 +198,7 @@ const judges: Readonly<Record<string, (value: Row) => boolean>> = {
   TestReplicasAnnotationsNeedUpdate: (value) =>
     same(
       Object.entries(sizeAnnotations(rolling(10, 10))).some(
-        ([key, wanted]) => given<ReplicaSet>(value, "replicaSet").metadata.annotations?.[key] !== wanted,
+        ([key, expected]) => given<ReplicaSet>(value, "replicaSet").metadata.annotations?.[key] !== expected,
       ),
       given(value, "expected"),
     ),
@@ -225,8 +225,8 @@ const judges: Readonly<Record<string, (value: Row) => boolean>> = {
 function waitsForOld(value: Row): boolean {
   const owner = { apiVersion: "apps/v1", kind: "Deployment", name: "d", uid: "d", controller: true }
   const selector = { matchLabels: { foo: "bar" } }
-  const desk = new Desk(deploymentController)
-  desk.put("deployments", {
+  const harness = new ControllerHarness(deploymentController)
+  harness.put("deployments", {
     apiVersion: "apps/v1",
     kind: "Deployment",
     metadata: { name: "d", namespace: "default", uid: "d" },
@@ -239,14 +239,14 @@ function waitsForOld(value: Row): boolean {
   })
   for (const set of given<ReplicaSet[] | undefined>(value, "oldRSs") ?? []) {
     const uid = set.metadata.uid ?? set.metadata.name
-    desk.put("replicaSets", {
+    harness.put("replicaSets", {
       ...set,
       metadata: { ...set.metadata, uid, labels: { foo: "bar" }, ownerReferences: [owner] },
       spec: { ...set.spec, selector },
     })
     const pods = given<Record<string, object[]> | undefined>(value, "podMap")?.[uid] ?? []
     pods.forEach((pod, i) =>
-      desk.put("pods", {
+      harness.put("pods", {
         ...pod,
         metadata: {
           name: `${uid}-${i}`,
@@ -256,7 +256,7 @@ function waitsForOld(value: Row): boolean {
       }),
     )
   }
-  const plan = desk.look("default/d")
+  const plan = harness.reconcile("default/d")
   return !(plan.type === "write" && plan.writes.some(({ method }) => method === "POST"))
 }
 
@@ -265,15 +265,15 @@ const historyOf = (value: Row): Deployment =>
 
 describeTable("deployment", (cases) => {
   test("has a check for every upstream test", () =>
-    expect(cases.filter(({ test: name = "" }) => !judges[name])).toEqual([]))
+    expect(cases.filter(({ test: name = "" }) => !checks[name])).toEqual([]))
 
   test.each(cases.map((item) => [item.id, item] as const))("%s", (_id, item) =>
-    expect(judges[item.test ?? ""]?.(item.value as Row)).toBe(true),
+    expect(checks[item.test ?? ""]?.(item.value as Row)).toBe(true),
   )
 })
 
 /** Checks a call recorded from upstream's tests against its recorded results. */
-function answers({ value }: Case): boolean | undefined {
+function matchesRecordedCall({ value }: Case): boolean | undefined {
   const {
     function: name,
     arguments: args,
@@ -309,5 +309,7 @@ function answers({ value }: Case): boolean | undefined {
 }
 
 describeTable("deployment-calls", (cases) => {
-  test.each(cases.map((item) => [item.id, item] as const))("%s", (_id, item) => expect(answers(item)).toBe(true))
+  test.each(cases.map((item) => [item.id, item] as const))("%s", (_id, item) =>
+    expect(matchesRecordedCall(item)).toBe(true),
+  )
 })

@@ -133,7 +133,7 @@ describe("a Deployment", () => {
   it("reports ProgressDeadlineExceeded", () => {
     const world = new Workloads(only)
     world.create(deployments, web(1, { progressDeadlineSeconds: 30 }))
-    expect(world.play("run 60s")).toMatchInlineSnapshot(
+    expect(world.execute("run 60s")).toMatchInlineSnapshot(
       `"  39.0  deployment-controller update deployments/status web: Progressing False(ProgressDeadlineExceeded)"`,
     )
   })

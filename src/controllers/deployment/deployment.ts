@@ -9,23 +9,23 @@ import { involving } from "../../client/event-correlation.ts"
 import { conditionIn } from "../conditions.ts"
 import {
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   sources,
   type Controller,
   type Plan,
-  type Told,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
-import { claim, ownersOf, wantedBy as selectedBy } from "../ownership.ts"
+import { claim, ownersOf, adoptersOf as selectedBy } from "../ownership.ts"
 import {
   condition,
   countsOf,
   hasDeadline,
   isComplete,
   nextCheck,
-  pauseNote,
+  pauseConditions,
   rolloutStatus,
   withCondition,
   type Condition,
@@ -42,7 +42,7 @@ import {
   sizeAnnotations,
   wasScaled,
 } from "./revisions.ts"
-import { growNew, rescale, shrinkOld, sizeOf, wantedBy, type Resize } from "./sizes.ts"
+import { growNew, rescale, shrinkOld, sizeOf, desiredReplicasOf, type Resize } from "./sizes.ts"
 import { checkDeploymentWrites } from "./invariants.ts"
 
 /** A Deployment and its ReplicaSets. */
@@ -76,7 +76,7 @@ export const deployment: Controller = {
     const owner = object ? undefined : before && controllerOf(before)
     const set = owner && view.get<ReplicaSet>("replicaSets", `${before?.metadata.namespace}/${owner.name}`)
     return ownersOf("deployments", kind.kind, view, set).filter(
-      (woken) => view.get<Deployment>("deployments", woken)?.spec?.strategy?.type === "Recreate",
+      (ownerKey) => view.get<Deployment>("deployments", ownerKey)?.spec?.strategy?.type === "Recreate",
     )
   },
   checkWrites: checkDeploymentWrites,
@@ -88,14 +88,14 @@ export const deployment: Controller = {
     const newSet = newSetOf(found, mine)
     const rollout: Rollout = { deployment: found, newSet, old: mine.filter((set) => set !== newSet), all: mine, view }
     if (found.metadata.deletionTimestamp !== undefined)
-      return conclude(rollout, [], countsOf(found, mine, newSet, view.instant))
-    return noteOf(rollout) ?? step(rollout)
+      return finishSync(rollout, [], countsOf(found, mine, newSet, view.instant))
+    return syncMetadata(rollout) ?? step(rollout)
   },
 }
 
 /** The metadata to write before any scaling: a pause or resume condition, or the revision of an existing ReplicaSet. */
-function noteOf({ deployment: own, newSet, old, view }: Rollout): Plan | undefined {
-  const paused = pauseNote(own, view.instant)
+function syncMetadata({ deployment: own, newSet, old, view }: Rollout): Plan | undefined {
+  const paused = pauseConditions(own, view.instant)
   if (paused)
     return write(own, own.spec?.paused === true ? "deployment/paused" : "deployment/resumed", [
       statusWrite(own, { ...own.status, conditions: [...paused] }),
@@ -117,9 +117,9 @@ function noteOf({ deployment: own, newSet, old, view }: Rollout): Plan | undefin
     )
   }
   const revision = annotations[revisionAnnotation]
-  const isNoted = revision === undefined || own.metadata.annotations?.[revisionAnnotation] === revision
+  const isRecorded = revision === undefined || own.metadata.annotations?.[revisionAnnotation] === revision
   const isFound = !hasDeadline(own) || conditionIn(own.status?.conditions, "Progressing") !== undefined
-  if (isNoted && isFound) return undefined
+  if (isRecorded && isFound) return undefined
   const found = condition(
     "Progressing",
     "True",
@@ -153,7 +153,7 @@ function step(rollout: Rollout): Plan {
       resizes.length > 0
         ? []
         : all.filter((set) => sizeOf(set) > 0 && !hasSizes(own, set)).map((set) => ({ set, to: sizeOf(set) }))
-    return conclude(rollout, [...resizes, ...stale], countsOf(own, all, newSet, view.instant), {
+    return finishSync(rollout, [...resizes, ...stale], countsOf(own, all, newSet, view.instant), {
       say: own.spec?.paused === true ? "deployment/paused-scale" : "deployment/scaled",
       history,
     })
@@ -162,27 +162,27 @@ function step(rollout: Rollout): Plan {
   if (own.spec?.strategy?.type === "Recreate") {
     const active = old.filter((set) => sizeOf(set) > 0)
     if (active.length > 0)
-      return conclude(
+      return finishSync(
         rollout,
         active.map((set) => ({ set, to: 0 })),
         status(),
         { say: "deployment/old-first" },
       )
-    if (oldPodsRun(rollout)) return conclude(rollout, [], status())
+    if (oldPodsRun(rollout)) return finishSync(rollout, [], status())
     if (!newSet) return create(rollout)
-    const size = wantedBy(own)
+    const size = desiredReplicasOf(own)
     if (sizeOf(newSet) !== size)
-      return conclude(rollout, [{ set: newSet, to: size }], status(), { say: "deployment/grow-new" })
+      return finishSync(rollout, [{ set: newSet, to: size }], status(), { say: "deployment/grow-new" })
   } else {
     if (!newSet) return create(rollout)
     const grown = growNew(own, all, newSet)
     const resizes = grown.length > 0 ? grown : shrinkOld(own, newSet, old)
     if (resizes.length > 0)
-      return conclude(rollout, resizes, status(), {
+      return finishSync(rollout, resizes, status(), {
         say: grown.length > 0 ? "deployment/grow-new" : "deployment/shrink-old",
       })
   }
-  return conclude(rollout, [], status(), { history: isComplete(own, own.status ?? {}) ? outdated(own, old) : [] })
+  return finishSync(rollout, [], status(), { history: isComplete(own, own.status ?? {}) ? outdated(own, old) : [] })
 }
 
 /** Whether any Pod of an old ReplicaSet is still running. Terminated Pods do not count, even if they still exist. */
@@ -206,17 +206,17 @@ function create({ deployment: own, old, view }: Rollout): Plan {
       [statusWrite(own, { ...own.status, collisionCount: (own.status?.collisionCount ?? 0) + 1 })],
       { set: name },
     )
-  const noted = (next: Condition): Status | undefined =>
+  const withProgressing = (next: Condition): Status | undefined =>
     hasDeadline(own) ? { ...own.status, conditions: [...withCondition(own.status?.conditions, next)] } : own.status
-  const created = noted(
+  const created = withProgressing(
     condition("Progressing", "True", "NewReplicaSetCreated", `Created new replica set "${name}"`, view.instant),
   )
-  const failed = noted(
+  const failed = withProgressing(
     condition(
       "Progressing",
       "False",
       "ReplicaSetCreateError",
-      `Failed to create new replica set "${name}": ${serverWords}`,
+      `Failed to create new replica set "${name}": ${serverMessagePlaceholder}`,
       view.instant,
     ),
   )
@@ -226,13 +226,13 @@ function create({ deployment: own, old, view }: Rollout): Plan {
     body,
     sees: { source: "replicaSets" },
     ...(size > 0
-      ? { done: told(own, "Normal", "ScalingReplicaSet", `Scaled up replica set ${name} from 0 to ${size}`) }
+      ? { done: newEvent(own, "Normal", "ScalingReplicaSet", `Scaled up replica set ${name} from 0 to ${size}`) }
       : {}),
-    refused: told(
+    refused: newEvent(
       own,
       "Warning",
       "ReplicaSetCreateError",
-      `Failed to create new replica set "${name}": ${serverWords}`,
+      `Failed to create new replica set "${name}": ${serverMessagePlaceholder}`,
     ),
   }
   return {
@@ -246,7 +246,7 @@ const hasSizes = (own: Deployment, { metadata }: ReplicaSet): boolean =>
   Object.entries(sizeAnnotations(own)).every(([key, value]) => metadata.annotations?.[key] === value)
 
 /** Returns the step's writes, or else a status update, or else a wait until the progress deadline. */
-function conclude(
+function finishSync(
   { deployment: own, all, view }: Rollout,
   resizes: readonly Resize[],
   status: Status,
@@ -255,7 +255,7 @@ function conclude(
     history = [],
   }: { readonly say?: string; readonly history?: readonly ReplicaSet[] } = {},
 ): Plan {
-  const isNews = !equalJson(own.status as unknown as Json, status as unknown as Json)
+  const hasChanged = !equalJson(own.status as unknown as Json, status as unknown as Json)
   const report = statusWrite(own, status)
   const writes = [
     ...resizes.map((resize) => resizeWrite(own, resize)),
@@ -275,9 +275,9 @@ function conclude(
         ...resizes.map(({ set }) => set),
         ...history,
       ]),
-      ...(isNews ? { afterwards: report } : {}),
+      ...(hasChanged ? { afterwards: report } : {}),
     }
-  if (isNews) return write(own, sayOfStatus(own, status), [report], aboutStatus(own, status), all)
+  if (hasChanged) return write(own, statusMessageKey(own, status), [report], aboutStatus(own, status), all)
   const next = nextCheck(own, status)
   return next === undefined
     ? settled
@@ -291,7 +291,7 @@ function conclude(
 }
 
 /** The explanation key for a status update: complete, deadline exceeded, or only new counts. */
-function sayOfStatus(own: Deployment, status: Status): string {
+function statusMessageKey(own: Deployment, status: Status): string {
   const [before, now] = [own.status, status].map((each) => conditionIn(each?.conditions, "Progressing")?.reason)
   if (now !== before && now === "ProgressDeadlineExceeded") return "deployment/late"
   return now !== before && now === "NewReplicaSetAvailable" ? "deployment/done" : "deployment/status"
@@ -300,7 +300,7 @@ function sayOfStatus(own: Deployment, status: Status): string {
 function aboutStatus(own: Deployment, { replicas = 0, readyReplicas = 0, updatedReplicas = 0 }: Status): JsonObject {
   const since = conditionIn(own.status?.conditions, "Progressing")?.lastUpdateTime
   return {
-    wanted: wantedBy(own),
+    wanted: desiredReplicasOf(own),
     present: replicas,
     ready: readyReplicas,
     updated: updatedReplicas,
@@ -316,7 +316,7 @@ function resizeWrite(own: Deployment, { set, to }: Resize): Write {
     metadata: { ...set.metadata, annotations: { ...set.metadata.annotations, ...sizeAnnotations(own) } },
     spec: { ...set.spec, replicas: to },
   }
-  const done = told(
+  const done = newEvent(
     own,
     "Normal",
     "ScalingReplicaSet",
@@ -360,7 +360,7 @@ const write = (
   because: { say, about: { name: own.metadata.name, ...about }, read: [own, ...read].map(readOf) },
 })
 
-function told(own: Deployment, type: "Normal" | "Warning", reason: string, message: string): Told {
+function newEvent(own: Deployment, type: "Normal" | "Warning", reason: string, message: string): ControllerEvent {
   return {
     component: "deployment-controller",
     draft: { involved: involving(kind, own.metadata), type, reason, message },

@@ -4,7 +4,7 @@ import { assert } from "../../base/assert.ts"
 import { controlledBy } from "../pod-changes.ts"
 import type { View, Write } from "../runtime/contract.ts"
 import { newSetOf, wasScaled } from "./revisions.ts"
-import { availableOf, maxSurgeOf, minAvailableOf, sizeOf, total, wantedBy } from "./sizes.ts"
+import { availableOf, maxSurgeOf, minAvailableOf, sizeOf, total, desiredReplicasOf } from "./sizes.ts"
 
 /**
  * A rollout step keeps to the strategy, measured against the cached ReplicaSets.
@@ -33,7 +33,11 @@ export function checkDeploymentWrites(key: string, view: View, writes: readonly 
 
   if (deployment.spec?.strategy?.type === "Recreate")
     return assert(!grows || total(old, sizeOf) === 0, "a Recreate rollout adds Pods before the old ones are gone", key)
-  assert(!grows || totalAfter <= wantedBy(deployment) + maxSurgeOf(deployment), "a rollout exceeds maxSurge", key)
+  assert(
+    !grows || totalAfter <= desiredReplicasOf(deployment) + maxSurgeOf(deployment),
+    "a rollout exceeds maxSurge",
+    key,
+  )
   const availableRemoved = total(old, (set) => Math.max(0, Math.min(sizeOf(set), availableOf(set)) - sizeAfter(set)))
   const availableSpare = Math.max(0, total(sets, availableOf) - minAvailableOf(deployment))
   assert(availableRemoved <= availableSpare, "a rollout exceeds maxUnavailable", key)

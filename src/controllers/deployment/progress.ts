@@ -2,7 +2,7 @@ import { formatTime, parseInstant, type Instant } from "../../base/instant.ts"
 import type { Deployment } from "../../api/kinds/apps/deployment.ts"
 import type { ReplicaSet } from "../../api/kinds/apps/replica-set.ts"
 import { conditionIn, withoutCondition } from "../conditions.ts"
-import { availableOf, maxUnavailableOf, sizeOf, total, wantedBy } from "./sizes.ts"
+import { availableOf, maxUnavailableOf, sizeOf, total, desiredReplicasOf } from "./sizes.ts"
 
 export type Status = NonNullable<Deployment["status"]>
 export type Condition = NonNullable<Status["conditions"]>[number]
@@ -46,7 +46,7 @@ export function countsOf(
   const replicas = total(all, ({ status }) => status?.replicas ?? 0)
   const updated = newSet?.status?.replicas ?? 0
   const terminating = total(all, ({ status }) => status?.terminatingReplicas ?? 0)
-  const isEnough = available >= wantedBy(deployment) - maxUnavailableOf(deployment)
+  const isEnough = available >= desiredReplicasOf(deployment) - maxUnavailableOf(deployment)
   const availability = isEnough
     ? condition("Available", "True", "MinimumReplicasAvailable", "Deployment has minimum availability.", now)
     : condition(
@@ -126,12 +126,12 @@ function withProgress(
 
 /** Whether the desired number of Pods are updated and available, with no old ones left. */
 export function isComplete(deployment: Deployment, status: Status): boolean {
-  const wanted = wantedBy(deployment)
+  const desired = desiredReplicasOf(deployment)
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0, observedGeneration = 0 } = status
   return (
-    updatedReplicas === wanted &&
-    replicas === wanted &&
-    availableReplicas === wanted &&
+    updatedReplicas === desired &&
+    replicas === desired &&
+    availableReplicas === desired &&
     observedGeneration >= (deployment.metadata.generation ?? 0)
   )
 }
@@ -184,15 +184,15 @@ function failureIn(sets: readonly ReplicaSet[]): Condition | undefined {
  * The conditions after recording a pause or resume on Progressing; undefined if it is already recorded. Paused time
  * does not count towards the deadline.
  */
-export function pauseNote(deployment: Deployment, now: Instant): readonly Condition[] | undefined {
+export function pauseConditions(deployment: Deployment, now: Instant): readonly Condition[] | undefined {
   if (!hasDeadline(deployment)) return undefined
   const conditions = deployment.status?.conditions
   const current = conditionIn(conditions, progressing)
   if (current?.reason === "ProgressDeadlineExceeded") return undefined
-  const isNoted = current?.reason === "DeploymentPaused"
-  if (deployment.spec?.paused === true && !isNoted)
+  const isMarkedPaused = current?.reason === "DeploymentPaused"
+  if (deployment.spec?.paused === true && !isMarkedPaused)
     return withCondition(conditions, condition(progressing, "Unknown", "DeploymentPaused", "Deployment is paused", now))
-  if (deployment.spec?.paused !== true && isNoted)
+  if (deployment.spec?.paused !== true && isMarkedPaused)
     return withCondition(
       conditions,
       condition(progressing, "Unknown", "DeploymentResumed", "Deployment is resumed", now),

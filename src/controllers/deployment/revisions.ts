@@ -1,9 +1,9 @@
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
 import type { Deployment } from "../../api/kinds/apps/deployment.ts"
 import type { ReplicaSet } from "../../api/kinds/apps/replica-set.ts"
-import { managedBy } from "../ownership.ts"
+import { controllerRefTo } from "../ownership.ts"
 import { templateHash } from "../template-hash.ts"
-import { byAge, desiredAnnotation, maxAnnotation, maxSurgeOf, newSizeOf, sizeOf, wantedBy } from "./sizes.ts"
+import { byAge, desiredAnnotation, maxAnnotation, maxSurgeOf, newSizeOf, sizeOf, desiredReplicasOf } from "./sizes.ts"
 
 export const kind = { apiVersion: "apps/v1", kind: "Deployment" }
 export const revisionAnnotation = "deployment.kubernetes.io/revision"
@@ -29,9 +29,9 @@ export const newSetOf = (deployment: Deployment, sets: readonly ReplicaSet[]): R
   sets.toSorted(byAge).find(({ spec }) => isSameTemplate(spec?.template, deployment.spec?.template))
 
 /** Whether two templates are equal, ignoring the pod-template-hash label. */
-export const isSameTemplate = (a: Template, b: Template): boolean => equalJson(bare(a), bare(b))
+export const isSameTemplate = (a: Template, b: Template): boolean => equalJson(withoutHashLabel(a), withoutHashLabel(b))
 
-function bare(template: Template): Json {
+function withoutHashLabel(template: Template): Json {
   const { labels = {}, ...metadata } = template?.metadata ?? {}
   const others = Object.fromEntries(Object.entries(labels).filter(([key]) => key !== hashLabel))
   return { ...template, metadata: { ...metadata, labels: others } } as unknown as Json
@@ -81,8 +81,8 @@ function historyWith(history: string, revision: string): string {
 
 /** The annotations that record the Deployment's size when a ReplicaSet was last scaled. */
 export const sizeAnnotations = (deployment: Deployment): Readonly<Record<string, string>> => ({
-  [desiredAnnotation]: String(wantedBy(deployment)),
-  [maxAnnotation]: String(wantedBy(deployment) + maxSurgeOf(deployment)),
+  [desiredAnnotation]: String(desiredReplicasOf(deployment)),
+  [maxAnnotation]: String(desiredReplicasOf(deployment) + maxSurgeOf(deployment)),
 })
 
 /** A new ReplicaSet for the current template, at its initial size. */
@@ -105,7 +105,7 @@ export function freshSet(
       namespace,
       labels,
       annotations: { ...annotationsFor(deployment, revision), ...sizeAnnotations(deployment) },
-      ownerReferences: [managedBy(kind, deployment)],
+      ownerReferences: [controllerRefTo(kind, deployment)],
     },
     spec: {
       replicas: size,
@@ -137,5 +137,5 @@ export function outdated(deployment: Deployment, old: readonly ReplicaSet[]): re
 export const wasScaled = (deployment: Deployment, sets: readonly ReplicaSet[]): boolean =>
   sets.some((set) => {
     const desired = Number(set.metadata.annotations?.[desiredAnnotation] ?? Number.NaN)
-    return sizeOf(set) > 0 && !Number.isNaN(desired) && desired !== wantedBy(deployment)
+    return sizeOf(set) > 0 && !Number.isNaN(desired) && desired !== desiredReplicasOf(deployment)
   })

@@ -11,7 +11,7 @@ export interface Resize {
 export const desiredAnnotation = "deployment.kubernetes.io/desired-replicas"
 export const maxAnnotation = "deployment.kubernetes.io/max-replicas"
 
-export const wantedBy = (deployment: Deployment): number => deployment.spec?.replicas ?? 1
+export const desiredReplicasOf = (deployment: Deployment): number => deployment.spec?.replicas ?? 1
 export const sizeOf = ({ spec }: ReplicaSet): number => spec?.replicas ?? 0
 export const availableOf = ({ status }: ReplicaSet): number => status?.availableReplicas ?? 0
 const isRolling = ({ spec }: Deployment): boolean => spec?.strategy?.type === "RollingUpdate"
@@ -37,31 +37,31 @@ export function fenceposts(
 
 const postsOf = (deployment: Deployment): { readonly surge: number; readonly unavailable: number } => {
   const { maxSurge = 0, maxUnavailable = 0 } = deployment.spec?.strategy?.rollingUpdate ?? {}
-  return fenceposts(maxSurge, maxUnavailable, wantedBy(deployment)) ?? { surge: 0, unavailable: 0 }
+  return fenceposts(maxSurge, maxUnavailable, desiredReplicasOf(deployment)) ?? { surge: 0, unavailable: 0 }
 }
 
 export const maxSurgeOf = (deployment: Deployment): number => (isRolling(deployment) ? postsOf(deployment).surge : 0)
 export const maxUnavailableOf = (deployment: Deployment): number =>
-  isRolling(deployment) && wantedBy(deployment) > 0
-    ? Math.min(postsOf(deployment).unavailable, wantedBy(deployment))
+  isRolling(deployment) && desiredReplicasOf(deployment) > 0
+    ? Math.min(postsOf(deployment).unavailable, desiredReplicasOf(deployment))
     : 0
 export const minAvailableOf = (deployment: Deployment): number =>
-  isRolling(deployment) ? wantedBy(deployment) - maxUnavailableOf(deployment) : 0
+  isRolling(deployment) ? desiredReplicasOf(deployment) - maxUnavailableOf(deployment) : 0
 
 /** The size that the new ReplicaSet may have now: the desired replicas, limited by maxSurge. */
 export function newSizeOf(deployment: Deployment, all: readonly ReplicaSet[], size: number): number {
-  const wanted = wantedBy(deployment)
-  if (!isRolling(deployment)) return wanted
+  const desired = desiredReplicasOf(deployment)
+  if (!isRolling(deployment)) return desired
   const { maxSurge = 0 } = deployment.spec?.strategy?.rollingUpdate ?? {}
-  const surge = scaledIntOrPercent(maxSurge, wanted, true)
-  const room = wanted + (surge.ok ? surge.value : 0) - total(all, sizeOf)
-  return room <= 0 ? size : size + Math.min(room, wanted - size)
+  const surge = scaledIntOrPercent(maxSurge, desired, true)
+  const headroom = desired + (surge.ok ? surge.value : 0) - total(all, sizeOf)
+  return headroom <= 0 ? size : size + Math.min(headroom, desired - size)
 }
 
 /** The next scale-up of a rolling update. */
 export function growNew(deployment: Deployment, all: readonly ReplicaSet[], set: ReplicaSet): readonly Resize[] {
-  const [size, wanted] = [sizeOf(set), wantedBy(deployment)]
-  const to = size > wanted ? wanted : newSizeOf(deployment, all, size)
+  const [size, desired] = [sizeOf(set), desiredReplicasOf(deployment)]
+  const to = size > desired ? desired : newSizeOf(deployment, all, size)
   return to === size ? [] : [{ set, to }]
 }
 
@@ -69,10 +69,10 @@ export function growNew(deployment: Deployment, all: readonly ReplicaSet[], set:
 export function shrinkOld(deployment: Deployment, newSet: ReplicaSet, old: readonly ReplicaSet[]): readonly Resize[] {
   if (total(old, sizeOf) === 0) return []
   const all = [...old, newSet]
-  const minAvailable = wantedBy(deployment) - maxUnavailableOf(deployment)
-  const room = total(all, sizeOf) - minAvailable - (sizeOf(newSet) - availableOf(newSet))
-  if (room <= 0) return []
-  const sizes = new Map(withoutUnhealthy(old, room).map(({ set, to }) => [set, to]))
+  const minAvailable = desiredReplicasOf(deployment) - maxUnavailableOf(deployment)
+  const headroom = total(all, sizeOf) - minAvailable - (sizeOf(newSet) - availableOf(newSet))
+  if (headroom <= 0) return []
+  const sizes = new Map(withoutUnhealthy(old, headroom).map(({ set, to }) => [set, to]))
   let left = total(all, availableOf) - minAvailable
   for (const set of old.toSorted(byAge)) {
     if (left <= 0) break
@@ -104,20 +104,20 @@ export function rescale(
   newSet: ReplicaSet | undefined,
   old: readonly ReplicaSet[],
 ): readonly Resize[] {
-  const wanted = wantedBy(deployment)
+  const desired = desiredReplicasOf(deployment)
   const active = [...old, ...(newSet ? [newSet] : [])].filter((set) => sizeOf(set) > 0)
   const only = active.length > 1 ? undefined : (active[0] ?? newSet ?? old.toSorted(byAge).at(-1))
-  if (only) return sizeOf(only) === wanted ? [] : [{ set: only, to: wanted }]
-  if (newSet && isSaturated(newSet, wanted)) return old.filter((set) => sizeOf(set) > 0).map((set) => ({ set, to: 0 }))
+  if (only) return sizeOf(only) === desired ? [] : [{ set: only, to: desired }]
+  if (newSet && isSaturated(newSet, desired)) return old.filter((set) => sizeOf(set) > 0).map((set) => ({ set, to: 0 }))
   return isRolling(deployment) ? inProportion(deployment, active) : []
 }
 
-const isSaturated = (set: ReplicaSet, wanted: number): boolean =>
-  numberAt(set, desiredAnnotation) === wanted && sizeOf(set) === wanted && availableOf(set) === wanted
+const isSaturated = (set: ReplicaSet, desired: number): boolean =>
+  numberAt(set, desiredAnnotation) === desired && sizeOf(set) === desired && availableOf(set) === desired
 
 function inProportion(deployment: Deployment, active: readonly ReplicaSet[]): readonly Resize[] {
-  const wanted = wantedBy(deployment)
-  const toAdd = (wanted > 0 ? wanted + maxSurgeOf(deployment) : 0) - total(active, sizeOf)
+  const desired = desiredReplicasOf(deployment)
+  const toAdd = (desired > 0 ? desired + maxSurgeOf(deployment) : 0) - total(active, sizeOf)
   const sorted = active.toSorted((a, b) => sizeOf(b) - sizeOf(a) || (toAdd > 0 ? byAge(b, a) : byAge(a, b)))
   let added = 0
   const sizes = sorted.map((set) => {
@@ -138,10 +138,10 @@ function proportionOf(set: ReplicaSet, deployment: Deployment, toAdd: number, ad
 /** A ReplicaSet's proportional share of the change in the Deployment's size since it was last scaled. */
 export function fractionOf(set: ReplicaSet, deployment: Deployment): number {
   const size = sizeOf(set)
-  if (wantedBy(deployment) === 0) return -size
+  if (desiredReplicasOf(deployment) === 0) return -size
   const before = numberAt(set, maxAnnotation) || (deployment.status?.replicas ?? 0)
   if (before === 0) return 0
-  return Math.round((size * (wantedBy(deployment) + maxSurgeOf(deployment))) / before) - size
+  return Math.round((size * (desiredReplicasOf(deployment) + maxSurgeOf(deployment))) / before) - size
 }
 
 /** Parses an annotation as a non-negative 32-bit integer. */

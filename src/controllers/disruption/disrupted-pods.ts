@@ -5,10 +5,10 @@ import { budgetsOf, type DisruptionBudget } from "../../api/rules/disruption-bud
 import type { Json } from "../../base/json.ts"
 import { minutes, type Micros } from "../../base/time.ts"
 import { involving } from "../../client/event-correlation.ts"
-import { readOf, settled, sources, type Controller, type Told, type View } from "../runtime/contract.ts"
+import { readOf, settled, sources, type Controller, type ControllerEvent, type View } from "../runtime/contract.ts"
 
 /** How long a DisruptionTarget condition may stay true on a Pod that has not been deleted. */
-const patience = minutes(2)
+const staleTimeout = minutes(2)
 const type = "DisruptionTarget"
 
 /**
@@ -23,18 +23,20 @@ export const disruptedPods: Controller = {
   workers: 1,
   watches: ["pods", "podDisruptionBudgets"],
   wakes: ({ source, key, object }, view) =>
-    source === "pods" && object && (markedAt(object as Pod) !== undefined || sharing(object as Pod, view).length > 1)
+    source === "pods" &&
+    object &&
+    (markedAt(object as Pod) !== undefined || matchingBudgets(object as Pod, view).length > 1)
       ? [key]
       : [],
   reconcile(key, view) {
     const pod = view.get<Pod>("pods", key)
     if (!pod) return settled
-    const [first, another] = sharing(pod, view)
-    const events = first && another ? [shared(pod, first)] : []
+    const [first, another] = matchingBudgets(pod, view)
+    const events = first && another ? [multipleBudgetsEvent(pod, first)] : []
     const since = markedAt(pod)
     if (since === undefined) return { ...settled, events }
     const { namespace, name } = pod.metadata
-    const left = since + patience - view.instant
+    const left = since + staleTimeout - view.instant
     if (left > 0)
       return {
         type: "wait",
@@ -64,10 +66,10 @@ export const disruptedPods: Controller = {
   },
 }
 
-const sharing = (pod: Pod, view: View): readonly DisruptionBudget[] =>
+const matchingBudgets = (pod: Pod, view: View): readonly DisruptionBudget[] =>
   budgetsOf(pod, view.inNamespace<DisruptionBudget>("podDisruptionBudgets", pod.metadata.namespace ?? ""))
 
-function shared({ metadata }: Pod, { metadata: { name: budget } }: DisruptionBudget): Told {
+function multipleBudgetsEvent({ metadata }: Pod, { metadata: { name: budget } }: DisruptionBudget): ControllerEvent {
   const message = `Pod "${metadata.namespace}"/"${metadata.name}" matches multiple PodDisruptionBudgets.  Chose "${budget}" arbitrarily.`
   return {
     component: "controllermanager",

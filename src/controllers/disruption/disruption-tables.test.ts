@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { controllerOf, keyOf, type ApiObject } from "../../api/meta.ts"
 import type { BudgetStatus, DisruptionBudget } from "../../api/rules/disruption-budgets.ts"
-import { bodyOf, Desk } from "../../testing/controllers.ts"
+import { bodyOf, ControllerHarness } from "../../testing/controllers.ts"
 import { minutes } from "../../base/time.ts"
 import { describeTable, type Case } from "../../testing/tables.ts"
 import type { Source } from "../runtime/contract.ts"
@@ -30,29 +30,29 @@ const owned: Readonly<Record<string, Source>> = {
 }
 
 /** The recorded calls omit the controllers' replica counts, so the first controller gets the whole expected count. */
-function deskFor({ arguments: { pods = [] }, results: [replicas] }: Call): Desk | undefined {
-  const desk = new Desk(disruption)
+function harnessFor({ arguments: { pods = [] }, results: [replicas] }: Call): ControllerHarness | undefined {
+  const harness = new ControllerHarness(disruption)
   const owners = new Map(pods.flatMap((pod) => (controllerOf(pod) ? [[controllerOf(pod)?.uid, pod] as const] : [])))
   for (const [index, pod] of [...owners.values()].entries()) {
     const { kind = "", name = "", uid } = controllerOf(pod) ?? {}
     const source = owned[kind]
     if (!source) return undefined
-    desk.put(source, {
+    harness.put(source, {
       kind,
       metadata: { name, uid, namespace: pod.metadata.namespace },
       spec: { replicas: index === 0 ? replicas : 0 },
     })
   }
-  return desk
+  return harness
 }
 
 describeTable("disruption-calls", (cases) => {
   const counted = callsOf(cases, "getExpectedPodCount").flatMap(([id, call]) => {
-    const desk = deskFor(call)
-    return desk ? [[id, call, desk] as const] : []
+    const harness = harnessFor(call)
+    return harness ? [[id, call, harness] as const] : []
   })
-  test.each(counted)("%s", (_id, { arguments: { pdb, pods = [] }, results: [count, healthy, unmanaged] }, desk) => {
-    expect(expectedOf(pdb, pods, desk.view)).toEqual({
+  test.each(counted)("%s", (_id, { arguments: { pdb, pods = [] }, results: [count, healthy, unmanaged] }, harness) => {
+    expect(expectedOf(pdb, pods, harness.view)).toEqual({
       ok: true,
       value: { count, healthy, unmanaged: unmanaged?.length ?? 0 },
     })
@@ -73,11 +73,11 @@ describeTable("disruption", (cases) => {
         [id, value as unknown as { readonly pod: Pod; readonly wantConditions?: readonly object[] }] as const,
     )
   test.each(stale)("%s", (_id, { pod, wantConditions = [] }) => {
-    const desk = new Desk(disruptedPods)
-    desk.put("pods", pod)
+    const harness = new ControllerHarness(disruptedPods)
+    harness.put("pods", pod)
     // The tables were recorded in November, and the harness's clock starts in January.
-    desk.now = minutes(365 * 24 * 60)
-    const { status } = (bodyOf(desk.look(keyOf(pod as ApiObject))) ?? pod) as Pod
+    harness.now = minutes(365 * 24 * 60)
+    const { status } = (bodyOf(harness.reconcile(keyOf(pod as ApiObject))) ?? pod) as Pod
     expect(status?.conditions ?? []).toMatchObject(wantConditions)
   })
 })

@@ -23,7 +23,7 @@ import {
   sources,
   type Controller,
   type Plan,
-  type Told,
+  type ControllerEvent,
   type View,
 } from "../runtime/contract.ts"
 import { expectedOf, type Expected } from "./expected.ts"
@@ -58,7 +58,7 @@ export const disruption: Controller = {
     if (!budget) return settled
     const pods = view.inNamespace<Pod>("pods", budget.metadata.namespace ?? "").filter((pod) => counts(budget, pod))
     const expected = expectedOf(budget, pods, view)
-    const events = pods.length === 0 ? [told(budget, "Normal", "NoPods", "No matching pods found")] : []
+    const events = pods.length === 0 ? [newEvent(budget, "Normal", "NoPods", "No matching pods found")] : []
     if (!expected.ok) return fail(budget, expected.error, view, events)
     return count(budget, pods, expected.value, view, events)
   },
@@ -69,14 +69,16 @@ function count(
   pods: readonly Pod[],
   expected: Expected,
   view: View,
-  events: readonly Told[],
+  events: readonly ControllerEvent[],
 ): Plan {
-  const promised = promisedOf(budget, pods, view.instant)
-  const next = statusOf(budget, pods, expected, promised, view.instant)
-  const said = [
+  const disrupted = disruptedPodsOf(budget, pods, view.instant)
+  const next = statusOf(budget, pods, expected, disrupted, view.instant)
+  const allEvents = [
     ...events,
-    ...(expected.unmanaged > 0 ? [told(budget, "Warning", "UnmanagedPods", unmanagedText(budget.spec?.selector))] : []),
-    ...overdue(budget, pods, promised),
+    ...(expected.unmanaged > 0
+      ? [newEvent(budget, "Warning", "UnmanagedPods", unmanagedText(budget.spec?.selector))]
+      : []),
+    ...overdue(budget, pods, disrupted),
   ]
   const { currentHealthy, desiredHealthy, disruptionsAllowed } = next
   const read = [budget, ...pods.slice(0, readMax)].map(readOf)
@@ -91,32 +93,32 @@ function count(
       type: "write",
       writes: [statusWrite(budget, next)],
       because: { say: "disruption/status", about, read },
-      events: said,
+      events: allEvents,
     }
   }
-  const first = Math.min(...Object.values(promised).map((at) => parseInstant(at) as Instant))
-  if (first === Infinity) return { ...settled, events: said }
+  const first = Math.min(...Object.values(disrupted).map((at) => parseInstant(at) as Instant))
+  if (first === Infinity) return { ...settled, events: allEvents }
   return {
     type: "wait",
     until: (view.now + first + deletionTimeout - view.instant + 1) as Micros,
     why: "disruption/promised",
-    about: { name: budget.metadata.name, pods: Object.keys(promised).join(", ") },
+    about: { name: budget.metadata.name, pods: Object.keys(disrupted).join(", ") },
     read,
-    events: said,
+    events: allEvents,
   }
 }
 
 /** The entries of disruptedPods that have not timed out and whose Pods are not being deleted yet. */
-function promisedOf(
+function disruptedPodsOf(
   { status }: DisruptionBudget,
   pods: readonly Pod[],
   now: Instant,
 ): Readonly<Record<string, string>> {
-  const promises = status?.disruptedPods ?? {}
-  const isDue = (at: string): boolean => (parseInstant(at) as Instant) + deletionTimeout >= now
+  const recorded = status?.disruptedPods ?? {}
+  const isPending = (at: string): boolean => (parseInstant(at) as Instant) + deletionTimeout >= now
   return Object.fromEntries(
     pods.flatMap(({ metadata: { name, deletionTimestamp } }) =>
-      promises[name] && !deletionTimestamp && isDue(promises[name]) ? [[name, promises[name]]] : [],
+      recorded[name] && !deletionTimestamp && isPending(recorded[name]) ? [[name, recorded[name]]] : [],
     ),
   )
 }
@@ -125,46 +127,46 @@ function statusOf(
   { metadata, status }: DisruptionBudget,
   pods: readonly Pod[],
   { count: expectedPods, healthy: desiredHealthy }: Expected,
-  promised: Readonly<Record<string, string>>,
+  disrupted: Readonly<Record<string, string>>,
   now: Instant,
 ): BudgetStatus {
-  const currentHealthy = healthyOf(pods, promised)
+  const currentHealthy = healthyOf(pods, disrupted)
   const next: BudgetStatus = {
     disruptionsAllowed: expectedPods > 0 ? Math.max(0, currentHealthy - desiredHealthy) : 0,
     currentHealthy,
     desiredHealthy,
     expectedPods,
     ...(metadata.generation ? { observedGeneration: metadata.generation } : {}),
-    ...(Object.keys(promised).length > 0 ? { disruptedPods: promised } : {}),
+    ...(Object.keys(disrupted).length > 0 ? { disruptedPods: disrupted } : {}),
     ...(status?.conditions ? { conditions: status.conditions } : {}),
   }
   return withAllowedCondition(next, formatTime(now))
 }
 
 /** The number of ready Pods that are neither being deleted nor in disruptedPods. */
-export const healthyOf = (pods: readonly Pod[], promised: Readonly<Record<string, string>>): number =>
-  pods.filter((pod) => !pod.metadata.deletionTimestamp && promised[pod.metadata.name] === undefined && isReady(pod))
+export const healthyOf = (pods: readonly Pod[], disrupted: Readonly<Record<string, string>>): number =>
+  pods.filter((pod) => !pod.metadata.deletionTimestamp && disrupted[pod.metadata.name] === undefined && isReady(pod))
     .length
 
 /** Allows no disruptions while the expected count is unknown. */
-function fail(budget: DisruptionBudget, why: string, { instant }: View, events: readonly Told[]): Plan {
+function fail(budget: DisruptionBudget, why: string, { instant }: View, events: readonly ControllerEvent[]): Plan {
   const status = { currentHealthy: 0, desiredHealthy: 0, expectedPods: 0, ...budget.status, disruptionsAllowed: 0 }
   const next = withCondition(status, { status: "False", reason: "SyncFailed", message: why }, formatTime(instant))
-  const said = [
+  const allEvents = [
     ...events,
-    told(
+    newEvent(
       budget,
       "Warning",
       "CalculateExpectedPodCountFailed",
       `Failed to calculate the number of expected pods: ${why}`,
     ),
   ]
-  if (isCurrent(budget, next)) return { ...settled, events: said }
+  if (isCurrent(budget, next)) return { ...settled, events: allEvents }
   return {
     type: "write",
     writes: [statusWrite(budget, next)],
     because: { say: "disruption/failed", about: { name: budget.metadata.name, why }, read: [readOf(budget)] },
-    events: said,
+    events: allEvents,
   }
 }
 
@@ -189,12 +191,12 @@ const statusWrite = (budget: DisruptionBudget, status: BudgetStatus) =>
 const overdue = (
   { metadata: { namespace }, status }: DisruptionBudget,
   pods: readonly Pod[],
-  promised: Readonly<Record<string, string>>,
-): readonly Told[] =>
+  disrupted: Readonly<Record<string, string>>,
+): readonly ControllerEvent[] =>
   pods
     .filter(
       ({ metadata: { name, deletionTimestamp } }) =>
-        !deletionTimestamp && status?.disruptedPods?.[name] !== undefined && promised[name] === undefined,
+        !deletionTimestamp && status?.disruptedPods?.[name] !== undefined && disrupted[name] === undefined,
     )
     .map((pod) => ({
       component: "controllermanager",
@@ -206,7 +208,12 @@ const overdue = (
       },
     }))
 
-const told = ({ metadata }: DisruptionBudget, type: EventDraft["type"], reason: string, message: string): Told => ({
+const newEvent = (
+  { metadata }: DisruptionBudget,
+  type: EventDraft["type"],
+  reason: string,
+  message: string,
+): ControllerEvent => ({
   component: "controllermanager",
   draft: { involved: involving(kind, metadata), type, reason, message },
 })

@@ -35,9 +35,9 @@ export function expectedOf(
     return success({ count: pods.length, healthy: minAvailable, unmanaged: 0 })
   const limit = maxUnavailable ?? minAvailable
   if (limit === undefined) return success({ count: 0, healthy: 0, unmanaged: 0 })
-  const wanted = wantedOf(pods, view)
-  if (!wanted.ok) return wanted
-  const { count, unmanaged } = wanted.value
+  const desired = expectedScaleOf(pods, view)
+  if (!desired.ok) return desired
+  const { count, unmanaged } = desired.value
   const share = scaledIntOrPercent(limit, count, true)
   return share.ok
     ? success({
@@ -48,7 +48,7 @@ export function expectedOf(
     : share
 }
 
-function wantedOf(pods: readonly Pod[], view: Pick<View, "get">): Result<Omit<Expected, "healthy">> {
+function expectedScaleOf(pods: readonly Pod[], view: Pick<View, "get">): Result<Omit<Expected, "healthy">> {
   const scales = new Map<string, number>()
   let unmanaged = 0
   for (const pod of pods) {

@@ -7,15 +7,15 @@ import { keyOf } from "../../api/meta.ts"
 import { collectionPath, objectPath } from "../../api/path.ts"
 import { involving } from "../../client/event-correlation.ts"
 import {
-  named,
+  listNames,
   readMax,
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   sources,
   type Controller,
   type Plan,
-  type Told,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
@@ -25,7 +25,7 @@ import {
   isHeadless,
   podsBehind,
   selectedPods,
-  servicesConcerned,
+  affectedServices,
 } from "./service-pods.ts"
 import { sizeOf, subsetsOf, truncated, type Address, type Subset } from "./subsets.ts"
 import { triggerTime, triggerTimeAnnotation, type TriggerTimes } from "./trigger-time.ts"
@@ -48,12 +48,12 @@ export const endpoints: Controller = {
   watches: ["services", "pods", "endpoints"],
   wakes(seen, view) {
     if (seen.source === "services") return [seen.key]
-    if (seen.source === "pods") return view.now === view.beganAt ? [] : servicesConcerned(seen, view)
+    if (seen.source === "pods") return view.now === view.beganAt ? [] : affectedServices(seen, view)
     return seen.object === undefined || view.now === view.beganAt ? [seen.key] : []
   },
   reconcile(key, view) {
     const service = view.get<Service>("services", key)
-    if (!service) return leftover(key, view)
+    if (!service) return deleteOrphaned(key, view)
     if (!hasOwnEndpoints(service)) return settled
     const pods = selectedPods(service, view)
     const { at, times } = triggerTime(service, pods, view.memory<TriggerTimes>(key))
@@ -63,7 +63,7 @@ export const endpoints: Controller = {
 }
 
 /** The Service is gone: deletes its Endpoints and forgets its trigger times. */
-function leftover(key: string, view: View): Plan {
+function deleteOrphaned(key: string, view: View): Plan {
   const present = view.get<Endpoints>("endpoints", key)
   if (!present && view.memory(key) === undefined) return settled
   const [namespace = "", name = ""] = key.split("/")
@@ -107,7 +107,7 @@ function bringUpToDate(service: Service, pods: readonly Pod[], at: string | unde
   const changed = movedPods(pods, present?.subsets ?? [], subsets, view)
   const because = {
     say: "endpoints/changed",
-    about: { namespace, name, addresses: sizeOf(subsets), pods: named(changed) },
+    about: { namespace, name, addresses: sizeOf(subsets), pods: listNames(changed) },
     read: [service, ...changed.slice(0, readMax - 1)].map(readOf),
   }
   const [method, path] = present
@@ -120,13 +120,13 @@ function bringUpToDate(service: Service, pods: readonly Pod[], at: string | unde
   }
 }
 
-function isCurrent({ subsets = [], metadata }: Endpoints, wanted: readonly Subset[], service: Service): boolean {
+function isCurrent({ subsets = [], metadata }: Endpoints, desired: readonly Subset[], service: Service): boolean {
   const { [headlessLabel]: _headless, [managedLabel]: manager, ...labels } = metadata.labels ?? {}
   const { [headlessLabel]: _own, ...given } = service.metadata.labels ?? {}
   if (manager !== component || !equalJson(labels, given)) return false
   return (
     metadata.annotations?.[overCapacity] === undefined &&
-    equalJson(subsets as unknown as Json, wanted as unknown as Json)
+    equalJson(subsets as unknown as Json, desired as unknown as Json)
   )
 }
 
@@ -140,14 +140,14 @@ function movedPods(
   if (before.length !== now.length) return pods
   const moved = now.flatMap((subset, i) =>
     (["addresses", "notReadyAddresses"] as const).flatMap((list) =>
-      inOneOf(before[i]?.[list] ?? [], subset[list] ?? []),
+      symmetricDifference(before[i]?.[list] ?? [], subset[list] ?? []),
     ),
   )
   return podsBehind(moved, view)
 }
 
 /** The addresses of Pods that are in only one of the two lists. Successive lists usually differ in one short range. */
-function inOneOf(before: readonly Address[], now: readonly Address[]): readonly Address[] {
+function symmetricDifference(before: readonly Address[], now: readonly Address[]): readonly Address[] {
   const shorter = Math.min(before.length, now.length)
   let [head, tail] = [0, 0]
   while (head < shorter && Object.is(before[head], now[head])) head++
@@ -158,11 +158,14 @@ function inOneOf(before: readonly Address[], now: readonly Address[]): readonly 
     .flat()
 }
 
-function refusedEvent(service: Service, present: Endpoints | undefined): Told {
+function refusedEvent(service: Service, present: Endpoints | undefined): ControllerEvent {
   const { namespace = "", name } = service.metadata
   const involved = involving({ apiVersion: "v1", kind: "Endpoints" }, present?.metadata ?? { namespace, name })
   const [reason, message] = present
-    ? ["FailedToUpdateEndpoint", `Failed to update endpoint ${namespace}/${name}: ${serverWords}`]
-    : ["FailedToCreateEndpoint", `Failed to create endpoint for service ${namespace}/${name}: ${serverWords}`]
+    ? ["FailedToUpdateEndpoint", `Failed to update endpoint ${namespace}/${name}: ${serverMessagePlaceholder}`]
+    : [
+        "FailedToCreateEndpoint",
+        `Failed to create endpoint for service ${namespace}/${name}: ${serverMessagePlaceholder}`,
+      ]
   return { component, draft: { involved, type: "Warning", reason, message } }
 }

@@ -7,7 +7,7 @@ import { keyOf, type ApiObject } from "../../api/meta.ts"
 import { fromMap, matches, type LabelSelector } from "../../api/selectors.ts"
 import { incrementalFilter } from "../../base/incremental.ts"
 import { derived } from "../../base/memo.ts"
-import type { Seen, View } from "../runtime/contract.ts"
+import type { SourceChange, View } from "../runtime/contract.ts"
 
 export type ServicePort = NonNullable<ServiceSpec["ports"]>[number]
 
@@ -44,14 +44,17 @@ const servicesOf = (pod: Pod, view: View): readonly string[] =>
  * select the Pod; a change of labels or hostname affects those that select it now or did before. Other changes are
  * ignored. Upstream: endpointslice's GetPodUpdateProjectionKey.
  */
-export function servicesConcerned({ object, before }: Pick<Seen, "object" | "before">, view: View): readonly string[] {
+export function affectedServices(
+  { object, before }: Pick<SourceChange, "object" | "before">,
+  view: View,
+): readonly string[] {
   const [now, old] = [object as Pod | undefined, before as Pod | undefined]
   if (!now || !old) return servicesOf((now ?? old) as Pod, view)
-  const isChanged = isNews(old, now)
-  const isRelabelled = !equalJson(naming(old), naming(now))
+  const isChanged = hasChanged(old, now)
+  const isRelabelled = !equalJson(labelsAndHostname(old), labelsAndHostname(now))
   if (!isRelabelled) return isChanged ? servicesOf(now, view) : []
-  const [mine, theirs] = [servicesOf(now, view), servicesOf(old, view)]
-  return isChanged ? [...new Set([...mine, ...theirs])] : symmetricDifference(mine, theirs)
+  const [current, previous] = [servicesOf(now, view), servicesOf(old, view)]
+  return isChanged ? [...new Set([...current, ...previous])] : symmetricDifference(current, previous)
 }
 
 export const symmetricDifference = (a: readonly string[], b: readonly string[]): readonly string[] => [
@@ -59,12 +62,16 @@ export const symmetricDifference = (a: readonly string[], b: readonly string[]):
   ...b.filter((each) => !a.includes(each)),
 ]
 
-const isNews = (old: Pod, now: Pod): boolean =>
+const hasChanged = (old: Pod, now: Pod): boolean =>
   now.metadata.deletionTimestamp !== undefined ||
   isReady(old) !== isReady(now) ||
   addressesIn(old).join() !== addressesIn(now).join()
 const addressesIn = ({ status }: Pod): readonly string[] => (status?.podIPs ?? []).map(({ ip }) => ip)
-const naming = ({ metadata, spec }: Pod): Json => [metadata.labels ?? {}, spec?.hostname ?? "", spec?.subdomain ?? ""]
+const labelsAndHostname = ({ metadata, spec }: Pod): Json => [
+  metadata.labels ?? {},
+  spec?.hostname ?? "",
+  spec?.subdomain ?? "",
+]
 
 /** Whether a Pod should be listed as an endpoint. Terminated Pods and Pods without an IP are not. */
 export function hasEndpoint({ metadata, status }: Pod, includeTerminating: boolean): boolean {

@@ -1,7 +1,7 @@
 import { parseAddress } from "../../base/cidr.ts"
 import { deepFreeze } from "../../base/freeze.ts"
 import { groupBy } from "../../base/group.ts"
-import { rememberHash } from "../../base/hash.ts"
+import { cacheHash } from "../../base/hash.ts"
 import { incrementalGroups } from "../../base/incremental.ts"
 import { derived, derivedInContext } from "../../base/memo.ts"
 import { byText } from "../../api/go-json.ts"
@@ -87,7 +87,7 @@ function entriesOf(service: Service, pod: Pod): readonly (readonly [ListLabel, A
   const publishesAll = service.spec?.publishNotReadyAddresses === true
   const address = hasEndpoint(pod, publishesAll) ? addressFor(service, pod) : undefined
   if (!address) return []
-  rememberHash(deepFreeze(address))
+  cacheHash(deepFreeze(address))
   const ready = publishesAll || isReady(pod)
   return portsFor(service, pod).map((port) => [{ port, ready }, address])
 }

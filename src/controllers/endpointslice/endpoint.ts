@@ -49,7 +49,7 @@ export const hashOf = derived(({ addresses, hostname = "", targetRef }: Endpoint
 )
 
 /** Whether two endpoints with the same hash are equal, ignoring hints. */
-export function saysTheSame(a: Endpoint, b: Endpoint): boolean {
+export function equalBeyondHash(a: Endpoint, b: Endpoint): boolean {
   const facts = ({ nodeName, zone, conditions = {}, targetRef }: Endpoint): Json => {
     const { resourceVersion: _revision, ...target } = targetRef ?? {}
     return [

@@ -3,13 +3,13 @@ import type { EndpointSlice } from "../../api/kinds/discovery/endpoint-slice.ts"
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Service } from "../../api/kinds/core/service/service.ts"
-import { bodyOf, Desk } from "../../testing/controllers.ts"
-import { describeJudged, type Judges, type Row } from "../../testing/tables.ts"
+import { bodyOf, ControllerHarness } from "../../testing/controllers.ts"
+import { describeRows, type RowCheckers, type Row } from "../../testing/tables.ts"
 import { endpoints } from "../endpoints/endpoints.ts"
 import { hasEndpoint, hostnameFor, symmetricDifference, targetOf } from "../endpoints/service-pods.ts"
 import { addressFor, portOf, truncated, type Subset } from "../endpoints/subsets.ts"
 import type { Draft } from "./changes.ts"
-import { endpointOf, portsOf, type Endpoint, saysTheSame } from "./endpoint.ts"
+import { endpointOf, portsOf, type Endpoint, equalBeyondHash } from "./endpoint.ts"
 import { addressTypes, endpointSlice, serviceKeyOf } from "./endpointslice.ts"
 import { withHints } from "./hints.ts"
 import { isSamePlaceholder, manager } from "./slices.ts"
@@ -18,18 +18,18 @@ import { isSamePlaceholder, manager } from "./slices.ts"
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 
 /** Drops empty uids, because the tables' objects have none. Ports are compared in any order. */
-const said = (value: unknown): Json =>
+const normalized = (value: unknown): Json =>
   JSON.parse(
     JSON.stringify(value ?? null, (key, field: unknown) => (key === "uid" && field === "" ? undefined : field)),
   ) as Json
-const same = (a: unknown, b: unknown): boolean => equalJson(said(a), said(b))
+const same = (a: unknown, b: unknown): boolean => equalJson(normalized(a), normalized(b))
 const sorted = (list: readonly unknown[] | undefined): readonly Json[] =>
-  (list ?? []).map(said).toSorted((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1))
+  (list ?? []).map(normalized).toSorted((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1))
 const sameSet = (a: readonly unknown[] | undefined, b: readonly unknown[] | undefined): boolean =>
   equalJson(sorted(a), sorted(b))
 
 /** One check per upstream test. It returns undefined for rows that do not apply here. */
-const judges: Judges = {
+const checks: RowCheckers = {
   TestPodToEndpoint: (value) =>
     same(
       endpointOf(
@@ -55,7 +55,7 @@ const judges: Judges = {
     (hostnameFor(withMetadata(given(value, "pod")), given(value, "service")) !== undefined) ===
     given<boolean>(value, "expected"),
   TestEndpointsEqualBeyondHash: (value) =>
-    saysTheSame(given(value, "ep1"), given(value, "ep2")) === given<boolean>(value, "expected"),
+    equalBeyondHash(given(value, "ep1"), given(value, "ep2")) === given<boolean>(value, "expected"),
   TestDetermineNeededServiceUpdates: (value) =>
     sameSet(symmetricDifference(given(value, "a"), given(value, "b")), given(value, "xor")),
   TestReconcileHints: hints,
@@ -113,37 +113,37 @@ function hints(value: Row): boolean {
 
 /** Checks a row against the node and Pod of upstream's fixture. */
 function reconcilesOnePod(value: Row): boolean {
-  const desk = new Desk(endpointSlice)
+  const harness = new ControllerHarness(endpointSlice)
   const service = given<Service>(value, "service")
-  desk.put("services", service)
-  desk.put("nodes", {
+  harness.put("services", service)
+  harness.put("nodes", {
     metadata: {
       name: "node-1",
       labels: { "topology.kubernetes.io/zone": "us-central1-a", "topology.kubernetes.io/region": "us-central1" },
     },
   })
   const podIPs = [{ ip: "1.2.3.4" }, { ip: "1234::5678:0000:0000:9abc:def0" }]
-  desk.put("pods", {
+  harness.put("pods", {
     metadata: { name: "pod1", namespace: "test", labels: { foo: "bar" } },
     spec: { nodeName: "node-1", containers: [{ name: "container-1" }] },
     status: { podIP: "1.2.3.4", podIPs, conditions: [{ type: "Ready", status: "True" }] },
   })
-  const plan = desk.look("test/foo")
+  const plan = harness.reconcile("test/foo")
   const slices = plan.type === "write" ? plan.writes.map(({ body }) => body as unknown as EndpointSlice) : []
   const perType = given<Record<string, Endpoint[]>>(value, "expectedEndpointPerSlice")
-  const told = Object.fromEntries(slices.map((slice) => [slice.addressType, slice.endpoints]))
-  return same(told, perType) && slices.every((slice) => same(slice.metadata.labels, given(value, "expectedLabels")))
+  const actual = Object.fromEntries(slices.map((slice) => [slice.addressType, slice.endpoints]))
+  return same(actual, perType) && slices.every((slice) => same(slice.metadata.labels, given(value, "expectedLabels")))
 }
 
 function syncs(value: Row): boolean {
-  const desk = new Desk(endpointSlice)
+  const harness = new ControllerHarness(endpointSlice)
   const service = given<Service>(value, "service")
-  desk.put("services", service)
+  harness.put("services", service)
   for (const pod of given<readonly Pod[]>(value, "pods")) {
-    desk.put("pods", pod)
-    desk.put("nodes", { metadata: { name: pod.spec.nodeName } })
+    harness.put("pods", pod)
+    harness.put("nodes", { metadata: { name: pod.spec.nodeName } })
   }
-  const slice = bodyOf(desk.look(`default/${service.metadata.name}`)) as EndpointSlice | undefined
+  const slice = bodyOf(harness.reconcile(`default/${service.metadata.name}`)) as EndpointSlice | undefined
   return (
     sameSet(slice?.ports, given(value, "expectedEndpointPorts")) &&
     sameSet(slice?.endpoints, given(value, "expectedEndpoints"))
@@ -197,10 +197,10 @@ const countIn = (subsets: readonly Subset[], field: "addresses" | "notReadyAddre
   subsets.reduce((sum, subset) => sum + (subset[field]?.length ?? 0), 0)
 
 function syncsAddresses(value: Row): boolean {
-  const desk = new Desk(endpoints)
-  desk.put("services", given(value, "service"))
-  desk.put("pods", given(value, "pod"))
-  const subsets = subsetsIn(bodyOf(desk.look("ns/foo")))
+  const harness = new ControllerHarness(endpoints)
+  harness.put("services", given(value, "service"))
+  harness.put("pods", given(value, "pod"))
+  const subsets = subsetsIn(bodyOf(harness.reconcile("ns/foo")))
   return (
     countIn(subsets, "addresses") === given<number>(value, "expectedReady") &&
     countIn(subsets, "notReadyAddresses") === given<number>(value, "expectedUnready")
@@ -208,21 +208,21 @@ function syncsAddresses(value: Row): boolean {
 }
 
 function staysWithinCapacity(value: Row): boolean {
-  const desk = new Desk(endpoints)
-  desk.put("services", {
+  const harness = new ControllerHarness(endpoints)
+  harness.put("services", {
     metadata: { name: "testing-1", namespace: "bar" },
     spec: { selector: { foo: "bar" }, ports: [{ port: 80, targetPort: 8080 }], ipFamilies: ["IPv4"] },
   })
   const [ready, notReady] = [given<number>(value, "numDesired"), given<number>(value, "numDesiredNotReady")]
   for (let i = 0; i < ready + notReady; i++) {
     const ip = `10.1.${i >> 8}.${i & 255}`
-    desk.put("pods", {
+    harness.put("pods", {
       metadata: { name: `pod-${i}`, namespace: "bar", labels: { foo: "bar" } },
       spec: {},
       status: { podIP: ip, podIPs: [{ ip }], conditions: [{ type: "Ready", status: i < ready ? "True" : "False" }] },
     })
   }
-  const body = bodyOf(desk.look("bar/testing-1")) as {
+  const body = bodyOf(harness.reconcile("bar/testing-1")) as {
     readonly metadata: { readonly annotations?: Record<string, string> }
   }
   const isMarked = body.metadata.annotations?.["endpoints.kubernetes.io/over-capacity"] === "truncated"
@@ -234,7 +234,7 @@ function staysWithinCapacity(value: Row): boolean {
 }
 
 /** Upstream tests that are not run here. */
-const unanswered = {
+const skippedTests = {
   // In mirroring-tables.test.ts.
   mirroring: ["TestEndpointSlicesMirroredForService", "TestReconcile", "TestShouldMirror", "TestSyncEndpoints"],
   // A helper of upstream's mirroring controller, which has no counterpart here.
@@ -260,4 +260,4 @@ const unanswered = {
   ],
 }
 
-describeJudged("endpoints-and-slices", judges, Object.values(unanswered).flat())
+describeRows("endpoints-and-slices", checks, Object.values(skippedTests).flat())

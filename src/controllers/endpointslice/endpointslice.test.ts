@@ -90,7 +90,7 @@ describe("the endpoints of a Service", () => {
     expect(lab.endpoints).toBe("10.244.0.9; not ready 10.244.0.10")
     lab.status("b", { conditions: [{ type: "Ready", status: "True" }] })
     expect(lab.endpoints).toBe("10.244.0.9,10.244.0.10; not ready none")
-    lab.world.play(`DELETE ${pods}/a {"gracePeriodSeconds":30}\nrun 1s`)
+    lab.world.execute(`DELETE ${pods}/a {"gracePeriodSeconds":30}\nrun 1s`)
     expect(lab.slices).toEqual(["http=8080: 10.244.0.9 terminating, 10.244.0.10 ready"])
     expect(lab.endpoints).toBe("10.244.0.10; not ready none")
   })
@@ -105,7 +105,7 @@ describe("the endpoints of a Service", () => {
     lab.world.patch(`${services}/web`, { spec: { selector: { app: "nothing" } } })
     expect(lab.slices).toEqual([": "])
     expect(lab.endpoints).toBe("")
-    lab.world.play(`DELETE ${services}/web\nrun 2s`)
+    lab.world.execute(`DELETE ${services}/web\nrun 2s`)
     expect(lab.slices).toEqual([])
     expect(lab.world.object("endpoints/default/web")).toBeUndefined()
   })
@@ -129,7 +129,7 @@ describe("the endpoints of a Service", () => {
       .all("EndpointSlice")
       .map(({ metadata }) => (metadata as JsonObject)["name"] as string)
       .filter((name) => name !== "kubernetes")
-    lab.world.play(
+    lab.world.execute(
       `DELETE /apis/discovery.k8s.io/v1/namespaces/default/endpointslices/${slice}\nDELETE /api/v1/namespaces/default/endpoints/web\nrun 1s`,
     )
     expect(lab.slices).toEqual(["http=8080: 10.244.0.9 ready"])

@@ -12,16 +12,16 @@ import { conditionIn } from "../conditions.ts"
 import {
   readMax,
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   sources,
   type Controller,
   type Plan,
-  type Told,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
-import { hasEndpoint, hasOwnEndpoints, podsBehind, selectedPods, servicesConcerned } from "../endpoints/service-pods.ts"
+import { hasEndpoint, hasOwnEndpoints, podsBehind, selectedPods, affectedServices } from "../endpoints/service-pods.ts"
 import { triggerTime, triggerTimeAnnotation, type TriggerTimes } from "../endpoints/trigger-time.ts"
 import type { Changes, Draft } from "./changes.ts"
 import { hashOf, type Endpoint } from "./endpoint.ts"
@@ -45,7 +45,7 @@ export const endpointSlice: Controller = {
   wakes(seen, view) {
     if (seen.source === "services") return [seen.key]
     if (view.now === view.beganAt) return []
-    if (seen.source === "pods") return servicesConcerned(seen, view)
+    if (seen.source === "pods") return affectedServices(seen, view)
     if (seen.source === "endpointSlices")
       return [
         ...new Set([seen.object, seen.before].flatMap((slice) => serviceKeyOf(slice as EndpointSlice | undefined))),
@@ -54,7 +54,7 @@ export const endpointSlice: Controller = {
       ? []
       : view
           .by<Pod>("pods", "node", seen.key)
-          .flatMap((pod) => servicesConcerned({ object: pod, before: undefined }, view))
+          .flatMap((pod) => affectedServices({ object: pod, before: undefined }, view))
   },
   checkWrites: checkEndpointSliceWrites,
   reconcile(key, view) {
@@ -92,7 +92,7 @@ function bringUpToDate(service: Service, pods: readonly Pod[], at: string | unde
   )
   const writes = [...changes.flatMap((each) => writesOf(each, service, at)), ...stale.map((slice) => removal(slice))]
   if (writes.length === 0) return settled
-  const news = podsBehind(
+  const changedPods = podsBehind(
     changes.flatMap((each) => newEndpoints(each, existing)),
     view,
   )
@@ -107,9 +107,9 @@ function bringUpToDate(service: Service, pods: readonly Pod[], at: string | unde
         name,
         endpoints: listed(pods).length,
         ready: ready(pods).length,
-        ...aboutNews(news),
+        ...describeChanges(changedPods),
       },
-      read: [service, ...news.slice(0, readMax - 1)].map(readOf),
+      read: [service, ...changedPods.slice(0, readMax - 1)].map(readOf),
     },
   }
 }
@@ -132,14 +132,14 @@ const filtersOf = derived<Service, Record<"listed" | "ready", (pods: readonly Po
 const isReady = ({ status }: Pod): boolean => conditionIn(status.conditions, "Ready")?.status === "True"
 
 /** Describes the new or changed Pods, for an explanation. */
-function aboutNews(pods: readonly Pod[]): JsonObject {
-  const turned = pods
+function describeChanges(pods: readonly Pod[]): JsonObject {
+  const descriptions = pods
     .slice(0, 5)
     .map(
       (pod) =>
         `${pod.metadata.name} ${pod.metadata.deletionTimestamp !== undefined ? "ends" : isReady(pod) ? "is ready" : "is not ready"}`,
     )
-  return { news: turned.join(", "), ...(turned.length === 0 ? { context: "less" } : {}) }
+  return { news: descriptions.join(", "), ...(descriptions.length === 0 ? { context: "less" } : {}) }
 }
 
 /**
@@ -184,9 +184,9 @@ function withTrigger({ metadata, ...slice }: Draft, at: string | undefined): Jso
   return { ...slice, metadata: { ...metadata, annotations } } as unknown as Json
 }
 
-function refusedEvent(service: Service): Told {
+function refusedEvent(service: Service): ControllerEvent {
   const { namespace, name } = service.metadata
-  const message = `Error updating Endpoint Slices for Service ${namespace}/${name}: ${serverWords}`
+  const message = `Error updating Endpoint Slices for Service ${namespace}/${name}: ${serverMessagePlaceholder}`
   return {
     component: "endpoint-slice-controller",
     draft: {

@@ -4,7 +4,7 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Service } from "../../api/kinds/core/service/service.ts"
 import { deepFreeze } from "../../base/freeze.ts"
 import { groupBy } from "../../base/group.ts"
-import { rememberHash } from "../../base/hash.ts"
+import { cacheHash } from "../../base/hash.ts"
 import { incrementalGroups, incrementalMap, type Group as Labelled } from "../../base/incremental.ts"
 import { derived, memoised } from "../../base/memo.ts"
 import { hasEndpoint } from "../endpoints/service-pods.ts"
@@ -59,7 +59,7 @@ function newSorter(service: Service, addressType: string, nodes: readonly Node[]
     if (!hasEndpoint(pod, true)) return []
     const node = nodesByName.get(pod.spec.nodeName ?? "")
     const endpoint = deepFreeze(endpointOf(pod, node, service, addressType))
-    rememberHash(endpoint)
+    cacheHash(endpoint)
     const isPlaced = node !== undefined || service.spec?.publishNotReadyAddresses === true
     return [[{ ports: portsOf(service, pod), isListed: isPlaced && endpoint.addresses.length > 0 }, endpoint]]
   }, byPodName)

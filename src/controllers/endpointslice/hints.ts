@@ -5,7 +5,7 @@ import type { Service } from "../../api/kinds/core/service/service.ts"
 import type { Endpoint } from "./endpoint.ts"
 import type { Changes, Draft } from "./changes.ts"
 
-const close = ["PreferClose", "PreferSameZone", "PreferSameNode"]
+const proximityDistributions = ["PreferClose", "PreferSameZone", "PreferSameNode"]
 
 /**
  * Adds topology hints to ready endpoints if the Service's trafficDistribution prefers nearby ones, and removes them
@@ -33,7 +33,7 @@ const hasStaleHints = derivedInContext(({ spec }: Pick<Service, "spec">, { endpo
 )
 
 const isPreferred = (distribution: string | undefined): boolean =>
-  distribution !== undefined && close.includes(distribution)
+  distribution !== undefined && proximityDistributions.includes(distribution)
 
 /** An endpoint that is not ready keeps its existing hints, as long as hints are enabled. */
 function isStale(endpoint: Endpoint, distribution: string | undefined): boolean {

@@ -1,6 +1,6 @@
 import type { EndpointSlice } from "../../api/kinds/discovery/endpoint-slice.ts"
 import { differences, type Difference } from "../../base/incremental.ts"
-import { hashOf, saysTheSame, type Endpoint } from "./endpoint.ts"
+import { hashOf, equalBeyondHash, type Endpoint } from "./endpoint.ts"
 
 /** Endpoints by their hash. */
 type Index = Map<string, readonly Endpoint[]>
@@ -45,7 +45,7 @@ export class Ledger {
   #isSettled(hash: string): boolean {
     const [desired = [], listed = []] = [this.#desired.get(hash), this.#listed.get(hash)]
     if (desired.length !== listed.length || desired.length > 1) return false
-    return desired.every((endpoint, i) => saysTheSame(endpoint, listed[i] as Endpoint))
+    return desired.every((endpoint, i) => equalBeyondHash(endpoint, listed[i] as Endpoint))
   }
 }
 

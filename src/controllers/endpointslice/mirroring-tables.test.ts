@@ -1,6 +1,6 @@
 import { expect } from "vitest"
 import type { ApiObject } from "../../api/meta.ts"
-import { Desk } from "../../testing/controllers.ts"
+import { ControllerHarness } from "../../testing/controllers.ts"
 import { testCases } from "../../testing/known-failures.ts"
 import { describeTable } from "../../testing/tables.ts"
 import type { Write } from "../runtime/contract.ts"
@@ -35,12 +35,12 @@ function writesFor(
   endpoints: { readonly metadata?: object; readonly subsets?: readonly object[] },
   slices: readonly ApiObject[],
 ): readonly Write[] {
-  const harness = new Desk(endpointSliceMirroring)
+  const harness = new ControllerHarness(endpointSliceMirroring)
   const namespace = "test"
   harness.put("services", { ...service, metadata: { name, namespace } })
   harness.put("endpoints", { ...endpoints, metadata: { ...endpoints.metadata, name, namespace } })
   for (const slice of slices) harness.put("endpointSlices", { ...slice, metadata: { ...slice.metadata, namespace } })
-  const plan = harness.look(`${namespace}/${name}`)
+  const plan = harness.reconcile(`${namespace}/${name}`)
   return plan.type === "write" ? plan.writes : []
 }
 

@@ -5,9 +5,9 @@ import type { EndpointSlice } from "../../api/kinds/discovery/endpoint-slice.ts"
 import type { Service } from "../../api/kinds/core/service/service.ts"
 import { isSubdomain } from "../../api/names.ts"
 import { headlessLabel, isHeadless } from "../endpoints/service-pods.ts"
-import { managedBy } from "../ownership.ts"
+import { controllerRefTo } from "../ownership.ts"
 import type { Changes, Draft, Group } from "./changes.ts"
-import { hashOf, saysTheSame, type Endpoint, type Port } from "./endpoint.ts"
+import { hashOf, equalBeyondHash, type Endpoint, type Port } from "./endpoint.ts"
 import { withHints } from "./hints.ts"
 import { Ledger } from "./ledger.ts"
 
@@ -33,12 +33,12 @@ export function changesOf(
   const owned = existing.filter((slice) => isOwned(slice, service))
   const byPorts = groupBy(owned, ({ ports = [] }) => portsKey(ports))
   const packed = groups.map((group) => pack(service, type, group, byPorts.get(portsKey(group.ports)) ?? []))
-  const wanted = groups.map(({ ports }) => portsKey(ports))
-  const unwanted = [...byPorts].flatMap(([key, slices]) => (wanted.includes(key) ? [] : slices))
+  const desired = groups.map(({ ports }) => portsKey(ports))
+  const obsolete = [...byPorts].flatMap(([key, slices]) => (desired.includes(key) ? [] : slices))
   const remove = [
     ...existing.filter((slice) => !owned.includes(slice)),
     ...packed.flatMap((each) => each.remove),
-    ...unwanted,
+    ...obsolete,
   ]
   const changes = withPlaceholder(service, type, existing, {
     create: packed.flatMap((each) => each.create),
@@ -91,7 +91,7 @@ function pack(service: Service, type: string, { ports, endpoints }: Group, slice
     const kept = [...unsettled].some((hash) => hashesIn(slice).has(hash)) ? keptIn(slice) : before
     const isChanged =
       kept !== before &&
-      (kept.length !== before.length || kept.some((endpoint, i) => !saysTheSame(endpoint, before[i] as Endpoint)))
+      (kept.length !== before.length || kept.some((endpoint, i) => !equalBeyondHash(endpoint, before[i] as Endpoint)))
     if (isChanged && kept.length === 0) {
       remove.push(slice)
       return []
@@ -113,7 +113,7 @@ function pack(service: Service, type: string, { ports, endpoints }: Group, slice
     .toSorted((a, b) => b.endpoints.length - a.endpoints.length))
     each.endpoints.push(...rest.splice(0, endpointsMax - each.endpoints.length))
   while (rest.length > 0) {
-    const filling = roomiest(fillings, rest.length) ?? {
+    const filling = bestFit(fillings, rest.length) ?? {
       slice: undefined,
       labels: labelsFor(service),
       endpoints: [],
@@ -134,7 +134,7 @@ function pack(service: Service, type: string, { ports, endpoints }: Group, slice
 }
 
 /** The fullest unchanged slice that has room for `count` more endpoints, if any. */
-function roomiest(fillings: readonly Filling[], count: number): Filling | undefined {
+function bestFit(fillings: readonly Filling[], count: number): Filling | undefined {
   if (count >= endpointsMax) return undefined
   const fitting = fillings.filter(({ isWritten, endpoints }) => !isWritten && endpoints.length + count <= endpointsMax)
   return fitting.toSorted((a, b) => b.endpoints.length - a.endpoints.length)[0]
@@ -165,7 +165,7 @@ function fresh(service: Service, addressType: string, ports: readonly Port[], en
       generateName,
       namespace,
       labels: labelsFor(service),
-      ownerReferences: [managedBy({ apiVersion: "v1", kind: "Service" }, service)],
+      ownerReferences: [controllerRefTo({ apiVersion: "v1", kind: "Service" }, service)],
     },
     addressType,
     endpoints: [...endpoints],
@@ -203,12 +203,12 @@ export function isSamePlaceholder(a: Draft, b: Draft): boolean {
 function reuse(service: Service, { create, update, remove }: Changes): Changes {
   const fresh = [...create]
   const renamed: Draft[] = []
-  const gone = remove.filter((slice) => {
+  const removed = remove.filter((slice) => {
     const draft = isOwned(slice, service) ? fresh.at(-1) : undefined
     if (!draft) return true
     fresh.pop()
     renamed.push({ ...draft, metadata: { ...draft.metadata, name: slice.metadata.name } })
     return false
   })
-  return { create: fresh, update: [...update, ...renamed], remove: gone }
+  return { create: fresh, update: [...update, ...renamed], remove: removed }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import type { ApiObject } from "../../api/meta.ts"
 import { textAt } from "../../base/json-path.ts"
-import { Desk } from "../../testing/controllers.ts"
+import { ControllerHarness } from "../../testing/controllers.ts"
 import { templateOf, Workloads } from "../../testing/workloads.ts"
 import { garbageCollector } from "./garbage-collector.ts"
 
@@ -17,11 +17,11 @@ function deployed(): Workloads {
   const world = new Workloads({ hide: / events |status / })
   world.create(deployments, web)
   world.ready()
-  world.play("run 5s")
+  world.execute("run 5s")
   return world
 }
 const remove = (world: Workloads, propagationPolicy: string): string =>
-  Workloads.plain(world.play(`DELETE ${deployments}/web {"propagationPolicy":"${propagationPolicy}"}\nrun 2s`))
+  Workloads.plain(world.execute(`DELETE ${deployments}/web {"propagationPolicy":"${propagationPolicy}"}\nrun 2s`))
 
 describe("the garbage collector", () => {
   it("with Background deletes the Deployment, then its ReplicaSet, then the Pods", () => {
@@ -73,7 +73,7 @@ describe("the garbage collector", () => {
     }
     world.create("/api/v1/namespaces/default/configmaps", lost)
     expect(world.object("configmaps/default/lost")).toBeDefined()
-    world.play("run 2s")
+    world.execute("run 2s")
     expect(world.object("configmaps/default/lost")).toBeUndefined()
   })
 
@@ -113,7 +113,7 @@ describe("the garbage collector", () => {
         versions: [version],
       },
     })
-    world.play("run 3s")
+    world.execute("run 3s")
     const widget = (name: string, more: object = {}): object => ({
       apiVersion: "example.com/v1",
       kind: "Widget",
@@ -130,9 +130,9 @@ describe("the garbage collector", () => {
       kind: "ConfigMap",
       metadata: { name: "settings", ownerReferences },
     })
-    world.play("run 5s")
+    world.execute("run 5s")
     expect(world.object("configmaps/default/settings")).toBeDefined()
-    world.play(`DELETE ${widgets}/whole {"propagationPolicy":"${policy}"}\nrun 5s`)
+    world.execute(`DELETE ${widgets}/whole {"propagationPolicy":"${policy}"}\nrun 5s`)
     expect(["whole", "part"].map((name) => world.object(`example.com/widgets/default/${name}`) !== undefined)).toEqual([
       false,
       keepsPart,
@@ -141,7 +141,7 @@ describe("the garbage collector", () => {
   })
 
   it("deletes with preconditions, sparing an object that was replaced or has gained an owner", () => {
-    const desk = new Desk(garbageCollector)
+    const harness = new ControllerHarness(garbageCollector)
     const lost = {
       apiVersion: "v1",
       kind: "ConfigMap",
@@ -154,14 +154,14 @@ describe("the garbage collector", () => {
         ownerReferences: [{ apiVersion: "v1", kind: "ConfigMap", name: "nobody", uid: "1" }],
       },
     }
-    desk.put("configMaps", lost)
-    const [key = ""] = desk.wakes({
+    harness.put("configMaps", lost)
+    const [key = ""] = harness.wakes({
       source: "configMaps",
       key: "default/lost",
       object: lost as ApiObject,
       before: undefined,
     })
-    expect(desk.look(key)).toMatchObject({
+    expect(harness.reconcile(key)).toMatchObject({
       type: "write",
       writes: [{ method: "DELETE", body: { preconditions: { uid: "u", resourceVersion: "7" } } }],
     })

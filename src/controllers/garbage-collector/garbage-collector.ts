@@ -10,18 +10,18 @@ import {
   type AnySource,
   type Controller,
   type Plan,
-  type Seen,
+  type SourceChange,
   type View,
   type Write,
 } from "../runtime/contract.ts"
 import {
   collected,
   dependentsOf,
-  has,
-  isWaiting,
+  hasFinalizer,
+  isDeletingDependents,
   itemKey,
   itemOf,
-  matureAt,
+  ownerGraceEndsAt,
   ownerKey,
   ownerState,
   type Item,
@@ -40,21 +40,21 @@ export const garbageCollector: Controller = {
   burst: 30,
   workers: 20,
   watches: collected,
-  wakes: concerned,
-  wakesByCustom: concerned,
+  wakes: affectedKeys,
+  wakesByCustom: affectedKeys,
   reconcile(key, view) {
     const item = itemOf(key, view)
     if (!item) return settled
     const { object } = item
     if (object.metadata.deletionTimestamp !== undefined) {
-      if (has(object, "orphan")) return orphan(item, view)
-      return isWaiting(object) ? awaitDependents(item, view) : settled
+      if (hasFinalizer(object, "orphan")) return orphan(item, view)
+      return isDeletingDependents(object) ? awaitDependents(item, view) : settled
     }
-    return judge(item, view)
+    return checkOwners(item, view)
   },
 }
 
-function concerned({ source, key, object, before }: Seen<AnySource>, view: View): readonly string[] {
+function affectedKeys({ source, key, object, before }: SourceChange<AnySource>, view: View): readonly string[] {
   const owners = (of: ApiObject | undefined): readonly OwnerReference[] => of?.metadata.ownerReferences ?? []
   const sameOwners = equalJson(owners(object) as unknown as Json, owners(before) as unknown as Json)
   const waiting =
@@ -64,13 +64,13 @@ function concerned({ source, key, object, before }: Seen<AnySource>, view: View)
   const own = itemKey(source, key)
   if (!object)
     return [...waiting, ...dependentsOf(before?.metadata.uid ?? "", view).map((item) => itemKey(item.source, item.key))]
-  const isNews = !before
+  const hasChanged = !before
     ? owners(object).length > 0 || object.metadata.deletionTimestamp !== undefined
-    : !sameOwners || goes(object) !== goes(before)
-  return isNews ? [...waiting, own] : waiting
+    : !sameOwners || deletionState(object) !== deletionState(before)
+  return hasChanged ? [...waiting, own] : waiting
 }
 
-const goes = ({ metadata }: ApiObject): string =>
+const deletionState = ({ metadata }: ApiObject): string =>
   `${metadata.deletionTimestamp !== undefined} ${metadata.finalizers?.join() ?? ""}`
 
 /** Removes the owner references from an object's dependents, then its orphan finalizer. */
@@ -95,36 +95,36 @@ function awaitDependents(item: Item, view: View): Plan {
     return plan("garbage-collector/dependents-gone", item, [withoutFinalizer(item, "foregroundDeletion")])
   return {
     ...settled,
-    wake: blocking.filter(({ object }) => !isWaiting(object)).map(({ source, key }) => itemKey(source, key)),
+    wake: blocking.filter(({ object }) => !isDeletingDependents(object)).map(({ source, key }) => itemKey(source, key)),
   }
 }
 
 /** Reconciles an object that is not being deleted, according to the state of its owners. */
-function judge(item: Item, view: View): Plan {
+function checkOwners(item: Item, view: View): Plan {
   const { object } = item
   const owners = object.metadata.ownerReferences ?? []
   if (owners.length === 0) return settled
   const states = owners.map((owner) => ownerState(owner, object, view))
   if (states.includes("solid")) {
-    const useless = owners.filter((_, i) => states[i] === "gone" || states[i] === "waiting")
-    return useless.length > 0
+    const staleOwners = owners.filter((_, i) => states[i] === "gone" || states[i] === "waiting")
+    return staleOwners.length > 0
       ? plan("garbage-collector/other-owners", item, [
           withoutOwners(
             item,
-            useless.map(({ uid }) => uid),
+            staleOwners.map(({ uid }) => uid),
           ),
         ])
-      : awaitMaturity(item, states.includes("unsure"), view)
+      : awaitOwnerGrace(item, states.includes("unsure"), view)
   }
-  if (states.includes("unsure")) return awaitMaturity(item, true, view)
+  if (states.includes("unsure")) return awaitOwnerGrace(item, true, view)
   const dependents = states.includes("waiting") ? dependentsOf(object.metadata.uid ?? "", view) : []
   // An owner and a dependent that both wait may be part of a cycle, which would never end if this object blocked.
-  if (dependents.some((each) => isWaiting(each.object)) && owners.some((owner) => owner.blockOwnerDeletion))
+  if (dependents.some((each) => isDeletingDependents(each.object)) && owners.some((owner) => owner.blockOwnerDeletion))
     return plan("garbage-collector/cycle", item, [unblockOwners(item)])
   const isAwaited = dependents.length > 0
-  const policy = has(object, "orphan")
+  const policy = hasFinalizer(object, "orphan")
     ? "Orphan"
-    : isAwaited || has(object, "foregroundDeletion")
+    : isAwaited || hasFinalizer(object, "foregroundDeletion")
       ? "Foreground"
       : "Background"
   return plan(states.includes("waiting") ? "garbage-collector/owner-waits" : "garbage-collector/owners-gone", item, [
@@ -132,9 +132,9 @@ function judge(item: Item, view: View): Plan {
   ])
 }
 
-function awaitMaturity({ object }: Item, isUnsure: boolean, view: View): Plan {
+function awaitOwnerGrace({ object }: Item, isUnsure: boolean, view: View): Plan {
   if (!isUnsure) return settled
-  const pause = matureAt(object.metadata) - view.instant
+  const pause = ownerGraceEndsAt(object.metadata) - view.instant
   return {
     type: "wait",
     until: (view.now + (pause > 0 ? pause : retry)) as Micros,

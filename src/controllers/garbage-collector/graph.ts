@@ -88,11 +88,11 @@ function sourceOfOwner({ apiVersion, kind }: OwnerReference, view: View): AnySou
 const keyIn = (namespace: string | undefined, name: string): string => (namespace ? `${namespace}/${name}` : name)
 
 const foreground = "foregroundDeletion"
-export const has = ({ metadata }: ApiObject, finalizer: string): boolean =>
+export const hasFinalizer = ({ metadata }: ApiObject, finalizer: string): boolean =>
   metadata.finalizers?.includes(finalizer) === true
 /** Whether the object is in foreground deletion, waiting for its dependents. */
-export const isWaiting = (object: ApiObject): boolean =>
-  object.metadata.deletionTimestamp !== undefined && has(object, foreground)
+export const isDeletingDependents = (object: ApiObject): boolean =>
+  object.metadata.deletionTimestamp !== undefined && hasFinalizer(object, foreground)
 
 /**
  * The state of an owner: existing ("solid"), deleted, or waiting for its dependents. "unsure" means that it is missing
@@ -104,17 +104,19 @@ export type OwnerState = "solid" | "gone" | "waiting" | "unsure"
  * The caches of two kinds can be slightly out of sync, so an owner may only appear to be missing. Upstream checks with
  * the API server; here the dependent must be at least this old.
  */
-const youthMicros = 2_000_000
+const ownerGraceMicros = 2_000_000
 
 export function ownerState(reference: OwnerReference, { metadata }: ApiObject, view: View): OwnerState {
   const key = ownerKey(reference, reference.name, metadata.namespace, view)
   if (key === undefined) return "solid"
   const owner = itemOf(key, view)?.object
-  if (owner?.metadata.uid === reference.uid) return isWaiting(owner) ? "waiting" : "solid"
+  if (owner?.metadata.uid === reference.uid) return isDeletingDependents(owner) ? "waiting" : "solid"
   const source = sourceOfOwner(reference, view)
-  return view.instant < matureAt(metadata) || (source && isCustom(source) && !view.knows(source)) ? "unsure" : "gone"
+  return view.instant < ownerGraceEndsAt(metadata) || (source && isCustom(source) && !view.hasSynced(source))
+    ? "unsure"
+    : "gone"
 }
 
 /** The time after which an object's missing owner counts as deleted. */
-export const matureAt = ({ creationTimestamp }: ApiObject["metadata"]): number =>
-  ((creationTimestamp ? parseInstant(creationTimestamp) : undefined) ?? 0) + youthMicros
+export const ownerGraceEndsAt = ({ creationTimestamp }: ApiObject["metadata"]): number =>
+  ((creationTimestamp ? parseInstant(creationTimestamp) : undefined) ?? 0) + ownerGraceMicros

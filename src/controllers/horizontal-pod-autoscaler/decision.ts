@@ -9,16 +9,16 @@ import { approximate, parseQuantity } from "../../base/quantity.ts"
 import { refusal, success, type Result } from "../../base/result.ts"
 import type { EventDraft } from "../../client/event-correlation.ts"
 import type { Condition } from "../conditions.ts"
-import { findingOf, type Finding, type Trouble } from "./metrics.ts"
+import { evaluateMetric, type MetricProposal, type MetricError } from "./metrics.ts"
 import {
   limited,
   limitedBy,
   stabilized,
   stabilizedBy,
   withRescale,
-  type Past,
-  type Verdict,
-  type Wish,
+  type ScalingHistory,
+  type LimitedReplicas,
+  type ReplicaRange,
 } from "./pace.ts"
 import type { Tolerance } from "./replicas.ts"
 import type { Settings } from "./settings.ts"
@@ -35,25 +35,25 @@ export interface AutoscalerStatus {
 }
 
 /** The inputs to a scaling decision. */
-export interface Scene {
+export interface DecisionInput {
   readonly autoscaler: Autoscaler
   readonly scale: Scale
   /** The Pods that match the scale's selector. */
   readonly pods: readonly Pod[]
   /** The keys of all autoscalers that select any of these Pods. */
-  readonly claimants: readonly string[]
+  readonly selectingAutoscalers: readonly string[]
   /** The metrics API's response for each metric, in spec order. */
-  readonly answers: readonly Result<Json>[]
+  readonly responses: readonly Result<Json>[]
   /** Earlier recommendations and scale events; undefined on the first sync. */
-  readonly past: Past | undefined
+  readonly past: ScalingHistory | undefined
   readonly now: Instant
   readonly settings: Settings
 }
 
 /** The inputs once the history is initialized. */
-type Going = Scene & { readonly past: Past }
+type InputWithHistory = DecisionInput & { readonly past: ScalingHistory }
 
-export type Said = Pick<EventDraft, "type" | "reason" | "message">
+export type AutoscalerEvent = Pick<EventDraft, "type" | "reason" | "message">
 
 /**
  * The new status and the Events to record, and the rescale if one is needed. The status assumes that the rescale
@@ -61,8 +61,8 @@ export type Said = Pick<EventDraft, "type" | "reason" | "message">
  */
 export interface Decision {
   readonly status: AutoscalerStatus
-  readonly said: readonly Said[]
-  readonly past: Past
+  readonly events: readonly AutoscalerEvent[]
+  readonly past: ScalingHistory
   readonly rescale?: {
     readonly from: number
     readonly to: number
@@ -71,22 +71,22 @@ export interface Decision {
   }
 }
 
-const warning = (reason: string, message: string): Said => ({ type: "Warning", reason, message })
+const warning = (reason: string, message: string): AutoscalerEvent => ({ type: "Warning", reason, message })
 const statusOf = ({ status }: Autoscaler): Partial<AutoscalerStatus> => (status ?? {}) as Partial<AutoscalerStatus>
 
 /** Whether metrics are needed to decide the target's size. */
-export function asksMetrics(autoscaler: Autoscaler, { spec }: Scale, { toZero }: Settings): boolean {
-  const { current, min, max } = wishOf(autoscaler, spec?.replicas ?? 0)
+export function needsMetrics(autoscaler: Autoscaler, { spec }: Scale, { toZero }: Settings): boolean {
+  const { current, min, max } = replicaRangeOf(autoscaler, spec?.replicas ?? 0)
   if (current > 0) return current <= max && current >= min
   const isZeroed =
     toZero &&
     statusOf(autoscaler).conditions?.some(({ type, status }) => type === "ScaledToZero" && status === "True") === true
-  return isZeroed && (min > 0 || hasOutside(autoscaler))
+  return isZeroed && (min > 0 || hasObjectOrExternalMetric(autoscaler))
 }
 
-const hasOutside = ({ spec }: Autoscaler): boolean =>
+const hasObjectOrExternalMetric = ({ spec }: Autoscaler): boolean =>
   spec?.metrics?.some(({ type }) => type === "Object" || type === "External") ?? false
-const wishOf = ({ spec }: Autoscaler, current: number): Wish => ({
+const replicaRangeOf = ({ spec }: Autoscaler, current: number): ReplicaRange => ({
   current,
   desired: 0,
   min: spec?.minReplicas ?? 1,
@@ -94,23 +94,27 @@ const wishOf = ({ spec }: Autoscaler, current: number): Wish => ({
 })
 
 /** Computes the target's desired replicas. Upstream: reconcileAutoscaler, after it has read the scale. */
-export function decide(scene: Scene): Decision {
-  const { autoscaler, scale, settings, now } = scene
-  const wish = wishOf(autoscaler, scale.spec?.replicas ?? 0)
-  const { current, min, max } = wish
-  const past: Past = scene.past ?? { recommendations: [{ replicas: current, at: now }], ups: [], downs: [] }
+export function decide(input: DecisionInput): Decision {
+  const { autoscaler, scale, settings, now } = input
+  const range = replicaRangeOf(autoscaler, scale.spec?.replicas ?? 0)
+  const { current, min, max } = range
+  const history: ScalingHistory = input.past ?? {
+    recommendations: [{ replicas: current, at: now }],
+    ups: [],
+    downs: [],
+  }
   const conditions = withCondition(statusOf(autoscaler).conditions ?? [], ableToScale, now)
-  const begun: Going = { ...scene, past }
-  if (asksMetrics(autoscaler, scale, settings)) return byMetrics(begun, wish, conditions)
+  const withHistory: InputWithHistory = { ...input, past: history }
+  if (needsMetrics(autoscaler, scale, settings)) return byMetrics(withHistory, range, conditions)
   if (current > max)
     return rescaled(
-      begun,
+      withHistory,
       { current, to: max, why: "Current number of replicas above Spec.MaxReplicas", metrics: null },
       conditions,
     )
   if (current > 0)
     return rescaled(
-      begun,
+      withHistory,
       { current, to: min, why: "Current number of replicas below Spec.MinReplicas", metrics: null },
       conditions,
     )
@@ -132,8 +136,8 @@ export function decide(scene: Scene): Decision {
       null,
       settings.toZero ? disabled : disabled.filter(({ type }) => type !== "ScaledToZero"),
     ),
-    said: [],
-    past,
+    events: [],
+    past: history,
   }
 }
 
@@ -162,75 +166,84 @@ function newStatus(
 }
 
 /** The combined result of all metrics: the highest proposal. */
-interface Weighed {
-  readonly said: readonly Said[]
+interface CombinedMetrics {
+  readonly events: readonly AutoscalerEvent[]
   readonly metrics: readonly IMetricStatus[] | null
   readonly condition: Condition
-  readonly most: Result<Finding>
+  readonly most: Result<MetricProposal>
 }
 
-function byMetrics(scene: Going, wish: Wish, before: readonly Condition[]): Decision {
-  const { autoscaler, now, past } = scene
-  const { current } = wish
-  const { said, metrics, condition, most } = weigh(scene)
+function byMetrics(input: InputWithHistory, range: ReplicaRange, before: readonly Condition[]): Decision {
+  const { autoscaler, now, past: history } = input
+  const { current } = range
+  const { events, metrics, condition, most } = combineMetrics(input)
   const conditions = withCondition(before, condition, now)
   if (!most.ok)
     return {
       status: newStatus(autoscaler, current, statusOf(autoscaler).desiredReplicas ?? 0, metrics, conditions),
-      said: [...said, warning("FailedComputeMetricsReplicas", most.error)],
-      past,
+      events: [...events, warning("FailedComputeMetricsReplicas", most.error)],
+      past: history,
     }
   const desired = most.value.replicas
   const why =
     desired > current ? `${most.value.name} above target` : desired < current ? "All metrics below target" : ""
-  const paced = pace(scene, { ...wish, desired })
-  const held = paced.conditions.reduce((list, each) => withCondition(list, each, now), conditions)
-  const next = { ...scene, past: paced.past }
-  const isRaised = current === 0 && paced.replicas < wish.min
-  const to = isRaised ? wish.min : paced.replicas
-  if (to === current) return { status: newStatus(autoscaler, current, current, metrics, held), said, past: paced.past }
+  const normalized = normalizeReplicas(input, { ...range, desired })
+  const held = normalized.conditions.reduce((list, each) => withCondition(list, each, now), conditions)
+  const next = { ...input, past: normalized.past }
+  const isRaised = current === 0 && normalized.replicas < range.min
+  const to = isRaised ? range.min : normalized.replicas
+  if (to === current)
+    return { status: newStatus(autoscaler, current, current, metrics, held), events, past: normalized.past }
   const decision = rescaled(
     next,
     { current, to, why: why || (isRaised ? "Current number of replicas below Spec.MinReplicas" : ""), metrics },
     held,
   )
-  return { ...decision, said: [...said, ...decision.said] }
+  return { ...decision, events: [...events, ...decision.events] }
 }
 
 /** Upstream: computeReplicasForMetrics. */
-function weigh({ autoscaler, scale, pods, claimants, answers, now, settings }: Scene): Weighed {
+function combineMetrics({
+  autoscaler,
+  scale,
+  pods,
+  selectingAutoscalers,
+  responses,
+  now,
+  settings,
+}: DecisionInput): CombinedMetrics {
   const selector = scale.status?.selector ?? ""
-  const refused = whyNoSelector(selector, claimants)
+  const refused = whyNoSelector(selector, selectingAutoscalers)
   if (refused)
     return {
-      said: [refused.said],
+      events: [refused.said],
       metrics: null,
       condition: { type: "ScalingActive", status: "False", ...refused.condition },
       most: refusal(refused.said.message),
     }
-  const wanted = scale.spec?.replicas ?? 0
-  const crew = {
+  const specReplicas = scale.spec?.replicas ?? 0
+  const workload = {
     pods,
-    wanted,
+    specReplicas,
     present: scale.status?.replicas ?? 0,
     tolerance: toleranceOf(autoscaler, settings),
     now,
     settings,
   }
   const found = (autoscaler.spec?.metrics ?? []).map((metric, i) =>
-    findingOf(metric, crew, autoscaler.metadata.namespace ?? "", answers[i] ?? refusal("")),
+    evaluateMetric(metric, workload, autoscaler.metadata.namespace ?? "", responses[i] ?? refusal("")),
   )
-  const troubles = found.flatMap((each): Trouble[] => (each.ok ? [] : [each.trouble]))
-  const findings = found.flatMap((each): Finding[] => (each.ok ? [each.value] : []))
-  const said = troubles.map(({ reason, why }) => warning(reason, why))
+  const errors = found.flatMap((each): MetricError[] => (each.ok ? [] : [each.error]))
+  const results = found.flatMap((each): MetricProposal[] => (each.ok ? [each.value] : []))
+  const events = errors.map(({ reason, why }) => warning(reason, why))
   const metrics = found.map((each): IMetricStatus => (each.ok ? each.value.status : { type: "" }))
-  const [first] = troubles
-  const most = findings.reduce<Finding | undefined>(
+  const [first] = errors
+  const most = results.reduce<MetricProposal | undefined>(
     (best, each) => (best && best.replicas > 0 && best.replicas >= each.replicas ? best : each),
     undefined,
   )
   // A metric that failed might need more replicas than the others, so do not scale down.
-  if (first && (!most || most.replicas < wanted)) {
+  if (first && (!most || most.replicas < specReplicas)) {
     const condition = {
       type: "ScalingActive",
       status: "False",
@@ -238,33 +251,33 @@ function weigh({ autoscaler, scale, pods, claimants, answers, now, settings }: S
       message: `the HPA was unable to compute the replica count: ${first.why}`,
     }
     return {
-      said,
+      events,
       metrics,
       condition,
       most: refusal(
-        `invalid metrics (${troubles.length} invalid out of ${found.length}), first error is: ${first.within}`,
+        `invalid metrics (${errors.length} invalid out of ${found.length}), first error is: ${first.within}`,
       ),
     }
   }
-  const finding = most as Finding
+  const result = most as MetricProposal
   return {
-    said,
+    events,
     metrics,
     condition: {
       type: "ScalingActive",
       status: "True",
       reason: "ValidMetricFound",
-      message: `the HPA was able to successfully calculate a replica count from ${finding.name}`,
+      message: `the HPA was able to successfully calculate a replica count from ${result.name}`,
     },
-    most: success(finding),
+    most: success(result),
   }
 }
 
 /** Upstream: validateAndParseSelector. */
 function whyNoSelector(
   selector: string,
-  claimants: readonly string[],
-): { readonly said: Said; readonly condition: Pick<Condition, "reason" | "message"> } | undefined {
+  selectingAutoscalers: readonly string[],
+): { readonly said: AutoscalerEvent; readonly condition: Pick<Condition, "reason" | "message"> } | undefined {
   if (selector === "")
     return {
       said: warning("SelectorRequired", "selector is required"),
@@ -273,16 +286,19 @@ function whyNoSelector(
   const read = parseLabelSelector(selector)
   const [reason, message] = !read.ok
     ? ["InvalidSelector", `couldn't convert selector into a corresponding internal selector object: ${read.error}`]
-    : ["AmbiguousSelector", `pods by selector ${selector} are controlled by multiple HPAs: [${claimants.join(" ")}]`]
-  return read.ok && claimants.length < 2
+    : [
+        "AmbiguousSelector",
+        `pods by selector ${selector} are controlled by multiple HPAs: [${selectingAutoscalers.join(" ")}]`,
+      ]
+  return read.ok && selectingAutoscalers.length < 2
     ? undefined
     : { said: warning(reason, message), condition: { reason, message } }
 }
 
 function toleranceOf({ spec }: Autoscaler, { tolerance }: Settings): Tolerance {
-  const own = (way: "scaleUp" | "scaleDown"): number => {
-    const quantity = parseQuantity(spec?.behavior?.[way]?.tolerance ?? "")
-    return quantity && spec?.behavior?.[way]?.tolerance !== undefined ? approximate(quantity) : tolerance
+  const own = (direction: "scaleUp" | "scaleDown"): number => {
+    const quantity = parseQuantity(spec?.behavior?.[direction]?.tolerance ?? "")
+    return quantity && spec?.behavior?.[direction]?.tolerance !== undefined ? approximate(quantity) : tolerance
   }
   return { scaleUp: own("scaleUp"), scaleDown: own("scaleDown") }
 }
@@ -291,10 +307,10 @@ function toleranceOf({ spec }: Autoscaler, { tolerance }: Settings): Tolerance {
  * Applies stabilization and rate limits, from the autoscaler's behavior or the defaults. Upstream:
  * normalizeDesiredReplicas, normalizeDesiredReplicasWithBehaviors.
  */
-function pace(
-  { autoscaler, past, now, settings }: Going,
-  wish: Wish,
-): { readonly replicas: number; readonly past: Past; readonly conditions: readonly Condition[] } {
+function normalizeReplicas(
+  { autoscaler, past: history, now, settings }: InputWithHistory,
+  range: ReplicaRange,
+): { readonly replicas: number; readonly past: ScalingHistory; readonly conditions: readonly Condition[] } {
   const own = autoscaler.spec?.behavior
   const behavior = own && {
     ...own,
@@ -304,23 +320,23 @@ function pace(
     reason: "ScaleDownStabilized",
     message: "recent recommendations were higher than current one, applying the highest recent recommendation",
   }
-  const calm = behavior
-    ? stabilizedBy(behavior, past.recommendations, wish, now)
-    : { ...highest, ...stabilized(past.recommendations, wish.desired, now, settings.stabilization) }
-  const held: Wish = { ...wish, desired: calm.replicas }
-  const verdict: Verdict = behavior ? limitedBy(behavior, held, past, now) : limited(held, settings)
+  const stable = behavior
+    ? stabilizedBy(behavior, history.recommendations, range, now)
+    : { ...highest, ...stabilized(history.recommendations, range.desired, now, settings.stabilization) }
+  const held: ReplicaRange = { ...range, desired: stable.replicas }
+  const verdict: LimitedReplicas = behavior ? limitedBy(behavior, held, history, now) : limited(held, settings)
   const able =
-    calm.replicas === wish.desired
+    stable.replicas === range.desired
       ? { reason: "ReadyForNewScale", message: "recommended size matches current size" }
-      : { reason: calm.reason, message: calm.message }
+      : { reason: stable.reason, message: stable.message }
   return {
     replicas: verdict.replicas,
-    past: { ...past, recommendations: calm.log },
+    past: { ...history, recommendations: stable.log },
     conditions: [
       { type: "AbleToScale", status: "True", ...able },
       {
         type: "ScalingLimited",
-        status: verdict.replicas === calm.replicas ? "False" : "True",
+        status: verdict.replicas === stable.replicas ? "False" : "True",
         reason: verdict.reason,
         message: verdict.message,
       },
@@ -337,7 +353,7 @@ interface Step {
 
 /** The decision to change the target's size. */
 function rescaled(
-  { autoscaler, past, now, settings }: Going,
+  { autoscaler, past: history, now, settings }: InputWithHistory,
   { current, to, why, metrics }: Step,
   conditions: readonly Condition[],
 ): Decision {
@@ -351,7 +367,7 @@ function rescaled(
     },
     now,
   )
-  const isZeroed = to === 0 && hasOutside(autoscaler)
+  const isZeroed = to === 0 && hasObjectOrExternalMetric(autoscaler)
   const zero: Condition = isZeroed
     ? {
         type: "ScaledToZero",
@@ -368,8 +384,8 @@ function rescaled(
   const after = settings.toZero ? withCondition(able, zero, now) : able.filter(({ type }) => type !== "ScaledToZero")
   return {
     status: newStatus(autoscaler, current, to, metrics, after, formatTime(now)),
-    said: [],
-    past: withRescale(past, autoscaler.spec?.behavior, current, to, now),
+    events: [],
+    past: withRescale(history, autoscaler.spec?.behavior, current, to, now),
     rescale: { from: current, to, why, conditions },
   }
 }

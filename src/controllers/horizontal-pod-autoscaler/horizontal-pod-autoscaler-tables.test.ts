@@ -3,10 +3,10 @@ import { instantAt, parseInstant, type Instant } from "../../base/instant.ts"
 import { horizontalPodAutoscaler as rules } from "../../api/kinds/autoscaling/horizontal-pod-autoscaler.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import { minutes, seconds } from "../../base/time.ts"
-import { Desk } from "../../testing/controllers.ts"
+import { ControllerHarness } from "../../testing/controllers.ts"
 import { describeTable, type Case } from "../../testing/tables.ts"
 import type { Condition } from "../conditions.ts"
-import type { Plan, Reply, Told, Write } from "../runtime/contract.ts"
+import type { Plan, Reply, ControllerEvent, Write } from "../runtime/contract.ts"
 import type { Autoscaler, AutoscalerStatus } from "./decision.ts"
 import { autoscalerWith } from "./horizontal-pod-autoscaler.ts"
 import {
@@ -16,7 +16,7 @@ import {
   stabilizedBy,
   withRescale,
   type Behavior,
-  type Past,
+  type ScalingHistory,
   type Recommendation,
   type Rescale,
   type Scaling,
@@ -147,7 +147,7 @@ function podOf(row: Reported, i: number): object {
  * The responses of the API server and metrics APIs in upstream's fixture. Some tests use failing or altered clients,
  * which only their names reveal.
  */
-function answerTo(path: string, row: Reported, name: string, now: string): Reply {
+function responseTo(path: string, row: Reported, name: string, now: string): Reply {
   const ok = (body: object): Reply => ({ status: 200, body: body as Json })
   const levels = row.reportedLevels ?? []
   const fails: Reply = { status: 500, body: null }
@@ -191,31 +191,31 @@ function answerTo(path: string, row: Reported, name: string, now: string): Reply
 interface Outcome {
   readonly status: AutoscalerStatus | undefined
   readonly scaledTo: number | undefined
-  readonly told: readonly Told[]
+  readonly events: readonly ControllerEvent[]
 }
 
 /** Runs one sync, answering the controller's requests. */
-function lookOnce(row: Reported, name: string, at: string, own: Settings): Outcome {
-  const desk = new Desk(autoscalerWith(own))
-  const shift = (parseInstant(at) as Instant) - instantAt(1_767_268_800_000_000 as Instant, desk.now)
-  desk.now = (desk.now + shift) as typeof desk.now
-  desk.put("horizontalPodAutoscalers", autoscalerOf(row))
+function syncOnce(row: Reported, name: string, at: string, own: Settings): Outcome {
+  const harness = new ControllerHarness(autoscalerWith(own))
+  const shift = (parseInstant(at) as Instant) - instantAt(1_767_268_800_000_000 as Instant, harness.now)
+  harness.now = (harness.now + shift) as typeof harness.now
+  harness.put("horizontalPodAutoscalers", autoscalerOf(row))
   for (const [{ Name }, { selector }] of row.hpaSelectors?.selectingObjects.$map ?? []) {
-    desk.put("horizontalPodAutoscalers", { metadata: { name: Name, namespace: "test-namespace" } })
-    desk.memory.set(`test-namespace/${Name}|selector`, selector)
+    harness.put("horizontalPodAutoscalers", { metadata: { name: Name, namespace: "test-namespace" } })
+    harness.memory.set(`test-namespace/${Name}|selector`, selector)
   }
-  for (let i = 0; i < (row.reportedCPURequests?.length ?? row.statusReplicas); i++) desk.put("pods", podOf(row, i))
-  desk.memory.set(key, desk.now)
+  for (let i = 0; i < (row.reportedCPURequests?.length ?? row.statusReplicas); i++) harness.put("pods", podOf(row, i))
+  harness.memory.set(key, harness.now)
   if (row.recommendations)
-    desk.memory.set(`${key}|past`, {
+    harness.memory.set(`${key}|past`, {
       recommendations: recommendationsOf(row.recommendations),
       ups: [],
       downs: [],
-    } satisfies Past)
-  for (let plan = desk.look(key); ; plan = desk.look(key)) {
-    const asks = plan.type === "write" ? plan.writes.filter(({ method }) => method === "GET") : []
-    if (asks.length === 0) return outcomeOf(plan, name.endsWith("FailedUpdateScale"))
-    for (const { path, keep = "" } of asks) desk.memory.set(keep, answerTo(path, row, name, at))
+    } satisfies ScalingHistory)
+  for (let plan = harness.reconcile(key); ; plan = harness.reconcile(key)) {
+    const requests = plan.type === "write" ? plan.writes.filter(({ method }) => method === "GET") : []
+    if (requests.length === 0) return outcomeOf(plan, name.endsWith("FailedUpdateScale"))
+    for (const { path, keep = "" } of requests) harness.memory.set(keep, responseTo(path, row, name, at))
   }
 }
 
@@ -228,14 +228,14 @@ function outcomeOf(plan: Plan, isRefused: boolean): Outcome {
   return {
     status: bodyOf("/status")?.["status"] as AutoscalerStatus | undefined,
     scaledTo: scale?.spec.replicas,
-    told: [
+    events: [
       ...(plan.type === "settled" ? [] : (plan.events ?? [])),
       ...writes.flatMap(({ done }: Write) => (done ? [done] : [])),
     ],
   }
 }
 
-function judge(row: Reported, { status, scaledTo, told }: Outcome): void {
+function checkOutcome(row: Reported, { status, scaledTo, events }: Outcome): void {
   expect(status?.desiredReplicas).toBe(row.expectedDesiredReplicas)
   expect(status?.conditions?.map(isCondition)).toEqual((row.expectedConditions ?? statusOk).map(isCondition))
   expect(scaledTo).toBe(row.specReplicas === row.expectedDesiredReplicas ? undefined : row.expectedDesiredReplicas)
@@ -244,7 +244,7 @@ function judge(row: Reported, { status, scaledTo, told }: Outcome): void {
       status?.currentMetrics?.find(({ resource }) => resource?.name === "cpu")?.resource?.current.averageUtilization,
     ).toBe(row.CPUCurrent)
   if (row.verifyEvents)
-    expect(told.map(({ draft }) => draft.message)).toEqual(
+    expect(events.map(({ draft }) => draft.message)).toEqual(
       row.specReplicas === row.expectedDesiredReplicas
         ? []
         : [
@@ -261,7 +261,7 @@ function reconcile(item: Case, row: Reported): void {
   const name = item.test ?? ""
   const withGate = /Zero/.test(name) ? { ...settings, toZero: true } : undefined
   const withoutGate = name === "TestConfigurableTolerance" ? withoutTolerances(row) : row
-  const judged = (of: Reported, own: Settings) => (): void => judge(row, lookOnce(of, name, nowOf(item), own))
+  const judged = (of: Reported, own: Settings) => (): void => checkOutcome(row, syncOnce(of, name, nowOf(item), own))
   const attempts = [
     ...(withGate ? [judged(row, withGate)] : []),
     ...(withoutGate === row ? [] : [judged(withoutGate, settings)]),
@@ -396,7 +396,11 @@ const checks: Readonly<Record<string, (row: Columns, now: Instant, item: Case) =
     expect([replicas, reason]).toEqual([row.expectedReplicas, row.expectedCondition])
   },
   TestStoreScaleEvents({ prevScaleEvents, newScaleEvents, replicaChange, scalingRules }, now) {
-    const before: Past = { recommendations: [], ups: changesOf(prevScaleEvents), downs: changesOf(prevScaleEvents) }
+    const before: ScalingHistory = {
+      recommendations: [],
+      ups: changesOf(prevScaleEvents),
+      downs: changesOf(prevScaleEvents),
+    }
     const behavior = { scaleUp: scalingRules, scaleDown: scalingRules }
     const [up, down] = [
       withRescale(before, behavior, 5, 5 + replicaChange, now).ups,
@@ -439,6 +443,6 @@ test.each([
     ["AbleToScale=False FailedUpdateScale", "ScalingActive=True ValidMetricFound", "ScalingLimited=True ScaleUpLimit"],
   ],
 ])("reports failures in the conditions: %s", (name, conditions) => {
-  const { status } = lookOnce(busy, name, "2026-11-20T19:38:00Z", settings)
+  const { status } = syncOnce(busy, name, "2026-11-20T19:38:00Z", settings)
   expect(status?.conditions?.map(({ type, status: is, reason }) => `${type}=${is} ${reason}`)).toEqual(conditions)
 })

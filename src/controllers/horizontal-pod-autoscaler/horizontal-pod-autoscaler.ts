@@ -10,27 +10,27 @@ import { plus, seconds, type Micros } from "../../base/time.ts"
 import { involving } from "../../client/event-correlation.ts"
 import {
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   sources,
   type Controller,
   type Plan,
   type Reply,
-  type Told,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
 import {
-  asksMetrics,
+  needsMetrics,
   decide,
   withCondition,
   type Autoscaler,
   type AutoscalerStatus,
   type Decision,
-  type Said,
+  type AutoscalerEvent,
 } from "./decision.ts"
-import type { Past } from "./pace.ts"
-import { heard, questionOf, type Question } from "./questions.ts"
+import type { ScalingHistory } from "./pace.ts"
+import { parseResponse, metricRequestOf, type MetricRequest } from "./questions.ts"
 import { settings as usual, type Settings } from "./settings.ts"
 import { referenceOf, resized, scalePath, typesPath } from "./target.ts"
 
@@ -57,41 +57,42 @@ export const autoscalerWith = (settings: Settings): Controller => ({
     if (!autoscaler)
       return {
         ...settled,
-        remember: { ...forgotten(key, view), [key]: null, [pastKey(key)]: null, [selectorKey(key)]: null },
+        remember: { ...clearedResponses(key, view), [key]: null, [historyKey(key)]: null, [selectorKey(key)]: null },
       }
-    if (due === undefined || due > view.now) return rest({ autoscaler, key, view, settings }, due)
-    return look({ autoscaler, key, view, settings })
+    if (due === undefined || due > view.now) return waitForNextSync({ autoscaler, key, view, settings }, due)
+    return sync({ autoscaler, key, view, settings })
   },
 })
 
 export const horizontalPodAutoscaler = autoscalerWith(usual)
 
-interface Scene {
+interface SyncInput {
   readonly autoscaler: Autoscaler
   readonly key: string
   readonly view: View
   readonly settings: Settings
 }
 
-const pastKey = (key: string): string => `${key}|past`
+const historyKey = (key: string): string => `${key}|past`
 const selectorKey = (key: string): string => `${key}|selector`
 /** Memory keys for one sync: the list of requested paths, and the response for each path. */
-const askedKey = (key: string): string => `${key}|asked`
+const requestedKey = (key: string): string => `${key}|asked`
 const replyKey = (key: string, path: string): string => `${key}|${path}`
 
 /** Clears the responses that a sync stored in memory. */
-const forgotten = (key: string, view: View): Readonly<Record<string, null>> =>
+const clearedResponses = (key: string, view: View): Readonly<Record<string, null>> =>
   Object.fromEntries(
-    [askedKey(key), ...(view.memory<readonly string[]>(askedKey(key)) ?? []).map((path) => replyKey(key, path))].map(
-      (each) => [each, null],
-    ),
+    [
+      requestedKey(key),
+      ...(view.memory<readonly string[]>(requestedKey(key)) ?? []).map((path) => replyKey(key, path)),
+    ].map((each) => [each, null]),
   )
 
 /** Waits for the next sync. The first comes one full period after the autoscaler appears. */
-function rest(
-  { autoscaler, key, view }: Scene,
+function waitForNextSync(
+  { autoscaler, key, view }: SyncInput,
   due = plus(view.now, period),
-  said: readonly Said[] = [],
+  events: readonly AutoscalerEvent[] = [],
   remember: Readonly<Record<string, unknown>> = {},
 ): Plan {
   return {
@@ -101,7 +102,7 @@ function rest(
     about: { name: autoscaler.metadata.name },
     read: [readOf(autoscaler)],
     remember: { ...remember, [key]: due },
-    events: said.map((each) => told(autoscaler, each)),
+    events: events.map((each) => newEvent(autoscaler, each)),
   }
 }
 
@@ -109,40 +110,40 @@ function rest(
  * One step of a sync: requests whatever is still missing, and decides once all responses are in. Upstream:
  * reconcileAutoscaler.
  */
-function look(scene: Scene): Plan {
-  const { autoscaler, key, view, settings } = scene
+function sync(input: SyncInput): Plan {
+  const { autoscaler, key, view, settings } = input
   const replyTo = (path: string): Reply | undefined => view.memory<Reply>(replyKey(key, path))
   const types = typesPath(autoscaler)
-  if (types !== undefined && !replyTo(types)) return ask(scene, "autoscaler/types", [types])
+  if (types !== undefined && !replyTo(types)) return fetchPaths(input, "autoscaler/types", [types])
   const path = scalePath(autoscaler, types === undefined ? undefined : replyTo(types))
-  if (!path.ok) return withoutScale(scene, path.error)
+  if (!path.ok) return withoutScale(input, path.error)
   const reply = replyTo(path.value)
-  if (!reply) return ask(scene, "autoscaler/scale", [path.value])
-  const answer = heard(reply, "the server could not find the requested resource")
-  if (!answer.ok) return withoutScale(scene, answer.error)
-  const scale = answer.value as unknown as Scale
-  const questions = asksMetrics(autoscaler, scale, settings) ? questionsOf(autoscaler, scale) : []
-  const open = questions.flatMap((question) => (question && !replyTo(question.path) ? [question.path] : []))
-  if (open.length > 0) return ask(scene, "autoscaler/metrics", [...new Set(open)])
-  const answers = questions.map((question): Result<Json> =>
-    question ? heard(replyTo(question.path) as Reply, question.unserved) : { ok: false, error: "" },
+  if (!reply) return fetchPaths(input, "autoscaler/scale", [path.value])
+  const response = parseResponse(reply, "the server could not find the requested resource")
+  if (!response.ok) return withoutScale(input, response.error)
+  const scale = response.value as unknown as Scale
+  const requests = needsMetrics(autoscaler, scale, settings) ? metricRequestsOf(autoscaler, scale) : []
+  const open = requests.flatMap((request) => (request && !replyTo(request.path) ? [request.path] : []))
+  if (open.length > 0) return fetchPaths(input, "autoscaler/metrics", [...new Set(open)])
+  const responses = requests.map((request): Result<Json> =>
+    request ? parseResponse(replyTo(request.path) as Reply, request.unserved) : { ok: false, error: "" },
   )
-  return conclude(scene, path.value, scale, answers)
+  return decideAndApply(input, path.value, scale, responses)
 }
 
-const questionsOf = ({ spec, metadata }: Autoscaler, { status }: Scale): readonly (Question | undefined)[] =>
+const metricRequestsOf = ({ spec, metadata }: Autoscaler, { status }: Scale): readonly (MetricRequest | undefined)[] =>
   (status?.selector ? (spec?.metrics ?? []) : []).map((metric) =>
-    questionOf(metric, metadata.namespace ?? "", status?.selector ?? ""),
+    metricRequestOf(metric, metadata.namespace ?? "", status?.selector ?? ""),
   )
 
-function ask({ autoscaler, key, view }: Scene, say: string, paths: readonly string[]): Plan {
-  const asked = [...(view.memory<readonly string[]>(askedKey(key)) ?? []), ...paths]
+function fetchPaths({ autoscaler, key, view }: SyncInput, say: string, paths: readonly string[]): Plan {
+  const requested = [...(view.memory<readonly string[]>(requestedKey(key)) ?? []), ...paths]
   return {
     type: "write",
     inTurn: true,
     writes: paths.map((path): Write => ({ method: "GET", path, keep: replyKey(key, path) })),
     because: because(autoscaler, say),
-    remember: { [askedKey(key)]: asked },
+    remember: { [requestedKey(key)]: requested },
   }
 }
 
@@ -156,8 +157,8 @@ const because = (autoscaler: Autoscaler, say: string, about: JsonObject = {}) =>
 }
 
 /** Makes the decision from the responses, and turns it into a plan. */
-function conclude(scene: Scene, path: string, scale: Scale, answers: readonly Result<Json>[]): Plan {
-  const { autoscaler, key, view, settings } = scene
+function decideAndApply(input: SyncInput, path: string, scale: Scale, responses: readonly Result<Json>[]): Plan {
+  const { autoscaler, key, view, settings } = input
   const selector = scale.status?.selector ?? ""
   const read = parseLabelSelector(selector)
   const pods =
@@ -166,43 +167,43 @@ function conclude(scene: Scene, path: string, scale: Scale, answers: readonly Re
           .inNamespace<Pod>("pods", autoscaler.metadata.namespace ?? "")
           .filter(({ metadata }) => matches(read.value, metadata.labels))
       : []
-  const past = view.memory<Past>(pastKey(key))
+  const history = view.memory<ScalingHistory>(historyKey(key))
   const decision = decide({
     autoscaler,
     scale,
     pods,
-    claimants: claimantsOf(scene, pods, read.ok ? read.value : undefined),
-    answers,
-    past,
+    selectingAutoscalers: autoscalersSelecting(input, pods, read.ok ? read.value : undefined),
+    responses,
+    past: history,
     now: view.instant,
     settings,
   })
-  const remember = { [pastKey(key)]: decision.past, [selectorKey(key)]: selector }
+  const remember = { [historyKey(key)]: decision.past, [selectorKey(key)]: selector }
   return decision.rescale
-    ? rescale(scene, path, scale, decision, remember)
-    : report(scene, decision.status, decision.said, remember)
+    ? rescale(input, path, scale, decision, remember)
+    : report(input, decision.status, decision.events, remember)
 }
 
 /** All autoscalers that select any of these Pods, according to the last known selectors of their targets. */
-function claimantsOf(
-  { autoscaler, key, view }: Scene,
+function autoscalersSelecting(
+  { autoscaler, key, view }: SyncInput,
   pods: readonly Pod[],
   own: LabelSelector | undefined,
 ): readonly string[] {
-  const takes = (selector: LabelSelector | undefined): boolean =>
+  const selectsAny = (selector: LabelSelector | undefined): boolean =>
     pods.some(({ metadata }) => matches(selector, metadata.labels))
   return view
     .inNamespace<Autoscaler>("horizontalPodAutoscalers", autoscaler.metadata.namespace ?? "")
     .map(keyOf)
     .filter((other) => {
-      if (other === key) return takes(own)
+      if (other === key) return selectsAny(own)
       const read = parseLabelSelector(view.memory<string>(selectorKey(other)) ?? "")
-      return read.ok && read.value.length > 0 && takes(read.value)
+      return read.ok && read.value.length > 0 && selectsAny(read.value)
     })
 }
 
-function withoutScale(scene: Scene, why: string): Plan {
-  const { autoscaler, view } = scene
+function withoutScale(input: SyncInput, why: string): Plan {
+  const { autoscaler, view } = input
   const status = (autoscaler.status ?? { desiredReplicas: 0, currentMetrics: null }) as unknown as AutoscalerStatus
   const conditions = withCondition(
     status.conditions ?? [],
@@ -214,26 +215,26 @@ function withoutScale(scene: Scene, why: string): Plan {
     },
     view.instant,
   )
-  return report(scene, { ...status, conditions }, [{ type: "Warning", reason: "FailedGetScale", message: why }])
+  return report(input, { ...status, conditions }, [{ type: "Warning", reason: "FailedGetScale", message: why }])
 }
 
 /** Writes the status if it has changed. */
 function report(
-  scene: Scene,
+  input: SyncInput,
   status: AutoscalerStatus,
-  said: readonly Said[],
+  events: readonly AutoscalerEvent[],
   facts: Readonly<Record<string, unknown>> = {},
 ): Plan {
-  const { autoscaler, key, view } = scene
+  const { autoscaler, key, view } = input
   const next = plus(view.now, period)
-  const remember = { ...forgotten(key, view), ...facts, [key]: next }
+  const remember = { ...clearedResponses(key, view), ...facts, [key]: next }
   if (equalJson(status as unknown as Json, (autoscaler.status ?? {}) as unknown as Json))
-    return rest(scene, next, said, remember)
+    return waitForNextSync(input, next, events, remember)
   return {
     type: "write",
     writes: [statusWrite(autoscaler, status)],
     because: because(autoscaler, "autoscaler/status"),
-    events: said.map((each) => told(autoscaler, each)),
+    events: events.map((each) => newEvent(autoscaler, each)),
     remember,
   }
 }
@@ -243,10 +244,10 @@ function report(
  * period.
  */
 function rescale(
-  { autoscaler, key, view }: Scene,
+  { autoscaler, key, view }: SyncInput,
   path: string,
   scale: Scale,
-  { status, said, rescale: step }: Decision,
+  { status, events, rescale: step }: Decision,
   facts: Readonly<Record<string, unknown>>,
 ): Plan {
   const { from, to, why, conditions } = step as NonNullable<Decision["rescale"]>
@@ -257,7 +258,7 @@ function rescale(
       type: "AbleToScale",
       status: "False",
       reason: "FailedUpdateScale",
-      message: `the HPA controller was unable to update the target scale: ${serverWords}`,
+      message: `the HPA controller was unable to update the target scale: ${serverMessagePlaceholder}`,
     },
     view.instant,
   )
@@ -270,11 +271,11 @@ function rescale(
         method: "PUT",
         path,
         body: resized(scale, to) as unknown as Json,
-        done: told(autoscaler, { type: "Normal", reason: "SuccessfulRescale", message: text }),
-        refused: told(autoscaler, {
+        done: newEvent(autoscaler, { type: "Normal", reason: "SuccessfulRescale", message: text }),
+        refused: newEvent(autoscaler, {
           type: "Warning",
           reason: "FailedRescale",
-          message: `${text}; error: ${serverWords}`,
+          message: `${text}; error: ${serverMessagePlaceholder}`,
         }),
       },
     ],
@@ -286,8 +287,8 @@ function rescale(
       ...(before.lastScaleTime === undefined ? {} : { lastScaleTime: before.lastScaleTime }),
     }),
     because: because(autoscaler, "autoscaler/rescale", { from, to, why }),
-    events: said.map((each) => told(autoscaler, each)),
-    remember: { ...forgotten(key, view), ...facts, [key]: plus(view.now, period) },
+    events: events.map((each) => newEvent(autoscaler, each)),
+    remember: { ...clearedResponses(key, view), ...facts, [key]: plus(view.now, period) },
   }
 }
 
@@ -296,10 +297,10 @@ const statusWrite = (autoscaler: Autoscaler, status: AutoscalerStatus): Write =>
   path: objectPath(sources.horizontalPodAutoscalers, autoscaler.metadata.namespace, autoscaler.metadata.name, "status"),
   body: { ...autoscaler, status } as unknown as Json,
   sees: { source: "horizontalPodAutoscalers" },
-  refused: told(autoscaler, { type: "Warning", reason: "FailedUpdateStatus", message: serverWords }),
+  refused: newEvent(autoscaler, { type: "Warning", reason: "FailedUpdateStatus", message: serverMessagePlaceholder }),
 })
 
-const told = ({ metadata }: Autoscaler, said: Said): Told => ({
+const newEvent = ({ metadata }: Autoscaler, events: AutoscalerEvent): ControllerEvent => ({
   component: "horizontal-pod-autoscaler",
-  draft: { involved: involving(kind, metadata), ...said },
+  draft: { involved: involving(kind, metadata), ...events },
 })

@@ -4,11 +4,11 @@ import type { PodMetrics } from "../../api/kinds/metrics.ts"
 import type { Json } from "../../base/json.ts"
 import { formatQuantity, milliQuantity, milliValue } from "../../base/quantity.ts"
 import { refusal, success, type Result } from "../../base/result.ts"
-import { byAverage, byShare, byTotal, byUtilization, int64Max, type Crew, type Proposal } from "./replicas.ts"
+import { byAverage, byShare, byTotal, byUtilization, int64Max, type Workload, type Proposal } from "./replicas.ts"
 import { customSamplesOf, samplesOf, type MetricValue } from "./samples.ts"
 
 /** The result for one metric: its proposed replicas, its display name and its status entry. */
-export interface Finding {
+export interface MetricProposal {
   readonly replicas: number
   readonly name: string
   readonly status: IMetricStatus
@@ -18,44 +18,51 @@ export interface Finding {
  * Why a metric cannot be used. `reason` and `why` go into the Event and the condition, and `within` into a longer
  * message.
  */
-export interface Trouble {
+export interface MetricError {
   readonly reason: string
   readonly why: string
   readonly within: string
 }
 
-export type Found = { readonly ok: true; readonly value: Finding } | { readonly ok: false; readonly trouble: Trouble }
+export type MetricResult =
+  | { readonly ok: true; readonly value: MetricProposal }
+  | { readonly ok: false; readonly error: MetricError }
 
 type Target = NonNullable<IMetricSpec["resource"]>["target"]
 
 /** Computes a metric's proposal from its API's response. Upstream: computeReplicasForMetric. */
-export function findingOf(metric: IMetricSpec, crew: Crew, namespace: string, answer: Result<Json>): Found {
+export function evaluateMetric(
+  metric: IMetricSpec,
+  workload: Workload,
+  namespace: string,
+  response: Result<Json>,
+): MetricResult {
   const { type, resource, containerResource, pods, object, external } = metric
-  if (type === "Resource" && resource) return ofResource(crew, resource, "", answer)
+  if (type === "Resource" && resource) return ofResource(workload, resource, "", response)
   if (type === "ContainerResource" && containerResource)
-    return ofResource(crew, containerResource, containerResource.container, answer)
-  if (type === "Pods" && pods) return ofPods(crew, pods, answer)
-  if (type === "Object" && object) return ofObject(crew, object, namespace, answer)
-  if (type === "External" && external) return ofExternal(crew, external, namespace, answer)
+    return ofResource(workload, containerResource, containerResource.container, response)
+  if (type === "Pods" && pods) return ofPods(workload, pods, response)
+  if (type === "Object" && object) return ofObject(workload, object, namespace, response)
+  if (type === "External" && external) return ofExternal(workload, external, namespace, response)
   const why = `unknown metric source type "${type}"`
-  return { ok: false, trouble: { reason: "InvalidMetricSourceType", why, within: why } }
+  return { ok: false, error: { reason: "InvalidMetricSourceType", why, within: why } }
 }
 
 const itemsIn = (body: Json): readonly unknown[] =>
   (body as { readonly items?: readonly unknown[] } | null)?.items ?? []
 
 /** The items of a response, or an error if there are none. */
-export function itemsOf<T>(answer: Result<Json>, api: "resource" | "custom" | "external"): Result<readonly T[]> {
-  if (!answer.ok) return refusal(`unable to fetch metrics from ${api} metrics API: ${answer.error}`)
-  const items = itemsIn(answer.value) as readonly T[]
+export function itemsOf<T>(response: Result<Json>, api: "resource" | "custom" | "external"): Result<readonly T[]> {
+  if (!response.ok) return refusal(`unable to fetch metrics from ${api} metrics API: ${response.error}`)
+  const items = itemsIn(response.value) as readonly T[]
   return items.length === 0 ? refusal(`no metrics returned from ${api} metrics API`) : success(items)
 }
 
-const failed = (reason: string, why: string, before: string, between = ""): Found => ({
+const failed = (reason: string, why: string, prefix: string, between = ""): MetricResult => ({
   ok: false,
-  trouble: { reason, why, within: `${before}: ${between}${why}` },
+  error: { reason, why, within: `${prefix}: ${between}${why}` },
 })
-const found = ({ replicas }: Proposal, name: string, status: IMetricStatus): Found => ({
+const succeeded = ({ replicas }: Proposal, name: string, status: IMetricStatus): MetricResult => ({
   ok: true,
   value: { replicas, name, status },
 })
@@ -66,12 +73,12 @@ export const resourceAmount = (resource: string, thousandths: number): string =>
   formatQuantity(milliQuantity(BigInt(thousandths), resource === "memory" ? "BinarySI" : "DecimalSI"))
 
 function ofResource(
-  crew: Crew,
+  workload: Workload,
   { name, target }: NonNullable<IMetricSpec["resource"]>,
   container: string,
-  answer: Result<Json>,
-): Found {
-  const [reason, before] = container
+  response: Result<Json>,
+): MetricResult {
+  const [reason, prefix] = container
     ? ["FailedGetContainerResourceMetric", `failed to get ${container} container metric value`]
     : ["FailedGetResourceMetric", `failed to get ${name} resource metric value`]
   const { averageValue, averageUtilization } = target ?? ({} as Partial<Target>)
@@ -79,95 +86,99 @@ function ofResource(
     return failed(
       reason,
       "invalid resource metric source: neither an average utilization target nor an average value (usage) target was set",
-      before,
+      prefix,
     )
-  const items = itemsOf<PodMetrics>(answer, "resource")
+  const items = itemsOf<PodMetrics>(response, "resource")
   const samples = items.ok ? samplesOf(items.value, name, container) : undefined
   const proposal = !samples
     ? refusal(`unable to get metrics for resource ${name}: ${items.ok ? "" : items.error}`)
     : averageValue === undefined
-      ? byUtilization(crew, samples, name, container, averageUtilization ?? 0)
-      : byAverage(crew, samples, name, milliValue(averageValue))
+      ? byUtilization(workload, samples, name, container, averageUtilization ?? 0)
+      : byAverage(workload, samples, name, milliValue(averageValue))
   if (!proposal.ok)
     return failed(
       reason,
       `failed to get ${name} ${averageValue === undefined ? "utilization" : "usage"}: ${proposal.error}`,
-      before,
+      prefix,
     )
   const { usage, utilization } = proposal.value
   const current = {
     ...(utilization === undefined ? {} : { averageUtilization: utilization }),
     averageValue: resourceAmount(name, usage),
   }
-  const called =
+  const displayName =
     averageValue === undefined
       ? `${name} ${container ? "container " : ""}resource utilization (percentage of request)`
       : `${name} resource`
-  return found(
+  return succeeded(
     proposal.value,
-    called,
+    displayName,
     container
       ? { type: "ContainerResource", containerResource: { name, container, current } }
       : { type: "Resource", resource: { name, current } },
   )
 }
 
-function ofPods(crew: Crew, { metric, target }: NonNullable<IMetricSpec["pods"]>, answer: Result<Json>): Found {
-  const items = itemsOf<MetricValue>(answer, "custom")
+function ofPods(
+  workload: Workload,
+  { metric, target }: NonNullable<IMetricSpec["pods"]>,
+  response: Result<Json>,
+): MetricResult {
+  const items = itemsOf<MetricValue>(response, "custom")
   const proposal = items.ok
-    ? byAverage(crew, customSamplesOf(items.value), "", milliValue(target.averageValue ?? 0))
+    ? byAverage(workload, customSamplesOf(items.value), "", milliValue(target.averageValue ?? 0))
     : refusal(`unable to get metric ${metric.name}: ${items.error}`)
   if (!proposal.ok) return failed("FailedGetPodsMetric", proposal.error, "failed to get pods metric value")
-  return found(proposal.value, `pods metric ${metric.name}`, {
+  return succeeded(proposal.value, `pods metric ${metric.name}`, {
     type: "Pods",
     pods: { metric, current: { averageValue: amount(proposal.value.usage) } },
   })
 }
 
 function ofObject(
-  crew: Crew,
+  workload: Workload,
   { metric, target, describedObject }: NonNullable<IMetricSpec["object"]>,
   namespace: string,
-  answer: Result<Json>,
-): Found {
-  const before = "failed to get object metric value"
+  response: Result<Json>,
+): MetricResult {
+  const prefix = "failed to get object metric value"
   const { averageValue, value } = target
   const isShared = target.type === "AverageValue" && averageValue !== undefined
   if (!isShared && (target.type !== "Value" || value === undefined))
     return failed(
       "FailedGetObjectMetric",
       "invalid object metric source: neither a value target nor an average value target was set",
-      before,
+      prefix,
     )
-  const usage = valueIn(answer)
+  const usage = valueIn(response)
   // Upstream swaps the namespace and the name in this message.
   const proposal = !usage.ok
     ? refusal(
         `unable to get metric ${metric.name}: ${describedObject.kind} on ${namespace} ${describedObject.name}/${usage.error}`,
       )
     : isShared
-      ? success(byShare(crew, usage.value, milliValue(averageValue)))
-      : byTotal(crew, usage.value, milliValue(value ?? 0))
+      ? success(byShare(workload, usage.value, milliValue(averageValue)))
+      : byTotal(workload, usage.value, milliValue(value ?? 0))
   if (!proposal.ok)
     return failed(
       "FailedGetObjectMetric",
       proposal.error,
-      before,
+      prefix,
       isShared ? `failed to get ${metric.name} object metric: ` : "",
     )
-  const called = isShared
+  const displayName = isShared
     ? `external metric ${metric.name}(${goSelector(metric.selector)})`
     : `${describedObject.kind} metric ${metric.name}`
-  return found(proposal.value, called, {
+  return succeeded(proposal.value, displayName, {
     type: "Object",
     object: { describedObject, metric, current: currentOf(isShared, proposal.value) },
   })
 }
 
 /** The single value of an object metric. */
-export function valueIn(answer: Result<Json>): Result<number> {
-  if (!answer.ok) return refusal(`unable to fetch metrics from custom metrics API: ${answer.error}`)
-  const [only, ...more] = itemsIn(answer.value) as readonly MetricValue[]
+export function valueIn(response: Result<Json>): Result<number> {
+  if (!response.ok) return refusal(`unable to fetch metrics from custom metrics API: ${response.error}`)
+  const [only, ...more] = itemsIn(response.value) as readonly MetricValue[]
   if (!only || more.length > 0)
     return refusal(
       `unable to fetch metrics from custom metrics API: the custom metrics API server returned ${only ? more.length + 1 : 0} results when we asked for exactly one`,
@@ -176,21 +187,21 @@ export function valueIn(answer: Result<Json>): Result<number> {
 }
 
 function ofExternal(
-  crew: Crew,
+  workload: Workload,
   { metric, target }: NonNullable<IMetricSpec["external"]>,
   namespace: string,
-  answer: Result<Json>,
-): Found {
-  const before = `failed to get ${metric.name} external metric value`
+  response: Result<Json>,
+): MetricResult {
+  const prefix = `failed to get ${metric.name} external metric value`
   const { averageValue, value } = target
   const isShared = averageValue !== undefined
   if (!isShared && value === undefined)
     return failed(
       "FailedGetExternalMetric",
       "invalid external metric source: neither a value target nor an average value target was set",
-      before,
+      prefix,
     )
-  const items = itemsOf<MetricValue>(answer, "external")
+  const items = itemsOf<MetricValue>(response, "external")
   const usage = items.ok
     ? Math.min(
         int64Max,
@@ -202,16 +213,16 @@ function ofExternal(
         `unable to get external metric ${namespace}/${metric.name}/${goSelector(metric.selector)}: ${items.error}`,
       )
     : isShared
-      ? success(byShare(crew, usage, milliValue(averageValue)))
-      : byTotal(crew, usage, milliValue(value ?? 0))
+      ? success(byShare(workload, usage, milliValue(averageValue)))
+      : byTotal(workload, usage, milliValue(value ?? 0))
   if (!proposal.ok)
     return failed(
       "FailedGetExternalMetric",
       proposal.error,
-      before,
+      prefix,
       isShared ? `failed to get ${metric.name} external metric: ` : `failed to get external metric ${metric.name}: `,
     )
-  return found(proposal.value, `external metric ${metric.name}(${goSelector(metric.selector)})`, {
+  return succeeded(proposal.value, `external metric ${metric.name}(${goSelector(metric.selector)})`, {
     type: "External",
     external: { metric, current: currentOf(isShared, proposal.value) },
   })

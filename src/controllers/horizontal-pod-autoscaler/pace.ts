@@ -22,14 +22,14 @@ export interface Rescale {
 }
 
 /** An autoscaler's recent recommendations and scale events. */
-export interface Past {
+export interface ScalingHistory {
   readonly recommendations: readonly Recommendation[]
   readonly ups: readonly Rescale[]
   readonly downs: readonly Rescale[]
 }
 
 /** The current and desired replicas, with the allowed range. */
-export interface Wish {
+export interface ReplicaRange {
   readonly current: number
   readonly desired: number
   readonly min: number
@@ -37,7 +37,7 @@ export interface Wish {
 }
 
 /** A replica count after limits, with the reason. */
-export interface Verdict {
+export interface LimitedReplicas {
   readonly replicas: number
   readonly reason: string
   readonly message: string
@@ -72,9 +72,9 @@ export function stabilized(
 export function stabilizedBy(
   { scaleUp, scaleDown }: Behavior,
   log: readonly Recommendation[],
-  { current, desired }: Pick<Wish, "current" | "desired">,
+  { current, desired }: Pick<ReplicaRange, "current" | "desired">,
   now: Instant,
-): Verdict & { readonly log: readonly Recommendation[] } {
+): LimitedReplicas & { readonly log: readonly Recommendation[] } {
   const [up, down] = [scaleUp, scaleDown].map((rules) =>
     before(now, seconds(rules?.stabilizationWindowSeconds ?? 0)),
   ) as [Instant, Instant]
@@ -112,9 +112,9 @@ const asDesired = { reason: "DesiredWithinRange", message: "the desired count is
  * convertDesiredReplicasWithRules.
  */
 export function limited(
-  { current, desired, min, max }: Wish,
+  { current, desired, min, max }: ReplicaRange,
   { stepFactorMax }: Pick<Settings, "stepFactorMax">,
-): Verdict {
+): LimitedReplicas {
   const step = Math.max(stepFactorMax * current, 4)
   if (desired < min) return { replicas: min, ...tooFew }
   if (desired > Math.min(max, step)) return { replicas: Math.min(max, step), ...(max > step ? tooFast : tooMany) }
@@ -124,15 +124,15 @@ export function limited(
 /** Limits the change by the autoscaler's scaling policies. Upstream: convertDesiredReplicasWithBehaviorRate. */
 export function limitedBy(
   { scaleUp = {}, scaleDown = {} }: Behavior,
-  { current, desired, min, max }: Wish,
-  past: Pick<Past, "ups" | "downs">,
+  { current, desired, min, max }: ReplicaRange,
+  history: Pick<ScalingHistory, "ups" | "downs">,
   now: Instant,
-): Verdict {
+): LimitedReplicas {
   if (desired > current) {
-    const limit = Math.max(current, reachOf(scaleUp, 1, current, past, now))
+    const limit = Math.max(current, policyLimitOf(scaleUp, 1, current, history, now))
     if (desired > Math.min(max, limit)) return { replicas: Math.min(max, limit), ...(max > limit ? tooFast : tooMany) }
   } else if (desired < current) {
-    const limit = Math.min(current, reachOf(scaleDown, -1, current, past, now))
+    const limit = Math.min(current, policyLimitOf(scaleDown, -1, current, history, now))
     if (desired < Math.max(min, limit))
       return { replicas: Math.max(min, limit), ...(min < limit ? tooFastDown : tooFew) }
   }
@@ -143,33 +143,43 @@ export function limitedBy(
  * The furthest count that the policies allow in one direction, measured from the count at the start of each policy's
  * period.
  */
-function reachOf(
+function policyLimitOf(
   { selectPolicy, policies = [] }: Scaling,
-  way: 1 | -1,
+  direction: 1 | -1,
   current: number,
-  { ups, downs }: Pick<Past, "ups" | "downs">,
+  { ups, downs }: Pick<ScalingHistory, "ups" | "downs">,
   now: Instant,
 ): number {
   if (selectPolicy === "Disabled") return current
-  const reaches = policies.map(({ type, value, periodSeconds }) => {
+  const limits = policies.map(({ type, value, periodSeconds }) => {
     const begin = current - changedIn(ups, periodSeconds, now) + changedIn(downs, periodSeconds, now)
-    if (type === "Pods") return begin + way * value
+    if (type === "Pods") return begin + direction * value
     // Round up, so that a scale-up adds at least one replica.
-    return way > 0 ? Math.ceil(begin * (1 + value / 100)) : Math.trunc(begin * (1 - value / 100))
+    return direction > 0 ? Math.ceil(begin * (1 + value / 100)) : Math.trunc(begin * (1 - value / 100))
   })
-  return (selectPolicy === "Min") === way > 0 ? Math.min(...reaches) : Math.max(...reaches)
+  return (selectPolicy === "Min") === direction > 0 ? Math.min(...limits) : Math.max(...limits)
 }
 
 const changedIn = (log: readonly Rescale[], periodSeconds: number, now: Instant): number =>
   log.reduce((sum, { change, at }) => (at > before(now, seconds(periodSeconds)) ? sum + change : sum), 0)
 
 /** Records a scale event for as long as the longest policy period. Upstream: storeScaleEvent. */
-export function withRescale(past: Past, behavior: Behavior | undefined, from: number, to: number, now: Instant): Past {
-  if (!behavior) return past
+export function withRescale(
+  history: ScalingHistory,
+  behavior: Behavior | undefined,
+  from: number,
+  to: number,
+  now: Instant,
+): ScalingHistory {
+  if (!behavior) return history
   const [log, rules] = to > from ? (["ups", behavior.scaleUp] as const) : (["downs", behavior.scaleDown] as const)
   const longest = Math.max(0, ...(rules?.policies ?? []).map(({ periodSeconds }) => periodSeconds))
   return {
-    ...past,
-    [log]: logged(past[log], { change: Math.abs(to - from), at: now }, ({ at }) => at < before(now, seconds(longest))),
+    ...history,
+    [log]: logged(
+      history[log],
+      { change: Math.abs(to - from), at: now },
+      ({ at }) => at < before(now, seconds(longest)),
+    ),
   }
 }

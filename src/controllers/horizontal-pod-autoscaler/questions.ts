@@ -8,7 +8,7 @@ import type { Json } from "../../base/json.ts"
 import type { Reply } from "../runtime/contract.ts"
 
 /** The metrics API request for one metric, and the error to report if that API is not served. */
-export interface Question {
+export interface MetricRequest {
   readonly path: string
   readonly unserved: string
 }
@@ -23,12 +23,12 @@ const textOf = (selector: SelectorObject = {}): string => {
  * The request for a metric; undefined for an unknown metric type. Upstream: the clients in
  * pkg/controller/podautoscaler/metrics.
  */
-export function questionOf(
+export function metricRequestOf(
   { type, pods, object, external }: IMetricSpec,
   namespace: string,
   labelSelector: string,
-): Question | undefined {
-  const custom = (what: string, metric: string, query: Record<string, string>): Question => ({
+): MetricRequest | undefined {
+  const custom = (what: string, metric: string, query: Record<string, string>): MetricRequest => ({
     path: `/apis/custom.metrics.k8s.io/v1beta2/namespaces/${namespace}/${what}/${encodeURIComponent(metric)}${queryText(query)}`,
     unserved: "no custom metrics API (custom.metrics.k8s.io) registered",
   })
@@ -46,7 +46,7 @@ export function questionOf(
     case "Object":
       return (
         object &&
-        custom(placeOf(object.describedObject), object.metric.name, {
+        custom(objectPathOf(object.describedObject), object.metric.name, {
           metricLabelSelector: textOf(object.metric.selector),
         })
       )
@@ -62,13 +62,13 @@ export function questionOf(
   }
 }
 
-function placeOf({ apiVersion = "", kind, name }: NonNullable<IMetricSpec["object"]>["describedObject"]): string {
+function objectPathOf({ apiVersion = "", kind, name }: NonNullable<IMetricSpec["object"]>["describedObject"]): string {
   const { plural, group } = builtinRegistry.byKind(apiVersion, kind) ?? { plural: kind.toLowerCase(), group: "" }
   return `${group ? `${plural}.${group}` : plural}/${encodeURIComponent(name)}`
 }
 
 /** The body of a response, or the error that upstream's client would return. */
-export function heard({ status, body }: Reply, unserved: string): Result<Json> {
+export function parseResponse({ status, body }: Reply, unserved: string): Result<Json> {
   if (isFailure(body)) return refusal(body.message ?? "")
   if (status === 404) return refusal(unserved)
   return status === 200 ? success(body) : refusal("the server is currently unable to handle the request")

@@ -7,8 +7,8 @@ import { minutes, seconds } from "../../base/time.ts"
 import { parseDuration } from "../../base/duration.ts"
 import { describeTable, type Case, type Row } from "../../testing/tables.ts"
 import { expect, test } from "vitest"
-import { findingOf, itemsOf, resourceAmount, valueIn } from "./metrics.ts"
-import { averageOf, groupsOf, requestsOf, utilizationOf, type Crew } from "./replicas.ts"
+import { evaluateMetric, itemsOf, resourceAmount, valueIn } from "./metrics.ts"
+import { averageOf, groupsOf, requestsOf, utilizationOf, type Workload } from "./replicas.ts"
 import { customSamplesOf, samplesOf, type MetricValue, type Samples } from "./samples.ts"
 import { settings as usual } from "./settings.ts"
 
@@ -28,7 +28,7 @@ interface Calculation {
   readonly expectedReplicas: number
   readonly expectedError?: { readonly $error: string }
   readonly container: string
-  readonly tolerances?: Crew["tolerance"]
+  readonly tolerances?: Workload["tolerance"]
   readonly resource?: {
     readonly name: string
     readonly requests?: readonly string[]
@@ -88,7 +88,7 @@ function podsOf({
 const list = (items: readonly unknown[]): Result<Json> => success({ items } as Json)
 
 /** The response of the fixture's metrics APIs. */
-function answerOf({ resource, metric }: Calculation): Result<Json> {
+function responseOf({ resource, metric }: Calculation): Result<Json> {
   if (resource)
     return list(
       (resource.levels ?? []).map((levels, i) => ({
@@ -107,7 +107,7 @@ function answerOf({ resource, metric }: Calculation): Result<Json> {
   )
 }
 
-function specOf({ resource, metric, container }: Calculation): Parameters<typeof findingOf>[0] {
+function specOf({ resource, metric, container }: Calculation): Parameters<typeof evaluateMetric>[0] {
   if (resource) {
     const source = {
       name: resource.name,
@@ -141,10 +141,17 @@ function calculate(row: Calculation, now: Instant): void {
     resource,
     metric,
   } = row
-  const crew: Crew = { pods: podsOf(row), wanted: count, present: count, tolerance: tolerances, now, settings }
-  const found = findingOf(specOf(row), crew, "test-namespace", answerOf(row))
-  if (expectedError) return expect(found.ok ? "" : found.trouble.why).toContain(expectedError.$error)
-  const { replicas, status } = found.ok ? found.value : { replicas: found.trouble.why, status: undefined }
+  const workload: Workload = {
+    pods: podsOf(row),
+    specReplicas: count,
+    present: count,
+    tolerance: tolerances,
+    now,
+    settings,
+  }
+  const found = evaluateMetric(specOf(row), workload, "test-namespace", responseOf(row))
+  if (expectedError) return expect(found.ok ? "" : found.error.why).toContain(expectedError.$error)
+  const { replicas, status } = found.ok ? found.value : { replicas: found.error.why, status: undefined }
   expect(replicas).toBe(expectedReplicas)
   const current = (status?.resource ?? status?.containerResource ?? status?.pods ?? status?.object ?? status?.external)
     ?.current
@@ -172,7 +179,7 @@ const valuesFrom = (metrics: Readonly<Record<string, Sampled>>): ReadonlyMap<str
   new Map(Object.entries(metrics).map(([name, { Value }]) => [name, Value]))
 const sorted = (names: ReadonlySet<string>): readonly string[] => [...names].sort()
 
-interface Told {
+interface ClientRow {
   readonly resourceName: string
   readonly container: string
   readonly window: string
@@ -186,7 +193,7 @@ interface Told {
 }
 
 /** Checks how metrics API responses are parsed. Timestamps are offsets in minutes. */
-function read(row: Told): void {
+function read(row: ClientRow): void {
   const at = (offset: number): string => `2015-11-10T12:${30 + offset}:00Z`
   const pods = (row.reportedPodMetrics ?? []).map((containers, i) => ({
     metadata: { name: `test-pod-${i}` },
@@ -199,16 +206,18 @@ function read(row: Told): void {
     timestamp: at(timestamp),
     value: `${level}m`,
   }))
-  const wanted = row.desiredMetricValues ?? {}
+  const expected = row.desiredMetricValues ?? {}
   const api = row.resourceName ? "resource" : row.metricSelector ? "external" : "custom"
   const items = itemsOf<PodMetrics & MetricValue>(list(api === "resource" ? pods : points), api)
   if (!items.ok) return expect(items.error).toContain(row.desiredError?.$error ?? "no error")
-  if (row.singleObject) return expect(valueIn(list(points))).toEqual(success(wanted[row.singleObject.name]?.Value))
+  if (row.singleObject) return expect(valueIn(list(points))).toEqual(success(expected[row.singleObject.name]?.Value))
   if (api === "external")
-    return expect(items.value.map(({ value }) => value)).toEqual(Object.values(wanted).map(({ Value }) => `${Value}m`))
+    return expect(items.value.map(({ value }) => value)).toEqual(
+      Object.values(expected).map(({ Value }) => `${Value}m`),
+    )
   expect(
     api === "resource" ? samplesOf(items.value, row.resourceName, row.container) : customSamplesOf(items.value),
-  ).toEqual(samplesFrom(wanted))
+  ).toEqual(samplesFrom(expected))
 }
 
 /** The check for each upstream test, matched by name. */

@@ -25,10 +25,10 @@ export interface Proposal {
 }
 
 /** The state of the scale target against which a metric is evaluated. */
-export interface Crew {
+export interface Workload {
   readonly pods: readonly Pod[]
   /** The target's spec.replicas and status.replicas. */
-  readonly wanted: number
+  readonly specReplicas: number
   readonly present: number
   readonly tolerance: Tolerance
   readonly now: Instant
@@ -51,8 +51,12 @@ export interface Groups {
 }
 
 /** Upstream: groupPods. */
-export function groupsOf(crew: Pick<Crew, "pods" | "now" | "settings">, samples: Samples, resource: string): Groups {
-  const { pods } = crew
+export function groupsOf(
+  workload: Pick<Workload, "pods" | "now" | "settings">,
+  samples: Samples,
+  resource: string,
+): Groups {
+  const { pods } = workload
   const [unready, missing, ignored] = [new Set<string>(), new Set<string>(), new Set<string>()]
   for (const pod of pods) {
     const {
@@ -62,7 +66,7 @@ export function groupsOf(crew: Pick<Crew, "pods" | "now" | "settings">, samples:
     if (deletionTimestamp !== undefined || phase === "Failed") ignored.add(name)
     else if (phase === "Pending") unready.add(name)
     else if (!samples.has(name)) missing.add(name)
-    else if (resource === "cpu" && isWarmingUp(pod, samples, crew)) unready.add(name)
+    else if (resource === "cpu" && isWarmingUp(pod, samples, workload)) unready.add(name)
   }
   return { ready: pods.length - unready.size - missing.size - ignored.size, unready, missing, ignored }
 }
@@ -71,7 +75,7 @@ export function groupsOf(crew: Pick<Crew, "pods" | "now" | "settings">, samples:
 function isWarmingUp(
   { metadata, status }: Pod,
   samples: Samples,
-  { now, settings }: Pick<Crew, "now" | "settings">,
+  { now, settings }: Pick<Workload, "now" | "settings">,
 ): boolean {
   const condition = status.conditions?.find(({ type }) => type === "Ready")
   const startedAt = parseInstant(status.startTime ?? "")
@@ -93,15 +97,15 @@ interface Measure {
 
 /** Scales on usage as a percentage of requests, for one container or for all. Upstream: GetResourceReplicas. */
 export function byUtilization(
-  crew: Crew,
+  workload: Workload,
   samples: Samples,
   resource: string,
   container: string,
   percent: number,
 ): Result<Proposal> {
-  const requests = requestsOf(crew.pods, container, resource)
+  const requests = requestsOf(workload.pods, container, resource)
   const requestOf = (name: string): number => (requests.ok ? (requests.value.get(name) ?? 0) : 0)
-  return proposed(crew, samples, resource, {
+  return proposed(workload, samples, resource, {
     load: (values) => (requests.ok ? utilizationOf(values, requests.value, percent) : requests),
     guess: (name) => Math.trunc((requestOf(name) * Math.max(100, percent)) / 100),
   })
@@ -115,15 +119,15 @@ export function utilizationOf(
 ): ReturnType<Measure["load"]> {
   const known = [...values].filter(([name]) => requests.has(name))
   const used = known.reduce((sum, [, value]) => sum + value, 0)
-  const asked = known.reduce((sum, [name]) => sum + (requests.get(name) ?? 0), 0)
-  if (asked === 0) return refusal("no metrics returned matched known pods")
-  const utilization = Math.trunc((used * 100) / asked)
+  const requested = known.reduce((sum, [name]) => sum + (requests.get(name) ?? 0), 0)
+  if (requested === 0) return refusal("no metrics returned matched known pods")
+  const utilization = Math.trunc((used * 100) / requested)
   return success({ ratio: utilization / percent, utilization, usage: Math.trunc(used / known.length) })
 }
 
 /** Scales on the average usage per Pod. Upstream: calcPlainMetricReplicas. */
-export const byAverage = (crew: Crew, samples: Samples, resource: string, target: number): Result<Proposal> =>
-  proposed(crew, samples, resource, { load: (values) => success(averageOf(values, target)), guess: () => target })
+export const byAverage = (workload: Workload, samples: Samples, resource: string, target: number): Result<Proposal> =>
+  proposed(workload, samples, resource, { load: (values) => success(averageOf(values, target)), guess: () => target })
 
 export function averageOf(
   values: ReadonlyMap<string, number>,
@@ -133,39 +137,40 @@ export function averageOf(
   return { ratio: usage / target, usage }
 }
 
-function proposed(crew: Crew, samples: Samples, resource: string, { load, guess }: Measure): Result<Proposal> {
-  const { pods, wanted, tolerance } = crew
+function proposed(workload: Workload, samples: Samples, resource: string, { load, guess }: Measure): Result<Proposal> {
+  const { pods, specReplicas, tolerance } = workload
   if (pods.length === 0) return refusal("no pods returned by selector while calculating replica count")
-  const { ready, unready, missing, ignored } = groupsOf(crew, samples, resource)
+  const { ready, unready, missing, ignored } = groupsOf(workload, samples, resource)
   const values = new Map(
     [...samples].filter(([name]) => !ignored.has(name) && !unready.has(name)).map(([name, { value }]) => [name, value]),
   )
   if (values.size === 0) return refusal("did not receive metrics for targeted pods (pods might be unready)")
   const first = load(values)
   if (!first.ok) return first
-  const { ratio, ...said } = first.value
-  const stay = success({ replicas: wanted, ...said })
+  const { ratio, ...usageFields } = first.value
+  const stay = success({ replicas: specReplicas, ...usageFields })
   const waits = unready.size > 0 && ratio > 1
   if (!waits && missing.size === 0)
-    return isWithin(tolerance, ratio) ? stay : success({ replicas: Math.ceil(ratio * ready), ...said })
+    return isWithin(tolerance, ratio) ? stay : success({ replicas: Math.ceil(ratio * ready), ...usageFields })
   // Missing samples dampen the change: they count as zero when scaling up, and as fully used when scaling down.
   if (ratio !== 1) for (const name of missing) values.set(name, ratio < 1 ? guess(name) : 0)
   if (waits) for (const name of unready) values.set(name, 0)
   const second = load(values)
   if (!second.ok) return second
-  const cautious = second.value.ratio
-  if (isWithin(tolerance, cautious) || (ratio < 1 && cautious > 1) || (ratio > 1 && cautious < 1)) return stay
-  const replicas = Math.ceil(cautious * values.size)
-  return (cautious < 1 && replicas > wanted) || (cautious > 1 && replicas < wanted)
+  const adjustedRatio = second.value.ratio
+  if (isWithin(tolerance, adjustedRatio) || (ratio < 1 && adjustedRatio > 1) || (ratio > 1 && adjustedRatio < 1))
+    return stay
+  const replicas = Math.ceil(adjustedRatio * values.size)
+  return (adjustedRatio < 1 && replicas > specReplicas) || (adjustedRatio > 1 && replicas < specReplicas)
     ? stay
-    : success({ replicas, ...said })
+    : success({ replicas, ...usageFields })
 }
 
 /** Scales on a single value for the whole workload. Upstream: GetObjectMetricReplicas, GetExternalMetricReplicas. */
-export function byTotal({ pods, wanted, tolerance }: Crew, usage: number, target: number): Result<Proposal> {
+export function byTotal({ pods, specReplicas, tolerance }: Workload, usage: number, target: number): Result<Proposal> {
   const ratio = usage / target
-  if (wanted === 0) return success({ replicas: Math.ceil(ratio), usage })
-  if (isWithin(tolerance, ratio)) return success({ replicas: wanted, usage })
+  if (specReplicas === 0) return success({ replicas: Math.ceil(ratio), usage })
+  if (isWithin(tolerance, ratio)) return success({ replicas: specReplicas, usage })
   if (pods.length === 0)
     return refusal("unable to calculate ready pods: no pods returned by selector while calculating replica count")
   const ready = pods.filter((pod) => pod.status.phase === "Running" && isReady(pod)).length
@@ -176,7 +181,7 @@ export function byTotal({ pods, wanted, tolerance }: Crew, usage: number, target
  * Scales on a single value divided by the number of Pods. Upstream: GetObjectPerPodMetricReplicas,
  * GetExternalPerPodMetricReplicas.
  */
-export function byShare({ present, tolerance }: Crew, usage: number, target: number): Proposal {
+export function byShare({ present, tolerance }: Workload, usage: number, target: number): Proposal {
   const replicas = isWithin(tolerance, usage / (target * present)) ? present : atMost32(Math.ceil(usage / target))
   return { replicas, usage: usage >= int64Max || present === 0 ? usage : Math.ceil(usage / present) }
 }
@@ -190,14 +195,16 @@ export function requestsOf(
   const requests = new Map<string, number>()
   for (const pod of pods) {
     const request =
-      container === "" && pod.spec.resources?.requests ? ofWhole(pod, resource) : ofContainers(pod, container, resource)
+      container === "" && pod.spec.resources?.requests
+        ? podLevelRequest(pod, resource)
+        : ofContainers(pod, container, resource)
     if (!request.ok) return request
     requests.set(pod.metadata.name, request.value)
   }
   return success(requests)
 }
 
-function ofWhole(pod: Pod, resource: string): Result<number> {
+function podLevelRequest(pod: Pod, resource: string): Result<number> {
   const amounts = podRequests(pod)
   const amount = Object.hasOwn(amounts, resource) ? amounts[resource] : undefined
   return amount === undefined
@@ -205,11 +212,12 @@ function ofWhole(pod: Pod, resource: string): Result<number> {
     : success(resource === "cpu" ? amount : amount * 1_000)
 }
 
-function ofContainers({ metadata, spec }: Pod, wanted: string, resource: string): Result<number> {
+function ofContainers({ metadata, spec }: Pod, containerName: string, resource: string): Result<number> {
   const containers = [...spec.containers, ...(spec.initContainers ?? []).filter(isSidecar)].filter(
-    ({ name }) => wanted === "" || name === wanted,
+    ({ name }) => containerName === "" || name === containerName,
   )
-  if (wanted !== "" && containers.length === 0) return refusal(`container ${wanted} not found in Pod ${metadata.name}`)
+  if (containerName !== "" && containers.length === 0)
+    return refusal(`container ${containerName} not found in Pod ${metadata.name}`)
   let sum = 0
   for (const { name, resources } of containers) {
     const amount = amountOf(resources?.requests ?? {}, resource)

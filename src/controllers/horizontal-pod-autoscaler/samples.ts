@@ -23,7 +23,7 @@ export interface MetricValue {
   readonly value: string | number
 }
 
-const usualWindow = minutes(1)
+const defaultWindow = minutes(1)
 
 /** Each Pod's usage of a resource, in total or for one container. Pods with incomplete data are omitted. */
 export function samplesOf(items: readonly PodMetrics[], resource: string, container: string): Samples {
@@ -34,7 +34,9 @@ export function samplesOf(items: readonly PodMetrics[], resource: string, contai
         .map(({ usage }) => amountOf(usage, resource))
       if (amounts.length === 0 || amounts.includes(undefined)) return []
       const value = amounts.reduce<number>((sum, amount) => sum + milliValue(amount as string), 0)
-      return [[metadata.name, { value, at: instantOf(timestamp), windowMicros: parseDuration(window) ?? usualWindow }]]
+      return [
+        [metadata.name, { value, at: instantOf(timestamp), windowMicros: parseDuration(window) ?? defaultWindow }],
+      ]
     }),
   )
 }
@@ -47,7 +49,7 @@ export const customSamplesOf = (items: readonly MetricValue[]): Samples =>
       {
         value: milliValue(value),
         at: instantOf(timestamp),
-        windowMicros: windowSeconds === undefined ? usualWindow : seconds(windowSeconds),
+        windowMicros: windowSeconds === undefined ? defaultWindow : seconds(windowSeconds),
       },
     ]),
   )

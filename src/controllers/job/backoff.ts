@@ -9,8 +9,8 @@ export interface Failures {
   readonly last?: Instant
 }
 
-const first = seconds(10)
-const most = minutes(10)
+const backoffInitial = seconds(10)
+const backoffMax = minutes(10)
 
 /** Updates the record with newly finished Pods. */
 export function failuresWith(known: Failures, succeeded: readonly Instant[], failed: readonly Instant[]): Failures {
@@ -25,7 +25,12 @@ export function failuresWith(known: Failures, succeeded: readonly Instant[], fai
  * The remaining back-off before the next Pod. It starts at ten seconds and doubles with each failure, up to ten
  * minutes.
  */
-export function waitAfter({ count, last }: Failures, now: Instant, shortest = first, longest = most): Micros {
+export function waitAfter(
+  { count, last }: Failures,
+  now: Instant,
+  shortest = backoffInitial,
+  longest = backoffMax,
+): Micros {
   if (count === 0 || last === undefined) return 0 as Micros
   const wait = Math.min(longest, shortest * (1 << Math.min(30, count - 1)))
   return Math.max(0, last + wait - now) as Micros

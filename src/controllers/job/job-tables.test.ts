@@ -9,17 +9,17 @@ import { failuresWith, waitAfter } from "./backoff.ts"
 import { indexesIn, indexOf, pendingIndexes, type Indexes } from "./indexes.ts"
 import {
   endedAt,
-  endsIndex,
+  failsIndex,
   failuresAfter,
   failuresBefore,
   isTracked,
-  keptForNext,
-  nameStart,
+  podsWithDelayedDeletion,
+  generateNameFor,
   trackingFinalizer,
 } from "./pods.ts"
-import { successWords, verdictOn } from "./policies.ts"
-import { needlessOf, outcomeOf, sceneOf, type Scene } from "./sync.ts"
-import { ended, track } from "./tracking.ts"
+import { matchSuccessPolicy, matchFailurePolicy } from "./policies.ts"
+import { redundantPods, outcomeOf, jobStateOf, type JobState } from "./sync.ts"
+import { finalStatus, track } from "./tracking.ts"
 
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 const same = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json)
@@ -45,7 +45,7 @@ const podOf = ({ Index, Phase }: { readonly Index: string; readonly Phase: strin
     spec: { containers: [] },
     status: { phase: Phase },
   }) as unknown as Pod
-const whole = (job: Job): Job =>
+const withDefaults = (job: Job): Job =>
   ({
     ...job,
     spec: {
@@ -55,7 +55,7 @@ const whole = (job: Job): Job =>
     },
   }) as Job
 const jobOf = (completions: number, completedIndexes?: string): Job =>
-  whole({
+  withDefaults({
     metadata: { name: "j" },
     spec: { completions, template: {} },
     status: { completedIndexes },
@@ -81,7 +81,7 @@ function agrees(item: Case): boolean | undefined {
       )
     }
     case "TestCalculateSucceededIndexes": {
-      const { succeeded } = sceneOf(
+      const { succeeded } = jobStateOf(
         jobOf(given(value, "completions"), given(value, "prevSucceeded")),
         (given<readonly never[] | undefined>(value, "pods") ?? []).map(podOf),
         { count: 0 },
@@ -90,16 +90,16 @@ function agrees(item: Case): boolean | undefined {
       return same(numbers(succeeded), numbers(runs(value, "wantIntervals")))
     }
     case "TestIsIndexFailed":
-      return endsIndex(given(value, "job"), given(value, "pod")) === given(value, "wantResult")
+      return failsIndex(given(value, "job"), given(value, "pod")) === given(value, "wantResult")
     case "TestCalculateFailedIndexes":
       return same(
-        numbers(sceneOf(whole(given(value, "job")), given(value, "pods"), { count: 0 }, nowOf(item)).lost),
+        numbers(jobStateOf(withDefaults(given(value, "job")), given(value, "pods"), { count: 0 }, nowOf(item)).lost),
         numbers(runs(value, "wantFailedIndexes")),
       )
     case "TestGetPodsWithDelayedDeletionPerIndex": {
-      const scene = sceneOf(whole(given(value, "job")), given(value, "pods"), { count: 0 }, nowOf(item))
+      const state = jobStateOf(withDefaults(given(value, "job")), given(value, "pods"), { count: 0 }, nowOf(item))
       return same(
-        [...keptForNext(scene.job, scene.pods, scene.lost, scene.succeeded).values()]
+        [...podsWithDelayedDeletion(state.job, state.pods, state.lost, state.succeeded).values()]
           .map(({ metadata }) => metadata.uid ?? "")
           .toSorted(),
         given(value, "wantPodsWithDelayedDeletionPerIndex"),
@@ -131,11 +131,11 @@ function agrees(item: Case): boolean | undefined {
     }
     case "TestAppendDuplicatedIndexPodsForRemoval":
       return (
-        needlessOf(given<readonly never[]>(value, "pods").map(podOf), given(value, "completions")).length ===
+        redundantPods(given<readonly never[]>(value, "pods").map(podOf), given(value, "completions")).length ===
         given<readonly unknown[]>(value, "wantRm").length
       )
     case "TestPodGenerateNameWithIndex":
-      return nameStart(given(value, "jobname"), given(value, "index")) === given(value, "wantPodGenerateName")
+      return generateNameFor(given(value, "jobname"), given(value, "index")) === given(value, "wantPodGenerateName")
     case "TestGetIndexFailureCount":
       return /^\d*$/.test(
         given<Pod>(value, "pod").metadata.annotations?.["batch.kubernetes.io/job-index-failure-count"] ?? "",
@@ -145,7 +145,10 @@ function agrees(item: Case): boolean | undefined {
     case "TestMatchPodFailurePolicy": {
       // The API server rejects unknown actions.
       if (/unknown action|disabled/.test(String(item.case))) return undefined
-      const { counts, action, message } = verdictOn(given(value, "podFailurePolicy"), given(value, "failedPod"))
+      const { counts, action, message } = matchFailurePolicy(
+        given(value, "podFailurePolicy"),
+        given(value, "failedPod"),
+      )
       return (
         counts === given(value, "wantCountFailed") &&
         (action ?? "") === (given(value, "wantAction") ?? "") &&
@@ -154,15 +157,18 @@ function agrees(item: Case): boolean | undefined {
     }
     case "TestMatchSuccessPolicy":
       return (
-        (successWords(given(value, "successPolicy"), given(value, "completions"), runs(value, "succeededIndexes")) ??
-          "") === given(value, "wantMessage")
+        (matchSuccessPolicy(
+          given(value, "successPolicy"),
+          given(value, "completions"),
+          runs(value, "succeededIndexes"),
+        ) ?? "") === given(value, "wantMessage")
       )
     case "TestSyncJobWithJobPodFailurePolicy":
     case "TestSyncJobWithJobSuccessPolicy":
     case "TestSyncJobWithJobBackoffLimitPerIndex":
       // Rows without these gates expect the older behaviour, in which a Job fails immediately.
       return given(value, "enableJobManagedBy") || given(value, "enableJobPodReplacementPolicy")
-        ? comesTo(value, item)
+        ? checksFinalStatus(value, item)
         : undefined
     default:
       return undefined
@@ -170,10 +176,10 @@ function agrees(item: Case): boolean | undefined {
 }
 
 /** Checks the last status that a full sync writes. */
-function comesTo(value: Row, item: Case): boolean {
+function checksFinalStatus(value: Row, item: Case): boolean {
   const plain = given<Job>(value, "job")
-  const job = whole({ ...plain, spec: { completionMode: "NonIndexed", ...plain.spec } } as Job)
-  const scene: Scene = sceneOf(
+  const job = withDefaults({ ...plain, spec: { completionMode: "NonIndexed", ...plain.spec } } as Job)
+  const state: JobState = jobStateOf(
     job,
     (given<readonly Pod[]>(value, "pods") ?? []).map((pod, i) => ({
       ...pod,
@@ -188,10 +194,10 @@ function comesTo(value: Row, item: Case): boolean {
     { count: 0 },
     nowOf(item),
   )
-  const { target, moves } = outcomeOf(scene)
-  const { counted } = track(scene, moves, target)
-  const { conditions = [], failed = 0, succeeded = 0, active = 0 } = ended(counted, target, scene.now) ?? counted
-  const wanted = given<{
+  const { target, moves: changes } = outcomeOf(state)
+  const { counted } = track(state, changes, target)
+  const { conditions = [], failed = 0, succeeded = 0, active = 0 } = finalStatus(counted, target, state.now) ?? counted
+  const expected = given<{
     readonly conditions?: readonly { type: string; reason: string; message: string }[]
     failed?: number
     succeeded?: number
@@ -202,12 +208,12 @@ function comesTo(value: Row, item: Case): boolean {
     succeeded: given(value, "wantStatusSucceeded"),
     active: given(value, "wantStatusActive"),
   }
-  const told = (
+  const summarize = (
     of: readonly { readonly type: string; readonly reason?: string; readonly message?: string }[],
   ): readonly unknown[] => of.map(({ type, reason, message }) => [type, reason, message])
   return same(
-    [told(conditions), failed, succeeded, active],
-    [told(wanted.conditions ?? []), wanted.failed ?? 0, wanted.succeeded ?? 0, wanted.active ?? 0],
+    [summarize(conditions), failed, succeeded, active],
+    [summarize(expected.conditions ?? []), expected.failed ?? 0, expected.succeeded ?? 0, expected.active ?? 0],
   )
 }
 

@@ -20,27 +20,30 @@ const job = (name: string, script: string, spec: object = {}, restartPolicy = "N
 })
 
 /** Applies these Jobs and runs the cluster for the given time. */
-function town(jobs: readonly object[], seconds: number): Laptop {
+function runJobs(jobs: readonly object[], seconds: number): Laptop {
   const laptop = new Laptop()
-  laptop.ask("kubectl apply -f -", seconds, JSON.stringify({ apiVersion: "v1", kind: "List", items: jobs }))
+  laptop.exec("kubectl apply -f -", seconds, JSON.stringify({ apiVersion: "v1", kind: "List", items: jobs }))
   return laptop
 }
 
 const read = <T>(laptop: Laptop, what: string): T =>
-  JSON.parse(laptop.ask(`kubectl get ${what} -o json`).replace(/\[0\]$/, "")) as T
-const ends = (laptop: Laptop, name: string): readonly string[] =>
+  JSON.parse(laptop.exec(`kubectl get ${what} -o json`).replace(/\[0\]$/, "")) as T
+const conditionsOf = (laptop: Laptop, name: string): readonly string[] =>
   (read<Job>(laptop, `job ${name}`).status?.conditions ?? []).map(({ type, reason }) => `${type} ${reason}`)
 
 describe("a Job", () => {
   it("runs `parallelism` Pods at once until enough have succeeded, and counts each once", () => {
-    const laptop = town([job("work", "sleep 1", { completions: 5, parallelism: 2 })], 40)
+    const laptop = runJobs([job("work", "sleep 1", { completions: 5, parallelism: 2 })], 40)
     expect(read<Job>(laptop, "job work").status).toMatchObject({
       succeeded: 5,
       ready: 0,
       terminating: 0,
       uncountedTerminatedPods: {},
     })
-    expect(ends(laptop, "work")).toEqual(["SuccessCriteriaMet CompletionsReached", "Complete CompletionsReached"])
+    expect(conditionsOf(laptop, "work")).toEqual([
+      "SuccessCriteriaMet CompletionsReached",
+      "Complete CompletionsReached",
+    ])
     expect(
       read<{ readonly items: readonly Pod[] }>(laptop, "pods -l job-name=work").items.map(
         ({ metadata }) => metadata.finalizers ?? [],
@@ -49,26 +52,26 @@ describe("a Job", () => {
   })
 
   it("retries with back-off, and fails at its backoffLimit or deadline", () => {
-    const laptop = town(
+    const laptop = runJobs(
       [job("bad", "exit 1", { backoffLimit: 1 }), job("slow", "sleep 600", { activeDeadlineSeconds: 3 })],
       5,
     )
-    expect(ends(laptop, "bad")).toEqual([])
+    expect(conditionsOf(laptop, "bad")).toEqual([])
     laptop.run(20)
-    expect(ends(laptop, "bad")).toEqual(["FailureTarget BackoffLimitExceeded", "Failed BackoffLimitExceeded"])
-    expect(ends(laptop, "slow")).toEqual(["FailureTarget DeadlineExceeded", "Failed DeadlineExceeded"])
-    expect(laptop.ask("kubectl get pods --no-headers -l job-name=bad").split("\n")).toHaveLength(3)
+    expect(conditionsOf(laptop, "bad")).toEqual(["FailureTarget BackoffLimitExceeded", "Failed BackoffLimitExceeded"])
+    expect(conditionsOf(laptop, "slow")).toEqual(["FailureTarget DeadlineExceeded", "Failed DeadlineExceeded"])
+    expect(laptop.exec("kubectl get pods --no-headers -l job-name=bad").split("\n")).toHaveLength(3)
   })
 
   it("is deleted with its Pods after ttlSecondsAfterFinished", () => {
-    const laptop = town([job("brief", "exit 0", { ttlSecondsAfterFinished: 30 }), job("kept", "exit 0")], 12)
-    expect(laptop.ask("kubectl get jobs,pods -o name").match(/brief/g)).toHaveLength(2)
+    const laptop = runJobs([job("brief", "exit 0", { ttlSecondsAfterFinished: 30 }), job("kept", "exit 0")], 12)
+    expect(laptop.exec("kubectl get jobs,pods -o name").match(/brief/g)).toHaveLength(2)
     laptop.run(30)
-    expect(laptop.ask("kubectl get jobs,pods -o name")).toMatch(/^job.batch\/kept\npod\/kept-\w+\n/)
+    expect(laptop.exec("kubectl get jobs,pods -o name")).toMatch(/^job.batch\/kept\npod\/kept-\w+\n/)
   })
 
   it("gives each Pod its index, creates none while suspended, and deletes its Pods when deleted", () => {
-    const laptop = town(
+    const laptop = runJobs(
       [
         job("each", "echo $JOB_COMPLETION_INDEX; sleep 600", {
           completions: 2,
@@ -79,14 +82,14 @@ describe("a Job", () => {
       ],
       8,
     )
-    expect(laptop.ask("kubectl get pods")).toContain("No resources found")
-    laptop.ask(`kubectl patch job each -p '{"spec":{"suspend":false}}'`, 10)
+    expect(laptop.exec("kubectl get pods")).toContain("No resources found")
+    laptop.exec(`kubectl patch job each -p '{"spec":{"suspend":false}}'`, 10)
     const { items } = read<{ readonly items: readonly Pod[] }>(laptop, "pods")
-    expect(items.map(({ metadata }) => laptop.ask(`kubectl logs ${metadata.name}`)).toSorted()).toEqual([
+    expect(items.map(({ metadata }) => laptop.exec(`kubectl logs ${metadata.name}`)).toSorted()).toEqual([
       "0\n[0]",
       "1\n[0]",
     ])
-    laptop.ask("kubectl delete job each", 10)
-    expect(laptop.ask("kubectl get pods")).toContain("No resources found")
+    laptop.exec("kubectl delete job each", 10)
+    expect(laptop.exec("kubectl get pods")).toContain("No resources found")
   })
 })

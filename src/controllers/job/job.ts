@@ -7,34 +7,34 @@ import { controllerOf, keyOf } from "../../api/meta.ts"
 import { collectionPath, objectPath } from "../../api/path.ts"
 import { involving, type EventDraft } from "../../client/event-correlation.ts"
 import {
-  closedKey,
+  namespaceTerminatingKey,
   readMax,
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   sources,
   type Controller,
   type Plan,
-  type Seen,
-  type Told,
+  type SourceChange,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
-import { claim, ownersOf, wantedBy } from "../ownership.ts"
+import { claim, ownersOf, adoptersOf } from "../ownership.ts"
 import type { Failures } from "./backoff.ts"
-import { endOf } from "./ends.ts"
+import { finishedConditionOf } from "./ends.ts"
 import { isTracked, kind, podFor, trackingFinalizer } from "./pods.ts"
 import {
   conditionOf,
   deadlineOf,
   outcomeOf,
-  sceneOf,
+  jobStateOf,
   successesOf,
   type Condition,
-  type Moves,
-  type Scene,
+  type PodChanges,
+  type JobState,
 } from "./sync.ts"
-import { ended, track, withCondition, type Status } from "./tracking.ts"
+import { finalStatus, track, withCondition, type Status } from "./tracking.ts"
 import { checkJobWrites } from "./invariants.ts"
 
 /** A Job's failure record, and the uids of the Pods that it already includes. */
@@ -63,20 +63,21 @@ export const job: Controller = {
       return [key, ...view.by<Pod>("pods", "owner", before?.metadata.uid ?? "").map((pod) => orphan + keyOf(pod))]
     return before?.metadata.generation === object.metadata.generation ? [] : [key]
   },
-  gathers: {
+  batching: {
     micros: seconds(1),
-    wakes: ({ source, key, object, before }: Seen, view: View) =>
+    wakes: ({ source, key, object, before }: SourceChange, view: View) =>
       source === "jobs"
         ? object
           ? [key]
           : []
-        : [...ownersOf("jobs", kind.kind, view, before, object), ...wantedBy("jobs", view, object, before)],
+        : [...ownersOf("jobs", kind.kind, view, before, object), ...adoptersOf("jobs", view, object, before)],
   },
   checkWrites: checkJobWrites,
   reconcile(key, view) {
-    if (key.startsWith(orphan)) return letGo(key.slice(orphan.length), view)
+    if (key.startsWith(orphan)) return releaseOrphan(key.slice(orphan.length), view)
     const own = view.get<Job>("jobs", key)
-    if (!own || endOf(own)) return { ...settled, remember: { [key]: null, [closedKey(key)]: null } }
+    if (!own || finishedConditionOf(own))
+      return { ...settled, remember: { [key]: null, [namespaceTerminatingKey(key)]: null } }
     if (own.spec?.managedBy !== undefined && own.spec.managedBy !== "kubernetes.io/job-controller") return settled
     const { mine, changes } = claim<Pod>(own, view, { source: "pods", of: kind })
     if (changes.length > 0)
@@ -87,8 +88,8 @@ export const job: Controller = {
         wake: [key],
       }
     const known = view.memory<Memory>(key) ?? { count: 0, of: [] }
-    const scene = sceneOf(own, mine, known, view.instant, known.of)
-    return step(scene, view)
+    const state = jobStateOf(own, mine, known, view.instant, known.of)
+    return step(state, view)
   },
 }
 
@@ -102,18 +103,18 @@ function isOrphan(pod: Pod, view: View): boolean {
   )
 }
 
-function letGo(key: string, view: View): Plan {
+function releaseOrphan(key: string, view: View): Plan {
   const pod = view.get<Pod>("pods", key)
   return pod && isOrphan(pod, view)
     ? {
         type: "write",
-        writes: [release(pod)],
+        writes: [removeFinalizer(pod)],
         because: { say: "job/orphan", about: { name: pod.metadata.name }, read: [readOf(pod)] },
       }
     : settled
 }
 
-const release = ({ metadata: { namespace, name } }: Pod): Write => ({
+const removeFinalizer = ({ metadata: { namespace, name } }: Pod): Write => ({
   method: "PATCH",
   path: objectPath(sources.pods, namespace, name),
   body: { metadata: { "$deleteFromPrimitiveList/finalizers": [trackingFinalizer] } },
@@ -123,26 +124,26 @@ const release = ({ metadata: { namespace, name } }: Pod): Write => ({
 /**
  * One sync of a Job: creates and deletes Pods, records the finished ones, removes their finalizers, and counts them.
  */
-function step(scene: Scene, view: View): Plan {
-  const { job: own, active, now, pods, failures } = scene
-  const { target, moves: wanted } = outcomeOf(scene)
+function step(state: JobState, view: View): Plan {
+  const { job: own, active, now, pods, failures } = state
+  const { target, moves: desired } = outcomeOf(state)
   // A terminating namespace refuses new Pods. Trying again would keep the finished ones from being released.
-  const moves = view.memory(closedKey(keyOf(own))) === true ? { ...wanted, create: [] } : wanted
-  const suspension = target || own.metadata.deletionTimestamp !== undefined ? undefined : suspensionOf(scene)
-  const { noted, release: free, counted } = track(scene, moves, target)
+  const changes = view.memory(namespaceTerminatingKey(keyOf(own))) === true ? { ...desired, create: [] } : desired
+  const suspension = target || own.metadata.deletionTimestamp !== undefined ? undefined : suspensionOf(state)
+  const { noted, release: free, counted } = track(state, changes, target)
   const first = suspension ? withSuspension(noted, suspension, now) : noted
   const after = suspension ? withSuspension(counted, suspension, now) : counted
-  const last = ended(after, target, now)
+  const last = finalStatus(after, target, now)
   const finish = last
-    ? [{ ...statusWrite(own, last), done: endWords(own, last, target as Condition) }]
+    ? [{ ...statusWrite(own, last), done: finishedEvent(own, last, target as Condition) }]
     : equal(after, first)
       ? []
       : [statusWrite(own, after)]
-  const isNews = !equal(first, own.status ?? {})
-  const stages = [isNews ? [statusWrite(own, first)] : [], free.map(release), finish].filter(
+  const hasChanged = !equal(first, own.status ?? {})
+  const stages = [hasChanged ? [statusWrite(own, first)] : [], free.map(removeFinalizer), finish].filter(
     (stage) => stage.length > 0,
   )
-  const gone = target ? active : moves.remove
+  const deleted = target ? active : changes.remove
   const remember = {
     [keyOf(own)]: {
       ...failures,
@@ -153,32 +154,32 @@ function step(scene: Scene, view: View): Plan {
     } satisfies Memory,
   }
   const events = suspension
-    ? [told(own, "Normal", suspension.status === "True" ? "Suspended" : "Resumed", suspension.message ?? "")]
+    ? [newEvent(own, "Normal", suspension.status === "True" ? "Suspended" : "Resumed", suspension.message ?? "")]
     : []
   const because = {
     say: "job/look",
     about: {
       name: own.metadata.name,
-      succeeded: successesOf(scene),
+      succeeded: successesOf(state),
       active: active.length,
-      made: moves.create.length,
-      removed: gone.length,
+      made: changes.create.length,
+      removed: deleted.length,
     },
     read: [own, ...pods.slice(0, readMax)].map(readOf),
   }
-  const [writes = [], ...others] = [...actions(scene, moves, gone, target === undefined), ...stages]
+  const [writes = [], ...others] = [...actions(state, changes, deleted, target === undefined), ...stages]
   if (writes.length > 0)
     return {
       type: "write",
       writes,
-      ...(moves.create.length > 0 ? { slowStart: true } : {}),
+      ...(changes.create.length > 0 ? { slowStart: true } : {}),
       stages: others,
       because,
       remember,
       events,
     }
   // A finishing Job only waits for its last Pods to terminate, which wakes it.
-  return { ...(target ? settled : nextLook(scene, moves, view)), remember }
+  return { ...(target ? settled : waitForNextSync(state, changes, view)), remember }
 }
 
 /**
@@ -186,32 +187,34 @@ function step(scene: Scene, view: View): Plan {
  * first.
  */
 function actions(
-  { job: own, kept }: Scene,
-  { create }: Moves,
-  gone: readonly Pod[],
+  { job: own, kept }: JobState,
+  { create }: PodChanges,
+  deleted: readonly Pod[],
   free: boolean,
 ): readonly (readonly Write[])[] {
   const { namespace } = own.metadata
-  const made = create.map((index): Write => ({
+  const created = create.map((index): Write => ({
     method: "POST",
     path: collectionPath(sources.pods, namespace),
     body: podFor(own, index, index === undefined ? undefined : kept.get(index)),
     sees: { source: "pods" },
-    done: told(own, "Normal", "SuccessfulCreate", "Created pod: {name}"),
-    refused: told(own, "Warning", "FailedCreate", `Error creating: ${serverWords}`),
+    done: newEvent(own, "Normal", "SuccessfulCreate", "Created pod: {name}"),
+    refused: newEvent(own, "Warning", "FailedCreate", `Error creating: ${serverMessagePlaceholder}`),
   }))
-  const deletions = gone.map(({ metadata: { name } }): Write => ({
+  const deletions = deleted.map(({ metadata: { name } }): Write => ({
     method: "DELETE",
     path: objectPath(sources.pods, namespace, name),
     sees: { source: "pods" },
-    done: told(own, "Normal", "SuccessfulDelete", `Deleted pod: ${name}`),
-    refused: told(own, "Warning", "FailedDelete", `Error deleting: ${serverWords}`),
+    done: newEvent(own, "Normal", "SuccessfulDelete", `Deleted pod: ${name}`),
+    refused: newEvent(own, "Warning", "FailedDelete", `Error deleting: ${serverMessagePlaceholder}`),
   }))
-  return [made, free ? gone.filter(isTracked).map(release) : [], deletions].filter((stage) => stage.length > 0)
+  return [created, free ? deleted.filter(isTracked).map(removeFinalizer) : [], deletions].filter(
+    (stage) => stage.length > 0,
+  )
 }
 
 /** The new Suspended condition, if the Job was just suspended or resumed. */
-function suspensionOf({ job: { spec, status }, now }: Scene): Condition | undefined {
+function suspensionOf({ job: { spec, status }, now }: JobState): Condition | undefined {
   const known = status?.conditions?.find(({ type }) => type === "Suspended")?.status
   if (spec?.suspend)
     return known === "True" ? undefined : conditionOf("Suspended", "JobSuspended", "Job suspended", now)
@@ -228,7 +231,7 @@ function withSuspension(before: Status, suspension: Condition, now: Instant): St
 }
 
 /** Waits until the failure back-off ends or the Job's deadline expires. */
-function nextLook({ job: own, now }: Scene, { wait }: Moves, view: View): Plan {
+function waitForNextSync({ job: own, now }: JobState, { wait }: PodChanges, view: View): Plan {
   const deadline = deadlineOf(own) - now
   const rest = Math.min(wait > 0 ? wait : Infinity, deadline)
   if (!Number.isFinite(rest)) return settled
@@ -255,13 +258,17 @@ function statusWrite(own: Job, status: Status): Write {
   }
 }
 
-function endWords(own: Job, { conditions = [] }: Status, { reason = "", message = "" }: Condition): Told {
+function finishedEvent(
+  own: Job,
+  { conditions = [] }: Status,
+  { reason = "", message = "" }: Condition,
+): ControllerEvent {
   return conditions.some(({ type }) => type === "Complete")
-    ? told(own, "Normal", "Completed", "Job completed")
-    : told(own, "Warning", reason, message)
+    ? newEvent(own, "Normal", "Completed", "Job completed")
+    : newEvent(own, "Warning", reason, message)
 }
 
-const told = (own: Job, type: EventDraft["type"], reason: string, message: string): Told => ({
+const newEvent = (own: Job, type: EventDraft["type"], reason: string, message: string): ControllerEvent => ({
   component: "job-controller",
   draft: { involved: involving(kind, own.metadata), type, reason, message },
 })

@@ -2,9 +2,9 @@ import type { JsonObject } from "../../base/json.ts"
 import { parseInstant, type Instant } from "../../base/instant.ts"
 import type { Job } from "../../api/kinds/batch/job-types.ts"
 import type { Container, Pod } from "../../api/kinds/core/pod/types.ts"
-import { managedBy } from "../ownership.ts"
+import { controllerRefTo } from "../ownership.ts"
 import { indexAnnotation, indexOf, type Indexes } from "./indexes.ts"
-import { verdictOn } from "./policies.ts"
+import { matchFailurePolicy } from "./policies.ts"
 
 export const kind = { apiVersion: "batch/v1", kind: "Job" }
 /** Keeps a Job's Pod until the Job has counted it. */
@@ -53,7 +53,7 @@ export function failuresAfter(
   failed: Pod | undefined,
 ): { readonly counted: number; readonly ignored: number } {
   if (!failed) return { counted: 0, ignored: 0 }
-  const ignores = verdictOn(job.spec?.podFailurePolicy, failed).action === "Ignore"
+  const ignores = matchFailurePolicy(job.spec?.podFailurePolicy, failed).action === "Ignore"
   return {
     counted: failuresBefore(failed) + (ignores ? 0 : 1),
     ignored: numberIn(failed, ignoredAnnotation) + (ignores ? 1 : 0),
@@ -61,9 +61,9 @@ export function failuresAfter(
 }
 
 /** Whether a failed Pod makes its index fail permanently, with backoffLimitPerIndex. */
-export function endsIndex(job: Job, pod: Pod): boolean {
+export function failsIndex(job: Job, pod: Pod): boolean {
   if (!isFailed(pod, job)) return false
-  const { action } = verdictOn(job.spec?.podFailurePolicy, pod)
+  const { action } = matchFailurePolicy(job.spec?.podFailurePolicy, pod)
   return (
     action === "FailIndex" ||
     (action !== "Ignore" && failuresBefore(pod) >= (job.spec?.backoffLimitPerIndex ?? Infinity))
@@ -74,7 +74,7 @@ export function endsIndex(job: Job, pod: Pod): boolean {
  * The last failed Pod of each index. It is kept until its replacement exists and has taken over its failure count.
  * Upstream: getPodsWithDelayedDeletionPerIndex.
  */
-export function keptForNext(
+export function podsWithDelayedDeletion(
   job: Job,
   pods: readonly Pod[],
   failed: Indexes,
@@ -99,7 +99,7 @@ export function keptForNext(
 }
 
 /** The generateName of an index's Pod, truncated to the maximum length. */
-export function nameStart(job: string, index: number): string {
+export function generateNameFor(job: string, index: number): string {
   const suffix = `-${index}-`
   return `${job.slice(0, generatedMax - suffix.length)}${suffix}`
 }
@@ -109,12 +109,12 @@ const generatedMax = 58
 export function podFor(job: Job, index?: number, failed?: Pod): JsonObject {
   const {
     metadata: { name, namespace = "" },
-    spec: wanted,
+    spec: jobSpec,
   } = job
-  const { metadata: { labels, annotations, finalizers = [] } = {}, spec } = wanted?.template ?? {}
+  const { metadata: { labels, annotations, finalizers = [] } = {}, spec } = jobSpec?.template ?? {}
   const counts = failuresAfter(job, failed)
   const perIndex =
-    wanted?.backoffLimitPerIndex === undefined
+    jobSpec?.backoffLimitPerIndex === undefined
       ? {}
       : {
           [failuresAnnotation]: String(counts.counted),
@@ -125,27 +125,27 @@ export function podFor(job: Job, index?: number, failed?: Pod): JsonObject {
     name: "JOB_COMPLETION_INDEX",
     valueFrom: { fieldRef: { fieldPath: `metadata.labels['${indexAnnotation}']` } },
   }
-  const told = (containers: readonly Container[] | undefined): readonly Container[] | undefined =>
+  const withIndexEnv = (containers: readonly Container[] | undefined): readonly Container[] | undefined =>
     containers?.map((each) =>
       index === undefined || each.env?.some((variable) => variable.name === env.name)
         ? each
         : { ...each, env: [...(each.env ?? []), env] },
     )
-  const inits = told(spec?.initContainers)
+  const inits = withIndexEnv(spec?.initContainers)
   return {
     apiVersion: "v1",
     kind: "Pod",
     metadata: {
-      generateName: index === undefined ? `${name}-` : nameStart(name, index),
+      generateName: index === undefined ? `${name}-` : generateNameFor(name, index),
       namespace,
       labels: { ...labels, ...own },
       annotations: { ...annotations, ...own, ...(index === undefined ? {} : perIndex) },
       finalizers: finalizers.includes(trackingFinalizer) ? finalizers : [...finalizers, trackingFinalizer],
-      ownerReferences: [{ ...managedBy(kind, job) }],
+      ownerReferences: [{ ...controllerRefTo(kind, job) }],
     },
     spec: {
       ...spec,
-      containers: told(spec?.containers),
+      containers: withIndexEnv(spec?.containers),
       ...(inits ? { initContainers: inits } : {}),
       ...(index === undefined ? {} : { hostname: spec?.hostname ?? `${name}-${index}` }),
     },

@@ -10,16 +10,18 @@ type Rule = FailurePolicy["rules"][number]
  * The result of matching a failed Pod against podFailurePolicy: whether it counts, the rule's action, and the message
  * if the Job fails.
  */
-export interface Verdict {
+export interface FailurePolicyMatch {
   readonly counts: boolean
   readonly action?: Rule["action"]
   readonly message?: string
 }
 
 /** Applies the first rule that matches a failed Pod. Upstream: matchPodFailurePolicy. */
-export function verdictOn(policy: FailurePolicy | undefined, pod: Pod): Verdict {
+export function matchFailurePolicy(policy: FailurePolicy | undefined, pod: Pod): FailurePolicyMatch {
   for (const [at, rule] of (policy?.rules ?? []).entries()) {
-    const why = rule.onExitCodes ? exitWords(rule.onExitCodes, pod) : conditionWords(rule.onPodConditions ?? [], pod)
+    const why = rule.onExitCodes
+      ? matchExitCodes(rule.onExitCodes, pod)
+      : matchConditions(rule.onPodConditions ?? [], pod)
     if (why === undefined) continue
     const { action } = rule
     return {
@@ -31,7 +33,7 @@ export function verdictOn(policy: FailurePolicy | undefined, pod: Pod): Verdict 
   return { counts: true }
 }
 
-function exitWords(
+function matchExitCodes(
   { containerName, operator, values }: NonNullable<Rule["onExitCodes"]>,
   { metadata: { namespace = "", name }, status }: Pod,
 ): string | undefined {
@@ -49,18 +51,18 @@ function exitWords(
   )
 }
 
-function conditionWords(
+function matchConditions(
   patterns: NonNullable<Rule["onPodConditions"]>,
   { metadata: { namespace = "", name }, status }: Pod,
 ): string | undefined {
   const found = (status?.conditions ?? []).find((condition) =>
-    patterns.some(({ type, status: wanted = "True" }) => type === condition.type && wanted === condition.status),
+    patterns.some(({ type, status: required = "True" }) => type === condition.type && required === condition.status),
   )
   return found && `Pod ${namespace}/${name} has condition ${found.type}`
 }
 
 /** The success message if a successPolicy rule is met; otherwise undefined. Upstream: matchSuccessPolicy. */
-export function successWords(
+export function matchSuccessPolicy(
   policy: Spec["successPolicy"],
   completions: number,
   succeeded: Indexes,
@@ -68,9 +70,10 @@ export function successWords(
   if (succeeded.size === 0) return undefined
   const met = (policy?.rules ?? []).findIndex(({ succeededIndexes, succeededCount }) => {
     if (succeededIndexes === undefined) return succeededCount !== undefined && succeeded.size >= succeededCount
-    const wanted = [...indexesIn(succeededIndexes, completions)]
+    const required = [...indexesIn(succeededIndexes, completions)]
     return (
-      wanted.length > 0 && wanted.filter((index) => succeeded.has(index)).length >= (succeededCount ?? wanted.length)
+      required.length > 0 &&
+      required.filter((index) => succeeded.has(index)).length >= (succeededCount ?? required.length)
     )
   })
   return met < 0 ? undefined : `Matched rules at index ${met}`

@@ -2,16 +2,16 @@ import { formatTime, parseInstant, type Instant } from "../../base/instant.ts"
 import type { Job } from "../../api/kinds/batch/job-types.ts"
 import { isReady, type Pod } from "../../api/kinds/core/pod/types.ts"
 import { seconds, type Micros } from "../../base/time.ts"
-import { byWorth, isActive, isTerminating, type Ranked } from "../replicaset/pods.ts"
+import { byDeletionOrder, isActive, isTerminating, type Ranked } from "../replicaset/pods.ts"
 import { failuresWith, waitAfter, waitAfterPod, type Failures } from "./backoff.ts"
 import { indexesIn, indexOf, pendingIndexes, type Indexes } from "./indexes.ts"
-import { endedAt, endsIndex, isFailed, isIndexed, isTracked, keptForNext, waitsForEnd } from "./pods.ts"
-import { successWords, verdictOn } from "./policies.ts"
+import { endedAt, failsIndex, isFailed, isIndexed, isTracked, podsWithDelayedDeletion, waitsForEnd } from "./pods.ts"
+import { matchSuccessPolicy, matchFailurePolicy } from "./policies.ts"
 
 export type Condition = NonNullable<NonNullable<Job["status"]>["conditions"]>[number]
 
 /** The observed state of a Job at the start of a sync. */
-export interface Scene {
+export interface JobState {
   readonly job: Job
   readonly pods: readonly Pod[]
   readonly active: readonly Pod[]
@@ -29,7 +29,7 @@ export interface Scene {
 }
 
 /** The Pods to create (by index, or undefined without one), the Pods to delete, and the back-off to wait. */
-export interface Moves {
+export interface PodChanges {
   readonly create: readonly (number | undefined)[]
   readonly remove: readonly Pod[]
   readonly wait: Micros
@@ -53,18 +53,18 @@ function newlyEnded(job: Job, pods: readonly Pod[], test: (pod: Pod) => boolean)
 const hasSucceeded = ({ status }: Pod): boolean => status?.phase === "Succeeded"
 
 /** `counted` has the uids of the Pods that the failure record already includes. */
-export function sceneOf(
+export function jobStateOf(
   job: Job,
   pods: readonly Pod[],
   known: Failures,
   now: Instant,
   counted: readonly string[] = [],
-): Scene {
-  const news = pods.filter(({ metadata }) => !counted.includes(metadata.uid ?? ""))
+): JobState {
+  const newPods = pods.filter(({ metadata }) => !counted.includes(metadata.uid ?? ""))
   const failures = failuresWith(
     known,
-    newlyEnded(job, news, hasSucceeded).map(endedAt),
-    newlyEnded(job, news, (pod) => isFailed(pod, job)).map(endedAt),
+    newlyEnded(job, newPods, hasSucceeded).map(endedAt),
+    newlyEnded(job, newPods, (pod) => isFailed(pod, job)).map(endedAt),
   )
   const common = { job, pods, active: pods.filter(isActive), now, failures }
   const none: Indexes = new Set()
@@ -78,12 +78,12 @@ export function sceneOf(
   const before = indexesIn(job.status?.completedIndexes, completions)
   const succeeded = new Set([...before, ...ofPods(hasSucceeded)])
   if (job.spec?.backoffLimitPerIndex === undefined) return { ...common, before, succeeded, lost: none, kept: new Map() }
-  const lost = new Set([...indexesIn(job.status?.failedIndexes, completions), ...ofPods((pod) => endsIndex(job, pod))])
-  return { ...common, before, succeeded, lost, kept: keptForNext(job, pods, lost, succeeded) }
+  const lost = new Set([...indexesIn(job.status?.failedIndexes, completions), ...ofPods((pod) => failsIndex(job, pod))])
+  return { ...common, before, succeeded, lost, kept: podsWithDelayedDeletion(job, pods, lost, succeeded) }
 }
 
 /** How many Pods, or indexes, have succeeded. */
-export const successesOf = ({ job, pods, succeeded }: Scene): number =>
+export const successesOf = ({ job, pods, succeeded }: JobState): number =>
   isIndexed(job)
     ? succeeded.size
     : (job.status?.succeeded ?? 0) +
@@ -102,26 +102,26 @@ export const conditionOf = (type: string, reason: string, message: string, now: 
   message,
 })
 
-const noMoves: Moves = { create: [], remove: [], wait: 0 as Micros }
+const noChanges: PodChanges = { create: [], remove: [], wait: 0 as Micros }
 
 /** The Job's target condition if it is finishing, or else the Pod changes to make. */
-export function outcomeOf(scene: Scene): { readonly target: Condition | undefined; readonly moves: Moves } {
+export function outcomeOf(state: JobState): { readonly target: Condition | undefined; readonly moves: PodChanges } {
   const {
     job: { metadata, spec },
     active,
     now,
-  } = scene
-  const target = targetOf(scene)
-  if (target || metadata.deletionTimestamp !== undefined) return { target, moves: noMoves }
-  const moves = movesOf(scene)
+  } = state
+  const target = targetOf(state)
+  if (target || metadata.deletionTimestamp !== undefined) return { target, moves: noChanges }
+  const changes = podChangesOf(state)
   const isOpen =
-    active.length - moves.remove.length + moves.create.length > 0 || moves.wait > 0 || spec?.suspend === true
-  const isDone = !isOpen && successesOf(scene) >= (spec?.completions ?? 1)
+    active.length - changes.remove.length + changes.create.length > 0 || changes.wait > 0 || spec?.suspend === true
+  const isDone = !isOpen && successesOf(state) >= (spec?.completions ?? 1)
   return {
     target: isDone
       ? conditionOf("SuccessCriteriaMet", "CompletionsReached", "Reached expected number of succeeded pods", now)
       : undefined,
-    moves,
+    moves: changes,
   }
 }
 
@@ -129,20 +129,20 @@ export function outcomeOf(scene: Scene): { readonly target: Condition | undefine
  * The SuccessCriteriaMet or FailureTarget condition, if the Job is finishing. The final condition follows once all Pods
  * are counted and terminated. Upstream: syncJob.
  */
-function targetOf(scene: Scene): Condition | undefined {
-  const { job, pods, now, succeeded, lost } = scene
+function targetOf(state: JobState): Condition | undefined {
+  const { job, pods, now, succeeded, lost } = state
   const { spec, status } = job
   const known = conditionIn(job, "SuccessCriteriaMet") ?? conditionIn(job, "FailureTarget")
   if (known) return known
   const fails = (reason: string, message: string): Condition => conditionOf("FailureTarget", reason, message, now)
-  const [told] = pods
+  const [policyMessage] = pods
     .filter((pod) => isFailed(pod, job))
-    .flatMap((pod) => verdictOn(spec?.podFailurePolicy, pod).message ?? [])
-  if (told !== undefined) return fails("PodFailurePolicy", told)
+    .flatMap((pod) => matchFailurePolicy(spec?.podFailurePolicy, pod).message ?? [])
+  if (policyMessage !== undefined) return fails("PodFailurePolicy", policyMessage)
   const failed =
     (status?.failed ?? 0) +
     (status?.uncountedTerminatedPods?.failed?.length ?? 0) +
-    newlyEnded(job, pods, (pod) => isFailed(pod, job) && verdictOn(spec?.podFailurePolicy, pod).counts).length
+    newlyEnded(job, pods, (pod) => isFailed(pod, job) && matchFailurePolicy(spec?.podFailurePolicy, pod).counts).length
   if (failed > (spec?.backoffLimit ?? 6) || restartsTooOften(job, pods))
     return fails("BackoffLimitExceeded", "Job has reached the specified backoff limit")
   if (deadlineOf(job) <= now) return fails("DeadlineExceeded", "Job was active longer than specified deadline")
@@ -151,8 +151,8 @@ function targetOf(scene: Scene): Condition | undefined {
     return fails("MaxFailedIndexesExceeded", "Job has exceeded the specified maximal number of failed indexes")
   if (lost.size > 0 && lost.size + succeeded.size >= (spec?.completions ?? 0))
     return fails("FailedIndexes", "Job has failed indexes")
-  const words = successWords(spec?.successPolicy, spec?.completions ?? 0, succeeded)
-  return words === undefined ? undefined : conditionOf("SuccessCriteriaMet", "SuccessPolicy", words, now)
+  const message = matchSuccessPolicy(spec?.successPolicy, spec?.completions ?? 0, succeeded)
+  return message === undefined ? undefined : conditionOf("SuccessCriteriaMet", "SuccessPolicy", message, now)
 }
 
 /** With restartPolicy OnFailure, container restarts count towards backoffLimit too. */
@@ -174,28 +174,28 @@ export function deadlineOf({ spec, status }: Job): number {
 }
 
 /** The Pods to create or delete for a running Job. Upstream: manageJob. */
-function movesOf(scene: Scene): Moves {
-  const { job, pods, active, now, failures, succeeded, lost, kept } = scene
+function podChangesOf(state: JobState): PodChanges {
+  const { job, pods, active, now, failures, succeeded, lost, kept } = state
   const { spec } = job
   const { parallelism = 1, completions } = spec ?? {}
-  const done = successesOf(scene)
-  const wanted = spec?.suspend
+  const done = successesOf(state)
+  const desired = spec?.suspend
     ? 0
     : completions === undefined
       ? done > 0
         ? active.length
         : parallelism
       : Math.max(0, Math.min(parallelism, completions - done))
-  const remove = surplusOf(job, active, active.length - wanted, now).slice(0, burst)
-  if (remove.length > 0) return { ...noMoves, remove }
-  const going = waitsForEnd(job) ? pods.filter(isTerminating) : []
-  const missing = Math.min(burst, wanted - active.length - going.length)
-  if (missing <= 0) return noMoves
+  const remove = surplusOf(job, active, active.length - desired, now).slice(0, burst)
+  if (remove.length > 0) return { ...noChanges, remove }
+  const terminating = waitsForEnd(job) ? pods.filter(isTerminating) : []
+  const missing = Math.min(burst, desired - active.length - terminating.length)
+  if (missing <= 0) return noChanges
   const perIndex = spec?.backoffLimitPerIndex !== undefined
   const wait = perIndex ? (0 as Micros) : waitAfter(failures, now)
-  if (wait > 0) return { ...noMoves, wait }
+  if (wait > 0) return { ...noChanges, wait }
   if (!isIndexed(job)) return { create: Array.from({ length: missing }, () => undefined), remove, wait }
-  const taken = new Set([...active, ...going].flatMap((pod) => indexOf(pod) ?? []))
+  const taken = new Set([...active, ...terminating].flatMap((pod) => indexOf(pod) ?? []))
   const pending = pendingIndexes(missing, completions ?? 0, taken, succeeded, lost)
   const waits = pending.map((index) => waitAfterPod(kept.get(index), now))
   const create = pending.filter((_, i) => waits[i] === 0)
@@ -211,15 +211,15 @@ function surplusOf(job: Job, active: readonly Pod[], count: number, now: Instant
   const ranked = (pods: readonly Pod[]): readonly Pod[] =>
     pods
       .map((pod): Ranked => ({ pod, rank: 0 }))
-      .toSorted(byWorth(now))
+      .toSorted(byDeletionOrder(now))
       .map(({ pod }) => pod)
-  const needless = isIndexed(job) ? needlessOf(ranked(active), job.spec?.completions ?? 0) : []
-  const others = active.filter((pod) => !needless.includes(pod))
-  return [...needless, ...ranked(others).slice(0, Math.max(0, count - needless.length))]
+  const redundant = isIndexed(job) ? redundantPods(ranked(active), job.spec?.completions ?? 0) : []
+  const others = active.filter((pod) => !redundant.includes(pod))
+  return [...redundant, ...ranked(others).slice(0, Math.max(0, count - redundant.length))]
 }
 
 /** Pods with an invalid or duplicate index. Of duplicates, the last in deletion order is kept. */
-export function needlessOf(ranked: readonly Pod[], completions: number): readonly Pod[] {
+export function redundantPods(ranked: readonly Pod[], completions: number): readonly Pod[] {
   const best = new Map(
     ranked.flatMap((pod) => {
       const index = indexOf(pod)

@@ -4,8 +4,8 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { isTerminating } from "../replicaset/pods.ts"
 import { indexOf, textOf } from "./indexes.ts"
 import { isFailed, isIndexed, isTracked } from "./pods.ts"
-import { verdictOn } from "./policies.ts"
-import { readyIn, type Condition, type Moves, type Scene } from "./sync.ts"
+import { matchFailurePolicy } from "./policies.ts"
+import { readyIn, type Condition, type PodChanges, type JobState } from "./sync.ts"
 
 export type Status = NonNullable<Job["status"]>
 
@@ -23,8 +23,12 @@ export interface Tracked {
 const uncountedMax = 500
 
 /** The status with the Pod counts that these changes will produce. */
-function present({ job, pods, active, now }: Scene, { create, remove }: Moves, isOver: boolean): Status {
-  const left = isOver ? [] : active.filter((pod) => !remove.includes(pod))
+function withPodCounts(
+  { job, pods, active, now }: JobState,
+  { create, remove }: PodChanges,
+  isFinishing: boolean,
+): Status {
+  const left = isFinishing ? [] : active.filter((pod) => !remove.includes(pod))
   const began = job.status?.startTime ?? (job.spec?.suspend ? undefined : formatTime(now))
   return {
     ...job.status,
@@ -40,36 +44,41 @@ function present({ job, pods, active, now }: Scene, { create, remove }: Moves, i
  * Whether a finished Pod's finalizer can be removed. A failed Pod may still be needed to pass its failure count to its
  * replacement.
  */
-function canGo({ job, kept }: Scene, pod: Pod, isOver: boolean): boolean {
-  if (job.metadata.deletionTimestamp !== undefined || isOver || pod.status?.phase === "Succeeded") return true
+function canRemoveFinalizer({ job, kept }: JobState, pod: Pod, isFinishing: boolean): boolean {
+  if (job.metadata.deletionTimestamp !== undefined || isFinishing || pod.status?.phase === "Succeeded") return true
   return isFailed(pod, job) && kept.get(indexOf(pod) ?? -1) !== pod
 }
 
 /** Upstream: trackJobStatusAndRemoveFinalizers. */
-export function track(scene: Scene, moves: Moves, target: Condition | undefined): Tracked {
-  const { job, pods, before, lost } = scene
+export function track(state: JobState, changes: PodChanges, target: Condition | undefined): Tracked {
+  const { job, pods, before, lost } = state
   const tracked = new Set(pods.filter(isTracked).map(({ metadata }) => metadata.uid ?? ""))
-  const status = countedIn(present(scene, moves, target !== undefined), (uid) => !tracked.has(uid), isIndexed(job))
+  const status = countedIn(
+    withPodCounts(state, changes, target !== undefined),
+    (uid) => !tracked.has(uid),
+    isIndexed(job),
+  )
   const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {}
-  const notes = { succeeded: [...succeeded], failed: [...failed] }
+  const uncounted = { succeeded: [...succeeded], failed: [...failed] }
   const done = new Set(before)
   const release: Pod[] = []
   for (const pod of pods) {
     const { uid = "" } = pod.metadata
-    if (!isTracked(pod) || moves.remove.includes(pod) || !canGo(scene, pod, target !== undefined)) continue
-    if (notes.succeeded.length + notes.failed.length + done.size - before.size >= uncountedMax) break
+    if (!isTracked(pod) || changes.remove.includes(pod) || !canRemoveFinalizer(state, pod, target !== undefined))
+      continue
+    if (uncounted.succeeded.length + uncounted.failed.length + done.size - before.size >= uncountedMax) break
     release.push(pod)
     const index = indexOf(pod)
     const counts = !isIndexed(job) || (index !== undefined && index < (job.spec?.completions ?? 0))
-    if (!counts || notes.succeeded.includes(uid) || notes.failed.includes(uid)) continue
+    if (!counts || uncounted.succeeded.includes(uid) || uncounted.failed.includes(uid)) continue
     if (pod.status?.phase === "Succeeded") {
       if (index !== undefined && isIndexed(job)) done.add(index)
-      else notes.succeeded.push(uid)
+      else uncounted.succeeded.push(uid)
     } else if (
       (isFailed(pod, job) || target?.type === "FailureTarget") &&
-      verdictOn(job.spec?.podFailurePolicy, pod).counts
+      matchFailurePolicy(job.spec?.podFailurePolicy, pod).counts
     )
-      notes.failed.push(uid)
+      uncounted.failed.push(uid)
   }
   const indexes = isIndexed(job)
     ? {
@@ -78,14 +87,14 @@ export function track(scene: Scene, moves: Moves, target: Condition | undefined)
         ...(job.spec?.backoffLimitPerIndex === undefined ? {} : { failedIndexes: textOf(lost) }),
       }
     : {}
-  const noted = tidy({
+  const noted = omitEmpty({
     ...status,
     ...indexes,
-    uncountedTerminatedPods: notes,
+    uncountedTerminatedPods: uncounted,
     ...(target ? { conditions: withCondition(status, target) } : {}),
   })
   const gone = new Set(release.map(({ metadata }) => metadata.uid ?? ""))
-  return { noted, release, counted: tidy(countedIn(noted, (uid) => gone.has(uid), isIndexed(job))) }
+  return { noted, release, counted: omitEmpty(countedIn(noted, (uid) => gone.has(uid), isIndexed(job))) }
 }
 
 /** Moves the uids of Pods without a finalizer into the counters. */
@@ -110,7 +119,7 @@ export const withCondition = ({ conditions = [] }: Status, condition: Condition)
     : [...conditions, condition]
 
 /** The final status of a Job, once no Pod is uncounted or terminating; undefined until then. */
-export function ended(status: Status, target: Condition | undefined, now: Instant): Status | undefined {
+export function finalStatus(status: Status, target: Condition | undefined, now: Instant): Status | undefined {
   const { uncountedTerminatedPods: { succeeded = [], failed = [] } = {}, terminating = 0 } = status
   if (!target || succeeded.length + failed.length > 0 || terminating > 0) return undefined
   const type = target.type === "SuccessCriteriaMet" ? "Complete" : "Failed"
@@ -123,7 +132,7 @@ export function ended(status: Status, target: Condition | undefined, now: Instan
 }
 
 /** Omits zero counts and empty lists, as the API does. */
-function tidy({
+function omitEmpty({
   active,
   succeeded,
   failed,

@@ -2,7 +2,7 @@ import { formatTime, type Instant } from "../../base/instant.ts"
 import { conditionIn, type Condition } from "../conditions.ts"
 
 /** The result of an attempt to delete a namespace's content. */
-export interface Findings {
+export interface DeletionResult {
   /** The number of remaining objects by type, keyed as in the message: "pods.", "deployments.apps". */
   readonly remaining: Readonly<Record<string, number>>
   /** The number of remaining objects with each finalizer. */
@@ -26,46 +26,51 @@ const healthy: readonly (readonly [type: string, reason: string, message: string
   ["NamespaceFinalizersRemaining", "ContentHasNoFinalizers", "All content-preserving finalizers finished"],
 ]
 
-type News = Omit<Condition, "lastTransitionTime">
+type UntimedCondition = Omit<Condition, "lastTransitionTime">
 
 /** The conditions for the problems that an attempt found. */
-export function complaints({ remaining, finalizers, errors, undiscovered = [] }: Findings): readonly News[] {
+export function problemConditions({
+  remaining,
+  finalizers,
+  errors,
+  undiscovered = [],
+}: DeletionResult): readonly UntimedCondition[] {
   const listOf = (counts: Readonly<Record<string, number>>, text: (name: string, count: number) => string): string =>
     Object.entries(counts)
       .flatMap(([name, count]) => (count > 0 ? [text(name, count)] : []))
       .toSorted()
       .join(", ")
-  const told: News[] = []
+  const problems: UntimedCondition[] = []
   const stale = undiscovered.map((version) => `${version}: stale GroupVersion discovery: ${version}`).toSorted()
   if (stale.length > 0)
-    told.push({
+    problems.push({
       type: "NamespaceDeletionDiscoveryFailure",
       status: "True",
       reason: "DiscoveryFailed",
       message: `Discovery failed for some groups, ${stale.length} failing: unable to retrieve the complete list of server APIs: ${stale.join(", ")}`,
     })
   if (errors.length > 0)
-    told.push({
+    problems.push({
       type: "NamespaceDeletionContentFailure",
       status: "True",
       reason: "ContentDeletionFailed",
       message: `Failed to delete all resource types, ${errors.length} remaining: ${errors.toSorted().join(", ")}`,
     })
   if (Object.keys(remaining).length > 0)
-    told.push({
+    problems.push({
       type: "NamespaceContentRemaining",
       status: "True",
       reason: "SomeResourcesRemain",
       message: `Some resources are remaining: ${listOf(remaining, (type, count) => `${type} has ${count} resource instances`)}`,
     })
   if (Object.keys(finalizers).length > 0)
-    told.push({
+    problems.push({
       type: "NamespaceFinalizersRemaining",
       status: "True",
       reason: "SomeFinalizersRemain",
       message: `Some content in the namespace has finalizers remaining: ${listOf(finalizers, (finalizer, count) => `${finalizer} in ${count} resource instances`)}`,
     })
-  return told
+  return problems
 }
 
 /**
@@ -74,14 +79,14 @@ export function complaints({ remaining, finalizers, errors, undiscovered = [] }:
  */
 export function updatedConditions(
   present: readonly Condition[],
-  news: readonly News[],
+  problems: readonly UntimedCondition[],
   now: Instant,
 ): readonly Condition[] | undefined {
   const next = healthy.map(([type, reason, message]): Condition => {
-    const wanted = conditionIn(news, type) ?? { type, status: "False", reason, message }
+    const desired = conditionIn(problems, type) ?? { type, status: "False", reason, message }
     const known = conditionIn(present, type)
-    const since = known?.status === wanted.status ? known.lastTransitionTime : formatTime(now)
-    return { ...wanted, ...(since === undefined ? {} : { lastTransitionTime: since }) }
+    const since = known?.status === desired.status ? known.lastTransitionTime : formatTime(now)
+    return { ...desired, ...(since === undefined ? {} : { lastTransitionTime: since }) }
   })
   const isSame = (each: Condition): boolean => {
     const known = conditionIn(present, each.type)

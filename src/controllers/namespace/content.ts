@@ -5,14 +5,14 @@ import type { Namespace } from "../../api/kinds/core/namespace.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { parseApiVersion, type ApiObject } from "../../api/meta.ts"
 import type { Reply } from "../runtime/contract.ts"
-import type { Findings } from "./conditions.ts"
+import type { DeletionResult } from "./conditions.ts"
 
 const everyType = builtinRegistry.kinds.filter(
   ({ namespaced, verbs }) => namespaced && verbs.includes("deletecollection"),
 )
 
 /** A namespaced resource type. */
-export type Emptied = Pick<Kind, "group" | "version" | "plural" | "namespaced">
+export type NamespacedType = Pick<Kind, "group" | "version" | "plural" | "namespaced">
 
 /** The built-in namespaced types, in discovery order and in each group's preferred version. */
 export const types: readonly Kind[] = everyType.filter(
@@ -33,14 +33,14 @@ export function customVersions(groups: Reply | undefined): readonly string[] {
 }
 
 /** The distinct namespaced types in these discovery responses. */
-export function customTypes(replies: readonly (Reply | undefined)[]): readonly Emptied[] {
+export function customTypes(replies: readonly (Reply | undefined)[]): readonly NamespacedType[] {
   const all = replies.flatMap(typesIn)
   return all.filter(
     (type, i) => all.findIndex(({ group, plural }) => group === type.group && plural === type.plural) === i,
   )
 }
 
-function typesIn(reply: Reply | undefined): readonly Emptied[] {
+function typesIn(reply: Reply | undefined): readonly NamespacedType[] {
   const { groupVersion = "", resources = [] } = (reply?.body ?? {}) as {
     readonly groupVersion?: string
     readonly resources?: readonly {
@@ -55,7 +55,7 @@ function typesIn(reply: Reply | undefined): readonly Emptied[] {
     .map(({ name }) => ({ ...parseApiVersion(groupVersion), plural: name, namespaced: true }))
 }
 
-export const isPods = ({ group, plural }: Emptied): boolean => group === "" && plural === "pods"
+export const isPods = ({ group, plural }: NamespacedType): boolean => group === "" && plural === "pods"
 
 /** The response to deleting a collection: its objects as of their deletion. */
 export interface Deleted {
@@ -63,12 +63,12 @@ export interface Deleted {
 }
 
 /** The objects that remain after a collection was deleted. */
-export interface Left extends Findings {
+export interface Remaining extends DeletionResult {
   /** The estimated seconds until they are gone; 0 if they should be gone already. */
   readonly estimate: number
 }
 
-const nothing: Left = { remaining: {}, finalizers: {}, errors: [], estimate: 0 }
+const nothing: Remaining = { remaining: {}, finalizers: {}, errors: [], estimate: 0 }
 
 /** The estimate for objects that are held by finalizers. */
 const finalizerSeconds = 15
@@ -77,7 +77,7 @@ const finalizerSeconds = 15
  * The remaining objects of one type, from the response to its deletion. Upstream lists the type before and after
  * instead.
  */
-export function leftOf(kind: Emptied, { items }: Deleted, namespace: Namespace, now: Instant): Left {
+export function remainingOf(kind: NamespacedType, { items }: Deleted, namespace: Namespace, now: Instant): Remaining {
   const left = items.filter(
     ({ metadata }) => (metadata.finalizers?.length ?? 0) > 0 || (metadata.deletionGracePeriodSeconds ?? 0) > 0,
   )
@@ -105,7 +105,7 @@ function graceLeft(pods: readonly Pod[], { metadata }: Namespace, now: Instant):
 }
 
 /** Sums the remaining objects of several types. */
-export function together(parts: readonly Left[]): Left {
+export function sumRemaining(parts: readonly Remaining[]): Remaining {
   const sum = (counts: readonly Readonly<Record<string, number>>[]): Record<string, number> => {
     const total: Record<string, number> = {}
     for (const [name, count] of counts.flatMap((each) => Object.entries(each))) total[name] = (total[name] ?? 0) + count

@@ -5,10 +5,10 @@ import type { Instant } from "../../base/instant.ts"
 import { describeTable, type Case, type Row } from "../../testing/tables.ts"
 import { templateOf, Workloads } from "../../testing/workloads.ts"
 import type { Condition } from "../conditions.ts"
-import { complaints, updatedConditions, type Findings } from "./conditions.ts"
+import { problemConditions, updatedConditions, type DeletionResult } from "./conditions.ts"
 import { types } from "./content.ts"
 
-const made = { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } }
+const shop = { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } }
 const settings = (finalizers: readonly string[] = []): object => ({
   apiVersion: "v1",
   kind: "ConfigMap",
@@ -25,12 +25,12 @@ const podOf = (seconds: number): object => ({
 /** A namespace with these objects. The test acts as the kubelet. */
 function filled(...contents: readonly (readonly [path: string, object: object])[]): Workloads {
   const world = new Workloads({ hide: / events |root-ca|service-account-controller/ })
-  world.create("/api/v1/namespaces", made)
+  world.create("/api/v1/namespaces", shop)
   for (const [path, object] of contents) world.create(`/api/v1/namespaces/shop/${path}`, object)
   return world
 }
 const remove = (world: Workloads, more = ""): string =>
-  Workloads.plain(world.play(`DELETE /api/v1/namespaces/shop\nrun 6s\n${more}`))
+  Workloads.plain(world.execute(`DELETE /api/v1/namespaces/shop\nrun 6s\n${more}`))
 const conditionsOf = (world: Workloads): Readonly<Record<string, string>> => {
   const found = world.object("namespaces/shop") as unknown as { status: { conditions: Condition[] } } | undefined
   return Object.fromEntries(
@@ -43,9 +43,9 @@ const conditionsOf = (world: Workloads): Readonly<Record<string, string>> => {
 describe("a namespace that is deleted", () => {
   it("is removed after five seconds, with its content", () => {
     const world = filled(["configmaps", settings()])
-    world.play("DELETE /api/v1/namespaces/shop\nrun 4900ms")
+    world.execute("DELETE /api/v1/namespaces/shop\nrun 4900ms")
     expect(world.object("configmaps/shop/settings")).toBeDefined()
-    world.play("run 500ms")
+    world.execute("run 500ms")
     expect(world.object("configmaps/shop/settings")).toBeUndefined()
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
@@ -58,16 +58,16 @@ describe("a namespace that is deleted", () => {
         "Failed to delete all resource types, 1 remaining: unexpected items still remain in namespace: shop for gvr: /v1, Resource=pods",
     })
     expect(world.object("configmaps/shop/settings")).toBeDefined()
-    world.play(`DELETE /api/v1/namespaces/shop/pods/web {"gracePeriodSeconds":0}\nrun 3s`)
+    world.execute(`DELETE /api/v1/namespaces/shop/pods/web {"gracePeriodSeconds":0}\nrun 3s`)
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
   it("waits half the Pods' grace period before retrying", () => {
     const world = filled(["pods", podOf(60)])
     remove(world)
-    world.play(`DELETE /api/v1/namespaces/shop/pods/web {"gracePeriodSeconds":0}\nrun 3s`)
+    world.execute(`DELETE /api/v1/namespaces/shop/pods/web {"gracePeriodSeconds":0}\nrun 3s`)
     expect(world.object("namespaces/shop")).toBeDefined()
-    world.play("run 30s")
+    world.execute("run 30s")
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
@@ -80,7 +80,7 @@ describe("a namespace that is deleted", () => {
         "Some content in the namespace has finalizers remaining: example.com/hold in 1 resource instances",
     })
     world.patch("/api/v1/namespaces/shop/configmaps/settings", { metadata: { finalizers: null } })
-    world.play("run 12s")
+    world.execute("run 12s")
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
@@ -98,7 +98,7 @@ describe("a namespace that is deleted", () => {
       metadata: { name: "widgets.example.com" },
       spec: { group: "example.com", scope: "Namespaced", names: { kind: "Widget", plural: "widgets" }, versions },
     })
-    world.play("run 3s")
+    world.execute("run 3s")
     world.create("/apis/example.com/v1/namespaces/shop/widgets", {
       apiVersion: "example.com/v1",
       kind: "Widget",
@@ -109,7 +109,7 @@ describe("a namespace that is deleted", () => {
       "Some resources are remaining: widgets.example.com has 1 resource instances",
     )
     world.patch("/apis/example.com/v1/namespaces/shop/widgets/a", [{ op: "remove", path: "/metadata/finalizers" }])
-    world.play("run 12s")
+    world.execute("run 12s")
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
@@ -131,10 +131,10 @@ describe("a namespace that is deleted", () => {
 
   it("is emptied even if the API server was down at the first attempt", () => {
     const world = filled(["configmaps", settings()], ["pods", podOf(2)])
-    world.play(
+    world.execute(
       "DELETE /api/v1/namespaces/shop\nrun 4500ms\nhang kube-apiserver on control-plane\nrun 3s\nresume kube-apiserver on control-plane\nrun 1s",
     )
-    world.play(`DELETE /api/v1/namespaces/shop/pods/web {"gracePeriodSeconds":0}\nrun 20s`)
+    world.execute(`DELETE /api/v1/namespaces/shop/pods/web {"gracePeriodSeconds":0}\nrun 20s`)
     expect(world.object("namespaces/shop")).toBeUndefined()
   })
 
@@ -142,11 +142,11 @@ describe("a namespace that is deleted", () => {
     const world = filled(["configmaps", settings()])
     remove(world)
     const { audit } = world.state<{ readonly audit: Audit }>("control-plane", "kube-apiserver")
-    const asked = audit.entries.values().filter(({ verb }) => verb === "deletecollection")
-    expect(asked.map(({ resource }) => resource)).toEqual(
+    const requests = audit.entries.values().filter(({ verb }) => verb === "deletecollection")
+    expect(requests.map(({ resource }) => resource)).toEqual(
       types.toSorted((a, b) => Number(b.plural === "pods") - Number(a.plural === "pods")).map(({ plural }) => plural),
     )
-    expect(asked.every(({ at }, i) => at > (asked[i - 1]?.answeredAt ?? 0))).toBe(true)
+    expect(requests.every(({ at }, i) => at > (requests[i - 1]?.answeredAt ?? 0))).toBe(true)
   })
 
   it("has each namespaced type listed once, including Pods", () => {
@@ -178,8 +178,8 @@ function agrees({ test: name, value = {} as Row }: Case): boolean | undefined {
   const remaining = Object.fromEntries(
     gvrToNumRemaining.$map.map(([{ Group, Resource }, count]) => [`${Resource}.${Group}`, count]),
   )
-  const findings: Findings = { remaining, finalizers: finalizersToNumRemaining, errors: [] }
-  return same(complaints(findings), untimed(given(value, "expecteds")))
+  const result: DeletionResult = { remaining, finalizers: finalizersToNumRemaining, errors: [] }
+  return same(problemConditions(result), untimed(given(value, "expecteds")))
 }
 
 describeTable("garbage-collection", (cases) => {

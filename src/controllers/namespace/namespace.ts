@@ -13,21 +13,21 @@ import {
   type View,
   type Write,
 } from "../runtime/contract.ts"
-import { complaints, updatedConditions, type Findings } from "./conditions.ts"
+import { problemConditions, updatedConditions, type DeletionResult } from "./conditions.ts"
 import {
   customTypes,
   customVersions,
   isPods,
-  leftOf,
-  together,
+  remainingOf,
+  sumRemaining,
   types,
   type Deleted,
-  type Emptied,
-  type Left,
+  type NamespacedType,
+  type Remaining,
 } from "./content.ts"
 
 /** The delay before deleting content, because other components may not have seen the namespace's deletion yet. */
-const pause = seconds(5)
+const initialDelay = seconds(5)
 const retryFirst = millis(5)
 const retryMax = seconds(60)
 const retryTypes = seconds(1)
@@ -42,7 +42,7 @@ interface Progress {
   readonly step: "idle" | "pods" | "types" | "rest" | "empty"
   readonly failures: number
   /** The custom resource types that discovery found. */
-  readonly custom: readonly Emptied[]
+  readonly custom: readonly NamespacedType[]
   readonly undiscovered?: readonly string[]
 }
 
@@ -62,8 +62,8 @@ export const namespace: Controller = {
   wakes: ({ key, object }) => (!object || object.metadata.deletionTimestamp !== undefined ? [key] : []),
   reconcile(key, view) {
     const found = view.get<Namespace>("namespaces", key)
-    if (!found || found.metadata.deletionTimestamp === undefined) return { ...settled, remember: forgotten(key) }
-    const progress = reckon(found, view)
+    if (!found || found.metadata.deletionTimestamp === undefined) return { ...settled, remember: clearedMemory(key) }
+    const progress = progressOf(found, view)
     switch (progress.step) {
       case "idle":
         return idle(found, progress, view)
@@ -81,17 +81,17 @@ export const namespace: Controller = {
   },
 }
 
-const answerKey = (name: string, kind: Emptied): string => `${name}|${kind.plural}.${kind.group}`
-const forgotten = (name: string, custom: readonly Emptied[] = []): Readonly<Record<string, null>> =>
-  Object.fromEntries([name, ...[...types, ...custom].map((kind) => answerKey(name, kind))].map((key) => [key, null]))
+const responseKey = (name: string, kind: NamespacedType): string => `${name}|${kind.plural}.${kind.group}`
+const clearedMemory = (name: string, custom: readonly NamespacedType[] = []): Readonly<Record<string, null>> =>
+  Object.fromEntries([name, ...[...types, ...custom].map((kind) => responseKey(name, kind))].map((key) => [key, null]))
 
 /** The stored progress, with an attempt scheduled if the namespace has changed. */
-function reckon({ metadata: { name, uid = "", resourceVersion = "" } }: Namespace, view: View): Progress {
+function progressOf({ metadata: { name, uid = "", resourceVersion = "" } }: Namespace, view: View): Progress {
   const known = view.memory<Progress>(name)
   if (known?.uid === uid && known.seen === resourceVersion) return known
   const base: Progress =
     known?.uid === uid ? known : { uid, seen: "", due: undefined, step: "idle", failures: 0, custom: [] }
-  return { ...base, seen: resourceVersion, due: sooner(base.due, (view.now + pause) as Micros) }
+  return { ...base, seen: resourceVersion, due: sooner(base.due, (view.now + initialDelay) as Micros) }
 }
 
 const sooner = (a: Micros | undefined, b: Micros): Micros => Math.min(a ?? b, b) as Micros
@@ -113,38 +113,38 @@ function idle(found: Namespace, progress: Progress, view: View): Plan {
     ...write(
       found,
       "namespace/pods-first",
-      types.filter(isPods).map((kind) => emptied(found, kind)),
+      types.filter(isPods).map((kind) => deleteCollection(found, kind)),
     ),
     remember: { [name]: { ...progress, due: undefined, step: "pods" } },
   }
 }
 
 /** Deletes all objects of a type, and stores the response. */
-const emptied = ({ metadata: { name } }: Namespace, kind: Emptied): Write => ({
+const deleteCollection = ({ metadata: { name } }: Namespace, kind: NamespacedType): Write => ({
   method: "DELETE",
   path: collectionPath(kind, name),
   body: { kind: "DeleteOptions", apiVersion: "v1", propagationPolicy: "Background" },
-  keep: answerKey(name, kind),
+  keep: responseKey(name, kind),
 })
 
 /** The remaining objects of these types, or the requests to resend if some got no response. */
-function leftIn(
+function remainingIn(
   found: Namespace,
-  kinds: readonly Emptied[],
+  kinds: readonly NamespacedType[],
   view: View,
-): Left | { readonly unanswered: readonly Write[] } {
-  const unanswered: Write[] = []
+): Remaining | { readonly unanswered: readonly Write[] } {
+  const retries: Write[] = []
   const parts = kinds.flatMap((kind) => {
-    const answer = view.memory<Deleted>(answerKey(found.metadata.name, kind))
-    if (!answer) unanswered.push(emptied(found, kind))
-    return answer ? [leftOf(kind, answer, found, view.instant)] : []
+    const response = view.memory<Deleted>(responseKey(found.metadata.name, kind))
+    if (!response) retries.push(deleteCollection(found, kind))
+    return response ? [remainingOf(kind, response, found, view.instant)] : []
   })
-  return unanswered.length > 0 ? { unanswered } : together(parts)
+  return retries.length > 0 ? { unanswered: retries } : sumRemaining(parts)
 }
 
 /** Other types wait until the last Pod is gone. Discovery comes next. */
 function afterPods(found: Namespace, progress: Progress, view: View): Plan {
-  const left = leftIn(found, types.filter(isPods), view)
+  const left = remainingIn(found, types.filter(isPods), view)
   if ("unanswered" in left) return write(found, "namespace/pods-first", left.unanswered)
   // While Pods remain, the conditions report only errors.
   if (Object.keys(left.remaining).length > 0)
@@ -156,19 +156,19 @@ function afterPods(found: Namespace, progress: Progress, view: View): Plan {
 function discover(found: Namespace, progress: Progress, view: View): Plan {
   const { name } = found.metadata
   const key = (path: string): string => `${name}|${path}`
-  const heard = (path: string): Reply | undefined => view.memory<Reply>(key(path))
-  const paths = ["/apis", ...customVersions(heard("/apis"))]
-  const silent = paths.filter((path) => heard(path)?.status === 0)
-  if (silent.length > 0)
+  const replyTo = (path: string): Reply | undefined => view.memory<Reply>(key(path))
+  const paths = ["/apis", ...customVersions(replyTo("/apis"))]
+  const failedPaths = paths.filter((path) => replyTo(path)?.status === 0)
+  if (failedPaths.length > 0)
     return {
       type: "wait",
       until: (view.now + retryTypes) as Micros,
       why: "namespace/next-attempt",
       about: { until: view.now + retryTypes },
       read: [readOf(found)],
-      remember: { [name]: progress, ...forgetting(silent.map(key)) },
+      remember: { [name]: progress, ...clearKeys(failedPaths.map(key)) },
     }
-  const open = paths.filter((path) => !heard(path))
+  const open = paths.filter((path) => !replyTo(path))
   if (open.length > 0)
     return {
       ...write(
@@ -178,37 +178,37 @@ function discover(found: Namespace, progress: Progress, view: View): Plan {
       ),
       remember: { [name]: progress },
     }
-  const custom = customTypes(paths.slice(1).map(heard))
-  const undiscovered = paths.filter((path) => heard(path)?.status === 503).map((path) => path.slice("/apis/".length))
+  const custom = customTypes(paths.slice(1).map(replyTo))
+  const undiscovered = paths.filter((path) => replyTo(path)?.status === 503).map((path) => path.slice("/apis/".length))
   const rest = [...types.filter((kind) => !isPods(kind)), ...custom].filter(
-    (kind) => !view.memory(answerKey(name, kind)),
+    (kind) => !view.memory(responseKey(name, kind)),
   )
   return {
-    ...inTurn(
+    ...writeSequentially(
       found,
-      rest.map((kind) => emptied(found, kind)),
+      rest.map((kind) => deleteCollection(found, kind)),
     ),
-    remember: { ...forgetting(paths.map(key)), [name]: { ...progress, step: "rest", custom, undiscovered } },
+    remember: { ...clearKeys(paths.map(key)), [name]: { ...progress, step: "rest", custom, undiscovered } },
   }
 }
 
-const forgetting = (keys: readonly string[]): Readonly<Record<string, null>> =>
+const clearKeys = (keys: readonly string[]): Readonly<Record<string, null>> =>
   Object.fromEntries(keys.map((key) => [key, null]))
 
 function afterRest(found: Namespace, progress: Progress, view: View): Plan {
-  const left = leftIn(found, [...types, ...progress.custom], view)
+  const left = remainingIn(found, [...types, ...progress.custom], view)
   // Run discovery again, in case a custom type's definition was deleted meanwhile.
   if ("unanswered" in left)
     return progress.custom.length > 0
       ? discover(found, { ...progress, step: "types" }, view)
-      : inTurn(found, left.unanswered)
+      : writeSequentially(found, left.unanswered)
   return report(found, { ...left, undiscovered: progress.undiscovered ?? [] }, left.estimate, progress, view)
 }
 
 /** Updates the conditions if they changed, and schedules the next attempt unless nothing is left. */
-function report(found: Namespace, findings: Findings, estimate: number, progress: Progress, view: View): Plan {
+function report(found: Namespace, result: DeletionResult, estimate: number, progress: Progress, view: View): Plan {
   const { name } = found.metadata
-  const hasFailed = findings.errors.length > 0 || (findings.undiscovered?.length ?? 0) > 0
+  const hasFailed = result.errors.length > 0 || (result.undiscovered?.length ?? 0) > 0
   const isEmpty = !hasFailed && estimate === 0
   const failures = hasFailed ? progress.failures + 1 : 0
   const wait = hasFailed
@@ -220,8 +220,12 @@ function report(found: Namespace, findings: Findings, estimate: number, progress
     step: isEmpty ? "empty" : "idle",
     due: isEmpty ? progress.due : sooner(progress.due, (view.now + wait) as Micros),
   }
-  const remember = { ...forgotten(name, progress.custom), [name]: next }
-  const conditions = updatedConditions((found.status?.conditions ?? []) as never, complaints(findings), view.instant)
+  const remember = { ...clearedMemory(name, progress.custom), [name]: next }
+  const conditions = updatedConditions(
+    (found.status?.conditions ?? []) as never,
+    problemConditions(result),
+    view.instant,
+  )
   if (conditions) {
     const status = { ...found.status, conditions: [...conditions] }
     return {
@@ -236,7 +240,7 @@ function report(found: Namespace, findings: Findings, estimate: number, progress
             sees: { source: "namespaces" },
           },
         ],
-        aboutLeft(findings),
+        aboutLeft(result),
       ),
       remember,
     }
@@ -245,19 +249,19 @@ function report(found: Namespace, findings: Findings, estimate: number, progress
   return {
     type: "wait",
     until: next.due ?? view.now,
-    why: findings.undiscovered?.length
+    why: result.undiscovered?.length
       ? "namespace/undiscovered"
       : hasFailed
         ? "namespace/should-be-gone"
         : "namespace/held",
-    about: { ...aboutLeft(findings), versions: findings.undiscovered?.join(", ") ?? "", until: next.due ?? view.now },
+    about: { ...aboutLeft(result), versions: result.undiscovered?.join(", ") ?? "", until: next.due ?? view.now },
     read: [readOf(found)],
     remember,
   }
 }
 
 /** The remaining objects and their finalizers, for an explanation. */
-function aboutLeft({ remaining, finalizers, errors }: Findings): JsonObject {
+function aboutLeft({ remaining, finalizers, errors }: DeletionResult): JsonObject {
   const listed = (counts: Readonly<Record<string, number>>): string =>
     Object.entries(counts)
       .map(([name, count]) => `${name.replace(/\.$/, "")} (${count})`)
@@ -293,7 +297,7 @@ function finalize(found: Namespace, progress: Progress): Plan {
 }
 
 /** Deletes one type at a time. Upstream's order is unspecified. */
-const inTurn = (found: Namespace, writes: readonly Write[]): Plan & { type: "write" } => ({
+const writeSequentially = (found: Namespace, writes: readonly Write[]): Plan & { type: "write" } => ({
   ...write(found, "namespace/no-pods-left", writes),
   inTurn: true,
 })

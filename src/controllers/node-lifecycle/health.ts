@@ -42,18 +42,18 @@ export interface Health {
   /** Whether the node is queued for a NoExecute taint. Its zone's rate limit decides when it gets one. */
   readonly marked: boolean
   /** The node's zone, and how it counts in that zone's health. */
-  readonly counted: Counted
+  readonly counted: ZoneMembership
   /** The most recently started update of its NoSchedule taints. */
-  readonly swap: Swap | undefined
+  readonly swap: TaintUpdate | undefined
 }
 
 /** The keys of the taints to add, and then of those to remove. */
-export interface Swap {
+export interface TaintUpdate {
   readonly add: readonly string[]
   readonly remove: readonly string[]
 }
 
-export interface Counted {
+export interface ZoneMembership {
   readonly zone: string
   readonly as: "ready" | "silent" | "nothing"
 }
@@ -67,7 +67,7 @@ const periodOf = ({ config }: View): Micros => config.nodeMonitor?.period ?? mon
 export const graceOf = ({ config }: View): Micros => config.nodeMonitor?.grace ?? monitorGrace
 
 /** The next monitor tick, strictly after now. */
-export const nextLook = (view: View): Micros => nextOnGrid(view.beganAt, periodOf(view), view.now)
+export const nextMonitorTick = (view: View): Micros => nextOnGrid(view.beganAt, periodOf(view), view.now)
 
 export const conditionOf = (node: Node, type: string): NodeCondition | undefined =>
   node.status?.conditions?.find((condition) => condition.type === type)
@@ -76,15 +76,15 @@ export const zoneOf = ({ metadata: { labels } }: Node): string =>
   `${labels?.["topology.kubernetes.io/region"] ?? ""}:${labels?.["topology.kubernetes.io/zone"] ?? ""}`
 
 /** The health facts of one version of a Node. */
-interface Signs {
+interface HealthFacts {
   readonly heartbeat: string
   /** Whether it has ever had a Ready condition. */
   readonly reported: boolean
-  readonly counted: Counted
+  readonly counted: ZoneMembership
 }
 
 // Memoized, because a Node changes every five minutes but is read on every Lease renewal, every ten seconds.
-const signsOf = derived((node: Node): Signs => {
+const healthFactsOf = derived((node: Node): HealthFacts => {
   const heartbeat = (node.status?.conditions ?? [])
     .map(({ type, status, lastHeartbeatTime = "" }) => `${type}=${status}@${lastHeartbeatTime}`)
     .join(" ")
@@ -92,7 +92,7 @@ const signsOf = derived((node: Node): Signs => {
 })
 
 /** Nodes with the exclude-disruption label do not count towards their zone's health. */
-function countedAs(node: Node): Counted {
+function countedAs(node: Node): ZoneMembership {
   const excluded = node.metadata.labels?.["node.kubernetes.io/exclude-disruption"] !== undefined
   return {
     zone: zoneOf(node),
@@ -101,27 +101,30 @@ function countedAs(node: Node): Counted {
 }
 
 /** Updates a node's health record. A heartbeat that arrives now is dated to the next monitor tick. */
-export function observeHealth(node: Node, had: Health | undefined, view: View): Health {
+export function observeHealth(node: Node, previous: Health | undefined, view: View): Health {
   const renewed = leaseOf(node, view)?.spec?.renewTime ?? ""
   const uid = node.metadata.uid ?? ""
-  const { heartbeat, counted } = signsOf(node)
+  const { heartbeat, counted } = healthFactsOf(node)
   // As upstream, a Node recreated under the same name between two ticks still counts as registered.
-  if (!had || had.uid !== uid)
+  if (!previous || previous.uid !== uid)
     return {
       uid,
-      probedAt: renewed === "" ? firstProbe(node, view) : nextLook(view),
+      probedAt: renewed === "" ? firstProbe(node, view) : nextMonitorTick(view),
       renewTime: renewed,
       heartbeat,
-      known: had?.known ?? false,
+      known: previous?.known ?? false,
       marked: false,
       counted,
       swap: undefined,
     }
   // Neither the controller's own status write nor a deleted Lease counts as a heartbeat.
-  const lives =
-    renewed > had.renewTime || (heartbeat !== had.heartbeat && conditionOf(node, "Ready")?.status !== "Unknown")
-  const renewTime = renewed > had.renewTime ? renewed : had.renewTime
-  return lives ? { ...had, renewTime, heartbeat, counted, probedAt: nextLook(view) } : { ...had, heartbeat, counted }
+  const hasHeartbeat =
+    renewed > previous.renewTime ||
+    (heartbeat !== previous.heartbeat && conditionOf(node, "Ready")?.status !== "Unknown")
+  const renewTime = renewed > previous.renewTime ? renewed : previous.renewTime
+  return hasHeartbeat
+    ? { ...previous, renewTime, heartbeat, counted, probedAt: nextMonitorTick(view) }
+    : { ...previous, heartbeat, counted }
 }
 
 /**
@@ -130,7 +133,7 @@ export function observeHealth(node: Node, had: Health | undefined, view: View): 
 function firstProbe(node: Node, view: View): Micros {
   const created = parseInstant(node.metadata.creationTimestamp ?? "")
   return created === undefined || conditionOf(node, "Ready")
-    ? nextLook(view)
+    ? nextMonitorTick(view)
     : ((view.now - (view.instant - created)) as Micros)
 }
 
@@ -138,8 +141,8 @@ function firstProbe(node: Node, view: View): Micros {
  * When a node without further heartbeats becomes Unknown: the first monitor tick at or after the end of its grace
  * period.
  */
-export function silentAt(node: Node, { probedAt }: Health, view: View): Micros {
-  const grace = signsOf(node).reported ? graceOf(view) : (view.config.nodeMonitor?.startupGrace ?? startupGrace)
+export function unknownAt(node: Node, { probedAt }: Health, view: View): Micros {
+  const grace = healthFactsOf(node).reported ? graceOf(view) : (view.config.nodeMonitor?.startupGrace ?? startupGrace)
   return nextOnGrid(view.beganAt, periodOf(view), (probedAt + grace - 1) as Micros)
 }
 
@@ -152,7 +155,7 @@ const watchedConditions = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressu
 export function declareUnknown(node: Node, health: Health, view: View): Plan | undefined {
   const at = formatTime(view.instant)
   const before = node.status?.conditions ?? []
-  const turned = before.map((condition): NodeCondition => {
+  const updated = before.map((condition): NodeCondition => {
     if (!watchedConditions.includes(condition.type) || condition.status === "Unknown") return condition
     return {
       ...condition,
@@ -172,7 +175,7 @@ export function declareUnknown(node: Node, health: Health, view: View): Plan | u
       lastHeartbeatTime: node.metadata.creationTimestamp ?? at,
       lastTransitionTime: at,
     }))
-  const conditions = [...turned, ...missing]
+  const conditions = [...updated, ...missing]
   if (equalJson(conditions as unknown as Json, before as unknown as Json)) return undefined
   const { name } = node.metadata
   const body = { ...node, status: { ...node.status, conditions } } as unknown as Json

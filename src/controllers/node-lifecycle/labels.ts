@@ -8,12 +8,12 @@ const oldNames: Readonly<Record<string, string>> = {
 }
 
 /** Updates a Node's beta labels to match the stable ones. Returns undefined if they already do. */
-export function mendLabels(node: Node): Plan | undefined {
+export function reconcileLabels(node: Node): Plan | undefined {
   const { name, labels = {} } = node.metadata
-  const wanted = Object.entries(oldNames).flatMap(([present, old]) =>
+  const desired = Object.entries(oldNames).flatMap(([present, old]) =>
     labels[present] === undefined || labels[present] === labels[old] ? [] : [[old, labels[present]] as const],
   )
-  if (wanted.length === 0) return undefined
+  if (desired.length === 0) return undefined
   const because = { say: "node-lifecycle/labels", about: { name }, read: [readOf(node)] }
   return {
     type: "write",
@@ -21,7 +21,7 @@ export function mendLabels(node: Node): Plan | undefined {
       {
         method: "PATCH",
         path: `/api/v1/nodes/${name}`,
-        body: { metadata: { labels: Object.fromEntries(wanted) } },
+        body: { metadata: { labels: Object.fromEntries(desired) } },
         sees: { source: "nodes", key: name },
       },
     ],

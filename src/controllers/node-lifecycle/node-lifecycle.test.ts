@@ -6,14 +6,14 @@ const hide = / events (?!NodeNotReady|NodeReady|Re)| namespaces|csinodes|leases|
 
 function cluster(topology: object = {}): ClusterScript {
   const script = new ClusterScript(topology, { hide })
-  script.play("run 30s")
+  script.execute("run 30s")
   return script
 }
 
 describe("a node that stops sending heartbeats", () => {
   it("becomes Unknown at the first tick after 50 s, is tainted immediately, and is untainted when it recovers", () => {
     expect(
-      cluster().play(`
+      cluster().execute(`
         hang node-2
         run 90s
         resume node-2
@@ -33,7 +33,7 @@ describe("a node that stops sending heartbeats", () => {
 
   it("keeps its Node object after its machine restarts", () => {
     expect(
-      cluster().play(`
+      cluster().execute(`
         crash node-3
         run 60s
         restart node-3
@@ -57,7 +57,7 @@ describe("a node that stops sending heartbeats", () => {
 
   it("is not considered alive when its Lease is deleted", () => {
     expect(
-      cluster().play(`
+      cluster().execute(`
         hang node-1
         run 30s
         DELETE /apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1
@@ -75,7 +75,7 @@ describe("a node that stops sending heartbeats", () => {
 describe("Node objects", () => {
   it("that are deleted are recreated only when their kubelet restarts", () => {
     expect(
-      cluster().play(`
+      cluster().execute(`
         DELETE /api/v1/nodes/node-2
         run 30s
         kill kubelet on node-2
@@ -94,7 +94,7 @@ describe("Node objects", () => {
 
   it("without a status get a 60 s grace period from their creation", () => {
     expect(
-      cluster().play(`
+      cluster().execute(`
         POST /api/v1/nodes {"apiVersion":"v1","kind":"Node","metadata":{"name":"ghost","labels":{"kubernetes.io/os":"plan9","beta.kubernetes.io/os":"linux"}}}
         run 80s
       `),
@@ -111,7 +111,7 @@ describe("Node objects", () => {
 
   it("are tainted when cordoned, and have their beta labels kept in sync", () => {
     const script = cluster()
-    script.play(`
+    script.execute(`
       PATCH /api/v1/nodes/node-1 {"spec":{"unschedulable":true},"metadata":{"labels":{"kubernetes.io/arch":"arm64"}}}
       run 1s
     `)
@@ -125,7 +125,7 @@ describe("Node objects", () => {
 describe("a new leader", () => {
   it("restarts the grace period of unresponsive nodes, and re-taints those that are already Unknown", () => {
     expect(
-      cluster().play(`
+      cluster().execute(`
         hang node-2
         run 70s
         hang node-3
@@ -153,13 +153,13 @@ describe("a new leader", () => {
 describe("a Node that never had a status", () => {
   it("becomes Unknown at once if its grace period expired before the controller started", () => {
     const script = cluster()
-    script.play(`
+    script.execute(`
       stop kube-controller-manager on control-plane
       POST /api/v1/nodes {"apiVersion":"v1","kind":"Node","metadata":{"name":"ghost"}}
       run 80s
     `)
     expect(
-      script.play(`
+      script.execute(`
         start kube-controller-manager on control-plane
         run 25s
       `),
@@ -179,7 +179,7 @@ describe("a Node that never had a status", () => {
 describe("zones", () => {
   it("in full disruption have one node tainted every 10 s while other zones are healthy", () => {
     expect(
-      cluster({ nodes: 9 }).play(`
+      cluster({ nodes: 9 }).execute(`
         cut node-1
         cut node-4
         cut node-7
@@ -203,7 +203,7 @@ describe("zones", () => {
 
   it("that are small and in partial disruption get no NoExecute taints until enough nodes recover", () => {
     expect(
-      cluster({ nodes: 8, zones: 2 }).play(`
+      cluster({ nodes: 8, zones: 2 }).execute(`
         hang node-1
         hang node-3
         hang node-5
@@ -231,7 +231,7 @@ describe("zones", () => {
 
   it("that are all down have their NoExecute taints removed, and restored once one zone recovers", () => {
     expect(
-      cluster().play(`
+      cluster().execute(`
         hang node-1
         run 60s
         hang node-2

@@ -1,33 +1,33 @@
 import { derived } from "../../base/memo.ts"
 import type { Micros } from "../../base/time.ts"
-import { readOf, settled, type Controller, type Plan, type Seen, type View } from "../runtime/contract.ts"
+import { readOf, settled, type Controller, type Plan, type SourceChange, type View } from "../runtime/contract.ts"
 import {
   conditionOf,
   declareUnknown,
   graceOf,
-  nextLook,
+  nextMonitorTick,
   nodeEvent,
   observeHealth,
-  silentAt,
-  type Counted,
+  unknownAt,
+  type ZoneMembership,
   type Health,
   type Node,
 } from "./health.ts"
-import { mendLabels } from "./labels.ts"
-import { isPodsKey, podsConcernedBy, reconcilePods } from "./pods.ts"
+import { reconcileLabels } from "./labels.ts"
+import { isPodsKey, affectedPods, reconcilePods } from "./pods.ts"
 import {
-  executeTaint,
-  executeTaintFor,
-  hasExecuteTaint,
-  hasExecuteTaints,
-  removeExecuteTaints,
-  scheduleSwap,
-  scheduleTaints,
-  wrongExecuteTaints,
+  applyNoExecuteTaint,
+  noExecuteTaintFor,
+  hasEvictionTaint,
+  isTaintedForEviction,
+  removeNoExecuteTaints,
+  noScheduleUpdate,
+  applyNoScheduleUpdate,
+  wrongNoExecuteTaints,
 } from "./taints.ts"
 import {
-  concernedZones,
-  isAllOut,
+  affectedZones,
+  areAllZonesDown,
   isZoneKey,
   recount,
   reconcileZone,
@@ -53,7 +53,7 @@ export const nodeLifecycle: Controller = {
   burst: 30,
   workers: 8,
   watches: ["nodes", "nodeLeases", "pods"],
-  wakes: (seen, view) => [...nodeConcernedBy(seen), ...podsConcernedBy(seen, view)],
+  wakes: (seen, view) => [...affectedNodes(seen), ...affectedPods(seen, view)],
   begin,
   reconcile(key, view) {
     if (isPodsKey(key)) return reconcilePods(key, view)
@@ -61,7 +61,7 @@ export const nodeLifecycle: Controller = {
   },
 }
 
-function nodeConcernedBy({ source, key, object, before }: Seen): readonly string[] {
+function affectedNodes({ source, key, object, before }: SourceChange): readonly string[] {
   if (source === "pods") return []
   return [source === "nodeLeases" ? ((object ?? before)?.metadata.name ?? "") : key]
 }
@@ -77,35 +77,38 @@ function begin(view: View): Readonly<Record<string, unknown>> {
 
 function reconcileNode(key: string, view: View): Plan {
   const node = view.get<Node>("nodes", key)
-  const had = view.memory<Health>(key)
-  if (!node) return had ? farewell(key, had, view) : settled
-  const observed = observeHealth(node, had, view)
-  const counting = countAs(had?.counted, observed.counted, view)
-  const silent = silentAt(node, observed, view)
-  if (observed.known && !observed.swap && isInOrder(node) && view.now < silent) {
+  const previous = view.memory<Health>(key)
+  if (!node) return previous ? unregisterNode(key, previous, view) : settled
+  const observed = observeHealth(node, previous, view)
+  const counting = countAs(previous?.counted, observed.counted, view)
+  const graceEndsAt = unknownAt(node, observed, view)
+  if (observed.known && !observed.swap && isHealthy(node) && view.now < graceEndsAt) {
     return {
-      ...inGrace(node, silent, view),
+      ...inGrace(node, graceEndsAt, view),
       wake: counting.wake,
       remember: { ...counting.remember, [key]: { ...observed, marked: false } },
     }
   }
   const missing = lacksTaint(node)
-  const health = { ...observed, marked: missing && (observed.marked || isOnGrid(view)) }
+  const health = { ...observed, marked: missing && (observed.marked || isMonitorTick(view)) }
   const wake = health.marked ? [...new Set([...counting.wake, zoneKey(health.counted.zone)])] : counting.wake
   const remember = { ...counting.remember, [key]: health }
-  if (!health.known && isOnGrid(view)) {
-    const plan = greet(key, node, health, view)
+  if (!health.known && isMonitorTick(view)) {
+    const plan = registerNode(key, node, health, view)
     return { ...plan, wake, remember: { ...remember, ...plan.remember } }
   }
-  if (view.now >= silent) {
+  if (view.now >= graceEndsAt) {
     const plan = declareUnknown(node, health, view)
     // The tick that marks a node as Unknown also queues it for a NoExecute taint.
     if (plan) return { ...plan, wake, remember: { ...remember, [key]: { ...health, marked: true } } }
   }
-  const swap = scheduleSwap(node, health.swap)
-  const judged = { ...health, swap }
-  const plan = (swap && scheduleTaints(node, swap, view)) ?? mendLabels(node) ?? atNextLook(key, node, judged, view)
-  return { ...plan, wake, remember: { ...remember, [key]: judged, ...plan.remember } }
+  const swap = noScheduleUpdate(node, health.swap)
+  const updated = { ...health, swap }
+  const plan =
+    (swap && applyNoScheduleUpdate(node, swap, view)) ??
+    reconcileLabels(node) ??
+    atMonitorTick(key, node, updated, view)
+  return { ...plan, wake, remember: { ...remember, [key]: updated, ...plan.remember } }
 }
 
 const inGrace = (node: Node, until: Micros, view: View): Plan => ({
@@ -119,54 +122,56 @@ const inGrace = (node: Node, until: Micros, view: View): Plan => ({
 // Memoized: almost every reconcile follows a Lease renewal of an unchanged, healthy Node, and only extends its grace
 // period.
 /** Whether a Node is ready and needs no changes while its heartbeats continue. */
-const isInOrder = derived(
-  (node: Node) => isReady(node) && !hasExecuteTaints(node) && !scheduleSwap(node, undefined) && !mendLabels(node),
+const isHealthy = derived(
+  (node: Node) =>
+    isReady(node) && !isTaintedForEviction(node) && !noScheduleUpdate(node, undefined) && !reconcileLabels(node),
 )
 
-const isReady = (node: Node): boolean => conditionOf(node, "Ready") !== undefined && executeTaintFor(node) === undefined
+const isReady = (node: Node): boolean =>
+  conditionOf(node, "Ready") !== undefined && noExecuteTaintFor(node) === undefined
 
 function countAs(
-  before: Counted | undefined,
-  now: Counted | undefined,
+  before: ZoneMembership | undefined,
+  now: ZoneMembership | undefined,
   view: View,
 ): { readonly wake: readonly string[]; readonly remember: Readonly<Record<string, unknown>> } {
   const zones = zoneCounts(view)
   const next = recount(zones, before, now)
-  return { wake: concernedZones(zones, next), remember: next === zones ? {} : { [zonesKey]: next } }
+  return { wake: affectedZones(zones, next), remember: next === zones ? {} : { [zonesKey]: next } }
 }
 
 function lacksTaint(node: Node): boolean {
-  const wanted = executeTaintFor(node)
-  return wanted !== undefined && !hasExecuteTaint(node, wanted)
+  const desired = noExecuteTaintFor(node)
+  return desired !== undefined && !hasEvictionTaint(node, desired)
 }
 
 /**
  * The work that waits for a monitor tick: registering a new node, untainting a recovered one, and queueing others for a
  * taint.
  */
-function atNextLook(key: string, node: Node, health: Health, view: View): Plan {
-  const silent = silentAt(node, health, view)
+function atMonitorTick(key: string, node: Node, health: Health, view: View): Plan {
+  const graceEndsAt = unknownAt(node, health, view)
   const ready = isReady(node)
-  const readyAgain = ready && hasExecuteTaints(node)
-  const turned = !ready && wrongExecuteTaints(node).length > 0 && !isAllOut(zoneCounts(view))
+  const readyAgain = ready && isTaintedForEviction(node)
+  const hasWrongTaint = !ready && wrongNoExecuteTaints(node).length > 0 && !areAllZonesDown(zoneCounts(view))
   const unmarked = lacksTaint(node) && !health.marked
   // The new NoExecute taint is already in place, so remove the old one.
-  if (turned && !lacksTaint(node)) return executeTaint(node, view) ?? settled
-  if (health.known && !readyAgain && !turned && !unmarked)
-    return silent > view.now ? inGrace(node, silent, view) : settled
-  if (!isOnGrid(view))
-    return { type: "wait", until: nextLook(view), why: "node-lifecycle/next-look", read: [readOf(node)] }
+  if (hasWrongTaint && !lacksTaint(node)) return applyNoExecuteTaint(node, view) ?? settled
+  if (health.known && !readyAgain && !hasWrongTaint && !unmarked)
+    return graceEndsAt > view.now ? inGrace(node, graceEndsAt, view) : settled
+  if (!isMonitorTick(view))
+    return { type: "wait", until: nextMonitorTick(view), why: "node-lifecycle/next-look", read: [readOf(node)] }
   // A wrong NoExecute taint is replaced immediately. Only new ones wait for the zone's rate limit.
-  return (turned ? executeTaint(node, view) : removeExecuteTaints(node, view)) ?? settled
+  return (hasWrongTaint ? applyNoExecuteTaint(node, view) : removeNoExecuteTaints(node, view)) ?? settled
 }
 
 /**
  * Registers a node that the controller sees for the first time. Its NoExecute taints are removed, and queued again if
  * they still apply.
  */
-function greet(key: string, node: Node, health: Health, view: View): Plan {
+function registerNode(key: string, node: Node, health: Health, view: View): Plan {
   const events = [nodeEvent(node, "RegisteredNode", `Node ${key} event: Registered Node ${key} in Controller`)]
-  const plan = removeExecuteTaints(node, view) ?? {
+  const plan = removeNoExecuteTaints(node, view) ?? {
     type: "wait",
     until: (view.now + 1) as Micros,
     why: "node-lifecycle/next-look",
@@ -175,26 +180,26 @@ function greet(key: string, node: Node, health: Health, view: View): Plan {
   return {
     ...plan,
     events,
-    remember: { [key]: { ...health, known: true, marked: executeTaintFor(node) !== undefined } },
+    remember: { [key]: { ...health, known: true, marked: noExecuteTaintFor(node) !== undefined } },
   }
 }
 
-const isOnGrid = (view: View): boolean => nextLook({ ...view, now: (view.now - 1) as Micros }) === view.now
+const isMonitorTick = (view: View): boolean => nextMonitorTick({ ...view, now: (view.now - 1) as Micros }) === view.now
 
-function farewell(key: string, had: Health, view: View): Plan {
-  const { wake, remember } = countAs(had.counted, undefined, view)
-  if (!had.known) return { ...settled, wake, remember: { ...remember, [key]: null } }
-  const counted = { ...had.counted, as: "nothing" }
-  if (!isOnGrid(view))
+function unregisterNode(key: string, previous: Health, view: View): Plan {
+  const { wake, remember } = countAs(previous.counted, undefined, view)
+  if (!previous.known) return { ...settled, wake, remember: { ...remember, [key]: null } }
+  const counted = { ...previous.counted, as: "nothing" }
+  if (!isMonitorTick(view))
     return {
       type: "wait",
-      until: nextLook(view),
+      until: nextMonitorTick(view),
       why: "node-lifecycle/next-look",
       read: [],
       wake,
-      remember: { ...remember, [key]: { ...had, counted } },
+      remember: { ...remember, [key]: { ...previous, counted } },
     }
-  const gone = { apiVersion: "v1", kind: "Node", metadata: { name: key, uid: had.uid } }
+  const gone = { apiVersion: "v1", kind: "Node", metadata: { name: key, uid: previous.uid } }
   return {
     ...settled,
     wake,

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
 import type { ApiObject } from "../../api/meta.ts"
-import { bodyOf, Desk } from "../../testing/controllers.ts"
+import { bodyOf, ControllerHarness } from "../../testing/controllers.ts"
 import { casesOf, describeTable } from "../../testing/tables.ts"
 import { observeHealth, type Node } from "./health.ts"
-import { mendLabels } from "./labels.ts"
+import { reconcileLabels } from "./labels.ts"
 import { nodeLifecycle } from "./node-lifecycle.ts"
 import { recount, zoneState, type ZoneCounts } from "./zones.ts"
-import { scheduleSwap } from "./taints.ts"
+import { noScheduleUpdate } from "./taints.ts"
 
 interface TaintRow {
   readonly Node: Node
@@ -26,13 +26,13 @@ interface ZoneRow {
 }
 
 /** Converts upstream's zone keys to this controller's. */
-const ours = (states: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
+const withLocalZoneKeys = (states: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(states).map(([zone, state]) => [zone === "" ? ":" : zone.replace(":\u0000:", ":"), state]),
   )
 
 function statesOf(nodes: readonly ApiObject[]): Readonly<Record<string, string>> {
-  const { view } = new Desk(nodeLifecycle)
+  const { view } = new ControllerHarness(nodeLifecycle)
   const counts = nodes.reduce<ZoneCounts>(
     (zones, node) => recount(zones, undefined, observeHealth(node, undefined, view).counted),
     {},
@@ -44,7 +44,7 @@ function statesOf(nodes: readonly ApiObject[]): Readonly<Record<string, string>>
  * The files that cover each upstream test. The rest do not apply: only /24 CIDRs are assigned, and each TTL step has
  * its own Node count.
  */
-const answered = {
+const coveredTests = {
   here: [
     "TestTaintsNodeByCondition",
     "TestReconcileNodeLabels",
@@ -62,38 +62,38 @@ const answered = {
   "ttl.test.ts": ["TestDesiredTTL", "TestUpdateNodeIfNeeded"],
   "node-ipam.test.ts": ["TestIndexToCIDRBlock", "TestGetBitforCIDR"],
 }
-const unanswered = ["TestCIDRSetv6", "TestOccupy", "TestPatchNode"]
+const skippedTests = ["TestCIDRSetv6", "TestOccupy", "TestPatchNode"]
 
 describeTable("nodes-taints-eviction", (cases) => {
   test("every upstream test is either covered or listed as skipped", () => {
     expect(new Set(cases.map(({ test: name }) => name))).toEqual(
-      new Set([...Object.values(answered).flat(), ...unanswered]),
+      new Set([...Object.values(coveredTests).flat(), ...skippedTests]),
     )
   })
 
   const rows = <T>(name: string) => casesOf(cases, name).map(({ id, value }) => [id, value as unknown as T] as const)
 
   test.each(rows<TaintRow>("TestTaintsNodeByCondition"))("%s", (_id, { Node: node, ExpectedTaints }) => {
-    expect(scheduleSwap(node, undefined)).toEqual({ add: ExpectedTaints.map(({ key }) => key), remove: [] })
+    expect(noScheduleUpdate(node, undefined)).toEqual({ add: ExpectedTaints.map(({ key }) => key), remove: [] })
   })
 
   test.each(rows<LabelRow>("TestReconcileNodeLabels"))("%s", (_id, { Node: node, ExpectedLabels = {} }) => {
-    const plan = mendLabels(node)
+    const plan = reconcileLabels(node)
     const patch = plan && (bodyOf(plan) as { metadata: { labels: object } }).metadata.labels
     expect({ ...node.metadata.labels, ...patch }).toEqual(ExpectedLabels)
   })
 
   test.each(rows<ZoneRow>("TestMonitorNodeHealth"))("%s", (_id, row) => {
-    expect(statesOf(row.nodeList)).toEqual(ours(row.expectedInitialStates))
+    expect(statesOf(row.nodeList)).toEqual(withLocalZoneKeys(row.expectedInitialStates))
     expect(statesOf(row.nodeList.map((node, i) => ({ ...node, status: row.updatedNodeStatuses[i] })))).toEqual(
-      ours(row.expectedFollowingStates),
+      withLocalZoneKeys(row.expectedFollowingStates),
     )
   })
 
   test.each(rows<{ readonly input: ApiObject; readonly want: boolean }>("Test_isNodeExcludedFromDisruptionChecks"))(
     "%s",
     (_id, { input, want }) => {
-      const { view } = new Desk(nodeLifecycle)
+      const { view } = new ControllerHarness(nodeLifecycle)
       expect(
         observeHealth({ ...input, metadata: { ...input.metadata, name: "node" } }, undefined, view).counted.as ===
           "nothing",

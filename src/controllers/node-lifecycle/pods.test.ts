@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { bodyOf, Desk } from "../../testing/controllers.ts"
+import { bodyOf, ControllerHarness } from "../../testing/controllers.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { nodeLifecycle } from "./node-lifecycle.ts"
 
@@ -9,7 +9,7 @@ const hide =
 
 function podOn(node: string): ClusterScript {
   const script = new ClusterScript({}, { hide })
-  script.play(`
+  script.execute(`
     run 20s
     POST /api/v1/namespaces/default/pods ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "web" }, spec: { nodeName: node, containers: [{ name: "web", image: "nginx" }] } })}
     run 20s
@@ -33,7 +33,7 @@ const pod = (name: string, ready: string): object => ({
 
 describe("the Pods of a node that becomes Unknown", () => {
   it("are marked as not ready, and become ready again when the kubelet resumes", () => {
-    expect(podOn("node-2").play("hang node-2\nrun 60s\nresume node-2\nrun 30s")).toMatchInlineSnapshot(`
+    expect(podOn("node-2").execute("hang node-2\nrun 60s\nresume node-2\nrun 30s")).toMatchInlineSnapshot(`
       "  83.4  node-controller    update pods/status web: Ready False
         83.4  node-controller    create events NodeNotReady: Node is not ready
        102.2  kubelet:node-2     patch pods/status web: Ready True
@@ -42,7 +42,7 @@ describe("the Pods of a node that becomes Unknown", () => {
   })
 
   it("become ready again after a network partition heals, and their eviction is cancelled", () => {
-    expect(podOn("node-2").play("cut node-2\nrun 60s\nheal node-2\nrun 30s")).toMatchInlineSnapshot(`
+    expect(podOn("node-2").execute("cut node-2\nrun 60s\nheal node-2\nrun 30s")).toMatchInlineSnapshot(`
       "  83.4  node-controller    update pods/status web: Ready False
         83.4  node-controller    create events NodeNotReady: Node is not ready
        112.2  kubelet:node-2     patch pods/status web: Ready True
@@ -51,48 +51,52 @@ describe("the Pods of a node that becomes Unknown", () => {
   })
 
   it("are updated one at a time, except those that are not ready or have no Ready condition", () => {
-    const desk = new Desk(nodeLifecycle)
-    for (const each of [pod("a", "True"), pod("b", "False"), pod("c", ""), pod("d", "True")]) desk.put("pods", each)
-    desk.put("nodes", node("Unknown"))
-    const [, key = ""] = desk.wakes({ key: "node-2", object: node("Unknown") as never, before: node("True") as never })
-    expect(bodyOf(desk.look(key))).toMatchObject({
+    const harness = new ControllerHarness(nodeLifecycle)
+    for (const each of [pod("a", "True"), pod("b", "False"), pod("c", ""), pod("d", "True")]) harness.put("pods", each)
+    harness.put("nodes", node("Unknown"))
+    const [, key = ""] = harness.wakes({
+      key: "node-2",
+      object: node("Unknown") as never,
+      before: node("True") as never,
+    })
+    expect(bodyOf(harness.reconcile(key))).toMatchObject({
       metadata: { name: "a", resourceVersion: "7" },
       status: { conditions: [{ type: "Ready", status: "False", reason: "Kept" }] },
     })
-    desk.put("pods", pod("a", "False"))
-    expect(bodyOf(desk.look(key))).toMatchObject({ metadata: { name: "d" } })
-    desk.put("pods", pod("d", "False"))
-    expect(desk.look(key)).toMatchObject({ type: "settled" })
+    harness.put("pods", pod("a", "False"))
+    expect(bodyOf(harness.reconcile(key))).toMatchObject({ metadata: { name: "d" } })
+    harness.put("pods", pod("d", "False"))
+    expect(harness.reconcile(key)).toMatchObject({ type: "settled" })
   })
 
   it("are left to the kubelet if it reported NotReady itself", () => {
-    const desk = new Desk(nodeLifecycle)
-    expect(desk.wakes({ key: "node-2", object: node("False") as never, before: node("True") as never })).toEqual([
+    const harness = new ControllerHarness(nodeLifecycle)
+    expect(harness.wakes({ key: "node-2", object: node("False") as never, before: node("True") as never })).toEqual([
       "node-2",
     ])
-    expect(desk.wakes({ key: "node-2", object: node("Unknown") as never, before: node("False") as never })).toEqual([
+    expect(harness.wakes({ key: "node-2", object: node("Unknown") as never, before: node("False") as never })).toEqual([
       "node-2",
     ])
   })
 
   it("are also marked by a controller that starts later", () => {
-    const desk = new Desk(nodeLifecycle)
-    desk.put("nodes", node("Unknown"))
-    desk.put("pods", pod("a", "True"))
-    const [key = ""] = desk.wakes({
+    const harness = new ControllerHarness(nodeLifecycle)
+    harness.put("nodes", node("Unknown"))
+    harness.put("pods", pod("a", "True"))
+    const [key = ""] = harness.wakes({
       source: "pods",
       key: "default/a",
       object: pod("a", "True") as never,
       before: undefined,
     })
-    expect(bodyOf(desk.look(key))).toMatchObject({
+    expect(bodyOf(harness.reconcile(key))).toMatchObject({
       metadata: { name: "a" },
       status: { conditions: [{ type: "Ready", status: "False" }] },
     })
-    desk.put("nodes", node("True"))
+    harness.put("nodes", node("True"))
     expect(
-      desk.wakes({ source: "pods", key: "default/a", object: pod("a", "True") as never, before: undefined }),
+      harness.wakes({ source: "pods", key: "default/a", object: pod("a", "True") as never, before: undefined }),
     ).toEqual([])
-    expect(desk.look(key)).toMatchObject({ type: "settled" })
+    expect(harness.reconcile(key)).toMatchObject({ type: "settled" })
   })
 })

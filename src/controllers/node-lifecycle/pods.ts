@@ -9,8 +9,8 @@ import {
   settled,
   sources,
   type Plan,
-  type Seen,
-  type Told,
+  type SourceChange,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
@@ -31,7 +31,7 @@ export const isPodsKey = (key: string): boolean => key.startsWith(ofNode) || key
  * A node that becomes Unknown queues all its Pods. A Pod that is first seen on, or bound to, a node that is not ready
  * queues itself.
  */
-export function podsConcernedBy({ source, key, object, before }: Seen, view: View): readonly string[] {
+export function affectedPods({ source, key, object, before }: SourceChange, view: View): readonly string[] {
   if (source === "nodes")
     return object && before && readiness(before as Node) === "True" && readiness(object as Node) === "Unknown"
       ? [ofNode + key]
@@ -46,7 +46,7 @@ const readiness = (node: Node): string | undefined => conditionOf(node, "Ready")
 const isNotReady = (node: Node): boolean => (readiness(node) ?? "True") !== "True"
 
 /** The Pods still to be marked, out of those that the node had when it became Unknown. */
-type Left = readonly string[]
+type PendingPods = readonly string[]
 
 /**
  * Marks the Pods of an unresponsive node as not ready, one at a time as upstream does. A failed write is retried after
@@ -56,32 +56,36 @@ export function reconcilePods(key: string, view: View): Plan {
   if (key.startsWith(ofPod)) {
     const pod = view.get<Pod>("pods", key.slice(ofPod.length))
     const node = pod && view.get<Node>("nodes", pod.spec.nodeName ?? "")
-    return pod && node && isNotReady(node) && saysReady(pod) ? takeReadiness(pod, node, view) : settled
+    return pod && node && isNotReady(node) && isReportedReady(pod) ? markNotReady(pod, node, view) : settled
   }
   const node = view.get<Node>("nodes", key.slice(ofNode.length))
-  const left = view.memory<Left>(key) ?? view.by<Pod>("pods", "node", key.slice(ofNode.length)).map(keyOf)
-  const pods = left.flatMap((each) => view.get<Pod>("pods", each) ?? []).filter(saysReady)
+  const left = view.memory<PendingPods>(key) ?? view.by<Pod>("pods", "node", key.slice(ofNode.length)).map(keyOf)
+  const pods = left.flatMap((each) => view.get<Pod>("pods", each) ?? []).filter(isReportedReady)
   const [next] = pods
   if (!node || !isNotReady(node) || !next) return { ...settled, remember: { [key]: null } }
-  return { ...takeReadiness(next, node, view), remember: { [key]: pods.map(keyOf) }, wake: [key] }
+  return { ...markNotReady(next, node, view), remember: { [key]: pods.map(keyOf) }, wake: [key] }
 }
 
 /** Pods without a Ready condition are left unchanged. */
-const saysReady = ({ status }: Pod): boolean => (conditionIn(status.conditions, "Ready")?.status ?? "False") !== "False"
+const isReportedReady = ({ status }: Pod): boolean =>
+  (conditionIn(status.conditions, "Ready")?.status ?? "False") !== "False"
 
-function takeReadiness(pod: Pod, node: Node, view: View): Plan {
+function markNotReady(pod: Pod, node: Node, view: View): Plan {
   const { namespace = "", name } = pod.metadata
-  const turn = <C extends { readonly type: string }>(condition: C): C =>
+  const setNotReady = <C extends { readonly type: string }>(condition: C): C =>
     condition.type === "Ready"
       ? { ...condition, status: "False", lastTransitionTime: formatTime(view.instant) }
       : condition
-  const body = { ...pod, status: { ...pod.status, conditions: pod.status.conditions?.map(turn) } } as unknown as Json
+  const body = {
+    ...pod,
+    status: { ...pod.status, conditions: pod.status.conditions?.map(setNotReady) },
+  } as unknown as Json
   const write: Write = {
     method: "PUT",
     path: `${objectPath(sources.pods, namespace, name)}/status`,
     body,
     sees: { source: "pods", key: keyOf(pod) },
-    done: told(pod),
+    done: newEvent(pod),
   }
   return {
     type: "write",
@@ -94,7 +98,7 @@ function takeReadiness(pod: Pod, node: Node, view: View): Plan {
   }
 }
 
-function told({ metadata: { namespace = "", name, uid = "", resourceVersion = "" } }: Pod): Told {
+function newEvent({ metadata: { namespace = "", name, uid = "", resourceVersion = "" } }: Pod): ControllerEvent {
   return {
     component: "node-controller",
     draft: {

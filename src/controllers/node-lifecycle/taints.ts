@@ -2,7 +2,7 @@ import type { Json } from "../../base/json.ts"
 import { millis } from "../../base/time.ts"
 import { formatTime } from "../../base/instant.ts"
 import { readOf, type Plan, type View } from "../runtime/contract.ts"
-import { conditionOf, type Node, type Swap, type Taint } from "./health.ts"
+import { conditionOf, type Node, type TaintUpdate, type Taint } from "./health.ts"
 
 const notReady = "node.kubernetes.io/not-ready"
 const unreachable = "node.kubernetes.io/unreachable"
@@ -22,33 +22,33 @@ const controlled = [...byCondition.map(({ key }) => key), unschedulable]
 const taintsOf = (node: Node): readonly Taint[] => node.spec?.taints ?? []
 
 /** The delay before retrying a taint update after a conflict, plus up to 100% jitter. */
-const conflictRest = millis(100)
+const conflictDelay = millis(100)
 
 /**
  * The NoSchedule taints to add and remove according to the node's conditions; undefined if there are none. An update in
  * progress is finished first, even if the conditions have changed; the next reconcile then reverts it.
  */
-export function scheduleSwap(node: Node, begun: Swap | undefined): Swap | undefined {
-  const own = scheduleTaintsOf(node)
-  const isOpen = ({ add, remove }: Swap): boolean =>
+export function noScheduleUpdate(node: Node, inProgress: TaintUpdate | undefined): TaintUpdate | undefined {
+  const own = noScheduleTaintsOf(node)
+  const isOpen = ({ add, remove }: TaintUpdate): boolean =>
     add.some((key) => !own.includes(key)) || remove.some((key) => own.includes(key))
-  if (begun && isOpen(begun)) return begun
-  const wanted = byCondition
+  if (inProgress && isOpen(inProgress)) return inProgress
+  const desired = byCondition
     .filter(({ type, status }) => conditionOf(node, type)?.status === status)
     .map(({ key }) => key)
-  if (node.spec?.unschedulable) wanted.push(unschedulable)
-  const swap = { add: wanted.filter((key) => !own.includes(key)), remove: own.filter((key) => !wanted.includes(key)) }
+  if (node.spec?.unschedulable) desired.push(unschedulable)
+  const swap = { add: desired.filter((key) => !own.includes(key)), remove: own.filter((key) => !desired.includes(key)) }
   return isOpen(swap) ? swap : undefined
 }
 
-const scheduleTaintsOf = (node: Node): readonly string[] =>
+const noScheduleTaintsOf = (node: Node): readonly string[] =>
   taintsOf(node)
     .filter(({ key, effect }) => effect === "NoSchedule" && controlled.includes(key))
     .map(({ key }) => key)
 
 /** The next write of a taint update: first the additions, then, on a later reconcile, the removals. */
-export function scheduleTaints(node: Node, { add, remove }: Swap, view: View): Plan | undefined {
-  const own = scheduleTaintsOf(node)
+export function applyNoScheduleUpdate(node: Node, { add, remove }: TaintUpdate, view: View): Plan | undefined {
+  const own = noScheduleTaintsOf(node)
   return swapTaints(
     node,
     view,
@@ -59,39 +59,39 @@ export function scheduleTaints(node: Node, { add, remove }: Swap, view: View): P
 }
 
 /** The NoExecute taint for a node's Ready status; undefined for a ready node. */
-export function executeTaintFor(node: Node): string | undefined {
+export function noExecuteTaintFor(node: Node): string | undefined {
   const ready = conditionOf(node, "Ready")?.status
   return ready === "False" ? notReady : ready === "Unknown" ? unreachable : undefined
 }
 
-export const hasExecuteTaint = (node: Node, key: string): boolean =>
+export const hasEvictionTaint = (node: Node, key: string): boolean =>
   taintsOf(node).some((taint) => taint.key === key && taint.effect === "NoExecute")
 
 /** Adds the NoExecute taint for the node's Ready status, and removes the other one. */
-export function executeTaint(node: Node, view: View): Plan | undefined {
-  const wanted = executeTaintFor(node)
+export function applyNoExecuteTaint(node: Node, view: View): Plan | undefined {
+  const desired = noExecuteTaintFor(node)
   return swapTaints(
     node,
     view,
-    wanted === undefined || hasExecuteTaint(node, wanted) ? [] : [wanted],
-    wrongExecuteTaints(node),
+    desired === undefined || hasEvictionTaint(node, desired) ? [] : [desired],
+    wrongNoExecuteTaints(node),
     "NoExecute",
   )
 }
 
 /** The NoExecute taints that do not match the node's Ready status. */
-export const wrongExecuteTaints = (node: Node): readonly string[] =>
-  executeTaintsOf(node).filter((key) => key !== executeTaintFor(node))
+export const wrongNoExecuteTaints = (node: Node): readonly string[] =>
+  noExecuteTaintsOf(node).filter((key) => key !== noExecuteTaintFor(node))
 
-const executeTaintsOf = (node: Node): readonly string[] =>
-  [notReady, unreachable].filter((key) => hasExecuteTaint(node, key))
+const noExecuteTaintsOf = (node: Node): readonly string[] =>
+  [notReady, unreachable].filter((key) => hasEvictionTaint(node, key))
 
 /** Whether the node has the not-ready or unreachable NoExecute taint. */
-export const hasExecuteTaints = (node: Node): boolean => executeTaintsOf(node).length > 0
+export const isTaintedForEviction = (node: Node): boolean => noExecuteTaintsOf(node).length > 0
 
 /** Removes the not-ready and unreachable NoExecute taints. */
-export const removeExecuteTaints = (node: Node, view: View): Plan | undefined =>
-  swapTaints(node, view, [], executeTaintsOf(node), "NoExecute")
+export const removeNoExecuteTaints = (node: Node, view: View): Plan | undefined =>
+  swapTaints(node, view, [], noExecuteTaintsOf(node), "NoExecute")
 
 function swapTaints(
   node: Node,
@@ -133,7 +133,7 @@ function patchTaints(
         path: `/api/v1/nodes/${name}`,
         body,
         sees: { source: "nodes", key: name },
-        restMicros: conflictRest,
+        restMicros: conflictDelay,
       },
     ],
     because: {

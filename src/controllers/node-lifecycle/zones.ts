@@ -1,7 +1,13 @@
 import { millis, nextOnGrid, type Micros } from "../../base/time.ts"
 import { readOf, settled, type Plan, type View } from "../runtime/contract.ts"
-import { conditionOf, zoneOf, type Counted, type Health, type Node } from "./health.ts"
-import { executeTaint, executeTaintFor, hasExecuteTaint, hasExecuteTaints, removeExecuteTaints } from "./taints.ts"
+import { conditionOf, zoneOf, type ZoneMembership, type Health, type Node } from "./health.ts"
+import {
+  applyNoExecuteTaint,
+  noExecuteTaintFor,
+  hasEvictionTaint,
+  isTaintedForEviction,
+  removeNoExecuteTaints,
+} from "./taints.ts"
 
 /**
  * A zone is healthy, partially disrupted or fully disrupted. When many nodes fail at once, the cause is more likely the
@@ -39,7 +45,11 @@ export const isZoneKey = (key: string): boolean => key.startsWith(prefix)
 export const zoneCounts = (view: View): ZoneCounts => view.memory<ZoneCounts>(zonesKey) ?? {}
 
 /** Moves a node from `before` to `now` in the counts. Empty zones are dropped. */
-export function recount(zones: ZoneCounts, before: Counted | undefined, now: Counted | undefined): ZoneCounts {
+export function recount(
+  zones: ZoneCounts,
+  before: ZoneMembership | undefined,
+  now: ZoneMembership | undefined,
+): ZoneCounts {
   if (before?.zone === now?.zone && before?.as === now?.as) return zones
   const next = { ...zones }
   for (const [counted, by] of [
@@ -59,10 +69,12 @@ export function recount(zones: ZoneCounts, before: Counted | undefined, now: Cou
  * The zones to reconcile after the counts change: those that changed, or all of them if the last zone went down or the
  * first recovered.
  */
-export function concernedZones(before: ZoneCounts, now: ZoneCounts): readonly string[] {
+export function affectedZones(before: ZoneCounts, now: ZoneCounts): readonly string[] {
   if (before === now) return []
   const all = [...new Set([...Object.keys(before), ...Object.keys(now)])].toSorted()
-  return (isAllOut(before) === isAllOut(now) ? all.filter((zone) => before[zone] !== now[zone]) : all).map(zoneKey)
+  return (
+    areAllZonesDown(before) === areAllZonesDown(now) ? all.filter((zone) => before[zone] !== now[zone]) : all
+  ).map(zoneKey)
 }
 
 /**
@@ -71,21 +83,21 @@ export function concernedZones(before: ZoneCounts, now: ZoneCounts): readonly st
  */
 export function reconcileZone(key: string, view: View): Plan {
   const zone = key.slice(prefix.length)
-  const turn = turnAt(view.now, view)
-  if (turn > view.now)
-    return { type: "wait", until: turn, why: "node-lifecycle/eviction-turn", about: { node: "" }, read: [] }
+  const tick = tickAt(view.now, view)
+  if (tick > view.now)
+    return { type: "wait", until: tick, why: "node-lifecycle/eviction-turn", about: { node: "" }, read: [] }
   const zones = zoneCounts(view)
   const nodes = view.list<Node>("nodes").filter((node) => zoneOf(node) === zone)
   if (nodes.length === 0) return { ...settled, remember: { [key]: null } }
-  if (isAllOut(zones)) {
+  if (areAllZonesDown(zones)) {
     // The fault is more likely in the control plane's network than in every node.
-    const marked = nodes.find(hasExecuteTaints)
-    return (marked && removeExecuteTaints(marked, view)) ?? settled
+    const marked = nodes.find(isTaintedForEviction)
+    return (marked && removeNoExecuteTaints(marked, view)) ?? settled
   }
   const [first] = nodes.filter((node) => isWaiting(node, view)).toSorted((a, b) => (since(a) < since(b) ? -1 : 1))
   const spacing = spacingOf(zones[zone])
   if (!first || spacing === undefined) return settled
-  const allowed = turnAt(view.memory<ZoneMemory>(key)?.nextAt ?? view.now, view)
+  const allowed = tickAt(view.memory<ZoneMemory>(key)?.nextAt ?? view.now, view)
   if (allowed > view.now)
     return {
       type: "wait",
@@ -94,17 +106,19 @@ export function reconcileZone(key: string, view: View): Plan {
       about: { node: first.metadata.name },
       read: [readOf(first)],
     }
-  const plan = executeTaint(first, view)
+  const plan = applyNoExecuteTaint(first, view)
   return plan ? { ...plan, remember: { [key]: { nextAt: view.now + spacing } } } : settled
 }
 
 /** The evictor's first tick at or after this time. */
-const turnAt = (at: Micros, view: View): Micros => nextOnGrid(view.beganAt, evictorPeriod, (at - 1) as Micros)
+const tickAt = (at: Micros, view: View): Micros => nextOnGrid(view.beganAt, evictorPeriod, (at - 1) as Micros)
 
 function isWaiting(node: Node, view: View): boolean {
-  const wanted = executeTaintFor(node)
+  const desired = noExecuteTaintFor(node)
   return (
-    wanted !== undefined && !hasExecuteTaint(node, wanted) && view.memory<Health>(node.metadata.name)?.marked === true
+    desired !== undefined &&
+    !hasEvictionTaint(node, desired) &&
+    view.memory<Health>(node.metadata.name)?.marked === true
   )
 }
 
@@ -118,7 +132,7 @@ function spacingOf(count: ZoneCount = { ready: 0, silent: 0 }): number | undefin
 }
 
 /** Whether every zone is fully disrupted. No Pods are evicted then, and NoExecute taints are removed. */
-export function isAllOut(zones: ZoneCounts): boolean {
+export function areAllZonesDown(zones: ZoneCounts): boolean {
   const counts = Object.values(zones)
   return counts.length > 0 && counts.every((count) => zoneState(count) === "FullDisruption")
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from "vitest"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { bodyOf, Desk } from "../../testing/controllers.ts"
+import { bodyOf, ControllerHarness } from "../../testing/controllers.ts"
 import type { Plan } from "../runtime/contract.ts"
 import { casesOf, describeTable, type Row } from "../../testing/tables.ts"
 import { Workloads } from "../../testing/workloads.ts"
@@ -31,9 +31,9 @@ function worldWith(pod: object, more: object = {}): Workloads {
 describe("the pod garbage collector", () => {
   it("deletes the Pods of a missing node after forty seconds", () => {
     const world = worldWith(podOn("node-9"))
-    world.play(`DELETE ${nodes}/node-9\nrun 40s`)
+    world.execute(`DELETE ${nodes}/node-9\nrun 40s`)
     expect(world.object("pods/default/web")).toBeDefined()
-    expect(Workloads.plain(world.play("run 20s"))).toMatchInlineSnapshot(`
+    expect(Workloads.plain(world.execute("run 20s"))).toMatchInlineSnapshot(`
       "pod-garbage-collector patch pods/status web: phase Failed, DisruptionTarget True(DeletionByPodGC)
       pod-garbage-collector delete pods web: going true
       pod-garbage-collector delete pods web"
@@ -42,9 +42,9 @@ describe("the pod garbage collector", () => {
 
   it("keeps the Pods if the node comes back in time", () => {
     const world = worldWith(podOn("node-9"))
-    world.play(`DELETE ${nodes}/node-9\nrun 30s`)
+    world.execute(`DELETE ${nodes}/node-9\nrun 30s`)
     world.create(nodes, node("node-9"))
-    world.play("run 40s")
+    world.execute("run 40s")
     expect(world.object("pods/default/web")).toBeDefined()
   })
 
@@ -52,12 +52,12 @@ describe("the pod garbage collector", () => {
     const world = worldWith(podOn("node-9"), {
       spec: { taints: [{ key: "node.kubernetes.io/out-of-service", effect: "NoExecute" }] },
     })
-    world.play("run 25s\nDELETE /api/v1/namespaces/default/pods/web\nrun 20s")
+    world.execute("run 25s\nDELETE /api/v1/namespaces/default/pods/web\nrun 20s")
     expect(world.object("pods/default/web")).toBeUndefined()
   })
 
   it("force-deletes a terminating Pod that was never bound", () => {
-    const desk = new Desk(podGarbageCollector)
+    const harness = new ControllerHarness(podGarbageCollector)
     const pod = {
       apiVersion: "v1",
       kind: "Pod",
@@ -65,11 +65,13 @@ describe("the pod garbage collector", () => {
       spec: {},
       status: { phase: "Pending" },
     }
-    expect(desk.wakes({ source: "pods", key: "default/web", object: pod, before: undefined })).toEqual(["default/web"])
-    desk.put("pods", pod)
-    expect(desk.look("default/web")).toMatchObject({ type: "wait", until: seconds(20) })
-    desk.now = seconds(20)
-    expect(desk.look("default/web")).toMatchObject({
+    expect(harness.wakes({ source: "pods", key: "default/web", object: pod, before: undefined })).toEqual([
+      "default/web",
+    ])
+    harness.put("pods", pod)
+    expect(harness.reconcile("default/web")).toMatchObject({ type: "wait", until: seconds(20) })
+    harness.now = seconds(20)
+    expect(harness.reconcile("default/web")).toMatchObject({
       type: "write",
       writes: [{ method: "PATCH" }],
       afterwards: { method: "DELETE", body: { gracePeriodSeconds: 0 } },
@@ -77,12 +79,12 @@ describe("the pod garbage collector", () => {
   })
 
   it("is not woken by updates to a running Pod", () => {
-    const desk = new Desk(podGarbageCollector)
-    desk.put("nodes", node("node-1"))
+    const harness = new ControllerHarness(podGarbageCollector)
+    harness.put("nodes", node("node-1"))
     const pod = (phase: string): Pod => ({ ...podOn("node-1"), status: { phase } }) as Pod
-    expect(desk.wakes({ source: "pods", key: "default/web", object: pod("Running"), before: pod("Pending") })).toEqual(
-      [],
-    )
+    expect(
+      harness.wakes({ source: "pods", key: "default/web", object: pod("Running"), before: pod("Pending") }),
+    ).toEqual([])
   })
 })
 
@@ -109,30 +111,31 @@ describeTable("garbage-collection", (cases) => {
     ({ value }) => !["addedClientNodes", "initialClientNodes"].some((field) => given(value as Row, field)),
   )
   test.each(rows.map(({ id, value }) => [id, value as Row] as const))("%s", (_id, value) => {
-    const desk = new Desk(podGarbageCollector)
+    const harness = new ControllerHarness(podGarbageCollector)
     for (const each of given<readonly object[] | undefined>(value, "initialInformerNodes") ?? [])
-      desk.put("nodes", each)
+      harness.put("nodes", each)
     const pods = given<readonly Pod[]>(value, "pods")
-    for (const pod of pods) desk.put("pods", pod)
+    for (const pod of pods) harness.put("pods", pod)
     const keys = pods.flatMap((pod) =>
-      desk.wakes({ source: "pods", key: `default/${pod.metadata.name}`, object: pod, before: undefined }),
+      harness.wakes({ source: "pods", key: `default/${pod.metadata.name}`, object: pod, before: undefined }),
     )
     const deleted: string[] = []
     const patched: string[] = []
-    const look = (): void => {
-      for (const key of new Set([...keys, ...keys.flatMap((each) => desk.look(each).wake ?? [])])) {
-        const plan = desk.look(key)
+    const reconcileAll = (): void => {
+      for (const key of new Set([...keys, ...keys.flatMap((each) => harness.reconcile(each).wake ?? [])])) {
+        const plan = harness.reconcile(key)
         if (plan.type !== "write") continue
         deleted.push(key.slice("default/".length))
         if (plan.afterwards) patched.push(key.slice("default/".length))
       }
     }
-    desk.now = 0 as Micros
-    look()
-    for (const each of given<readonly object[] | undefined>(value, "addedInformerNodes") ?? []) desk.put("nodes", each)
+    harness.now = 0 as Micros
+    reconcileAll()
+    for (const each of given<readonly object[] | undefined>(value, "addedInformerNodes") ?? [])
+      harness.put("nodes", each)
     const [, minutes = "0", rest = "0"] = /^(?:(\d+)m)?(\d+)s$/.exec(given(value, "delay")) ?? []
-    desk.now = seconds(Number(minutes) * 60 + Number(rest))
-    look()
+    harness.now = seconds(Number(minutes) * 60 + Number(rest))
+    reconcileAll()
     expect([deleted, patched]).toEqual([
       given<readonly string[] | undefined>(value, "deletedPodNames") ?? [],
       given<readonly string[] | undefined>(value, "patchedPodNames") ?? [],
@@ -142,11 +145,11 @@ describeTable("garbage-collection", (cases) => {
   test.each(casesOf(cases, "TestGCTerminating").map(({ id, value }) => [id, value as Row] as const))(
     "%s",
     (_id, value) => {
-      const desk = new Desk(podGarbageCollector)
+      const harness = new ControllerHarness(podGarbageCollector)
       for (const { name, readyCondition, taints } of given<
         readonly { name: string; readyCondition: string; taints?: object[] }[]
       >(value, "nodes"))
-        desk.put("nodes", {
+        harness.put("nodes", {
           metadata: { name },
           spec: { taints },
           status: { conditions: [{ type: "Ready", status: readyCondition }] },
@@ -154,7 +157,7 @@ describeTable("garbage-collection", (cases) => {
       const pods = given<readonly { name: string; nodeName: string; phase: string }[]>(value, "pods")
       // The table omits that Pods whose names start with b are terminating.
       for (const { name, nodeName, phase } of pods)
-        desk.put("pods", {
+        harness.put("pods", {
           metadata: {
             name,
             namespace: "default",
@@ -163,10 +166,10 @@ describeTable("garbage-collection", (cases) => {
           spec: { nodeName },
           status: { phase },
         })
-      desk.now = 0 as Micros
-      const plans = pods.map(({ name }) => [name, desk.look(`default/${name}`)] as const)
-      const named = (isSo: (plan: Plan & { type: "write" }) => boolean): readonly string[] =>
-        plans.flatMap(([name, plan]) => (plan.type === "write" && isSo(plan) ? [name] : []))
+      harness.now = 0 as Micros
+      const plans = pods.map(({ name }) => [name, harness.reconcile(`default/${name}`)] as const)
+      const named = (matches: (plan: Plan & { type: "write" }) => boolean): readonly string[] =>
+        plans.flatMap(([name, plan]) => (plan.type === "write" && matches(plan) ? [name] : []))
       expect([named(() => true), named(({ afterwards }) => afterwards !== undefined)]).toEqual([
         given(value, "deletedPodNames"),
         given(value, "patchedPodNames"),
@@ -177,15 +180,15 @@ describeTable("garbage-collection", (cases) => {
   test.each(
     casesOf(cases, "TestGCInspectingPatchedPodBeforeDeletion").map(({ id, value }) => [id, value as Row] as const),
   )("%s", (_id, value) => {
-    const desk = new Desk(podGarbageCollector)
-    desk.put("pods", given(value, "pod"))
-    desk.now = 0 as Micros
-    desk.look("node/deletedNode")
-    desk.now = seconds(40)
-    desk.look("node/deletedNode")
-    const { status } = bodyOf(desk.look("default/testPod")) as Pod
-    const wanted = given<Pod>(value, "expectedPatchedPod").status
+    const harness = new ControllerHarness(podGarbageCollector)
+    harness.put("pods", given(value, "pod"))
+    harness.now = 0 as Micros
+    harness.reconcile("node/deletedNode")
+    harness.now = seconds(40)
+    harness.reconcile("node/deletedNode")
+    const { status } = bodyOf(harness.reconcile("default/testPod")) as Pod
+    const desired = given<Pod>(value, "expectedPatchedPod").status
     const { lastTransitionTime: _time, ...condition } = status.conditions?.[0] ?? { type: "", status: "" }
-    expect([status.phase, condition]).toEqual([wanted.phase, wanted.conditions?.at(-1)])
+    expect([status.phase, condition]).toEqual([desired.phase, desired.conditions?.at(-1)])
   })
 })

@@ -10,7 +10,7 @@ import {
   sources,
   type Controller,
   type Plan,
-  type Seen,
+  type SourceChange,
   type View,
   type Write,
 } from "../runtime/contract.ts"
@@ -41,10 +41,10 @@ export const podGarbageCollector: Controller = {
   burst: 30,
   workers: 1,
   watches: ["pods", "nodes"],
-  wakes: (seen, view) => (seen.source === "nodes" ? wokenByNode(seen, view) : wokenByPod(seen, view)),
+  wakes: (seen, view) => (seen.source === "nodes" ? keysForNode(seen, view) : keysForPod(seen, view)),
   reconcile(key, view) {
-    if (key === allTerminated) return thinOut(view)
-    return key.startsWith(nodePrefix) ? judgeNode(key, view) : judgePod(key, view)
+    if (key === allTerminated) return collectTerminated(view)
+    return key.startsWith(nodePrefix) ? reconcileNode(key, view) : reconcilePod(key, view)
   },
 }
 
@@ -52,7 +52,7 @@ const allTerminated = "terminated"
 const nodePrefix = "node/"
 const nodeKey = (name: string): string => nodePrefix + name
 
-function wokenByNode({ key, object, before }: Seen, view: View): readonly string[] {
+function keysForNode({ key, object, before }: SourceChange, view: View): readonly string[] {
   if (!object) return [nodeKey(key)]
   const facts = (node: Node | undefined): string => (node ? `${isReady(node)} ${isOutOfService(node)}` : "")
   const [now, old] = [object as Node, before as Node | undefined]
@@ -60,15 +60,15 @@ function wokenByNode({ key, object, before }: Seen, view: View): readonly string
   return [nodeKey(key), ...(isOutOfService(now) ? view.by<Pod>("pods", "node", key).map(podKey) : [])]
 }
 
-function wokenByPod({ key, object, before }: Seen, view: View): readonly string[] {
+function keysForPod({ key, object, before }: SourceChange, view: View): readonly string[] {
   const [pod, old] = [object as Pod | undefined, before as Pod | undefined]
   if (!pod) return []
-  const woken: string[] = []
+  const keys: string[] = []
   const { nodeName } = pod.spec
-  if (nodeName && !view.get("nodes", nodeName) && !old?.spec.nodeName) woken.push(nodeKey(nodeName))
-  if (pod.metadata.deletionTimestamp !== undefined && old?.metadata.deletionTimestamp === undefined) woken.push(key)
-  if (hasEnded(pod) && !(old && hasEnded(old)) && view.count("pods") > terminatedMax) woken.push(allTerminated)
-  return woken
+  if (nodeName && !view.get("nodes", nodeName) && !old?.spec.nodeName) keys.push(nodeKey(nodeName))
+  if (pod.metadata.deletionTimestamp !== undefined && old?.metadata.deletionTimestamp === undefined) keys.push(key)
+  if (hasEnded(pod) && !(old && hasEnded(old)) && view.count("pods") > terminatedMax) keys.push(allTerminated)
+  return keys
 }
 
 const podKey = ({ metadata }: Pod): string => `${metadata.namespace}/${metadata.name}`
@@ -78,20 +78,20 @@ const isOutOfService = (node: Node): boolean =>
   !isReady(node) && node.spec?.taints?.some((taint) => taint.key === outOfService) === true
 
 /** The next tick of the collection period, or now if this is one. */
-function nextLook({ now, beganAt }: View): Micros {
+function nextTick({ now, beganAt }: View): Micros {
   const since = now - beganAt
   return (beganAt + Math.ceil(since / period) * period) as Micros
 }
 
 /** A node found missing has 40 s to come back before its Pods are deleted. */
-function judgeNode(key: string, view: View): Plan {
+function reconcileNode(key: string, view: View): Plan {
   const name = key.slice(nodePrefix.length)
   const pods = view.by<Pod>("pods", "node", name)
   if (view.get("nodes", name) || pods.length === 0) return { ...settled, remember: { [key]: null } }
   const read = pods.map(readOf)
-  const look = nextLook(view)
-  if (look > view.now)
-    return { type: "wait", until: look, why: "pod-garbage-collector/next-look", about: { until: look }, read }
+  const tick = nextTick(view)
+  if (tick > view.now)
+    return { type: "wait", until: tick, why: "pod-garbage-collector/next-look", about: { until: tick }, read }
   const missing = view.memory<Missing>(key) ?? { until: (view.now + quarantine) as Micros }
   const remember = { [key]: missing }
   if (view.now < missing.until)
@@ -106,32 +106,32 @@ function judgeNode(key: string, view: View): Plan {
   return { ...settled, wake: pods.map(podKey), remember }
 }
 
-function judgePod(key: string, view: View): Plan {
+function reconcilePod(key: string, view: View): Plan {
   const pod = view.get<Pod>("pods", key)
   if (!pod) return settled
   const { nodeName = "" } = pod.spec
   const node = view.get<Node>("nodes", nodeName)
   const missing = view.memory<Missing>(nodeKey(nodeName))
   if (nodeName && !node && missing && missing.until <= view.now)
-    return end(pod, "pod-garbage-collector/orphaned", view, "PodGC: node no longer exists")
+    return forceDelete(pod, "pod-garbage-collector/orphaned", view, "PodGC: node no longer exists")
   if (view.memory(allTerminated) !== undefined && hasEnded(pod) && surplus(view).includes(pod))
-    return end(pod, "pod-garbage-collector/too-many-ended", view)
+    return forceDelete(pod, "pod-garbage-collector/too-many-ended", view)
   if (pod.metadata.deletionTimestamp === undefined) return settled
   if (nodeName && !(node && isOutOfService(node))) return settled
-  const look = nextLook(view)
+  const tick = nextTick(view)
   const say = nodeName ? "pod-garbage-collector/out-of-service" : "pod-garbage-collector/never-bound"
-  return look > view.now
-    ? { type: "wait", until: look, why: "pod-garbage-collector/next-look", about: { until: look }, read: [readOf(pod)] }
-    : end(pod, say, view)
+  return tick > view.now
+    ? { type: "wait", until: tick, why: "pod-garbage-collector/next-look", about: { until: tick }, read: [readOf(pod)] }
+    : forceDelete(pod, say, view)
 }
 
 /** On each tick, queues the terminated Pods over the threshold for deletion. */
-function thinOut(view: View): Plan {
+function collectTerminated(view: View): Plan {
   const pods = surplus(view)
   if (pods.length === 0) return { ...settled, remember: { [allTerminated]: null } }
-  const look = nextLook(view)
-  if (look > view.now)
-    return { type: "wait", until: look, why: "pod-garbage-collector/next-look", about: { until: look }, read: [] }
+  const tick = nextTick(view)
+  if (tick > view.now)
+    return { type: "wait", until: tick, why: "pod-garbage-collector/next-look", about: { until: tick }, read: [] }
   return { ...settled, wake: pods.map(podKey), remember: { [allTerminated]: true } }
 }
 
@@ -146,7 +146,7 @@ export function excess(pods: readonly Pod[], max: number): readonly Pod[] {
 }
 
 /** Marks a Pod as Failed, since no kubelet will, and deletes it with no grace period. */
-function end(pod: Pod, say: string, view: View, message?: string): Plan {
+function forceDelete(pod: Pod, say: string, view: View, message?: string): Plan {
   const { namespace, name, uid = "", generation } = pod.metadata
   const path = objectPath(sources.pods, namespace, name)
   const remove: Write = {

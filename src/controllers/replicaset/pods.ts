@@ -49,7 +49,7 @@ export interface Ranked {
  * ready, lower pod-deletion-cost, more related Pods on the node, ready for a shorter time (by powers of two), more
  * restarts, and younger. Upstream: controller_utils' ActivePodsWithRanks.
  */
-export function byWorth(now: Instant): (a: Ranked, b: Ranked) => number {
+export function byDeletionOrder(now: Instant): (a: Ranked, b: Ranked) => number {
   return (a, b) => {
     const coarse = value(a.pod) - value(b.pod) || deletionCost(a.pod) - deletionCost(b.pod) || b.rank - a.rank
     if (coarse !== 0) return coarse
@@ -57,7 +57,7 @@ export function byWorth(now: Instant): (a: Ranked, b: Ranked) => number {
     return (
       (bothReady ? byAge(a.pod, b.pod, readySince, now) : 0) ||
       byRestarts(a.pod, b.pod) ||
-      byAge(a.pod, b.pod, bornAt, now)
+      byAge(a.pod, b.pod, createdAt, now)
     )
   }
 }
@@ -69,7 +69,7 @@ const value = (pod: Pod): number =>
   (pod.spec?.nodeName ? 100 : 0) + (phases[phaseOf(pod)] ?? 0) * 10 + (isReady(pod) ? 1 : 0)
 
 const readySince = (pod: Pod): Instant | undefined => instantOf(readyCondition(pod)?.lastTransitionTime)
-const bornAt = ({ metadata }: Pod): Instant | undefined => instantOf(metadata.creationTimestamp)
+const createdAt = ({ metadata }: Pod): Instant | undefined => instantOf(metadata.creationTimestamp)
 
 function deletionCost({ metadata }: Pod): number {
   const text = metadata.annotations?.["controller.kubernetes.io/pod-deletion-cost"] ?? ""

@@ -5,7 +5,7 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { ReplicaSet } from "../../api/kinds/apps/replica-set.ts"
 import { describeTable, type Case, type Row } from "../../testing/tables.ts"
 import { conditionIn, withCondition, withoutCondition } from "../conditions.ts"
-import { availableAt, byWorth, isActive, nextAvailability, type Ranked } from "./pods.ts"
+import { availableAt, byDeletionOrder, isActive, nextAvailability, type Ranked } from "./pods.ts"
 import { podsToDelete } from "./replicaset.ts"
 import { statusOf } from "./status.ts"
 
@@ -58,7 +58,7 @@ function agrees(item: Case): boolean | undefined {
         named(
           given<readonly Pod[]>(value, "pods")
             .map((pod): Ranked => ({ pod, rank: 0 }))
-            .toSorted(byWorth(nowOf(item)))
+            .toSorted(byDeletionOrder(nowOf(item)))
             .map(({ pod }) => pod),
         ),
         given(value, "wantOrder"),
@@ -89,18 +89,18 @@ function statusIn(value: Row, item: Case): Record<string, unknown> {
     nowOf(item),
     failure && { message: failure.$error },
   )
-  const told = (conditions ?? []).map((condition) =>
+  const untimed = (conditions ?? []).map((condition) =>
     Object.fromEntries(Object.entries(condition).filter(([field]) => field !== "lastTransitionTime")),
   )
   return {
     ...rest,
     ...(given(value, "enableDeploymentReplicaSetTerminatingReplicas") ? { terminatingReplicas } : {}),
-    ...(told.length > 0 ? { conditions: told } : {}),
+    ...(untimed.length > 0 ? { conditions: untimed } : {}),
   }
 }
 
 function inOrder(value: Row, now: Instant): boolean {
-  const compare = byWorth(now)
+  const compare = byDeletionOrder(now)
   if (given(value, "p1"))
     return (
       compare({ pod: given(value, "p1"), rank: 0 }, { pod: given(value, "p2") ?? given(value, "p1"), rank: 0 }) === 0
@@ -117,7 +117,7 @@ function waits(pods: readonly Pod[], value: Row, now: Instant): boolean {
 }
 
 /** Checks a call recorded from upstream's tests against its recorded results. */
-function answers({ value }: Case): boolean | undefined {
+function matchesRecordedCall({ value }: Case): boolean | undefined {
   const {
     function: name,
     arguments: args,
@@ -151,20 +151,20 @@ function answers({ value }: Case): boolean | undefined {
  * Upstream tests that do not apply here. Related Pods are covered by the deletion order, and upstream's owner index
  * also returns orphans.
  */
-const unanswered = ["TestFilterPodsByOwner", "TestGetReplicaSetsWithSameController"]
+const skippedTests = ["TestFilterPodsByOwner", "TestGetReplicaSetsWithSameController"]
 /** Covered in ownership.test.ts. */
-const elsewhere = ["TestPodControllerLookup"]
+const coveredElsewhere = ["TestPodControllerLookup"]
 
 describeTable("replicaset", (cases) => {
   test("skips only the listed upstream tests", () => {
     const open = cases.filter((item) => agrees(item) === undefined && !isOld(item)).map(({ test: name }) => name)
-    expect(new Set(open)).toEqual(new Set([...unanswered, ...elsewhere]))
+    expect(new Set(open)).toEqual(new Set([...skippedTests, ...coveredElsewhere]))
   })
 })
 
 for (const [table, judge] of [
   ["replicaset", agrees],
-  ["replicaset-calls", answers],
+  ["replicaset-calls", matchesRecordedCall],
 ] as const) {
   describeTable(table, (cases) => {
     const judged = cases.flatMap((item) => {

@@ -60,7 +60,7 @@ describe("a ReplicaSet", () => {
     expect(world.object("poddisruptionbudgets/default/old")).toMatchObject({
       status: { expectedPods: 2, disruptionsAllowed: 1 },
     })
-    world.play(`DELETE ${path}/old\nrun 5s`)
+    world.execute(`DELETE ${path}/old\nrun 5s`)
     expect(world.all("Pod").filter(({ metadata }) => !("deletionTimestamp" in (metadata as object)))).toEqual([])
   })
 
@@ -125,7 +125,8 @@ describe("a ReplicaSet", () => {
     world.create(sets, setOf(1))
     world.ready()
     const [pod] = world.pods
-    expect(Workloads.plain(world.play(`DELETE /api/v1/namespaces/default/pods/${pod}\nrun 1s`))).toMatchInlineSnapshot(`
+    expect(Workloads.plain(world.execute(`DELETE /api/v1/namespaces/default/pods/${pod}\nrun 1s`)))
+      .toMatchInlineSnapshot(`
       "admin delete pods rs-…: going true
       replicaset-controller create pods rs-…: owner rs, phase Pending"
     `)
@@ -135,7 +136,7 @@ describe("a ReplicaSet", () => {
     const world = new Workloads({ hide: / events |pods / })
     world.create(sets, setOf(1, { minReadySeconds: 20 }))
     expect(world.ready()).toMatchInlineSnapshot(`"   9.2  replicaset-controller update replicasets/status rs: ready 1"`)
-    expect(world.play("run 20s")).toMatchInlineSnapshot(
+    expect(world.execute("run 20s")).toMatchInlineSnapshot(
       `"  20.0  replicaset-controller update replicasets/status rs: available 1"`,
     )
   })

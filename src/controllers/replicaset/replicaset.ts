@@ -6,45 +6,46 @@ import { controllerOf } from "../../api/meta.ts"
 import { collectionPath, objectPath } from "../../api/path.ts"
 import { involving, type EventDraft } from "../../client/event-correlation.ts"
 import {
-  closedKey,
-  named,
+  namespaceTerminatingKey,
+  listNames,
   readMax,
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   sources,
   type Controller,
   type Plan,
   type Source,
-  type Told,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
-import { claim, managedBy, ownersOf, wantedBy, type Managing } from "../ownership.ts"
+import { claim, controllerRefTo, ownersOf, adoptersOf, type ControllerKind } from "../ownership.ts"
 import { filtersOf } from "./filters.ts"
-import { byWorth, isActive, nextAvailability, type Ranked } from "./pods.ts"
+import { byDeletionOrder, isActive, nextAvailability, type Ranked } from "./pods.ts"
 import { isCurrent, statusOf, type Status } from "./status.ts"
 import { checkReplicaSetWrites } from "./invariants.ts"
 
 /** The kind that a controller instance manages, its informer, and its service account. */
-interface Owners {
-  readonly kind: Managing
+interface OwnerKind {
+  readonly kind: ControllerKind
   readonly source: Source
   readonly account: string
 }
 
-const sets: Owners = {
+const replicaSetKind: OwnerKind = {
   kind: { apiVersion: "apps/v1", kind: "ReplicaSet" },
   source: "replicaSets",
   account: "replicaset-controller",
 }
-const older: Owners = {
+const replicationControllerKind: OwnerKind = {
   kind: { apiVersion: "v1", kind: "ReplicationController" },
   source: "replicationControllers",
   account: "replication-controller",
 }
 
-const ownersLike = ({ kind }: ReplicaSet): Owners => (kind === older.kind.kind ? older : sets)
+const ownerKindOf = ({ kind }: ReplicaSet): OwnerKind =>
+  kind === replicationControllerKind.kind.kind ? replicationControllerKind : replicaSetKind
 
 /** The most Pods to create or delete in one reconcile. */
 const burst = 500
@@ -53,11 +54,11 @@ const burst = 500
  * The ReplicaSet controller: maintains the desired number of Pods, adopts matching orphans, and releases Pods that no
  * longer match. Woken by changes to ReplicaSets, their Pods, and orphaned Pods that they select.
  */
-export const replicaSet: Controller = controllerOver("replicaset", sets)
+export const replicaSet: Controller = controllerOver("replicaset", replicaSetKind)
 /** A second instance of the same controller manages the legacy ReplicationControllers. */
-export const replicationController: Controller = controllerOver("replicationcontroller", older)
+export const replicationController: Controller = controllerOver("replicationcontroller", replicationControllerKind)
 
-function controllerOver(name: string, { kind, source: own, account }: Owners): Controller {
+function controllerOver(name: string, { kind, source: own, account }: OwnerKind): Controller {
   return {
     name,
     account,
@@ -67,7 +68,7 @@ function controllerOver(name: string, { kind, source: own, account }: Owners): C
     watches: [own, "pods"],
     wakes({ source, key, object, before }, view) {
       if (source === own) return [key]
-      return [...ownersOf(own, kind.kind, view, before, object), ...wantedBy(own, view, object, before)]
+      return [...ownersOf(own, kind.kind, view, before, object), ...adoptersOf(own, view, object, before)]
     },
     checkWrites: checkReplicaSetWrites(own),
     reconcile: (key, view) => reconcile(key, view, own),
@@ -76,10 +77,10 @@ function controllerOver(name: string, { kind, source: own, account }: Owners): C
 
 function reconcile(key: string, view: View, source: Source): Plan {
   const set = view.get<ReplicaSet>(source, key)
-  if (!set) return { ...settled, remember: { [closedKey(key)]: null } }
+  if (!set) return { ...settled, remember: { [namespaceTerminatingKey(key)]: null } }
   const { mine, changes } = claim<Pod>(set, view, {
     source: "pods",
-    of: ownersLike(set).kind,
+    of: ownerKindOf(set).kind,
     ignore: (pod) => !isActive(pod),
   })
   if (changes.length > 0)
@@ -100,9 +101,9 @@ function reconcile(key: string, view: View, source: Source): Plan {
   const surplus = active.length - (set.spec?.replicas ?? 1)
   // After a terminating namespace refuses a create, upstream keeps expecting the Pod for five minutes and creates
   // nothing meanwhile.
-  const isFutile = surplus < 0 && view.memory(closedKey(key)) === true
-  if (surplus !== 0 && !isFutile && set.metadata.deletionTimestamp === undefined) {
-    const otherwise = { otherwise: statusWrite(set, status({ message: serverWords })) }
+  const isCreateBlocked = surplus < 0 && view.memory(namespaceTerminatingKey(key)) === true
+  if (surplus !== 0 && !isCreateBlocked && set.metadata.deletionTimestamp === undefined) {
+    const otherwise = { otherwise: statusWrite(set, status({ message: serverMessagePlaceholder })) }
     return { ...(surplus < 0 ? grow(set, active) : shrink(set, active, surplus, view)), ...last, ...otherwise }
   }
   if (last.afterwards)
@@ -130,8 +131,8 @@ function grow(set: ReplicaSet, active: readonly Pod[]): Plan & { type: "write" }
     path: collectionPath(sources.pods, set.metadata.namespace),
     body: podOf(set),
     sees: { source: "pods" },
-    done: told(set, "Normal", "SuccessfulCreate", "Created pod: {name}"),
-    refused: told(set, "Warning", "FailedCreate", `Error creating: ${serverWords}`),
+    done: newEvent(set, "Normal", "SuccessfulCreate", "Created pod: {name}"),
+    refused: newEvent(set, "Warning", "FailedCreate", `Error creating: ${serverMessagePlaceholder}`),
   }
   const writes = Array.from({ length: Math.min(missing, burst) }, () => write)
   return {
@@ -158,7 +159,7 @@ function podOf(set: ReplicaSet): JsonObject {
       ...(labels ? { labels } : {}),
       ...(annotations ? { annotations } : {}),
       ...(finalizers ? { finalizers } : {}),
-      ownerReferences: [{ ...managedBy(ownersLike(set).kind, set) }],
+      ownerReferences: [{ ...controllerRefTo(ownerKindOf(set).kind, set) }],
     } as JsonObject,
     spec: (spec ?? {}) as Json,
   }
@@ -170,8 +171,8 @@ function shrink(set: ReplicaSet, active: readonly Pod[], surplus: number, view: 
     method: "DELETE",
     path: objectPath(sources.pods, set.metadata.namespace, name),
     sees: { source: "pods" },
-    done: told(set, "Normal", "SuccessfulDelete", `Deleted pod: ${name}`),
-    refused: told(set, "Warning", "FailedDelete", `Error deleting: ${serverWords}`),
+    done: newEvent(set, "Normal", "SuccessfulDelete", `Deleted pod: ${name}`),
+    refused: newEvent(set, "Warning", "FailedDelete", `Error deleting: ${serverMessagePlaceholder}`),
   }))
   return {
     type: "write",
@@ -183,7 +184,7 @@ function shrink(set: ReplicaSet, active: readonly Pod[], surplus: number, view: 
         wanted: set.spec?.replicas ?? 1,
         present: active.length,
         surplus,
-        victims: named(victims),
+        victims: listNames(victims),
       },
       read: [set, ...victims.slice(0, readMax)].map(readOf),
     },
@@ -198,11 +199,12 @@ export function podsToDelete(
   { instant }: Pick<View, "instant">,
 ): readonly Pod[] {
   if (count >= pods.length) return pods.slice(0, count)
-  const crowd = new Map<string, number>()
-  for (const { spec } of related) crowd.set(spec?.nodeName ?? "", (crowd.get(spec?.nodeName ?? "") ?? 0) + 1)
-  const ranked = pods.map((pod): Ranked => ({ pod, rank: crowd.get(pod.spec?.nodeName ?? "") ?? 0 }))
+  const podsPerNode = new Map<string, number>()
+  for (const { spec } of related)
+    podsPerNode.set(spec?.nodeName ?? "", (podsPerNode.get(spec?.nodeName ?? "") ?? 0) + 1)
+  const ranked = pods.map((pod): Ranked => ({ pod, rank: podsPerNode.get(pod.spec?.nodeName ?? "") ?? 0 }))
   return ranked
-    .toSorted(byWorth(instant))
+    .toSorted(byDeletionOrder(instant))
     .slice(0, count)
     .map(({ pod }) => pod)
 }
@@ -214,7 +216,7 @@ function relatedPods(set: ReplicaSet, active: readonly Pod[], view: View): reado
   const owner = controllerOf(set)
   if (!owner) return active
   const siblings = view
-    .by<ReplicaSet>(ownersLike(set).source, "owner", owner.uid)
+    .by<ReplicaSet>(ownerKindOf(set).source, "owner", owner.uid)
     .filter((each) => controllerOf(each)?.uid === owner.uid)
   return siblings.flatMap(({ metadata: { uid = "" } }) =>
     view.by<Pod>("pods", "owner", uid).filter((pod) => controllerOf(pod)?.uid === uid && isActive(pod)),
@@ -223,7 +225,7 @@ function relatedPods(set: ReplicaSet, active: readonly Pod[], view: View): reado
 
 function statusWrite(set: ReplicaSet, status: Status): Write {
   const { namespace, name } = set.metadata
-  const { source } = ownersLike(set)
+  const { source } = ownerKindOf(set)
   return {
     method: "PUT",
     path: objectPath(sources[source], namespace, name, "status"),
@@ -245,7 +247,7 @@ function awaitAvailability(set: ReplicaSet, active: readonly Pod[], view: View):
   }
 }
 
-function told(set: ReplicaSet, type: EventDraft["type"], reason: string, message: string): Told {
-  const { kind, account } = ownersLike(set)
+function newEvent(set: ReplicaSet, type: EventDraft["type"], reason: string, message: string): ControllerEvent {
+  const { kind, account } = ownerKindOf(set)
   return { component: account, draft: { involved: involving(kind, set.metadata), type, reason, message } }
 }

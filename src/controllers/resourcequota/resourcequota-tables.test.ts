@@ -5,7 +5,7 @@ import { counterOf } from "../../api/rules/quota-counters.ts"
 import { sameAmounts, usedOf, type Quota } from "../../api/rules/quotas.ts"
 import type { ResourceList } from "../../api/rules/resources.ts"
 import { formatQuantity } from "../../base/quantity.ts"
-import { describeJudged, type Judges, type Row } from "../../testing/tables.ts"
+import { describeRows, type RowCheckers, type Row } from "../../testing/tables.ts"
 
 /** When upstream's tests were recorded. */
 const now = parseInstant("2026-11-20T19:21:44Z") as Instant
@@ -43,7 +43,7 @@ interface Columns {
 }
 const columnsOf = (row: Row): Columns => row as unknown as Columns
 
-const judges: Judges = {
+const checks: RowCheckers = {
   TestSyncResourceQuota(row) {
     const { quota, items, status, errorGVR } = columnsOf(row)
     if (errorGVR.Resource) return undefined
@@ -66,9 +66,9 @@ const judges: Judges = {
 /** A quota counts a Pod's spec, where upstream counts the larger of spec and status during a resize. */
 const knownFailures = [2, 3].map((row) => `quota_v1_evaluator_core/TestPodEvaluatorUsageResourceResize/${row}`)
 
-describeJudged(
+describeRows(
   "resource-quota",
-  judges,
+  checks,
   [
     // Tests of upstream's queues and configuration, and of device claims, which are not simulated.
     "TestAddQuota",

@@ -21,20 +21,20 @@ const statusOf = (world: Workloads): object => ({
 })
 
 /** Creates an object and returns the API server's error message, or "well" on success. */
-function made(world: Workloads, path: string, object: object): string {
+function create(world: Workloads, path: string, object: object): string {
   world.create(path, object)
   return (world.responses.at(-1)?.body as Status | undefined)?.message ?? "well"
 }
 
 const makePod = (world: Workloads, name: string, resources: object = {}, spec: object = {}): string =>
-  made(world, `${core}/pods`, {
+  create(world, `${core}/pods`, {
     apiVersion: "v1",
     kind: "Pod",
     metadata: { name },
     spec: { containers: [{ name: "web", image: "nginx", resources }], ...spec },
   })
 const makeMap = (world: Workloads, name: string, query = ""): string =>
-  made(world, `${core}/configmaps${query}`, { apiVersion: "v1", kind: "ConfigMap", metadata: { name } })
+  create(world, `${core}/configmaps${query}`, { apiVersion: "v1", kind: "ConfigMap", metadata: { name } })
 
 describe("a resource quota", () => {
   it("counts new objects immediately, rejects those over the limit, and releases deleted ones", () => {
@@ -51,7 +51,7 @@ describe("a resource quota", () => {
     expect(makePod(world, "b")).toContain(
       'pods "b" is forbidden: failed quota: few: must specify requests.cpu for: web',
     )
-    world.play(`DELETE ${core}/pods/a {"gracePeriodSeconds":0}\nrun 1s`)
+    world.execute(`DELETE ${core}/pods/a {"gracePeriodSeconds":0}\nrun 1s`)
     expect(statusOf(world)).toMatchObject({ used: { pods: "0", "requests.cpu": "0" } })
   })
 
@@ -63,11 +63,11 @@ describe("a resource quota", () => {
       metadata: { name: "web" },
       spec: { replicas: 12, selector: { matchLabels: { app: "web" } }, template: templateOf({ app: "web" }) },
     })
-    world.play("run 20s")
+    world.execute("run 20s")
     expect(world.pods).toHaveLength(5)
     expect(statusOf(world)).toMatchObject({ used: { pods: "5" } })
     world.patch(`${core}/resourcequotas/few`, { spec: { hard: { pods: "7" } } })
-    world.play("run 120s")
+    world.execute("run 120s")
     expect(world.pods).toHaveLength(7)
   })
 

@@ -109,7 +109,7 @@ export function watchedOf(source: AnySource): Watched {
 }
 
 /** One change of an object that a controller watches. */
-export interface Seen<S extends AnySource = Source> {
+export interface SourceChange<S extends AnySource = Source> {
   readonly source: S
   readonly key: string
   readonly object: ApiObject | undefined
@@ -117,7 +117,7 @@ export interface Seen<S extends AnySource = Source> {
 }
 
 /** A change, with the event that caused it. */
-export interface News extends Seen<AnySource> {
+export interface CausedChange extends SourceChange<AnySource> {
   readonly cause: EventId
 }
 
@@ -137,7 +137,7 @@ export interface View {
   inNamespace<T extends ApiObject>(source: Source, namespace: string): readonly T[]
   count(source: Source): number
   /** Whether the informer of a custom resource type has synced. */
-  knows(source: CustomSource): boolean
+  hasSynced(source: CustomSource): boolean
   /** The value that an earlier reconcile stored under this key. */
   memory<T>(key: string): T | undefined
 }
@@ -185,12 +185,12 @@ export interface Write {
    */
   readonly keep?: string
   /** The Event to record on success. "{name}" is replaced by the name of the object in the response. */
-  readonly done?: Told
+  readonly done?: ControllerEvent
   /**
    * The Event to record if the request is refused. {@link serverMessagePlaceholder} is replaced by the server's
    * message.
    */
-  readonly refused?: Told
+  readonly refused?: ControllerEvent
   /**
    * After a conflict, the key waits this long plus up to 100% jitter, instead of the queue's back-off. For controllers
    * with their own retry loop.
@@ -202,30 +202,30 @@ export interface Write {
  * The memory key that is set when a create for this key is refused because its namespace is terminating. A controller
  * that reads it must clear it along with the key.
  */
-export const closedKey = (key: string): string => `${key}|closed`
+export const namespaceTerminatingKey = (key: string): string => `${key}|closed`
 
 /**
  * In an Event or a request body, this is replaced by the server's error message. No other text contains this character.
  */
-export const serverWords = "\u0000"
+export const serverMessagePlaceholder = "\u0000"
 
 /** An Event to record, and the component that reports it. */
-export interface Told {
+export interface ControllerEvent {
   readonly component: string
   readonly draft: EventDraft
 }
 
-interface Aside {
+interface SideEffects {
   /** Values to store in memory for later reconciles, by key. null deletes an entry. */
   readonly remember?: Readonly<Record<string, unknown>>
   /** Recorded immediately, or after the plan's writes have succeeded. */
-  readonly events?: readonly Told[]
+  readonly events?: readonly ControllerEvent[]
   /** Other keys of this controller to queue. */
   readonly wake?: readonly string[]
 }
 
 /** The ordering of a plan's writes. By default they are all sent at once. */
-interface Stages {
+interface WriteOrdering {
   /**
    * Starts with one write and doubles the batch while all succeed, since an error that refuses the first is likely to
    * refuse them all.
@@ -246,15 +246,16 @@ interface Stages {
 
 /** The result of reconciling a key. */
 export type Plan =
-  | ({ readonly type: "write"; readonly writes: readonly Write[]; readonly because: Evidence } & Stages & Aside)
+  | ({ readonly type: "write"; readonly writes: readonly Write[]; readonly because: Evidence } & WriteOrdering &
+      SideEffects)
   | ({
       readonly type: "wait"
       readonly until: Micros
       readonly why: string
       readonly about?: JsonObject
       readonly read: readonly Read[]
-    } & Aside)
-  | ({ readonly type: "settled" } & Aside)
+    } & SideEffects)
+  | ({ readonly type: "settled" } & SideEffects)
 
 export const settled: Plan = Object.freeze({ type: "settled" })
 
@@ -272,11 +273,11 @@ export interface Controller {
   readonly workers: number
   readonly watches: readonly Source[]
   /** The keys to queue for a change. */
-  readonly wakes: (seen: Seen, view: View) => readonly string[]
+  readonly wakes: (change: SourceChange, view: View) => readonly string[]
   /** Like `wakes`, for a controller that watches all custom resources. */
-  readonly wakesByCustom?: (seen: Seen<CustomSource>, view: View) => readonly string[]
+  readonly wakesByCustom?: (change: SourceChange<CustomSource>, view: View) => readonly string[]
   /** Keys whose changes are batched: each is reconciled `micros` after its first change. */
-  readonly gathers?: { readonly micros: Micros; readonly wakes: Controller["wakes"] }
+  readonly batching?: { readonly micros: Micros; readonly wakes: Controller["wakes"] }
   /** The initial memory, computed once the caches have synced and before any key is reconciled. */
   readonly begin?: (view: View) => Readonly<Record<string, unknown>>
   readonly reconcile: (key: string, view: View) => Plan
@@ -288,7 +289,7 @@ export interface Controller {
 export const readMax = 20
 
 /** Lists the names of the first few objects, with the total if there are more. */
-export const named = (objects: readonly ApiObject[]): string => {
+export const listNames = (objects: readonly ApiObject[]): string => {
   const names = objects.slice(0, 5).map(({ metadata }) => metadata.name)
   return objects.length > names.length ? `${names.join(", ")} … (${objects.length})` : names.join(", ")
 }

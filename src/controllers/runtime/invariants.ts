@@ -10,6 +10,6 @@ export function checkPlan(controller: Controller, key: string, view: View, plan:
   controller.checkWrites(key, view, [...writes, ...(afterwards ? [afterwards] : []), ...stages.flat()])
 }
 
-export function checkExpectations(key: string, unanswered: number): void {
-  assert(unanswered >= 0, "a controller got more responses than it sent writes", key)
+export function checkExpectations(key: string, skippedTests: number): void {
+  assert(skippedTests >= 0, "a controller got more responses than it sent writes", key)
 }

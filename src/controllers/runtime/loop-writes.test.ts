@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest"
 import { millis, minutes, seconds, type Micros } from "../../base/time.ts"
-import { apiClient, hear } from "../../client/api-client.ts"
-import { hearRecorder, isRecorderTag } from "../../client/event-recorder.ts"
-import { concerns, follow, hearInformer, informer } from "../../client/informer.ts"
+import { apiClient, receiveReplies } from "../../client/api-client.ts"
+import { onRecorderReply, isRecorderTag } from "../../client/event-recorder.ts"
+import { isForInformer, startInformer, onInformerInput, informer } from "../../client/informer.ts"
 import { noSockets } from "../../net/sockets.ts"
 import type { Program } from "../../sim/types.ts"
 import { admin, FollowerWorld } from "../../testing/follower.ts"
-import { initialEnd, scriptedServer, type Line } from "../../testing/scripted-server.ts"
+import { initialEnd, scriptedServer, type ScriptedResponse } from "../../testing/scripted-server.ts"
 import { readOf, settled, sources, type Controller, type Plan } from "./contract.ts"
-import { isLoopTag, isLoopTimer, newWorking, onAnswer, onChanges, onDue, type Workshop } from "./loop.ts"
+import { isLoopTag, isLoopTimer, newControllerState, onResponse, onChanges, onDue, type LoopHost } from "./loop.ts"
 
 const path = "/api/v1/nodes/a"
 const node = (revision: number, annotations = {}) => ({
@@ -16,7 +16,7 @@ const node = (revision: number, annotations = {}) => ({
   kind: "Node",
   metadata: { name: "a", uid: "1", resourceVersion: String(revision), annotations },
 })
-const told = (revision: number, annotations = {}) => ({ type: "MODIFIED", object: node(revision, annotations) })
+const modified = (revision: number, annotations = {}) => ({ type: "MODIFIED", object: node(revision, annotations) })
 
 /** Annotates each Node once, and records an Event when that succeeds. */
 const greeter: Controller = {
@@ -54,44 +54,44 @@ const greeter: Controller = {
 }
 
 /** A process that runs one controller. */
-const processOf = (controller: Controller): Program<Workshop> => ({
+const processOf = (controller: Controller): Program<LoopHost> => ({
   name: "manager",
   start(context) {
-    const shop: Workshop = {
+    const host: LoopHost = {
       net: noSockets(),
       client: apiClient(["10.0.0.10"]),
       config: { server: "10.0.0.10", clusterCidr: "10.244.0.0/16" },
       informers: { nodes: informer("nodes", sources.nodes, admin) },
-      working: { [controller.name]: newWorking(controller) },
+      working: { [controller.name]: newControllerState(controller) },
     }
-    for (const each of Object.values(shop.informers)) follow(context, shop.net, shop.client, each)
-    return shop
+    for (const each of Object.values(host.informers)) startInformer(context, host.net, host.client, each)
+    return host
   },
-  handle(shop, body, context) {
-    const { net, client } = shop
-    const nodes = Object.values(shop.informers)
-    if (isLoopTimer(body)) return onDue(shop, context, controller)
-    for (const each of nodes) if (concerns(each, body)) hearInformer(context, net, client, each, body)
-    for (const heard of hear(context, net, client, body)?.heard ?? []) {
-      if (isLoopTag(heard.tag)) onAnswer(shop, context, controller, heard)
-      else if (isRecorderTag(heard.tag))
-        for (const each of Object.values(shop.working[controller.name]?.recorders ?? {}))
-          hearRecorder(context, net, client, each, heard)
+  handle(host, body, context) {
+    const { net, client } = host
+    const nodes = Object.values(host.informers)
+    if (isLoopTimer(body)) return onDue(host, context, controller)
+    for (const each of nodes) if (isForInformer(each, body)) onInformerInput(context, net, client, each, body)
+    for (const event of receiveReplies(context, net, client, body)?.replies ?? []) {
+      if (isLoopTag(event.tag)) onResponse(host, context, controller, event)
+      else if (isRecorderTag(event.tag))
+        for (const each of Object.values(host.working[controller.name]?.recorders ?? {}))
+          onRecorderReply(context, net, client, each, event)
       for (const each of nodes)
-        if (concerns(each, heard))
+        if (isForInformer(each, event))
           onChanges(
-            shop,
+            host,
             context,
             [controller],
-            hearInformer(context, net, client, each, heard).map((change) => ({ source: "nodes", ...change })),
+            onInformerInput(context, net, client, each, event).map((change) => ({ source: "nodes", ...change })),
           )
     }
   },
 })
 
 interface Script {
-  readonly watches: readonly Line[]
-  readonly patches: readonly Line[]
+  readonly watches: readonly ScriptedResponse[]
+  readonly patches: readonly ScriptedResponse[]
 }
 
 const worldOf = ({ watches, patches }: Script, controller = greeter): FollowerWorld =>
@@ -100,25 +100,25 @@ const worldOf = ({ watches, patches }: Script, controller = greeter): FollowerWo
     listener: processOf(controller) as Program,
   })
 
-const begins = (later?: NonNullable<Line["later"]>): Line => ({
-  chunks: [[told(5), initialEnd(5)]],
+const begins = (later?: NonNullable<ScriptedResponse["later"]>): ScriptedResponse => ({
+  chunks: [[modified(5), initialEnd(5)]],
   ...(later ? { later } : {}),
 })
-const patched: Line = { body: node(9, { greeted: "yes" }) }
-const timesOf = ({ asked }: FollowerWorld, word: string): readonly Micros[] =>
-  asked.filter(({ request }) => request.path.includes(word)).map(({ at }) => at)
+const patched: ScriptedResponse = { body: node(9, { greeted: "yes" }) }
+const timesOf = ({ serverRequests }: FollowerWorld, word: string): readonly Micros[] =>
+  serverRequests.filter(({ request }) => request.path.includes(word)).map(({ at }) => at)
 const waitsOf = (times: readonly Micros[]): number[] =>
   times.slice(1).map((at, i) => Math.round((at - (times[i] ?? 0)) / 1_000))
 
 describe("a controller's write", () => {
   it("is sent only once, even if the cache is late or first delivers older revisions", () => {
     const late = worldOf({
-      watches: [begins({ micros: seconds(30), items: [told(9, { greeted: "yes" })] })],
+      watches: [begins({ micros: seconds(30), items: [modified(9, { greeted: "yes" })] })],
       patches: [patched],
     })
     late.run(minutes(5))
     expect(timesOf(late, path)).toHaveLength(1)
-    const older = worldOf({ watches: [begins({ micros: seconds(1), items: [told(7)] })], patches: [patched] })
+    const older = worldOf({ watches: [begins({ micros: seconds(1), items: [modified(7)] })], patches: [patched] })
     older.run(minutes(5))
     expect(timesOf(older, path)).toHaveLength(1)
   })
@@ -129,14 +129,14 @@ describe("a controller's write", () => {
       patches: [patched],
     })
     past.run(millis(500))
-    const working = (past.state as unknown as Workshop).working["greeter"]
+    const working = (past.state as unknown as LoopHost).working["greeter"]
     past.run(minutes(1))
     expect(working?.held.size).toBe(0)
   })
 
   it("is retried after a refusal with a back-off that doubles from 5 ms, and records its Events once, on success", () => {
     const world = worldOf({
-      watches: [begins({ micros: seconds(5), items: [told(9, { greeted: "yes" })] })],
+      watches: [begins({ micros: seconds(5), items: [modified(9, { greeted: "yes" })] })],
       patches: [{ status: 500 }, { status: 409 }, { status: 500 }, { status: 500 }, patched],
     })
     world.run(minutes(1))
@@ -155,11 +155,11 @@ describe("a controller's write", () => {
 
 describe("a wait plan", () => {
   it("reconciles the key again at the given time", () => {
-    const looks: Micros[] = []
-    const patient: Controller = {
+    const reconciles: Micros[] = []
+    const waiter: Controller = {
       ...greeter,
       reconcile(key, view) {
-        looks.push(view.now)
+        reconciles.push(view.now)
         return view.get("nodes", key)
           ? { type: "wait", until: (view.now + millis(700)) as Micros, why: "patient", read: [] }
           : settled
@@ -167,11 +167,11 @@ describe("a wait plan", () => {
     }
     const world = worldOf(
       { watches: [begins({ micros: seconds(2), items: [{ type: "DELETED", object: node(6) }] })], patches: [] },
-      patient,
+      waiter,
     )
     world.run(seconds(20))
-    expect(waitsOf(looks).slice(0, 2)).toEqual([700, 700])
+    expect(waitsOf(reconciles).slice(0, 2)).toEqual([700, 700])
     // The last reconcile finds the Node deleted.
-    expect(looks).toHaveLength(4)
+    expect(reconciles).toHaveLength(4)
   })
 })

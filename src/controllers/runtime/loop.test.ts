@@ -3,14 +3,14 @@ import type { ApiObject } from "../../api/meta.ts"
 import type { Json } from "../../base/json.ts"
 import { Table } from "../../base/table.ts"
 import { seconds, type Micros } from "../../base/time.ts"
-import { apiClient, type Heard } from "../../client/api-client.ts"
+import { apiClient, type ApiReply } from "../../client/api-client.ts"
 import { informer } from "../../client/informer.ts"
 import { noSockets } from "../../net/sockets.ts"
 import type { Context } from "../../sim/types.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { settled, sources, type Controller, type Plan, type Write } from "./contract.ts"
 import type { ManagerState } from "./manager.ts"
-import { newWorking, onAnswer, onChanges } from "./loop.ts"
+import { newControllerState, onResponse, onChanges } from "./loop.ts"
 
 const write: Write = { method: "PATCH", path: "/api/v1/nodes/a", body: {}, sees: { source: "nodes", key: "a" } }
 const node = (revision: number, uid = "u"): ApiObject => ({
@@ -21,7 +21,7 @@ const node = (revision: number, uid = "u"): ApiObject => ({
 
 /** A loop without a network, around a controller that writes once and is then settled. */
 function bench(more: Partial<Controller> = {}) {
-  let looks = 0
+  let reconciles = 0
   const plan: Plan = { type: "write", writes: [write], because: { say: "test", read: [] } }
   const controller: Controller = {
     name: "test",
@@ -31,13 +31,13 @@ function bench(more: Partial<Controller> = {}) {
     workers: 1,
     watches: ["nodes"],
     wakes: ({ key }) => [key],
-    reconcile: () => (looks++ === 0 ? plan : settled),
+    reconcile: () => (reconciles++ === 0 ? plan : settled),
     ...more,
   }
-  const nodes = informer("nodes", sources.nodes, newWorking(controller).asker)
+  const nodes = informer("nodes", sources.nodes, newControllerState(controller).requester)
   nodes.synced = true
-  const working = newWorking(controller)
-  const shop = {
+  const working = newControllerState(controller)
+  const host = {
     net: noSockets(),
     client: apiClient(["10.0.0.10"]),
     config: { server: "", clusterCidr: "10.244.0.0/16" },
@@ -63,29 +63,29 @@ function bench(more: Partial<Controller> = {}) {
   } as unknown as Context
   return {
     working,
-    looks: () => looks,
+    looks: () => reconciles,
     /**
      * Sets the cached object (or none) and the informer's revision. `isChange` also delivers it as a change of the
      * object.
      */
-    see: (object: ApiObject | undefined, revision: number, told: boolean): void => {
+    see: (object: ApiObject | undefined, revision: number, isChange: boolean): void => {
       if (object) nodes.cache.set("a", object)
       else nodes.cache.delete("a")
       nodes.revision = String(revision)
       onChanges(
-        shop,
+        host,
         context,
         [controller],
-        told ? [{ source: "nodes", key: "a", object, before: undefined, cause: context.cause }] : [],
+        isChange ? [{ source: "nodes", key: "a", object, before: undefined, cause: context.cause }] : [],
       )
     },
     answer: (body: ApiObject): void => {
-      const heard = {
+      const event = {
         type: "answer",
         tag: { controller: "test", key: "a", write },
         response: { status: 200, headers: {}, body: body as unknown as Json },
-      } as Heard
-      onAnswer(shop, context, controller, heard)
+      } as ApiReply
+      onResponse(host, context, controller, event)
     },
   }
 }
@@ -93,24 +93,24 @@ function bench(more: Partial<Controller> = {}) {
 describe("a key with a write in flight", () => {
   it("is held until the write's response has arrived and the cache shows it, in either order", () => {
     for (const seenFirst of [true, false]) {
-      const { working, looks, see, answer } = bench()
+      const { working, looks: reconciles, see, answer } = bench()
       see(node(5), 5, false)
       see(node(5), 5, true)
       if (seenFirst) see(node(7), 7, true)
       else answer(node(7))
-      expect([working.held.size, looks()]).toEqual([1, 1])
+      expect([working.held.size, reconciles()]).toEqual([1, 1])
       if (seenFirst) answer(node(7))
       else see(node(7), 7, true)
-      expect([working.held.size, looks()]).toEqual([0, 2])
+      expect([working.held.size, reconciles()]).toEqual([0, 2])
     }
   })
 
   it("is requeued after the batching delay if its controller batches changes", () => {
-    const { working, looks, see, answer } = bench({ gathers: { micros: seconds(1), wakes: () => [] } })
+    const { working, looks: reconciles, see, answer } = bench({ batching: { micros: seconds(1), wakes: () => [] } })
     see(node(5), 5, false)
     answer(node(7))
     see(node(7), 7, false)
-    expect([working.held.size, looks(), working.queue.later.get("a")?.at]).toEqual([0, 1, seconds(1)])
+    expect([working.held.size, reconciles(), working.queue.later.get("a")?.at]).toEqual([0, 1, seconds(1)])
   })
 
   it("is released if the object was deleted or replaced before the response arrived", () => {
@@ -143,20 +143,20 @@ describe("a key with a write in flight", () => {
 describe("the controllers", () => {
   it("keep no state for deleted Nodes, whenever and however many are deleted", () => {
     const script = new ClusterScript({ nodes: 3 })
-    script.play("run 20s")
+    script.execute("run 20s")
     const working = (): ManagerState["working"] =>
       script.state<ManagerState>("control-plane", "kube-controller-manager").working
     const before = Object.values(working()).map(({ memory }) => memory.keys())
     for (let i = 0; i < 30; i++)
-      script.play(`
+      script.execute(`
         POST /api/v1/nodes {"apiVersion":"v1","kind":"Node","metadata":{"name":"brief-${i}","labels":{"topology.kubernetes.io/zone":"z${i}"}}}
         run ${i * 0.2}ms
         DELETE /api/v1/nodes/brief-${i}
         run 20ms
       `)
-    script.play("run 70s")
-    for (let i = 0; i < 30; i++) script.play(`DELETE /api/v1/nodes/brief-${i}\nrun 20ms`)
-    script.play("run 10s")
+    script.execute("run 70s")
+    for (let i = 0; i < 30; i++) script.execute(`DELETE /api/v1/nodes/brief-${i}\nrun 20ms`)
+    script.execute("run 10s")
     expect(Object.values(working()).map(({ memory }) => memory.keys())).toEqual(before)
     for (const { held, queue } of Object.values(working()))
       expect([held.size, queue.processing.size, queue.queued.size, queue.failures.size]).toEqual([0, 0, 0, 0])

@@ -2,7 +2,7 @@ import type { JsonObject } from "../../base/json.ts"
 import type { Pod, PodTemplate } from "../../api/kinds/core/pod/types.ts"
 import type { StatefulSet } from "../../api/kinds/apps/stateful-set.ts"
 import type { Claim } from "../../api/rules/claims.ts"
-import { managedBy } from "../ownership.ts"
+import { controllerRefTo } from "../ownership.ts"
 
 export const kind = { apiVersion: "apps/v1", kind: "StatefulSet" }
 /** Names the ControllerRevision whose template a Pod has. */
@@ -87,7 +87,7 @@ export function podFor(
       },
       ...(annotations ? { annotations } : {}),
       ...(finalizers ? { finalizers } : {}),
-      ownerReferences: [{ ...managedBy(kind, set) }],
+      ownerReferences: [{ ...controllerRefTo(kind, set) }],
     },
     spec: {
       ...spec,

@@ -2,11 +2,11 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { StatefulSet } from "../../api/kinds/apps/stateful-set.ts"
 import type { ApiObject, OwnerReference } from "../../api/meta.ts"
 import type { Claim } from "../../api/rules/claims.ts"
-import type { Managing } from "../ownership.ts"
+import type { ControllerKind } from "../ownership.ts"
 import { kind } from "./members.ts"
-import { isWanted } from "./rollout.ts"
+import { isInOrdinalRange } from "./rollout.ts"
 
-const pods: Managing = { apiVersion: "v1", kind: "Pod" }
+const pods: ControllerKind = { apiVersion: "v1", kind: "Pod" }
 
 type Policy = NonNullable<NonNullable<StatefulSet["spec"]>["persistentVolumeClaimRetentionPolicy"]>
 
@@ -15,18 +15,18 @@ const keepsAll = ({ whenDeleted, whenScaled }: Policy): boolean => whenDeleted !
 const referencesOf = ({ metadata }: Claim): readonly OwnerReference[] => metadata.ownerReferences ?? []
 
 /** Whether a reference has this object's kind and name, regardless of uid. */
-const names = (reference: OwnerReference, { metadata }: ApiObject, of: Managing): boolean =>
+const refersTo = (reference: OwnerReference, { metadata }: ApiObject, of: ControllerKind): boolean =>
   reference.kind === of.kind && reference.apiVersion === of.apiVersion && reference.name === metadata.name
 
 /**
  * Whether another controller owns the claim, in which case the retention policy is ignored. Upstream:
  * hasUnexpectedController.
  */
-export function isOthers(claim: Claim, set: StatefulSet, pod: Pod): boolean {
+export function hasUnexpectedController(claim: Claim, set: StatefulSet, pod: Pod): boolean {
   if (keepsAll(policyOf(set))) return false
   return referencesOf(claim).some((reference) => {
-    if (names(reference, set, kind)) return reference.uid !== set.metadata.uid
-    if (names(reference, pod, pods)) return reference.uid !== pod.metadata.uid
+    if (refersTo(reference, set, kind)) return reference.uid !== set.metadata.uid
+    if (refersTo(reference, pod, pods)) return reference.uid !== pod.metadata.uid
     return reference.controller === true
   })
 }
@@ -35,10 +35,10 @@ export function isOthers(claim: Claim, set: StatefulSet, pod: Pod): boolean {
  * The owner with which a claim should be garbage-collected: its Pod after a scale-down, or else its StatefulSet,
  * according to the policy.
  */
-function keeperOf(set: StatefulSet, pod: Pod): OwnerReference | undefined {
+function desiredOwnerOf(set: StatefulSet, pod: Pod): OwnerReference | undefined {
   const { whenDeleted, whenScaled } = policyOf(set)
   const [owner, of] =
-    whenScaled === "Delete" && !isWanted(set, pod) ? [pod, pods] : whenDeleted === "Delete" ? [set, kind] : []
+    whenScaled === "Delete" && !isInOrdinalRange(set, pod) ? [pod, pods] : whenDeleted === "Delete" ? [set, kind] : []
   return (
     owner &&
     of && {
@@ -60,23 +60,23 @@ export function ownersFor(claim: Claim, set: StatefulSet, pod: Pod): readonly Ow
   const references = referencesOf(claim)
   const isStale = references.some(
     (reference) =>
-      (names(reference, set, kind) && reference.uid !== set.metadata.uid) ||
-      (names(reference, pod, pods) && reference.uid !== pod.metadata.uid),
+      (refersTo(reference, set, kind) && reference.uid !== set.metadata.uid) ||
+      (refersTo(reference, pod, pods) && reference.uid !== pod.metadata.uid),
   )
   if (isStale) return undefined
   const isOurs = ({ uid }: OwnerReference): boolean => uid === set.metadata.uid || uid === pod.metadata.uid
   const [ours, others] = [references.filter(isOurs), references.filter((reference) => !isOurs(reference))]
-  const keeper = isOthers(claim, set, pod) ? undefined : keeperOf(set, pod)
-  const isRight = keeper
-    ? ours.length === 1 && ours[0]?.uid === keeper.uid && ours[0].controller === true
+  const owner = hasUnexpectedController(claim, set, pod) ? undefined : desiredOwnerOf(set, pod)
+  const isRight = owner
+    ? ours.length === 1 && ours[0]?.uid === owner.uid && ours[0].controller === true
     : ours.length === 0
-  return isRight ? undefined : [...others, ...(keeper ? [keeper] : [])]
+  return isRight ? undefined : [...others, ...(owner ? [owner] : [])]
 }
 
 /**
  * Whether a claim is still owned by an earlier Pod and about to be deleted. The new Pod must wait for a new claim.
  * Upstream: PodClaimIsStale.
  */
-export const isLeaving = (claim: Claim, set: StatefulSet, podName: string): boolean =>
+export const isClaimStale = (claim: Claim, set: StatefulSet, podName: string): boolean =>
   policyOf(set).whenScaled === "Delete" &&
-  referencesOf(claim).some((reference) => names(reference, { metadata: { name: podName } } as Pod, pods))
+  referencesOf(claim).some((reference) => refersTo(reference, { metadata: { name: podName } } as Pod, pods))

@@ -8,7 +8,7 @@ import { ordinalOf, revisionOf } from "./members.ts"
 export type Status = NonNullable<StatefulSet["status"]>
 
 /** A StatefulSet with its Pods and its current and update revisions. */
-export interface Company {
+export interface StatefulSetState {
   readonly set: StatefulSet
   readonly pods: readonly Pod[]
   readonly current: ControllerRevision
@@ -17,27 +17,27 @@ export interface Company {
 }
 
 /** The ordinals to create and the Pods to delete. `updated` counts the deletions that are for a rolling update. */
-export interface Moves {
+export interface PodChanges {
   readonly create: readonly number[]
   readonly remove: readonly Pod[]
   readonly updated: number
 }
 
-const isGoing = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
+const isDeleting = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
 const isEnded = ({ status }: Pod): boolean => status?.phase === "Failed" || status?.phase === "Succeeded"
-const runs = (pod: Pod): boolean => pod.status?.phase === "Running" && isReady(pod)
+const isRunningAndReady = (pod: Pod): boolean => pod.status?.phase === "Running" && isReady(pod)
 
 const startOf = ({ spec }: StatefulSet): number => spec?.ordinals?.start ?? 0
 const partitionOf = ({ spec }: StatefulSet): number => spec?.updateStrategy?.rollingUpdate?.partition ?? 0
 
 /** Whether a Pod's ordinal is in the set's desired range. */
-export function isWanted(set: StatefulSet, pod: Pod): boolean {
+export function isInOrdinalRange(set: StatefulSet, pod: Pod): boolean {
   const place = ordinalOf(pod) - startOf(set)
   return place >= 0 && place < (set.spec?.replicas ?? 1)
 }
 
 /** The revision for a new Pod: the current one below the partition, and the update revision otherwise. */
-export const revisionFor = ({ set, current, update }: Company, ordinal: number): ControllerRevision =>
+export const revisionFor = ({ set, current, update }: StatefulSetState, ordinal: number): ControllerRevision =>
   set.spec?.updateStrategy?.type === "RollingUpdate" && ordinal < startOf(set) + partitionOf(set) ? current : update
 
 /** The most Pods to create in one reconcile. Upstream sends all the requests and lets its rate limiter delay them. */
@@ -48,44 +48,44 @@ const burst = 500
  * creates from the lowest ordinal, scales down from the highest, and only then updates from the highest. Parallel
  * creates and deletes all at once. Upstream: updateStatefulSet.
  */
-export function movesOf(company: Company): Moves {
-  const { set, pods, now } = company
+export function podChangesOf(state: StatefulSetState): PodChanges {
+  const { set, pods, now } = state
   const isOrdered = set.spec?.podManagementPolicy !== "Parallel"
-  const serves = (pod: Pod): boolean =>
-    runs(pod) && !isGoing(pod) && isAvailable(pod, set.spec?.minReadySeconds ?? 0, now)
+  const isHealthy = (pod: Pod): boolean =>
+    isRunningAndReady(pod) && !isDeleting(pod) && isAvailable(pod, set.spec?.minReadySeconds ?? 0, now)
   const end = startOf(set) + (set.spec?.replicas ?? 1)
   const byOrdinal = new Map(pods.map((pod) => [ordinalOf(pod), pod]))
   const [create, remove]: [number[], Pod[]] = [[], []]
-  const moves = (updated = 0): Moves => ({ create, remove, updated })
+  const changes = (updated = 0): PodChanges => ({ create, remove, updated })
   for (let ordinal = startOf(set); ordinal < end && create.length < burst; ordinal++) {
     const pod = byOrdinal.get(ordinal)
     if (!pod) create.push(ordinal)
-    else if (isEnded(pod) && !isGoing(pod)) remove.push(pod)
-    if (isOrdered && (!pod || !serves(pod))) return moves()
+    else if (isEnded(pod) && !isDeleting(pod)) remove.push(pod)
+    if (isOrdered && (!pod || !isHealthy(pod))) return changes()
   }
-  const surplus = pods.filter((pod) => !isWanted(set, pod)).toSorted((a, b) => ordinalOf(b) - ordinalOf(a))
-  const firstAiling = surplus.findLast((pod) => !serves(pod))
+  const surplus = pods.filter((pod) => !isInOrdinalRange(set, pod)).toSorted((a, b) => ordinalOf(b) - ordinalOf(a))
+  const firstUnhealthy = surplus.findLast((pod) => !isHealthy(pod))
   for (const pod of surplus) {
-    if (isOrdered && (isGoing(pod) || (!serves(pod) && pod !== firstAiling))) return moves()
-    if (!isGoing(pod)) remove.push(pod)
-    if (isOrdered) return moves()
+    if (isOrdered && (isDeleting(pod) || (!isHealthy(pod) && pod !== firstUnhealthy))) return changes()
+    if (!isDeleting(pod)) remove.push(pod)
+    if (isOrdered) return changes()
   }
-  const old = set.spec?.updateStrategy?.type === "RollingUpdate" ? nextOld(company, end, byOrdinal, serves) : undefined
+  const old = set.spec?.updateStrategy?.type === "RollingUpdate" ? nextOld(state, end, byOrdinal, isHealthy) : undefined
   if (old) remove.push(old)
-  return moves(old ? 1 : 0)
+  return changes(old ? 1 : 0)
 }
 
 /** The highest-ordinal Pod with an old revision, if all Pods above it are available. */
 function nextOld(
-  { set, update }: Company,
+  { set, update }: StatefulSetState,
   end: number,
   byOrdinal: ReadonlyMap<number, Pod>,
-  serves: (pod: Pod) => boolean,
+  isHealthy: (pod: Pod) => boolean,
 ): Pod | undefined {
   for (let ordinal = end - 1; ordinal >= startOf(set) + partitionOf(set); ordinal--) {
     const pod = byOrdinal.get(ordinal)
-    if (pod && revisionOf(pod) !== update.metadata.name && !isGoing(pod)) return pod
-    if (!pod || !serves(pod)) return undefined
+    if (pod && revisionOf(pod) !== update.metadata.name && !isDeleting(pod)) return pod
+    if (!pod || !isHealthy(pod)) return undefined
   }
   return undefined
 }
@@ -94,11 +94,11 @@ function nextOld(
  * Zero counts are omitted, except replicas and availableReplicas. Upstream: computeReplicaStatus,
  * completeRollingUpdate.
  */
-export function statusOf({ set, pods, current, update, now }: Company, updated = 0): Status {
+export function statusOf({ set, pods, current, update, now }: StatefulSetState, updated = 0): Status {
   const count = (test: (pod: Pod) => boolean): number => pods.filter(test).length
   const of = ({ metadata }: ControllerRevision): number =>
-    count((pod) => !isGoing(pod) && revisionOf(pod) === metadata.name)
-  const [replicas, ready, fresh] = [pods.length, count(runs), of(update)]
+    count((pod) => !isDeleting(pod) && revisionOf(pod) === metadata.name)
+  const [replicas, ready, fresh] = [pods.length, count(isRunningAndReady), of(update)]
   const isDone = set.spec?.updateStrategy?.type === "RollingUpdate" && fresh === replicas && ready === replicas
   const old = isDone ? fresh : Math.max(0, of(current) - updated)
   return {
@@ -110,6 +110,6 @@ export function statusOf({ set, pods, current, update, now }: Company, updated =
     currentRevision: (isDone ? update : current).metadata.name,
     updateRevision: update.metadata.name,
     collisionCount: set.status?.collisionCount ?? 0,
-    availableReplicas: count((pod) => runs(pod) && isAvailable(pod, set.spec?.minReadySeconds ?? 0, now)),
+    availableReplicas: count((pod) => isRunningAndReady(pod) && isAvailable(pod, set.spec?.minReadySeconds ?? 0, now)),
   }
 }

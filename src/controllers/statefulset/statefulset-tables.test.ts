@@ -6,10 +6,10 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { StatefulSet } from "../../api/kinds/apps/stateful-set.ts"
 import type { OwnerReference } from "../../api/meta.ts"
 import type { Claim } from "../../api/rules/claims.ts"
-import { type Case, describeJudged, describeTable, type Judges, type Row } from "../../testing/tables.ts"
+import { type Case, describeRows, describeTable, type RowCheckers, type Row } from "../../testing/tables.ts"
 import { newest, revisionsOf } from "../revisions.ts"
 import { podFor } from "./members.ts"
-import { isLeaving, isOthers, ownersFor } from "./retention.ts"
+import { isClaimStale, hasUnexpectedController, ownersFor } from "./retention.ts"
 import { statusOf } from "./rollout.ts"
 
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
@@ -26,9 +26,9 @@ const policy = (value: Row): object => ({
 })
 
 /** Checks the owners that a claim without any is given against the row. */
-function keepers(value: Row, place: number): boolean {
+function checksOwners(value: Row, ordinal: number): boolean {
   const owner = set("ss", "ss-456", { replicas: 2, persistentVolumeClaimRetentionPolicy: policy(value) })
-  const stranger: OwnerReference = {
+  const otherController: OwnerReference = {
     apiVersion: "v1",
     kind: "Deployment",
     name: "other",
@@ -37,9 +37,9 @@ function keepers(value: Row, place: number): boolean {
   }
   const owners =
     ownersFor(
-      claim(given<boolean>(value, "unexpectedController") ? [stranger] : []),
+      claim(given<boolean>(value, "unexpectedController") ? [otherController] : []),
       owner,
-      pod(`ss-${place}`, "pod-123"),
+      pod(`ss-${ordinal}`, "pod-123"),
     ) ?? []
   const has = (uid: string): boolean => owners.some((each) => each.uid === uid)
   return (
@@ -48,9 +48,9 @@ function keepers(value: Row, place: number): boolean {
 }
 
 /** One check per upstream test. It returns undefined for rows that do not apply here. */
-const judges: Judges = {
-  TestIsClaimOwnerUpToDate: (value) => keepers(value, given<number | undefined>(value, "ordinal") ?? 0),
-  TestUpdateClaimOwnerRefForSetAndPod: (value) => keepers(value, given<boolean>(value, "condemned") ? 8 : 1),
+const checks: RowCheckers = {
+  TestIsClaimOwnerUpToDate: (value) => checksOwners(value, given<number | undefined>(value, "ordinal") ?? 0),
+  TestUpdateClaimOwnerRefForSetAndPod: (value) => checksOwners(value, given<boolean>(value, "condemned") ? 8 : 1),
   TestClaimOwnerUpToDateEdgeCases(value) {
     const owner = set("stateful-set", "ss-456", {
       replicas: 1,
@@ -62,7 +62,7 @@ const judges: Judges = {
     )
   },
   TestHasUnexpectedController: (value) =>
-    isOthers(
+    hasUnexpectedController(
       claim(given(value, "refs")),
       set("set", "set-uid", { persistentVolumeClaimRetentionPolicy: { whenDeleted: "Delete", whenScaled: "Delete" } }),
       pod("pod", "pod-uid"),
@@ -74,7 +74,7 @@ const judges: Judges = {
     const former: OwnerReference = { apiVersion: "v1", kind: "Pod", name: "set-3", uid: "stale" }
     return (
       given<readonly string[]>(value, "claimStates").some((state) =>
-        isLeaving(claim(state === "stale" || state === "with-ref" ? [former] : []), owner, "set-3"),
+        isClaimStale(claim(state === "stale" || state === "with-ref" ? [former] : []), owner, "set-3"),
       ) === given<boolean>(value, "expected")
     )
   },
@@ -85,12 +85,12 @@ const judges: Judges = {
     ]
     if (!owner) return undefined
     const [update] = revisionsOf(owner, existing)
-    const wanted = given<ControllerRevision>(value, "expectedUpdate")
+    const desired = given<ControllerRevision>(value, "expectedUpdate")
     const number = newest(existing.filter((each) => each !== update)) + 1
     return (
       (update ? existing.length : existing.length + 1) === given<number>(value, "expectedCount") &&
-      (update === undefined || update.metadata.name === wanted.metadata.name) &&
-      Math.max(update?.revision ?? 0, number) === wanted.revision
+      (update === undefined || update.metadata.name === desired.metadata.name) &&
+      Math.max(update?.revision ?? 0, number) === desired.revision
     )
   },
 }
@@ -99,7 +99,7 @@ const judges: Judges = {
  * Not applicable: tests of upstream's history client and owner reference helpers, of disabled feature gates, and of
  * metrics.
  */
-const unanswered = [
+const skippedTests = [
   "TestFindEqualRevisions",
   "TestGetStatefulSetMaxUnavailable",
   "TestHasOwnerRef",
@@ -119,7 +119,7 @@ const unanswered = [
 ]
 
 /** Checks a call recorded from upstream's tests against its recorded results. */
-function answers({ value, recordedAt }: Case): boolean {
+function matchesRecordedCall({ value, recordedAt }: Case): boolean {
   const {
     function: name,
     arguments: args,
@@ -144,11 +144,11 @@ function answers({ value, recordedAt }: Case): boolean {
     currentRevision: ControllerRevision
     updateRevision: ControllerRevision
   }
-  const made = pods.filter(({ status }) => status?.phase)
+  const createdPods = pods.filter(({ status }) => status?.phase)
   const now = Date.parse((recordedAt as string | undefined) ?? "2026-11-20T19:37:00Z") * 1_000
   const status = statusOf({
     set: set("s", "s", { minReadySeconds, updateStrategy: { type: "OnDelete" } }),
-    pods: made,
+    pods: createdPods,
     current: currentRevision,
     update: updateRevision,
     now: now as Instant,
@@ -167,8 +167,10 @@ function answers({ value, recordedAt }: Case): boolean {
   )
 }
 
-describeJudged("statefulset", judges, unanswered)
+describeRows("statefulset", checks, skippedTests)
 
 describeTable("statefulset-calls", (cases) => {
-  test.each(cases.map((item) => [item.id, answers(item)] as const))("%s", (_id, verdict) => expect(verdict).toBe(true))
+  test.each(cases.map((item) => [item.id, matchesRecordedCall(item)] as const))("%s", (_id, verdict) =>
+    expect(verdict).toBe(true),
+  )
 })

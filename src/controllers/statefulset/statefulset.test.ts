@@ -27,7 +27,7 @@ const claims = (world: Workloads): readonly string[] =>
     return `${name}${ownerReferences.map(({ kind }) => ` of the ${kind}`).join("")}`
   })
 
-const going = (world: Workloads): readonly unknown[] =>
+const terminating = (world: Workloads): readonly unknown[] =>
   world
     .all("Pod")
     .filter(({ metadata }) => (metadata as JsonObject)["deletionTimestamp"] !== undefined)
@@ -36,10 +36,10 @@ const going = (world: Workloads): readonly unknown[] =>
 describe("a StatefulSet", () => {
   it("creates its Pods one at a time, each after its claim", () => {
     const world = lab()
-    const told = Workloads.plain(world.create(path, db({ volumeClaimTemplates: [storage] })))
+    const lines = Workloads.plain(world.create(path, db({ volumeClaimTemplates: [storage] })))
       .split("\n")
       .filter((line) => / create /.test(line) && line.startsWith("statefulset"))
-    expect(told.map((line) => line.split(" ").slice(2, 4).join(" "))).toEqual([
+    expect(lines.map((line) => line.split(" ").slice(2, 4).join(" "))).toEqual([
       "controllerrevisions db-#:",
       "persistentvolumeclaims data-db-0:",
       "pods db-0:",
@@ -53,9 +53,9 @@ describe("a StatefulSet", () => {
     world.create(path, db())
     for (let i = 0; i < 3; i++) world.ready()
     world.patch(`${path}/db`, { spec: { replicas: 1 } })
-    expect([world.pods, going(world)]).toEqual([["db-0", "db-1", "db-2"], ["db-2"]])
+    expect([world.pods, terminating(world)]).toEqual([["db-0", "db-1", "db-2"], ["db-2"]])
     world.reap()
-    expect([world.pods, going(world)]).toEqual([["db-0", "db-1"], ["db-1"]])
+    expect([world.pods, terminating(world)]).toEqual([["db-0", "db-1"], ["db-1"]])
   })
 
   it("updates its Pods from the highest ordinal, waiting for each to become available", () => {
@@ -69,8 +69,8 @@ describe("a StatefulSet", () => {
       world
         .all("Pod")
         .map(({ spec }) => (spec as unknown as { containers: readonly { image: string }[] }).containers[0]?.image)
-    world.play("run 5s")
-    expect([images(), going(world)]).toEqual([["nginx", "nginx:2"], []])
+    world.execute("run 5s")
+    expect([images(), terminating(world)]).toEqual([["nginx", "nginx:2"], []])
     world.ready()
     world.reap()
     expect(images()).toEqual(["nginx:2", "nginx:2"])
@@ -123,7 +123,7 @@ describe("a StatefulSet", () => {
     world.patch(`${path}/db`, { spec: { replicas: 1 } })
     expect(claims(world)).toEqual(["data-db-0", "data-db-1 of the Pod"])
     world.reap()
-    world.play("run 2s")
+    world.execute("run 2s")
     expect(claims(world)).toEqual(["data-db-0"])
   })
 
@@ -139,7 +139,7 @@ describe("a StatefulSet", () => {
     })
     world.reap()
     world.ready()
-    world.play(`DELETE /api/v1/namespaces/default/pods/db-0 {"gracePeriodSeconds":0}\nrun 1s`)
+    world.execute(`DELETE /api/v1/namespaces/default/pods/db-0 {"gracePeriodSeconds":0}\nrun 1s`)
     const images = world
       .all("Pod")
       .map(({ spec }) => (spec as unknown as { containers: readonly { image: string }[] }).containers[0]?.image)

@@ -8,21 +8,21 @@ import { collectionPath, objectPath } from "../../api/path.ts"
 import type { Claim } from "../../api/rules/claims.ts"
 import { involving } from "../../client/event-correlation.ts"
 import {
-  closedKey,
-  named,
+  namespaceTerminatingKey,
+  listNames,
   readMax,
   readOf,
-  serverWords,
+  serverMessagePlaceholder,
   settled,
   sources,
   type Controller,
   type Plan,
-  type Seen,
-  type Told,
+  type SourceChange,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
-import { claim, ownersOf, wantedBy } from "../ownership.ts"
+import { claim, ownersOf, adoptersOf } from "../ownership.ts"
 import { nextAvailability } from "../replicaset/pods.ts"
 import { newest, removeRevision, renumber, revisionsOf, snapshot, templateIn } from "../revisions.ts"
 import {
@@ -36,8 +36,8 @@ import {
   podFor,
   revisionOf,
 } from "./members.ts"
-import { isLeaving, isOthers, ownersFor } from "./retention.ts"
-import { movesOf, revisionFor, statusOf, type Company, type Moves, type Status } from "./rollout.ts"
+import { isClaimStale, hasUnexpectedController, ownersFor } from "./retention.ts"
+import { podChangesOf, revisionFor, statusOf, type StatefulSetState, type PodChanges, type Status } from "./rollout.ts"
 import { checkStatefulSetWrites } from "./invariants.ts"
 
 /**
@@ -54,22 +54,22 @@ export const statefulSet: Controller = {
   watches: ["statefulSets", "pods", "controllerRevisions", "persistentVolumeClaims"],
   wakes(seen, view) {
     if (seen.source === "statefulSets") return [seen.key]
-    if (seen.source === "persistentVolumeClaims") return wokenByClaim(seen, view)
+    if (seen.source === "persistentVolumeClaims") return keysForClaim(seen, view)
     return [
       ...ownersOf("statefulSets", kind.kind, view, seen.before, seen.object),
-      ...wantedBy("statefulSets", view, seen.object, seen.before),
+      ...adoptersOf("statefulSets", view, seen.object, seen.before),
     ]
   },
   checkWrites: checkStatefulSetWrites,
   reconcile(key, view) {
     const set = view.get<StatefulSet>("statefulSets", key)
-    if (!set) return { ...settled, remember: { [closedKey(key)]: null } }
+    if (!set) return { ...settled, remember: { [namespaceTerminatingKey(key)]: null } }
     const revisions = claim<ControllerRevision>(set, view, { source: "controllerRevisions", of: kind })
     const pods = claim<Pod>(set, view, { source: "pods", of: kind, ignore: (pod) => !isMember(set, pod) })
     const claimed = [...revisions.changes, ...pods.changes]
     if (claimed.length > 0) return write(set, "statefulset/claim", claimed, { objects: claimed.length })
     const [update] = revisionsOf(set, revisions.mine)
-    if (!update) return remembered(set, revisions.mine, view)
+    if (!update) return createRevision(set, revisions.mine, view)
     const number = newest(revisions.mine.filter((each) => each !== update)) + 1
     if (update.revision < number)
       return write(set, "statefulset/revision", [renumber(update, number)], { revision: number })
@@ -82,7 +82,7 @@ export const statefulSet: Controller = {
   },
 }
 
-function wokenByClaim({ object, before }: Seen, view: View): readonly string[] {
+function keysForClaim({ object, before }: SourceChange, view: View): readonly string[] {
   if (object || !before) return []
   const { namespace = "", name } = before.metadata
   const ordinal = Number(/-(\d+)$/.exec(name)?.[1] ?? -1)
@@ -93,7 +93,7 @@ function wokenByClaim({ object, before }: Seen, view: View): readonly string[] {
 }
 
 /** Creates a ControllerRevision for the current template, before any Pod uses it. */
-function remembered(set: StatefulSet, old: readonly ControllerRevision[], view: View): Plan {
+function createRevision(set: StatefulSet, old: readonly ControllerRevision[], view: View): Plan {
   const post = snapshot(
     set,
     kind,
@@ -111,39 +111,39 @@ function remembered(set: StatefulSet, old: readonly ControllerRevision[], view: 
   return write(set, "statefulset/collision", [statusWrite(set, status)])
 }
 
-function step(company: Company, revisions: readonly ControllerRevision[], view: View): Plan {
-  const { set, pods } = company
-  const status = statusOf(company)
+function step(state: StatefulSetState, revisions: readonly ControllerRevision[], view: View): Plan {
+  const { set, pods } = state
+  const status = statusOf(state)
   if (set.metadata.deletionTimestamp !== undefined)
-    return isNews(set, status)
+    return hasChanged(set, status)
       ? write(set, "statefulset/status", [statusWrite(set, status)], {
           ready: status.readyReplicas ?? 0,
           wanted: set.spec?.replicas ?? 1,
         })
       : settled
-  const kept = [
+  const repairs = [
     ...pods.filter((pod) => !isLabelled(pod)).map(relabel),
-    ...pods.flatMap((pod) => retained(set, pod, view)),
+    ...pods.flatMap((pod) => claimOwnerWrites(set, pod, view)),
   ]
-  if (kept.length > 0) return write(set, "statefulset/identity", kept, { objects: kept.length })
-  const moves = movesOf(company)
-  const isClosed = view.memory(closedKey(keyOf(set))) === true
-  const waits = moves.create.filter(
+  if (repairs.length > 0) return write(set, "statefulset/identity", repairs, { objects: repairs.length })
+  const changes = podChangesOf(state)
+  const isNamespaceTerminating = view.memory(namespaceTerminatingKey(keyOf(set))) === true
+  const waits = changes.create.filter(
     (ordinal) =>
-      isClosed ||
+      isNamespaceTerminating ||
       claimsOf(set, ordinal, view).some(
         (each) =>
-          each.metadata.deletionTimestamp !== undefined || isLeaving(each, set, `${set.metadata.name}-${ordinal}`),
+          each.metadata.deletionTimestamp !== undefined || isClaimStale(each, set, `${set.metadata.name}-${ordinal}`),
       ),
   )
-  const possible = { ...moves, create: moves.create.filter((ordinal) => !waits.includes(ordinal)) }
-  if (possible.create.length + possible.remove.length > 0) return move(company, possible, view)
-  if (isNews(set, status))
+  const possible = { ...changes, create: changes.create.filter((ordinal) => !waits.includes(ordinal)) }
+  if (possible.create.length + possible.remove.length > 0) return applyChanges(state, possible, view)
+  if (hasChanged(set, status))
     return write(set, "statefulset/status", [statusWrite(set, status)], {
       ready: status.readyReplicas ?? 0,
       wanted: set.spec?.replicas ?? 1,
     })
-  const stale = outdated(company, revisions)
+  const stale = outdated(state, revisions)
   if (stale.length > 0) return write(set, "statefulset/history", stale)
   const next = nextAvailability(pods, set.spec?.minReadySeconds ?? 0, view.instant)
   return next === undefined
@@ -157,7 +157,7 @@ function step(company: Company, revisions: readonly ControllerRevision[], view: 
       }
 }
 
-const isNews = ({ status }: StatefulSet, next: Status): boolean =>
+const hasChanged = ({ status }: StatefulSet, next: Status): boolean =>
   !equalJson((status ?? {}) as unknown as Json, next as unknown as Json)
 
 const claimsOf = (set: StatefulSet, ordinal: number, view: View): readonly Claim[] =>
@@ -178,12 +178,12 @@ function relabel(pod: Pod): Write {
 /**
  * Updates the owners of a Pod's claims to match the retention policy. A claim with another controller gets a warning.
  */
-function retained(set: StatefulSet, pod: Pod, view: View): readonly Write[] {
+function claimOwnerWrites(set: StatefulSet, pod: Pod, view: View): readonly Write[] {
   return claimsOf(set, ordinalOf(pod), view).flatMap((each) => {
     const owners = ownersFor(each, set, pod)
     if (!owners) return []
     const { namespace, name } = each.metadata
-    const warning = told(
+    const warning = newEvent(
       set,
       "Warning",
       "ConflictingController",
@@ -195,21 +195,21 @@ function retained(set: StatefulSet, pod: Pod, view: View): readonly Write[] {
         path: objectPath(sources.persistentVolumeClaims, namespace, name),
         body: { ...each, metadata: { ...each.metadata, ownerReferences: [...owners] } } as unknown as Json,
         sees: { source: "persistentVolumeClaims" },
-        ...(isOthers(each, set, pod) ? { done: warning } : {}),
+        ...(hasUnexpectedController(each, set, pod) ? { done: warning } : {}),
       },
     ]
   })
 }
 
 /** Creates missing claims, then creates and deletes Pods, then updates the status. */
-function move(company: Company, moves: Moves, view: View): Plan {
-  const { set } = company
-  const { create, remove, updated } = moves
+function applyChanges(state: StatefulSetState, changes: PodChanges, view: View): Plan {
+  const { set } = state
+  const { create, remove, updated } = changes
   const claims = create.flatMap((ordinal) => missingClaims(set, ordinal, view))
-  const made = create.map((ordinal) => creation(company, ordinal))
-  const gone = remove.map((pod) => deletion(set, pod))
-  const status = statusOf(company, updated)
-  const last = isNews(set, status) ? [[statusWrite(set, status)]] : []
+  const created = create.map((ordinal) => creation(state, ordinal))
+  const deleted = remove.map((pod) => deletion(set, pod))
+  const status = statusOf(state, updated)
+  const last = hasChanged(set, status) ? [[statusWrite(set, status)]] : []
   const because = {
     say: updated > 0 ? "statefulset/roll-out" : "statefulset/pods",
     about: {
@@ -218,11 +218,11 @@ function move(company: Company, moves: Moves, view: View): Plan {
         .slice(0, 5)
         .map((ordinal) => `${set.metadata.name}-${ordinal}`)
         .join(", "),
-      removed: named(remove),
+      removed: listNames(remove),
     },
-    read: [set, ...company.pods].slice(0, readMax).map(readOf),
+    read: [set, ...state.pods].slice(0, readMax).map(readOf),
   }
-  const [writes = [], ...stages] = [claims, [...made, ...gone], ...last].filter((stage) => stage.length > 0)
+  const [writes = [], ...stages] = [claims, [...created, ...deleted], ...last].filter((stage) => stage.length > 0)
   return { type: "write", writes, stages, because, ...(last[0]?.[0] ? { otherwise: last[0][0] } : {}) }
 }
 
@@ -232,27 +232,27 @@ function missingClaims(set: StatefulSet, ordinal: number, view: View): readonly 
   return claimsFor(set, ordinal)
     .filter(({ metadata }) => !known.has(metadata.name))
     .map((each): Write => {
-      const words = `Create Claim ${each.metadata.name} Pod ${pod} in StatefulSet ${set.metadata.name}`
+      const message = `Create Claim ${each.metadata.name} Pod ${pod} in StatefulSet ${set.metadata.name}`
       return {
         method: "POST",
         path: collectionPath(sources.persistentVolumeClaims, set.metadata.namespace),
         body: each as unknown as JsonObject,
         sees: { source: "persistentVolumeClaims" },
-        done: told(set, "Normal", "SuccessfulCreate", `${words} success`),
-        refused: told(set, "Warning", "FailedCreate", `${words} failed error: ${serverWords}`),
+        done: newEvent(set, "Normal", "SuccessfulCreate", `${message} success`),
+        refused: newEvent(set, "Warning", "FailedCreate", `${message} failed error: ${serverMessagePlaceholder}`),
       }
     })
 }
 
-function creation(company: Company, ordinal: number): Write {
-  const { set } = company
-  const revision = revisionFor(company, ordinal)
+function creation(state: StatefulSetState, ordinal: number): Write {
+  const { set } = state
+  const revision = revisionFor(state, ordinal)
   return {
     method: "POST",
     path: collectionPath(sources.pods, set.metadata.namespace),
     body: podFor(set, ordinal, templateIn(revision), revision.metadata.name),
     sees: { source: "pods" },
-    ...toldOf(set, "Create", `${set.metadata.name}-${ordinal}`),
+    ...podEvents(set, "Create", `${set.metadata.name}-${ordinal}`),
   }
 }
 
@@ -260,19 +260,22 @@ const deletion = (set: StatefulSet, { metadata: { namespace, name } }: Pod): Wri
   method: "DELETE",
   path: objectPath(sources.pods, namespace, name),
   sees: { source: "pods", key: `${namespace}/${name}` },
-  ...toldOf(set, "Delete", name),
+  ...podEvents(set, "Delete", name),
 })
 
-function toldOf(set: StatefulSet, verb: "Create" | "Delete", pod: string): Pick<Write, "done" | "refused"> {
-  const words = `${verb} Pod ${pod} in StatefulSet ${set.metadata.name}`
+function podEvents(set: StatefulSet, verb: "Create" | "Delete", pod: string): Pick<Write, "done" | "refused"> {
+  const message = `${verb} Pod ${pod} in StatefulSet ${set.metadata.name}`
   return {
-    done: told(set, "Normal", `Successful${verb}`, `${words} successful`),
-    refused: told(set, "Warning", `Failed${verb}`, `${words} failed error: ${serverWords}`),
+    done: newEvent(set, "Normal", `Successful${verb}`, `${message} successful`),
+    refused: newEvent(set, "Warning", `Failed${verb}`, `${message} failed error: ${serverMessagePlaceholder}`),
   }
 }
 
 /** Deletes the oldest unused revisions beyond the limit. Upstream: truncateHistory. */
-function outdated({ set, pods, current, update }: Company, revisions: readonly ControllerRevision[]): readonly Write[] {
+function outdated(
+  { set, pods, current, update }: StatefulSetState,
+  revisions: readonly ControllerRevision[],
+): readonly Write[] {
   const alive = new Set([current.metadata.name, update.metadata.name, ...pods.map(revisionOf)])
   const idle = revisions.filter(({ metadata }) => !alive.has(metadata.name)).toSorted((a, b) => a.revision - b.revision)
   return idle.slice(0, Math.max(0, idle.length - (set.spec?.revisionHistoryLimit ?? 10))).map(removeRevision)
@@ -299,7 +302,7 @@ const write = (
   because: { say, about: { name: set.metadata.name, ...about }, read: [readOf(set)] },
 })
 
-function told(set: StatefulSet, type: "Normal" | "Warning", reason: string, message: string): Told {
+function newEvent(set: StatefulSet, type: "Normal" | "Warning", reason: string, message: string): ControllerEvent {
   return {
     component: "statefulset-controller",
     draft: { involved: involving(kind, set.metadata), type, reason, message },

@@ -18,14 +18,14 @@ import { allClaimsOf, type Claim, type Volume } from "../../api/rules/volume-mat
 import { minutes, plus, type Micros } from "../../base/time.ts"
 import { conditionIn } from "../conditions.ts"
 import {
-  named,
+  listNames,
   readOf,
   settled,
   sources,
   type Controller,
   type Plan,
-  type Seen,
-  type Told,
+  type SourceChange,
+  type ControllerEvent,
   type View,
 } from "../runtime/contract.ts"
 import { deletion, eventsOf, mergePatch } from "./writes.ts"
@@ -50,7 +50,7 @@ export const attachDetach: Controller = {
   burst: 30,
   workers: 10,
   watches: ["pods", "nodes", "persistentVolumeClaims", "persistentVolumes", "volumeAttachments", "csiDrivers"],
-  wakes: (seen, view) => (seen.source === "nodes" ? wokenByNode(seen, view) : wokenBy(seen, view)),
+  wakes: (seen, view) => (seen.source === "nodes" ? keysForNode(seen, view) : wokenBy(seen, view)),
   reconcile: (key, view) =>
     key.startsWith(nodePrefix) ? syncNodeStatus(key.slice(nodePrefix.length), view) : syncVolume(key, view),
 }
@@ -70,7 +70,7 @@ const keysOfPod = (pod: Pod | undefined, view: View): readonly string[] =>
 const keysOfAttachment = ({ spec }: VolumeAttachment, view: View): readonly string[] =>
   keysOfName(spec.source.persistentVolumeName, view)
 
-function wokenBy({ source, object, before }: Seen, view: View): readonly string[] {
+function wokenBy({ source, object, before }: SourceChange, view: View): readonly string[] {
   const changed = object ?? before
   if (view.count("persistentVolumes") === 0 && source !== "volumeAttachments") return []
   switch (source) {
@@ -89,12 +89,12 @@ function wokenBy({ source, object, before }: Seen, view: View): readonly string[
   }
 }
 
-function wokenByNode({ key, object, before }: Seen, view: View): readonly string[] {
+function keysForNode({ key, object, before }: SourceChange, view: View): readonly string[] {
   const own = volumesOf(object as Node | undefined).volumesAttached ? [nodePrefix + key] : []
   if (view.count("persistentVolumes") === 0) return own
   const attached = attachmentsOn(key, view).flatMap((attachment) => keysOfAttachment(attachment, view))
-  const wanted = before ? [] : view.by<Pod>("pods", "node", key).flatMap((pod) => keysOfPod(pod, view))
-  return [...(attached.length > 0 ? [nodePrefix + key] : own), ...attached, ...wanted]
+  const desired = before ? [] : view.by<Pod>("pods", "node", key).flatMap((pod) => keysOfPod(pod, view))
+  return [...(attached.length > 0 ? [nodePrefix + key] : own), ...attached, ...desired]
 }
 
 const volumesOf = (node: Node | undefined): NodeVolumes => (node?.status ?? {}) as NodeVolumes
@@ -105,12 +105,12 @@ const attachmentsOn = (node: string, view: View): readonly VolumeAttachment[] =>
 /** The kubelet mounts a volume only when its Node's status lists it as attached. */
 function syncNodeStatus(name: string, view: View): Plan {
   const node = view.get<Node>("nodes", name)
-  const wanted = attachmentsOn(name, view)
+  const desired = attachmentsOn(name, view)
     .filter(({ metadata, status }) => status?.attached && !metadata.deletionTimestamp)
     .flatMap((attachment) => keysOfAttachment(attachment, view))
   const listed = (volumesOf(node).volumesAttached ?? []).map((each) => each.name)
-  if (!node || wanted.join() === listed.join()) return settled
-  const volumesAttached = wanted.length === 0 ? null : wanted.map((each) => ({ name: each, devicePath: "" }))
+  if (!node || desired.join() === listed.join()) return settled
+  const volumesAttached = desired.length === 0 ? null : desired.map((each) => ({ name: each, devicePath: "" }))
   return {
     type: "write",
     writes: [mergePatch("nodes", node, { status: { volumesAttached } }, "status")],
@@ -137,7 +137,7 @@ interface VolumeState {
   readonly known: Progress
   /** Filled in by this sync. */
   readonly next: Progress
-  readonly events: Told[]
+  readonly events: ControllerEvent[]
 }
 
 const noProgress = (): Progress => ({ attaching: {}, unneededSince: {}, multiAttachReported: {} })
@@ -236,7 +236,7 @@ function attachTo(state: VolumeState, node: string, view: View): Plan {
     writes: [{ method: "POST", path, body, sees: { source: "volumeAttachments", key: name } }],
     because: {
       say: "storage/attach",
-      about: { volume: volume.metadata.name, node, pods: named(pods) },
+      about: { volume: volume.metadata.name, node, pods: listNames(pods) },
       read: [readOf(volume), ...pods.slice(0, 1).map(readOf)],
     },
   }

@@ -5,12 +5,12 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { provisionedByAnnotation, provisionerAnnotation, selectedNodeOf } from "../../api/rules/csi.ts"
 import {
   allClaimsOf,
-  isFor,
+  isAvailableTo,
   noProvisioner,
-  promisedTo,
+  withClaimRef,
   volumeFor,
   waitsForConsumer,
-  whyUnfit,
+  volumeMismatch,
   type Claim,
   type StorageClass,
   type Volume,
@@ -24,7 +24,7 @@ import {
   sources,
   type Controller,
   type Plan,
-  type Told,
+  type ControllerEvent,
   type View,
   type Write,
 } from "../runtime/contract.ts"
@@ -61,8 +61,8 @@ export const volumeBinder: Controller = {
   },
   reconcile: (key, view) =>
     key.startsWith(claimPrefix)
-      ? judgeClaim(key.slice(claimPrefix.length), view)
-      : judgeVolume(key.slice(volumePrefix.length), view),
+      ? syncClaim(key.slice(claimPrefix.length), view)
+      : syncVolume(key.slice(volumePrefix.length), view),
 }
 
 const volumeKeys = (claim: Claim | undefined): readonly string[] =>
@@ -95,17 +95,17 @@ function handToProvisioner(claim: Claim, provisioner: string): Plan {
   }
 }
 
-function judgeClaim(key: string, view: View): Plan {
+function syncClaim(key: string, view: View): Plan {
   const claim = view.get<Claim>("persistentVolumeClaims", key)
   if (!claim || claim.metadata.deletionTimestamp) return settled
-  if (claim.spec?.volumeName && claim.metadata.annotations?.[boundMark]) return judgeBound(claim, view)
+  if (claim.spec?.volumeName && claim.metadata.annotations?.[boundMark]) return syncBoundClaim(claim, view)
   const own = view.get<StorageClass>("storageClasses", claim.spec?.storageClassName ?? "")
   const volume = volumeFor(claim, view.list<Volume>("persistentVolumes"))
   // A WaitForFirstConsumer claim is bound only to the volume that the scheduler has reserved for it.
   const isNamed = !view.firstRelease && claim.spec?.volumeName
   if (volume && (!waitsForConsumer(own) || volume.spec?.claimRef || isNamed)) return bind(claim, volume)
-  const usual = namesStorageClass(claim) ? undefined : defaultClass(view.list("storageClasses"))
-  if (usual) return giveClass(claim, usual)
+  const defaultStorageClass = namesStorageClass(claim) ? undefined : defaultClass(view.list("storageClasses"))
+  if (defaultStorageClass) return assignDefaultClass(claim, defaultStorageClass)
   const provisioner = provisionerOf(claim, own, view)
   if (provisioner && claim.metadata.annotations?.[provisionerAnnotation] !== provisioner)
     return handToProvisioner(claim, provisioner)
@@ -115,14 +115,14 @@ function judgeClaim(key: string, view: View): Plan {
     why: "storage/next-look",
     about: { claim: claim.metadata.name },
     read: [readOf(claim)],
-    events: whyNone(claim, own, view),
+    events: unboundEvents(claim, own, view),
   }
 }
 
 /** Assigns the default StorageClass to a claim that was created before there was one. */
-function giveClass(claim: Claim, usual: ApiObject): Plan {
+function assignDefaultClass(claim: Claim, defaultStorageClass: ApiObject): Plan {
   const { namespace = "", name } = claim.metadata
-  const classed = { ...claim, spec: { ...claim.spec, storageClassName: usual.metadata.name } }
+  const classed = { ...claim, spec: { ...claim.spec, storageClassName: defaultStorageClass.metadata.name } }
   return {
     type: "write",
     writes: [
@@ -133,8 +133,8 @@ function giveClass(claim: Claim, usual: ApiObject): Plan {
     ],
     because: {
       say: "storage/default-class",
-      about: { claim: name, class: usual.metadata.name },
-      read: [readOf(claim), readOf(usual)],
+      about: { claim: name, class: defaultStorageClass.metadata.name },
+      read: [readOf(claim), readOf(defaultStorageClass)],
     },
   }
 }
@@ -147,7 +147,7 @@ function bind(claim: Claim, volume: Volume): Plan {
   const { accessModes = [], capacity = {}, claimRef } = volume.spec ?? {}
   const volumePath = objectPath(sources.persistentVolumes, "", volume.metadata.name)
   const claimPath = objectPath(sources.persistentVolumeClaims, namespace, name)
-  const promised = claimRef?.uid ? volume : promisedTo(volume, claim)
+  const reserved = claimRef?.uid ? volume : withClaimRef(volume, claim)
   const bound = {
     ...claim,
     metadata: {
@@ -160,10 +160,10 @@ function bind(claim: Claim, volume: Volume): Plan {
     type: "write",
     inTurn: true,
     writes: [
-      ...(claimRef?.uid ? [] : [put(volumePath, promised)]),
+      ...(claimRef?.uid ? [] : [put(volumePath, reserved)]),
       ...(volume.status?.phase === "Bound"
         ? []
-        : [put(`${volumePath}/status`, withStatus(promised, { phase: "Bound" }))]),
+        : [put(`${volumePath}/status`, withStatus(reserved, { phase: "Bound" }))]),
       put(claimPath, bound),
       {
         ...put(
@@ -193,13 +193,13 @@ function withStatus(object: ApiObject, status: object): ApiObject {
 }
 
 /** Upstream's Events for a claim that cannot be bound yet. */
-function whyNone(claim: Claim, own: StorageClass | undefined, view: View): readonly Told[] {
+function unboundEvents(claim: Claim, own: StorageClass | undefined, view: View): readonly ControllerEvent[] {
   const { storageClassName = "", volumeName } = claim.spec ?? {}
   const { provisioner = "" } = own ?? {}
   if (volumeName) return whyNotNamed(claim, view.get<Volume>("persistentVolumes", volumeName))
   if (storageClassName === "")
     return [
-      tell(
+      claimEvent(
         claim,
         "Normal",
         "FailedBinding",
@@ -207,12 +207,14 @@ function whyNone(claim: Claim, own: StorageClass | undefined, view: View): reado
       ),
     ]
   if (!own)
-    return [tell(claim, "Warning", "ProvisioningFailed", `storageclass.storage.k8s.io "${storageClassName}" not found`)]
+    return [
+      claimEvent(claim, "Warning", "ProvisioningFailed", `storageclass.storage.k8s.io "${storageClassName}" not found`),
+    ]
   if (waitsForConsumer(own) && !provisionerOf(claim, own, view)) return [whyDelayed(claim, view)]
   if (provisioner === noProvisioner)
-    return [tell(claim, "Warning", "ProvisioningFailed", `no volume plugin matched name: ${noProvisioner}`)]
+    return [claimEvent(claim, "Warning", "ProvisioningFailed", `no volume plugin matched name: ${noProvisioner}`)]
   return [
-    tell(
+    claimEvent(
       claim,
       "Normal",
       "ExternalProvisioning",
@@ -221,31 +223,48 @@ function whyNone(claim: Claim, own: StorageClass | undefined, view: View): reado
   ]
 }
 
-function whyDelayed(claim: Claim, view: View): Told {
+function whyDelayed(claim: Claim, view: View): ControllerEvent {
   const { namespace = "", name } = claim.metadata
   const pods = (view.firstRelease ? [] : view.inNamespace<Pod>("pods", namespace))
     .filter((pod) => !pod.spec.nodeName && pod.status.phase === "Pending" && allClaimsOf(pod).includes(name))
     .map(({ metadata }) => metadata.name)
   if (pods.length === 0)
-    return tell(claim, "Normal", "WaitForFirstConsumer", "waiting for first consumer to be created before binding")
+    return claimEvent(
+      claim,
+      "Normal",
+      "WaitForFirstConsumer",
+      "waiting for first consumer to be created before binding",
+    )
   const noun = pods.length === 1 ? "pod" : "pods"
-  return tell(claim, "Normal", "WaitForPodScheduled", `waiting for ${noun} ${pods.join(",")} to be scheduled`)
+  return claimEvent(claim, "Normal", "WaitForPodScheduled", `waiting for ${noun} ${pods.join(",")} to be scheduled`)
 }
 
 /** No Event is recorded if the named volume does not exist yet. */
-function whyNotNamed(claim: Claim, volume: Volume | undefined): readonly Told[] {
+function whyNotNamed(claim: Claim, volume: Volume | undefined): readonly ControllerEvent[] {
   if (!volume) return []
   if (volume.spec?.claimRef)
     return [
-      tell(claim, "Warning", "FailedBinding", `volume "${volume.metadata.name}" already bound to a different claim.`),
+      claimEvent(
+        claim,
+        "Warning",
+        "FailedBinding",
+        `volume "${volume.metadata.name}" already bound to a different claim.`,
+      ),
     ]
-  const why = whyUnfit(claim, volume)
+  const why = volumeMismatch(claim, volume)
   return why
-    ? [tell(claim, "Warning", "VolumeMismatch", `Cannot bind to requested volume "${volume.metadata.name}": ${why}`)]
+    ? [
+        claimEvent(
+          claim,
+          "Warning",
+          "VolumeMismatch",
+          `Cannot bind to requested volume "${volume.metadata.name}": ${why}`,
+        ),
+      ]
     : []
 }
 
-const tell = (claim: Claim, type: "Normal" | "Warning", reason: string, message: string): Told => ({
+const claimEvent = (claim: Claim, type: "Normal" | "Warning", reason: string, message: string): ControllerEvent => ({
   component: "persistentvolume-controller",
   draft: { involved: involving(claim, claim.metadata), type, reason, message },
 })
@@ -254,10 +273,10 @@ const tell = (claim: Claim, type: "Normal" | "Warning", reason: string, message:
  * A bound claim whose volume is gone becomes Lost. One whose phase is not Bound yet was interrupted, or restored from a
  * backup.
  */
-function judgeBound(claim: Claim, view: View): Plan {
+function syncBoundClaim(claim: Claim, view: View): Plan {
   const { namespace = "", name } = claim.metadata
   const volume = view.get<Volume>("persistentVolumes", claim.spec?.volumeName ?? "")
-  if (volume) return claim.status?.phase !== "Bound" && isFor(claim, volume) ? bind(claim, volume) : settled
+  if (volume) return claim.status?.phase !== "Bound" && isAvailableTo(claim, volume) ? bind(claim, volume) : settled
   if (claim.status?.phase === "Lost") return settled
   return {
     type: "write",
@@ -276,13 +295,18 @@ function judgeBound(claim: Claim, view: View): Plan {
       read: [readOf(claim)],
     },
     events: [
-      tell(claim, "Warning", "ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!"),
+      claimEvent(
+        claim,
+        "Warning",
+        "ClaimLost",
+        "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
+      ),
     ],
   }
 }
 
 /** Sets a volume's phase: Available without a claim, or Released, with its data intact, once its claim is gone. */
-function judgeVolume(name: string, view: View): Plan {
+function syncVolume(name: string, view: View): Plan {
   const volume = view.get<Volume>("persistentVolumes", name)
   if (!volume) return settled
   const { claimRef } = volume.spec ?? {}

@@ -2,7 +2,15 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { collectionPath } from "../../api/path.ts"
 import { ephemeralClaimName, whyNotOwned, type Claim } from "../../api/rules/volume-matching.ts"
 import type { Json } from "../../base/json.ts"
-import { readOf, serverWords, settled, sources, type Controller, type Told, type Write } from "../runtime/contract.ts"
+import {
+  readOf,
+  serverMessagePlaceholder,
+  settled,
+  sources,
+  type Controller,
+  type ControllerEvent,
+  type Write,
+} from "../runtime/contract.ts"
 import { eventsOf } from "./writes.ts"
 
 const event = eventsOf("ephemeral_volume")
@@ -29,13 +37,13 @@ export const ephemeralVolume: Controller = {
     const { namespace = "", name, uid } = pod.metadata
     const owner = { apiVersion: "v1", kind: "Pod", name, uid, controller: true, blockOwnerDeletion: true }
     const writes: Write[] = []
-    const events: Told[] = []
+    const events: ControllerEvent[] = []
     for (const volume of pod.spec.volumes ?? []) {
       const template = volume.ephemeral?.volumeClaimTemplate
       if (!template) continue
       const claimName = ephemeralClaimName(pod, volume.name)
       const claim = view.get<Claim>("persistentVolumeClaims", `${namespace}/${claimName}`)
-      const failed = (why: string): Told =>
+      const failed = (why: string): ControllerEvent =>
         event(pod, "Warning", "FailedBinding", `ephemeral volume ${volume.name}: ${why}`)
       if (claim) {
         const conflict = whyNotOwned(pod, claim)
@@ -48,7 +56,7 @@ export const ephemeralVolume: Controller = {
         path: collectionPath(sources.persistentVolumeClaims, namespace),
         body: { apiVersion: "v1", kind: "PersistentVolumeClaim", metadata, spec: template.spec } as unknown as Json,
         sees: { source: "persistentVolumeClaims" },
-        refused: failed(`create PVC ${claimName}: ${serverWords}`),
+        refused: failed(`create PVC ${claimName}: ${serverMessagePlaceholder}`),
       })
     }
     if (writes.length === 0) return { type: "settled", events }

@@ -25,12 +25,12 @@ export const claimProtection: Controller = {
   workers: 1,
   watches: ["persistentVolumeClaims", "pods"],
   wakes({ source, key, object, before }) {
-    if (source !== "pods") return isGoing(object, claimFinalizer) ? [key] : []
+    if (source !== "pods") return isDeleting(object, claimFinalizer) ? [key] : []
     return !object || isShutDown(object as Pod) ? claimKeys((object ?? before) as Pod) : []
   },
   reconcile(key, view) {
     const claim = view.get("persistentVolumeClaims", key)
-    if (!isGoing(claim, claimFinalizer)) return settled
+    if (!isDeleting(claim, claimFinalizer)) return settled
     const isUsed = view
       .inNamespace<Pod>("pods", claim.metadata.namespace ?? "")
       .some((pod) => pod.spec.nodeName && claimKeys(pod, isShutDown(pod) ? claimsOf : allClaimsOf).includes(key))
@@ -52,16 +52,16 @@ export const volumeProtection: Controller = {
   burst: 30,
   workers: 1,
   watches: ["persistentVolumes"],
-  wakes: ({ key, object }) => (isGoing(object, volumeFinalizer) ? [key] : []),
+  wakes: ({ key, object }) => (isDeleting(object, volumeFinalizer) ? [key] : []),
   reconcile(key, view) {
     const volume = view.get<Volume>("persistentVolumes", key)
-    return isGoing(volume, volumeFinalizer) && volume.status?.phase !== "Bound"
+    return isDeleting(volume, volumeFinalizer) && volume.status?.phase !== "Bound"
       ? release(volume, volumeFinalizer, objectPath(sources.persistentVolumes, "", key))
       : settled
   },
 }
 
-const isGoing = <T extends ApiObject>(object: T | undefined, finalizer: string): object is T =>
+const isDeleting = <T extends ApiObject>(object: T | undefined, finalizer: string): object is T =>
   object?.metadata.deletionTimestamp !== undefined && (object.metadata.finalizers ?? []).includes(finalizer)
 
 function release(object: ApiObject, finalizer: string, path: string): Plan {

@@ -3,7 +3,7 @@ import { keyOf, type ApiObject } from "../../api/meta.ts"
 import { objectPath } from "../../api/path.ts"
 import type { Json } from "../../base/json.ts"
 import { involving } from "../../client/event-correlation.ts"
-import { sources, type Source, type Told, type Write } from "../runtime/contract.ts"
+import { sources, type Source, type ControllerEvent, type Write } from "../runtime/contract.ts"
 
 export const pathOf = (source: Source, { metadata }: ApiObject, subresource = ""): string =>
   objectPath(sources[source], metadata.namespace ?? "", metadata.name, subresource)
@@ -26,18 +26,18 @@ export const hasFinalizer = ({ metadata }: ApiObject, finalizer: string): boolea
   metadata.finalizers?.includes(finalizer) === true
 
 /** Adds or removes a finalizer. It conflicts if the object has changed since it was read. */
-export function setFinalizer(source: Source, object: ApiObject, finalizer: string, isWanted: boolean): Write {
+export function setFinalizer(source: Source, object: ApiObject, finalizer: string, isDesired: boolean): Write {
   const { finalizers = [], resourceVersion } = object.metadata
   const others = finalizers.filter((each) => each !== finalizer)
   return mergePatch(source, object, {
-    metadata: { resourceVersion, finalizers: isWanted ? [...others, finalizer] : others },
+    metadata: { resourceVersion, finalizers: isDesired ? [...others, finalizer] : others },
   })
 }
 
 /** Builds the Events of one component. */
 export const eventsOf =
   (component: string) =>
-  (object: ApiObject, type: "Normal" | "Warning", reason: string, message: string): Told => ({
+  (object: ApiObject, type: "Normal" | "Warning", reason: string, message: string): ControllerEvent => ({
     component,
     draft: { involved: involving(object, object.metadata), type, reason, message },
   })

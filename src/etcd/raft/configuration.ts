@@ -57,7 +57,9 @@ const isStarted = ({ name }: Member): boolean => name !== ""
 
 function isActive({ id, group }: MemberState, context: Context, member: Member): boolean {
   const progress = group.progress.get(member.id)
-  return member.id === id || (!!progress && progress.match > 0 && context.now < progress.heardAt + electionTimeout)
+  return (
+    member.id === id || (!!progress && progress.match > 0 && context.now < progress.lastContactAt + electionTimeout)
+  )
 }
 
 function whyNotAdd(state: MemberState, context: Context, learner: boolean): MemberError | undefined {

@@ -1,17 +1,17 @@
 import { plus, seconds } from "../../base/time.ts"
 import type { Handle } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
-import { append, flush, lastMark } from "../log.ts"
+import { append, flush, lastPosition } from "../log.ts"
 import { logRaft } from "../logging.ts"
 import { type MemberState, nameOf } from "../member.ts"
 import { memberOf, votersOf } from "../membership.ts"
 import { endWatches } from "../watches.ts"
 import { hasPendingChange } from "./configuration.ts"
-import { electionTimer, follow, owe, wait } from "./follower.ts"
+import { electionTimer, becomeFollower, sendAfterSync, resetElectionTimer } from "./follower.ts"
 import { electionTimeout, isAlone, isMajority, majorityOf } from "./raft.ts"
-import { askPeer, type PeerTag } from "./transport.ts"
-import type { Mark, VoteReply, VoteRequest } from "./messages.ts"
-import { lead } from "./replication.ts"
+import { sendToPeer, type PeerTag } from "./transport.ts"
+import type { LogPosition, VoteReply, VoteRequest } from "./messages.ts"
+import { startReplication } from "./replication.ts"
 
 /**
  * How long watches stay open without a leader. They then end, so clients know that they may be missing changes. An
@@ -24,26 +24,26 @@ export function campaign(state: MemberState, context: Context): void {
   const { group } = state
   // Its configuration may be out of date by more than one member.
   const mustWait = hasPendingChange(state, group.commit)
-  if (isAlone(group) && !mustWait) return stand(state, context)
-  const heardUntil = plus(group.heardAt, group.patience)
-  if (heardUntil > context.now) return context.round(electionTimer, heardUntil, { type: "etcd/campaign" })
-  const hasAsked = group.role === "candidate"
-  wait(state, context)
+  if (isAlone(group) && !mustWait) return becomeCandidate(state, context)
+  const deadline = plus(group.lastContactAt, group.randomizedTimeout)
+  if (deadline > context.now) return context.backgroundTimer(electionTimer, deadline, { type: "etcd/campaign" })
+  const wasCandidate = group.role === "candidate"
+  resetElectionTimer(state, context)
   if (state.leader !== "") logRaft(state, `raft.node: ${state.id} lost leader ${state.leader} at term ${state.term}`)
   state.leader = ""
-  if (mustWait || !group.votesItself) return
+  if (mustWait || !group.isVoter) return
   logRaft(state, `${state.id} is starting a new election at term ${state.term}`)
   group.role = "candidate"
-  group.polls = true
-  if (context.now >= group.ledAt + leaderlessMax) {
+  group.isPreVote = true
+  if (context.now >= group.leaderSeenAt + leaderlessMax) {
     endWatches(state, context)
-    if (hasAsked && !group.leaderless) missLeader(state, context)
+    if (wasCandidate && !group.leaderless) recordLeaderLost(state, context)
   }
-  canvass(state, context)
+  requestVotes(state, context)
 }
 
 /** Records once that there is no leader. After quorum loss, nothing else would explain why the cluster has stalled. */
-function missLeader(state: MemberState, context: Context): void {
+function recordLeaderLost(state: MemberState, context: Context): void {
   const { group } = state
   group.leaderless = true
   const silent = votersOf(group.membership)
@@ -58,26 +58,26 @@ function missLeader(state: MemberState, context: Context): void {
 }
 
 /** Records that there is a leader again. */
-export function greetLeader({ group, leader }: MemberState, context: Context): void {
+export function recordLeaderRestored({ group, leader }: MemberState, context: Context): void {
   group.leaderless = false
   context.because({ say: "etcd/led", about: { host: context.hostName, leader: nameOf({ group }, leader) }, read: [] })
 }
 
 /** Requests votes or pre-votes from the other voters. */
-export function canvass(state: MemberState, context: Context): void {
+export function requestVotes(state: MemberState, context: Context): void {
   const { group, id } = state
   group.votes.clear()
   group.votes.set(id, true)
   if (group.size === 1) return win(state, context)
-  const term = state.term + (group.polls ? 1 : 0)
-  const last = lastMark(state)
+  const term = state.term + (group.isPreVote ? 1 : 0)
+  const last = lastPosition(state)
   for (const { id: peer } of votersOf(group.membership))
     if (peer !== id)
-      askPeer(
+      sendToPeer(
         state,
         context,
-        { type: "peer/vote", poll: group.polls, term, candidate: id, last },
-        { peer, ask: "vote", poll: group.polls, term },
+        { type: "peer/vote", poll: group.isPreVote, term, candidate: id, last },
+        { peer, ask: "vote", poll: group.isPreVote, term },
       )
 }
 
@@ -85,68 +85,69 @@ export function canvass(state: MemberState, context: Context): void {
  * Becomes a candidate in a new term and votes for itself. Vote requests are sent only after the term and vote are
  * synced.
  */
-function stand(state: MemberState, context: Context): void {
+function becomeCandidate(state: MemberState, context: Context): void {
   const { group } = state
-  group.polls = false
+  group.isPreVote = false
   group.vote = state.id
   state.term++
   logRaft(state, `${state.id} became candidate at term ${state.term}`)
-  if (isAlone(group)) return takeOver(state, context)
+  if (isAlone(group)) return becomeLeader(state, context)
   context.because({ say: "etcd/candidate", about: { host: context.hostName, term: state.term }, read: [] })
-  owe(state, context, undefined, { ballot: true, index: 0 })
+  sendAfterSync(state, context, undefined, { hardState: true, index: 0 })
 }
 
 /** Becomes the leader and appends an empty entry. Committing that entry commits all earlier ones. */
-function takeOver(state: MemberState, context: Context): void {
+function becomeLeader(state: MemberState, context: Context): void {
   state.group.role = "leader"
   logRaft(state, `${state.id} became leader at term ${state.term}`)
   context.cancel(electionTimer)
   append(state, context, null, undefined)
   if (!state.syncing) flush(state, context)
-  lead(state, context)
+  startReplication(state, context)
 }
 
 export function onVoteRequest(
   state: MemberState,
   context: Context,
   from: Handle,
-  { poll, term, candidate, last }: VoteRequest,
+  { poll: preVote, term, candidate, last }: VoteRequest,
 ): void {
   const { group } = state
-  const isLed = group.role === "leader" || (state.leader !== "" && context.now < group.heardAt + electionTimeout)
-  const reply = (granted: boolean, ballot: boolean): void =>
-    owe(
+  const hasActiveLeader =
+    group.role === "leader" || (state.leader !== "" && context.now < group.lastContactAt + electionTimeout)
+  const reply = (granted: boolean, hardState: boolean): void =>
+    sendAfterSync(
       state,
       context,
-      { to: from, reply: { term: granted && poll ? term : state.term, granted } },
-      { ballot, index: 0 },
+      { to: from, reply: { term: granted && preVote ? term : state.term, granted } },
+      { hardState, index: 0 },
     )
   // Reject a stale term. A member that still has an active leader also rejects newer terms.
-  if (term < state.term || (term > state.term && isLed)) return reply(false, false)
-  if (poll) return reply(term > state.term && isAsNew(last, lastMark(state)), false)
-  const isNew = term > state.term && follow(state, context, term, "")
-  const granted = (group.vote === "" || group.vote === candidate) && isAsNew(last, lastMark(state))
+  if (term < state.term || (term > state.term && hasActiveLeader)) return reply(false, false)
+  if (preVote) return reply(term > state.term && isUpToDate(last, lastPosition(state)), false)
+  const isNew = term > state.term && becomeFollower(state, context, term, "")
+  const granted = (group.vote === "" || group.vote === candidate) && isUpToDate(last, lastPosition(state))
   if (granted) {
     group.vote = candidate
-    wait(state, context)
+    resetElectionTimer(state, context)
   }
   reply(granted, granted || isNew)
 }
 
 /** Raft's "at least as up-to-date" check: whether `log` has every entry of `other` that may be committed. */
-const isAsNew = (log: Mark, other: Mark): boolean =>
+const isUpToDate = (log: LogPosition, other: LogPosition): boolean =>
   log.term > other.term || (log.term === other.term && log.index >= other.index)
 
 export function onVoteReply(
   state: MemberState,
   context: Context,
-  { peer, poll, term }: Extract<PeerTag, { ask: "vote" }>,
+  { peer, poll: preVote, term }: Extract<PeerTag, { ask: "vote" }>,
   reply: VoteReply,
 ): void {
   const { group } = state
-  if (!reply.granted && reply.term > state.term) return void follow(state, context, reply.term, "")
-  const isMeant = group.role === "candidate" && group.polls === poll && term === state.term + (poll ? 1 : 0)
-  if (!isMeant || !reply.granted || memberOf(group.membership, peer)?.learner !== false) return
+  if (!reply.granted && reply.term > state.term) return void becomeFollower(state, context, reply.term, "")
+  const isCurrent = group.role === "candidate" && group.isPreVote === preVote && term === state.term + (preVote ? 1 : 0)
+  if (!isCurrent || !reply.granted || memberOf(group.membership, peer)?.learner !== false) return
   group.votes.set(peer, true)
   if (isMajority(group, group.votes.size)) win(state, context)
 }
@@ -154,8 +155,8 @@ export function onVoteReply(
 /** A quorum has granted its pre-votes or its votes. */
 function win(state: MemberState, context: Context): void {
   const { group } = state
-  if (group.polls) return stand(state, context)
+  if (group.isPreVote) return becomeCandidate(state, context)
   const about = { host: context.hostName, term: state.term, votes: group.votes.size, size: group.size }
   context.because({ say: "etcd/elected", about, read: [] })
-  takeOver(state, context)
+  becomeLeader(state, context)
 }

@@ -1,13 +1,13 @@
 import type { Entry } from "../data-files.ts"
 import type { Member, Membership } from "../membership.ts"
 import type { LeaseKeepAliveRequest, Proposal } from "../protocol.ts"
-import type { StoreImage } from "../store-image.ts"
+import type { StoreSnapshot } from "../store-image.ts"
 
 /** The port for traffic between members. */
 export const peerPort = 2380
 
 /** A log entry's index and term. Two logs that agree on it are identical up to that entry. */
-export interface Mark {
+export interface LogPosition {
   readonly index: number
   readonly term: number
 }
@@ -46,7 +46,7 @@ export interface VoteRequest {
   readonly poll: boolean
   readonly term: number
   readonly candidate: string
-  readonly last: Mark
+  readonly last: LogPosition
 }
 
 export interface VoteReply {
@@ -61,7 +61,7 @@ export interface AppendRequest {
   readonly type: "peer/append"
   readonly term: number
   readonly leader: string
-  readonly previous: Mark
+  readonly previous: LogPosition
   readonly entries: readonly Entry[]
   readonly commit: number
   /** How much of the log the receiver has acknowledged before. */
@@ -86,8 +86,8 @@ export interface RestoreRequest {
   readonly type: "peer/restore"
   readonly term: number
   readonly leader: string
-  readonly last: Mark
-  readonly image: StoreImage
+  readonly last: LogPosition
+  readonly image: StoreSnapshot
   readonly membership: Membership
   readonly round: number
 }

@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { millis, seconds, type Micros } from "../../base/time.ts"
 import { EtcdWorld, put } from "../../testing/etcd.ts"
-import type { Mark } from "./messages.ts"
+import type { LogPosition } from "./messages.ts"
 import type { EtcdFailure, EtcdResponses } from "../protocol.ts"
 import { defaultDataDirectory } from "../data-files.ts"
 import type { Recovered } from "../recovered.ts"
@@ -35,14 +35,14 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant("cut" as const), member, gap: gap(1_500_000) }) },
   { weight: 1, arbitrary: fc.record({ do: fc.constant("heal" as const), member, gap: gap(1_500_000) }) },
 )
-const stories = fc.record({
+const plans = fc.record({
   seed: fc.nat(10_000),
   fsync: fc.constantFrom(1, 50, 300),
   members: fc.constantFrom(3, 5),
   steps: fc.array(step, { minLength: 10, maxLength: 60, size: "max" }),
 })
 
-interface Asked {
+interface SentRequest {
   readonly n: number
   readonly at: Micros
   readonly value: number
@@ -50,26 +50,28 @@ interface Asked {
 
 test("under any faults, there is one leader per term, no acknowledged write is lost and no read is stale", () => {
   fc.assert(
-    fc.property(stories, ({ seed, fsync, members, steps }) => {
+    fc.property(plans, ({ seed, fsync, members, steps }) => {
       const leaders = new Map<number, string>()
-      let settled: Mark = { index: 0, term: 0 }
+      let committed: LogPosition = { index: 0, term: 0 }
       /** Whether the predicate holds for the durable files of a majority, as after a power loss. */
-      const isKept = (knows: (files: Recovered) => boolean): boolean =>
+      const isDurable = (holds: (files: Recovered) => boolean): boolean =>
         world.disks
           .map((disk) => recover(disk, defaultDataDirectory))
-          .filter((files) => typeof files === "object" && knows(files)).length >
+          .filter((files) => typeof files === "object" && holds(files)).length >
         members / 2
-      const look = (): void => {
+      const checkInvariants = (): void => {
         for (const { group, term, name, applied, appliedTerm } of world.states) {
-          if (applied > settled.index) settled = { index: applied, term: appliedTerm }
+          if (applied > committed.index) committed = { index: applied, term: appliedTerm }
           if (group.role !== "leader") continue
           expect(leaders.get(term) ?? name).toBe(name)
           leaders.set(term, name)
-          expect(isKept(({ wal }) => wal.term > term || (wal.term === term && wal.vote === name))).toBe(true)
+          expect(isDurable(({ wal }) => wal.term > term || (wal.term === term && wal.vote === name))).toBe(true)
         }
-        if (settled.index > 0)
+        if (committed.index > 0)
           expect(
-            isKept(({ wal, db }) => wal.entries.get(settled.index)?.term === settled.term || db.index >= settled.index),
+            isDurable(
+              ({ wal, db }) => wal.entries.get(committed.index)?.term === committed.term || db.index >= committed.index,
+            ),
           ).toBe(true)
       }
       const world: EtcdWorld = new EtcdWorld({
@@ -78,27 +80,27 @@ test("under any faults, there is one leader per term, no acknowledged write is l
         snapshotCount: 5,
         fsyncMicros: millis(fsync),
         booted: false,
-        observer: { handled: (_, actor) => (actor === "etcd" ? look() : undefined) },
+        observer: { handled: (_, actor) => (actor === "etcd" ? checkInvariants() : undefined) },
       })
       world.run(3)
-      const writes: Asked[] = []
-      const reads: Asked[] = []
+      const writes: SentRequest[] = []
+      const reads: SentRequest[] = []
       let at = world.world.now as number
-      for (const { do: deed, member: drawn, gap } of steps) {
+      for (const { do: action, member: drawn, gap } of steps) {
         at = Math.max(at, world.world.now) + 1 + gap
         const one = 1 + (drawn % members)
-        if (deed === "write") {
+        if (action === "write") {
           const value = writes.length + 1
-          writes.push({ n: world.ask(put(`/${value}`, value), at as Micros, one), at: at as Micros, value })
-        } else if (deed === "read")
+          writes.push({ n: world.send(put(`/${value}`, value), at as Micros, one), at: at as Micros, value })
+        } else if (action === "read")
           reads.push({
-            n: world.ask({ type: "range", key: "/", rangeEnd: "0" }, at as Micros, one),
+            n: world.send({ type: "range", key: "/", rangeEnd: "0" }, at as Micros, one),
             at: at as Micros,
             value: 0,
           })
-        else if (deed === "cut") world.cut([one], at as Micros)
-        else if (deed === "heal") world.cut([], at as Micros)
-        else world.fault(deed, at as Micros, one)
+        else if (action === "cut") world.cut([one], at as Micros)
+        else if (action === "heal") world.cut([], at as Micros)
+        else world.fault(action, at as Micros, one)
       }
       at = Math.max(at, world.world.now) + 1
       world.cut([], at as Micros)
@@ -108,8 +110,10 @@ test("under any faults, there is one leader per term, no acknowledged write is l
       }
       world.world.run((at + seconds(30)) as Micros)
 
-      const answers = new Map(world.got.filter(({ what }) => what === "answer").map((got) => [got.n, got]))
-      const answered = writes.filter(({ n }) => "succeeded" in ((answers.get(n)?.value as object | undefined) ?? {}))
+      const answers = new Map(world.received.filter(({ what }) => what === "answer").map((got) => [got.n, got]))
+      const acknowledged = writes.filter(
+        ({ n }) => "succeeded" in ((answers.get(n)?.value as object | undefined) ?? {}),
+      )
       // All members have the same data, including every acknowledged write.
       const held = world.states.map(({ store, applied }) => ({
         revision: store.revision,
@@ -119,22 +123,22 @@ test("under any faults, there is one leader per term, no acknowledged write is l
       expect(held).toHaveLength(members)
       for (const each of held) expect(each).toEqual(held[0])
       const keys = new Set(held[0]?.live.map(([key]) => key))
-      for (const { value } of answered) expect(keys).toContain(`/${value}`)
+      for (const { value } of acknowledged) expect(keys).toContain(`/${value}`)
       // A read on any member sees every write acknowledged before it was sent.
-      for (const { n, at: asked } of reads) {
+      for (const { n, at: sentAt } of reads) {
         const read = answers.get(n)?.value as EtcdResponses["range"] | EtcdFailure | undefined
         if (!read || "error" in read) continue
         const seen = new Set(read.kvs.map(({ value }) => value))
-        for (const write of answered)
-          if ((answers.get(write.n)?.at ?? Infinity) < asked) expect(seen).toContain(write.value)
+        for (const write of acknowledged)
+          if ((answers.get(write.n)?.at ?? Infinity) < sentAt) expect(seen).toContain(write.value)
       }
       // After recovery, writes succeed. The first may fail, because the client has yet to detect that its server
       // restarted.
-      world.ask(put("/first", 1))
+      world.send(put("/first", 1))
       world.run(5)
-      const last = world.ask(put("/last", 1))
+      const last = world.send(put("/last", 1))
       world.run(5)
-      expect(world.answerTo(last)).toMatchObject({ succeeded: true })
+      expect(world.responseTo(last)).toMatchObject({ succeeded: true })
     }),
     { numRuns: caseCount(60), endOnFailure: true },
   )

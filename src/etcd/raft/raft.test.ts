@@ -3,17 +3,17 @@ import { EtcdWorld, put } from "../../testing/etcd.ts"
 import { membershipOf } from "../membership.ts"
 import { emptyMvcc } from "../mvcc.ts"
 import type { EtcdRequest, EtcdResponses } from "../protocol.ts"
-import { imageOf } from "../store-image.ts"
+import { snapshotOfStore } from "../store-image.ts"
 import type { AppendRequest, RestoreRequest } from "./messages.ts"
 
 const leaderOf = (world: EtcdWorld): number =>
   world.states.findIndex(({ group, name, leader }) => group.role === "leader" && leader === name) + 1
 
 /** Sends a request to one member, waits, and returns the response. */
-function through(world: EtcdWorld, member: number, request: Parameters<EtcdWorld["ask"]>[0], span = 1): unknown {
-  const n = world.ask(request, undefined, member)
+function through(world: EtcdWorld, member: number, request: Parameters<EtcdWorld["send"]>[0], span = 1): unknown {
+  const n = world.send(request, undefined, member)
   world.run(span)
-  return world.answerTo(n)
+  return world.responseTo(n)
 }
 
 const valueAt = (world: EtcdWorld, member: number, span = 1): unknown =>
@@ -65,7 +65,7 @@ describe("a three-member cluster", () => {
     world.run(2)
     const first = leaderOf(world)
     world.cut([first])
-    for (let i = 0; i < 10; i++) world.ask(put(`/${i}`, i), undefined, first)
+    for (let i = 0; i < 10; i++) world.send(put(`/${i}`, i), undefined, first)
     world.run(4)
     const second = leaderOf(world)
     expect(through(world, second, put("/a", 1))).toMatchObject({ succeeded: true })
@@ -96,7 +96,7 @@ it("a follower keeps its entries after a matching snapshot, because they may cou
     type: "peer/restore",
     ...leader,
     last: { index: 3, term: 9 },
-    image: imageOf(emptyMvcc()),
+    image: snapshotOfStore(emptyMvcc()),
     membership: membershipOf([]),
   }
   expect(through(world, 1, append as unknown as EtcdRequest, 0.1)).toMatchObject({ matches: true, match: 5 })
@@ -105,9 +105,9 @@ it("a follower keeps its entries after a matching snapshot, because they may cou
 })
 
 it("a leader commits entries of earlier terms only together with one of its own term", () => {
-  const settled = new Set<number>()
+  const committed = new Set<number>()
   const noteLeaders = (): void =>
-    world.states.filter(({ group }) => group.role === "leader").forEach(({ group }) => settled.add(group.commit))
+    world.states.filter(({ group }) => group.role === "leader").forEach(({ group }) => committed.add(group.commit))
   const world: EtcdWorld = new EtcdWorld({ members: 3, booted: false, observer: { handled: noteLeaders } })
   for (const other of [2, 3]) world.fault("host/crash", undefined, other)
   world.run(0.1)
@@ -127,5 +127,5 @@ it("a leader commits entries of earlier terms only together with one of its own 
   world.fault("host/restart", undefined, 2)
   world.run(6)
   expect(world.states[0]).toMatchObject({ group: { role: "leader" }, applied: 601 })
-  expect([...settled]).toEqual([0, 601])
+  expect([...committed]).toEqual([0, 601])
 })

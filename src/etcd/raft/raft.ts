@@ -18,17 +18,17 @@ export interface Progress {
   readonly next: number
   /** Whether entries are in flight. */
   readonly sending: boolean
-  readonly heardAt: Micros
+  readonly lastContactAt: Micros
   /** The last ReadIndex round that it acknowledged. */
   readonly round: number
   readonly learner: boolean
 }
 
 export const newProgress = (next: number, now: Micros, learner: boolean): Progress =>
-  Object.freeze({ match: 0, next, sending: false, heardAt: now, round: 0, learner })
+  Object.freeze({ match: 0, next, sending: false, lastContactAt: now, round: 0, learner })
 
 /** A read-only request. */
-export type Look = ReadRequest | MemberListRequest | ({ readonly type: "txn" } & TransactionRequest)
+export type ReadOnlyRequest = ReadRequest | MemberListRequest | ({ readonly type: "txn" } & TransactionRequest)
 
 /** A linearizable read. It waits until a quorum has confirmed the leader in `round`, and entry `index` is applied. */
 export interface WaitingRead {
@@ -36,12 +36,12 @@ export interface WaitingRead {
   readonly index: number
   readonly client: Handle
   /** Undefined for a follower's ReadIndex request; the follower performs the read itself. */
-  readonly request: Look | undefined
+  readonly request: ReadOnlyRequest | undefined
   readonly cause: EventId
 }
 
 /** A Raft message held back until the WAL is synced. */
-export interface Owed {
+export interface HeldMessage {
   /** The fsync that covers the member's term and vote, and the log index that must be synced. */
   readonly sync: number
   readonly index: number
@@ -54,14 +54,14 @@ export interface Owed {
  * with a quorum. A single member is a quorum by itself, and decides everything immediately.
  * https://raft.github.io/raft.pdf
  */
-export interface Group {
+export interface RaftState {
   /** The configuration as of the last applied entry. The next four fields are derived from it. */
   membership: Membership
   /** The peer URLs of the other members, by ID. */
   others: Readonly<Record<string, string>>
   /** The number of voting members. */
   size: number
-  votesItself: boolean
+  isVoter: boolean
   alone: boolean
   role: "follower" | "candidate" | "leader"
   /** The member that it voted for in this term, or empty. */
@@ -69,14 +69,14 @@ export interface Group {
   /** The commit index. A majority has the entries up to here, and no future leader can replace them. */
   commit: number
   /** When the election timer was last reset, and its current timeout. */
-  heardAt: Micros
-  patience: Micros
+  lastContactAt: Micros
+  randomizedTimeout: Micros
   /** When it last had a leader. */
-  ledAt: Micros
+  leaderSeenAt: Micros
   /** Whether the loss of the leader has been recorded. */
   leaderless: boolean
   /** Whether a candidate is in the pre-vote phase. It starts a real election only if a majority would vote for it. */
-  polls: boolean
+  isPreVote: boolean
   readonly votes: Table<string, true>
   readonly progress: Table<string, Progress>
   /** The latest ReadIndex round that the leader started, and the latest that a quorum confirmed. */
@@ -84,61 +84,61 @@ export interface Group {
   confirmed: number
   nextRead: number
   readonly reads: Table<number, WaitingRead>
-  nextOwed: number
-  readonly owed: Table<number, Owed>
+  nextHeldId: number
+  readonly heldMessages: Table<number, HeldMessage>
   /** The connection to each other member. */
   readonly links: Table<string, string>
 }
 
-export function newGroup(id: string, membership: Membership, vote: string, commit: number, now: Micros): Group {
-  const group = emptyGroup(vote, commit, now)
+export function newRaftState(id: string, membership: Membership, vote: string, commit: number, now: Micros): RaftState {
+  const group = emptyRaftState(vote, commit, now)
   configure(group, id, membership)
   return group
 }
 
-export function configure(group: Group, id: string, membership: Membership): void {
+export function configure(group: RaftState, id: string, membership: Membership): void {
   const others = membership.members.filter((member) => member.id !== id)
   group.membership = membership
   group.others = Object.freeze(Object.fromEntries(others.map((member) => [member.id, member.peerUrl])))
   group.size = votersOf(membership).length
-  group.votesItself = memberOf(membership, id)?.learner === false
-  group.alone = group.votesItself && others.length === 0
+  group.isVoter = memberOf(membership, id)?.learner === false
+  group.alone = group.isVoter && others.length === 0
 }
 
-const emptyGroup = (vote: string, commit: number, now: Micros): Group => ({
+const emptyRaftState = (vote: string, commit: number, now: Micros): RaftState => ({
   membership: membershipOf([]),
   others: Object.freeze({}),
   size: 0,
-  votesItself: false,
+  isVoter: false,
   alone: false,
   role: "follower",
   vote,
   commit,
-  heardAt: now,
-  ledAt: now,
+  lastContactAt: now,
+  leaderSeenAt: now,
   leaderless: false,
-  patience: 0 as Micros,
-  polls: false,
+  randomizedTimeout: 0 as Micros,
+  isPreVote: false,
   votes: new Table(),
   progress: new Table(),
   round: 0,
   confirmed: 0,
   nextRead: 1,
   reads: new Table(),
-  nextOwed: 1,
-  owed: new Table(),
+  nextHeldId: 1,
+  heldMessages: new Table(),
   links: new Table(),
 })
 
-export const isAlone = ({ alone }: Group): boolean => alone
+export const isAlone = ({ alone }: RaftState): boolean => alone
 
-export const majorityOf = ({ size }: Group): number => quorumOf(size)
+export const majorityOf = ({ size }: RaftState): number => quorumOf(size)
 
 /** Whether this many members, including this one, form a quorum. */
-export const isMajority = (group: Group, members: number): boolean => members >= majorityOf(group)
+export const isMajority = (group: RaftState, members: number): boolean => members >= majorityOf(group)
 
 /** The greatest value that a quorum has reached, given the leader's own. Learners do not count. */
-export function reachedByMost(group: Group, own: number, field: "match" | "round"): number {
+export function reachedByQuorum(group: RaftState, own: number, field: "match" | "round"): number {
   if (group.alone) return own
   const values = [own]
   for (const progress of group.progress.values()) if (!progress.learner) values.push(progress[field])

@@ -1,17 +1,22 @@
 import { never } from "../../base/time.ts"
 import type { Handle } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
-import { answer, type MemberState } from "../member.ts"
-import { reachedByMost, type Look, type WaitingRead } from "./raft.ts"
-import { askPeer } from "./transport.ts"
-import { tellAll } from "./replication.ts"
+import { sendResponse, type MemberState } from "../member.ts"
+import { reachedByQuorum, type ReadOnlyRequest, type WaitingRead } from "./raft.ts"
+import { sendToPeer } from "./transport.ts"
+import { broadcastAppend } from "./replication.ts"
 
 /**
  * Queues a linearizable read until it can see every earlier acknowledged write (ReadIndex). The leader confirms its
  * leadership; a follower requests the leader's commit index. `request` is undefined when the leader serves such a
  * request.
  */
-export function readLater(state: MemberState, context: Context, client: Handle, request: Look | undefined): void {
+export function readLater(
+  state: MemberState,
+  context: Context,
+  client: Handle,
+  request: ReadOnlyRequest | undefined,
+): void {
   const { group } = state
   const leads = group.role === "leader"
   const number = group.nextRead++
@@ -25,14 +30,14 @@ export function readLater(state: MemberState, context: Context, client: Handle, 
       cause: context.cause,
     }),
   )
-  if (!leads) askPeer(state, context, { type: "peer/index" }, { peer: state.leader, ask: "index", read: number })
-  else if (group.round === group.confirmed) ask(state, context)
+  if (!leads) sendToPeer(state, context, { type: "peer/index" }, { peer: state.leader, ask: "index", read: number })
+  else if (group.round === group.confirmed) confirmLeadership(state, context)
 }
 
 /** Starts a heartbeat round that confirms leadership for all waiting reads. */
-function ask(state: MemberState, context: Context): void {
+function confirmLeadership(state: MemberState, context: Context): void {
   state.group.round++
-  tellAll(state, context)
+  broadcastAppend(state, context)
 }
 
 /** Handles the leader's ReadIndex response. `index` is undefined if the request failed. */
@@ -42,7 +47,7 @@ export function onIndex(state: MemberState, context: Context, number: number, in
   if (!read) return
   if (index !== undefined) return reads.set(number, Object.freeze({ ...read, index }))
   reads.delete(number)
-  answer(state, context, read.client, { error: "etcdserver: leader changed" })
+  sendResponse(state, context, read.client, { error: "etcdserver: leader changed" })
 }
 
 /** Removes and returns the reads that can be served now. */
@@ -50,9 +55,9 @@ export function readable(state: MemberState, context: Context): readonly Waiting
   const { group } = state
   if (group.reads.size === 0) return []
   if (group.role === "leader") {
-    group.confirmed = reachedByMost(group, group.round, "round")
+    group.confirmed = reachedByQuorum(group, group.round, "round")
     if (group.confirmed === group.round && group.reads.values().some(({ round }) => round > group.round))
-      ask(state, context)
+      confirmLeadership(state, context)
   }
   const found = [...group.reads.clone().entries()].filter(
     ([, { round, index }]) => round <= group.confirmed && index <= state.applied,

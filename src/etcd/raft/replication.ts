@@ -1,81 +1,82 @@
 import { plus } from "../../base/time.ts"
 import type { Handle } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
-import { entriesFrom, settle, take, takeBack, termAt } from "../log.ts"
+import { entriesFrom, applyCommitted, appendEntry, truncateFrom, termAt } from "../log.ts"
 import type { MemberState } from "../member.ts"
 import { log, logRaft } from "../logging.ts"
-import { imageOf } from "../store-image.ts"
-import { beatTimer, follow, owe, tick } from "./follower.ts"
-import { electionTimeout, isMajority, newProgress, reachedByMost, type Progress } from "./raft.ts"
+import { snapshotOfStore } from "../store-image.ts"
+import { heartbeatTimer, becomeFollower, sendAfterSync, heartbeatInterval } from "./follower.ts"
+import { electionTimeout, isMajority, newProgress, reachedByQuorum, type Progress } from "./raft.ts"
 import { restore } from "./snapshot.ts"
-import { askPeer, type PeerTag } from "./transport.ts"
-import type { AppendReply, AppendRequest, Mark, RestoreRequest } from "./messages.ts"
+import { sendToPeer, type PeerTag } from "./transport.ts"
+import type { AppendReply, AppendRequest, LogPosition, RestoreRequest } from "./messages.ts"
 
 /** The maximum number of entries per message. */
 const entriesMax = 500
 
 /** Initializes each follower's progress and starts sending heartbeats. */
-export function lead(state: MemberState, context: Context): void {
+export function startReplication(state: MemberState, context: Context): void {
   const { group } = state
   for (const { id, learner } of group.membership.members)
     if (id !== state.id) group.progress.set(id, newProgress(state.last, context.now, learner))
   group.round = 0
   group.confirmed = 0
-  if (group.progress.size > 0) beat(state, context)
+  if (group.progress.size > 0) heartbeat(state, context)
 }
 
 /**
  * Sends heartbeats. A leader that has had no contact with a quorum for an election timeout steps down, because another
  * may have been elected.
  */
-export function beat(state: MemberState, context: Context): void {
+export function heartbeat(state: MemberState, context: Context): void {
   const { group } = state
   if (group.role !== "leader") return
-  const heard = group.progress
+  const active = group.progress
     .values()
-    .filter(({ heardAt, learner }) => !learner && context.now < heardAt + electionTimeout).length
-  if (!isMajority(group, heard + 1)) {
+    .filter(({ lastContactAt, learner }) => !learner && context.now < lastContactAt + electionTimeout).length
+  if (!isMajority(group, active + 1)) {
     logRaft(state, `${state.id} stepped down to follower since quorum is not active`)
-    return void follow(state, context, state.term, "")
+    return void becomeFollower(state, context, state.term, "")
   }
-  tellAll(state, context)
-  if (group.progress.size > 0) context.round(beatTimer, plus(context.now, tick), { type: "etcd/beat" })
+  broadcastAppend(state, context)
+  if (group.progress.size > 0)
+    context.backgroundTimer(heartbeatTimer, plus(context.now, heartbeatInterval), { type: "etcd/beat" })
 }
 
-export function tellAll(state: MemberState, context: Context): void {
-  for (const peer of state.group.progress.keys()) tell(state, context, peer)
+export function broadcastAppend(state: MemberState, context: Context): void {
+  for (const peer of state.group.progress.keys()) sendAppend(state, context, peer)
 }
 
 /** Sends a follower the entries that it lacks, or only a heartbeat if entries are already in flight. */
-function tell(state: MemberState, context: Context, peer: string): void {
+function sendAppend(state: MemberState, context: Context, peer: string): void {
   const { group, term, id } = state
   const progress = group.progress.get(peer)
   if (!progress) return
   const { sending, match, next } = progress
-  const previous = markAt(state, sending ? match : next - 1)
-  const said = { term, leader: id, acknowledged: match, commit: group.commit, round: group.round }
-  if (!sending && (!previous || next <= state.trimmed)) return askToRestore(state, context, peer, progress)
+  const previous = positionAt(state, sending ? match : next - 1)
+  const fields = { term, leader: id, acknowledged: match, commit: group.commit, round: group.round }
+  if (!sending && (!previous || next <= state.trimmed)) return sendSnapshot(state, context, peer, progress)
   const entries = sending ? [] : entriesFrom(state, next, entriesMax)
   const carries = entries.length > 0
   if (carries) group.progress.set(peer, Object.freeze({ ...progress, sending: true }))
-  askPeer(
+  sendToPeer(
     state,
     context,
-    { type: "peer/append", ...said, previous: previous ?? { index: 0, term: 0 }, entries },
+    { type: "peer/append", ...fields, previous: previous ?? { index: 0, term: 0 }, entries },
     { peer, ask: "append", term, carries },
   )
 }
 
-function markAt(state: MemberState, index: number): Mark | undefined {
+function positionAt(state: MemberState, index: number): LogPosition | undefined {
   const term = termAt(state, index)
   return term === undefined ? undefined : { index, term }
 }
 
 /** Sends a snapshot, because the log no longer has the entries that the follower needs. */
-function askToRestore(state: MemberState, context: Context, peer: string, progress: Progress): void {
+function sendSnapshot(state: MemberState, context: Context, peer: string, progress: Progress): void {
   const { group, term, id, store } = state
   group.progress.set(peer, Object.freeze({ ...progress, sending: true }))
-  askPeer(
+  sendToPeer(
     state,
     context,
     {
@@ -83,7 +84,7 @@ function askToRestore(state: MemberState, context: Context, peer: string, progre
       term,
       leader: id,
       last: { index: state.applied, term: state.appliedTerm },
-      image: imageOf(store),
+      image: snapshotOfStore(store),
       membership: group.membership,
       round: group.round,
     },
@@ -96,23 +97,23 @@ export function onAppend(state: MemberState, context: Context, from: Handle, req
   const { group } = state
   const { previous, entries, round, term } = request
   if (term < state.term) return reply(state, context, from, { matches: false, match: 0, round: 0 })
-  const ballot = follow(state, context, term, request.leader)
+  const hardState = becomeFollower(state, context, term, request.leader)
   if (request.acknowledged > state.last) return panicOverLostLog(state, request.acknowledged)
   // The founding configuration is in no entry, so a member that has just joined needs a snapshot.
   if (group.membership.members.length === 0)
-    return reply(state, context, from, { matches: false, match: -1, round }, ballot)
+    return reply(state, context, from, { matches: false, match: -1, round }, hardState)
   // Committed entries are identical on all members, so they need no check.
   if (previous.index > group.commit && termAt(state, previous.index) !== previous.term)
-    return reply(state, context, from, { matches: false, match: group.commit, round }, ballot)
+    return reply(state, context, from, { matches: false, match: group.commit, round }, hardState)
   for (const entry of entries) {
     if (entry.index <= group.commit || termAt(state, entry.index) === entry.term) continue
-    if (entry.index <= state.last) takeBack(state, context, entry.index)
-    take(state, context, entry)
+    if (entry.index <= state.last) truncateFrom(state, context, entry.index)
+    appendEntry(state, context, entry)
   }
   const match = previous.index + entries.length
   group.commit = Math.max(group.commit, Math.min(request.commit, match))
-  reply(state, context, from, { matches: true, match, round }, ballot)
-  settle(state, context)
+  reply(state, context, from, { matches: true, match, round }, hardState)
+  applyCommitted(state, context)
 }
 
 /** The member lacks entries that it has acknowledged, so Raft's guarantees no longer hold for it. */
@@ -129,73 +130,73 @@ function panicOverLostLog(state: MemberState, acknowledged: number): void {
 export function onRestore(state: MemberState, context: Context, from: Handle, request: RestoreRequest): void {
   const { term, leader, last, round } = request
   if (term < state.term) return reply(state, context, from, { matches: false, match: 0, round: 0 })
-  follow(state, context, term, leader)
+  becomeFollower(state, context, term, leader)
   const { group } = state
   if (termAt(state, last.index) === last.term) group.commit = Math.max(group.commit, last.index)
   else if (last.index > group.commit) restore(state, context, request)
   reply(state, context, from, { matches: true, match: group.commit, round }, true)
-  settle(state, context)
+  applyCommitted(state, context)
 }
 
 const reply = (
   state: MemberState,
   context: Context,
   to: Handle,
-  said: Omit<AppendReply, "term">,
-  ballot = false,
+  fields: Omit<AppendReply, "term">,
+  hardState = false,
 ): void =>
-  owe(
+  sendAfterSync(
     state,
     context,
-    { to, reply: { term: state.term, ...said } },
-    { ballot, index: said.matches ? Math.min(said.match, state.last) : 0 },
+    { to, reply: { term: state.term, ...fields } },
+    { hardState, index: fields.matches ? Math.min(fields.match, state.last) : 0 },
   )
 
 export function onAppendReply(
   state: MemberState,
   context: Context,
   { peer, term, carries }: Extract<PeerTag, { ask: "append" }>,
-  answer: AppendReply | undefined,
+  response: AppendReply | undefined,
 ): void {
   const { group } = state
-  if (answer && answer.term > state.term) return void follow(state, context, answer.term, "")
+  if (response && response.term > state.term) return void becomeFollower(state, context, response.term, "")
   const before = group.progress.get(peer)
   if (!before || term !== state.term) return
   const sending = before.sending && !carries
   // No response. The next heartbeat retries.
-  if (!answer) return group.progress.set(peer, Object.freeze({ ...before, sending }))
-  const match = answer.matches ? Math.max(before.match, answer.match) : before.match
-  const next = answer.matches ? Math.max(before.next, match + 1) : Math.min(before.next, answer.match + 1)
+  if (!response) return group.progress.set(peer, Object.freeze({ ...before, sending }))
+  const match = response.matches ? Math.max(before.match, response.match) : before.match
+  const next = response.matches ? Math.max(before.next, match + 1) : Math.min(before.next, response.match + 1)
   group.progress.set(
     peer,
     Object.freeze({
       match,
       next,
       sending,
-      heardAt: context.now,
-      round: Math.max(before.round, answer.round),
+      lastContactAt: context.now,
+      round: Math.max(before.round, response.round),
       learner: before.learner,
     }),
   )
-  advance(state, context)
-  if (!sending && next <= state.last) tell(state, context, peer)
+  advanceCommit(state, context)
+  if (!sending && next <= state.last) sendAppend(state, context, peer)
 }
 
 /** Commits the entries that a quorum has. Entries of earlier terms are committed only with one of the current term. */
-export function advance(state: MemberState, context: Context): void {
+export function advanceCommit(state: MemberState, context: Context): void {
   const { group } = state
   if (group.role === "leader") {
-    const reached = reachedByMost(group, state.synced, "match")
+    const reached = reachedByQuorum(group, state.synced, "match")
     if (reached > group.commit && termAt(state, reached) === state.term) {
       group.commit = reached
-      tellAll(state, context)
+      broadcastAppend(state, context)
     }
   }
   const { membership } = group
-  settle(state, context)
+  applyCommitted(state, context)
   if (group.membership === membership || group.role !== "leader") return
   // The leader has removed itself, or has another set of members to send heartbeats to and to count.
-  if (!group.votesItself) return void follow(state, context, state.term, "")
-  if (context.armed(beatTimer) === undefined) beat(state, context)
-  advance(state, context)
+  if (!group.isVoter) return void becomeFollower(state, context, state.term, "")
+  if (context.armed(heartbeatTimer) === undefined) heartbeat(state, context)
+  advanceCommit(state, context)
 }

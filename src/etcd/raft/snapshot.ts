@@ -1,8 +1,8 @@
 import type { Context } from "../../sim/types.ts"
-import { takeBack } from "../log.ts"
+import { truncateFrom } from "../log.ts"
 import { log } from "../logging.ts"
 import type { MemberState } from "../member.ts"
-import { storeOf } from "../store-image.ts"
+import { restoreStore } from "../store-image.ts"
 import { writeDb, writeWal } from "../wal.ts"
 import { collect, deliver, endWatches, type Outbox } from "../watches.ts"
 import { reconfigure } from "./configuration.ts"
@@ -14,9 +14,9 @@ import type { RestoreRequest } from "./messages.ts"
  */
 export function restore(state: MemberState, context: Context, { last, image, membership }: RestoreRequest): void {
   const { revision } = state.store
-  takeBack(state, context, state.applied + 1)
+  truncateFrom(state, context, state.applied + 1)
   state.wal.clear()
-  state.store = storeOf(image)
+  state.store = restoreStore(image)
   state.applied = state.written = state.synced = state.last = state.trimmed = state.group.commit = last.index
   state.appliedTerm = last.term
   log(state, "info", "applied snapshot", { "incoming-leader-snapshot-index": last.index })

@@ -17,15 +17,15 @@ export type PeerTag = { readonly peer: string } & (
 )
 
 /** The timeouts for a peer's response and for connecting to it. */
-const answerMax = seconds(1)
-const dialMax = seconds(5)
+const responseTimeout = seconds(1)
+const dialTimeout = seconds(5)
 /** A forwarded client request gets etcd's full request timeout. */
-const forwardMax = seconds(7)
+const forwardTimeout = seconds(7)
 
 export const isPeerTag = (tag: unknown): tag is PeerTag => typeof tag === "object" && tag !== null && "peer" in tag
 
 /** Sends a request over the single connection to that peer. */
-export function askPeer(state: MemberState, context: Context, request: PeerRequest, tag: PeerTag): void {
+export function sendToPeer(state: MemberState, context: Context, request: PeerRequest, tag: PeerTag): void {
   const {
     net,
     group: { links, others },
@@ -36,14 +36,21 @@ export function askPeer(state: MemberState, context: Context, request: PeerReque
     links.set(tag.peer, (link = dial(context, net, host, port, undefined, state.peerTls)))
   }
   const message: PeerRequest & Envelope = { ...request, cluster: state.clusterId, from: state.id, to: tag.peer }
-  call(context, net, link, deepFreeze(message), Object.freeze(tag), tag.ask === "forward" ? forwardMax : answerMax)
+  call(
+    context,
+    net,
+    link,
+    deepFreeze(message),
+    Object.freeze(tag),
+    tag.ask === "forward" ? forwardTimeout : responseTimeout,
+  )
 }
 
 /**
  * Closes a peer's connection if it has been silent too long, so that the next request redials. Returns the tags of the
  * requests abandoned with it.
  */
-export function giveUp(state: MemberState, context: Context, peer: string): readonly PeerTag[] {
+export function closeIfSilent(state: MemberState, context: Context, peer: string): readonly PeerTag[] {
   const {
     net,
     group: { links },
@@ -52,7 +59,7 @@ export function giveUp(state: MemberState, context: Context, peer: string): read
   const connection = link === undefined ? undefined : net.connections.get(link)
   if (
     link === undefined ||
-    (connection && context.now < connection.lastReadAt + (connection.state === "open" ? answerMax : dialMax))
+    (connection && context.now < connection.lastReadAt + (connection.state === "open" ? responseTimeout : dialTimeout))
   )
     return []
   const lost = net.calls

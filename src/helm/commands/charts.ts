@@ -1,8 +1,8 @@
 // The commands that write, fetch and print charts.
 import { goQuote } from "../../api/go-text.ts"
 import { toYaml } from "../../api/yaml-writer.ts"
-import { complain, print, readFile, readFolder, type Run } from "../../command-kit/asks.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { printError, print, readFile, readFolder, type Run } from "../../command-kit/asks.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { absolutePath, baseName, joinPath, pathFrom } from "../../command-kit/paths.ts"
 import { switches, type Subcommand } from "../../command-kit/subcommands.ts"
 import { writeFile } from "../../command-kit/write-file.ts"
@@ -27,7 +27,7 @@ export function* saveArchive(folder: string, chart: Chart): Run<string> {
 
 export function* localChart(path: string): Run<Chart> {
   const files = yield* readChartFiles(path)
-  if (!files) throw refuse(`stat ${path}: no such file or directory`)
+  if (!files) throw commandError(`stat ${path}: no such file or directory`)
   return loadChart(files)
 }
 
@@ -41,12 +41,12 @@ const create: Subcommand = {
     const name = path === "" ? "" : baseName(yield* absolutePath(path))
     yield* print(`Creating ${path}\n`)
     if (!/^[a-zA-Z0-9._-]+$/.test(name))
-      throw refuse('chart name must match the regular expression "^[a-zA-Z0-9._-]+$"')
+      throw commandError('chart name must match the regular expression "^[a-zA-Z0-9._-]+$"')
     const application = { name, description: "A Helm chart for Kubernetes", version: "0.1.0", appVersion: "1.28.0" }
     const files = starterChart({ ...application, image: "nginx", port: 80, protocol: "http" })
     for (const file of [...files.keys()].map((each) => joinPath(path, each)))
       if (typeof (yield* readFile(file)) === "string")
-        yield* complain(`WARNING: File ${goQuote(file)} already exists. Overwriting.\n`)
+        yield* printError(`WARNING: File ${goQuote(file)} already exists. Overwriting.\n`)
     yield* writeTree(path, files)
   },
 }
@@ -67,7 +67,7 @@ const pull: Subcommand = {
       const folder = joinPath(pathFrom(destination, flags.text("untardir", ".")), chart.name)
       if (!flags.bool("untar")) yield* saveArchive(destination, chart)
       else if ("problem" in (yield* readFolder(folder))) yield* writeTree(folder, chart.files)
-      else throw refuse(`failed to untar: a file or directory with the name ${folder} already exists`)
+      else throw commandError(`failed to untar: a file or directory with the name ${folder} already exists`)
     }
   },
 }
@@ -83,7 +83,7 @@ const packageChart: Subcommand = {
       const chart = yield* localChart(path)
       const missing = missingDependencies(chart)
       if (missing.length > 0)
-        throw refuse(`found in Chart.yaml, but missing in charts/ directory: ${missing.join(", ")}`)
+        throw commandError(`found in Chart.yaml, but missing in charts/ directory: ${missing.join(", ")}`)
       const appVersion = flags.given("app-version") ? { appVersion: flags.text("app-version") } : {}
       const metadata = { ...chart.metadata, version: flags.text("version", chart.version), ...appVersion }
       const packed = loadChart(new Map([...chart.files, ["Chart.yaml", toYaml(metadata)]]))

@@ -1,5 +1,5 @@
 import { print, type Run } from "../../command-kit/asks.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { joinPath, pathFrom } from "../../command-kit/paths.ts"
 import type { Subcommand } from "../../command-kit/subcommands.ts"
 import { loadChart, type Chart, type Dependency } from "../chart.ts"
@@ -11,11 +11,12 @@ function* fetchDependency(folder: string, { name, version, repository }: Depende
   if (repository.startsWith("file://")) {
     const chart = yield* localChart(pathFrom(folder, repository.slice("file://".length)))
     if (matchesVersion(chart, version)) return chart
-    throw refuse(`can't get a valid version for dependency ${name}`)
+    throw commandError(`can't get a valid version for dependency ${name}`)
   }
   const alias = /^(?:@|alias:)(.*)/.exec(repository)?.[1]
   const url = alias === undefined ? repository : (yield* readRepositories()).find((each) => each.name === alias)?.url
-  if (url === undefined) throw refuse(`no repository definition for ${repository}. Please add them via 'helm repo add'`)
+  if (url === undefined)
+    throw commandError(`no repository definition for ${repository}. Please add them via 'helm repo add'`)
   requireBuiltIn(url)
   yield* print(`Downloading ${name} from repo ${url}\n`)
   return loadChart(downloadChart(url, name, version))
@@ -45,7 +46,9 @@ const update: Subcommand = {
           path !== `${prefix}${chart.version}.tgz`,
       )
       if (outdated)
-        throw refuse(`deleting outdated charts is not simulated: remove ${joinPath(folder, outdated)} and try again`)
+        throw commandError(
+          `deleting outdated charts is not simulated: remove ${joinPath(folder, outdated)} and try again`,
+        )
       yield* saveArchive(joinPath(folder, "charts"), chart)
     }
   },

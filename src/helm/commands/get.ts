@@ -22,7 +22,7 @@ const get = (
   args: [1, 1],
   flags: [revisionFlag, ...ownFlags],
   *run({ args: [name = ""], flags }) {
-    yield* show(yield* findRelease(yield* openCluster(flags), name, flags.whole("revision", 0)), flags)
+    yield* show(yield* findRelease(yield* openCluster(flags), name, flags.int("revision", 0)), flags)
   },
 })
 

@@ -1,8 +1,8 @@
 import { goQuote } from "../../api/go-text.ts"
 import { minutes, seconds } from "../../base/time.ts"
-import { complain, instantNow, type Run } from "../../command-kit/asks.ts"
+import { printError, instantNow, type Run } from "../../command-kit/asks.ts"
 import { withContext } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flag, Flags } from "../../command-kit/flags.ts"
 import { baseName } from "../../command-kit/paths.ts"
 import { switches, type Invocation, type Subcommand } from "../../command-kit/subcommands.ts"
@@ -31,14 +31,14 @@ export const installFlags: readonly Flag[] = [
 /** Refuses bad flag values before anything is changed. */
 export function* checkFlags(flags: Flags): Run<void> {
   for (const check of [waits, dryRunOf, formatOf]) check(flags)
-  if (flags.given("atomic")) yield* complain("Flag --atomic has been deprecated, use --rollback-on-failure instead\n")
+  if (flags.given("atomic")) yield* printError("Flag --atomic has been deprecated, use --rollback-on-failure instead\n")
 }
 
 function* nameAndChart({ args: [first = "", second], flags }: Invocation): Run<readonly [name: string, chart: string]> {
   const generates = flags.bool("generate-name")
-  if (second !== undefined && generates) throw refuse("cannot set --generate-name and also specify a name")
+  if (second !== undefined && generates) throw commandError("cannot set --generate-name and also specify a name")
   if (second !== undefined) return [first, second]
-  if (!generates) throw refuse("must either provide a name or specify --generate-name")
+  if (!generates) throw commandError("must either provide a name or specify --generate-name")
   return [`${baseName(first).replace(/\..*/, "") || "chart"}-${Math.floor((yield* instantNow()) / seconds(1))}`, first]
 }
 
@@ -72,7 +72,7 @@ export function* installRelease(
   const cluster = dryRun === "client" ? undefined : yield* openCluster(flags)
   const last = cluster && dryRun === "none" ? (yield* historyOf(cluster, name)).at(-1) : undefined
   if (last && !(replaces && ["uninstalled", "failed"].includes(last.info.status)))
-    throw refuse("release name check failed: cannot reuse a name that is still in use")
+    throw commandError("release name check failed: cannot reuse a name that is still in use")
   if (cluster && dryRun === "none" && !flags.bool("skip-crds")) yield* installDefinitions(cluster, chart)
 
   const about = { name, namespace: yield* namespaceOf(flags), revision: 1, isUpgrade: false }
@@ -99,9 +99,11 @@ export function* installRelease(
   else setStatus(release, "failed", `Release ${goQuote(name)} failed: ${failure}`)
   yield* updateRecord(cluster, release)
   if (failure === undefined) return release
-  if (!rollsBackOnFailure(flags)) throw refuse(failure)
+  if (!rollsBackOnFailure(flags)) throw commandError(failure)
   yield* uninstallRelease(cluster, flags, name)
-  throw refuse(`release ${name} failed, and has been uninstalled due to rollback-on-failure being set: ${failure}`)
+  throw commandError(
+    `release ${name} failed, and has been uninstalled due to rollback-on-failure being set: ${failure}`,
+  )
 }
 
 export const generateNameFlag: Flag = { name: "generate-name", short: "g", type: "bool" }
@@ -115,7 +117,7 @@ export const install: Subcommand = {
     ...installFlags,
     generateNameFlag,
     ...switches("replace"),
-    { name: "server-side", type: "text", lone: "true" },
+    { name: "server-side", type: "text", noOptDefault: "true" },
   ],
   *run(invocation) {
     const { flags } = invocation

@@ -3,7 +3,7 @@ import { isLabel, isLabel1035, isPathSegment, isSubdomain, type Format } from ".
 import type { JsonObject } from "../../base/json.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
 import { errorMessage } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"
 import { own, stringAt, valueAt } from "../../command-kit/mutable.ts"
 import type { ValueMap } from "../../command-kit/go-template/values.ts"
@@ -136,7 +136,7 @@ export const lint: Subcommand = {
       if (findings?.some(({ severity }) => fatal.includes(severity)) ?? true) failed++
     }
     const summary = `${paths.length} chart(s) linted, ${failed} chart(s) failed`
-    if (failed > 0) throw refuse(summary)
+    if (failed > 0) throw commandError(summary)
     yield* print(`${summary}\n`)
   },
 }

@@ -1,5 +1,5 @@
 import { byText } from "../../api/go-json.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { compileRegexp } from "../../command-kit/regexp.ts"
 import { switches, type Subcommand } from "../../command-kit/subcommands.ts"
 import { openCluster } from "../cluster.ts"
@@ -31,7 +31,7 @@ export const list: Subcommand = {
   ],
   *run({ flags }) {
     const cluster = yield* openCluster(flags)
-    const filter = compileRegexp(flags.text("filter"), refuse)
+    const filter = compileRegexp(flags.text("filter"), commandError)
     const all = yield* listReleases(
       cluster,
       flags.bool("all-namespaces") ? "" : cluster.namespace,
@@ -46,7 +46,7 @@ export const list: Subcommand = {
         flags.bool("date") ? byText(a.info.last_deployed, b.info.last_deployed) : byText(a.name, b.name),
       )
     const rows = (flags.bool("reverse") ? sorted.toReversed() : sorted)
-      .slice(0, flags.whole("max", defaultMax) || undefined)
+      .slice(0, flags.int("max", defaultMax) || undefined)
       .map((release) => ({
         name: release.name,
         namespace: release.namespace,
@@ -74,8 +74,8 @@ export const history: Subcommand = {
   flags: [{ name: "max", type: "whole" }, outputFlag],
   *run({ args: [name = ""], flags }) {
     const revisions = yield* historyOf(yield* openCluster(flags), name)
-    if (revisions.length === 0) throw refuse(notFound)
-    const rows = revisions.slice(-flags.whole("max", defaultMax)).map((release) => ({
+    if (revisions.length === 0) throw commandError(notFound)
+    const rows = revisions.slice(-flags.int("max", defaultMax)).map((release) => ({
       revision: release.version,
       updated: release.info.last_deployed,
       status: release.info.status,

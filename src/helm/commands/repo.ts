@@ -4,8 +4,8 @@ import { byText } from "../../api/go-json.ts"
 import { goQuote } from "../../api/go-text.ts"
 import { toYaml } from "../../api/yaml-writer.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { complain, print, readFile, readFolder } from "../../command-kit/asks.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { printError, print, readFile, readFolder } from "../../command-kit/asks.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { joinPath } from "../../command-kit/paths.ts"
 import { compileRegexp } from "../../command-kit/regexp.ts"
 import { switches, type Subcommand } from "../../command-kit/subcommands.ts"
@@ -31,13 +31,13 @@ const add: Subcommand = {
   flags: switches("force-update"),
   *run({ args: [name = "", url = ""], flags }) {
     if (name.includes("/"))
-      throw refuse(`repository name (${name}) contains '/', please specify a different name without '/'`)
+      throw commandError(`repository name (${name}) contains '/', please specify a different name without '/'`)
     const repositories = yield* readRepositories()
     const existing = flags.bool("force-update") ? undefined : repositories.find((each) => each.name === name)
     requireBuiltIn(url, name)
     if (existing?.url === url)
       return yield* print(`${goQuote(name)} already exists with the same configuration, skipping\n`)
-    if (existing) throw refuse(`repository name (${name}) already exists, please specify a different name`)
+    if (existing) throw commandError(`repository name (${name}) already exists, please specify a different name`)
     yield* writeRepositories([...repositories.filter((each) => each.name !== name), { name, url }])
     yield* print(`${goQuote(name)} has been added to your repositories\n`)
   },
@@ -52,7 +52,7 @@ const list: Subcommand = {
   flags: [outputFlag],
   *run({ flags }) {
     const repositories = yield* readRepositories()
-    if (repositories.length === 0 && formatOf(flags) === "table") return yield* complain("no repositories to show\n")
+    if (repositories.length === 0 && formatOf(flags) === "table") return yield* printError("no repositories to show\n")
     yield* printAs(flags, repositories, table([["NAME", "URL"], ...repositories.map(({ name, url }) => [name, url])]))
   },
 }
@@ -67,8 +67,8 @@ const remove: Subcommand = {
   *run({ args }) {
     for (const name of args) {
       const repositories = yield* readRepositories()
-      if (repositories.length === 0) throw refuse("no repositories configured")
-      if (!repositories.some((each) => each.name === name)) throw refuse(`no repo named ${goQuote(name)} found`)
+      if (repositories.length === 0) throw commandError("no repositories configured")
+      if (!repositories.some((each) => each.name === name)) throw commandError(`no repo named ${goQuote(name)} found`)
       yield* writeRepositories(repositories.filter((each) => each.name !== name))
       yield* print(`${goQuote(name)} has been removed from your repositories\n`)
     }
@@ -84,9 +84,10 @@ const update: Subcommand = {
   flags: [],
   *run({ args }) {
     const repositories = yield* readRepositories()
-    if (repositories.length === 0) throw refuse("no repositories found. You must add one before updating")
+    if (repositories.length === 0) throw commandError("no repositories found. You must add one before updating")
     const unknown = args.find((name) => !repositories.some((each) => each.name === name))
-    if (unknown !== undefined) throw refuse(`no repositories found matching '${unknown}'.  Nothing will be updated`)
+    if (unknown !== undefined)
+      throw commandError(`no repositories found matching '${unknown}'.  Nothing will be updated`)
     yield* print("Hang tight while we grab the latest from your chart repositories...\n")
     for (const { name, url } of repositories.filter((each) => args.length === 0 || args.includes(each.name))) {
       requireBuiltIn(url, name)
@@ -104,7 +105,7 @@ const index: Subcommand = {
   flags: [{ name: "url", type: "text" }],
   *run({ args: [folder = ""], flags }) {
     const names = yield* readFolder(folder)
-    if ("problem" in names) throw refuse(`open ${folder}: ${names.problem}`)
+    if ("problem" in names) throw commandError(`open ${folder}: ${names.problem}`)
     const created = yield* timestamp()
     const base = flags.text("url").replace(/([^/])$/, "$1/")
     const entries = new Map<string, JsonObject[]>()
@@ -134,12 +135,12 @@ const search: Subcommand = {
   ],
   *run({ args, flags }) {
     const repositories = (yield* readRepositories()).toSorted((a, b) => byText(a.name, b.name))
-    if (repositories.length === 0) throw refuse("no repositories configured")
+    if (repositories.length === 0) throw commandError("no repositories configured")
     for (const { name, url } of repositories) requireBuiltIn(url, name)
     const keyword = args.join(" ")
     const isMatch = (text: string): boolean =>
       flags.bool("regexp")
-        ? compileRegexp(keyword, refuse).matcher(text).find()
+        ? compileRegexp(keyword, commandError).matcher(text).find()
         : text.toLowerCase().includes(keyword.toLowerCase())
     const charts = builtInCharts
       .filter((chart) => matchesVersion(chart, flags.text("version")))

@@ -1,7 +1,7 @@
 import { goQuote } from "../../api/go-text.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
 import { failureOf } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flag, Flags } from "../../command-kit/flags.ts"
 import type { Subcommand } from "../../command-kit/subcommands.ts"
 import { openCluster, type Cluster } from "../cluster.ts"
@@ -16,16 +16,16 @@ export const revisionFlags: readonly Flag[] = [
   { name: "server-side", type: "text" },
 ]
 
-export const historyLimit = (flags: Flags): number => flags.whole("history-max", 10)
+export const historyLimit = (flags: Flags): number => flags.int("history-max", 10)
 
 /** Deploys the stored manifest of an earlier revision as a new one. Nothing is rendered. 0 means the one before the last. */
 export function* rollBack(cluster: Cluster, flags: Flags, name: string, revision: number): Run<void> {
   const history = yield* historyOf(cluster, name)
   const current = history.at(-1)
-  if (!current) throw refuse(notFound)
-  const wanted = revision || current.version - 1
-  const earlier = history.find(({ version }) => version === wanted)
-  if (!earlier) throw refuse(`release has no ${wanted} version`)
+  if (!current) throw commandError(notFound)
+  const desired = revision || current.version - 1
+  const earlier = history.find(({ version }) => version === desired)
+  if (!earlier) throw commandError(`release has no ${desired} version`)
   const release: Release = {
     ...earlier,
     version: current.version + 1,
@@ -33,7 +33,7 @@ export function* rollBack(cluster: Cluster, flags: Flags, name: string, revision
     info: {
       first_deployed: current.info.first_deployed,
       last_deployed: yield* timestamp(),
-      description: `Rollback to ${wanted}`,
+      description: `Rollback to ${desired}`,
       status: "pending-rollback",
       ...(earlier.info.notes === undefined ? {} : { notes: earlier.info.notes }),
     },
@@ -56,7 +56,7 @@ export function* rollBack(cluster: Cluster, flags: Flags, name: string, revision
   if (!failure) setStatus(release, "deployed")
   else setStatus(release, "failed", `${timedOut ? "Release" : "Rollback"} ${goQuote(name)} failed: ${failure.message}`)
   yield* updateRecord(cluster, release)
-  if (failure) throw refuse(timedOut ? `release ${name} failed: ${failure.message}` : failure.message)
+  if (failure) throw commandError(timedOut ? `release ${name} failed: ${failure.message}` : failure.message)
 }
 
 export const rollback: Subcommand = {
@@ -67,7 +67,9 @@ export const rollback: Subcommand = {
   flags: [...deployFlags, ...revisionFlags],
   *run({ args: [name = "", revision = "0"], flags }) {
     if (!/^\d+$/.test(revision))
-      throw refuse(`could not convert revision to a number: strconv.Atoi: parsing ${goQuote(revision)}: invalid syntax`)
+      throw commandError(
+        `could not convert revision to a number: strconv.Atoi: parsing ${goQuote(revision)}: invalid syntax`,
+      )
     waits(flags)
     yield* rollBack(yield* openCluster(flags), flags, name, Number(revision))
     yield* print("Rollback was a success! Happy Helming!\n")

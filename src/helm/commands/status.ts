@@ -4,7 +4,7 @@ import type { ResourceType } from "../../api/resource-type.ts"
 import { instantNow, print, type Run } from "../../command-kit/asks.ts"
 import { compiledIn } from "../../kubectl/discovery.ts"
 import { failureOf } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
 import { isFields, stringAt, valueAt } from "../../command-kit/mutable.ts"
 import { tableIn, tableType, type Table } from "../../kubectl/print/table.ts"
@@ -60,7 +60,7 @@ export const status: Subcommand = {
   flags: [revisionFlag, outputFlag],
   *run({ args: [name = ""], flags }) {
     const cluster = yield* openCluster(flags)
-    const release = yield* findRelease(cluster, name, flags.whole("revision", 0))
+    const release = yield* findRelease(cluster, name, flags.int("revision", 0))
     const { chart: _, ...withoutChart } = release
     yield* printAs(flags, withoutChart, releaseText(release, { resources: yield* resourcesText(cluster, release) }))
   },
@@ -86,6 +86,6 @@ export const test: Subcommand = {
       )
       yield* print(`\nPOD LOGS: ${pod.name}\n${goText(log, "")}\n`)
     }
-    if (failure !== undefined) throw refuse(failure)
+    if (failure !== undefined) throw commandError(failure)
   },
 }

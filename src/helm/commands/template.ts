@@ -1,7 +1,7 @@
 import { byText } from "../../api/go-json.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
 import { errorMessage } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"
 import { joinPath } from "../../command-kit/paths.ts"
 import { switches, type Subcommand } from "../../command-kit/subcommands.ts"
@@ -35,7 +35,8 @@ function* sectionsOf(request: Request): Run<readonly [objects: Section[], hooks:
       shownHooks.map(({ path, manifest }) => [path, manifest]),
     ]
   } catch (error) {
-    if (!flags.bool("debug")) throw refuse(`${errorMessage(error)}\n\nUse --debug flag to render out invalid YAML`)
+    if (!flags.bool("debug"))
+      throw commandError(`${errorMessage(error)}\n\nUse --debug flag to render out invalid YAML`)
     yield* print(
       joined(
         [...files].filter(([path, text]) => !isNotes(path) && text.trim() !== "").toSorted(([a], [b]) => byText(a, b)),
@@ -51,7 +52,7 @@ function selected(text: string, flags: Flags): string {
     const found = documents.filter((document) =>
       matchesGlob(pattern, /^# Source: [^/]+\/(.+)/.exec(document)?.[1] ?? ""),
     )
-    if (found.length === 0) throw refuse(`could not find template ${pattern} in chart`)
+    if (found.length === 0) throw commandError(`could not find template ${pattern} in chart`)
     return found
   })
   return shown.map((document) => `---\n${document}\n`).join("")
@@ -77,7 +78,7 @@ export const template: Subcommand = {
     { name: "api-versions", short: "a", type: "list" },
     { name: "kube-version", type: "text" },
     { name: "output-dir", type: "text" },
-    { name: "dry-run", type: "text", lone: "client" },
+    { name: "dry-run", type: "text", noOptDefault: "client" },
   ],
   *run(invocation) {
     const { args, flags } = invocation

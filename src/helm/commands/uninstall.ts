@@ -1,6 +1,6 @@
 import { goQuote } from "../../api/go-text.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"
 import { own } from "../../command-kit/mutable.ts"
 import { switches, type Subcommand } from "../../command-kit/subcommands.ts"
@@ -15,7 +15,7 @@ import { deleteRecord, historyOf, notFound, updateRecord } from "../storage.ts"
 function* deleteObjects(cluster: Cluster, flags: Flags, release: Release): Run<void> {
   const cascade = flags.text("cascade", "background")
   const policy = own({ background: "Background", foreground: "Foreground", orphan: "Orphan" }, cascade)
-  if (!policy) throw refuse(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`)
+  if (!policy) throw commandError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`)
   const wait = waits(flags)
   const all = (yield* ownedTargets(cluster, release, "release manifest")).toReversed()
   const targets = all.filter(({ object }) => !isKept(object))
@@ -34,11 +34,11 @@ export function* uninstallRelease(cluster: Cluster, flags: Flags, name: string):
   const history = yield* historyOf(cluster, name)
   const release = history.at(-1)
   if (!release && flags.bool("ignore-not-found")) return
-  if (!release) throw refuse(`uninstall: Release not loaded: ${name}: ${notFound}`)
+  if (!release) throw commandError(`uninstall: Release not loaded: ${name}: ${notFound}`)
   if (flags.bool("dry-run")) return
   const keepsHistory = flags.bool("keep-history")
   if (release.info.status !== "uninstalled") yield* deleteObjects(cluster, flags, release)
-  else if (keepsHistory) throw refuse(`the release named ${goQuote(name)} is already deleted`)
+  else if (keepsHistory) throw commandError(`the release named ${goQuote(name)} is already deleted`)
   setStatus(release, "uninstalled", flags.text("description") || "Uninstallation complete")
   for (const revision of history) {
     if (revision.info.status === "deployed") setStatus(revision, "superseded")

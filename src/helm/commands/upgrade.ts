@@ -2,7 +2,7 @@ import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
 import { failureOf, withContext } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"
 import type { ValueMap } from "../../command-kit/go-template/values.ts"
 import { switches, type Invocation, type Subcommand } from "../../command-kit/subcommands.ts"
@@ -33,10 +33,10 @@ function* upgradeRelease(cluster: Cluster, invocation: Invocation, history: read
   const loaded = yield* installableChart(reference, flags)
   const last = history.at(-1)
   if (last?.info.status.startsWith("pending-"))
-    throw refuse("another operation (install/upgrade/rollback) is in progress")
+    throw commandError("another operation (install/upgrade/rollback) is in progress")
   const deployed = history.findLast(({ info }) => info.status === "deployed")
   const current = deployed ?? (last?.info.status === "failed" || last?.info.status === "superseded" ? last : undefined)
-  if (!last || !current) throw refuse(`${goQuote(name)} has no deployed releases`)
+  if (!last || !current) throw commandError(`${goQuote(name)} has no deployed releases`)
 
   // --reuse-values also keeps the earlier chart's defaults in place of the new ones.
   const keepsDefaults = flags.bool("reuse-values") && !flags.bool("reset-values")
@@ -65,17 +65,19 @@ function* upgradeRelease(cluster: Cluster, invocation: Invocation, history: read
   } else setStatus(release, "failed", `Upgrade ${goQuote(name)} failed: ${failure}`)
   yield* updateRecord(cluster, release)
   if (failure === undefined) return release
-  if (!rollsBackOnFailure(flags)) throw refuse(failure)
+  if (!rollsBackOnFailure(flags)) throw commandError(failure)
   const good = history.findLast(({ info }) => info.status === "deployed" || info.status === "superseded")
   if (!good)
-    throw refuse(
+    throw commandError(
       `unable to find a previously successful release when attempting to rollback. original upgrade error: ${failure}`,
     )
   yield* withContext(
     `an error occurred while rolling back the release. original upgrade error: ${failure}`,
     rollBack(cluster, flags, name, good.version),
   )
-  throw refuse(`release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${failure}`)
+  throw commandError(
+    `release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${failure}`,
+  )
 }
 
 export const upgrade: Subcommand = {

@@ -55,7 +55,7 @@ function slice(wrapped: Value, ...bounds: readonly Value[]): Value {
   return items.slice(start, end)
 }
 
-const includes = (list: readonly Value[], wanted: Value): boolean => list.some((item) => deepEqual(item, wanted))
+const includes = (list: readonly Value[], desired: Value): boolean => list.some((item) => deepEqual(item, desired))
 
 /** Merges into `target`. Without `overwrite`, only its empty values are replaced. */
 function mergeInto(target: ValueMap, source: ValueMap, overwrite: boolean): ValueMap {

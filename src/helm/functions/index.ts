@@ -3,7 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js"
 import { utf8ToBytes } from "@noble/hashes/utils.js"
 import { goJson, sorted } from "../../api/go-json.ts"
 import { readJson } from "../../api/json-text.ts"
-import { complaint } from "../../api/yaml-words.ts"
+import { formatYamlError } from "../../api/yaml-words.ts"
 import { toYaml } from "../../api/yaml-writer.ts"
 import { readDocuments } from "../../api/yaml.ts"
 import type { Instant } from "../../base/instant.ts"
@@ -54,7 +54,7 @@ function decoder(shape: "map" | "list", format: "YAML" | "JSON"): TemplateFuncti
     const json = format === "JSON" ? readJson(text) : undefined
     if (json && "problem" in json) return failed(json.problem)
     const { documents, problem } = readDocuments(text)
-    if (problem) return failed(`error parsing ${format}: ${complaint(problem)}`)
+    if (problem) return failed(`error parsing ${format}: ${formatYamlError(problem)}`)
     const value = withFloats(documents[0]?.value)
     if (isNil(value)) return shape === "map" ? {} : []
     return (shape === "map" ? isMap(value) : isList(value)) ? value : failed(`error parsing ${format}: not a ${shape}`)

@@ -6,9 +6,9 @@ import { formatRelease, olderReleaseNote, parseRelease, type Release } from "../
 import { kubeconfigPath } from "../../config/kubeadm/kubeconfigs.ts"
 import { kubeletConfigPath, runtimeEndpointFiles } from "../../config/kubeadm/kubelet-files.ts"
 import { manifestPath } from "../../config/kubeadm/manifests.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
-import { complain } from "../../terminal/asks.ts"
+import { printError } from "../../terminal/asks.ts"
 import { applyAddon, corednsPath } from "../addons.ts"
 import { adminKubeconfig, apiFrom, kubeconfigFlag, storedText, type Api } from "../api.ts"
 import {
@@ -47,7 +47,7 @@ export const upgradeApply: Command = {
   flags: [...sharedFlags, { name: "force", short: "f", type: "bool" }, { name: "yes", short: "y", type: "bool" }],
   *run(call) {
     const [asked] = call.args
-    if (asked === undefined) throw refuse("missing one or more required arguments. Required arguments: [version]")
+    if (asked === undefined) throw commandError("missing one or more required arguments. Required arguments: [version]")
     const release = releaseFrom(asked)
     const version = formatRelease(release)
     const api = yield* connect(adminKubeconfig(call.flags))
@@ -70,7 +70,7 @@ export const upgradeApply: Command = {
       "",
       "[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.",
     )
-    yield* complain(`Note: ${olderReleaseNote}.\n`)
+    yield* printError(`Note: ${olderReleaseNote}.\n`)
   },
 }
 
@@ -136,12 +136,12 @@ function* enforceVersionPolicy(api: Api, call: Call, target: Release): Step {
   })
   const listed = (errors: readonly string[]): string => errors.map((error) => `\t- ${error}\n`).join("")
   if (mandatory.length > 0)
-    throw refuse(
+    throw commandError(
       `the version argument is invalid due to these fatal errors:\n\n${listed(mandatory)}\nPlease fix the misalignments highlighted above and try upgrading again`,
     )
   if (skippable.length === 0) return
   if (!call.flags.bool("force"))
-    throw refuse(
+    throw commandError(
       `the version argument is invalid due to these errors:\n\n${listed(skippable)}\nCan be bypassed if you pass the --force flag`,
     )
   yield* say(

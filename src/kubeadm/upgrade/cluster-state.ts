@@ -4,7 +4,7 @@ import type { JsonObject } from "../../base/json.ts"
 import { formatRelease, parseRelease, type Release } from "../../base/release.ts"
 import { seconds } from "../../base/time.ts"
 import { manifestPath } from "../../config/kubeadm/manifests.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import { instantNow } from "../../terminal/asks.ts"
 import { isReady, type Api } from "../api.ts"
 import { attempt, messageOf, retry, say, warn, wrap, type Call, type Step } from "../command.ts"
@@ -32,7 +32,7 @@ export const imageTagAt = (object: JsonObject | undefined, ...path: readonly str
 export function* announceVersions(api: Api, { node }: Call): Step<Release> {
   const reported = textAt(yield* wrap("Unable to fetch cluster version", api.get("/version")), "gitVersion")
   const release = parseRelease(reported)
-  if (!release) throw refuse(`Couldn't parse cluster version: ${reported}`)
+  if (!release) throw commandError(`Couldn't parse cluster version: ${reported}`)
   yield* say(
     `[upgrade/versions] Cluster version: ${reported}`,
     `[upgrade/versions] kubeadm version: ${formatRelease(node.packages.kubeadm.release)}`,
@@ -76,7 +76,7 @@ function* runTestJob(api: Api, nodes: readonly JsonObject[]): Step {
   function* isComplete(): Step {
     const current = yield* api.once.get(`/apis/batch/v1/namespaces/kube-system/jobs/${name}`)
     if (!listAt(current, "status", "conditions").some(({ type }) => type === "Complete"))
-      throw refuse("no condition of type Complete")
+      throw commandError("no condition of type Complete")
   }
   yield* wrap(
     `Job "${name}" in the namespace "kube-system" did not complete in 15s`,
@@ -87,11 +87,12 @@ function* runTestJob(api: Api, nodes: readonly JsonObject[]): Step {
 function* checkControlPlaneNodes(api: Api): Step {
   const nodes = yield* api.list(`/api/v1/nodes?labelSelector=${encodeURIComponent(controlPlaneRole)}`)
   const notReady = nodes.filter((node) => !isReady(node)).map(nameOf)
-  if (notReady.length > 0) throw refuse(`there are NotReady control-planes in the cluster: [${notReady.join(" ")}]`)
+  if (notReady.length > 0)
+    throw commandError(`there are NotReady control-planes in the cluster: [${notReady.join(" ")}]`)
 }
 
 function* checkManifests(): Step {
   const missing: string[] = []
   for (const path of components.map(manifestPath)) if (!(yield* exists(path))) missing.push(path)
-  if (missing.length > 0) throw refuse(`manifest files not found: [${missing.join(" ")}]`)
+  if (missing.length > 0) throw commandError(`manifest files not found: [${missing.join(" ")}]`)
 }

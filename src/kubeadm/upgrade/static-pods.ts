@@ -3,9 +3,9 @@ import { formatDuration } from "../../base/duration.ts"
 import { formatTime } from "../../base/instant.ts"
 import { textAt } from "../../base/json-path.ts"
 import { minutes, seconds } from "../../base/time.ts"
-import { manifestFile, manifestPath, type Plane } from "../../config/kubeadm/manifests.ts"
+import { manifestFile, manifestPath, type ManifestSettings } from "../../config/kubeadm/manifests.ts"
 import { kubernetesDirectory, type Component } from "../../config/kubeadm/settings.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import { instantNow } from "../../terminal/asks.ts"
 import { onNode } from "../../node-shell/operations.ts"
 import type { Api } from "../api.ts"
@@ -49,7 +49,7 @@ export function* upgradeStaticPods(api: Api, { flags, node }: Call, cluster: Clu
   const isMember = yield* exists(manifestPath("etcd"))
   const hasEtcd = isMember && !cluster.externalEtcd && flags.bool("etcd-upgrade", true)
   const keptFlags = isMember || cluster.externalEtcd ? membershipFlags : etcdServersFlag
-  const plane: Plane = { cluster: settingsOf(cluster, node), node }
+  const plane: ManifestSettings = { cluster: settingsOf(cluster, node), node }
   const replacements: Replacement[] = []
   for (const component of [...(hasEtcd ? ["etcd" as const] : []), ...components]) {
     const path = manifestPath(component)
@@ -75,7 +75,7 @@ export function* upgradeStaticPods(api: Api, { flags, node }: Call, cluster: Clu
     const result = yield* attempt(replace(api, node.name, replacement, backups))
     if (!(result instanceof CommandError)) continue
     for (const each of replacements.slice(0, i + 1)) yield* write({ [manifestPath(each.component)]: each.current })
-    throw refuse(
+    throw commandError(
       `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${messageOf(result)}`,
     )
   }
@@ -107,10 +107,10 @@ function* replace(api: Api, nodeName: string, { component, current, next }: Repl
     `[upgrade/staticpods] This can take up to ${formatDuration(upgradeTimeout)}`,
   )
   function* countRunning(): Step<number> {
-    if ((yield* manifestHash(api.once)) === before) throw refuse("the static Pod's hash did not change")
+    if ((yield* manifestHash(api.once)) === before) throw commandError("the static Pod's hash did not change")
     const pods = yield* componentPods(api.once, component)
-    if (pods.some((pod) => textAt(pod, "status", "phase") !== "Running")) throw refuse("its Pod is not running")
-    if (((yield* onNode("uptimeOf", component)) ?? 0) < seconds(2)) throw refuse("its container keeps exiting")
+    if (pods.some((pod) => textAt(pod, "status", "phase") !== "Running")) throw commandError("its Pod is not running")
+    if (((yield* onNode("uptimeOf", component)) ?? 0) < seconds(2)) throw commandError("its container keeps exiting")
     return pods.length
   }
   const count = yield* wrap(

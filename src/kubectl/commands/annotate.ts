@@ -2,17 +2,17 @@ import type { JsonObject } from "../../base/json.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
 import { allFlag, dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { eachOrLocal, fieldManagerFlag, localFlag, merge, patchSubject, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../../command-kit/errors.ts"
+import { commandError, type Failure } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
 import { dryRunOf, report } from "../output.ts"
 import { readPairs, type Pairs } from "../pairs.ts"
 import { byText } from "../../api/go-json.ts"
-import { selects } from "../targets.ts"
+import { usesSelector } from "../targets.ts"
 
 /** Throws if the command line names no resources. */
-export function refuseNothing(call: Call, resources: readonly string[]): void {
+export function requireResources(call: Call, resources: readonly string[]): void {
   if (resources.length === 0 && !call.flags.given("filename"))
-    throw refuse("one or more resources must be specified as <resource> <name> or <resource>/<name>")
+    throw commandError("one or more resources must be specified as <resource> <name> or <resource>/<name>")
 }
 
 /** The flags shared by `annotate` and `label`. */
@@ -37,12 +37,12 @@ export const annotate: Command = {
   flags: metadataFlags,
   *run(call) {
     const pairs = readPairs(call.args, "annotation")
-    refuseNothing(call, pairs.resources)
+    requireResources(call, pairs.resources)
     const { flags } = call
     if (flags.bool("list") && flags.text("output") !== "")
-      throw refuse("--list and --output may not be specified together")
+      throw commandError("--list and --output may not be specified together")
     if (!flags.bool("list") && Object.keys(pairs.set).length + pairs.removed.length === 0)
-      throw refuse("at least one annotation update is required")
+      throw commandError("at least one annotation update is required")
     checkVersion(call, pairs.resources)
     yield* eachOrLocal(call, pairs.resources, (subject) =>
       flags.bool("list") ? listEntries(subject.object.metadata.annotations) : change(call, subject, pairs),
@@ -55,8 +55,8 @@ export function checkVersion(call: Call, resources: readonly string[]): void {
   if (call.flags.text("resource-version") === "") return
   const isSingle =
     call.flags.given("filename") ||
-    (!selects(call) && (resources.length === 1 ? resources[0]?.includes("/") === true : resources.length === 2))
-  if (!isSingle) throw refuse("--resource-version may only be used with a single resource")
+    (!usesSelector(call) && (resources.length === 1 ? resources[0]?.includes("/") === true : resources.length === 2))
+  if (!isSingle) throw commandError("--resource-version may only be used with a single resource")
 }
 
 export function* listEntries(map: Readonly<Record<string, string>> = {}): Run<undefined> {
@@ -80,7 +80,7 @@ export const metadataPatch = ({ flags }: Call, fields: JsonObject): JsonObject =
 /** Records the reason for a rollout. It can always be replaced without `--overwrite`. */
 const changeCause = "kubernetes.io/change-cause"
 
-function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Trouble | undefined> {
+function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Failure | undefined> {
   const { kind, object } = subject
   const before = object.metadata.annotations ?? {}
   const declared = Object.keys(set).filter(
@@ -100,15 +100,15 @@ function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Tro
     )
     return undefined
   }
-  const answer = yield* patchSubject(
+  const response = yield* patchSubject(
     call,
     subject,
     metadataPatch(call, { annotations: { ...set, ...Object.fromEntries(gone.map((key) => [key, null])) } }),
     merge,
     dryRunOf(call),
   )
-  if (!answer.ok) return answer.trouble
-  yield* report(call, kind, answer.body as JsonObject, "annotated")
+  if (!response.ok) return response.failure
+  yield* report(call, kind, response.body as JsonObject, "annotated")
   return undefined
 }
 

@@ -3,10 +3,10 @@ import type { Json } from "../../base/json.ts"
 import { print } from "../../command-kit/asks.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
 import { staleVersions } from "../discovery.ts"
-import { misuse, refuse } from "../../command-kit/errors.ts"
+import { usageError, commandError } from "../../command-kit/errors.ts"
 import { byText } from "../../api/go-json.ts"
 import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
-import { printed, printerOf } from "../printers.ts"
+import { printResult, printerOf } from "../printers.ts"
 
 /** `kubectl api-resources`: lists the resource types that the server serves, in their preferred versions. */
 export const apiResources: Command = {
@@ -23,18 +23,18 @@ export const apiResources: Command = {
     { name: "verbs", type: "list" },
   ],
   *run(call) {
-    if (call.args.length > 0) throw misuse("api-resources", `unexpected arguments: [${call.args.join(" ")}]`)
+    if (call.args.length > 0) throw usageError("api-resources", `unexpected arguments: [${call.args.join(" ")}]`)
     const [output, order] = [call.flags.text("output"), call.flags.text("sort-by")]
-    if (order !== "" && order !== "name" && order !== "kind") throw refuse("--sort-by accepts only name or kind")
+    if (order !== "" && order !== "name" && order !== "kind") throw commandError("--sort-by accepts only name or kind")
     const types = preferred((yield* call.discovery.types()).all)
-      .filter((type) => isWanted(call, type))
+      .filter((type) => matchesFlags(call, type))
       .toSorted(order === "kind" ? byKind : order === "name" ? byName : byGroup)
     if (output === "name")
       yield* print(types.map(({ plural, group }) => `${group === "" ? plural : `${plural}.${group}`}\n`).join(""))
     else if (output === "" || output === "wide")
       yield* print(tableOf(types, !call.flags.bool("no-headers"), output === "wide"))
     else
-      yield* printed(
+      yield* printResult(
         (yield* printerOf(call, { order: "of the type", formats: ["json", "kyaml", "name", "wide", "yaml"] }))(
           listOf(types),
         ),
@@ -43,7 +43,7 @@ export const apiResources: Command = {
       (version) => `${version}: stale GroupVersion discovery: ${version}`,
     )
     if (stale.length > 0)
-      throw refuse(`unable to retrieve the complete list of server APIs: ${stale.toSorted().join(", ")}`)
+      throw commandError(`unable to retrieve the complete list of server APIs: ${stale.toSorted().join(", ")}`)
   },
 }
 
@@ -55,7 +55,7 @@ function preferred(types: readonly ResourceType[]): readonly ResourceType[] {
   return [...first.values()]
 }
 
-function isWanted({ flags }: Call, { group, namespaced, verbs, categories }: ResourceType): boolean {
+function matchesFlags({ flags }: Call, { group, namespaced, verbs, categories }: ResourceType): boolean {
   if (flags.given("api-group") && flags.text("api-group") !== group) return false
   if (flags.given("namespaced") && flags.bool("namespaced") !== namespaced) return false
   return (

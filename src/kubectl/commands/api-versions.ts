@@ -1,13 +1,13 @@
 import { print } from "../../command-kit/asks.ts"
 import type { Command } from "../command.ts"
-import { misuse } from "../../command-kit/errors.ts"
+import { usageError } from "../../command-kit/errors.ts"
 
 /** `kubectl api-versions`: the versions of all groups that the server serves. */
 export const apiVersions: Command = {
   name: "api-versions",
   flags: [],
   *run(call) {
-    if (call.args.length > 0) throw misuse("api-versions", `unexpected arguments: [${call.args.join(" ")}]`)
+    if (call.args.length > 0) throw usageError("api-versions", `unexpected arguments: [${call.args.join(" ")}]`)
     const versions = new Set((yield* call.discovery.types()).all.map(({ apiVersion }) => apiVersion))
     yield* print(
       [...versions]

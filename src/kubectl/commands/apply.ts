@@ -3,14 +3,14 @@ import { collectionPath, objectPath, queryText } from "../../api/path.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { seconds } from "../../base/time.ts"
 import { describeTarget, patched, patchFor, patchType, withoutNulls } from "../apply-patch.ts"
-import { complain, type Run } from "../../command-kit/asks.ts"
-import { isConflict, isMissing, type Attempt } from "../client.ts"
+import { printError, type Run } from "../../command-kit/asks.ts"
+import { isConflict, isNotFound, type Attempt } from "../client.ts"
 import { dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
-import { CommandError, misuse, refuse, withSource, type Trouble } from "../../command-kit/errors.ts"
+import { CommandError, usageError, commandError, withSource, type Failure } from "../../command-kit/errors.ts"
 import { lastApplied, lastAppliedAnnotation, withLastApplied } from "../last-applied.ts"
-import { readManifests, tell, type Manifest } from "../manifests.ts"
+import { readManifests, reportDocument, type Manifest } from "../manifests.ts"
 import { dryRunOf, listOf, report, type DryRun } from "../output.ts"
-import { printed, printerOf } from "../printers.ts"
+import { printResult, printerOf } from "../printers.ts"
 import { checkPruneFlags, prunableKinds, prune, pruneFlags } from "../prune.ts"
 import { goJson } from "../../api/go-json.ts"
 import { applyManagerOf, applyServerSide, isServerSide, serverSideFlags } from "../server-side-apply.ts"
@@ -35,25 +35,25 @@ export const apply: Command = {
     { name: "subresource", type: "text" },
   ],
   *run(call) {
-    if (call.args.length > 0) throw misuse("apply", `Unexpected args: [${call.args.join(" ")}]`)
-    if (!call.flags.given("filename")) throw refuse("must specify one of -f and -k")
+    if (call.args.length > 0) throw usageError("apply", `Unexpected args: [${call.args.join(" ")}]`)
+    if (!call.flags.given("filename")) throw commandError("must specify one of -f and -k")
     const settings = { dryRun: dryRunOf(call), validation: fieldValidation(call), manager: applyManagerOf(call) }
     checkServerSide(call, settings)
     if (settings.dryRun === "server" && call.flags.bool("force"))
-      throw refuse("--dry-run=server cannot be used with --force")
+      throw commandError("--dry-run=server cannot be used with --force")
     checkPruneFlags(call)
     const prunable = call.flags.bool("prune") ? yield* prunableKinds(call) : undefined
-    const { manifests, troubles } = yield* readManifests(call)
-    const all: Trouble[] = [...troubles]
-    if (manifests.length === 0 && all.length === 0) throw refuse("no objects passed to apply")
+    const { manifests, failures } = yield* readManifests(call)
+    const all: Failure[] = [...failures]
+    if (manifests.length === 0 && all.length === 0) throw commandError("no objects passed to apply")
     const applied: JsonObject[] = []
     for (const manifest of manifests) {
-      const trouble = yield* applyOne(call, manifest, settings, applied)
-      if (trouble) all.push(trouble)
-      yield* tell(manifest.document, trouble ?? null)
+      const failure = yield* applyOne(call, manifest, settings, applied)
+      if (failure) all.push(failure)
+      yield* reportDocument(manifest.document, failure ?? null)
     }
     if (applied.length > 0 && printsAtEnd(call))
-      yield* printed((yield* printerOf(call))(applied.length === 1 ? (applied[0] as Json) : listOf(applied)))
+      yield* printResult((yield* printerOf(call))(applied.length === 1 ? (applied[0] as Json) : listOf(applied)))
     if (all.length > 0) throw new CommandError(all)
     if (prunable) yield* prune(call, prunable, applied, settings.dryRun)
   },
@@ -70,10 +70,10 @@ const printsAtEnd = ({ flags }: Call): boolean => ["json", "yaml"].includes(flag
 
 function checkServerSide(call: Call, { dryRun }: Settings): void {
   if (!isServerSide(call)) {
-    if (call.flags.given("subresource")) throw refuse("--subresource can only be specified for --server-side")
+    if (call.flags.given("subresource")) throw commandError("--subresource can only be specified for --server-side")
   } else if (dryRun === "client")
-    throw refuse("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)")
-  else if (call.flags.bool("force")) throw refuse("--force cannot be used with --server-side")
+    throw commandError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)")
+  else if (call.flags.bool("force")) throw commandError("--force cannot be used with --server-side")
 }
 
 function* applyOne(
@@ -81,12 +81,12 @@ function* applyOne(
   manifest: Manifest,
   settings: Settings,
   applied: JsonObject[],
-): Run<Trouble | undefined> {
+): Run<Failure | undefined> {
   const { kind, name, object } = manifest
   if (name === "" && isObject(object["metadata"]) && typeof object["metadata"]["generateName"] === "string")
     return { type: "text", message: `from ${object["metadata"]["generateName"]}: cannot use generate name with apply` }
   const result = yield* (isServerSide(call) ? onServer : onClient)(call, manifest, settings)
-  if (!result.ok) return result.trouble
+  if (!result.ok) return result.failure
   applied.push(result.object)
   if (!printsAtEnd(call)) yield* report(call, kind, result.object, result.done, settings.dryRun)
   return undefined
@@ -94,21 +94,21 @@ function* applyOne(
 
 type Result =
   | { readonly ok: true; readonly object: JsonObject; readonly done: string }
-  | { readonly ok: false; readonly trouble: Trouble }
+  | { readonly ok: false; readonly failure: Failure }
 
 function* onClient(call: Call, manifest: Manifest, settings: Settings): Run<Result> {
   const current = yield* call.client.get(manifest.kind, manifest.namespace, manifest.name)
   if (current.ok) return yield* change(call, manifest, current.body as JsonObject, settings)
-  if (isMissing(current.trouble)) return yield* create(call, manifest, settings)
+  if (isNotFound(current.failure)) return yield* create(call, manifest, settings)
   const what = `retrieving current configuration of:\n${describeTarget(manifest)}\nfrom server for:`
-  return { ok: false, trouble: withSource(current.trouble, what, manifest.source) }
+  return { ok: false, failure: withSource(current.failure, what, manifest.source) }
 }
 
 function* onServer(call: Call, manifest: Manifest, { dryRun, validation }: Settings): Run<Result> {
   const options = { ...(dryRun === "server" && { dryRun: "All" as const }), fieldValidation: validation }
   const applied = yield* applyServerSide(call, manifest, options)
   if (!applied.ok) return applied
-  if (isDeleting(applied.body)) yield* complain(noteDeleting(manifest.name))
+  if (isDeleting(applied.body)) yield* printError(deletionWarning(manifest.name))
   return { ok: true, object: applied.body as JsonObject, done: "serverside-applied" }
 }
 
@@ -121,7 +121,7 @@ function* create(call: Call, { kind, namespace, object, source }: Manifest, sett
   const made = yield* call.client.create(collectionPath(kind, namespace) + queryOf(settings), body)
   return made.ok
     ? { ok: true, object: made.body as JsonObject, done: "created" }
-    : { ok: false, trouble: withSource(made.trouble, "creating", source) }
+    : { ok: false, failure: withSource(made.failure, "creating", source) }
 }
 
 /** As in client-go's patcher, a conflict is retried five times, with a one-second delay after the first retry. */
@@ -130,12 +130,12 @@ const retriesMax = 5
 function* change(call: Call, manifest: Manifest, first: JsonObject, settings: Settings): Run<Result> {
   const { kind, namespace, name, object } = manifest
   const modified = withLastApplied(object)
-  if (lastApplied(first) === undefined) yield* complain(noteMissing(kind, name))
+  if (lastApplied(first) === undefined) yield* printError(missingAnnotationWarning(kind, name))
   let current = first
   for (let retry = 0; ; retry++) {
     const patch = patchFor(kind, current, modified)
     if (typeof patch === "string")
-      return { ok: false, trouble: unpatchable(manifest, { type: "text", message: patch }, settings) }
+      return { ok: false, failure: patchFailure(manifest, { type: "text", message: patch }, settings) }
     if (Object.keys(patch).length === 0) return { ok: true, object: current, done: "unchanged" }
     if (settings.dryRun === "client") return { ok: true, object: patched(kind, current, patch), done: "configured" }
     const sent: Attempt = yield* call.client.attempt(
@@ -145,27 +145,27 @@ function* change(call: Call, manifest: Manifest, first: JsonObject, settings: Se
       patchType(kind),
     )
     if (sent.ok) {
-      if (isDeleting(sent.body)) yield* complain(noteDeleting(name))
+      if (isDeleting(sent.body)) yield* printError(deletionWarning(name))
       return { ok: true, object: sent.body as JsonObject, done: "configured" }
     }
-    const given = !isConflict(sent.trouble) || retry === retriesMax
-    if (given && call.flags.bool("force") && (isConflict(sent.trouble) || isInvalid(sent.trouble)))
-      return yield* makeAnew(call, manifest, current, modified)
-    if (given) return { ok: false, trouble: unpatchable(manifest, sent.trouble, settings, goJson(patch)) }
+    const givesUp = !isConflict(sent.failure) || retry === retriesMax
+    if (givesUp && call.flags.bool("force") && (isConflict(sent.failure) || isInvalid(sent.failure)))
+      return yield* deleteAndCreate(call, manifest, current, modified)
+    if (givesUp) return { ok: false, failure: patchFailure(manifest, sent.failure, settings, goJson(patch)) }
     if (retry > 0) yield { type: "sleep", micros: seconds(1) }
     const again = yield* call.client.get(kind, namespace, name)
-    if (!again.ok) return { ok: false, trouble: again.trouble }
+    if (!again.ok) return { ok: false, failure: again.failure }
     current = again.body as JsonObject
   }
 }
 
-const isInvalid = (trouble: Trouble): boolean => trouble.type === "status" && trouble.status.reason === "Invalid"
+const isInvalid = (failure: Failure): boolean => failure.type === "status" && failure.status.reason === "Invalid"
 
 /**
  * With `--force`, deletes and re-creates an object that cannot be patched. Restores the original if the create fails.
  * Upstream: the patcher's deleteAndCreate.
  */
-function* makeAnew(
+function* deleteAndCreate(
   call: Call,
   { kind, namespace, name }: Manifest,
   current: JsonObject,
@@ -177,28 +177,28 @@ function* makeAnew(
     apiVersion: "v1",
     propagationPolicy: "Background",
   })
-  if (!removed.ok) return { ok: false, trouble: removed.trouble }
+  if (!removed.ok) return { ok: false, failure: removed.failure }
   if (!(yield* untilGone(call, { kind, namespace, name }, typeof uid === "string" ? uid : undefined, seconds(300))))
-    return { ok: false, trouble: { type: "text", message: "context deadline exceeded" } }
+    return { ok: false, failure: { type: "text", message: "context deadline exceeded" } }
   const make = (object: JsonObject): Run<Attempt> => call.client.create(collectionPath(kind, namespace), object)
   const made = yield* make(withoutNulls(modified) as JsonObject)
   if (made.ok) return { ok: true, object: made.body as JsonObject, done: "configured" }
   const restored = yield* make({ ...current, metadata })
   return restored.ok
     ? { ok: true, object: restored.body as JsonObject, done: "configured" }
-    : { ok: false, trouble: restored.trouble }
+    : { ok: false, failure: restored.failure }
 }
 
-function unpatchable(manifest: Manifest, trouble: Trouble, { dryRun }: Settings, patch = ""): Trouble {
-  const inner = dryRun === "client" ? trouble : withSource(trouble, "patching", manifest.source)
+function patchFailure(manifest: Manifest, failure: Failure, { dryRun }: Settings, patch = ""): Failure {
+  const inner = dryRun === "client" ? failure : withSource(failure, "patching", manifest.source)
   return withSource(inner, `applying patch:\n${patch}\nto:\n${describeTarget(manifest)}\nfor:`, manifest.source)
 }
 
 const isDeleting = (object: Json): boolean =>
   isObject(object) && isObject(object["metadata"]) && object["metadata"]["deletionTimestamp"] !== undefined
 
-const noteDeleting = (name: string): string =>
+const deletionWarning = (name: string): string =>
   `Warning: Detected changes to resource ${name} which is currently being deleted.\n`
 
-const noteMissing = ({ plural }: ResourceType, name: string): string =>
+const missingAnnotationWarning = ({ plural }: ResourceType, name: string): string =>
   `Warning: resource ${plural}/${name} is missing the ${lastAppliedAnnotation} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`

@@ -7,7 +7,7 @@ const notice =
 /** Types the lines one second apart. */
 function type(laptop: Laptop, run: string, ...lines: readonly string[]): void {
   for (const line of lines) {
-    laptop.tell({ type: "terminal/type", run, text: `${line}\n` })
+    laptop.send({ type: "terminal/type", run, text: `${line}\n` })
     laptop.run(1)
   }
 }
@@ -16,29 +16,29 @@ it("run --rm -it opens a shell in a new Pod and deletes the Pod when the shell e
   const laptop = new Laptop()
   const run = laptop.enter("kubectl run debug --rm -it --image=busybox:1.37 -- sh", { shell: "1" })
   laptop.run(5)
-  expect(laptop.said(run)).toBe(notice)
+  expect(laptop.output(run)).toBe(notice)
   // The first prompt was printed before kubectl attached.
   type(laptop, run, "", "hostname", "cd /tmp", "exit")
-  expect(laptop.said(run).slice(notice.length)).toBe(
+  expect(laptop.output(run).slice(notice.length)).toBe(
     "/ # debug\n/ # /tmp # Session ended, resume using 'kubectl attach debug -c debug -i -t' command when the pod is running\npod \"debug\" deleted from default namespace\n[0]",
   )
   laptop.run(35)
-  expect(laptop.ask("kubectl get pods")).toBe("No resources found in default namespace.\n[0]")
+  expect(laptop.exec("kubectl get pods")).toBe("No resources found in default namespace.\n[0]")
 })
 
 it("run -i passes piped input to the Pod and returns its output and exit code", () => {
   const laptop = new Laptop()
   expect(
-    laptop.ask(
+    laptop.exec(
       "echo 'echo hello; exit 4' | kubectl run a --rm -i --quiet --restart=Never --image=busybox:1.37 -- sh",
       10,
     ),
   ).toBe("hello\npod default/a terminated (Error)\n[4]")
   expect(
-    laptop.ask("kubectl run b -i --restart=Never --image=busybox:1.37 -- sh -c 'echo early; sleep 3; echo late'", 15),
+    laptop.exec("kubectl run b -i --restart=Never --image=busybox:1.37 -- sh -c 'echo early; sleep 3; echo late'", 15),
   ).toBe(`early\n${notice}late\n[0]`)
-  expect(laptop.ask("kubectl run c -i --restart=Never --image=busybox:1.37 -- echo over", 10)).toBe("over\n[0]")
-  expect(laptop.ask("kubectl run d -i --pod-running-timeout=4s --image=busybox:nope", 10)).toBe(
+  expect(laptop.exec("kubectl run c -i --restart=Never --image=busybox:1.37 -- echo over", 10)).toBe("over\n[0]")
+  expect(laptop.exec("kubectl run d -i --pod-running-timeout=4s --image=busybox:nope", 10)).toBe(
     "error: timed out waiting for the condition\n[1]",
   )
 })
@@ -51,7 +51,7 @@ it("attach streams new output, forwards input with -i, and leaves the container 
     command: ["sh", "-c", "echo before; while read line; do echo got $line; done"],
     stdin: true,
   }
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     15,
     JSON.stringify({
@@ -61,22 +61,22 @@ it("attach streams new output, forwards input with -i, and leaves the container 
       spec: { containers: [reads, { name: "web", image: "nginx:1.27" }] },
     }),
   )
-  const [hears, types] = [
+  const [reader, writer] = [
     laptop.enter("kubectl attach two --quiet", { shell: "1" }),
     laptop.enter("kubectl attach -i two -c reads --quiet", { shell: "2" }),
   ]
   laptop.run(1)
-  type(laptop, types, "one", "two")
-  laptop.tell({ type: "terminal/interrupt", run: types })
+  type(laptop, writer, "one", "two")
+  laptop.send({ type: "terminal/interrupt", run: writer })
   laptop.run(1)
-  expect([laptop.said(hears), laptop.said(types)]).toEqual(["got one\ngot two\n", "got one\ngot two\n[130]"])
-  expect(laptop.ask("kubectl logs two -c reads; kubectl get pod two --no-headers | cut -c1-20")).toBe(
+  expect([laptop.output(reader), laptop.output(writer)]).toEqual(["got one\ngot two\n", "got one\ngot two\n[130]"])
+  expect(laptop.exec("kubectl logs two -c reads; kubectl get pod two --no-headers | cut -c1-20")).toBe(
     "before\ngot one\ngot two\ntwo   2/2   Running \n[0]",
   )
   laptop.machine("node-1", { type: "process/kill", process: "two/reads" })
   laptop.run(1)
-  expect(laptop.said(hears)).toBe("got one\ngot two\n[0]")
-  expect(laptop.ask("kubectl attach two -it -c web", 1)).toBe(
+  expect(laptop.output(reader)).toBe("got one\ngot two\n[0]")
+  expect(laptop.exec("kubectl attach two -it -c web", 1)).toBe(
     `error: Unable to use a TTY - container web did not allocate one\n${notice}`,
   )
 })

@@ -1,9 +1,9 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { complain, print, type Run } from "../../command-kit/asks.ts"
+import { printError, print, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
-import { podMeant, podRunningTimeoutFlag } from "../pods/pods-of.ts"
-import { containerMeant, converse, hasTerminal, terminalFlags } from "../pods/session.ts"
+import { commandError } from "../../command-kit/errors.ts"
+import { resolvePod, podRunningTimeoutFlag } from "../pods/pods-of.ts"
+import { resolveContainer, streamSession, hasTerminal, terminalFlags } from "../pods/session.ts"
 
 /** `kubectl attach`: streams new output of a container's main process. With -i, also forwards standard input. */
 export const attach: Command = {
@@ -11,15 +11,15 @@ export const attach: Command = {
   flags: [{ name: "container", short: "c", type: "text" }, podRunningTimeoutFlag, ...terminalFlags],
   *run(call) {
     const { args } = call
-    if (args.length === 0) throw refuse("at least 1 argument is required for attach")
+    if (args.length === 0) throw commandError("at least 1 argument is required for attach")
     if (args.length > 2)
-      throw refuse(
+      throw commandError(
         `expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(" ")}]`,
       )
-    const pod = yield* podMeant(call, args.join("/"))
+    const pod = yield* resolvePod(call, args.join("/"))
     const { phase } = pod.status
     if (phase === "Succeeded" || phase === "Failed")
-      throw refuse(`cannot attach a container in a completed pod; current phase is ${phase}`)
+      throw commandError(`cannot attach a container in a completed pod; current phase is ${phase}`)
     yield* attachTo(call, pod)
   },
 }
@@ -34,16 +34,16 @@ const notice =
 export function* attachTo(call: Call, pod: Pod): Run<void> {
   const { flags } = call
   const quiet = flags.bool("quiet")
-  const container = yield* containerMeant(call, pod, "cannot attach to the container: ")
-  const has =
+  const container = yield* resolveContainer(call, pod, "cannot attach to the container: ")
+  const hasTty =
     [...pod.spec.containers, ...(pod.spec.ephemeralContainers ?? [])].find(({ name }) => name === container)?.tty ===
     true
   const stdin = flags.bool("stdin")
-  if (flags.bool("tty") && !has && !quiet)
-    yield* complain(`error: Unable to use a TTY - container ${container} did not allocate one\n`)
-  const raw = has && stdin && (yield* hasTerminal(call))
-  if (!quiet) yield* complain(notice)
-  yield* converse(call, { pod, container, subresource: "attach", argv: [], stdin, tty: has })
+  if (flags.bool("tty") && !hasTty && !quiet)
+    yield* printError(`error: Unable to use a TTY - container ${container} did not allocate one\n`)
+  const raw = hasTty && stdin && (yield* hasTerminal(call))
+  if (!quiet) yield* printError(notice)
+  yield* streamSession(call, { pod, container, subresource: "attach", argv: [], stdin, tty: hasTty })
   if (
     !quiet &&
     raw &&

@@ -1,10 +1,10 @@
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { textAt } from "../../base/json-path.ts"
-import { complain, print, type Run } from "../../command-kit/asks.ts"
-import { isMissing } from "../client.ts"
+import { printError, print, type Run } from "../../command-kit/asks.ts"
+import { isNotFound } from "../client.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
-import { printed, printerOf } from "../printers.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
+import { printResult, printerOf } from "../printers.ts"
 import { byText } from "../../api/go-json.ts"
 import { breakDown, compact, type PolicyRule } from "../../api/rbac/rules.ts"
 import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
@@ -24,22 +24,22 @@ export const authCanI: Command = {
     if (flags.bool("list")) return yield* listAllowed(call)
     const [verb, what, ...more] = call.args
     if (verb === undefined || what === undefined || more.length > 0)
-      throw refuse(
+      throw commandError(
         "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.",
       )
     const attributes = what.startsWith("/")
       ? yield* pathAttributes(call, verb, what)
       : yield* resourceAttributes(call, verb, what)
-    if (flags.bool("no-headers")) throw refuse("--no-headers cannot be set without --list specified")
-    const answer = yield* call.client.attempt("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", {
+    if (flags.bool("no-headers")) throw commandError("--no-headers cannot be set without --list specified")
+    const response = yield* call.client.attempt("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", {
       kind: "SelfSubjectAccessReview",
       apiVersion: "authorization.k8s.io/v1",
       metadata: {},
       spec: attributes,
       status: { allowed: false },
     })
-    if (!answer.ok) throw new CommandError([answer.trouble])
-    const { status } = answer.body as JsonObject
+    if (!response.ok) throw new CommandError([response.failure])
+    const { status } = response.body as JsonObject
     const allowed = isObject(status) && status["allowed"] === true
     const why = isObject(status)
       ? ["reason", "evaluationError"]
@@ -76,10 +76,10 @@ const pathVerbs = ["get", "put", "post", "head", "options", "delete", "patch", "
 const unserved = ["users", "groups", "serviceaccounts", "signers"]
 
 /** Warnings of this command end with an empty line. */
-const warn = (text: string): Run<void> => complain(`Warning: ${text}\n\n`)
+const warn = (text: string): Run<void> => printError(`Warning: ${text}\n\n`)
 
 function* pathAttributes({ flags }: Call, verb: string, path: string): Run<JsonObject> {
-  if (flags.text("subresource") !== "") throw refuse("--subresource can not be used with NonResourceURL")
+  if (flags.text("subresource") !== "") throw commandError("--subresource can not be used with NonResourceURL")
   if (!pathVerbs.includes(verb)) yield* warn(`verb '${verb}' is not a known verb`)
   return { nonResourceAttributes: { path, verb } }
 }
@@ -87,14 +87,14 @@ function* pathAttributes({ flags }: Call, verb: string, path: string): Run<JsonO
 function* resourceAttributes(call: Call, verb: string, what: string): Run<JsonObject> {
   const slash = what.indexOf("/")
   const [type, name] = slash < 0 ? [what, ""] : [what.slice(0, slash), what.slice(slash + 1)]
-  const everywhere = call.flags.bool("all-namespaces")
+  const allNamespaces = call.flags.bool("all-namespaces")
   const kind = type === "*" ? undefined : yield* call.discovery.find((types) => types.byName(type.toLowerCase()))
   const [plain = "", ...group] = type.toLowerCase().split(".")
   if (!kind && type !== "*" && !unserved.includes(plain))
     yield* warn(
       `the server doesn't have a resource type '${plain}'${group.length > 0 ? ` in group '${group.join(".")}'` : ""}`,
     )
-  if (!everywhere) {
+  if (!allNamespaces) {
     if (kind && !kind.namespaced)
       yield* warn(
         `resource '${kind.plural}' is not namespace scoped${kind.group === "" ? "" : ` in group '${kind.group}'`}`,
@@ -102,7 +102,7 @@ function* resourceAttributes(call: Call, verb: string, what: string): Run<JsonOb
     if (!resourceVerbs.includes(verb)) yield* warn(`verb '${verb}' is not a known verb`)
   }
   const fields = {
-    namespace: everywhere ? "" : call.namespace,
+    namespace: allNamespaces ? "" : call.namespace,
     verb,
     group: kind?.group ?? "",
     version: kind?.version ?? "",
@@ -132,18 +132,18 @@ function resourceOf({ resources = [], apiGroups = [] }: PolicyRule): string {
 /** `--list`: prints the rules that the server reports for the caller in a namespace. */
 function* listAllowed(call: Call): Run<void> {
   const { flags } = call
-  if (call.args.length > 0) throw refuse("list option must be specified with no arguments")
+  if (call.args.length > 0) throw commandError("list option must be specified with no arguments")
   if (flags.bool("quiet") || flags.bool("all-namespaces") || flags.text("subresource") !== "")
-    throw refuse("list option can't be specified with neither quiet, all-namespaces nor subresource options")
-  const answer = yield* call.client.attempt("POST", "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews", {
+    throw commandError("list option can't be specified with neither quiet, all-namespaces nor subresource options")
+  const response = yield* call.client.attempt("POST", "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews", {
     kind: "SelfSubjectRulesReview",
     apiVersion: "authorization.k8s.io/v1",
     metadata: {},
     spec: { namespace: call.namespace },
     status: { resourceRules: null, nonResourceRules: null, incomplete: false },
   })
-  if (!answer.ok) throw new CommandError([answer.trouble])
-  const { status = {} } = answer.body as {
+  if (!response.ok) throw new CommandError([response.failure])
+  const { status = {} } = response.body as {
     readonly status?: {
       readonly incomplete?: boolean
       readonly evaluationError?: string
@@ -151,7 +151,7 @@ function* listAllowed(call: Call): Run<void> {
       readonly nonResourceRules?: readonly PolicyRule[]
     }
   }
-  if (status.incomplete) yield* complain(`Warning: the list may be incomplete: ${status.evaluationError ?? ""}\n`)
+  if (status.incomplete) yield* printError(`Warning: the list may be incomplete: ${status.evaluationError ?? ""}\n`)
   const lines = compact([...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])].flatMap(breakDown))
     .toSorted((a, b) => byText(sortKey(a), sortKey(b)))
     .map((rule) =>
@@ -170,21 +170,21 @@ export const authWhoAmI: Command = {
   name: "auth whoami",
   flags: [outputFlag],
   *run(call) {
-    const answer = yield* call.client.attempt("POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews", {
+    const response = yield* call.client.attempt("POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews", {
       kind: "SelfSubjectReview",
       apiVersion: "authentication.k8s.io/v1",
       metadata: {},
       status: { userInfo: {} },
     })
-    if (!answer.ok)
-      throw isMissing(answer.trouble)
-        ? refuse(
+    if (!response.ok)
+      throw isNotFound(response.failure)
+        ? commandError(
             "the selfsubjectreviews API is not enabled in the cluster\nenable APISelfSubjectReview feature gate and authentication.k8s.io/v1alpha1 or authentication.k8s.io/v1beta1 API",
           )
-        : new CommandError([answer.trouble])
+        : new CommandError([response.failure])
     const output = call.flags.text("output")
-    if (output === "") yield* print(userTable(answer.body))
-    else yield* printed((yield* printerOf(call))(answer.body))
+    if (output === "") yield* print(userTable(response.body))
+    else yield* printResult((yield* printerOf(call))(response.body))
   },
 }
 

@@ -1,11 +1,11 @@
 import { goQuote } from "../../api/go-text.ts"
 import { canonicalQuantity } from "../../base/quantity.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { complain, type Run } from "../../command-kit/asks.ts"
+import { printError, type Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, filenameFlags, outputFlag, type Call, type Command } from "../command.ts"
 import { eachSubject, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../../command-kit/errors.ts"
-import { createMade, filled, metadataFor, requireFlags } from "../generate.ts"
+import { commandError, type Failure } from "../../command-kit/errors.ts"
+import { createGenerated, omitEmpty, metadataFor, requireFlags } from "../generate.ts"
 import { dryRunOf } from "../output.ts"
 
 /** `kubectl autoscale`: creates a HorizontalPodAutoscaler for a scalable resource. */
@@ -27,22 +27,23 @@ export const autoscale: Command = {
   *run(call) {
     const { flags } = call
     if (flags.given("cpu-percent"))
-      yield* complain(
+      yield* printError(
         "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).\n",
       )
     requireFlags(call, "max")
-    const [min, max] = [flags.whole("min", -1), flags.whole("max", -1)]
-    if (max < 1) throw refuse(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
-    if (max < min) throw refuse(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`)
-    if (flags.whole("cpu-percent", -1) > 0 && flags.text("cpu") !== "")
-      throw refuse("--cpu-percent and --cpu are mutually exclusive")
+    const [min, max] = [flags.int("min", -1), flags.int("max", -1)]
+    if (max < 1) throw commandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
+    if (max < min)
+      throw commandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`)
+    if (flags.int("cpu-percent", -1) > 0 && flags.text("cpu") !== "")
+      throw commandError("--cpu-percent and --cpu are mutually exclusive")
     const metrics = metricsOf(call)
     yield* eachSubject(call, call.args, (subject) => autoscaleOne(call, subject, metrics))
   },
 }
 
 function metricsOf({ flags }: Call): readonly JsonObject[] {
-  const percent = flags.whole("cpu-percent", -1)
+  const percent = flags.int("cpu-percent", -1)
   const [cpu, memory] = [flags.text("cpu"), flags.text("memory")]
   const metric = (name: string, target: JsonObject): JsonObject => ({ type: "Resource", resource: { name, target } })
   return [
@@ -57,20 +58,20 @@ function targetOf(text: string, resource: "cpu" | "memory"): JsonObject {
   if (text.endsWith("%")) {
     const digits = text.slice(0, -1)
     if (!/^[+-]?\d+$/.test(digits))
-      throw refuse(
+      throw commandError(
         `failed to parse ${resource} percentage: strconv.ParseInt: parsing ${goQuote(digits)}: invalid syntax`,
       )
     return { type: "Utilization", averageUtilization: Number(digits) }
   }
   const amount = canonicalQuantity(/^\d+$/.test(text) ? `${text}${resource === "cpu" ? "m" : "Mi"}` : text)
   if (amount === undefined)
-    throw refuse(
+    throw commandError(
       `invalid ${resource} resource limit: quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'`,
     )
   return { type: "AverageValue", averageValue: amount }
 }
 
-function* autoscaleOne(call: Call, { kind, name }: Subject, metrics: readonly JsonObject[]): Run<Trouble | undefined> {
+function* autoscaleOne(call: Call, { kind, name }: Subject, metrics: readonly JsonObject[]): Run<Failure | undefined> {
   const { flags } = call
   if (!kind.subresources.includes("scale")) {
     return {
@@ -78,20 +79,20 @@ function* autoscaleOne(call: Call, { kind, name }: Subject, metrics: readonly Js
       message: `cannot autoscale a ${kind.kind}: could not find scale subresource for ${kind.group}/${kind.version}, Resource=${kind.plural} in discovery information`,
     }
   }
-  const min = flags.whole("min", -1)
+  const min = flags.int("min", -1)
   const object = {
     kind: "HorizontalPodAutoscaler",
     apiVersion: "autoscaling/v2",
     metadata: metadataFor(call, flags.text("name") || name),
-    spec: filled({
+    spec: omitEmpty({
       scaleTargetRef: { kind: kind.kind, name, apiVersion: kind.apiVersion },
       minReplicas: min > 0 ? min : undefined,
-      maxReplicas: flags.whole("max", -1),
+      maxReplicas: flags.int("max", -1),
       metrics,
     }),
     status: { desiredReplicas: 0, currentMetrics: null },
   }
-  yield* createMade(call, object, {
+  yield* createGenerated(call, object, {
     done: dryRunOf(call) === "client" ? "created" : "autoscaled",
     manager: "kubectl-autoscale",
   })

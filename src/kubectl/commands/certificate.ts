@@ -3,7 +3,7 @@ import { objectPath } from "../../api/path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { filenameFlags, outputFlag, type Command } from "../command.ts"
 import { eachSubject } from "../each.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { report } from "../output.ts"
 
 /** `kubectl certificate approve` and `deny`: add a condition through the `approval` subresource. */
@@ -12,7 +12,7 @@ const decide = (verb: string, type: string, reason: string): Command => ({
   flags: [...filenameFlags, outputFlag, { name: "force", type: "bool" }],
   *run(call) {
     if (call.args.length === 0 && !call.flags.given("filename"))
-      throw refuse("one or more CSRs must be specified as <name> or -f <filename>")
+      throw commandError("one or more CSRs must be specified as <name> or -f <filename>")
     const names = call.args.map((name) => (name.includes("/") ? name : `certificatesigningrequests/${name}`))
     const done = type.toLowerCase()
     yield* eachSubject(call, names, function* ({ kind, name, object }) {
@@ -30,12 +30,12 @@ const decide = (verb: string, type: string, reason: string): Command => ({
           ...object,
           status: { ...status, conditions: isDecided ? conditions : [...conditions, condition] },
         }
-        const answer = yield* call.client.attempt(
+        const response = yield* call.client.attempt(
           "PUT",
           objectPath(kind, "", name, "approval"),
           body as unknown as JsonObject,
         )
-        if (!answer.ok) return answer.trouble
+        if (!response.ok) return response.failure
       }
       yield* report(call, kind, object as unknown as JsonObject, done)
       return undefined

@@ -5,19 +5,19 @@ import { applyStrategic } from "../../api/patch/strategic-apply.ts"
 import { definitionOf, patchSchemaOf } from "../../api/schema/definition.ts"
 import type { SelectorObject } from "../../api/selectors.ts"
 import type { ApiObject } from "../../api/meta.ts"
-import { stillStore } from "../../testing/still-store.ts"
+import { snapshotServer } from "../../testing/still-store.ts"
 import { testCases } from "../../testing/known-failures.ts"
 import { describeTable, type Case } from "../../testing/tables.ts"
-import { runAgainst, type Said } from "../drive.ts"
-import { isLongGone } from "../eviction.ts"
+import { runAgainst, type CommandOutput } from "../drive.ts"
+import { shouldSkipWait } from "../eviction.ts"
 import { canBeExposed, podLabelsOf, portsOf } from "../exposable.ts"
 import { readPairs } from "../pairs.ts"
 import { selectorObject } from "../selector-object.ts"
 import { existingTaints, parseTaints, reorganizeTaints, type Taint } from "../taints.ts"
 
 /** Runs a command against a store that holds one object. */
-const run = (argv: readonly string[], object: object): Said =>
-  runAgainst({ argv }, stillStore([object as ApiObject]), instant(0))
+const run = (argv: readonly string[], object: object): CommandOutput =>
+  runAgainst({ argv }, snapshotServer([object as ApiObject]), instant(0))
 
 const pod = {
   apiVersion: "v1",
@@ -74,7 +74,7 @@ function pairs(words: readonly string[], what: string): ReturnType<typeof readPa
 }
 
 /** Fills in the apiVersion, name and namespace that the tables omit. */
-const whole = (object: object, namespace = "default"): ApiObject => {
+const withDefaults = (object: object, namespace = "default"): ApiObject => {
   const { kind, metadata = {} } = object as { readonly kind: string; readonly metadata?: object }
   const type = builtinRegistry.kinds.find(
     (each) => each.kind === kind && ["", "apps", "batch", "rbac.authorization.k8s.io"].includes(each.group),
@@ -88,7 +88,7 @@ const whole = (object: object, namespace = "default"): ApiObject => {
 }
 
 /** Runs a command as a client dry run and returns the resulting object. */
-function made(
+function dryRunResult(
   argv: readonly string[],
   object: object,
 ): { readonly object: ApiObject | undefined; readonly stderr: string } {
@@ -99,9 +99,9 @@ function made(
 const type = (object: ApiObject): string => `${object.kind.toLowerCase()}/${object.metadata.name}`
 
 /** Calls a function and returns its result, or expects it to throw if the table row says that it fails. */
-function looks<T>(look: () => T, fails: unknown): T | undefined {
-  if (fails !== true) return look()
-  expect(look).toThrow()
+function callOrExpectThrow<T>(action: () => T, fails: unknown): T | undefined {
+  if (fails !== true) return action()
+  expect(action).toThrow()
   return undefined
 }
 
@@ -116,7 +116,7 @@ const selectorWord = ({ matchLabels = {}, matchExpressions = [] }: SelectorObjec
   ].join(",")
 
 /** Checks that applying a ControllerRevision patch to `source` restores the expected template. */
-function restores(
+function checkRestore(
   {
     source,
     expected: {
@@ -133,7 +133,7 @@ function restores(
 }
 
 /** Checks that declare their own row types. */
-const more: Readonly<Record<string, (row: never) => void>> = {
+const typedChecks: Readonly<Record<string, (row: never) => void>> = {
   TestCanBeExposed: ({ kind: { Kind, Group } }: { kind: { Kind: string; Group: string } }) =>
     expect(canBeExposed({ kind: Kind, group: Group })).toBe(true),
   TestMapBasedSelectorForObject({
@@ -145,22 +145,22 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     expectErr: boolean
     expectSelector: string
   }) {
-    const labels = looks(() => podLabelsOf(whole(object)), expectErr)
+    const labels = callOrExpectThrow(() => podLabelsOf(withDefaults(object)), expectErr)
     if (labels) expect(words(labels).toSorted()).toEqual(expectSelector.split(",").filter(Boolean).toSorted())
   },
   TestMultiProtocolsForObject: ({ object, expected }: { object: object; expected: object }) =>
-    expect(Object.fromEntries(portsOf(whole(object)))).toEqual(expected),
+    expect(Object.fromEntries(portsOf(withDefaults(object)))).toEqual(expected),
   TestProtocolsForObject: ({ object }: { object: object }) =>
-    expect([...portsOf(whole(object)).values()].flat()).not.toContain(""),
+    expect([...portsOf(withDefaults(object)).values()].flat()).not.toContain(""),
   TestPortsForObject: ({ object, expected }: { object: object; expected: string[] }) =>
-    expect([...portsOf(whole(object)).keys()].map(String)).toEqual(expected),
+    expect([...portsOf(withDefaults(object)).keys()].map(String)).toEqual(expected),
   TestDefaultObjectResumer({ object, expectErr }: { object: object; expectErr: boolean }) {
-    const { stderr, stdout } = run(["rollout", "resume", "deployment/foo"], whole(object))
+    const { stderr, stdout } = run(["rollout", "resume", "deployment/foo"], withDefaults(object))
     expect(stderr === "").toBe(expectErr === false)
     if (expectErr === false) expect(stdout).toBe("deployment.apps/foo resumed\n")
   },
-  TestApplyDaemonSetHistory: (row: Parameters<typeof restores>[0]) => restores(row, "DaemonSet"),
-  TestStatefulSetApplyRevision: (row: Parameters<typeof restores>[0]) => restores(row, "StatefulSet"),
+  TestApplyDaemonSetHistory: (row: Parameters<typeof checkRestore>[0]) => checkRestore(row, "DaemonSet"),
+  TestStatefulSetApplyRevision: (row: Parameters<typeof checkRestore>[0]) => checkRestore(row, "StatefulSet"),
   TestTaint({
     args,
     oldTaints,
@@ -172,11 +172,11 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     newTaints?: Taint[]
     expectFatal: boolean
   }) {
-    const node = whole(
+    const node = withDefaults(
       { kind: "Node", metadata: { name: "node-name" }, spec: oldTaints ? { taints: oldTaints } : {} },
       "",
     )
-    const { object, stderr } = made(["taint", ...args], node)
+    const { object, stderr } = dryRunResult(["taint", ...args], node)
     expect(stderr === "").toBe(expectFatal === false)
     if (object) expect((object as unknown as { spec: { taints?: unknown } }).spec.taints ?? []).toEqual(newTaints ?? [])
   },
@@ -187,8 +187,8 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     taintOpts: { all: boolean; selector: string }
     expectFatal: boolean
   }) {
-    const node = whole({ kind: "Node", metadata: { labels: { myLabel: "X" } }, spec: {} }, "")
-    const { stderr } = made(
+    const node = withDefaults({ kind: "Node", metadata: { labels: { myLabel: "X" } }, spec: {} }, "")
+    const { stderr } = dryRunResult(
       [
         "taint",
         "nodes",
@@ -278,7 +278,7 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     expectedTaints?: Taint[]
     expectedTaintsToRemove?: Partial<Taint>[]
   }) {
-    const read = looks(() => parseTaints(spec), expectedErr)
+    const read = callOrExpectThrow(() => parseTaints(spec), expectedErr)
     if (!read) return
     expect(read.added).toEqual(expectedTaints)
     expect(read.removed.map(({ key, effect }) => ({ key, effect }))).toEqual(
@@ -287,7 +287,8 @@ const more: Readonly<Record<string, (row: never) => void>> = {
   },
   TestValidateLabels({ labels, meta, expectErr }: { labels: object; meta: object; expectErr: boolean }) {
     expect(
-      run(["label", "pod", "foo", ...words(labels)], whole({ kind: "Pod", metadata: meta, spec: {} })).stderr === "",
+      run(["label", "pod", "foo", ...words(labels)], withDefaults({ kind: "Pod", metadata: meta, spec: {} })).stderr ===
+        "",
     ).toBe(expectErr === false)
   },
   TestLabelFunc: ({
@@ -304,7 +305,7 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     expected: object
   }) =>
     expect(
-      made(
+      dryRunResult(
         [
           "label",
           "pod",
@@ -313,9 +314,9 @@ const more: Readonly<Record<string, (row: never) => void>> = {
           ...remove.map((key) => `${key}-`),
           `--overwrite=${String(overwrite)}`,
         ],
-        whole(obj),
+        withDefaults(obj),
       ).object,
-    ).toEqual(whole(expected)),
+    ).toEqual(withDefaults(expected)),
   TestLabelMsg({
     obj,
     labels,
@@ -333,7 +334,7 @@ const more: Readonly<Record<string, (row: never) => void>> = {
   }) {
     const { stdout, stderr } = run(
       ["label", "pod", "foo", ...words(labels), ...remove.map((key) => `${key}-`), `--overwrite=${String(overwrite)}`],
-      whole(obj),
+      withDefaults(obj),
     )
     expect(stderr === "").toBe(expectErr === false)
     if (expectErr === false) expect(stdout.split("\n").at(-2)).toBe(`pod/foo ${String(expectMsg)}`)
@@ -348,7 +349,7 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     expectErr: boolean
   }) =>
     expect(
-      run(["annotate", "pod", "foo", ...words(annotations)], whole({ kind: "Pod", metadata: meta, spec: {} }))
+      run(["annotate", "pod", "foo", ...words(annotations)], withDefaults({ kind: "Pod", metadata: meta, spec: {} }))
         .stderr !== "",
     ).toBe(expectErr),
   TestParseAnnotations({
@@ -384,7 +385,7 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     expected?: object
     expectedErr: string
   }) {
-    const { object, stderr } = made(
+    const { object, stderr } = dryRunResult(
       [
         "annotate",
         "pod",
@@ -394,13 +395,13 @@ const more: Readonly<Record<string, (row: never) => void>> = {
         `--overwrite=${String(overwrite)}`,
         ...(version === "" ? [] : [`--resource-version=${String(version)}`]),
       ],
-      whole(obj),
+      withDefaults(obj),
     )
     if (expectedErr !== "") expect(stderr).not.toBe("")
     else
       expect({ ...object, metadata: { ...object?.metadata, resourceVersion: undefined } }).toEqual({
-        ...whole({ kind: "Pod", ...expected }),
-        metadata: { ...whole({ kind: "Pod", ...expected }).metadata, resourceVersion: undefined },
+        ...withDefaults({ kind: "Pod", ...expected }),
+        metadata: { ...withDefaults({ kind: "Pod", ...expected }).metadata, resourceVersion: undefined },
       })
   },
   Test_updateEnv({
@@ -410,8 +411,8 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     args: { existing?: object[]; add?: { name: string; value?: string }[]; remove?: string[] }
     want: object[]
   }) {
-    const pod = whole({ kind: "Pod", spec: { containers: [{ name: "a", env: existing }] } })
-    const { object } = made(
+    const pod = withDefaults({ kind: "Pod", spec: { containers: [{ name: "a", env: existing }] } })
+    const { object } = dryRunResult(
       [
         "set",
         "env",
@@ -435,7 +436,7 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     wantErr: boolean
   }) {
     const word = args.at(-1)
-    const selector = looks(() => (word === undefined ? undefined : selectorObject(word)), wantErr)
+    const selector = callOrExpectThrow(() => (word === undefined ? undefined : selectorObject(word)), wantErr)
     if (wantErr === false) expect(selector).toEqual(wantSelector)
   },
   TestUpdateSubjectForObject({
@@ -452,8 +453,8 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     const flags = subjects.map(({ kind, name, namespace }) =>
       kind === "ServiceAccount" ? `--serviceaccount=${String(namespace)}:${name}` : `--${kind.toLowerCase()}=${name}`,
     )
-    const binding = whole(obj)
-    const { object, stderr } = made(
+    const binding = withDefaults(obj)
+    const { object, stderr } = dryRunResult(
       ["set", "subject", type(binding), "-n", String(binding.metadata.namespace), ...flags],
       binding,
     )
@@ -478,7 +479,7 @@ const more: Readonly<Record<string, (row: never) => void>> = {
     const deletionTimestamp =
       timeStampAgeSeconds > 0 ? formatTime(instant(now - timeStampAgeSeconds * 1_000_000)) : undefined
     expect(
-      !isLongGone({ metadata: { name: "foo", deletionTimestamp } } as never, skipWaitForDeleteTimeoutSeconds, now),
+      !shouldSkipWait({ metadata: { name: "foo", deletionTimestamp } } as never, skipWaitForDeleteTimeoutSeconds, now),
     ).toBe(expectedDelete)
   },
 }
@@ -487,19 +488,19 @@ for (const name of [
   "TestUpdateNewSelectorValuesForObject",
   "TestUpdateOldSelectorValuesForObject",
 ])
-  Object.assign(more, { [name]: sets })
+  Object.assign(typedChecks, { [name]: checkSetSelector })
 
 /** Checks the result of `kubectl set selector` on an object. */
-function sets({
+function checkSetSelector({
   args: { obj, selector },
   wantErr,
 }: {
   args: { obj: object; selector: SelectorObject }
   wantErr: boolean
 }): void {
-  const object = whole(obj)
+  const object = withDefaults(obj)
   const word = selectorWord(selector)
-  const { object: after, stderr } = made(["set", "selector", type(object), word || "a=b"], object)
+  const { object: after, stderr } = dryRunResult(["set", "selector", type(object), word || "a=b"], object)
   expect(stderr !== "").toBe(wantErr)
   if (wantErr === false)
     expect((after as unknown as { spec: { selector?: unknown } }).spec.selector).toEqual(
@@ -536,7 +537,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
 }
 
 /** Upstream tests of other programs, or of commands that are not implemented. */
-const elsewhere: readonly string[] = [
+const skippedTests: readonly string[] = [
   "TestActivePods",
   "TestAddOrUpdateTaint",
   "TestGetPodQOS",
@@ -552,9 +553,11 @@ const elsewhere: readonly string[] = [
 const failingFile = new URL("changes-failing.txt", import.meta.url)
 
 describeTable("kubectl-rollout-and-edit", (cases) => {
-  const hasCheck = ({ test: name = "" }: Case): boolean => name in checks || name in more
+  const hasCheck = ({ test: name = "" }: Case): boolean => name in checks || name in typedChecks
   test("every upstream test has a check or is listed as not applicable", () => {
-    expect(new Set(cases.filter((item) => !hasCheck(item)).map(({ test: name }) => name))).toEqual(new Set(elsewhere))
+    expect(new Set(cases.filter((item) => !hasCheck(item)).map(({ test: name }) => name))).toEqual(
+      new Set(skippedTests),
+    )
   })
   testCases(
     failingFile,
@@ -562,7 +565,7 @@ describeTable("kubectl-rollout-and-edit", (cases) => {
       id,
       () => {
         checks[name]?.(value as unknown as Value)
-        more[name]?.(value as never)
+        typedChecks[name]?.(value as never)
       },
     ]),
   )

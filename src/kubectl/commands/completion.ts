@@ -1,7 +1,7 @@
 import { goQuote } from "../../api/go-text.ts"
 import { print } from "../../command-kit/asks.ts"
 import type { Command } from "../command.ts"
-import { misuse, refuse } from "../../command-kit/errors.ts"
+import { usageError, commandError } from "../../command-kit/errors.ts"
 
 const shells = ["bash", "fish", "powershell", "zsh"]
 
@@ -11,10 +11,11 @@ export const completion: Command = {
   flags: [],
   local: true,
   *run({ args: [shell, ...more] }) {
-    if (shell === undefined) throw misuse("completion", "Shell not specified.")
-    if (more.length > 0) throw misuse("completion", "Too many arguments. Expected only the shell type.")
-    if (!shells.includes(shell)) throw misuse("completion", `Unsupported shell type ${goQuote(shell)}.`)
-    if (shell !== "bash") throw refuse(`kubectl completion ${shell} is not simulated: the terminal's shell is bash`)
+    if (shell === undefined) throw usageError("completion", "Shell not specified.")
+    if (more.length > 0) throw usageError("completion", "Too many arguments. Expected only the shell type.")
+    if (!shells.includes(shell)) throw usageError("completion", `Unsupported shell type ${goQuote(shell)}.`)
+    if (shell !== "bash")
+      throw commandError(`kubectl completion ${shell} is not simulated: the terminal's shell is bash`)
     yield* print("# The completion script is not simulated: Tab completion is built into the terminal.\n")
   },
 }

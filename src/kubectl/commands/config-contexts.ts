@@ -1,13 +1,13 @@
 import { goQuote } from "../../api/go-text.ts"
-import { complain, print } from "../../command-kit/asks.ts"
+import { printError, print } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { changeCurrent, changeEntries, fileToChange } from "../kubeconfig-change.ts"
 import { readKubeconfig } from "../kubeconfig.ts"
 
 /** Returns exactly `count` arguments, or throws the real kubectl's error. */
 export function argumentsOf({ args }: Call, count: number): readonly string[] {
-  if (args.length !== count) throw refuse(`Unexpected args: [${args.join(" ")}]`)
+  if (args.length !== count) throw commandError(`Unexpected args: [${args.join(" ")}]`)
   return args
 }
 
@@ -21,7 +21,7 @@ export const configUseContext: Command = {
     const [name = ""] = argumentsOf(call, 1)
     const config = yield* readKubeconfig(call.flags, true)
     if (!config.contexts.some((each) => each.name === name))
-      throw refuse(`no context exists with the name: ${goQuote(name)}`)
+      throw commandError(`no context exists with the name: ${goQuote(name)}`)
     yield* changeCurrent(config, name)
     yield* print(`Switched to context ${goQuote(name)}.\n`)
   },
@@ -36,16 +36,16 @@ export const configSetContext: Command = {
     const { flags, args } = call
     if (args.length > 1) argumentsOf(call, 1)
     const current = flags.bool("current")
-    if (current && args.length > 0) throw refuse("you cannot specify both a context name and --current")
-    if (!current && !args[0]) throw refuse("you must specify a non-empty context name or --current")
+    if (current && args.length > 0) throw commandError("you cannot specify both a context name and --current")
+    if (!current && !args[0]) throw commandError("you must specify a non-empty context name or --current")
     const config = yield* readKubeconfig(flags, true)
     const name = current ? config.currentContext : (args[0] ?? "")
-    if (name === "") throw refuse("no current context is set")
+    if (name === "") throw commandError("no current context is set")
     const known = config.contexts.find((each) => each.name === name)
-    const said = ["cluster", "user", "namespace"]
+    const fields = ["cluster", "user", "namespace"]
       .filter((field) => flags.given(field))
       .map((field): [string, string] => [field, flags.text(field)])
-    const { namespace, ...value } = { ...known?.value, ...Object.fromEntries(said) }
+    const { namespace, ...value } = { ...known?.value, ...Object.fromEntries(fields) }
     yield* changeEntries(config, [{ section: "contexts", name, value: namespace ? { ...value, namespace } : value }])
     yield* print(`Context ${goQuote(name)} ${known ? "modified" : "created"}.\n`)
   },
@@ -61,9 +61,9 @@ export const configRenameContext: Command = {
     const config = yield* readKubeconfig(call.flags, true)
     const { path } = fileToChange(config)
     const known = config.contexts.find((each) => each.name === name)
-    if (!known) throw refuse(`cannot rename the context ${goQuote(name)}, it's not in ${path}`)
+    if (!known) throw commandError(`cannot rename the context ${goQuote(name)}, it's not in ${path}`)
     if (config.contexts.some((each) => each.name === newName))
-      throw refuse(
+      throw commandError(
         `cannot rename the context ${goQuote(name)}, the context ${goQuote(newName)} already exists in ${path}`,
       )
     yield* changeEntries(config, [
@@ -85,9 +85,9 @@ export const configDeleteContext: Command = {
     const config = yield* readKubeconfig(call.flags, true)
     const { path } = fileToChange(config)
     if (!config.contexts.some((each) => each.name === name))
-      throw refuse(`cannot delete context ${name}, not in ${path}`)
+      throw commandError(`cannot delete context ${name}, not in ${path}`)
     if (config.currentContext === name)
-      yield* complain(
+      yield* printError(
         'warning: this removed your active context, use "kubectl config use-context" to select a different one\n',
       )
     yield* changeEntries(config, [{ section: "contexts", name, value: null }])

@@ -4,9 +4,9 @@ import { encodeBase64 } from "../../api/schema/scalars.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { print, readFile, type Run } from "../../command-kit/asks.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"
-import { changeEntries, fileToChange, homeOf } from "../kubeconfig-change.ts"
+import { changeEntries, fileToChange, fileDefining } from "../kubeconfig-change.ts"
 import { readKubeconfig } from "../kubeconfig.ts"
 import { argumentsOf } from "./config-contexts.ts"
 
@@ -24,7 +24,7 @@ export const configSetCluster: Command = {
     const [name = ""] = argumentsOf(call, 1)
     const insecure = flags.bool("insecure-skip-tls-verify")
     if (insecure && flags.text("certificate-authority") !== "")
-      throw refuse("you cannot specify a certificate authority and insecure mode at the same time")
+      throw commandError("you cannot specify a certificate authority and insecure mode at the same time")
     const config = yield* readKubeconfig(flags, true)
     let value: JsonObject = { ...config.clusters.find((each) => each.name === name)?.value }
     if (flags.given("server")) value = { ...value, server: flags.text("server").replace(/\/+$/, "") }
@@ -34,7 +34,12 @@ export const configSetCluster: Command = {
         ...(insecure ? ["certificate-authority", "certificate-authority-data"] : []),
       ])
     if (insecure) value = { ...value, "insecure-skip-tls-verify": true }
-    value = yield* withFile(flags, "certificate-authority", value, homeOf(config, { section: "clusters", name }).path)
+    value = yield* withFile(
+      flags,
+      "certificate-authority",
+      value,
+      fileDefining(config, { section: "clusters", name }).path,
+    )
     if (flags.given("certificate-authority")) value = without(value, ["insecure-skip-tls-verify"])
     yield* changeEntries(config, [{ section: "clusters", name, value }])
     yield* print(`Cluster ${goQuote(name)} set.\n`)
@@ -54,12 +59,12 @@ export const configSetCredentials: Command = {
       flags.text("username") !== "" || flags.text("password") !== "",
     ]
     if (byToken && byPassword)
-      throw refuse(
+      throw commandError(
         "you cannot specify more than one authentication method at the same time: --token, --username/--password",
       )
     const config = yield* readKubeconfig(flags, true)
     let value: JsonObject = { ...config.users.find((each) => each.name === name)?.value }
-    const { path } = homeOf(config, { section: "users", name })
+    const { path } = fileDefining(config, { section: "users", name })
     value = yield* withFile(flags, "client-certificate", value, path)
     value = yield* withFile(flags, "client-key", value, path)
     if (byToken) value = without(value, ["tokenFile", "username", "password"])
@@ -82,7 +87,8 @@ function* withFile(flags: Flags, field: string, value: JsonObject, kubeconfig: s
   const others = without(value, [field, `${field}-data`])
   if (!flags.bool("embed-certs")) return { ...others, [field]: yield* storedPath(kubeconfig, path) }
   const text = yield* readFile(path)
-  if (typeof text !== "string") throw refuse(`could not stat ${field} file ${path}: stat ${path}: ${text.problem}`)
+  if (typeof text !== "string")
+    throw commandError(`could not stat ${field} file ${path}: stat ${path}: ${text.problem}`)
   return { ...others, [`${field}-data`]: encodeBase64(text) }
 }
 
@@ -98,7 +104,7 @@ function deleteCommand(what: "cluster" | "user"): Command {
       const config = yield* readKubeconfig(call.flags, true)
       const { path } = fileToChange(config)
       if (!config[section].some((each) => each.name === name))
-        throw refuse(`cannot delete ${what} ${name}, not in ${path}`)
+        throw commandError(`cannot delete ${what} ${name}, not in ${path}`)
       yield* changeEntries(config, [{ section, name, value: null }])
       yield* print(`deleted ${what} ${name} from ${path}\n`)
     },

@@ -1,6 +1,6 @@
 import { print } from "../../command-kit/asks.ts"
 import { outputFlag, type Command } from "../command.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import { readKubeconfig, textIn } from "../kubeconfig.ts"
 import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 
@@ -12,7 +12,7 @@ export const configGetContexts: Command = {
   *run({ flags, args }) {
     const output = flags.text("output")
     if (output !== "" && output !== "name")
-      throw refuse(
+      throw commandError(
         `--output ${output} is not available in kubectl config get-contexts; resetting to default output format`,
       )
     const { contexts, currentContext } = yield* readKubeconfig(flags, true)

@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from "../../base/json.ts"
 import { print } from "../../command-kit/asks.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { changeCurrent, changeEntries } from "../kubeconfig-change.ts"
 import { readKubeconfig, sections, type Kubeconfig, type Section } from "../kubeconfig.ts"
 import { argumentsOf } from "./config-contexts.ts"
@@ -10,15 +10,15 @@ import { argumentsOf } from "./config-contexts.ts"
  * A property path in a kubeconfig, such as `current-context` or `users.NAME.FIELD`. Only `unset` accepts a partial
  * path.
  */
-type Place =
+type PropertyPath =
   | { readonly type: "current" }
   | { readonly type: "entry"; readonly section: Section; readonly name: string; readonly field: string }
 
 /** Parses a property path. Entry names may contain dots, so existing names are tried first. */
-function placeOf(property: string, config: Kubeconfig): Place {
+function parsePropertyPath(property: string, config: Kubeconfig): PropertyPath {
   if (property === "current-context") return { type: "current" }
   const [section = "", ...words] = property.split(".")
-  if (!Object.hasOwn(sections, section)) throw refuse(`unable to parse ${property} after [] at api.Config`)
+  if (!Object.hasOwn(sections, section)) throw commandError(`unable to parse ${property} after [] at api.Config`)
   const rest = words.join(".")
   const known = config[section as Section]
     .map(({ name }) => name)
@@ -35,16 +35,16 @@ export const configSet: Command = {
   local: true,
   flags: [],
   *run(call) {
-    const [property = "", said = ""] = argumentsOf(call, 2)
+    const [property = "", text = ""] = argumentsOf(call, 2)
     const config = yield* readKubeconfig(call.flags, true)
-    const place = placeOf(property, config)
-    if (place.type === "current") yield* changeCurrent(config, said)
+    const path = parsePropertyPath(property, config)
+    if (path.type === "current") yield* changeCurrent(config, text)
     else {
-      const { section, name, field } = place
-      if (field === "") throw refuse(`can't set a map to a value: ${property}`)
-      if (bools.includes(field) && said !== "true" && said !== "false")
-        throw refuse(`can't parse ${said} as a boolean for ${field}`)
-      const value: Json = bools.includes(field) ? said === "true" : said
+      const { section, name, field } = path
+      if (field === "") throw commandError(`can't set a map to a value: ${property}`)
+      if (bools.includes(field) && text !== "true" && text !== "false")
+        throw commandError(`can't parse ${text} as a boolean for ${field}`)
+      const value: Json = bools.includes(field) ? text === "true" : text
       yield* changeEntries(config, [{ section, name, value: { ...entryOf(config, section, name), [field]: value } }])
     }
     yield* print(`Property "${property}" set.\n`)
@@ -59,12 +59,12 @@ export const configUnset: Command = {
   *run(call) {
     const [property = ""] = argumentsOf(call, 1)
     const config = yield* readKubeconfig(call.flags, true)
-    const place = placeOf(property, config)
-    if (place.type === "current") yield* changeCurrent(config, "")
+    const path = parsePropertyPath(property, config)
+    if (path.type === "current") yield* changeCurrent(config, "")
     else {
-      const { section, name, field } = place
+      const { section, name, field } = path
       const known = entryOf(config, section, name)
-      if (field !== "" && !known) throw refuse(`current map key \`${name}\` is invalid`)
+      if (field !== "" && !known) throw commandError(`current map key \`${name}\` is invalid`)
       const { [field]: _gone, ...value } = known ?? {}
       const names = name === "" ? config[section].map((each) => each.name) : known ? [name] : []
       yield* changeEntries(

@@ -2,10 +2,10 @@ import type { Json, JsonObject } from "../../base/json.ts"
 import { encodeBase64 } from "../../api/schema/scalars.ts"
 import { print, readFile, type Run } from "../../command-kit/asks.ts"
 import { outputFlag, type Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { asObject } from "../kubeconfig-change.ts"
 import { readKubeconfig, withResolvedPaths, type Kubeconfig, type Named } from "../kubeconfig.ts"
-import { printed, printerOf } from "../printers.ts"
+import { printResult, printerOf } from "../printers.ts"
 
 /** `kubectl config view`: prints the merged kubeconfig, with secrets redacted. */
 export const configView: Command = {
@@ -25,7 +25,7 @@ export const configView: Command = {
     const shown = flags.bool("minify") ? minified(all) : all
     const flat = flags.bool("flatten") ? yield* flattened(shown) : shown
     const config = flags.bool("raw") || flags.bool("flatten") ? flat : withoutSecrets(flat)
-    yield* printed((yield* printerOf(call, { order: "of the type", otherwise: "yaml" }))(asObject(config)))
+    yield* printResult((yield* printerOf(call, { order: "of the type", defaultFormat: "yaml" }))(asObject(config)))
   },
 }
 
@@ -36,7 +36,7 @@ export const configCurrentContext: Command = {
   flags: [],
   *run({ flags }) {
     const { currentContext } = yield* readKubeconfig(flags, true)
-    if (currentContext === "") throw refuse("current-context is not set")
+    if (currentContext === "") throw commandError("current-context is not set")
     yield* print(`${currentContext}\n`)
   },
 }
@@ -45,9 +45,9 @@ type Shown = Omit<Kubeconfig, "files">
 
 /** Keeps only the entries that the current context uses. */
 function minified({ clusters, users, contexts, currentContext }: Shown): Shown {
-  if (currentContext === "") throw refuse("current-context must exist in order to minify")
+  if (currentContext === "") throw commandError("current-context must exist in order to minify")
   const context = contexts.find(({ name }) => name === currentContext)
-  if (!context) throw refuse(`cannot locate context ${currentContext}`)
+  if (!context) throw commandError(`cannot locate context ${currentContext}`)
   return {
     currentContext,
     contexts: [context],
@@ -82,7 +82,7 @@ function* flattened({ clusters, users, ...rest }: Shown): Run<Shown> {
         const { [field]: path, ...others } = own
         if (typeof path !== "string") continue
         const text = yield* readFile(path)
-        if (typeof text !== "string") throw refuse(`open ${path}: ${text.problem}`)
+        if (typeof text !== "string") throw commandError(`open ${path}: ${text.problem}`)
         own = { ...others, [`${field}-data`]: encodeBase64(text) }
       }
       filled.push({ name, value: own })

@@ -18,28 +18,28 @@ current-context: here
 `
 
 /** Runs the commands in order on the same files. Returns the last command's output and the files. */
-function after(
+function runConfig(
   lines: readonly string[],
   files: Record<string, string> = { "/c": config },
   variable = "/c",
-): { readonly said: string; readonly files: Record<string, string> } {
-  let said = ""
+): { readonly output: string; readonly files: Record<string, string> } {
+  let output = ""
   for (const line of lines) {
-    said = ""
+    output = ""
     const flow = kubectl({ argv: ["config", ...(splitWords(line) ?? [])] })
     let step = flow.next()
     while (!step.done) {
-      const ask = step.value
+      const effect = step.value
       let reply: unknown = null
-      if (ask.type === "variable") reply = ask.name === "KUBECONFIG" ? variable : null
-      else if (ask.type === "file") reply = files[ask.path] ?? { problem: "no such file or directory" }
-      else if (ask.type === "keep") files[ask.path] = ask.text
-      else if (ask.type === "out") said += ask.text
-      else throw new Error(`asks for ${ask.type}`)
+      if (effect.type === "variable") reply = effect.name === "KUBECONFIG" ? variable : null
+      else if (effect.type === "file") reply = files[effect.path] ?? { problem: "no such file or directory" }
+      else if (effect.type === "keep") files[effect.path] = effect.text
+      else if (effect.type === "out") output += effect.text
+      else throw new Error(`asks for ${effect.type}`)
       step = flow.next(reply)
     }
   }
-  return { said, files }
+  return { output, files }
 }
 
 const contextsIn = (text: string | undefined): unknown =>
@@ -47,23 +47,23 @@ const contextsIn = (text: string | undefined): unknown =>
 
 describe("kubectl config", () => {
   test("prints contexts as a table and reports missing ones as errors", () => {
-    expect(after(["get-contexts"]).said).toBe(
+    expect(runConfig(["get-contexts"]).output).toBe(
       "CURRENT   NAME    CLUSTER   AUTHINFO   NAMESPACE\n*         here    one       u1         \n          there   two       u1         shop\n",
     )
-    expect(after(["get-contexts nosuch here"]).said).toBe(
+    expect(runConfig(["get-contexts nosuch here"]).output).toBe(
       "CURRENT   NAME   CLUSTER   AUTHINFO   NAMESPACE\n*         here   one       u1         \nerror: context nosuch not found\n",
     )
-    expect(after(["get-clusters"]).said).toBe("NAME\none\ntwo\n")
+    expect(runConfig(["get-clusters"]).output).toBe("NAME\none\ntwo\n")
   })
 
   test("prints the whole config or only the context's entries, with secrets redacted", () => {
-    expect(after(["view --minify --context there"]).said).toBe(
+    expect(runConfig(["view --minify --context there"]).output).toBe(
       "apiVersion: v1\nclusters:\n- cluster:\n    insecure-skip-tls-verify: true\n    server: https://two\n  name: two\ncontexts:\n- context:\n    cluster: two\n    namespace: shop\n    user: u1\n  name: there\ncurrent-context: there\nkind: Config\nusers:\n- name: u1\n  user:\n    token: REDACTED\n",
     )
-    expect(after(["view --raw -o json"]).said).toMatch(
+    expect(runConfig(["view --raw -o json"]).output).toMatch(
       /^\{\n {4}"kind": "Config",\n {4}"apiVersion": "v1",\n {4}"clusters": \[\n {8}\{\n {12}"name": "one",\n {12}"cluster": \{\n {16}"server": "https:\/\/one:6443",\n {16}"certificate-authority-data": "UEVN"/,
     )
-    expect(after(["view"], {}).said).toBe(
+    expect(runConfig(["view"], {}).output).toBe(
       'apiVersion: v1\nclusters: null\ncontexts: null\ncurrent-context: ""\nkind: Config\nusers: null\n',
     )
   })
@@ -93,12 +93,12 @@ describe("kubectl config", () => {
     ],
     ["set foo.bar x", "error: unable to parse foo.bar after [] at api.Config\n"],
     ["unset contexts.nosuch.namespace", "error: current map key `nosuch` is invalid\n"],
-  ])("%s prints the same output as the real kubectl", (line, said) => {
-    expect(after([line]).said).toBe(said)
+  ])("%s prints the same output as the real kubectl", (line, output) => {
+    expect(runConfig([line]).output).toBe(output)
   })
 
   test("writes the file in the same format as the real kubectl", () => {
-    const { files } = after([
+    const { files } = runConfig([
       "set-context new --cluster=one",
       "rename-context new newer",
       "set contexts.newer.namespace x",
@@ -114,7 +114,7 @@ describe("kubectl config", () => {
 
   test("changes an entry in the file that defines it, and adds new entries to the first existing file", () => {
     const other = "contexts:\n- {name: far, context: {cluster: x}}\n"
-    const { files } = after(
+    const { files } = runConfig(
       ["set-context far --user=u1", "set-context new"],
       { "/c": config, "/d": other },
       "/none:/c:/d",

@@ -1,9 +1,9 @@
 import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { complain, type Run } from "../../command-kit/asks.ts"
+import { printError, type Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { allSubjects, patchSubject, strategic, type Subject } from "../each.ts"
-import { listedText, misuse } from "../../command-kit/errors.ts"
+import { messageForError, usageError } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 
 /** `kubectl cordon`: marks a node as unschedulable. */
@@ -17,7 +17,7 @@ function commandOf(name: string, unschedulable: boolean): Command {
     name,
     flags: [selectorFlag, dryRunFlag],
     *run(call) {
-      yield* mark(call, yield* nodesOf(call, `${name} NODE`), unschedulable)
+      yield* setUnschedulable(call, yield* nodesOf(call, `${name} NODE`), unschedulable)
     },
   }
 }
@@ -25,9 +25,9 @@ function commandOf(name: string, unschedulable: boolean): Command {
 /** The nodes that a command line names or selects. */
 export function* nodesOf(call: Call, usage: string): Run<readonly Subject[]> {
   const selects = call.flags.text("selector") !== ""
-  if (call.args.length === 0 && !call.flags.given("selector")) throw misuse(call.command, `USAGE: ${usage} [flags]`)
+  if (call.args.length === 0 && !call.flags.given("selector")) throw usageError(call.command, `USAGE: ${usage} [flags]`)
   if (call.args.length > 0 && selects)
-    throw misuse(call.command, "error: cannot specify both a node name and a --selector option")
+    throw usageError(call.command, "error: cannot specify both a node name and a --selector option")
   return yield* allSubjects(
     call,
     selects ? ["nodes"] : call.args.map((arg) => (arg.includes("/") ? arg : `nodes/${arg}`)),
@@ -35,26 +35,28 @@ export function* nodesOf(call: Call, usage: string): Run<readonly Subject[]> {
 }
 
 /** Sets or clears `spec.unschedulable` on nodes. Prints the error for a node that fails and continues with the rest. */
-export function* mark(call: Call, nodes: readonly Subject[], unschedulable: boolean): Run<void> {
+export function* setUnschedulable(call: Call, nodes: readonly Subject[], unschedulable: boolean): Run<void> {
   const word = `${unschedulable ? "" : "un"}cordon`
   for (const node of nodes) {
     const { spec } = node.object as unknown as { spec?: { unschedulable?: boolean } }
-    const isSo = (spec?.unschedulable ?? false) === unschedulable
-    if (!isSo && dryRunOf(call) !== "client") {
-      const answer = yield* patchSubject(
+    const isUnchanged = (spec?.unschedulable ?? false) === unschedulable
+    if (!isUnchanged && dryRunOf(call) !== "client") {
+      const response = yield* patchSubject(
         call,
         node,
         { spec: { unschedulable: unschedulable || null } },
         strategic,
         dryRunOf(call),
       )
-      if (!answer.ok) {
+      if (!response.ok) {
         const why =
-          answer.trouble.type === "status" ? (answer.trouble.status.message ?? "") : listedText(answer.trouble)
-        yield* complain(`error: unable to ${word} node ${goQuote(node.name)}: ${why}\n`)
+          response.failure.type === "status"
+            ? (response.failure.status.message ?? "")
+            : messageForError(response.failure)
+        yield* printError(`error: unable to ${word} node ${goQuote(node.name)}: ${why}\n`)
         continue
       }
     }
-    yield* report(call, node.kind, node.object as unknown as JsonObject, `${isSo ? "already " : ""}${word}ed`)
+    yield* report(call, node.kind, node.object as unknown as JsonObject, `${isUnchanged ? "already " : ""}${word}ed`)
   }
 }

@@ -1,10 +1,10 @@
 import { baseName, joinPath } from "../../shell/commands/paths.ts"
 import { readTar, writeTar, type TarEntry } from "../../shell/tar-format.ts"
-import { complain, instantNow, readFile, readFolder, type FileProblem, type Run } from "../../command-kit/asks.ts"
+import { printError, instantNow, readFile, readFolder, type FileProblem, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
-import { podMeant } from "../pods/pods-of.ts"
-import { containerMeant, converse } from "../pods/session.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
+import { resolvePod } from "../pods/pods-of.ts"
+import { resolveContainer, streamSession } from "../pods/session.ts"
 
 /** `[[NAMESPACE/]POD:]PATH`. */
 interface FileSpec {
@@ -25,10 +25,12 @@ export const cp: Command = {
   ],
   *run(call) {
     const [source, destination] = call.args.map(parseSpec)
-    if (!source || !destination || call.args.length !== 2) throw refuse("source and destination are required")
+    if (!source || !destination || call.args.length !== 2) throw commandError("source and destination are required")
     if ((source.pod === undefined) === (destination.pod === undefined))
-      throw refuse(`one of src or dest must be a ${source.pod === undefined ? "remote" : "local"} file specification`)
-    if (source.path === "" || destination.path === "") throw refuse("filepath can not be empty")
+      throw commandError(
+        `one of src or dest must be a ${source.pod === undefined ? "remote" : "local"} file specification`,
+      )
+    if (source.path === "" || destination.path === "") throw commandError("filepath can not be empty")
     if (source.pod === undefined) yield* upload(call, source.path, destination)
     else yield* download(yield* execIn(call, source), source.path, destination.path)
   },
@@ -39,28 +41,28 @@ function parseSpec(word: string): FileSpec {
   if (path === undefined) return { path: word }
   const [pod = "", namespace, ...more] = place.split("/").toReversed()
   if (pod === "" || more.length > 0)
-    throw refuse("filespec must match the canonical format: [[namespace/]pod:]file/path")
+    throw commandError("filespec must match the canonical format: [[namespace/]pod:]file/path")
   return { namespace, pod, path }
 }
 
 function* execIn(outer: Call, spec: FileSpec): Run<Exec> {
   const call = { ...outer, namespace: spec.namespace ?? outer.namespace }
-  const pod = yield* podMeant(call, spec.pod ?? "")
+  const pod = yield* resolvePod(call, spec.pod ?? "")
   const { phase } = pod.status
   if (phase === "Succeeded" || phase === "Failed")
-    throw refuse(`cannot exec into a container in a completed pod; current phase is ${phase}`)
-  const container = yield* containerMeant(call, pod)
+    throw commandError(`cannot exec into a container in a completed pod; current phase is ${phase}`)
+  const container = yield* resolveContainer(call, pod)
   return function* (argv, stdin) {
     const output: string[] = []
     const partner = { pod, container, subresource: "exec", argv, stdin: stdin !== undefined, tty: false } as const
-    const code = yield* converse({ ...call, stdin }, partner, output)
+    const code = yield* streamSession({ ...call, stdin }, partner, output)
     return { code, output: output.join("") }
   }
 }
 
 function* check(code: number): Run<void> {
   if (code === 0) return
-  yield* complain(`command terminated with exit code ${code}\n`)
+  yield* printError(`command terminated with exit code ${code}\n`)
   throw new CommandError([], code)
 }
 
@@ -83,7 +85,7 @@ function* entriesOf(root: string, name: string): Run<readonly TarEntry[]> {
   const text = yield* readFile(root + name)
   if (typeof text === "string") return [{ name, mode: 0o644, text }]
   const children = yield* readFolder(root + name)
-  if ("problem" in children) throw refuse(`${root} doesn't exist in local filesystem`)
+  if ("problem" in children) throw commandError(`${root} doesn't exist in local filesystem`)
   const entries: TarEntry[] = [{ name: `${name}/`, mode: 0o755, text: "" }]
   for (const child of children) entries.push(...(yield* entriesOf(root, `${name}/${baseName(child)}`)))
   return entries
@@ -95,10 +97,10 @@ function* download(exec: Exec, source: string, destination: string): Run<void> {
   for (const { name, text } of readTar(output) ?? []) {
     if (name.endsWith("/")) continue
     if (!name.startsWith(prefix) || name.slice(prefix.length).split("/").includes(".."))
-      throw refuse("tar contents corrupted")
+      throw commandError("tar contents corrupted")
     const path = destination + name.slice(prefix.length)
     const refused = (yield { type: "keep", path, text }) as FileProblem | null
-    if (refused) throw refuse(`open ${path}: ${refused.problem}`)
+    if (refused) throw commandError(`open ${path}: ${refused.problem}`)
   }
   yield* check(code)
 }

@@ -2,8 +2,8 @@ import { generatedName, suffixes } from "../../api/generated-name.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
-import { createMade, filled, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"
+import { commandError } from "../../command-kit/errors.ts"
+import { createGenerated, omitEmpty, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"
 
 /** `kubectl create deployment NAME --image=… -- COMMAND`. */
 export const createDeployment: Command = {
@@ -19,15 +19,16 @@ export const createDeployment: Command = {
     requireFlags(call, "image")
     const name = oneName(call)
     const [images, command] = [call.flags.list("image"), call.args.slice(1)]
-    if (images.length > 1 && command.length > 0) throw refuse("cannot specify multiple --image options and command")
-    yield* createMade(call, deploymentOf(call, name, yield* containersOf(images, command)), {
-      failing: "failed to create deployment: ",
+    if (images.length > 1 && command.length > 0)
+      throw commandError("cannot specify multiple --image options and command")
+    yield* createGenerated(call, deploymentOf(call, name, yield* containersOf(images, command)), {
+      errorPrefix: "failed to create deployment: ",
     })
   },
 }
 
 function deploymentOf(call: Call, name: string, made: readonly JsonObject[]): JsonObject {
-  const port = call.flags.whole("port", -1)
+  const port = call.flags.int("port", -1)
   const containers = made.map(({ resources = {}, ...before }, i) => ({
     ...before,
     ...(i === 0 && port >= 0 ? { ports: [{ containerPort: port }] } : {}),
@@ -39,7 +40,7 @@ function deploymentOf(call: Call, name: string, made: readonly JsonObject[]): Js
     apiVersion: "apps/v1",
     metadata: metadataFor(call, name, { labels }),
     spec: {
-      replicas: call.flags.whole("replicas", 1),
+      replicas: call.flags.int("replicas", 1),
       selector: { matchLabels: labels },
       template: { metadata: { labels }, spec: { containers } },
       strategy: {},
@@ -52,7 +53,7 @@ function deploymentOf(call: Call, name: string, made: readonly JsonObject[]): Js
 function* containersOf(images: readonly string[], command: readonly string[]): Run<readonly JsonObject[]> {
   const containers: JsonObject[] = []
   for (const image of images)
-    containers.push(filled({ name: yield* containerName(image), image, command, resources: {} }))
+    containers.push(omitEmpty({ name: yield* containerName(image), image, command, resources: {} }))
   return containers
 }
 

@@ -1,8 +1,8 @@
 import { parseIntOrString } from "../../base/intorstring.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
-import { createMade, filled, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
+import { commandError } from "../../command-kit/errors.ts"
+import { createGenerated, omitEmpty, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
 
 /** `kubectl create ingress NAME --rule=host/path=service:port[,tls[=secret]]`. */
 export const createIngress: Command = {
@@ -26,7 +26,7 @@ export const createIngress: Command = {
         name,
         annotations.length > 0 ? { annotations: inKeyOrder(Object.fromEntries(annotations)) } : {},
       ),
-      spec: filled({
+      spec: omitEmpty({
         ingressClassName: call.flags.text("class"),
         defaultBackend: backend === "" ? undefined : backendOf(backend),
         tls: tlsOf(rules),
@@ -34,7 +34,7 @@ export const createIngress: Command = {
       }),
       status: { loadBalancer: {} },
     }
-    yield* createMade(call, object, { failing: "failed to create ingress: " })
+    yield* createGenerated(call, object, { errorPrefix: "failed to create ingress: " })
   },
 }
 
@@ -48,19 +48,19 @@ function settingsOf({ flags }: Call): {
 } {
   const [rules, backend] = [flags.list("rule"), flags.text("default-backend")]
   if (backend === "" && rules.length === 0)
-    throw refuse(
+    throw commandError(
       "not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)",
     )
   const wrong = rules.find((rule) => !rulePattern.test(rule))
   if (wrong !== undefined)
-    throw refuse(`rule ${wrong} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`)
+    throw commandError(`rule ${wrong} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`)
   const annotations = flags.list("annotation").map((text): readonly [string, string] => {
     const equals = text.indexOf("=")
-    if (equals < 0) throw refuse(`annotation ${text} is invalid and should be in format key=[value]`)
+    if (equals < 0) throw commandError(`annotation ${text} is invalid and should be in format key=[value]`)
     return [text.slice(0, equals), text.slice(equals + 1)]
   })
   if (backend !== "" && backend.split(":").length !== 2)
-    throw refuse("default-backend should be in format servicename:serviceport")
+    throw commandError("default-backend should be in format servicename:serviceport")
   return { rules, annotations, backend }
 }
 
@@ -99,5 +99,5 @@ function tlsOf(rules: readonly string[]): readonly JsonObject[] {
     if (known) known.push(host)
     else if (host !== "" || secret !== "") hosts.set(secret, host === "" ? [] : [host])
   }
-  return [...hosts].map(([secretName, own]) => filled({ hosts: own, secretName }))
+  return [...hosts].map(([secretName, own]) => omitEmpty({ hosts: own, secretName }))
 }

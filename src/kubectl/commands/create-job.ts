@@ -2,9 +2,17 @@ import type { ApiObject } from "../../api/meta.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
-import { createMade, filled, generatorFlags, inKeyOrder, metadataFor, oneName, requireFlags } from "../generate.ts"
-import { named } from "../targets.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
+import {
+  createGenerated,
+  omitEmpty,
+  generatorFlags,
+  inKeyOrder,
+  metadataFor,
+  oneName,
+  requireFlags,
+} from "../generate.ts"
+import { parseResourceArgs } from "../targets.ts"
 
 /** `kubectl create job NAME --image=… -- COMMAND`, or `--from=cronjob/…`. */
 export const createJob: Command = {
@@ -13,16 +21,16 @@ export const createJob: Command = {
   *run(call) {
     const name = oneName(call)
     const [image, from] = [call.flags.text("image"), call.flags.text("from")]
-    if ((image === "") === (from === "")) throw refuse("either --image or --from must be specified")
-    if (from !== "" && call.args.length > 1) throw refuse("cannot specify --from and command")
+    if ((image === "") === (from === "")) throw commandError("either --image or --from must be specified")
+    if (from !== "" && call.args.length > 1) throw commandError("cannot specify --from and command")
     const job =
       from === ""
         ? { metadata: metadataFor(call, name), spec: jobSpec(call, name, "Never") }
         : yield* fromCronJob(call, name, from)
-    yield* createMade(
+    yield* createGenerated(
       call,
       { kind: "Job", apiVersion: "batch/v1", ...job, status: {} },
-      { failing: "failed to create job: " },
+      { errorPrefix: "failed to create job: " },
     )
   },
 }
@@ -48,7 +56,7 @@ export const createCronJob: Command = {
       spec: { schedule: call.flags.text("schedule"), jobTemplate },
       status: {},
     }
-    yield* createMade(call, object, { failing: "failed to create cronjob: " })
+    yield* createGenerated(call, object, { errorPrefix: "failed to create cronjob: " })
   },
 }
 
@@ -56,7 +64,7 @@ const jobSpec = ({ flags, args }: Call, name: string, restartPolicy: string): Js
   template: {
     metadata: {},
     spec: {
-      containers: [filled({ name, image: flags.text("image"), command: args.slice(1), resources: {} })],
+      containers: [omitEmpty({ name, image: flags.text("image"), command: args.slice(1), resources: {} })],
       restartPolicy,
     },
   },
@@ -71,17 +79,17 @@ interface Template {
 }
 
 function* fromCronJob(call: Call, name: string, from: string): Run<JsonObject> {
-  const what = yield* named(call, [from])
-  if (what.type !== "objects") throw refuse("resource(s) were provided, but no name was specified")
+  const what = yield* parseResourceArgs(call, [from])
+  if (what.type !== "objects") throw commandError("resource(s) were provided, but no name was specified")
   const [target] = what.objects
-  if (!target) throw refuse("from must be an existing cronjob")
-  const answer = yield* call.client.get(target.kind, target.namespace, target.name)
-  if (!answer.ok) throw new CommandError([answer.trouble])
-  if (target.kind.kind !== "CronJob") throw refuse("from must be an existing cronjob")
+  if (!target) throw commandError("from must be an existing cronjob")
+  const response = yield* call.client.get(target.kind, target.namespace, target.name)
+  if (!response.ok) throw new CommandError([response.failure])
+  if (target.kind.kind !== "CronJob") throw commandError("from must be an existing cronjob")
   const {
     metadata,
     spec: { jobTemplate },
-  } = answer.body as unknown as ApiObject & { readonly spec: { readonly jobTemplate: Template } }
+  } = response.body as unknown as ApiObject & { readonly spec: { readonly jobTemplate: Template } }
   const { labels = {}, annotations = {} } = jobTemplate.metadata ?? {}
   return {
     metadata: metadataFor(call, name, {

@@ -1,5 +1,5 @@
 import type { Command } from "../command.ts"
-import { createMade, generatorFlags, oneName } from "../generate.ts"
+import { createGenerated, generatorFlags, oneName } from "../generate.ts"
 
 /** `kubectl create namespace NAME`. */
 export const createNamespace: Command = {
@@ -7,7 +7,7 @@ export const createNamespace: Command = {
   aliases: ["create ns"],
   flags: generatorFlags,
   *run(call) {
-    yield* createMade(call, {
+    yield* createGenerated(call, {
       kind: "Namespace",
       apiVersion: "v1",
       metadata: { name: oneName(call) },

@@ -1,5 +1,5 @@
 import type { Command } from "../command.ts"
-import { createMade, filled, generatorFlags, oneName } from "../generate.ts"
+import { createGenerated, omitEmpty, generatorFlags, oneName } from "../generate.ts"
 
 /** `kubectl create priorityclass NAME --value=…`. */
 export const createPriorityClass: Command = {
@@ -19,13 +19,13 @@ export const createPriorityClass: Command = {
       kind: "PriorityClass",
       apiVersion: "scheduling.k8s.io/v1",
       metadata,
-      value: flags.whole("value", 0),
-      ...filled({
+      value: flags.int("value", 0),
+      ...omitEmpty({
         globalDefault: flags.bool("global-default") || undefined,
         description: flags.text("description"),
         preemptionPolicy: flags.text("preemption-policy", "PreemptLowerPriority"),
       }),
     }
-    yield* createMade(call, object, { failing: "failed to create priorityclass: " })
+    yield* createGenerated(call, object, { errorPrefix: "failed to create priorityclass: " })
   },
 }

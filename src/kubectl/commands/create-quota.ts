@@ -1,7 +1,7 @@
 import { canonicalQuantity } from "../../base/quantity.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
-import { createMade, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
+import { commandError } from "../../command-kit/errors.ts"
+import { createGenerated, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
 import { quantitiesOf } from "../quantities.ts"
 
 /** `kubectl create quota NAME --hard=cpu=1,pods=3 --scopes=…`. */
@@ -12,13 +12,13 @@ export const createQuota: Command = {
   *run(call) {
     const { flags } = call
     const name = oneName(call)
-    if (name === "") throw refuse("name must be specified")
+    if (name === "") throw commandError("name must be specified")
     const hard = quantitiesOf(
       flags.text("hard"),
       (wrong) => `Invalid argument syntax ${wrong}, expected <resource>=<value>`,
     )
     const scopes = flags.text("scopes") === "" ? [] : flags.text("scopes").split(",")
-    if (scopes.includes("")) throw refuse('invalid resource quota scope ""')
+    if (scopes.includes("")) throw commandError('invalid resource quota scope ""')
     const amounts = Object.fromEntries(
       Object.entries(hard).map(([key, value]) => [key, canonicalQuantity(value) ?? value]),
     )
@@ -26,10 +26,10 @@ export const createQuota: Command = {
       ...(Object.keys(hard).length > 0 ? { hard: inKeyOrder(amounts) } : {}),
       ...(scopes.length > 0 ? { scopes } : {}),
     }
-    yield* createMade(
+    yield* createGenerated(
       call,
       { kind: "ResourceQuota", apiVersion: "v1", metadata: metadataFor(call, name), spec, status: {} },
-      { failing: "failed to create quota: " },
+      { errorPrefix: "failed to create quota: " },
     )
   },
 }

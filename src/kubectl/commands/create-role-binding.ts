@@ -1,8 +1,8 @@
 import type { JsonObject } from "../../base/json.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
-import { createMade, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"
+import { createGenerated, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"
 
 const group = "rbac.authorization.k8s.io"
 const subjectFlags: readonly Flag[] = ["user", "group", "serviceaccount"].map((name) => ({ name, type: "array" }))
@@ -14,10 +14,11 @@ export const createRoleBinding: Command = {
   *run(call) {
     const name = oneName(call)
     const [role, clusterRole] = [call.flags.text("role"), call.flags.text("clusterrole")]
-    if ((role === "") === (clusterRole === "")) throw refuse("exactly one of clusterrole or role must be specified")
+    if ((role === "") === (clusterRole === ""))
+      throw commandError("exactly one of clusterrole or role must be specified")
     const roleRef = role === "" ? { kind: "ClusterRole", name: clusterRole } : { kind: "Role", name: role }
-    yield* createMade(call, bindingOf("RoleBinding", metadataFor(call, name), call, roleRef), {
-      failing: "failed to create rolebinding: ",
+    yield* createGenerated(call, bindingOf("RoleBinding", metadataFor(call, name), call, roleRef), {
+      errorPrefix: "failed to create rolebinding: ",
     })
   },
 }
@@ -29,10 +30,10 @@ export const createClusterRoleBinding: Command = {
   *run(call) {
     requireFlags(call, "clusterrole")
     const name = oneName(call)
-    yield* createMade(
+    yield* createGenerated(
       call,
       bindingOf("ClusterRoleBinding", { name }, call, { kind: "ClusterRole", name: call.flags.text("clusterrole") }),
-      { failing: "failed to create clusterrolebinding: " },
+      { errorPrefix: "failed to create clusterrolebinding: " },
     )
   },
 }
@@ -56,7 +57,8 @@ function subjectsOf(
 ): readonly JsonObject[] {
   const accounts = serviceAccounts.map((account) => {
     const [namespace = "", name = "", ...more] = account.split(":")
-    if (namespace === "" || name === "" || more.length > 0) throw refuse("serviceaccount must be <namespace>:<name>")
+    if (namespace === "" || name === "" || more.length > 0)
+      throw commandError("serviceaccount must be <namespace>:<name>")
     return { kind: "ServiceAccount", name, namespace }
   })
   return [

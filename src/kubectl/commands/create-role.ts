@@ -1,9 +1,9 @@
 import type { JsonObject } from "../../base/json.ts"
-import { complain, type Run } from "../../command-kit/asks.ts"
+import { printError, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
-import { createMade, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
+import { createGenerated, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
 import { byText } from "../../api/go-json.ts"
 import { goQuote } from "../../api/go-text.ts"
 
@@ -21,11 +21,11 @@ export const createRole: Command = {
   *run(call) {
     const name = oneName(call)
     const verbs = verbsOf(call)
-    if (verbs.length === 0) throw refuse("at least one verb must be specified")
+    if (verbs.length === 0) throw commandError("at least one verb must be specified")
     yield* checkVerbs(verbs)
-    if (call.flags.list("resource").length === 0) throw refuse("at least one resource must be specified")
+    if (call.flags.list("resource").length === 0) throw commandError("at least one resource must be specified")
     const rules = yield* resourceRules(call, verbs)
-    yield* createMade(call, { kind: "Role", apiVersion: rbac, metadata: metadataFor(call, name), rules })
+    yield* createGenerated(call, { kind: "Role", apiVersion: rbac, metadata: metadataFor(call, name), rules })
   },
 }
 
@@ -46,8 +46,10 @@ export const createClusterRole: Command = {
     const aggregated = flags.list("aggregation-rule")
     if (aggregated.length > 0) {
       if (urls.length + verbs.length + flags.list("resource").length + flags.list("resource-name").length > 0)
-        throw refuse("aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames")
-      return yield* createMade(call, {
+        throw commandError(
+          "aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames",
+        )
+      return yield* createGenerated(call, {
         kind: "ClusterRole",
         apiVersion: rbac,
         metadata,
@@ -55,13 +57,13 @@ export const createClusterRole: Command = {
         aggregationRule: { clusterRoleSelectors: [{ matchLabels: labelsOf(aggregated) }] },
       })
     }
-    if (verbs.length === 0) throw refuse("at least one verb must be specified")
+    if (verbs.length === 0) throw commandError("at least one verb must be specified")
     if (flags.list("resource").length + urls.length === 0)
-      throw refuse("one of resource or nonResourceURL must be specified")
+      throw commandError("one of resource or nonResourceURL must be specified")
     if (flags.list("resource").length > 0) yield* checkVerbs(verbs)
     const rules = yield* resourceRules(call, verbs)
     checkUrls(verbs, urls)
-    yield* createMade(call, {
+    yield* createGenerated(call, {
       kind: "ClusterRole",
       apiVersion: rbac,
       metadata,
@@ -96,22 +98,22 @@ const urlVerbs = ["*", "get", "post", "put", "delete", "patch", "head", "options
 
 function* checkVerbs(verbs: readonly string[]): Run<void> {
   for (const verb of verbs)
-    if (!resourceVerbs.includes(verb)) yield* complain(`Warning: '${verb}' is not a standard resource verb\n`)
+    if (!resourceVerbs.includes(verb)) yield* printError(`Warning: '${verb}' is not a standard resource verb\n`)
 }
 
 function checkUrls(verbs: readonly string[], urls: readonly string[]): void {
   const wrong = urls.length > 0 ? verbs.find((verb) => !urlVerbs.includes(verb)) : undefined
-  if (wrong !== undefined) throw refuse(`invalid verb: '${wrong}' for nonResourceURL`)
+  if (wrong !== undefined) throw commandError(`invalid verb: '${wrong}' for nonResourceURL`)
   for (const url of urls) {
     if (url === "*") continue
-    if (!url.startsWith("/")) throw refuse("nonResourceURL should start with /")
+    if (!url.startsWith("/")) throw commandError("nonResourceURL should start with /")
     if (url.slice(0, -1).includes("*"))
-      throw refuse("nonResourceURL only supports wildcard matches when '*' is at the end")
+      throw commandError("nonResourceURL only supports wildcard matches when '*' is at the end")
   }
 }
 
 /** Verbs that apply only to certain resources. The server does not have to serve those resources. */
-const special: Readonly<Record<string, readonly string[]>> = {
+const specialVerbs: Readonly<Record<string, readonly string[]>> = {
   use: ["podsecuritypolicies.policy", "podsecuritypolicies.extensions"],
   bind: ["roles.rbac.authorization.k8s.io", "clusterroles.rbac.authorization.k8s.io"],
   escalate: ["roles.rbac.authorization.k8s.io", "clusterroles.rbac.authorization.k8s.io"],
@@ -121,12 +123,12 @@ const special: Readonly<Record<string, readonly string[]>> = {
 /** One rule for each API group, in order. */
 function* resourceRules(call: Call, verbs: readonly string[]): Run<readonly JsonObject[]> {
   const groups = new Map<string, Set<string>>()
-  for (const wanted of wantedResources(call)) {
-    const { group, resource } = yield* resolved(call, wanted, verbs)
+  for (const requested of parseResources(call)) {
+    const { group, resource } = yield* resolved(call, requested, verbs)
     groups.set(
       group,
       (groups.get(group) ?? new Set()).add(
-        wanted.subresource === undefined ? resource : `${resource}/${wanted.subresource}`,
+        requested.subresource === undefined ? resource : `${resource}/${requested.subresource}`,
       ),
     )
   }
@@ -141,15 +143,15 @@ function* resourceRules(call: Call, verbs: readonly string[]): Run<readonly Json
     }))
 }
 
-interface Wanted {
+interface ResourceOption {
   readonly group: string
   readonly resource: string
   readonly subresource: string | undefined
 }
 
 /** Parses resources such as "deployments.apps/scale". A plain `*` replaces all others. */
-function wantedResources({ flags }: Call): readonly Wanted[] {
-  const all = flags.list("resource").map((text): Wanted => {
+function parseResources({ flags }: Call): readonly ResourceOption[] {
+  const all = flags.list("resource").map((text): ResourceOption => {
     const slash = text.indexOf("/")
     const [whole, subresource] =
       slash < 0 ? [text, undefined] : [text.slice(0, slash), text.slice(slash + 1) || undefined]
@@ -163,18 +165,18 @@ function wantedResources({ flags }: Call): readonly Wanted[] {
 
 function* resolved(
   { discovery }: Call,
-  { group, resource }: Wanted,
+  { group, resource }: ResourceOption,
   verbs: readonly string[],
 ): Run<{ readonly group: string; readonly resource: string }> {
-  if (resource === "") throw refuse("resource must be specified if apiGroup/subresource specified")
+  if (resource === "") throw commandError("resource must be specified if apiGroup/subresource specified")
   if (resource === "*") return { group, resource }
   const name = `${resource}${group === "" ? "" : `.${group}`}`.toLowerCase()
   const kind = yield* discovery.find((types) => types.byName(name))
   const found = kind ? { group: kind.group, resource: kind.plural } : { group, resource }
   let known = kind !== undefined
-  for (const verb of verbs.filter((each) => Object.hasOwn(special, each))) {
-    if (!special[verb]?.includes(`${found.resource}.${found.group}`))
-      throw refuse(`can not perform '${verb}' on '${found.resource}' in group '${found.group}'`)
+  for (const verb of verbs.filter((each) => Object.hasOwn(specialVerbs, each))) {
+    if (!specialVerbs[verb]?.includes(`${found.resource}.${found.group}`))
+      throw commandError(`can not perform '${verb}' on '${found.resource}' in group '${found.group}'`)
     known = true
   }
   if (!known)
@@ -191,7 +193,7 @@ function* resolved(
 function labelsOf(pairs: readonly string[]): JsonObject {
   const labels = pairs.map((pair): [string, string] => {
     const equals = pair.indexOf("=")
-    if (equals < 0) throw refuse(`malformed pair, expect string=string`)
+    if (equals < 0) throw commandError(`malformed pair, expect string=string`)
     return [pair.slice(0, equals).trim(), pair.slice(equals + 1).trim()]
   })
   return inKeyOrder(Object.fromEntries(labels))

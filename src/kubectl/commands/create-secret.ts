@@ -5,9 +5,9 @@ import { readFile, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
 import { contentHash } from "../content-hash.ts"
 import { addEnvironmentFiles, addFiles, addLiterals, checkContents, contentFlags, type Add } from "../contents.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
-import { createMade, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
+import { createGenerated, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
 import { goJsonOfType } from "../../api/go-json.ts"
 
 /** `kubectl create secret generic NAME`: like a ConfigMap, with a type. */
@@ -47,7 +47,7 @@ export const createDockerRegistrySecret: Command = secretCommand(
       .map((source) => (source.includes("=") ? source : `.dockerconfigjson=${source}`))
     if (files.length > 0) yield* addFiles(files, add)
     else if (username === "" || password === "" || server === "")
-      throw refuse(
+      throw commandError(
         "either --from-file or the combination of --docker-username, --docker-password and --docker-server is required",
       )
     else
@@ -81,13 +81,13 @@ export const createTlsSecret: Command = secretCommand(
   ],
   function* ({ flags }, add) {
     const [cert, key] = [flags.text("cert"), flags.text("key")]
-    if (cert === "" || key === "") throw refuse("key and cert must be specified")
+    if (cert === "" || key === "") throw commandError("key and cert must be specified")
     const [certificate, privateKey] = [
       yield* contentOf(cert, `Cannot read file ${cert}, `),
       yield* contentOf(key, `Cannot read file ${key}, `),
     ]
-    if (!hasPem(certificate, "CERTIFICATE")) throw refuse(noPem("certificate", certificate))
-    if (!hasPem(privateKey, ".*PRIVATE KEY")) throw refuse(noPem("key", privateKey))
+    if (!hasPem(certificate, "CERTIFICATE")) throw commandError(noPem("certificate", certificate))
+    if (!hasPem(privateKey, ".*PRIVATE KEY")) throw commandError(noPem("key", privateKey))
     add("tls.crt", certificate)
     add("tls.key", privateKey)
     return "kubernetes.io/tls"
@@ -101,31 +101,32 @@ function secretCommand(word: string, flags: readonly Flag[], fill: (call: Call, 
     flags: [...generatorFlags, ...flags],
     *run(call) {
       const name = oneName(call)
-      if (name === "") throw refuse("name must be specified")
-      const held = new Map<string, string>()
+      if (name === "") throw commandError("name must be specified")
+      const entries = new Map<string, string>()
       const type = yield* fill(call, (key, value) => {
         const reasons = isConfigMapKey(key)
-        if (reasons.length > 0) throw refuse(`${goQuote(key)} is not valid key name for a Secret ${reasons.join(";")}`)
-        if (held.has(key)) throw refuse(`cannot add key ${key}, another key by that name already exists`)
-        held.set(key, typeof value === "string" ? base64(value) : value.base64)
+        if (reasons.length > 0)
+          throw commandError(`${goQuote(key)} is not valid key name for a Secret ${reasons.join(";")}`)
+        if (entries.has(key)) throw commandError(`cannot add key ${key}, another key by that name already exists`)
+        entries.set(key, typeof value === "string" ? base64(value) : value.base64)
       })
-      const data = inKeyOrder(Object.fromEntries(held))
+      const data = inKeyOrder(Object.fromEntries(entries))
       const suffix = call.flags.bool("append-hash") ? `-${contentHash({ kind: "Secret", type, name, data })}` : ""
       const object = {
         kind: "Secret",
         apiVersion: "v1",
         metadata: metadataFor(call, name + suffix),
-        ...(held.size > 0 ? { data } : {}),
+        ...(entries.size > 0 ? { data } : {}),
         ...(type === "" ? {} : { type }),
       }
-      yield* createMade(call, object, { failing: "failed to create secret " })
+      yield* createGenerated(call, object, { errorPrefix: "failed to create secret " })
     },
   }
 }
 
-function* contentOf(path: string, lead = ""): Run<string> {
+function* contentOf(path: string, prefix = ""): Run<string> {
   const text = yield* readFile(path)
-  if (typeof text !== "string") throw refuse(`${lead}open ${path}: ${text.problem}`)
+  if (typeof text !== "string") throw commandError(`${prefix}open ${path}: ${text.problem}`)
   return text
 }
 

@@ -1,5 +1,5 @@
 import type { Command } from "../command.ts"
-import { createMade, generatorFlags, metadataFor, oneName } from "../generate.ts"
+import { createGenerated, generatorFlags, metadataFor, oneName } from "../generate.ts"
 
 /** `kubectl create serviceaccount NAME`. */
 export const createServiceAccount: Command = {
@@ -7,10 +7,10 @@ export const createServiceAccount: Command = {
   aliases: ["create sa"],
   flags: generatorFlags,
   *run(call) {
-    yield* createMade(
+    yield* createGenerated(
       call,
       { kind: "ServiceAccount", apiVersion: "v1", metadata: metadataFor(call, oneName(call)) },
-      { failing: "failed to create serviceaccount: " },
+      { errorPrefix: "failed to create serviceaccount: " },
     )
   },
 }

@@ -2,9 +2,9 @@ import { isPortName, isPortNumber, isSubdomain } from "../../api/names.ts"
 import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
-import { createMade, filled, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"
+import { createGenerated, omitEmpty, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"
 
 const tcp: Flag = { name: "tcp", type: "list" }
 
@@ -37,7 +37,7 @@ function serviceCommand(word: string, type: string, flags: readonly Flag[]): Com
     *run(call) {
       if (type === "ExternalName") requireFlags(call, "external-name")
       const name = oneName(call)
-      yield* createMade(call, serviceOf(call, name, type), { failing: `failed to create ${type} service: ` })
+      yield* createGenerated(call, serviceOf(call, name, type), { errorPrefix: `failed to create ${type} service: ` })
     },
   }
 }
@@ -46,16 +46,16 @@ function serviceOf(call: Call, name: string, type: string): JsonObject {
   const { flags } = call
   const [clusterIP, externalName, ports] = [flags.text("clusterip"), flags.text("external-name"), flags.list("tcp")]
   if (clusterIP !== "None" && ports.length === 0 && type !== "ExternalName")
-    throw refuse("at least one tcp port specifier must be provided")
+    throw commandError("at least one tcp port specifier must be provided")
   if (type === "ExternalName" && isSubdomain(externalName).length > 0)
-    throw refuse(`invalid service external name ${externalName}`)
+    throw commandError(`invalid service external name ${externalName}`)
   const app = { app: name }
-  const nodePort = flags.whole("node-port", 0)
+  const nodePort = flags.int("node-port", 0)
   return {
     kind: "Service",
     apiVersion: "v1",
     metadata: metadataFor(call, name, { labels: app }),
-    spec: filled({
+    spec: omitEmpty({
       ports: ports.map((pair) => ({
         name: pair.replaceAll(":", "-"),
         protocol: "TCP",
@@ -78,17 +78,17 @@ function portsOf(pair: string): JsonObject {
   if (second === undefined) return { port, targetPort: port }
   if (!/^[+-]?\d+$/.test(second)) {
     const reasons = isPortName(second)
-    if (reasons.length > 0) throw refuse(reasons.join(","))
+    if (reasons.length > 0) throw commandError(reasons.join(","))
     return { port, targetPort: second }
   }
   const reasons = isPortNumber(Number(second))
-  if (reasons.length > 0) throw refuse(reasons.join(","))
+  if (reasons.length > 0) throw commandError(reasons.join(","))
   return { port, targetPort: Number(second) }
 }
 
 /** Upstream: k8s.io/utils/net.ParsePort, which returns Go's strconv errors. */
 function parsePort(text: string): number {
-  const failed = (why: string): Error => refuse(`strconv.ParseUint: parsing ${goQuote(text)}: ${why}`)
+  const failed = (why: string): Error => commandError(`strconv.ParseUint: parsing ${goQuote(text)}: ${why}`)
   if (!/^\d+$/.test(text)) throw failed("invalid syntax")
   if (Number(text) > 65_535) throw failed("value out of range")
   return Number(text)

@@ -4,9 +4,9 @@ import { parseDuration } from "../../base/duration.ts"
 import { print } from "../../command-kit/asks.ts"
 import { outputFlag, type Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
-import { CommandError, refuse, wrapped } from "../../command-kit/errors.ts"
-import { filled, oneName } from "../generate.ts"
-import { printed, printerOf } from "../printers.ts"
+import { CommandError, commandError, wrapFailure } from "../../command-kit/errors.ts"
+import { omitEmpty, oneName } from "../generate.ts"
+import { printResult, printerOf } from "../printers.ts"
 
 /** Kinds that a token may be bound to, with their API versions. */
 const bindable: Readonly<Record<string, string>> = { Node: "v1", Pod: "v1", Secret: "v1" }
@@ -24,40 +24,43 @@ export const createToken: Command = {
     const { flags } = call
     const name = oneName(call)
     const micros = parseDuration(flags.text("duration")) ?? 0
-    if (micros < 0) throw refuse("--duration must be greater than or equal to 0")
-    if (micros % 1_000_000 !== 0) throw refuse("--duration cannot be expressed in units less than seconds")
-    if (flags.list("audience").includes("")) throw refuse("--audience must not be an empty string")
+    if (micros < 0) throw commandError("--duration must be greater than or equal to 0")
+    if (micros % 1_000_000 !== 0) throw commandError("--duration cannot be expressed in units less than seconds")
+    if (flags.list("audience").includes("")) throw commandError("--audience must not be an empty string")
     const [kind, object, uid] = [
       flags.text("bound-object-kind"),
       flags.text("bound-object-name"),
       flags.text("bound-object-uid"),
     ]
     if (kind === "" && object !== "")
-      throw refuse("--bound-object-name can only be set if --bound-object-kind is provided")
-    if (kind === "" && uid !== "") throw refuse("--bound-object-uid can only be set if --bound-object-kind is provided")
+      throw commandError("--bound-object-name can only be set if --bound-object-kind is provided")
+    if (kind === "" && uid !== "")
+      throw commandError("--bound-object-uid can only be set if --bound-object-kind is provided")
     if (kind !== "" && bindable[kind] === undefined)
-      throw refuse(`supported --bound-object-kind values are ${Object.keys(bindable).join(", ")}`)
-    if (kind !== "" && object === "") throw refuse("--bound-object-name is required if --bound-object-kind is provided")
-    const boundObjectRef = kind === "" ? undefined : filled({ kind, apiVersion: bindable[kind], name: object, uid })
+      throw commandError(`supported --bound-object-kind values are ${Object.keys(bindable).join(", ")}`)
+    if (kind !== "" && object === "")
+      throw commandError("--bound-object-name is required if --bound-object-kind is provided")
+    const boundObjectRef = kind === "" ? undefined : omitEmpty({ kind, apiVersion: bindable[kind], name: object, uid })
     const spec = {
       audiences: flags.list("audience").length > 0 ? flags.list("audience") : null,
       ...(micros > 0 ? { expirationSeconds: micros / 1_000_000 } : {}),
       ...(boundObjectRef ? { boundObjectRef } : {}),
     }
     const path = objectPath(compiledIn("v1", "ServiceAccount"), call.namespace, name, "token")
-    const answer = yield* call.client.attempt("POST", path, {
+    const response = yield* call.client.attempt("POST", path, {
       kind: "TokenRequest",
       apiVersion: "authentication.k8s.io/v1",
       metadata: {},
       spec,
       status: { token: "", expirationTimestamp: null },
     })
-    if (!answer.ok) throw new CommandError([wrapped(answer.trouble, "failed to create token: ")])
-    const { status } = answer.body as { readonly status?: unknown }
+    if (!response.ok) throw new CommandError([wrapFailure(response.failure, "failed to create token: ")])
+    const { status } = response.body as { readonly status?: unknown }
     const token = isObject(status) ? status["token"] : undefined
-    if (typeof token !== "string" || token === "") throw refuse("failed to create token: no token in server response")
+    if (typeof token !== "string" || token === "")
+      throw commandError("failed to create token: no token in server response")
     const output = flags.text("output")
     if (output === "") yield* print(`${token}\n`)
-    else yield* printed((yield* printerOf(call))(answer.body))
+    else yield* printResult((yield* printerOf(call))(response.body))
   },
 }

@@ -7,11 +7,11 @@ import { print, week, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
 import { debugProfiles, type DebugStyle } from "../debug-profiles.ts"
 import { compiledIn } from "../discovery.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import { objectNamed } from "../pods/pods-of.ts"
 import { terminalFlags } from "../pods/session.ts"
 import { attachTo } from "./attach.ts"
-import { tellLog, until } from "./run-attached.ts"
+import { printLog, waitForPod } from "./run-attached.ts"
 
 /** The Pod that was created or changed, and the container to attach to. */
 interface Session {
@@ -39,9 +39,10 @@ export const debug: Command = {
     const { flags } = call
     validate(call)
     const { target, attempt } = yield* objectNamed(call, call.args.slice(0, call.dash).join("/"))
-    if (!attempt.ok) throw new CommandError([attempt.trouble])
+    if (!attempt.ok) throw new CommandError([attempt.failure])
     const { kind, group, version } = target.kind
-    if (kind !== "Pod" && kind !== "Node") throw refuse(`"${group}/${version}, Kind=${kind}" not supported by debug`)
+    if (kind !== "Pod" && kind !== "Node")
+      throw commandError(`"${group}/${version}, Kind=${kind}" not supported by debug`)
     const original = attempt.body as unknown as Pod
     const session = yield* kind === "Node"
       ? onNode(call, target.name)
@@ -59,21 +60,21 @@ function validate(call: Call): void {
   const given = (name: string): boolean => flags.given(name)
   const hasCommand = commandOf(call).length > 0
   const needsCopy = ["replace", "same-node", "set-image"].find(given)
-  if (!given("copy-to") && needsCopy) throw refuse(`--${needsCopy} may only be used with --copy-to.`)
-  if (!given("copy-to") && !given("image")) throw refuse("you must specify --image when not using --copy-to.")
+  if (!given("copy-to") && needsCopy) throw commandError(`--${needsCopy} may only be used with --copy-to.`)
+  if (!given("copy-to") && !given("image")) throw commandError("you must specify --image when not using --copy-to.")
   if (!given("image") && !given("container") && flags.bool("attach", flags.bool("stdin")))
-    throw refuse("you must specify --container or create a new container using --image in order to attach.")
+    throw commandError("you must specify --container or create a new container using --image in order to attach.")
   if (!given("image") && !given("set-image") && !hasCommand)
-    throw refuse("you must specify --image, --set-image or command arguments.")
+    throw commandError("you must specify --image, --set-image or command arguments.")
   if (!given("image") && !given("container") && hasCommand)
-    throw refuse("you must specify an existing container or a new image when specifying args.")
-  if ((dash ?? args.length) === 0) throw refuse("NAME or filename is required for debug")
+    throw commandError("you must specify an existing container or a new image when specifying args.")
+  if ((dash ?? args.length) === 0) throw commandError("NAME or filename is required for debug")
   if (given("target") && given("copy-to"))
-    throw refuse("--target is incompatible with --copy-to. Use --share-processes instead.")
+    throw commandError("--target is incompatible with --copy-to. Use --share-processes instead.")
   if (flags.bool("tty") && !flags.bool("stdin"))
-    throw refuse("-i/--stdin is required for containers with -t/--tty=true")
+    throw commandError("-i/--stdin is required for containers with -t/--tty=true")
   if (!Object.hasOwn(debugProfiles, flags.text("profile", "general")))
-    throw refuse(`unknown profile: ${flags.text("profile")}`)
+    throw commandError(`unknown profile: ${flags.text("profile")}`)
 }
 
 const settingsOf = ({ flags }: Call, style: DebugStyle): ReturnType<(typeof debugProfiles)[string]> =>
@@ -153,7 +154,7 @@ function* inCopy(call: Call, original: Pod): Run<Session> {
   const place = containers.findIndex(({ name }) => name === container)
   if (place >= 0) containers[place] = { ...containers[place], ...containerFields(call, container, "copy") }
   else if (flags.given("image")) containers.push(containerFields(call, container, "copy"))
-  else if (container !== "") throw refuse("you must specify image when creating new container")
+  else if (container !== "") throw commandError("you must specify image when creating new container")
   const copied = {
     ...spec,
     containers,
@@ -193,7 +194,7 @@ function* attach(call: Call, { pod: created, container }: Session): Run<void> {
     )?.state ?? {}
   const target = { kind: compiledIn("v1", "Pod"), namespace: call.namespace, name: created.metadata.name }
   const hasStarted = (pod: Pod): boolean => Boolean(stateOf(pod).running ?? stateOf(pod).terminated)
-  const pod = yield* until(call, target, created as unknown as ApiObject, hasStarted, week)
-  yield* tellLog(call, target, container)
+  const pod = yield* waitForPod(call, target, created as unknown as ApiObject, hasStarted, week)
+  yield* printLog(call, target, container)
   if (stateOf(pod).running) yield* attachTo({ ...call, flags: call.flags.with("container", container) }, pod)
 }

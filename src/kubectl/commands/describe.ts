@@ -3,16 +3,16 @@ import type { ApiObject } from "../../api/meta.ts"
 import { notSimulatedIn, type NotSimulated } from "../../api/not-simulated.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { assumptionOf } from "../../containers/images/stand-in-ports.ts"
-import { complain, instantNow, print, type Run } from "../../command-kit/asks.ts"
-import { isMissing } from "../client.ts"
+import { printError, instantNow, print, type Run } from "../../command-kit/asks.ts"
+import { isNotFound } from "../client.ts"
 import { filenameFlags, selectorFlag, type Call, type Command } from "../command.ts"
-import { eventLines, type Surroundings } from "../describe/describer.ts"
+import { eventLines, type DescribeContext } from "../describe/describer.ts"
 import { describerOf } from "../describe/index.ts"
 import { builtIn } from "../discovery.ts"
-import { CommandError, refuse, type Trouble } from "../../command-kit/errors.ts"
+import { CommandError, commandError, type Failure } from "../../command-kit/errors.ts"
 import { readManifests } from "../manifests.ts"
 import { describeStyle, tabulate } from "../../command-kit/tabwriter.ts"
-import { kindsNamed, named, selectorQuery, type Target } from "../targets.ts"
+import { kindsNamed, parseResourceArgs, selectorQuery, type Target } from "../targets.ts"
 
 /**
  * `kubectl describe`: prints an object's details, related objects and Events, and lists its fields that are not
@@ -28,23 +28,23 @@ export const describe: Command = {
   ],
   *run(call) {
     if (call.args.length === 0 && !call.flags.given("filename"))
-      throw refuse(
+      throw commandError(
         'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
       )
-    const { subjects, troubles } = yield* found(call.flags.bool("all-namespaces") ? { ...call, namespace: "" } : call)
-    const isAlone = subjects.length === 1 && troubles.length === 0 && !subjects[0]?.alike
+    const { subjects, failures } = yield* found(call.flags.bool("all-namespaces") ? { ...call, namespace: "" } : call)
+    const isAlone = subjects.length === 1 && failures.length === 0 && !subjects[0]?.isPrefixMatch
     const withEvents = call.flags.bool("show-events", isAlone)
     for (const [i, subject] of subjects.entries()) {
       const text = yield* described(call, subject, withEvents)
-      yield* print(subject.alike ? `${text}\n` : i === 0 ? text : `\n\n${text}`)
+      yield* print(subject.isPrefixMatch ? `${text}\n` : i === 0 ? text : `\n\n${text}`)
     }
-    if (subjects.length === 0 && troubles.length === 0)
-      yield* complain(
+    if (subjects.length === 0 && failures.length === 0)
+      yield* printError(
         call.flags.bool("all-namespaces")
           ? "No resources found\n"
           : `No resources found in ${call.namespace} namespace.\n`,
       )
-    if (troubles.length > 0) throw new CommandError(troubles)
+    if (failures.length > 0) throw new CommandError(failures)
   },
 }
 
@@ -52,24 +52,24 @@ interface Subject {
   readonly kind: ResourceType
   readonly object: ApiObject
   /** Whether the requested name matched only a prefix of the object's name. */
-  readonly alike?: boolean
+  readonly isPrefixMatch?: boolean
 }
 
 interface Found {
   readonly subjects: readonly Subject[]
-  readonly troubles: readonly Trouble[]
+  readonly failures: readonly Failure[]
 }
 
 function* found(call: Call): Run<Found> {
   if (call.flags.given("filename")) {
-    const { manifests, troubles } = yield* readManifests(call)
-    return yield* byName(call, manifests, troubles)
+    const { manifests, failures } = yield* readManifests(call)
+    return yield* byName(call, manifests, failures)
   }
-  const what = yield* named(call, call.args)
+  const what = yield* parseResourceArgs(call, call.args)
   if (what.type === "objects") return yield* byName(call, what.objects, [])
   const subjects: Subject[] = []
   for (const kind of kindsNamed(what)) subjects.push(...(yield* allOf(call, kind)))
-  return { subjects, troubles: [] }
+  return { subjects, failures: [] }
 }
 
 function* allOf(call: Call, kind: ResourceType): Run<readonly Subject[]> {
@@ -78,33 +78,33 @@ function* allOf(call: Call, kind: ResourceType): Run<readonly Subject[]> {
 }
 
 /** Gets objects by name. A name that matches no object exactly is treated as a prefix. */
-function* byName(call: Call, targets: readonly Target[], before: readonly Trouble[]): Run<Found> {
+function* byName(call: Call, targets: readonly Target[], before: readonly Failure[]): Run<Found> {
   const subjects: Subject[] = []
-  const troubles = [...before]
+  const failures = [...before]
   for (const { kind, namespace, name } of targets) {
     const attempt = yield* call.client.get(kind, namespace, name)
     if (attempt.ok) {
       subjects.push({ kind, object: attempt.body as unknown as ApiObject })
       continue
     }
-    const alike = isMissing(attempt.trouble)
+    const prefixMatches = isNotFound(attempt.failure)
       ? (yield* allOf(call, kind)).filter(({ object }) => object.metadata.name.startsWith(name))
       : []
-    if (alike.length === 0) troubles.push(attempt.trouble)
-    subjects.push(...alike.map((subject) => ({ ...subject, alike: true })))
+    if (prefixMatches.length === 0) failures.push(attempt.failure)
+    subjects.push(...prefixMatches.map((subject) => ({ ...subject, isPrefixMatch: true })))
   }
-  return { subjects, troubles }
+  return { subjects, failures }
 }
 
 function* described(call: Call, { kind, object }: Subject, withEvents: boolean): Run<string> {
-  const surroundings: Surroundings = { call, kind, now: yield* instantNow() }
+  const ctx: DescribeContext = { call, kind, now: yield* instantNow() }
   const describer = describerOf(kind)
-  const lines = yield* describer.lines(object, surroundings)
-  const events = describer.events && withEvents ? yield* eventLines(surroundings, object) : []
+  const lines = yield* describer.lines(object, ctx)
+  const events = describer.events && withEvents ? yield* eventLines(ctx, object) : []
   return tabulate([...lines, ...events, ...notSimulatedLines(kind, object)].join("\n").split("\n"), describeStyle)
 }
 
-function standIns({ spec, status }: Pod): readonly NotSimulated[] {
+function placeholderImages({ spec, status }: Pod): readonly NotSimulated[] {
   const statuses = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])]
   return [...(spec.initContainers ?? []), ...(spec.containers ?? [])].flatMap(({ name, image, ports = [] }) => {
     const declared = ports.map(({ containerPort }) => containerPort)
@@ -118,7 +118,7 @@ function notSimulatedLines(kind: ResourceType, object: ApiObject): readonly stri
   const known = builtIn(kind)
   const found = [
     ...(known ? notSimulatedIn(known, object) : []),
-    ...(known?.kind === "Pod" ? standIns(object as Pod) : []),
+    ...(known?.kind === "Pod" ? placeholderImages(object as Pod) : []),
   ]
   if (found.length === 0) return []
   return ["Not Simulated:", ...found.map(({ path, why }) => `  ${path === "" ? "all of it" : path}:\t${why}`)]

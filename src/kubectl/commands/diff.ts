@@ -2,10 +2,10 @@ import { collectionPath, objectPath, queryText } from "../../api/path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { describeTarget, patchFor, patchType } from "../apply-patch.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
-import { isConflict, isMissing, type Attempt } from "../client.ts"
+import { isConflict, isNotFound, type Attempt } from "../client.ts"
 import { filenameFlags, selectorFlag, type Call, type Command } from "../command.ts"
 import { differenceText, masked, type Compared } from "../differences.ts"
-import { CommandError, misuse, refuse, withSource, type Trouble } from "../../command-kit/errors.ts"
+import { CommandError, usageError, commandError, withSource, type Failure } from "../../command-kit/errors.ts"
 import { withoutLastApplied } from "../last-applied.ts"
 import { withoutManagedFields } from "../../base/managed-fields.ts"
 import { readManifests, type Manifest } from "../manifests.ts"
@@ -34,14 +34,14 @@ export const diff: Command = {
 }
 
 /** The exit code for errors, because 1 means that there are differences. */
-const unknown = 2
+const errorExitCode = 2
 
 function* differences(call: Call): Run<string> {
   try {
-    if (call.args.length > 0) throw misuse("diff", `Unexpected args: [${call.args.join(" ")}]`)
-    if (!call.flags.given("filename")) throw refuse("must specify one of -f and -k")
-    const { manifests, troubles } = yield* readManifests(call)
-    if (troubles.length > 0) throw new CommandError(troubles)
+    if (call.args.length > 0) throw usageError("diff", `Unexpected args: [${call.args.join(" ")}]`)
+    if (!call.flags.given("filename")) throw commandError("must specify one of -f and -k")
+    const { manifests, failures } = yield* readManifests(call)
+    if (failures.length > 0) throw new CommandError(failures)
     const all: Compared[] = []
     for (const manifest of manifests) all.push(yield* compare(call, manifest))
     const folders = { live: yield* temporary("LIVE"), merged: yield* temporary("MERGED") }
@@ -50,7 +50,7 @@ function* differences(call: Call): Run<string> {
       folders,
     )
   } catch (error) {
-    if (error instanceof CommandError) throw new CommandError(error.troubles, unknown)
+    if (error instanceof CommandError) throw new CommandError(error.failures, errorExitCode)
     throw error
   }
 }
@@ -63,7 +63,7 @@ function* temporary(name: string): Run<string> {
 function* compare(call: Call, manifest: Manifest): Run<Compared> {
   const { kind, namespace, name } = manifest
   const found = yield* call.client.attempt("GET", objectPath(kind, namespace, name))
-  if (!found.ok && !isMissing(found.trouble)) throw new CommandError([found.trouble])
+  if (!found.ok && !isNotFound(found.failure)) throw new CommandError([found.failure])
   const merged = isServerSide(call)
     ? yield* applyAsDryRun(call, manifest)
     : found.ok
@@ -87,13 +87,13 @@ const queryOf = (call: Call): string => queryText({ dryRun: "All", fieldManager:
 
 function* applyAsDryRun(call: Call, manifest: Manifest): Run<JsonObject> {
   const applied = yield* sendApply(call, manifest, { dryRun: "All" })
-  if (!applied.ok) throw new CommandError([applied.trouble])
+  if (!applied.ok) throw new CommandError([applied.failure])
   return applied.body as JsonObject
 }
 
 function* create(call: Call, { kind, namespace, object }: Manifest): Run<JsonObject> {
   const made = yield* call.client.create(collectionPath(kind, namespace) + queryOf(call), object)
-  if (!made.ok) throw new CommandError([made.trouble])
+  if (!made.ok) throw new CommandError([made.failure])
   return made.body as JsonObject
 }
 
@@ -109,8 +109,8 @@ function* merge(call: Call, manifest: Manifest, live: JsonObject): Run<JsonObjec
   let current = live
   for (let attempt = 1; ; attempt++) {
     const patch = patchFor(kind, current, withoutLastApplied(object))
-    const failed = (trouble: Trouble): CommandError =>
-      new CommandError([withSource(trouble, `applying patch:\nto:\n${describeTarget(manifest)}\nfor:`, source)])
+    const failed = (failure: Failure): CommandError =>
+      new CommandError([withSource(failure, `applying patch:\nto:\n${describeTarget(manifest)}\nfor:`, source)])
     if (typeof patch === "string") throw failed({ type: "text", message: patch })
     if (Object.keys(patch).length === 0) return current
     const metadata = {
@@ -124,9 +124,9 @@ function* merge(call: Call, manifest: Manifest, live: JsonObject): Run<JsonObjec
       patchType(kind),
     )
     if (sent.ok) return sent.body as JsonObject
-    if (!isConflict(sent.trouble) || attempt === attemptsMax) throw failed(sent.trouble)
+    if (!isConflict(sent.failure) || attempt === attemptsMax) throw failed(sent.failure)
     const again = yield* call.client.attempt("GET", objectPath(kind, namespace, name))
-    if (!again.ok) throw new CommandError([again.trouble])
+    if (!again.ok) throw new CommandError([again.failure])
     current = again.body as JsonObject
   }
 }

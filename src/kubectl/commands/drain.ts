@@ -4,15 +4,15 @@ import { controllerOf } from "../../api/meta.ts"
 import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { micros } from "../../base/time.ts"
-import { complain, instantNow, print, type Run } from "../../command-kit/asks.ts"
-import { isMissing } from "../client.ts"
+import { printError, instantNow, print, type Run } from "../../command-kit/asks.ts"
+import { isNotFound } from "../client.ts"
 import { dryRunFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
 import type { Subject } from "../each.ts"
-import { CommandError, listedText, refuse } from "../../command-kit/errors.ts"
-import { isLongGone, removePods } from "../eviction.ts"
+import { CommandError, messageForError, commandError } from "../../command-kit/errors.ts"
+import { shouldSkipWait, removePods } from "../eviction.ts"
 import { dryRunOf, report } from "../output.ts"
-import { mark, nodesOf } from "./cordon.ts"
+import { setUnschedulable, nodesOf } from "./cordon.ts"
 
 /**
  * `kubectl drain`: cordons a node and evicts its Pods. The Pods are listed once, and the command ends when they are
@@ -35,36 +35,36 @@ export const drain: Command = {
   ],
   *run(call) {
     if (!parseLabelSelector(call.flags.text("pod-selector")).ok)
-      throw refuse("--pod-selector=<pod_selector> must be a valid label selector")
+      throw commandError("--pod-selector=<pod_selector> must be a valid label selector")
     const nodes = yield* nodesOf(call, "drain NODE")
-    yield* mark(call, nodes, true)
+    yield* setUnschedulable(call, nodes, true)
     const undrained: { readonly name: string; readonly why: readonly string[] }[] = []
     for (const node of nodes) {
       const why = yield* drainOne(call, node)
       if (why.length === 0) yield* report(call, node.kind, node.object as unknown as JsonObject, "drained")
       else {
-        yield* complain(
-          `error: unable to drain node ${goQuote(node.name)} due to error: ${together(why)}, continuing command...\n`,
+        yield* printError(
+          `error: unable to drain node ${goQuote(node.name)} due to error: ${aggregateErrors(why)}, continuing command...\n`,
         )
         undrained.push({ name: node.name, why })
       }
     }
     if (undrained.length === 0) return
-    yield* complain(`There are pending nodes to be drained:\n${undrained.map(({ name }) => ` ${name}\n`).join("")}`)
-    const lines = undrained.length === 1 ? (undrained[0]?.why ?? []) : undrained.map(({ why }) => together(why))
-    yield* complain(lines.map((line) => `${line}\n`).join(""))
+    yield* printError(`There are pending nodes to be drained:\n${undrained.map(({ name }) => ` ${name}\n`).join("")}`)
+    const lines = undrained.length === 1 ? (undrained[0]?.why ?? []) : undrained.map(({ why }) => aggregateErrors(why))
+    yield* printError(lines.map((line) => `${line}\n`).join(""))
     throw new CommandError([])
   },
 }
 
 /** Joins errors in the format of upstream's aggregate errors. */
-const together = (errors: readonly string[]): string =>
+const aggregateErrors = (errors: readonly string[]): string =>
   errors.length === 1 ? (errors[0] ?? "") : `[${[...new Set(errors)].join(", ")}]`
 
 function* drainOne(call: Call, node: Subject): Run<readonly string[]> {
-  const { pods, warnings, errors } = yield* chosenPods(call, node.name)
+  const { pods, warnings, errors } = yield* podsForDeletion(call, node.name)
   if (errors.length > 0) return errors
-  if (warnings !== "") yield* complain(`Warning: ${warnings}\n`)
+  if (warnings !== "") yield* printError(`Warning: ${warnings}\n`)
   if (dryRunOf(call) === "client") {
     yield* print(
       pods.map(({ metadata }) => `evicting pod ${metadata.namespace ?? ""}/${metadata.name} (dry run)\n`).join(""),
@@ -73,28 +73,30 @@ function* drainOne(call: Call, node: Subject): Run<readonly string[]> {
   }
   const why = yield* removePods(call, pods, call.flags.duration("timeout", micros(0)))
   if (why.length === 0) return []
-  const left = yield* chosenPods(call, node.name)
+  const left = yield* podsForDeletion(call, node.name)
   if (left.pods.length > 0)
-    yield* complain(
-      `There are pending pods in node ${goQuote(node.name)} when an error occurred: ${together(why)}\n${left.pods.map(({ metadata }) => `pod/${metadata.name}\n`).join("")}`,
+    yield* printError(
+      `There are pending pods in node ${goQuote(node.name)} when an error occurred: ${aggregateErrors(why)}\n${left.pods.map(({ metadata }) => `pod/${metadata.name}\n`).join("")}`,
     )
   if (left.errors.length > 0)
-    yield* complain(`Following errors occurred while getting the list of pods to delete:\n${together(left.errors)}`)
+    yield* printError(
+      `Following errors occurred while getting the list of pods to delete:\n${aggregateErrors(left.errors)}`,
+    )
   return why
 }
 
 /** The drain decision for a Pod: remove it or skip it, with an optional warning, or fail the node's drain. */
-type Fate =
+type PodDecision =
   | { readonly type: "goes" | "stays"; readonly warning?: string }
   | { readonly type: "error"; readonly why: string }
 
-interface Chosen {
+interface PodDeleteList {
   readonly pods: readonly Pod[]
   readonly warnings: string
   readonly errors: readonly string[]
 }
 
-function* chosenPods(call: Call, node: string): Run<Chosen> {
+function* podsForDeletion(call: Call, node: string): Run<PodDeleteList> {
   const selector = call.flags.text("pod-selector")
   const { items } = yield* call.client.list(compiledIn("v1", "Pod"), "", {
     ...(selector === "" ? {} : { labelSelector: selector }),
@@ -107,10 +109,10 @@ function* chosenPods(call: Call, node: string): Run<Chosen> {
   const note = (notes: Map<string, string[]>, why: string, { metadata }: Pod): unknown =>
     notes.set(why, [...(notes.get(why) ?? []), `${metadata.namespace ?? ""}/${metadata.name}`])
   for (const pod of items as unknown as readonly Pod[]) {
-    const fate = yield* fateOf(call, pod, now)
-    if (fate.type === "error") note(wrong, fate.why, pod)
-    else if (fate.warning !== undefined) note(warned, fate.warning, pod)
-    if (fate.type === "goes") pods.push(pod)
+    const decision = yield* filterPod(call, pod, now)
+    if (decision.type === "error") note(wrong, decision.why, pod)
+    else if (decision.warning !== undefined) note(warned, decision.warning, pod)
+    if (decision.type === "goes") pods.push(pod)
   }
   return {
     pods,
@@ -120,24 +122,24 @@ function* chosenPods(call: Call, node: string): Run<Chosen> {
 }
 
 /** Upstream: the filters of kubectl's drain helper. Only the last filter's warning is kept. */
-function* fateOf(call: Call, pod: Pod, now: number): Run<Fate> {
+function* filterPod(call: Call, pod: Pod, now: number): Run<PodDecision> {
   const { flags } = call
-  if (isLongGone(pod, flags.whole("skip-wait-for-delete-timeout", 0), now)) return { type: "stays" }
-  const isOver = ["Succeeded", "Failed"].includes(pod.status?.phase ?? "")
+  if (shouldSkipWait(pod, flags.int("skip-wait-for-delete-timeout", 0), now)) return { type: "stays" }
+  const isFinished = ["Succeeded", "Failed"].includes(pod.status?.phase ?? "")
   const owner = controllerOf(pod)
-  if (!isOver && owner?.kind === "DaemonSet" && owner.apiVersion === "apps/v1") {
+  if (!isFinished && owner?.kind === "DaemonSet" && owner.apiVersion === "apps/v1") {
     const set = yield* call.client.get(compiledIn("apps/v1", "DaemonSet"), pod.metadata.namespace ?? "", owner.name)
     if (set.ok)
       return flags.bool("ignore-daemonsets")
         ? { type: "stays", warning: "ignoring DaemonSet-managed Pods" }
         : { type: "error", why: "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)" }
-    const why = set.trouble.type === "status" ? (set.trouble.status.message ?? "") : listedText(set.trouble)
-    if (!isMissing(set.trouble) || !flags.bool("force")) return { type: "error", why }
+    const why = set.failure.type === "status" ? (set.failure.status.message ?? "") : messageForError(set.failure)
+    if (!isNotFound(set.failure) || !flags.bool("force")) return { type: "error", why }
   }
   if (pod.metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined) return { type: "stays" }
-  if (isOver) return { type: "goes" }
-  const keepsData = (pod.spec?.volumes ?? []).some(({ emptyDir }) => emptyDir !== undefined)
-  if (keepsData && !flags.bool("delete-emptydir-data"))
+  if (isFinished) return { type: "goes" }
+  const hasLocalStorage = (pod.spec?.volumes ?? []).some(({ emptyDir }) => emptyDir !== undefined)
+  if (hasLocalStorage && !flags.bool("delete-emptydir-data"))
     return { type: "error", why: "Pods with local storage (use --delete-emptydir-data to override)" }
   if (owner) return { type: "goes" }
   return flags.bool("force")

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest"
 import { instant } from "../../base/instant.ts"
 import { ApiWorld } from "../../testing/apiserver.ts"
-import { runAgainst, type Said } from "../drive.ts"
+import { runAgainst, type CommandOutput } from "../drive.ts"
 
 const world = (): ApiWorld => new ApiWorld({ strict: false })
-const kubectl = (to: ApiWorld, argv: readonly string[], edit?: (text: string) => string): Said =>
+const kubectl = (api: ApiWorld, argv: readonly string[], edit?: (text: string) => string): CommandOutput =>
   runAgainst(
     { argv, ...(edit ? { edit } : {}) },
-    ({ method, path, body, headers }) => to.ask(method, path, body, headers["content-type"]),
+    ({ method, path, body, headers }) => api.request(method, path, body, headers["content-type"]),
     instant(0),
   )
 
@@ -20,13 +20,15 @@ describe("kubectl edit", () => {
    */
   function edited(
     change: (text: string) => string,
-  ): Said & { readonly texts: readonly string[]; readonly data: unknown } {
-    const to = world()
-    to.ask("POST", "/api/v1/namespaces/default/configmaps", settings)
+  ): CommandOutput & { readonly texts: readonly string[]; readonly data: unknown } {
+    const api = world()
+    api.request("POST", "/api/v1/namespaces/default/configmaps", settings)
     const texts: string[] = []
-    const said = kubectl(to, ["edit", "cm", "settings"], (text) => (texts.push(text) === 1 ? change(text) : text))
-    const { data } = to.ask("GET", "/api/v1/namespaces/default/configmaps/settings").body as { readonly data?: unknown }
-    return { ...said, texts, data }
+    const result = kubectl(api, ["edit", "cm", "settings"], (text) => (texts.push(text) === 1 ? change(text) : text))
+    const { data } = api.request("GET", "/api/v1/namespaces/default/configmaps/settings").body as {
+      readonly data?: unknown
+    }
+    return { ...result, texts, data }
   }
 
   test("sends the changes", () => {
@@ -69,20 +71,20 @@ describe("kubectl edit", () => {
 
 describe("kubectl drain", () => {
   function machine(): ApiWorld {
-    const to = world()
-    to.ask("POST", "/api/v1/namespaces/default/serviceaccounts", {
+    const api = world()
+    api.request("POST", "/api/v1/namespaces/default/serviceaccounts", {
       apiVersion: "v1",
       kind: "ServiceAccount",
       metadata: { name: "default" },
     })
-    to.ask("POST", "/api/v1/nodes", { apiVersion: "v1", kind: "Node", metadata: { name: "node-1" } })
-    to.ask("POST", "/api/v1/namespaces/default/pods", {
+    api.request("POST", "/api/v1/nodes", { apiVersion: "v1", kind: "Node", metadata: { name: "node-1" } })
+    api.request("POST", "/api/v1/namespaces/default/pods", {
       apiVersion: "v1",
       kind: "Pod",
       metadata: { name: "web", labels: { app: "web" } },
       spec: { nodeName: "node-1", containers: [{ name: "web", image: "nginx" }] },
     })
-    return to
+    return api
   }
 
   test("evicts the Pods of a node, and ends when they are gone", () => {
@@ -103,27 +105,31 @@ describe("kubectl drain", () => {
 })
 
 test("kubectl apply --force re-creates an object whose immutable field changed", () => {
-  const to = world()
-  const apply = (type: string, ...flags: readonly string[]): Said => {
+  const api = world()
+  const apply = (type: string, ...flags: readonly string[]): CommandOutput => {
     const text = JSON.stringify({ apiVersion: "v1", kind: "Secret", metadata: { name: "key" }, type })
     return runAgainst(
       { argv: ["apply", "-f", "-", ...flags], stdin: text },
-      ({ method, path, body, headers }) => to.ask(method, path, body, headers["content-type"]),
+      ({ method, path, body, headers }) => api.request(method, path, body, headers["content-type"]),
       instant(0),
     )
   }
   expect(apply("one").stdout).toBe("secret/key created\n")
   expect(apply("two").stderr).toContain('The Secret "key" is invalid: type: Invalid value: "two": field is immutable')
   expect(apply("two", "--force")).toMatchObject({ stdout: "secret/key configured\n", stderr: "", exit: 0 })
-  expect(to.ask("GET", "/api/v1/namespaces/default/secrets/key").body).toMatchObject({ type: "two" })
+  expect(api.request("GET", "/api/v1/namespaces/default/secrets/key").body).toMatchObject({ type: "two" })
 })
 
 test("kubectl describe shows Events for one object, and for several only with --show-events", () => {
-  const to = world()
+  const api = world()
   const make = (name: string): unknown =>
-    to.ask("POST", "/api/v1/namespaces/default/configmaps", { apiVersion: "v1", kind: "ConfigMap", metadata: { name } })
+    api.request("POST", "/api/v1/namespaces/default/configmaps", {
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name },
+    })
   make("one")
-  const all = (...flags: readonly string[]): string => kubectl(to, ["describe", "cm", ...flags]).stdout
+  const all = (...flags: readonly string[]): string => kubectl(api, ["describe", "cm", ...flags]).stdout
   expect(all()).toContain("Events:")
   make("two")
   expect(all()).not.toContain("Events:")

@@ -4,7 +4,7 @@ import { print } from "../../command-kit/asks.ts"
 import { filenameFlags, outputFlag, type Command } from "../command.ts"
 import { allSubjects } from "../each.ts"
 import { editSubjects } from "../editing.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { goJson } from "../../api/go-json.ts"
 import { fieldValidation, validateFlag } from "../validation.ts"
 
@@ -34,10 +34,10 @@ export const edit: Command = {
       fieldValidation: fieldValidation(call),
     })
     const subjects = yield* allSubjects(call, call.args, "all of a kind")
-    if (subjects.length === 0) throw refuse("edit cancelled, no objects found")
+    if (subjects.length === 0) throw commandError("edit cancelled, no objects found")
     const output = flags.text("output")
     if (!["", ...formats].includes(output))
-      throw refuse(
+      throw commandError(
         `unable to match a printer suitable for the output format ${goQuote(output)}, allowed formats are: ${formats.join(",")}`,
       )
     yield* editSubjects(call, subjects, {

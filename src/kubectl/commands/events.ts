@@ -1,13 +1,13 @@
 import { parseInstant, type Instant } from "../../base/instant.ts"
 import type { Event } from "../../api/kinds/core/event.ts"
 import type { Json } from "../../base/json.ts"
-import { complain, instantNow, print, type Run } from "../../command-kit/asks.ts"
+import { printError, instantNow, print, type Run } from "../../command-kit/asks.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
 import { eventAge } from "../describe/describer.ts"
 import { compiledIn } from "../discovery.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
-import { printed, printerOf } from "../printers.ts"
+import { printResult, printerOf } from "../printers.ts"
 import { kindOf } from "../targets.ts"
 
 const types = ["Normal", "Warning"]
@@ -25,24 +25,26 @@ export const events: Command = {
   *run(call) {
     const { flags } = call
     const output = flags.text("output")
-    const wanted = flags.list("types").map((type) => type.toLowerCase())
-    if (wanted.some((type) => !types.some((each) => each.toLowerCase() === type)))
-      throw refuse("valid --types are Normal or Warning")
+    const requested = flags.list("types").map((type) => type.toLowerCase())
+    if (requested.some((type) => !types.some((each) => each.toLowerCase() === type)))
+      throw commandError("valid --types are Normal or Warning")
     const printer = output === "" || output === "name" ? undefined : yield* printerOf(call)
-    const everywhere = flags.bool("all-namespaces")
+    const allNamespaces = flags.bool("all-namespaces")
     const list = yield* call.client.list(
       compiledIn("v1", "Event"),
-      everywhere ? "" : call.namespace,
+      allNamespaces ? "" : call.namespace,
       yield* selection(call),
     )
     const found = (list.items as readonly unknown[] as readonly Event[])
-      .filter(({ type = "" }) => wanted.length === 0 || wanted.includes(type.toLowerCase()))
+      .filter(({ type = "" }) => requested.length === 0 || requested.includes(type.toLowerCase()))
       .toSorted((a, b) => seenAt(a) - seenAt(b))
     if (found.length === 0)
-      return yield* complain(everywhere ? "No events found.\n" : `No events found in ${call.namespace} namespace.\n`)
+      return yield* printError(
+        allNamespaces ? "No events found.\n" : `No events found in ${call.namespace} namespace.\n`,
+      )
     if (output === "name") yield* print(found.map(({ metadata }) => `event/${metadata.name}\n`).join(""))
     else if (printer)
-      yield* printed(
+      yield* printResult(
         printer({
           kind: "EventList",
           apiVersion: "v1",
@@ -50,7 +52,7 @@ export const events: Command = {
           items: found as unknown as readonly Json[],
         }),
       )
-    else yield* print(tableOf(found, everywhere, !flags.bool("no-headers"), yield* instantNow()))
+    else yield* print(tableOf(found, allNamespaces, !flags.bool("no-headers"), yield* instantNow()))
   },
 }
 
@@ -58,7 +60,7 @@ function* selection(call: Call): Run<{ readonly fieldSelector?: string }> {
   const about = call.flags.text("for")
   if (about === "") return {}
   const [resource = "", name = "", ...more] = about.split("/")
-  if (resource === "" || name === "" || more.length > 0) throw refuse("--for must be in resource/name form")
+  if (resource === "" || name === "" || more.length > 0) throw commandError("--for must be in resource/name form")
   const { kind, apiVersion } = yield* kindOf(call, resource)
   return {
     fieldSelector: `involvedObject.kind=${kind},involvedObject.name=${name},involvedObject.apiVersion=${apiVersion}`,

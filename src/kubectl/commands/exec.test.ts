@@ -13,7 +13,7 @@ const box = { name: "box", image: "busybox:1.37", command: ["sleep", "100000"] }
 it("runs commands in containers, returns their exit codes, and reports why a command cannot run", () => {
   const laptop = new Laptop()
   const done = pod("done", [{ name: "main", image: "busybox", command: ["true"] }], { restartPolicy: "Never" })
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     25,
     [
@@ -23,8 +23,8 @@ it("runs commands in containers, returns their exit codes, and reports why a com
       pod("bare", [{ name: "hello", image: "gcr.io/google-samples/hello-app:1.0" }]),
     ].join("\n---\n"),
   )
-  laptop.ask("kubectl create deployment web --image=gcr.io/google-samples/kubernetes-bootcamp:v1", 15)
-  const said = laptop.play(`
+  laptop.exec("kubectl create deployment web --image=gcr.io/google-samples/kubernetes-bootcamp:v1", 15)
+  const output = laptop.transcript(`
     kubectl exec two -- echo hello
     kubectl exec two -c web -- curl -s http://localhost:8080
     kubectl exec deploy/web -- env
@@ -42,7 +42,7 @@ it("runs commands in containers, returns their exit codes, and reports why a com
     kubectl exec -- ls
     kubectl exec -n kube-system kube-scheduler-control-plane -- sh
   `)
-  expect(said.replaceAll(/web-\w+-\w+/g, "web-<hash>").replaceAll(/[0-9a-f]{64}/g, "<id>")).toMatchInlineSnapshot(`
+  expect(output.replaceAll(/web-\w+-\w+/g, "web-<hash>").replaceAll(/[0-9a-f]{64}/g, "<id>")).toMatchInlineSnapshot(`
     "$ kubectl exec two -- echo hello
     Defaulted container "box" out of: box, web
     hello
@@ -125,7 +125,7 @@ it("runs commands in containers, returns their exit codes, and reports why a com
 
 it("forwards typed lines to a shell until it exits or its input ends", () => {
   const laptop = new Laptop()
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     15,
     pod("web", [{ name: "web", image: "gcr.io/google-samples/kubernetes-bootcamp:v1" }]),
@@ -140,10 +140,10 @@ it("forwards typed lines to a shell until it exits or its input ends", () => {
     "if\n",
     "exit 7\n",
   ]) {
-    laptop.tell({ type: "terminal/type", run, text })
+    laptop.send({ type: "terminal/type", run, text })
     laptop.run(2)
   }
-  expect(laptop.said(run)).toMatchInlineSnapshot(`
+  expect(laptop.output(run)).toMatchInlineSnapshot(`
     "root@web:/# root@web:/tmp# root@web:/tmp# 5
     sh: nonsense: not found
     127
@@ -154,17 +154,17 @@ it("forwards typed lines to a shell until it exits or its input ends", () => {
   `)
   const other = laptop.enter("kubectl exec -i web -- sh", { shell: "2" })
   laptop.run(1)
-  laptop.tell({ type: "terminal/type", run: other, text: "echo one\n" })
+  laptop.send({ type: "terminal/type", run: other, text: "echo one\n" })
   laptop.run(1)
-  expect(laptop.said(other)).toBe("one\n")
-  laptop.tell({ type: "terminal/eof", run: other })
+  expect(laptop.output(other)).toBe("one\n")
+  laptop.send({ type: "terminal/eof", run: other })
   laptop.run(1)
-  expect(laptop.said(other)).toBe("one\n[0]")
+  expect(laptop.output(other)).toBe("one\n[0]")
 })
 
 it("forwards Ctrl-C to the container's terminal, and the shell keeps running", () => {
   const laptop = new Laptop()
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     15,
     pod("web", [{ name: "web", image: "gcr.io/google-samples/kubernetes-bootcamp:v1" }]),
@@ -175,66 +175,69 @@ it("forwards Ctrl-C to the container's terminal, and the shell keeps running", (
     return run
   }
   const interrupt = (run: string): void => {
-    laptop.tell({ type: "terminal/interrupt", run })
+    laptop.send({ type: "terminal/interrupt", run })
     laptop.run(1)
   }
   const run = enter("kubectl exec -ti web -- bash")
   for (const text of ["sleep 1000; echo never\n", "curl localhost:8080 | while read x; do sleep 1000; done\n"]) {
-    laptop.tell({ type: "terminal/type", run, text })
+    laptop.send({ type: "terminal/type", run, text })
     laptop.run(1)
     interrupt(run)
   }
   interrupt(run)
-  laptop.tell({ type: "terminal/type", run, text: "echo $?; exit\n" })
+  laptop.send({ type: "terminal/type", run, text: "echo $?; exit\n" })
   laptop.run(1)
-  expect(laptop.said(run)).toBe("root@web:/# root@web:/# root@web:/# root@web:/# 130\n[0]")
+  expect(laptop.output(run)).toBe("root@web:/# root@web:/# root@web:/# root@web:/# 130\n[0]")
   const other = enter("kubectl exec -ti web -- sleep 1000")
   interrupt(other)
-  expect(laptop.said(other)).toBe("command terminated with exit code 130\n[130]")
+  expect(laptop.output(other)).toBe("command terminated with exit code 130\n[130]")
   // An unresponsive kubelet does not block the terminal.
   const silent = enter("kubectl exec -ti web -- sh")
   laptop.machine("node-1", { type: "process/hang", process: "kubelet" })
   interrupt(silent)
   interrupt(silent)
-  expect(laptop.said(silent)).toBe("/ # [130]")
+  expect(laptop.output(silent)).toBe("/ # [130]")
 })
 
 it("passes piped input to the command", () => {
   const laptop = new Laptop()
-  laptop.ask("kubectl apply -f -", 15, pod("two", [box]))
-  expect(laptop.ask("kubectl exec -i two -- wc -l", 3, "a\nb\nc\n")).toBe("3\n[0]")
-  expect(laptop.ask("kubectl exec -i two -- sh", 3, "for i in 1 2; do\n  echo $i\ndone\nfalse\n")).toBe(
+  laptop.exec("kubectl apply -f -", 15, pod("two", [box]))
+  expect(laptop.exec("kubectl exec -i two -- wc -l", 3, "a\nb\nc\n")).toBe("3\n[0]")
+  expect(laptop.exec("kubectl exec -i two -- sh", 3, "for i in 1 2; do\n  echo $i\ndone\nfalse\n")).toBe(
     "1\n2\ncommand terminated with exit code 1\n[1]",
   )
-  expect(laptop.ask("kubectl exec -i two -- sh -c 'cat > /tmp/f; wc -c < /tmp/f'", 3, "hello\n")).toBe("6\n[0]")
+  expect(laptop.exec("kubectl exec -i two -- sh -c 'cat > /tmp/f; wc -c < /tmp/f'", 3, "hello\n")).toBe("6\n[0]")
 })
 
 it("ends on Ctrl-C or when the container is killed, and reports an unreachable kubelet", () => {
   const laptop = new Laptop()
-  laptop.ask("kubectl apply -f -", 15, pod("two", [box]))
-  const [cut, killed] = [laptop.enter("kubectl exec two -- sleep 1000"), laptop.enter("kubectl exec two -- sleep 1000")]
+  laptop.exec("kubectl apply -f -", 15, pod("two", [box]))
+  const [interrupted, killed] = [
+    laptop.enter("kubectl exec two -- sleep 1000"),
+    laptop.enter("kubectl exec two -- sleep 1000"),
+  ]
   laptop.run(2)
-  laptop.tell({ type: "terminal/interrupt", run: cut })
+  laptop.send({ type: "terminal/interrupt", run: interrupted })
   laptop.run(2)
-  expect([laptop.said(cut), laptop.said(killed)]).toEqual(["[130]", ""])
+  expect([laptop.output(interrupted), laptop.output(killed)]).toEqual(["[130]", ""])
   laptop.machine("node-1", { type: "process/kill", process: "two/box" })
   laptop.run(2)
-  expect(laptop.said(killed)).toBe("command terminated with exit code 137\n[137]")
+  expect(laptop.output(killed)).toBe("command terminated with exit code 137\n[137]")
   laptop.machine("node-1", { type: "process/stop", process: "kubelet" })
   laptop.run(1)
-  expect(laptop.ask("kubectl exec two -- ls")).toBe(
+  expect(laptop.exec("kubectl exec two -- ls")).toBe(
     "error: unable to upgrade connection: error dialing backend: dial tcp 10.0.16.11:10250: connect: connection refused\n[1]",
   )
 })
 
 it("refuses invalid calls of attach, port-forward, cp and debug", () => {
   const laptop = new Laptop()
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     15,
     [pod("two", [box]), pod("later", [box], { nodeSelector: { no: "where" } })].join("\n---\n"),
   )
-  const said = laptop.play(`
+  const output = laptop.transcript(`
     kubectl attach
     kubectl attach later
     kubectl port-forward two
@@ -246,7 +249,7 @@ it("refuses invalid calls of attach, port-forward, cp and debug", () => {
     kubectl debug two
     kubectl debug two -t --image=busybox
   `)
-  expect(said).toMatchInlineSnapshot(`
+  expect(output).toMatchInlineSnapshot(`
     "$ kubectl attach
     error: at least 1 argument is required for attach
     [1]

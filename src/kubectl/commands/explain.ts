@@ -6,7 +6,7 @@ import type { JsonObject } from "../../base/json.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
 import type { ServedTypes } from "../discovery.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import type { Schemas } from "../explain/field.ts"
 import { explanation } from "../explain/plaintext.ts"
 import { noSuchType } from "../targets.ts"
@@ -20,50 +20,53 @@ export const explain: Command = {
     const output = flags.text("output", "plaintext")
     const [words] = args
     if (words === undefined)
-      throw refuse(
+      throw commandError(
         'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
       )
-    if (args.length > 1) throw refuse("We accept only this format: explain RESOURCE")
-    const { type, path } = yield* meant(call, words)
+    if (args.length > 1) throw commandError("We accept only this format: explain RESOURCE")
+    const { type, path } = yield* parseTarget(call, words)
     if (output !== "plaintext")
-      throw refuse(
+      throw commandError(
         output === "plaintext-openapiv2"
           ? `the output format ${output} is not simulated: use plaintext`
           : `unrecognized format: ${output}`,
       )
-    const { schemas, root } = yield* documented(call, type)
-    const said = explanation({ schemas, root, path, recursive: flags.bool("recursive") })
+    const { schemas, root } = yield* fetchSchema(call, type)
+    const result = explanation({ schemas, root, path, recursive: flags.bool("recursive") })
     yield* print(
       [
         ...(type.group ? [`GROUP:      ${type.group}`] : []),
         `KIND:       ${type.kind}`,
         `VERSION:    ${type.version}`,
         "",
-        ...("lines" in said ? said.lines : []),
+        ...("lines" in result ? result.lines : []),
         "",
       ].join("\n"),
     )
-    if ("missing" in said) throw refuse(`field ${goQuote(said.missing)} does not exist`)
+    if ("missing" in result) throw commandError(`field ${goQuote(result.missing)} does not exist`)
   },
 }
 
 /** Parses a type with a field path ("pods.spec.containers") or a type with its group ("deployments.apps"). */
-function* meant(call: Call, words: string): Run<{ readonly type: ResourceType; readonly path: readonly string[] }> {
+function* parseTarget(
+  call: Call,
+  words: string,
+): Run<{ readonly type: ResourceType; readonly path: readonly string[] }> {
   const types = yield* call.discovery.types()
   const parts = words.split(".")
   if (parts.slice(1).some((part) => !/^[A-Za-z$][\w$-]*$/.test(part)))
-    throw refuse("invalid jsonpath syntax, first node must be field node")
+    throw commandError("invalid jsonpath syntax, first node must be field node")
   const [first = ""] = parts
-  const wanted = call.flags.text("api-version")
-  const named = wanted === "" ? typeAndGroup(types, words) : undefined
+  const requested = call.flags.text("api-version")
+  const named = requested === "" ? typeAndGroup(types, words) : undefined
   const type = named ?? types.byName(first.toLowerCase())
   if (!type) throw new CommandError([{ type: "text", message: noSuchType(first), bare: true }])
   const path = named ? [] : parts.slice(1)
-  if (wanted === "") return { type, path }
-  const versioned = types.all.find((each) => each.plural === type.plural && each.apiVersion === wanted)
+  if (requested === "") return { type, path }
+  const versioned = types.all.find((each) => each.plural === type.plural && each.apiVersion === requested)
   if (!versioned)
-    throw refuse(
-      `couldn't find resource for ${goQuote(`${wanted.includes("/") ? "" : "/"}${wanted}, Resource=${type.plural}`)}`,
+    throw commandError(
+      `couldn't find resource for ${goQuote(`${requested.includes("/") ? "" : "/"}${requested}, Resource=${type.plural}`)}`,
     )
   return { type: versioned, path }
 }
@@ -74,7 +77,7 @@ const typeAndGroup = (types: ServedTypes, words: string): ResourceType | undefin
   )
 
 /** Fetches the OpenAPI document of the type's group and finds the type's schema in it. */
-function* documented(
+function* fetchSchema(
   { client }: Call,
   { group, version, kind }: ResourceType,
 ): Run<{ readonly schemas: Schemas; readonly root: Schema }> {
@@ -82,7 +85,8 @@ function* documented(
     readonly paths: Readonly<Record<string, { readonly serverRelativeURL: string }>>
   }
   const place = paths[group === "" ? `api/${version}` : `apis/${group}/${version}`]
-  if (!place) throw refuse(`couldn't find resource for ${goQuote(`${apiVersionOf(group, version)}, Kind=${kind}`)}`)
+  if (!place)
+    throw commandError(`couldn't find resource for ${goQuote(`${apiVersionOf(group, version)}, Kind=${kind}`)}`)
   const { components } = (yield* client.send("GET", place.serverRelativeURL)) as JsonObject as unknown as {
     readonly components: { readonly schemas: Schemas }
   }
@@ -91,6 +95,7 @@ function* documented(
       (each) => each.group === group && each.version === version && each.kind === kind,
     ),
   )
-  if (!root) throw refuse(`couldn't find resource for ${goQuote(`${apiVersionOf(group, version)}, Kind=${kind}`)}`)
+  if (!root)
+    throw commandError(`couldn't find resource for ${goQuote(`${apiVersionOf(group, version)}, Kind=${kind}`)}`)
   return { schemas: components.schemas, root }
 }

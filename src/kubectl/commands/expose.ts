@@ -5,10 +5,10 @@ import type { JsonObject } from "../../base/json.ts"
 import type { Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, filenameFlags, outputFlag, type Call, type Command } from "../command.ts"
 import { eachSubject, type Subject } from "../each.ts"
-import { CommandError, listedText, refuse, type Trouble } from "../../command-kit/errors.ts"
+import { CommandError, messageForError, commandError, type Failure } from "../../command-kit/errors.ts"
 import { canBeExposed, podLabelsOf, portsOf } from "../exposable.ts"
 import type { Flag } from "../../command-kit/flags.ts"
-import { createMade, filled, inKeyOrder, metadataFor } from "../generate.ts"
+import { createGenerated, omitEmpty, inKeyOrder, metadataFor } from "../generate.ts"
 import { labelsFrom, overridden, overrideFlags } from "../overrides.ts"
 
 const texts: readonly Flag[] = [
@@ -45,7 +45,7 @@ export const expose: Command = {
   },
 }
 
-function* exposeOne(call: Call, { kind, name, object }: Subject): Run<Trouble | undefined> {
+function* exposeOne(call: Call, { kind, name, object }: Subject): Run<Failure | undefined> {
   if (!canBeExposed(kind))
     return { type: "text", message: `cannot expose a ${kind.group === "" ? kind.kind : `${kind.kind}.${kind.group}`}` }
   try {
@@ -55,59 +55,65 @@ function* exposeOne(call: Call, { kind, name, object }: Subject): Run<Trouble | 
         ? introspected(() => podLabelsOf(object))
         : (labelsFrom(flags.text("selector")) as Labels)
     const known = portsOf(object)
-    const wanted = flags.text("port") === "" ? [...known.keys()].map(String) : flags.text("port").split(",")
-    if (wanted.length === 0 && flags.text("cluster-ip") !== "None")
-      throw refuse("couldn't find port via --port flag or introspection")
+    const requested = flags.text("port") === "" ? [...known.keys()].map(String) : flags.text("port").split(",")
+    if (requested.length === 0 && flags.text("cluster-ip") !== "None")
+      throw commandError("couldn't find port via --port flag or introspection")
     const labels =
       flags.text("labels") === "" ? (object.metadata.labels ?? {}) : (labelsFrom(flags.text("labels")) as Labels)
-    const service = serviceOf(call, { name: flags.text("name") || name.slice(0, 63), selector, labels, wanted, known })
-    yield* createMade(call, overridden(call, service), { done: "exposed", manager: "kubectl-expose" })
+    const service = serviceOf(call, {
+      name: flags.text("name") || name.slice(0, 63),
+      selector,
+      labels,
+      requested,
+      known,
+    })
+    yield* createGenerated(call, overridden(call, service), { done: "exposed", manager: "kubectl-expose" })
     return undefined
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
-    return error.troubles[0]
+    return error.failures[0]
   }
 }
 
 /** Wraps an introspection error in a message that mentions `--selector`. */
-function introspected<T>(look: () => T): T {
+function introspected<T>(read: () => T): T {
   try {
-    return look()
+    return read()
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
-    throw refuse(
-      `couldn't retrieve selectors via --selector flag or introspection: ${error.troubles.map(listedText).join("")}`,
+    throw commandError(
+      `couldn't retrieve selectors via --selector flag or introspection: ${error.failures.map(messageForError).join("")}`,
     )
   }
 }
 
 /** The inputs for building a Service. */
-interface Exposure {
+interface ServiceParams {
   readonly name: string
   readonly selector: Labels
   readonly labels: Labels
   /** The ports to expose, not yet parsed. */
-  readonly wanted: readonly string[]
+  readonly requested: readonly string[]
   /** The object's own ports, with their protocols. */
   readonly known: ReadonlyMap<number, readonly string[]>
 }
 
 /** Builds the Service from the inputs and the flags. */
-function serviceOf(call: Call, { name, selector, labels, wanted, known }: Exposure): JsonObject {
+function serviceOf(call: Call, { name, selector, labels, requested, known }: ServiceParams): JsonObject {
   const { flags } = call
-  if (Object.keys(selector).length === 0) throw refuse("selector must be specified")
+  if (Object.keys(selector).length === 0) throw commandError("selector must be specified")
   const target = flags.text("target-port")
-  const ports = wanted.flatMap((text, i) =>
-    portsFor(text, wanted.length > 1 ? `port-${i + 1}` : "", i, flags.text("protocol"), known),
+  const ports = requested.flatMap((text, i) =>
+    portsFor(text, requested.length > 1 ? `port-${i + 1}` : "", i, flags.text("protocol"), known),
   )
   const affinity = flags.text("session-affinity")
-  if (!["", "None", "ClientIP"].includes(affinity)) throw refuse(`unknown session affinity: ${affinity}`)
+  if (!["", "None", "ClientIP"].includes(affinity)) throw commandError(`unknown session affinity: ${affinity}`)
   const type = flags.text("type")
   return {
     kind: "Service",
     apiVersion: "v1",
     metadata: metadataFor(call, name, Object.keys(labels).length > 0 ? { labels: inKeyOrder(labels) } : {}),
-    spec: filled({
+    spec: omitEmpty({
       ports: ports.map((port) => ({
         ...port,
         targetPort: target === "" ? (port["port"] ?? 0) : parseIntOrString(target),
@@ -128,12 +134,12 @@ function portsFor(
   text: string,
   name: string,
   index: number,
-  said: string,
-  known: Exposure["known"],
+  protocolFlag: string,
+  known: ServiceParams["known"],
 ): readonly JsonObject[] {
-  if (!/^[+-]?\d+$/.test(text)) throw refuse(`strconv.Atoi: parsing ${goQuote(text)}: invalid syntax`)
+  if (!/^[+-]?\d+$/.test(text)) throw commandError(`strconv.Atoi: parsing ${goQuote(text)}: invalid syntax`)
   const port = Number(text)
-  const protocols = said === "" ? (known.get(port) ?? ["TCP"]) : [said]
-  if (protocols.length === 1) return [filled({ name, protocol: protocols[0], port })]
+  const protocols = protocolFlag === "" ? (known.get(port) ?? ["TCP"]) : [protocolFlag]
+  if (protocols.length === 1) return [omitEmpty({ name, protocol: protocols[0], port })]
   return protocols.map((protocol) => ({ name: `port-${index + 1}-${protocol.toLowerCase()}`, protocol, port }))
 }

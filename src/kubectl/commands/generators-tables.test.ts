@@ -3,24 +3,24 @@ import { instant } from "../../base/instant.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import { isObject } from "../../base/json.ts"
-import { stillStore } from "../../testing/still-store.ts"
+import { snapshotServer } from "../../testing/still-store.ts"
 import { testCases } from "../../testing/known-failures.ts"
 import { describeTable, type Case } from "../../testing/tables.ts"
 import { contentHash } from "../content-hash.ts"
 import { parseLiteral } from "../contents.ts"
-import { runAgainst, type Said } from "../drive.ts"
+import { runAgainst, type CommandOutput } from "../drive.ts"
 import { variableOf } from "./run.ts"
 
 /** The columns of the upstream test tables. Each test uses a subset. */
 type Value = Readonly<Record<string, unknown>>
 
 /** Runs a command as a client dry run with JSON output. */
-function run(argv: readonly string[], objects: readonly object[] = []): Said {
+function run(argv: readonly string[], objects: readonly object[] = []): CommandOutput {
   const dash = argv.indexOf("--")
   const words = dash < 0 ? [argv, []] : [argv.slice(0, dash), argv.slice(dash)]
   return runAgainst(
     { argv: [...(words[0] ?? []), "--dry-run=client", "-o", "json", ...(words[1] ?? [])] },
-    stillStore(objects as ApiObject[]),
+    snapshotServer(objects as ApiObject[]),
     instant(0),
   )
 }
@@ -33,10 +33,10 @@ const pick = (value: Value, names: Readonly<Record<string, string>>): readonly s
   Object.entries(names).flatMap(([name, column]) => flag(name, value[column]))
 
 /** Drops namespaces, nulls and empty objects before comparing. The tables omit empty fields that the commands print. */
-function bare(value: Json): Json {
-  if (Array.isArray(value)) return value.map((item: Json) => bare(item))
+function withoutEmptyFields(value: Json): Json {
+  if (Array.isArray(value)) return value.map((item: Json) => withoutEmptyFields(item))
   if (!isObject(value)) return value
-  const entries = Object.entries(value).map(([key, item]) => [key, bare(item)] as const)
+  const entries = Object.entries(value).map(([key, item]) => [key, withoutEmptyFields(item)] as const)
   return Object.fromEntries(
     entries.filter(
       ([key, item]) => key !== "namespace" && item !== null && !(isObject(item) && Object.keys(item).length === 0),
@@ -45,7 +45,7 @@ function bare(value: Json): Json {
 }
 
 /** Checks that a command printed the expected object, or failed with the expected error. */
-function makes({ stdout, stderr }: Said, expected: unknown, error: unknown): void {
+function expectResult({ stdout, stderr }: CommandOutput, expected: unknown, error: unknown): void {
   if (error !== undefined && error !== "" && error !== false) {
     expect(stdout).toBe("")
     if (typeof error === "string") expect(stderr).toContain(error)
@@ -53,11 +53,13 @@ function makes({ stdout, stderr }: Said, expected: unknown, error: unknown): voi
     return
   }
   expect(stderr).toBe("")
-  expect(bare(JSON.parse(stdout) as Json)).toMatchObject(bare(expected as Json) as JsonObject)
+  expect(withoutEmptyFields(JSON.parse(stdout) as Json)).toMatchObject(
+    withoutEmptyFields(expected as Json) as JsonObject,
+  )
 }
 
 const expectedJob = (value: Value, from: readonly string[] = []): void =>
-  makes(
+  expectResult(
     run([
       "create",
       "job",
@@ -105,7 +107,7 @@ const texts = (value: Value): Value =>
   Object.fromEntries(Object.entries(value).map(([key, item]) => [key, typeof item === "number" ? String(item) : item]))
 
 /** Exposes such a Service and checks the result. `params` is keyed by flag name. */
-function exposes(params: Value, expected: unknown, error: unknown): void {
+function expectExposed(params: Value, expected: unknown, error: unknown): void {
   const flags = [
     "port",
     "protocol",
@@ -119,14 +121,18 @@ function exposes(params: Value, expected: unknown, error: unknown): void {
     "cluster-ip",
     "load-balancer-ip",
   ].flatMap((name) => flag(name, params[name]))
-  makes(run(["expose", "service", "foo", ...flags], [exposed(params["protocols"])]), expected, error)
+  expectResult(run(["expose", "service", "foo", ...flags], [exposed(params["protocols"])]), expected, error)
 }
 
 const checks: Readonly<Record<string, (value: Value) => void>> = {
   TestCreateClusterRole: (value) =>
-    makes(run(["create", "clusterrole", "my-cluster-role", ...roleFlags(value)]), value["expectedClusterRole"], ""),
+    expectResult(
+      run(["create", "clusterrole", "my-cluster-role", ...roleFlags(value)]),
+      value["expectedClusterRole"],
+      "",
+    ),
   TestCreateConfigMap: (value) =>
-    makes(
+    expectResult(
       run([
         "create",
         "configmap",
@@ -142,7 +148,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
     expect(stderr).toBe(value["expected"] === "" ? "" : `error: ${String(value["expected"])}\n`)
   },
   TestCreateIngress: (value) =>
-    makes(run(["create", "ingress", "test-ingress", ...ingressFlags(value)]), value["expected"], ""),
+    expectResult(run(["create", "ingress", "test-ingress", ...ingressFlags(value)]), value["expected"], ""),
   TestCreateJobValidation(value) {
     const { stderr } = run([
       "create",
@@ -163,10 +169,10 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
     }
     const expected = structuredClone(value["expected"]) as { metadata: { ownerReferences: { name: string }[] } }
     for (const owner of expected.metadata.ownerReferences) owner.name = "c"
-    makes(run(["create", "job", "test-job", "--from=cronjob/c"], [cronJob]), expected, "")
+    expectResult(run(["create", "job", "test-job", "--from=cronjob/c"], [cronJob]), expected, "")
   },
   TestCreateRole: (value) =>
-    makes(run(["create", "role", "my-role", "-n", "test", ...roleFlags(value)]), value["expectedRole"], ""),
+    expectResult(run(["create", "role", "my-role", "-n", "test", ...roleFlags(value)]), value["expectedRole"], ""),
   TestCreateSecretDockerRegistry(value) {
     const flags = [
       `--docker-server=${String(value["dockerServer"])}`,
@@ -176,7 +182,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
         "docker-email": "dockerEmail",
       }),
     ]
-    makes(
+    expectResult(
       run([
         "create",
         "secret",
@@ -190,7 +196,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
     )
   },
   TestCreateSecretGeneric: (value) =>
-    makes(
+    expectResult(
       run([
         "create",
         "secret",
@@ -209,7 +215,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
       ...flagsOf("tcp", value["tcp"]),
       ...(value["nodeport"] === 0 ? [] : [`--node-port=${String(value["nodeport"])}`]),
     ]
-    makes(
+    expectResult(
       run(["create", "service", String(value["serviceType"]).toLowerCase(), String(value["name"]), ...flags]),
       value["expected"],
       value["expectErr"],
@@ -218,7 +224,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
   TestGenerateService(value) {
     if (value["params"]) {
       const { "container-port": target, ports, ...params } = texts(value["params"] as Value)
-      exposes(
+      expectExposed(
         {
           ...params,
           ...(target === undefined ? {} : { "target-port": target }),
@@ -229,7 +235,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
       )
     } else {
       const { targetPort, externalIP, serviceType, sessionAffinity, clusterIP, ...params } = value
-      exposes(
+      expectExposed(
         {
           ...params,
           "target-port": targetPort,
@@ -265,7 +271,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
       "-o",
       "yaml",
     ]
-    expect(runAgainst({ argv }, stillStore([service] as ApiObject[]), instant(0)).stdout).toBe(value["expected"])
+    expect(runAgainst({ argv }, snapshotServer([service] as ApiObject[]), instant(0)).stdout).toBe(value["expected"])
   },
   TestGeneratePod(value) {
     const params = value["params"] as Value
@@ -284,7 +290,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
         .map((name) => `--${name}`),
       "--attach=false",
     ]
-    makes(
+    expectResult(
       run([
         "run",
         String(params["name"]),
@@ -315,7 +321,7 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
 }
 
 /** Upstream tests of Go-specific types, or of commands that are not implemented. */
-const elsewhere: readonly string[] = [
+const skippedTests: readonly string[] = [
   "TestAddSpecialVerb",
   "TestEncodeConfigMap",
   "TestEncodeSecret",
@@ -329,7 +335,9 @@ const failingFile = new URL("generators-failing.txt", import.meta.url)
 describeTable("kubectl-generators", (cases) => {
   const hasCheck = ({ test: name = "" }: Case): boolean => name in checks
   test("every upstream test has a check or is listed as not applicable", () => {
-    expect(new Set(cases.filter((item) => !hasCheck(item)).map(({ test: name }) => name))).toEqual(new Set(elsewhere))
+    expect(new Set(cases.filter((item) => !hasCheck(item)).map(({ test: name }) => name))).toEqual(
+      new Set(skippedTests),
+    )
   })
   testCases(
     failingFile,

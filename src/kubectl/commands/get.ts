@@ -1,15 +1,15 @@
 import type { ApiObject, GroupKind } from "../../api/meta.ts"
 import { parseApiVersion } from "../../api/meta.ts"
 import type { Json } from "../../base/json.ts"
-import { complain, print, type Run } from "../../command-kit/asks.ts"
+import { printError, print, type Run } from "../../command-kit/asks.ts"
 import { filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
-import { CommandError, misuse, refuse } from "../../command-kit/errors.ts"
-import { found, objectsIn, type Found } from "../getting/found.ts"
+import { CommandError, usageError, commandError } from "../../command-kit/errors.ts"
+import { fetchResources, objectsIn, type FetchResult } from "../getting/found.ts"
 import { raw } from "../getting/raw.ts"
-import { formOf, isTable, showTables } from "../getting/tables.ts"
+import { responseFormatOf, isTable, showTables } from "../getting/tables.ts"
 import { watchAll } from "../getting/watching.ts"
 import { listOf, shownName } from "../output.ts"
-import { formatsOfGet, printed, printerOf } from "../printers.ts"
+import { formatsOfGet, printResult, printerOf } from "../printers.ts"
 import { sortedBy } from "../print/sort.ts"
 
 /** `kubectl get`: prints objects as tables, or in the format given by `-o`. */
@@ -42,33 +42,33 @@ export const get: Command = {
     if (call.flags.given("raw")) return yield* raw(call)
     const watches = call.flags.bool("watch") || call.flags.bool("watch-only")
     if (call.flags.bool("output-watch-events") && !watches)
-      throw refuse("--output-watch-events option can only be used with --watch or --watch-only")
+      throw commandError("--output-watch-events option can only be used with --watch or --watch-only")
     if (call.args.length === 0 && !call.flags.given("filename")) {
-      yield* complain(
+      yield* printError(
         'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
       )
-      throw misuse(
+      throw usageError(
         "get",
         'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).',
       )
     }
     const scoped = call.flags.bool("all-namespaces") ? { ...call, namespace: "" } : call
     if (watches) return yield* watchAll(scoped)
-    const all = yield* found(scoped, formOf(call))
+    const all = yield* fetchResources(scoped, responseFormatOf(call))
     if (isTable(call)) yield* showTables(scoped, all.groups)
     else yield* show(call, all)
-    if (all.troubles.length > 0) throw new CommandError(all.troubles)
+    if (all.failures.length > 0) throw new CommandError(all.failures)
   },
 }
 
-function* show(call: Call, { groups, single }: Found): Run<void> {
+function* show(call: Call, { groups, single }: FetchResult): Run<void> {
   const all = inOrder(call, groups.flatMap(objectsIn))
   if (call.flags.text("output") === "name")
     return yield* print(all.map((object) => `${shownName(kindIn(object), object.metadata.name)}\n`).join(""))
   const printer = yield* printerOf(call, { formats: formatsOfGet })
   if (single && all.length === 0) return
   const shown = all as unknown as readonly Json[]
-  yield* printed(printer(single ? (shown[0] as Json) : listOf(shown)))
+  yield* printResult(printer(single ? (shown[0] as Json) : listOf(shown)))
 }
 
 /** The group and kind from the object's own `apiVersion` and `kind`. */
@@ -77,6 +77,6 @@ const kindIn = ({ apiVersion, kind }: ApiObject): GroupKind => ({ group: parseAp
 function inOrder({ flags }: Call, all: readonly ApiObject[]): readonly ApiObject[] {
   const path = flags.text("sort-by")
   const sorted = path === "" ? all : sortedBy(all, path)
-  if ("problem" in sorted) throw refuse(sorted.problem)
+  if ("problem" in sorted) throw commandError(sorted.problem)
   return sorted
 }

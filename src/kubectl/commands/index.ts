@@ -52,7 +52,7 @@ import { cp } from "./cp.ts"
 import { debug } from "./debug.ts"
 import { portForward } from "./port-forward.ts"
 import { proxy } from "./proxy.ts"
-import { notHereCommands } from "./not-here.ts"
+import { notSimulatedCommands } from "./not-here.ts"
 import { patch } from "./patch.ts"
 import { replace } from "./replace.ts"
 import { rolloutHistory } from "./rollout-history.ts"
@@ -133,7 +133,7 @@ export const commands: readonly Command[] = [
   debug,
   proxy,
   completion,
-  ...notHereCommands,
+  ...notSimulatedCommands,
   authCanI,
   authWhoAmI,
   certificateApprove,

@@ -4,10 +4,18 @@ import type { JsonObject } from "../../base/json.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
 import { eachOrLocal, merge, patchSubject, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../../command-kit/errors.ts"
+import { commandError, type Failure } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 import { readPairs, type Pairs } from "../pairs.ts"
-import { checkVersion, listEntries, metadataFlags, refuseNothing, metadataPatch, updated, withMap } from "./annotate.ts"
+import {
+  checkVersion,
+  listEntries,
+  metadataFlags,
+  requireResources,
+  metadataPatch,
+  updated,
+  withMap,
+} from "./annotate.ts"
 
 /** `kubectl label`: adds, changes and removes labels. */
 export const label: Command = {
@@ -15,12 +23,12 @@ export const label: Command = {
   flags: metadataFlags,
   *run(call) {
     const pairs = readPairs(call.args, "label")
-    refuseNothing(call, pairs.resources)
+    requireResources(call, pairs.resources)
     const { flags } = call
     if (flags.bool("list") && flags.text("output") !== "")
-      throw refuse("--list and --output may not be specified together")
+      throw commandError("--list and --output may not be specified together")
     if (!flags.bool("list") && Object.keys(pairs.set).length + pairs.removed.length === 0)
-      throw refuse("at least one label update is required")
+      throw commandError("at least one label update is required")
     checkLabels(pairs)
     checkVersion(call, pairs.resources)
     yield* eachOrLocal(call, pairs.resources, (subject) =>
@@ -32,11 +40,12 @@ export const label: Command = {
 function checkLabels({ set }: Pairs): void {
   for (const [key, value] of Object.entries(set)) {
     const reasons = isLabelValue(value)
-    if (reasons.length > 0) throw refuse(`invalid label value: ${goQuote(`${key}=${value}`)}: ${reasons.join("; ")}`)
+    if (reasons.length > 0)
+      throw commandError(`invalid label value: ${goQuote(`${key}=${value}`)}: ${reasons.join("; ")}`)
   }
 }
 
-function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Trouble | undefined> {
+function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Failure | undefined> {
   const { kind, object } = subject
   const before = object.metadata.labels ?? {}
   const overwrite = call.flags.bool("overwrite")
@@ -59,8 +68,8 @@ function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Tro
     )
     return undefined
   }
-  const answer = yield* patchSubject(call, subject, metadataPatch(call, { labels }), merge, dryRunOf(call))
-  if (!answer.ok) return answer.trouble
-  yield* report(call, kind, answer.body as JsonObject, done)
+  const response = yield* patchSubject(call, subject, metadataPatch(call, { labels }), merge, dryRunOf(call))
+  if (!response.ok) return response.failure
+  yield* report(call, kind, response.body as JsonObject, done)
   return undefined
 }

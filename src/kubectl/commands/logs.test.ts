@@ -13,20 +13,27 @@ const pod = (name: string, containers: readonly object[], more: object = {}): st
     metadata: { name, labels: { app: name } },
     spec: { containers, terminationGracePeriodSeconds: 1, ...more },
   })
-const says = (name: string, script: string): object => ({ name, image: "busybox:1.37", command: ["sh", "-c", script] })
+const scriptContainer = (name: string, script: string): object => ({
+  name,
+  image: "busybox:1.37",
+  command: ["sh", "-c", script],
+})
 
 it("prints the logs of Pods and workloads, and reports which Pod or container it chose", () => {
   const laptop = new Laptop()
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     20,
     [
-      pod("two", [says("a", "echo one; echo two; sleep 1000"), says("b", "echo other; echo -n begun; sleep 1000")]),
-      pod("one", [says("main", "echo alone; exit 1")], { restartPolicy: "Never" }),
+      pod("two", [
+        scriptContainer("a", "echo one; echo two; sleep 1000"),
+        scriptContainer("b", "echo other; echo -n begun; sleep 1000"),
+      ]),
+      pod("one", [scriptContainer("main", "echo alone; exit 1")], { restartPolicy: "Never" }),
     ].join("\n---\n"),
   )
-  laptop.ask("kubectl create deployment web --image=nginx --replicas=2", 25)
-  const said = laptop.play(`
+  laptop.exec("kubectl create deployment web --image=nginx --replicas=2", 25)
+  const output = laptop.transcript(`
     kubectl logs two
     kubectl logs two -c b
     kubectl logs two --all-containers --prefix
@@ -41,7 +48,7 @@ it("prints the logs of Pods and workloads, and reports which Pod or container it
     kubectl logs two --tail=-3
   `)
   expect(
-    said
+    output
       .replaceAll(/web-\w+-\w+/g, "web-<hash>")
       .replaceAll(/\d\d:\d\d:\d\d/g, "<time>")
       .replaceAll(/\.\d{9}Z/g, ".<nanos>Z"),
@@ -94,25 +101,25 @@ it("prints the logs of Pods and workloads, and reports which Pod or container it
 
 it("follows a container until it exits, not across restarts, and Ctrl-C closes the stream", () => {
   const laptop = new Laptop()
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     8,
-    pod("count", [says("main", "for i in 1 2 3 4 5 6; do echo $i; sleep 2; done; echo end; exit 1")]),
+    pod("count", [scriptContainer("main", "for i in 1 2 3 4 5 6; do echo $i; sleep 2; done; echo end; exit 1")]),
   )
   const followed = laptop.enter("kubectl logs -f count")
-  const cut = laptop.enter("kubectl logs -f count")
+  const interrupted = laptop.enter("kubectl logs -f count")
   laptop.run(3)
-  laptop.tell({ type: "terminal/interrupt", run: cut })
-  const early = laptop.said(followed)
+  laptop.send({ type: "terminal/interrupt", run: interrupted })
+  const early = laptop.output(followed)
   expect(early).toMatch(/^1\n(\d\n)+$/)
   laptop.run(3)
-  expect(laptop.said(followed).length).toBeGreaterThan(early.length)
+  expect(laptop.output(followed).length).toBeGreaterThan(early.length)
   const other = laptop.enter("kubectl logs -f count --tail=1 --limit-bytes=3")
   laptop.run(40)
-  expect(laptop.said(followed)).toBe("1\n2\n3\n4\n5\n6\nend\n[0]")
-  expect(laptop.said(other)).toMatch(/^\d\n\d\[0\]$/)
-  expect(laptop.said(cut)).toBe(`${early}[130]`)
-  expect(laptop.ask("kubectl logs count -p", 5)).toBe("1\n2\n3\n4\n5\n6\nend\n[0]")
+  expect(laptop.output(followed)).toBe("1\n2\n3\n4\n5\n6\nend\n[0]")
+  expect(laptop.output(other)).toMatch(/^\d\n\d\[0\]$/)
+  expect(laptop.output(interrupted)).toBe(`${early}[130]`)
+  expect(laptop.exec("kubectl logs count -p", 5)).toBe("1\n2\n3\n4\n5\n6\nend\n[0]")
   const states =
     laptop.world.kernels[0]?.hosts.flatMap(({ actors }) =>
       actors.map(
@@ -132,13 +139,17 @@ it("follows a container until it exits, not across restarts, and Ctrl-C closes t
 it("follows several containers at once, until all have ended", () => {
   const laptop = new Laptop()
   for (const name of ["a", "b"])
-    laptop.ask("kubectl apply -f -", 8, pod(name, [says("main", `for i in 1 2 3; do echo ${name}$i; sleep 8; done`)]))
+    laptop.exec(
+      "kubectl apply -f -",
+      8,
+      pod(name, [scriptContainer("main", `for i in 1 2 3; do echo ${name}$i; sleep 8; done`)]),
+    )
   const followed = laptop.enter("kubectl logs -f --prefix -l 'app in (a,b)' | sed 's/^.pod.//' ")
-  const cut = laptop.enter("kubectl logs -f -l 'app in (a,b)'")
+  const interrupted = laptop.enter("kubectl logs -f -l 'app in (a,b)'")
   laptop.run(2)
-  laptop.tell({ type: "terminal/interrupt", run: cut })
+  laptop.send({ type: "terminal/interrupt", run: interrupted })
   laptop.run(40)
-  const lines = laptop.said(followed).split("\n")
+  const lines = laptop.output(followed).split("\n")
   expect(lines.toSorted()).toEqual([
     "[0]",
     ..."ab".split("").flatMap((name) => [1, 2, 3].map((i) => `${name}/main] ${name}${i}`)),
@@ -146,28 +157,28 @@ it("follows several containers at once, until all have ended", () => {
   expect(lines.findIndex((line) => line.startsWith("b"))).toBeLessThan(
     lines.findLastIndex((line) => line.startsWith("a")),
   )
-  expect(laptop.said(cut)).toMatch(/^([ab]\d\n)+\[130\]$/)
+  expect(laptop.output(interrupted)).toMatch(/^([ab]\d\n)+\[130\]$/)
   // If one log cannot be read, the whole command fails.
-  expect(laptop.ask("kubectl logs -f -l 'app in (a,b)' --container=none --pod-running-timeout=2s", 20)).toMatch(
+  expect(laptop.exec("kubectl logs -f -l 'app in (a,b)' --container=none --pod-running-timeout=2s", 20)).toMatch(
     /\[1\]$/,
   )
 })
 
 it("after a machine crash, a new request times out on dial and a followed log ends when the connection is dropped", () => {
   const laptop = new Laptop()
-  laptop.ask("kubectl apply -f -", 8, pod("count", [says("main", "echo started; sleep 1000")]))
+  laptop.exec("kubectl apply -f -", 8, pod("count", [scriptContainer("main", "echo started; sleep 1000")]))
   const followed = laptop.enter("kubectl logs -f count")
   laptop.run(2)
   laptop.machine("node-1", { type: "host/crash" })
-  const asked = laptop.enter("kubectl logs count")
+  const request = laptop.enter("kubectl logs count")
   laptop.run(29)
-  expect([laptop.said(asked), laptop.said(followed)]).toEqual(["", "started\n"])
+  expect([laptop.output(request), laptop.output(followed)]).toEqual(["", "started\n"])
   laptop.run(5)
-  expect(laptop.said(asked)).toBe(
+  expect(laptop.output(request)).toBe(
     'Error from server: Get "https://10.0.16.11:10250/containerLogs/default/count/main": dial tcp 10.0.16.11:10250: i/o timeout\n[1]',
   )
   laptop.run(15)
-  expect(laptop.said(followed)).toBe("started\n[0]")
+  expect(laptop.output(followed)).toBe("started\n[0]")
 })
 
 /** The output of the real kubectl 1.36.3 against a server with the responses below. */
@@ -238,7 +249,7 @@ const web = {
   status: { phase: "Running" },
 }
 
-function answer({ path }: Request): Outcome {
+function respond({ path }: Request): Outcome {
   const failed = (status: object & { readonly code?: number }): Outcome => ({
     status: status.code ?? 500,
     headers: {},
@@ -254,15 +265,15 @@ function answer({ path }: Request): Outcome {
   return failed(notFound({ group: "", resource: "pods" }, "nosuch"))
 }
 
-it.each(recorded)("kubectl %s", (command, said, exit) => {
-  const { stdout, stderr, exit: code } = runAgainst({ argv: command.split(" ") }, answer, instant(0))
-  expect([stdout + stderr, code]).toEqual([said, exit])
+it.each(recorded)("kubectl %s", (command, output, exit) => {
+  const { stdout, stderr, exit: code } = runAgainst({ argv: command.split(" ") }, respond, instant(0))
+  expect([stdout + stderr, code]).toEqual([output, exit])
 })
 
 it("reports an error when it cannot follow several logs", () => {
   const { stdout, stderr, exit } = runAgainst(
     { argv: ["logs", "-f", "-l", "a=b", "--all-containers"] },
-    answer,
+    respond,
     instant(0),
   )
   expect([stdout, stderr, exit]).toEqual(["", "error: streaming is not available in a read-only view\n", 1])

@@ -4,10 +4,10 @@ import type { Json } from "../../base/json.ts"
 import { micros, seconds, type Micros } from "../../base/time.ts"
 import { goQuote } from "../../api/go-text.ts"
 import { objectPath, queryText } from "../../api/path.ts"
-import { complain, instantNow, print, type Run } from "../../command-kit/asks.ts"
-import { isMissing } from "../client.ts"
+import { printError, instantNow, print, type Run } from "../../command-kit/asks.ts"
+import { isNotFound } from "../client.ts"
 import { selectorFlag, type Call, type Command } from "../command.ts"
-import { CommandError, listedText, misuse, refuse, type Trouble } from "../../command-kit/errors.ts"
+import { CommandError, messageForError, usageError, commandError, type Failure } from "../../command-kit/errors.ts"
 import { containerNamed, containerNames, defaultContainer } from "../pods/containers.ts"
 import { byLogging } from "../pods/order.ts"
 import { objectNamed, podRunningTimeout, podRunningTimeoutFlag, podsOf, podsWith } from "../pods/pods-of.ts"
@@ -44,17 +44,17 @@ export const logs: Command = {
       for (const source of sources) yield* read(call, settings, source)
       return
     }
-    const most = flags.whole("max-log-requests", 5)
-    if (sources.length > 1 && sources.length > most)
-      throw refuse(
-        `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${most}, use --max-log-requests to increase the limit`,
+    const maxStreams = flags.int("max-log-requests", 5)
+    if (sources.length > 1 && sources.length > maxStreams)
+      throw commandError(
+        `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${maxStreams}, use --max-log-requests to increase the limit`,
       )
     const [first] = sources
     if (!first) return
     if (sources.length === 1) return yield* follow(call, settings, first)
     const code = (yield {
       type: "together",
-      commands: sources.map((source) => alone(call, settings, source)),
+      commands: sources.map((source) => followCommand(call, settings, source)),
     }) as number
     if (code !== 0) throw new CommandError([], code)
   },
@@ -82,13 +82,13 @@ const selectorTail = 10
 function settingsOf(call: Call): Settings {
   const { flags, args } = call
   const selects = flags.text("selector") !== ""
-  if (args.length > 2 || (args.length === 0 && !selects)) throw misuse("logs", usage)
-  if (args.length === 1 && selects) throw misuse("logs", "only a selector (-l) or a POD name is allowed")
+  if (args.length > 2 || (args.length === 0 && !selects)) throw usageError("logs", usage)
+  if (args.length === 1 && selects) throw usageError("logs", "only a selector (-l) or a POD name is allowed")
   const timeout = podRunningTimeout(call, seconds(20))
   const [limitBytes, since, tail] = [
-    flags.whole("limit-bytes", 0),
+    flags.int("limit-bytes", 0),
     flags.duration("since", micros(0)),
-    flags.whole("tail", -1),
+    flags.int("tail", -1),
   ]
   const query = {
     follow: flags.bool("follow") || undefined,
@@ -107,7 +107,7 @@ function sinceTime(text: string): string | undefined {
   if (text === "") return undefined
   const at = parseInstant(text)
   if (at === undefined)
-    throw refuse(
+    throw commandError(
       `parsing time ${goQuote(text)} as "2006-01-02T15:04:05Z07:00": cannot parse ${goQuote(text)} as "2006"`,
     )
   return formatTime(instant(at))
@@ -115,14 +115,14 @@ function sinceTime(text: string): string | undefined {
 
 function validate({ flags, args }: Call, { container, query }: Settings): void {
   if (flags.text("since-time") !== "" && query["sinceSeconds"] !== undefined)
-    throw refuse("at most one of `sinceTime` or `sinceSeconds` may be specified")
+    throw commandError("at most one of `sinceTime` or `sinceSeconds` may be specified")
   if (flags.bool("all-containers") && container !== "")
-    throw refuse(`--all-containers=true should not be specified with container name ${container}`)
+    throw commandError(`--all-containers=true should not be specified with container name ${container}`)
   if (flags.given("container") && args.length === 2)
-    throw refuse("only one of -c or an inline [CONTAINER] arg is allowed")
-  if (flags.whole("limit-bytes", 0) < 0) throw refuse("--limit-bytes must be greater than 0")
-  if (Number(query["sinceSeconds"] ?? 0) < 0) throw refuse("--since must be greater than 0")
-  if (flags.whole("tail", -1) < -1) throw refuse("--tail must be greater than or equal to -1")
+    throw commandError("only one of -c or an inline [CONTAINER] arg is allowed")
+  if (flags.int("limit-bytes", 0) < 0) throw commandError("--limit-bytes must be greater than 0")
+  if (Number(query["sinceSeconds"] ?? 0) < 0) throw commandError("--since must be greater than 0")
+  if (flags.int("tail", -1) < -1) throw commandError("--tail must be greater than or equal to -1")
 }
 
 type Subject =
@@ -136,16 +136,16 @@ type Subject =
 function* subjectOf(call: Call, { subject }: Settings): Run<Subject> {
   if (subject === "") {
     const { items } = yield* podsWith(call, call.namespace, call.flags.text("selector"))
-    if (items.length === 0) yield* complain(`No resources found in ${call.namespace} namespace.\n`)
+    if (items.length === 0) yield* printError(`No resources found in ${call.namespace} namespace.\n`)
     return { type: "pods", pods: items }
   }
   const { target, attempt } = yield* objectNamed(call, subject)
   if (!attempt.ok)
-    throw isMissing(attempt.trouble) && attempt.trouble.type === "status"
-      ? refuse(
-          `error from server (NotFound): ${attempt.trouble.status.message ?? ""} in namespace ${goQuote(call.namespace)}`,
+    throw isNotFound(attempt.failure) && attempt.failure.type === "status"
+      ? commandError(
+          `error from server (NotFound): ${attempt.failure.status.message ?? ""} in namespace ${goQuote(call.namespace)}`,
         )
-      : new CommandError([attempt.trouble])
+      : new CommandError([attempt.failure])
   const object = attempt.body as unknown as Parameters<typeof podsOf>[2]
   return target.kind.kind === "Pod"
     ? { type: "pods", pods: [object as unknown as Pod] }
@@ -160,27 +160,28 @@ function* sourcesOf(call: Call, settings: Settings, subject: Subject): Run<reado
       ? subject.pods
       : yield* podsOf(call, subject.named, subject.object, "get the logs from", byLogging, settings.timeout)
   const one = subject.type === "workload" && !all
-  if (one && found.length > 1) yield* complain(`Found ${found.length} pods, using pod/${found[0]?.metadata.name}\n`)
+  if (one && found.length > 1) yield* printError(`Found ${found.length} pods, using pod/${found[0]?.metadata.name}\n`)
   const sources: Source[] = []
   for (const pod of one ? found.slice(0, 1) : found) {
     if (call.flags.bool("all-containers")) sources.push(...containerNames(pod).map((container) => ({ pod, container })))
     else
       sources.push({
         pod,
-        container: settings.container === "" ? yield* usual(pod, all) : containerNamed(pod, settings.container),
+        container:
+          settings.container === "" ? yield* defaultContainerName(pod, all) : containerNamed(pod, settings.container),
       })
   }
   return sources
 }
 
-function* usual(pod: Pod, quiet: boolean): Run<string> {
+function* defaultContainerName(pod: Pod, quiet: boolean): Run<string> {
   const { name, annotated, notice } = defaultContainer(pod)
   if (!annotated) {
-    if (!quiet) yield* complain(notice)
+    if (!quiet) yield* printError(notice)
     return name
   }
   if (containerNames(pod).includes(name)) return name
-  yield* complain(`Default container name ${goQuote(name)} not found in pod ${pod.metadata.name}\n`)
+  yield* printError(`Default container name ${goQuote(name)} not found in pod ${pod.metadata.name}\n`)
   return pod.spec.containers[0]?.name ?? ""
 }
 
@@ -193,8 +194,8 @@ const pathOf = ({ query }: Settings, { pod, container }: Source): string =>
 function* read(call: Call, settings: Settings, source: Source): Run<void> {
   const attempt = yield* call.client.attempt("GET", pathOf(settings, source))
   if (attempt.ok) return yield* print(prefixed(call, source, textOf(attempt.body)))
-  if (!call.flags.bool("ignore-errors")) throw new CommandError([attempt.trouble])
-  yield* print(`error: ${plainly(attempt.trouble)}\n`)
+  if (!call.flags.bool("ignore-errors")) throw new CommandError([attempt.failure])
+  yield* print(`error: ${failureText(attempt.failure)}\n`)
 }
 
 /** An empty log may arrive as a response without a body. */
@@ -205,16 +206,16 @@ function* follow(call: Call, settings: Settings, source: Source): Run<void> {
   const until = (yield* instantNow()) + settings.timeout
   for (;;) {
     const opened = yield* call.client.watch(pathOf(settings, source))
-    if (opened.ok) return yield* tell(call, source)
-    if (call.flags.bool("ignore-errors")) return yield* print(`error: ${plainly(opened.trouble)}\n`)
-    yield* complain(`${plainly(opened.trouble)}\n`)
-    if (opened.trouble.type !== "status") throw new CommandError([opened.trouble])
-    if (!(yield* pause(seconds(1))) || (yield* instantNow()) > until) throw refuse("context deadline exceeded")
+    if (opened.ok) return yield* printStream(call, source)
+    if (call.flags.bool("ignore-errors")) return yield* print(`error: ${failureText(opened.failure)}\n`)
+    yield* printError(`${failureText(opened.failure)}\n`)
+    if (opened.failure.type !== "status") throw new CommandError([opened.failure])
+    if (!(yield* pause(seconds(1))) || (yield* instantNow()) > until) throw commandError("context deadline exceeded")
   }
 }
 
 /** The command that follows one of several logs. */
-function alone({ flags, namespace }: Call, { query }: Settings, { pod, container }: Source): readonly string[] {
+function followCommand({ flags, namespace }: Call, { query }: Settings, { pod, container }: Source): readonly string[] {
   const prefix = flags.bool("prefix") || flags.bool("all-pods")
   const others = flags
     .without("selector", "all-pods", "all-containers", "container", "max-log-requests", "namespace", "prefix", "tail")
@@ -230,13 +231,13 @@ function alone({ flags, namespace }: Call, { query }: Settings, { pod, container
   ]
 }
 
-function* tell(call: Call, source: Source): Run<void> {
+function* printStream(call: Call, source: Source): Run<void> {
   let open = ""
   const end = yield* endOfStream(call)
   for (;;) {
-    const told = (yield* nextBefore(end)) as unknown as readonly string[] | "over"
-    if (told === "over") break
-    const text = open + told.join("")
+    const chunks = (yield* nextBefore(end)) as unknown as readonly string[] | "over"
+    if (chunks === "over") break
+    const text = open + chunks.join("")
     const whole = text.lastIndexOf("\n") + 1
     open = text.slice(whole)
     yield* print(prefixed(call, source, text.slice(0, whole)))
@@ -244,8 +245,8 @@ function* tell(call: Call, source: Source): Run<void> {
   yield* print(prefixed(call, source, open))
 }
 
-const plainly = (trouble: Trouble): string =>
-  trouble.type === "status" ? (trouble.status.message ?? "") : listedText(trouble)
+const failureText = (failure: Failure): string =>
+  failure.type === "status" ? (failure.status.message ?? "") : messageForError(failure)
 
 /** Prefixes each line with its Pod and container, if `--prefix` or `--all-pods` is set. */
 function prefixed({ flags }: Call, { pod, container }: Source, text: string): string {

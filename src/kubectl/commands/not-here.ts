@@ -1,21 +1,22 @@
-import { complain } from "../../command-kit/asks.ts"
+import { printError } from "../../command-kit/asks.ts"
 import type { Command } from "../command.ts"
-import { refuse, type CommandError } from "../../command-kit/errors.ts"
+import { commandError, type CommandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
 
 // Commands of the real kubectl that are not simulated. They fail as the real ones would, or else report that they are
 // not simulated.
 
-const notHere = (what: string, instead: string): CommandError => refuse(`kubectl ${what} is not simulated: ${instead}`)
+const notSimulatedError = (what: string, instead: string): CommandError =>
+  commandError(`kubectl ${what} is not simulated: ${instead}`)
 
 /** A command that only reports that it is not simulated. */
-const absent = (name: string, instead: string, flags: readonly Flag[] = []): Command => ({
+const notSimulatedCommand = (name: string, instead: string, flags: readonly Flag[] = []): Command => ({
   name,
   flags,
   local: true,
   // eslint-disable-next-line require-yield -- it is not here
   *run() {
-    throw notHere(name, instead)
+    throw notSimulatedError(name, instead)
   },
 })
 
@@ -24,7 +25,7 @@ const alpha: Command = {
   flags: [],
   local: true,
   *run() {
-    yield* complain("No alpha commands are available in this version of kubectl\n")
+    yield* printError("No alpha commands are available in this version of kubectl\n")
   },
 }
 
@@ -34,17 +35,17 @@ const plugins: Command = {
   local: true,
   // eslint-disable-next-line require-yield -- there are none
   *run() {
-    throw refuse("unable to find any kubectl plugins in your PATH")
+    throw commandError("unable to find any kubectl plugins in your PATH")
   },
 }
 
-export const notHereCommands: readonly Command[] = [
-  absent("cluster-info dump", "use kubectl get -A -o yaml and kubectl logs", [
+export const notSimulatedCommands: readonly Command[] = [
+  notSimulatedCommand("cluster-info dump", "use kubectl get -A -o yaml and kubectl logs", [
     { name: "output-directory", type: "text" },
     { name: "all-namespaces", short: "A", type: "bool" },
     { name: "namespaces", type: "list" },
   ]),
-  absent("kuberc", "use shell aliases instead of a preferences file"),
+  notSimulatedCommand("kuberc", "use shell aliases instead of a preferences file"),
   plugins,
   alpha,
 ]

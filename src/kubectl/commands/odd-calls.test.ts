@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { Laptop } from "../../testing/laptop.ts"
 
 const laptop = new Laptop()
-laptop.ask("kubectl create deployment web --image=nginx:1.27; kubectl create cm a; kubectl create cm b", 10)
+laptop.exec("kubectl create deployment web --image=nginx:1.27; kubectl create cm a; kubectl create cm b", 10)
 
 /** The expected output is that of the real kubectl 1.36. */
 test.each<readonly [call: string, said: string]>([
@@ -71,13 +71,13 @@ test.each<readonly [call: string, said: string]>([
     "attach deploy/web -c nosuch",
     "error: cannot attach to the container: container nosuch is not valid for pod web-<hash> out of: nginx\n[1]",
   ],
-])("kubectl %s", (call, said) =>
+])("kubectl %s", (call, output) =>
   expect(
     laptop
-      .ask(`kubectl ${call}`, 2)
+      .exec(`kubectl ${call}`, 2)
       .replace(/\d\d:\d\d:\d\d\.\d{6}/, "<clock>")
       .replace(/web-\w+-\w+/, "web-<hash>"),
-  ).toBe(said),
+  ).toBe(output),
 )
 
 /** Output specific to this kubectl: an unsupported feature must never appear to work. */
@@ -85,4 +85,4 @@ test.each<readonly [call: string, said: string]>([
   ["create clusterrole x --verb=get --resource=pods", "clusterrole.rbac.authorization.k8s.io/x created\n[0]"],
   ["apply -k . -f a.yaml", "error: only one of -f or -k can be specified\n[1]"],
   ["get pods --warnings-as-errors", "error: the flag --warnings-as-errors is not simulated\n[1]"],
-])("kubectl %s", (call, said) => expect(laptop.ask(`kubectl ${call}`, 2)).toBe(said))
+])("kubectl %s", (call, output) => expect(laptop.exec(`kubectl ${call}`, 2)).toBe(output))

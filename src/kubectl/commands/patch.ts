@@ -7,13 +7,13 @@ import { applyStrategic } from "../../api/patch/strategic-apply.ts"
 import { definitionOf, patchSchemaOf } from "../../api/schema/definition.ts"
 import { objectPath } from "../../api/path.ts"
 import { readDocuments } from "../../api/yaml.ts"
-import { complaint } from "../../api/yaml-words.ts"
+import { formatYamlError } from "../../api/yaml-words.ts"
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
 import { readFile, type Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, filenameFlags, outputFlag, type Call, type Command } from "../command.ts"
 import { eachOrLocal, fieldManagerFlag, localFlag, merge, patchSubject, strategic, type Subject } from "../each.ts"
 import { builtIn } from "../discovery.ts"
-import { refuse, type Trouble } from "../../command-kit/errors.ts"
+import { commandError, type Failure } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 
 const types: ReadonlyMap<string, string> = new Map(
@@ -37,12 +37,12 @@ export const patch: Command = {
   *run(call) {
     const { flags } = call
     if (!flags.given("patch") && !flags.given("patch-file"))
-      throw refuse("must specify --patch or --patch-file containing the contents of the patch")
+      throw commandError("must specify --patch or --patch-file containing the contents of the patch")
     if (flags.given("patch") && flags.given("patch-file"))
-      throw refuse("cannot specify --patch and --patch-file together")
+      throw commandError("cannot specify --patch and --patch-file together")
     const type = types.get(flags.text("type", "strategic").toLowerCase())
     if (type === undefined)
-      throw refuse(`--type must be one of [${[...types.keys()].join(" ")}], not ${goQuote(flags.text("type"))}`)
+      throw commandError(`--type must be one of [${[...types.keys()].join(" ")}], not ${goQuote(flags.text("type"))}`)
     const body = yield* patchOf(call)
     yield* eachOrLocal(call, call.args, (subject) =>
       typeof body === "string" ? sendAsIs(call, subject, body, type) : patchOne(call, subject, body, type),
@@ -53,11 +53,11 @@ export const patch: Command = {
 function* patchOf({ flags }: Call): Run<JsonObject | string> {
   const file = flags.text("patch-file")
   const text = flags.given("patch") ? flags.text("patch") : yield* readFile(file)
-  if (typeof text !== "string") throw refuse(`unable to read patch file: open ${file}: ${text.problem}`)
+  if (typeof text !== "string") throw commandError(`unable to read patch file: open ${file}: ${text.problem}`)
   const { documents, problem } = readDocuments(text)
   // Malformed text that starts like JSON is sent unchanged, so that the server reports the error.
   if (problem && text.trimStart().startsWith("{")) return text
-  if (problem) throw refuse(`unable to parse ${goQuote(text)}: ${complaint(problem)}`)
+  if (problem) throw commandError(`unable to parse ${goQuote(text)}: ${formatYamlError(problem)}`)
   return (documents[0]?.value ?? {}) as JsonObject
 }
 
@@ -67,23 +67,23 @@ function* sendAsIs(
   { kind, namespace, name }: Subject,
   text: string,
   type: string,
-): Run<Trouble | undefined> {
-  const answer = yield* call.client.attempt("PATCH", objectPath(kind, namespace, name), text, type)
-  return answer.ok ? undefined : answer.trouble
+): Run<Failure | undefined> {
+  const response = yield* call.client.attempt("PATCH", objectPath(kind, namespace, name), text, type)
+  return response.ok ? undefined : response.failure
 }
 
-function* patchOne(call: Call, subject: Subject, body: JsonObject, type: string): Run<Trouble | undefined> {
+function* patchOne(call: Call, subject: Subject, body: JsonObject, type: string): Run<Failure | undefined> {
   const { kind, object } = subject
   const dryRun = dryRunOf(call)
   if (dryRun === "client" || call.flags.bool("local")) {
-    const after = patchedHere(subject, body, type)
+    const after = patchLocally(subject, body, type)
     if (typeof after === "string") return { type: "text", message: after }
     yield* report(call, kind, after, equalJson(after, object as unknown as Json) ? "patched (no change)" : "patched")
     return undefined
   }
-  const answer = yield* patchSubject(call, subject, body, type, dryRun, call.flags.text("subresource"))
-  if (!answer.ok) return unfit(answer.trouble, type, kind)
-  const after = answer.body as JsonObject
+  const response = yield* patchSubject(call, subject, body, type, dryRun, call.flags.text("subresource"))
+  if (!response.ok) return explainUnsupportedType(response.failure, type, kind)
+  const after = response.body as JsonObject
   const made = {
     kind: typeof after["kind"] === "string" ? after["kind"] : kind.kind,
     group: parseApiVersion(typeof after["apiVersion"] === "string" ? after["apiVersion"] : kind.apiVersion).group,
@@ -96,16 +96,16 @@ function* patchOne(call: Call, subject: Subject, body: JsonObject, type: string)
  * Adds the patch type and the kind to an UnsupportedMediaType error. Custom resources do not support the default
  * strategic merge patch.
  */
-function unfit(trouble: Trouble, type: string, { apiVersion, kind }: Subject["kind"]): Trouble {
-  if (trouble.type !== "status" || trouble.status.reason !== "UnsupportedMediaType") return trouble
+function explainUnsupportedType(failure: Failure, type: string, { apiVersion, kind }: Subject["kind"]): Failure {
+  if (failure.type !== "status" || failure.status.reason !== "UnsupportedMediaType") return failure
   return {
     type: "text",
-    message: `${type} is not supported by ${apiVersion}, Kind=${kind}: ${trouble.status.message ?? ""}`,
+    message: `${type} is not supported by ${apiVersion}, Kind=${kind}: ${failure.status.message ?? ""}`,
   }
 }
 
 /** Applies a patch locally, using kubectl's compiled-in schemas. Returns an error message if that fails. */
-function patchedHere({ kind, object }: Subject, body: JsonObject, type: string): JsonObject | string {
+function patchLocally({ kind, object }: Subject, body: JsonObject, type: string): JsonObject | string {
   const before = object as unknown as JsonObject
   const schema = builtIn(kind)?.schema ?? ""
   try {

@@ -1,12 +1,12 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { objectPath } from "../../api/path.ts"
 import type { Forward, Forwarded } from "../../net/port-forward.ts"
-import { complain, nextOf, print, week, type Connection, type Run } from "../../command-kit/asks.ts"
+import { printError, nextOf, print, week, type Connection, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
-import { CommandError, misuse, refuse } from "../../command-kit/errors.ts"
+import { CommandError, usageError, commandError } from "../../command-kit/errors.ts"
 import { checkLoopback, listen } from "../local-ports.ts"
-import { objectNamed, podMeant, podRunningTimeoutFlag } from "../pods/pods-of.ts"
+import { objectNamed, resolvePod, podRunningTimeoutFlag } from "../pods/pods-of.ts"
 
 interface Service {
   readonly metadata: { readonly name: string }
@@ -25,23 +25,23 @@ export const portForward: Command = {
   *run(call) {
     const [subject, ...specs] = call.args
     if (subject === undefined || specs.length === 0)
-      throw misuse("port-forward", "TYPE/NAME and list of ports are required for port-forward")
+      throw usageError("port-forward", "TYPE/NAME and list of ports are required for port-forward")
     checkLoopback(call.flags.list("address"))
-    const pod = yield* podMeant(call, subject)
+    const pod = yield* resolvePod(call, subject)
     const { target, attempt } = yield* objectNamed(call, subject)
     const service = target.kind.kind === "Service" && attempt.ok ? (attempt.body as unknown as Service) : undefined
     const pairs = specs.map((spec) => portsOf(spec, pod, service))
     if (pod.status.phase !== "Running")
-      throw refuse(`unable to forward port because pod is not running. Current status=${pod.status.phase}`)
+      throw commandError(`unable to forward port because pod is not running. Current status=${pod.status.phase}`)
     yield* open(call, pod)
 
     const remotePorts = new Map<number, number>()
-    for (const [wanted, remote] of pairs) {
-      const local = yield* listen(wanted)
+    for (const [requested, remote] of pairs) {
+      const local = yield* listen(requested)
       if (local === undefined) {
-        const cause = `unable to create listener: Error listen tcp4 127.0.0.1:${wanted}: bind: address already in use`
-        yield* complain(
-          `Unable to listen on port ${wanted}: Listeners failed to create with the following errors: [${cause}]\n`,
+        const cause = `unable to create listener: Error listen tcp4 127.0.0.1:${requested}: bind: address already in use`
+        yield* printError(
+          `Unable to listen on port ${requested}: Listeners failed to create with the following errors: [${cause}]\n`,
         )
         continue
       }
@@ -49,7 +49,7 @@ export const portForward: Command = {
       yield* print(`Forwarding from 127.0.0.1:${local} -> ${remote}\n`)
     }
     if (remotePorts.size === 0)
-      throw refuse(
+      throw commandError(
         `unable to listen on any of the requested ports: [${pairs.map((pair) => `{${pair.join(" ")}}`).join(" ")}]`,
       )
     yield* relay(remotePorts)
@@ -61,10 +61,10 @@ function* open({ client }: Call, { metadata }: Pod): Run<void> {
     objectPath(compiledIn("v1", "Pod"), metadata.namespace ?? "", metadata.name, "portforward"),
   )
   if (opened.ok) return
-  const { trouble } = opened
-  throw trouble.type === "status"
-    ? refuse(`error upgrading connection: ${trouble.status.message ?? ""}`)
-    : new CommandError([trouble])
+  const { failure } = opened
+  throw failure.type === "status"
+    ? commandError(`error upgrading connection: ${failure.status.message ?? ""}`)
+    : new CommandError([failure])
 }
 
 /** Runs until the stream breaks or a connection cannot be forwarded, which ends the real command too. */
@@ -73,7 +73,7 @@ function* relay(remotePorts: ReadonlyMap<number, number>): Run<never> {
   let nextId = 1
   function* lost(): Run<CommandError> {
     for (const connection of waiting.values()) yield { type: "reply", connection, result: null }
-    return refuse("lost connection to pod")
+    return commandError("lost connection to pod")
   }
   for (;;) {
     const items = (yield* nextOf(week)) as unknown as readonly (Connection | Forwarded)[] | "over"
@@ -94,7 +94,7 @@ function* relay(remotePorts: ReadonlyMap<number, number>): Run<never> {
       const connection = waiting.get(item.id)
       if (!connection) continue
       if (item.type === "forward failed") {
-        yield* complain(
+        yield* printError(
           `an error occurred forwarding ${connection.port} -> ${remotePorts.get(connection.port)}: ${item.message}\n`,
         )
         throw yield* lost()
@@ -108,12 +108,12 @@ function* relay(remotePorts: ReadonlyMap<number, number>): Run<never> {
 /** "[LOCAL:]REMOTE" as numbers; a local port of 0 means any. A Service's port becomes its target port in the Pod. */
 function portsOf(spec: string, pod: Pod, service: Service | undefined): readonly [local: number, remote: number] {
   const parts = spec.split(":")
-  if (parts.length > 2) throw refuse(`invalid port format '${spec}'`)
+  if (parts.length > 2) throw commandError(`invalid port format '${spec}'`)
   const remoteText = parts.at(-1) ?? ""
   const isNumber = /^\d+$/.test(remoteText)
   const containerPort = (name: string): number => {
     const found = pod.spec.containers.flatMap(({ ports = [] }) => ports).find((port) => port.name === name)
-    if (!found) throw refuse(`Pod '${pod.metadata.name}' does not have a named port '${name}'`)
+    if (!found) throw commandError(`Pod '${pod.metadata.name}' does not have a named port '${name}'`)
     return found.containerPort
   }
   const servicePort = service?.spec.ports?.find(({ name, port }) =>
@@ -121,7 +121,7 @@ function portsOf(spec: string, pod: Pod, service: Service | undefined): readonly
   )
   if (service && !servicePort) {
     const { name } = service.metadata
-    throw refuse(
+    throw commandError(
       isNumber
         ? `Service ${name} does not have a service port ${remoteText}`
         : `Service '${name}' does not have a named port '${remoteText}'`,
@@ -131,8 +131,9 @@ function portsOf(spec: string, pod: Pod, service: Service | undefined): readonly
   const target = (service?.spec.clusterIP === "None" ? undefined : servicePort?.targetPort) ?? asked
   const remote = typeof target === "string" ? containerPort(target) : target
   const local = parts.length === 1 ? asked : Number(parts[0])
-  if (!Number.isInteger(local) || local < 0 || local > portMax) throw refuse(`error parsing local port '${parts[0]}'`)
+  if (!Number.isInteger(local) || local < 0 || local > portMax)
+    throw commandError(`error parsing local port '${parts[0]}'`)
   if (remote < 1 || remote > portMax)
-    throw refuse(remote === 0 ? "remote port must be > 0" : `error parsing remote port '${remote}'`)
+    throw commandError(remote === 0 ? "remote port must be > 0" : `error parsing remote port '${remote}'`)
   return [local, remote]
 }

@@ -2,7 +2,7 @@ import { isWebRequest, type WebRequest, type WebResponse } from "../../net/web.t
 import { bodyText, isStream } from "../../terminal/network/http.ts"
 import { nextOf, print, week, type Connection, type Request, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { checkLoopback, listen } from "../local-ports.ts"
 
 const defaultPort = 8_001
@@ -19,9 +19,9 @@ export const proxy: Command = {
   ],
   *run(call) {
     checkLoopback([call.flags.text("address", "127.0.0.1")])
-    const wanted = call.flags.whole("port", defaultPort)
-    const port = yield* listen(wanted)
-    if (port === undefined) throw refuse(`listen tcp 127.0.0.1:${wanted}: bind: address already in use`)
+    const requested = call.flags.int("port", defaultPort)
+    const port = yield* listen(requested)
+    if (port === undefined) throw commandError(`listen tcp 127.0.0.1:${requested}: bind: address already in use`)
     yield* print(`Starting to serve on 127.0.0.1:${port}\n`)
     for (;;)
       for (const connection of (yield* nextOf(week)) as unknown as readonly Connection[]) {

@@ -2,11 +2,11 @@ import { collectionPath, objectPath, queryText } from "../../api/path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { micros, seconds } from "../../base/time.ts"
 import type { Run } from "../../command-kit/asks.ts"
-import { isMissing } from "../client.ts"
+import { isNotFound } from "../client.ts"
 import { dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
-import { CommandError, refuse, withSource, type Trouble } from "../../command-kit/errors.ts"
+import { CommandError, commandError, withSource, type Failure } from "../../command-kit/errors.ts"
 import { withLastApplied } from "../last-applied.ts"
-import { readManifests, tell, type Manifest } from "../manifests.ts"
+import { readManifests, reportDocument, type Manifest } from "../manifests.ts"
 import { dryRunOf, report } from "../output.ts"
 import { propagationOf, remove, waitForRemoval } from "../removal.ts"
 import { fieldValidation, validateFlag } from "../validation.ts"
@@ -20,7 +20,7 @@ export const replace: Command = {
     outputFlag,
     dryRunFlag,
     validateFlag,
-    { name: "cascade", type: "text", lone: "background" },
+    { name: "cascade", type: "text", noOptDefault: "background" },
     { name: "field-manager", type: "text" },
     { name: "force", type: "bool" },
     { name: "grace-period", type: "whole" },
@@ -32,20 +32,21 @@ export const replace: Command = {
   *run(call) {
     const { flags } = call
     const force = flags.bool("force")
-    if (!flags.given("filename")) throw refuse("must specify one of -f and -k")
+    if (!flags.given("filename")) throw commandError("must specify one of -f and -k")
     const validation = fieldValidation(call)
     const dryRun = dryRunOf(call)
-    if (flags.whole("grace-period", -1) >= 0 && !force) throw refuse("--grace-period must have --force specified")
-    if (flags.duration("timeout", micros(0)) !== 0 && !force) throw refuse("--timeout must have --force specified")
-    if (force && dryRun !== "none") throw refuse("--dry-run can not be used when --force is set")
-    const { manifests, troubles } = yield* readManifests(call)
+    if (flags.int("grace-period", -1) >= 0 && !force) throw commandError("--grace-period must have --force specified")
+    if (flags.duration("timeout", micros(0)) !== 0 && !force)
+      throw commandError("--timeout must have --force specified")
+    if (force && dryRun !== "none") throw commandError("--dry-run can not be used when --force is set")
+    const { manifests, failures } = yield* readManifests(call)
     if (force) yield* removeAll(call, manifests)
-    const all: Trouble[] = [...troubles]
-    if (manifests.length + all.length === 0) throw refuse("no objects passed to replace")
+    const all: Failure[] = [...failures]
+    if (manifests.length + all.length === 0) throw commandError("no objects passed to replace")
     for (const manifest of manifests) {
-      const trouble = yield* put(call, manifest, validation)
-      if (trouble) all.push(trouble)
-      yield* tell(manifest.document, trouble ?? null)
+      const failure = yield* put(call, manifest, validation)
+      if (failure) all.push(failure)
+      yield* reportDocument(manifest.document, failure ?? null)
     }
     if (all.length > 0) throw new CommandError(all)
   },
@@ -54,24 +55,24 @@ export const replace: Command = {
 /** Deletes the objects that exist and waits until they are gone. */
 function* removeAll(call: Call, manifests: readonly Manifest[]): Run<void> {
   const { flags } = call
-  const said = flags.whole("grace-period", -1)
+  const requestedPeriod = flags.int("grace-period", -1)
   const removal = {
     dryRun: "none",
-    gracePeriod: said === 0 ? 1 : said,
+    gracePeriod: requestedPeriod === 0 ? 1 : requestedPeriod,
     propagation: propagationOf(flags.text("cascade", "background")),
   } as const
   const gone: { readonly target: Manifest; readonly uid: string | undefined }[] = []
-  const troubles: Trouble[] = []
+  const failures: Failure[] = []
   for (const target of manifests) {
     const result = yield* remove(
       { ...call, flags: flags.text("output") === "name" ? flags : flags.without("output") },
       target,
       removal,
     )
-    if (!("trouble" in result)) gone.push({ target, uid: result.uid })
-    else if (!isMissing(result.trouble)) troubles.push(result.trouble)
+    if (!("failure" in result)) gone.push({ target, uid: result.uid })
+    else if (!isNotFound(result.failure)) failures.push(result.failure)
   }
-  if (troubles.length > 0) throw new CommandError(troubles)
+  if (failures.length > 0) throw new CommandError(failures)
   yield* waitForRemoval(call, flags.duration("timeout", seconds(300)) || seconds(300), gone)
 }
 
@@ -79,7 +80,7 @@ function* put(
   call: Call,
   { kind, namespace, name, object, source }: Manifest,
   validation: string,
-): Run<Trouble | undefined> {
+): Run<Failure | undefined> {
   const { flags } = call
   const force = flags.bool("force")
   const dryRun = dryRunOf(call)
@@ -95,21 +96,21 @@ function* put(
   })
   if (force) {
     const made = yield* call.client.create(collectionPath(kind, namespace) + query, body)
-    if (!made.ok) return made.trouble
+    if (!made.ok) return made.failure
     yield* report(call, kind, made.body as JsonObject, "replaced")
     return undefined
   }
   const live = versionOf(body) === "" ? yield* call.client.get(kind, namespace, name) : undefined
-  if (live && !live.ok) return withSource(live.trouble, "replacing", source)
+  if (live && !live.ok) return withSource(live.failure, "replacing", source)
   const version = live ? versionOf(live.body as JsonObject) : versionOf(body)
   const metadata = { ...(body["metadata"] as JsonObject), resourceVersion: version }
-  const answer = yield* call.client.attempt(
+  const response = yield* call.client.attempt(
     "PUT",
     objectPath(kind, namespace, name, flags.text("subresource")) + query,
     { ...body, metadata },
   )
-  if (!answer.ok) return withSource(answer.trouble, "replacing", source)
-  yield* report(call, kind, answer.body as JsonObject, "replaced")
+  if (!response.ok) return withSource(response.failure, "replacing", source)
+  yield* report(call, kind, response.body as JsonObject, "replaced")
   return undefined
 }
 

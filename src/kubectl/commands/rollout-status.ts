@@ -7,9 +7,9 @@ import { micros } from "../../base/time.ts"
 import { print, week, type Run } from "../../command-kit/asks.ts"
 import { filenameFlags, selectorFlag, type Call, type Command } from "../command.ts"
 import { eachSubjectOrNone, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../../command-kit/errors.ts"
+import { commandError, type Failure } from "../../command-kit/errors.ts"
 import { revisionAnnotation } from "../revisions.ts"
-import { follow } from "../waiting.ts"
+import { watchUntil } from "../waiting.ts"
 
 /** `kubectl rollout status`: prints a rollout's progress on each change until it is complete. */
 export const rolloutStatus: Command = {
@@ -22,7 +22,7 @@ export const rolloutStatus: Command = {
     { name: "watch", short: "w", type: "bool" },
   ],
   *run(call) {
-    if (call.args.length === 0 && !call.flags.given("filename")) throw refuse("required resource not specified")
+    if (call.args.length === 0 && !call.flags.given("filename")) throw commandError("required resource not specified")
     yield* eachSubjectOrNone(call, call.args, (subject) => status(call, subject))
   },
 }
@@ -30,7 +30,7 @@ export const rolloutStatus: Command = {
 /** A progress message and whether the rollout is complete, or an error. */
 type Progress = { readonly text: string; readonly done: boolean } | { readonly error: string }
 
-function* status(call: Call, subject: Subject): Run<Trouble | undefined> {
+function* status(call: Call, subject: Subject): Run<Failure | undefined> {
   const { kind, object } = subject
   const view = viewers[kind.group === "apps" ? kind.kind : ""]
   if (!view)
@@ -38,26 +38,26 @@ function* status(call: Call, subject: Subject): Run<Trouble | undefined> {
       type: "text",
       message: `no status viewer has been implemented for ${kind.group ? `${kind.kind}.${kind.group}` : kind.kind}`,
     }
-  const revision = call.flags.whole("revision", 0)
-  let trouble: Trouble | undefined
-  const tell = function* ({ type, object: seen }: WatchEvent): Run<boolean> {
-    if (type === "DELETED") trouble = { type: "text", message: "object has been deleted" }
+  const revision = call.flags.int("revision", 0)
+  let failure: Failure | undefined
+  const onEvent = function* ({ type, object: seen }: WatchEvent): Run<boolean> {
+    if (type === "DELETED") failure = { type: "text", message: "object has been deleted" }
     if (type !== "ADDED" && type !== "MODIFIED") return type === "DELETED"
     const progress = view(seen, revision)
-    if ("error" in progress) trouble = { type: "text", message: progress.error }
+    if ("error" in progress) failure = { type: "text", message: progress.error }
     else yield* print(progress.text)
     return "error" in progress || progress.done || !call.flags.bool("watch", true)
   }
-  if (yield* tell({ type: "ADDED", object })) return trouble
+  if (yield* onEvent({ type: "ADDED", object })) return failure
   const timeout = call.flags.duration("timeout", micros(0))
-  const ended = yield* follow(
+  const ended = yield* watchUntil(
     call,
     subject,
     object.metadata.resourceVersion ?? "",
     timeout === 0 ? week : timeout,
-    tell,
+    onEvent,
   )
-  return ended ? trouble : { type: "text", message: "timed out waiting for the condition" }
+  return ended ? failure : { type: "text", message: "timed out waiting for the condition" }
 }
 
 const viewers: Readonly<Record<string, (object: ApiObject, revision: number) => Progress>> = {
@@ -83,10 +83,10 @@ function deploymentProgress(object: ApiObject, revision: number): Progress {
   const name = goQuote(metadata.name)
   if (conditions.some(({ type, reason }) => type === "Progressing" && reason === "ProgressDeadlineExceeded"))
     return { error: `deployment ${name} exceeded its progress deadline` }
-  const wanted = spec?.replicas
-  if (wanted !== undefined && updatedReplicas < wanted)
+  const desired = spec?.replicas
+  if (desired !== undefined && updatedReplicas < desired)
     return waiting(
-      `Waiting for deployment ${name} rollout to finish: ${updatedReplicas} out of ${wanted} new replicas have been updated...`,
+      `Waiting for deployment ${name} rollout to finish: ${updatedReplicas} out of ${desired} new replicas have been updated...`,
     )
   if (replicas > updatedReplicas)
     return waiting(
@@ -105,19 +105,19 @@ function daemonSetProgress(object: ApiObject): Progress {
     return { error: "rollout status is only available for RollingUpdate strategy type" }
   if ((metadata.generation ?? 0) > (status?.observedGeneration ?? 0))
     return waiting("Waiting for daemon set spec update to be observed...")
-  const [name, wanted, updated, available] = [
+  const [name, desired, updated, available] = [
     goQuote(metadata.name),
     status?.desiredNumberScheduled ?? 0,
     status?.updatedNumberScheduled ?? 0,
     status?.numberAvailable ?? 0,
   ]
-  if (updated < wanted)
+  if (updated < desired)
     return waiting(
-      `Waiting for daemon set ${name} rollout to finish: ${updated} out of ${wanted} new pods have been updated...`,
+      `Waiting for daemon set ${name} rollout to finish: ${updated} out of ${desired} new pods have been updated...`,
     )
-  if (available < wanted)
+  if (available < desired)
     return waiting(
-      `Waiting for daemon set ${name} rollout to finish: ${available} of ${wanted} updated pods are available...`,
+      `Waiting for daemon set ${name} rollout to finish: ${available} of ${desired} updated pods are available...`,
     )
   return finished(`daemon set ${name} successfully rolled out`)
 }
@@ -129,18 +129,18 @@ function statefulSetProgress(object: ApiObject): Progress {
   const observed = status?.observedGeneration ?? 0
   if (observed === 0 || (metadata.generation ?? 0) > observed)
     return waiting("Waiting for statefulset spec update to be observed...")
-  const [wanted, ready, updated, current] = [
+  const [desired, ready, updated, current] = [
     spec?.replicas ?? 0,
     status?.readyReplicas ?? 0,
     status?.updatedReplicas ?? 0,
     status?.currentReplicas ?? 0,
   ]
-  if (ready < wanted) return waiting(`Waiting for ${wanted - ready} pods to be ready...`)
+  if (ready < desired) return waiting(`Waiting for ${desired - ready} pods to be ready...`)
   if (rollingUpdate) {
-    const partition = rollingUpdate.partition ?? wanted
-    if (updated < wanted - partition)
+    const partition = rollingUpdate.partition ?? desired
+    if (updated < desired - partition)
       return waiting(
-        `Waiting for partitioned roll out to finish: ${updated} out of ${wanted - partition} new pods have been updated...`,
+        `Waiting for partitioned roll out to finish: ${updated} out of ${desired - partition} new pods have been updated...`,
       )
     return finished(`partitioned roll out complete: ${updated} new pods have been updated...`)
   }

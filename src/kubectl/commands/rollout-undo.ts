@@ -1,10 +1,10 @@
 import { goQuote } from "../../api/go-text.ts"
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
-import { complain, type Run } from "../../command-kit/asks.ts"
+import { printError, type Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { templateLines } from "../describe/pod-template.ts"
 import { eachSubject, fieldManagerFlag, patchSubject, strategic, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../../command-kit/errors.ts"
+import { commandError, type Failure } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 import { lastAppliedAnnotation } from "../last-applied.ts"
 import {
@@ -13,7 +13,7 @@ import {
   noVisitor,
   revisionsOf,
   sameTemplate,
-  staysOnRollback,
+  annotationsKeptOnRollback,
   withoutHash,
   type Revision,
 } from "../revisions.ts"
@@ -30,66 +30,71 @@ export const rolloutUndo: Command = {
     { name: "to-revision", type: "whole" },
   ],
   *run(call) {
-    if (call.args.length === 0 && !call.flags.given("filename")) throw refuse("required resource not specified")
+    if (call.args.length === 0 && !call.flags.given("filename")) throw commandError("required resource not specified")
     yield* eachSubject(call, call.args, (subject) => undo(call, subject), "all of a kind")
   },
 }
 
-function* undo(call: Call, subject: Subject): Run<Trouble | undefined> {
+function* undo(call: Call, subject: Subject): Run<Failure | undefined> {
   const { kind, object } = subject
   yield* warnOfApply(subject)
-  if (!keepsRevisions(kind)) return say(`error retrieving rollbacker for ${noVisitor(kind)}`)
-  const wanted = call.flags.whole("to-revision", 0)
+  if (!keepsRevisions(kind)) return textFailure(`error retrieving rollbacker for ${noVisitor(kind)}`)
+  const requested = call.flags.int("to-revision", 0)
   const dryRun = dryRunOf(call)
-  const target = chosen(yield* revisionsOf(call, subject), wanted, subject)
-  if (typeof target === "string") return say(target)
+  const target = findRevision(yield* revisionsOf(call, subject), requested, subject)
+  if (typeof target === "string") return textFailure(target)
   if (dryRun === "client") {
-    const lead = kind.kind === "Deployment" ? "" : "will roll back to "
+    const prefix = kind.kind === "Deployment" ? "" : "will roll back to "
     yield* report(
       call,
       kind,
       object as unknown as JsonObject,
-      `${lead}${templateLines(target.template)
+      `${prefix}${templateLines(target.template)
         .map((line) => `${line}\n`)
         .join("")}`,
     )
     return undefined
   }
   if (kind.kind === "Deployment" && asDeployment(subject).spec?.paused === true)
-    return say("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again")
-  if (isAlready(subject, target)) {
+    return textFailure(
+      "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
+    )
+  if (isCurrentRevision(subject, target)) {
     yield* report(
       call,
       kind,
       object as unknown as JsonObject,
-      `skipped rollback (current template already matches revision ${wanted})`,
+      `skipped rollback (current template already matches revision ${requested})`,
     )
     return undefined
   }
   const { patch, type } = patchTo(subject, target)
-  const answer = yield* patchSubject(call, subject, patch, type, dryRun)
-  if (!answer.ok)
-    return answer.trouble.type === "status"
-      ? say(`failed restoring revision ${wanted}: ${answer.trouble.status.message ?? ""}`)
-      : answer.trouble
-  yield* report(call, kind, answer.body as JsonObject, "rolled back")
+  const response = yield* patchSubject(call, subject, patch, type, dryRun)
+  if (!response.ok)
+    return response.failure.type === "status"
+      ? textFailure(`failed restoring revision ${requested}: ${response.failure.status.message ?? ""}`)
+      : response.failure
+  yield* report(call, kind, response.body as JsonObject, "rolled back")
   return undefined
 }
 
 /** A rollback does not update the last-applied annotation, so the next apply would merge against stale data. */
 function* warnOfApply({ kind, name, object }: Subject): Run<void> {
   if (object.metadata.annotations?.[lastAppliedAnnotation] === undefined) return
-  yield* complain(
+  yield* printError(
     `Warning: resource ${kind.plural}/${name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastAppliedAnnotation} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
   )
 }
 
-const say = (message: string): Trouble => ({ type: "text", message })
+const textFailure = (message: string): Failure => ({ type: "text", message })
 
 /** The revision with the given number, or the previous one for 0. Returns an error message if there is none. */
-function chosen(revisions: readonly Revision[], wanted: number, { kind, name }: Subject): Revision | string {
-  if (wanted !== 0)
-    return revisions.find(({ number }) => number === wanted) ?? `unable to find specified revision ${wanted} in history`
+function findRevision(revisions: readonly Revision[], requested: number, { kind, name }: Subject): Revision | string {
+  if (requested !== 0)
+    return (
+      revisions.find(({ number }) => number === requested) ??
+      `unable to find specified revision ${requested} in history`
+    )
   return (
     revisions.at(-2) ??
     (kind.kind === "Deployment"
@@ -98,7 +103,7 @@ function chosen(revisions: readonly Revision[], wanted: number, { kind, name }: 
   )
 }
 
-function isAlready({ kind, object }: Subject, { template, patch }: Revision): boolean {
+function isCurrentRevision({ kind, object }: Subject, { template, patch }: Revision): boolean {
   const { spec } = object as unknown as { spec?: { template?: Revision["template"] } }
   if (kind.kind === "Deployment") return sameTemplate(template, spec?.template)
   const current = { spec: { template: { ...spec?.template, $patch: "replace" } } }
@@ -110,11 +115,13 @@ function patchTo(
   { template, annotations, patch }: Revision,
 ): { readonly patch: JsonObject | readonly JsonObject[]; readonly type: string } {
   if (kind.kind !== "Deployment") return { patch: patch ?? {}, type: strategic }
-  const kept = Object.entries(object.metadata.annotations ?? {}).filter(([key]) => staysOnRollback.includes(key))
-  const brought = Object.entries(annotations).filter(([key]) => !staysOnRollback.includes(key))
+  const kept = Object.entries(object.metadata.annotations ?? {}).filter(([key]) =>
+    annotationsKeptOnRollback.includes(key),
+  )
+  const restored = Object.entries(annotations).filter(([key]) => !annotationsKeptOnRollback.includes(key))
   const operations: readonly JsonObject[] = [
     { op: "replace", path: "/spec/template", value: withoutHash(template) as unknown as Json },
-    { op: "replace", path: "/metadata/annotations", value: Object.fromEntries([...kept, ...brought]) },
+    { op: "replace", path: "/metadata/annotations", value: Object.fromEntries([...kept, ...restored]) },
   ]
   return { patch: operations, type: "application/json-patch+json" }
 }

@@ -5,7 +5,7 @@ import type { JsonObject } from "../../base/json.ts"
 import { instantNow, type Run } from "../../command-kit/asks.ts"
 import { filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { eachSubjectOrNone, fieldManagerFlag, patchSubject, strategic, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../../command-kit/errors.ts"
+import { commandError, type Failure } from "../../command-kit/errors.ts"
 import { report } from "../output.ts"
 
 /** `kubectl rollout restart`: changes an annotation of the Pod template, so that the Pods are replaced. */
@@ -49,12 +49,12 @@ export const rolloutResume: Command = commandOf("resume", function* (call, subje
 
 const restartedAnnotation = "kubectl.kubernetes.io/restartedAt"
 
-function commandOf(word: string, work: (call: Call, subject: Subject) => Run<Trouble | undefined>): Command {
+function commandOf(word: string, work: (call: Call, subject: Subject) => Run<Failure | undefined>): Command {
   return {
     name: `rollout ${word}`,
     flags: [...filenameFlags, selectorFlag, outputFlag, fieldManagerFlag],
     *run(call) {
-      if (call.args.length === 0 && !call.flags.given("filename")) throw refuse("required resource not specified")
+      if (call.args.length === 0 && !call.flags.given("filename")) throw commandError("required resource not specified")
       yield* eachSubjectOrNone(call, call.args, (subject) => work(call, subject))
     },
   }
@@ -70,16 +70,16 @@ function isPaused({ kind, object }: Subject): boolean {
 const subjectText = ({ kind, name }: Subject): string =>
   `${groupResourceText({ group: kind.group, resource: kind.plural })} ${goQuote(name)}`
 
-const cannot = (subject: Subject, why: string): Trouble => ({ type: "text", message: `${subjectText(subject)} ${why}` })
+const cannot = (subject: Subject, why: string): Failure => ({ type: "text", message: `${subjectText(subject)} ${why}` })
 
-const failed = (subject: Subject, why: string): Trouble => ({
+const failed = (subject: Subject, why: string): Failure => ({
   type: "text",
   message: `failed to create patch for ${subject.name}: ${why}`,
 })
 
-function* change(call: Call, subject: Subject, patch: JsonObject, done: string): Run<Trouble | undefined> {
-  const answer = yield* patchSubject(call, subject, patch, strategic, "none")
-  if (!answer.ok) return answer.trouble
-  yield* report(call, subject.kind, answer.body as JsonObject, done, "none")
+function* change(call: Call, subject: Subject, patch: JsonObject, done: string): Run<Failure | undefined> {
+  const response = yield* patchSubject(call, subject, patch, strategic, "none")
+  if (!response.ok) return response.failure
+  yield* report(call, subject.kind, response.body as JsonObject, done, "none")
   return undefined
 }

@@ -4,9 +4,17 @@ import type { ApiObject } from "../../api/meta.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { print, type Run } from "../../command-kit/asks.ts"
 import { dryRunFlag, outputFlag, type Call, type Command } from "../command.ts"
-import { CommandError, misuse, refuse } from "../../command-kit/errors.ts"
+import { CommandError, usageError, commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
-import { createMade, filled, inKeyOrder, metadataFor, requireFlags, sendMade, tellMade } from "../generate.ts"
+import {
+  createGenerated,
+  omitEmpty,
+  inKeyOrder,
+  metadataFor,
+  requireFlags,
+  sendGenerated,
+  reportCreated,
+} from "../generate.ts"
 import { dryRunOf } from "../output.ts"
 import { labelsFrom, overridden, overrideFlags } from "../overrides.ts"
 import { parsePairs } from "../pairs.ts"
@@ -47,12 +55,12 @@ export const run: Command = {
     check(call)
     const [name = ""] = call.args
     const pod = overridden(call, podOf(call, name))
-    const made = yield* sendMade(call, pod, { manager })
+    const made = yield* sendGenerated(call, pod, { manager })
     // The Pod is reported last, even if creating its Service fails.
-    const trouble = call.flags.bool("expose") ? yield* exposeRun(call, name) : undefined
+    const failure = call.flags.bool("expose") ? yield* exposeRun(call, name) : undefined
     if (attaches(call)) yield* runAttached(call, made.object as unknown as ApiObject)
-    else yield* tellMade(call, made)
-    if (trouble) throw trouble
+    else yield* reportCreated(call, made)
+    if (failure) throw failure
   },
 }
 
@@ -60,7 +68,7 @@ const manager = "kubectl-run"
 
 function* exposeRun(call: Call, name: string): Run<CommandError | undefined> {
   try {
-    yield* createMade(call, serviceOf(call, name), { manager })
+    yield* createGenerated(call, serviceOf(call, name), { manager })
     if (call.flags.text("output") === "yaml") yield* print("---\n")
     return undefined
   } catch (error) {
@@ -78,11 +86,11 @@ const attaches = ({ flags }: Call): boolean => flags.bool("attach", flags.bool("
 
 function check(call: Call): void {
   const { flags, args, dash } = call
-  const wrong = (message: string): CommandError => misuse("run", message)
+  const wrong = (message: string): CommandError => usageError("run", message)
   if (args.length === 0 || dash === 0) throw wrong("NAME is required for run")
   const image = flags.text("image")
-  if (image === "") throw refuse("--image is required")
-  if (!imagePattern.test(image)) throw refuse(`Invalid image name ${goQuote(image)}: invalid reference format`)
+  if (image === "") throw commandError("--image is required")
+  if (!imagePattern.test(image)) throw commandError(`Invalid image name ${goQuote(image)}: invalid reference format`)
   const stdin = flags.bool("stdin")
   if (flags.bool("tty") && !stdin) throw wrong("-i/--stdin is required for containers with -t/--tty=true")
   if (flags.bool("expose") && flags.text("port") === "") throw wrong("--port must be set when exposing a service")
@@ -104,7 +112,7 @@ function podOf(call: Call, name: string): JsonObject {
   const labels = flags.text("labels") === "" ? { run: name } : labelsFrom(flags.text("labels"))
   const { set } = parsePairs(flags.list("annotations"), "annotations", false)
   const stdin = flags.bool("stdin")
-  const container = filled({
+  const container = omitEmpty({
     name,
     image: flags.text("image"),
     command: flags.bool("command") ? args : [],
@@ -130,7 +138,7 @@ function podOf(call: Call, name: string): JsonObject {
 }
 
 function portOf(text: string): number {
-  if (!/^[+-]?\d+$/.test(text)) throw refuse(`strconv.Atoi: parsing ${goQuote(text)}: invalid syntax`)
+  if (!/^[+-]?\d+$/.test(text)) throw commandError(`strconv.Atoi: parsing ${goQuote(text)}: invalid syntax`)
   return Number(text)
 }
 
@@ -138,8 +146,8 @@ function portOf(text: string): number {
 export function variableOf(text: string): JsonObject {
   const equals = text.indexOf("=")
   const name = equals < 0 ? text : text.slice(0, equals)
-  if (equals < 0 || name === "" || isEnvironmentName(name).length > 0) throw refuse(`invalid env: ${text}`)
-  return filled({ name, value: text.slice(equals + 1) })
+  if (equals < 0 || name === "" || isEnvironmentName(name).length > 0) throw commandError(`invalid env: ${text}`)
+  return omitEmpty({ name, value: text.slice(equals + 1) })
 }
 
 /** The Service for `--expose`, which selects the Pod by its labels. */

@@ -6,7 +6,7 @@ import { instantNow, type Run } from "../../command-kit/asks.ts"
 import type { Attempt } from "../client.ts"
 import { allFlag, dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { eachSubject, merge, patchSubject, type Subject } from "../each.ts"
-import { refuse, type Trouble } from "../../command-kit/errors.ts"
+import { commandError, type Failure } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 import { pause } from "../waiting.ts"
 
@@ -26,30 +26,30 @@ export const scale: Command = {
   ],
   *run(call) {
     const { flags } = call
-    if (!flags.given("replicas")) throw refuse('required flag(s) "replicas" not set')
-    const replicas = flags.whole("replicas", 0)
+    if (!flags.given("replicas")) throw commandError('required flag(s) "replicas" not set')
+    const replicas = flags.int("replicas", 0)
     if (replicas < 0)
-      throw refuse("The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0")
-    if (flags.whole("current-replicas", 0) < -1)
-      throw refuse("The --current-replicas must specify an integer of -1 or greater")
+      throw commandError("The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0")
+    if (flags.int("current-replicas", 0) < -1)
+      throw commandError("The --current-replicas must specify an integer of -1 or greater")
     let count = 0
     yield* eachSubject(call, call.args, (subject) => {
       count++
       return scaleOne(call, subject, replicas)
     })
-    if (count === 0) throw refuse("no objects passed to scale")
+    if (count === 0) throw commandError("no objects passed to scale")
   },
 }
 
-function* scaleOne(call: Call, subject: Subject, replicas: number): Run<Trouble | undefined> {
+function* scaleOne(call: Call, subject: Subject, replicas: number): Run<Failure | undefined> {
   const { flags } = call
   const dryRun = dryRunOf(call)
   if (dryRun !== "client") {
-    const conditional = flags.whole("current-replicas", -1) >= 0 || flags.text("resource-version") !== ""
-    const answer = conditional
+    const conditional = flags.int("current-replicas", -1) >= 0 || flags.text("resource-version") !== ""
+    const response = conditional
       ? yield* replaceScale(call, subject, replicas)
       : yield* patchSubject(call, subject, { spec: { replicas } }, merge, dryRun, "scale")
-    if (!answer.ok) return answer.trouble
+    if (!response.ok) return response.failure
     const timeout = dryRun === "none" ? flags.duration("timeout", micros(0)) : 0
     if (timeout !== 0 && !(yield* untilScaled(call, subject, replicas, timeout as Micros)))
       return { type: "text", message: `timed out waiting for ${goQuote(subject.name)} to be synced` }
@@ -62,12 +62,12 @@ function* scaleOne(call: Call, subject: Subject, replicas: number): Run<Trouble 
 function* untilScaled(call: Call, { kind, namespace, name }: Subject, replicas: number, timeout: Micros): Run<boolean> {
   const end = (yield* instantNow()) + timeout
   for (;;) {
-    const answer = yield* call.client.attempt("GET", objectPath(kind, namespace, name, "scale"))
+    const response = yield* call.client.attempt("GET", objectPath(kind, namespace, name, "scale"))
     if (
-      answer.ok &&
+      response.ok &&
       [
-        numberAt(answer.body as JsonObject, "spec", "replicas"),
-        numberAt(answer.body as JsonObject, "status", "replicas"),
+        numberAt(response.body as JsonObject, "spec", "replicas"),
+        numberAt(response.body as JsonObject, "status", "replicas"),
       ].every((count) => count === replicas)
     )
       return true
@@ -82,7 +82,7 @@ function* replaceScale(call: Call, { kind, namespace, name }: Subject, replicas:
   const known = yield* call.client.attempt("GET", path)
   if (!known.ok) return known
   const scale = known.body as JsonObject
-  const expected = call.flags.whole("current-replicas", -1)
+  const expected = call.flags.int("current-replicas", -1)
   const actual = numberAt(scale, "spec", "replicas")
   if (expected >= 0 && expected !== actual) return refused(`Expected replicas to be ${expected}, was ${actual}`)
   const version = call.flags.text("resource-version")
@@ -95,7 +95,7 @@ function* replaceScale(call: Call, { kind, namespace, name }: Subject, replicas:
   })
 }
 
-const refused = (message: string): Attempt => ({ ok: false, trouble: { type: "text", message } })
+const refused = (message: string): Attempt => ({ ok: false, failure: { type: "text", message } })
 
 function numberAt(object: JsonObject, outer: string, inner: string): number {
   const within: Json | undefined = object[outer]

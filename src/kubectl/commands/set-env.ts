@@ -2,14 +2,22 @@ import { goQuote } from "../../api/go-text.ts"
 import { isEnvironmentName } from "../../api/names.ts"
 import { textAt } from "../../base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { complain, print, type Run } from "../../command-kit/asks.ts"
+import { printError, print, type Run } from "../../command-kit/asks.ts"
 import type { Call, Command } from "../command.ts"
 import { allSubjects, type Subject } from "../each.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { referenceText, Resolver } from "../environment-references.ts"
-import { filled } from "../generate.ts"
+import { omitEmpty } from "../generate.ts"
 import { byText } from "../../api/go-json.ts"
-import { containerNames, fits, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../setting.ts"
+import {
+  containerNames,
+  matchesWildcard,
+  setEach,
+  setFlags,
+  setSubjects,
+  withContainers,
+  withPodSpec,
+} from "../setting.ts"
 
 /** `kubectl set env`: sets, removes and lists the environment variables of containers. */
 export const setEnv: Command = {
@@ -29,17 +37,17 @@ export const setEnv: Command = {
     const { flags } = call
     const { resources, words } = split(call.args)
     if (!flags.given("filename") && resources.length === 0)
-      throw refuse("one or more resources must be specified as <resource> <name> or <resource>/<name>")
+      throw commandError("one or more resources must be specified as <resource> <name> or <resource>/<name>")
     if (flags.bool("list") && flags.text("output") !== "")
-      throw refuse("--list and --output may not be specified together")
+      throw commandError("--list and --output may not be specified together")
     if (flags.list("keys").length > 0 && flags.text("from") === "")
-      throw refuse("when specifying --keys, a configmap or secret must be provided with --from")
-    const said = changesOf(call, [...flags.list("env"), ...words])
-    const all = [...said.set, ...(yield* imported(call))].map((variable) => ({
+      throw commandError("when specifying --keys, a configmap or secret must be provided with --from")
+    const parsed = changesOf(call, [...flags.list("env"), ...words])
+    const all = [...parsed.set, ...(yield* imported(call))].map((variable) => ({
       ...variable,
       name: flags.text("prefix") + textAt(variable, "name"),
     }))
-    const changes: Changes = { set: all, removed: said.removed }
+    const changes: Changes = { set: all, removed: parsed.removed }
     const subjects = yield* setSubjects(call, resources)
     for (const subject of subjects) yield* warn(call, subject)
     if (flags.bool("list")) {
@@ -48,7 +56,7 @@ export const setEnv: Command = {
     }
     yield* setEach(call, subjects, {
       done: "env updated",
-      failing: "failed to patch env update to pod template: ",
+      errorPrefix: "failed to patch env update to pod template: ",
       change: (object, subject) => changed(call, subject, object, changes),
     })
   },
@@ -69,7 +77,7 @@ function split(args: readonly string[]): { readonly resources: readonly string[]
   if (first < 0) return { resources: args, words: [] }
   const words = args.slice(first)
   if (!words.every(isVariable))
-    throw refuse(`all resources must be specified before environment changes: ${args.join(" ")}`)
+    throw commandError(`all resources must be specified before environment changes: ${args.join(" ")}`)
   return { resources: args.slice(0, first), words }
 }
 
@@ -89,18 +97,18 @@ function changesOf({ stdin }: Call, words: readonly string[]): Changes {
     else if (equals >= 0) {
       const name = word.slice(0, equals)
       const reasons = isEnvironmentName(name)
-      if (reasons.length > 0) throw refuse(`${goQuote(name)} is not a valid key name: ${reasons.join(";")}`)
+      if (reasons.length > 0) throw commandError(`${goQuote(name)} is not a valid key name: ${reasons.join(";")}`)
       set.push(variableOf(word))
     } else if (word.endsWith("-")) removed.push(word.slice(0, -1))
-    else throw refuse(`unknown environment variable: ${word}`)
+    else throw commandError(`unknown environment variable: ${word}`)
   }
   if (removed.some((name) => set.some((variable) => variable["name"] === name)))
-    throw refuse("can not both modify and remove the same environment variable in the same command")
+    throw commandError("can not both modify and remove the same environment variable in the same command")
   return { set, removed }
 }
 
 const variableOf = (text: string): JsonObject =>
-  filled({ name: text.slice(0, text.indexOf("=")), value: text.slice(text.indexOf("=") + 1) })
+  omitEmpty({ name: text.slice(0, text.indexOf("=")), value: text.slice(text.indexOf("=") + 1) })
 
 /** One variable for each key of the ConfigMap or Secret that `--from` names. */
 function* imported(call: Call): Run<readonly JsonObject[]> {
@@ -119,7 +127,7 @@ function* imported(call: Call): Run<readonly JsonObject[]> {
           : kind.kind === "ConfigMap"
             ? "configMapKeyRef"
             : undefined
-    if (!source) throw refuse("unsupported resource specified in --from")
+    if (!source) throw commandError("unsupported resource specified in --from")
     const { data = {} } = object as unknown as { readonly data?: Readonly<Record<string, Json>> }
     const keys = call.flags.list("keys")
     for (const key of Object.keys(data).toSorted(byText))
@@ -131,7 +139,7 @@ function* imported(call: Call): Run<readonly JsonObject[]> {
 
 function* nameFor(key: string): Run<string> {
   const name = key.replaceAll(/\W/g, "_").toUpperCase()
-  if (name !== key) yield* complain(`Warning: key ${key} transferred to ${name}\n`)
+  if (name !== key) yield* printError(`Warning: key ${key} transferred to ${name}\n`)
   return name
 }
 
@@ -139,11 +147,11 @@ function* warn({ flags }: Call, subject: Subject): Run<void> {
   const chosen = flags.text("containers", "*")
   let some = true
   withPodSpec(subject, subject.object as unknown as JsonObject, (spec) => {
-    some = containerNames(spec).some((name) => fits(name, chosen))
+    some = containerNames(spec).some((name) => matchesWildcard(name, chosen))
     return spec
   })
   if (!some)
-    yield* complain(
+    yield* printError(
       `Warning: ${subject.kind.kind}/${subject.name} does not have any containers matching ${goQuote(chosen)}\n`,
     )
 }
@@ -152,7 +160,7 @@ function changed({ flags }: Call, subject: Subject, object: JsonObject, { set, r
   const chosen = flags.text("containers", "*")
   return withPodSpec(subject, object, (spec) =>
     withContainers(spec, (container) => {
-      if (!fits(container["name"] as string, chosen)) return container
+      if (!matchesWildcard(container["name"] as string, chosen)) return container
       const before = variablesOf(container)
       const clash = flags.bool("overwrite", true)
         ? undefined
@@ -160,7 +168,7 @@ function changed({ flags }: Call, subject: Subject, object: JsonObject, { set, r
             set.some(({ name, value = "" }) => name === own["name"] && value !== (own["value"] ?? "")),
           )
       if (clash)
-        throw refuse(
+        throw commandError(
           `'${textAt(clash, "name")}' already has a value (${textAt(clash, "value")}), and --overwrite is false`,
         )
       const { env: _before, ...others } = container
@@ -205,7 +213,7 @@ function* list(call: Call, subject: Subject, changes: Changes): Run<void> {
   })
   const resolver = call.flags.bool("resolve") ? new Resolver(call, subject) : undefined
   for (const container of containers) {
-    if (!fits(container["name"] as string, chosen)) continue
+    if (!matchesWildcard(container["name"] as string, chosen)) continue
     yield* print(`# ${subject.kind.kind} ${subject.name}, container ${textAt(container, "name")}\n`)
     for (const variable of variablesOf(container)) {
       const [name, source] = [textAt(variable, "name"), variable["valueFrom"]]
@@ -218,8 +226,8 @@ function* list(call: Call, subject: Subject, changes: Changes): Run<void> {
         resolved === undefined ? `# ${name} from ${referenceText(source as JsonObject)}\n` : `${name}=${resolved}\n`,
       )
     }
-    if (resolver) yield* resolver.complain()
+    if (resolver) yield* resolver.printErrors()
   }
   if (resolver?.failed)
-    throw refuse(`error: ${subject.kind.plural}/${subject.name} failed to retrieve valueFrom references`)
+    throw commandError(`error: ${subject.kind.plural}/${subject.name} failed to retrieve valueFrom references`)
 }

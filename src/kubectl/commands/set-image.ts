@@ -1,7 +1,7 @@
 import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { readPairs } from "../pairs.ts"
 import { containerNames, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../setting.ts"
 
@@ -13,14 +13,14 @@ export const setImage: Command = {
     const { resources, set } = readPairs(call.args, "image")
     const subjects = yield* setSubjects(call, resources)
     const names = Object.keys(set)
-    if (names.length === 0) throw refuse("at least one image update is required")
+    if (names.length === 0) throw commandError("at least one image update is required")
     if (names.length > 1 && names.includes("*"))
-      throw refuse(
+      throw commandError(
         "all containers are already specified by *, but saw more than one container_name=container_image pairs",
       )
     yield* setEach(call, subjects, {
       done: "image updated",
-      failing: "failed to patch image update to pod template: ",
+      errorPrefix: "failed to patch image update to pod template: ",
       change: (object, subject) => withPodSpec(subject, object, (spec) => withImages(spec, set)),
     })
   },
@@ -29,7 +29,7 @@ export const setImage: Command = {
 function withImages(spec: JsonObject, images: Readonly<Record<string, string>>): JsonObject {
   const known = containerNames(spec)
   const missing = Object.keys(images).find((name) => name !== "*" && !known.includes(name))
-  if (missing !== undefined) throw refuse(`error: unable to find container named ${goQuote(missing)}`)
+  if (missing !== undefined) throw commandError(`error: unable to find container named ${goQuote(missing)}`)
   return withContainers(spec, (container) => {
     const image = images[container["name"] as string] ?? images["*"]
     return image === undefined ? container : { ...container, image }

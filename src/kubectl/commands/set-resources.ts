@@ -1,9 +1,17 @@
 import { canonicalQuantity } from "../../base/quantity.ts"
 import { isObject, type JsonObject } from "../../base/json.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { quantitiesOf } from "../quantities.ts"
-import { containerNames, fits, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../setting.ts"
+import {
+  containerNames,
+  matchesWildcard,
+  setEach,
+  setFlags,
+  setSubjects,
+  withContainers,
+  withPodSpec,
+} from "../setting.ts"
 
 /** `kubectl set resources`: sets the resource requests and limits of containers. */
 export const setResources: Command = {
@@ -19,18 +27,18 @@ export const setResources: Command = {
     const subjects = yield* setSubjects(call, call.args)
     const [limits, requests] = [flags.text("limits"), flags.text("requests")]
     if (limits === "" && requests === "")
-      throw refuse("you must specify an update to requests or limits (in the form of --requests/--limits)")
+      throw commandError("you must specify an update to requests or limits (in the form of --requests/--limits)")
     const amounts = { limits: amountsOf(limits), requests: amountsOf(requests) }
     const chosen = flags.text("containers", "*")
     yield* setEach(call, subjects, {
       done: "resource requirements updated",
-      failing: "failed to patch resources update to pod template ",
+      errorPrefix: "failed to patch resources update to pod template ",
       change: (object, subject) =>
         withPodSpec(subject, object, (spec) => {
-          if (!containerNames(spec).some((name) => fits(name, chosen)))
-            throw refuse(`error: unable to find container named ${chosen}`)
+          if (!containerNames(spec).some((name) => matchesWildcard(name, chosen)))
+            throw commandError(`error: unable to find container named ${chosen}`)
           return withContainers(spec, (container) =>
-            fits(container["name"] as string, chosen)
+            matchesWildcard(container["name"] as string, chosen)
               ? { ...container, resources: merged(container["resources"] as JsonObject, amounts) }
               : container,
           )

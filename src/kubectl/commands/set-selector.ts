@@ -1,7 +1,7 @@
 import { textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { selectorObject } from "../selector-object.ts"
 import { setEach, setFlags, setSubjects } from "../setting.ts"
 
@@ -11,7 +11,7 @@ export const setSelector: Command = {
   flags: [...setFlags, { name: "resource-version", type: "text" }],
   *run(call) {
     const expression = call.args.at(-1)
-    if (expression === undefined) throw refuse("one selector is required")
+    if (expression === undefined) throw commandError("one selector is required")
     const selector = selectorObject(expression)
     const subjects = yield* setSubjects(call, call.args.slice(0, -1))
     const version = call.flags.text("resource-version")
@@ -26,7 +26,7 @@ export const setSelector: Command = {
       always: true,
       change(object, { kind }) {
         if (kind.kind !== "Service" || kind.group !== "")
-          throw refuse("error: setting a selector is only supported for Services")
+          throw commandError("error: setting a selector is only supported for Services")
         return withSelector(object, selector, version)
       },
     })
@@ -40,7 +40,7 @@ function withSelector(
   version: string,
 ): JsonObject {
   if (matchExpressions)
-    throw refuse(
+    throw commandError(
       `error: match expression ${expressionsText(matchExpressions as readonly JsonObject[])} not supported on this object`,
     )
   const metadata =

@@ -1,5 +1,5 @@
 import type { Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { setEach, setFlags, setSubjects, withPodSpec } from "../setting.ts"
 
 /** `kubectl set serviceaccount`: sets the ServiceAccount of a Pod template. */
@@ -9,11 +9,11 @@ export const setServiceAccount: Command = {
   flags: setFlags.filter(({ name }) => name !== "selector"),
   *run(call) {
     const account = call.args.at(-1)
-    if (account === undefined) throw refuse("serviceaccount is required")
+    if (account === undefined) throw commandError("serviceaccount is required")
     const subjects = yield* setSubjects(call, call.args.slice(0, -1))
     yield* setEach(call, subjects, {
       done: "serviceaccount updated",
-      failing: "failed to patch ServiceAccountName ",
+      errorPrefix: "failed to patch ServiceAccountName ",
       always: true,
       change: (object, subject) => withPodSpec(subject, object, (spec) => ({ ...spec, serviceAccountName: account })),
     })

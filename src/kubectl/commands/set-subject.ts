@@ -1,6 +1,6 @@
 import { equalJson, type JsonObject } from "../../base/json.ts"
 import type { Call, Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { byText } from "../../api/go-json.ts"
 import { setEach, setFlags, setSubjects } from "../setting.ts"
 import type { Subject } from "../each.ts"
@@ -16,7 +16,7 @@ export const setSubject: Command = {
     const bindings = yield* setSubjects(call, call.args)
     const [users, groups, accounts] = [flags.list("user"), flags.list("group"), flags.list("serviceaccount")]
     if (users.length + groups.length + accounts.length === 0)
-      throw refuse("you must specify at least one value of user, group or serviceaccount")
+      throw commandError("you must specify at least one value of user, group or serviceaccount")
     for (const account of accounts) checkAccount(account, bindings)
     const added = [
       ...inOrder(users).map((name) => ({ kind: "User", apiGroup: rbac, name })),
@@ -25,10 +25,10 @@ export const setSubject: Command = {
     ]
     yield* setEach(call, bindings, {
       done: "subjects updated",
-      failing: "failed to patch subjects to rolebinding: ",
+      errorPrefix: "failed to patch subjects to rolebinding: ",
       change(object, { kind }) {
         if (kind.group !== rbac || !kind.kind.endsWith("RoleBinding"))
-          throw refuse("setting subjects is only supported for RoleBinding/ClusterRoleBinding")
+          throw commandError("setting subjects is only supported for RoleBinding/ClusterRoleBinding")
         const before = (object["subjects"] ?? []) as readonly JsonObject[]
         const fresh = added.filter((subject) => !before.some((own) => equalJson(own, subject)))
         return fresh.length === 0 ? undefined : { ...object, subjects: [...before, ...fresh] }
@@ -42,9 +42,9 @@ const inOrder = (names: readonly string[]): readonly string[] => [...new Set(nam
 function checkAccount(account: string, bindings: readonly Subject[]): void {
   const [namespace = "", name = "", ...more] = account.split(":")
   if (!account.includes(":") || name === "" || more.length > 0)
-    throw refuse("serviceaccount must be <namespace>:<name>")
+    throw commandError("serviceaccount must be <namespace>:<name>")
   if (namespace === "" && bindings.some(({ kind }) => kind.kind === "ClusterRoleBinding"))
-    throw refuse("serviceaccount must be <namespace>:<name>, namespace must be specified")
+    throw commandError("serviceaccount must be <namespace>:<name>, namespace must be specified")
 }
 
 function accountOf(account: string, { namespace }: Call): JsonObject {

@@ -4,7 +4,7 @@ import type { JsonObject } from "../../base/json.ts"
 import type { Run } from "../../command-kit/asks.ts"
 import { allFlag, dryRunFlag, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { eachSubject, fieldManagerFlag, patchSubject, strategic, type Subject } from "../each.ts"
-import { CommandError, listedText, misuse, refuse, type Trouble } from "../../command-kit/errors.ts"
+import { CommandError, messageForError, usageError, commandError, type Failure } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 import { existingTaints, parseTaints, reorganizeTaints, type Taint, type TaintChanges } from "../taints.ts"
 import { kindOf } from "../targets.ts"
@@ -25,8 +25,8 @@ export const taint: Command = {
   ],
   *run(call) {
     const { resources, words } = split(call.args)
-    if (resources.length === 0) throw refuse("one or more resources must be specified as <resource> <name>")
-    if (words.length === 0) throw refuse("at least one taint update is required")
+    if (resources.length === 0) throw commandError("one or more resources must be specified as <resource> <name>")
+    if (words.length === 0) throw commandError("at least one taint update is required")
     const changes = read(words)
     yield* check(call, resources, changes)
     const [, ...names] = resources
@@ -40,7 +40,7 @@ function split(args: readonly string[]): { readonly resources: readonly string[]
   const first = args.findIndex(isTaint)
   if (first < 0) return { resources: args, words: [] }
   const stray = args.slice(first).find((word) => !isTaint(word))
-  if (stray !== undefined) throw refuse(`all resources must be specified before taint changes: ${stray}`)
+  if (stray !== undefined) throw commandError(`all resources must be specified before taint changes: ${stray}`)
   return { resources: args.slice(0, first), words: args.slice(first) }
 }
 
@@ -49,27 +49,30 @@ function read(words: readonly string[]): TaintChanges {
     return parseTaints(words)
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
-    throw misuse("taint", error.troubles.map(listedText).join(""))
+    throw usageError("taint", error.failures.map(messageForError).join(""))
   }
 }
 
 function* check(call: Call, [type = "", ...names]: readonly string[], { added, removed }: TaintChanges): Run<void> {
   const kind = yield* kindOf(call, type)
-  if (kind.kind !== "Node") throw refuse(`invalid resource type ${type.toLowerCase()}, only node types are supported`)
+  if (kind.kind !== "Node")
+    throw commandError(`invalid resource type ${type.toLowerCase()}, only node types are supported`)
   const clashes = added.flatMap((own) =>
     removed
       .filter((gone) => gone.key === own.key && (gone.effect === "" || gone.effect === own.effect))
       .map(({ key, effect }) => `${key}=${effect}`),
   )
   if (clashes.length > 0)
-    throw refuse(`can not both modify and remove the following taint(s) in the same command: ${clashes.join(", ")}`)
+    throw commandError(
+      `can not both modify and remove the following taint(s) in the same command: ${clashes.join(", ")}`,
+    )
   const [all, selector] = [call.flags.bool("all"), call.flags.text("selector")]
-  if (all && selector !== "") throw refuse("setting 'all' parameter with a non empty selector is prohibited")
+  if (all && selector !== "") throw commandError("setting 'all' parameter with a non empty selector is prohibited")
   if (!all && selector === "" && names.length === 0)
-    throw refuse("at least one resource name must be specified since 'all' parameter is not set")
+    throw commandError("at least one resource name must be specified since 'all' parameter is not set")
 }
 
-function* taintOne(call: Call, { kind, ...subject }: Subject, changes: TaintChanges): Run<Trouble | undefined> {
+function* taintOne(call: Call, { kind, ...subject }: Subject, changes: TaintChanges): Run<Failure | undefined> {
   const before = asTyped(kind, subject.object as unknown as JsonObject)
   const { taints: own = [] } = before["spec"] as unknown as { readonly taints?: readonly Taint[] }
   const overwrite = call.flags.bool("overwrite")
@@ -92,9 +95,9 @@ function* taintOne(call: Call, { kind, ...subject }: Subject, changes: TaintChan
     return undefined
   }
   const patch = diffStrategic({ ...before }, { ...after }, patchSchemaOf(definitionOf("v1/Node"))) as JsonObject
-  const answer = yield* patchSubject(call, { kind, ...subject }, patch, strategic, dryRunOf(call))
-  if (!answer.ok) return answer.trouble
+  const response = yield* patchSubject(call, { kind, ...subject }, patch, strategic, dryRunOf(call))
+  if (!response.ok) return response.failure
   // Like the real kubectl, this prints no dry-run suffix.
-  yield* report(call, kind, answer.body as JsonObject, done, "none")
+  yield* report(call, kind, response.body as JsonObject, done, "none")
   return undefined
 }

@@ -6,10 +6,10 @@ import type { ResourceType } from "../../api/resource-type.ts"
 import { formatDuration } from "../../base/duration.ts"
 import { addQuantity, milliValue, quantityOf, wholeValue, type Quantity } from "../../base/quantity.ts"
 import { minutes, type Micros } from "../../base/time.ts"
-import { complain, instantNow, print, type Run } from "../../command-kit/asks.ts"
+import { printError, instantNow, print, type Run } from "../../command-kit/asks.ts"
 import { selectorFlag, type Call, type Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
-import { CommandError, misuse, refuse } from "../../command-kit/errors.ts"
+import { CommandError, usageError, commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
 import { tableStyle, tabulate } from "../../command-kit/tabwriter.ts"
 
@@ -28,8 +28,8 @@ export const topNode: Command = {
   flags: [...commonFlags, { name: "show-capacity", type: "bool" }],
   *run(call) {
     const { flags, args } = call
-    const metrics = (yield* measured(call, "node [NAME | -l label]", nodeMetrics, "")) as readonly NodeMetrics[]
-    if (metrics.length === 0) throw refuse("metrics not available yet")
+    const metrics = (yield* fetchMetrics(call, "node [NAME | -l label]", nodeMetrics, "")) as readonly NodeMetrics[]
+    if (metrics.length === 0) throw commandError("metrics not available yet")
     const kind = compiledIn("v1", "Node")
     const nodes = (
       args[0] === undefined
@@ -49,13 +49,13 @@ export const topNode: Command = {
         ...(swap ? [unknown, unknown] : []),
       ]
     })
-    const silent = nodes
+    const withoutMetrics = nodes
       .filter(({ metadata }) => !metrics.some((each) => each.metadata.name === metadata.name))
       .map(({ metadata }) => [metadata.name, ...Array.from({ length: swap ? 6 : 4 }, () => unknown)])
     yield* table(
       call,
       ["NAME", "CPU(cores)", "CPU(%)", "MEMORY(bytes)", "MEMORY(%)", ...(swap ? ["SWAP(bytes)", "SWAP(%)"] : [])],
-      [...lines, ...silent],
+      [...lines, ...withoutMetrics],
     )
   },
 }
@@ -73,16 +73,18 @@ export const topPod: Command = {
   ],
   *run(call) {
     const { flags, namespace } = call
-    const everywhere = flags.bool("all-namespaces")
-    const metrics = (yield* measured(
+    const allNamespaces = flags.bool("all-namespaces")
+    const metrics = (yield* fetchMetrics(
       call,
       "pod [NAME | -l label]",
       podMetrics,
-      everywhere ? "" : namespace,
+      allNamespaces ? "" : namespace,
     )) as readonly PodMetrics[]
     if (metrics.length === 0) {
-      yield* whyNone(call, everywhere ? "" : namespace)
-      return yield* complain(everywhere ? "No resources found\n" : `No resources found in ${namespace} namespace.\n`)
+      yield* verifyEmptyMetrics(call, allNamespaces ? "" : namespace)
+      return yield* printError(
+        allNamespaces ? "No resources found\n" : `No resources found in ${namespace} namespace.\n`,
+      )
     }
     const resources = ["cpu", "memory", ...(flags.bool("show-swap") ? ["swap"] : [])]
     const by = flags.text("sort-by")
@@ -91,9 +93,9 @@ export const topPod: Command = {
     const lines = sorted(
       metrics,
       by,
-      ({ metadata }) => `${everywhere ? `${metadata.namespace}/` : ""}${metadata.name}`,
+      ({ metadata }) => `${allNamespaces ? `${metadata.namespace}/` : ""}${metadata.name}`,
     ).flatMap((pod): readonly (readonly string[])[] => {
-      const place = everywhere ? [pod.metadata.namespace ?? ""] : []
+      const place = allNamespaces ? [pod.metadata.namespace ?? ""] : []
       if (!flags.bool("containers")) return [[...place, pod.metadata.name, ...amounts(pod)]]
       return sorted(
         pod.containers.map((container) => ({ ...pod, containers: [container] })),
@@ -102,7 +104,7 @@ export const topPod: Command = {
       ).map((each) => [...place, pod.metadata.name, nameOf(each), ...amounts(each)])
     })
     const header = [
-      ...(everywhere ? ["NAMESPACE"] : []),
+      ...(allNamespaces ? ["NAMESPACE"] : []),
       ...(flags.bool("containers") ? ["POD"] : []),
       "NAME",
       "CPU(cores)",
@@ -119,20 +121,20 @@ export const topPod: Command = {
 const nameOf = ({ containers }: PodMetrics): string => containers[0]?.name ?? ""
 
 /** Fetches the metrics of the named or selected objects from the Metrics API. */
-function* measured(call: Call, usage: string, kind: ResourceType, namespace: string): Run<readonly ApiObject[]> {
+function* fetchMetrics(call: Call, usage: string, kind: ResourceType, namespace: string): Run<readonly ApiObject[]> {
   const { flags, args, client, command, discovery } = call
   const by = flags.text("sort-by")
   const [labelSelector, fieldSelector] = [flags.text("selector"), flags.text("field-selector")]
-  if (args.length > 1) throw misuse(command, usage)
-  if (by !== "" && by !== "cpu" && by !== "memory") throw refuse("--sort-by accepts only cpu or memory")
+  if (args.length > 1) throw usageError(command, usage)
+  if (by !== "" && by !== "cpu" && by !== "memory") throw commandError("--sort-by accepts only cpu or memory")
   if (args.length > 0 && (labelSelector !== "" || fieldSelector !== ""))
-    throw refuse(
+    throw commandError(
       kind.namespaced
         ? "only one of NAME or selector can be provided"
         : "only one of NAME or --selector can be provided",
     )
   if (!(yield* discovery.find(({ all }) => all.find(({ group }) => group === kind.group))))
-    throw refuse("Metrics API not available")
+    throw commandError("Metrics API not available")
   if (args[0] !== undefined) return [yield* objectNamed(call, kind, args[0], namespace)]
   return (yield* client.list(kind, namespace, {
     limit: undefined,
@@ -143,14 +145,14 @@ function* measured(call: Call, usage: string, kind: ResourceType, namespace: str
 
 function* objectNamed({ client }: Call, kind: ResourceType, name: string, namespace = ""): Run<ApiObject> {
   const found = yield* client.get(kind, namespace, name)
-  if (!found.ok) throw new CommandError([found.trouble])
+  if (!found.ok) throw new CommandError([found.failure])
   return found.body as unknown as ApiObject
 }
 
-const patience = minutes(2)
+const metricsCreationDelay = minutes(2)
 
 /** Throws an error if Pods exist but have no metrics. Upstream: verifyEmptyMetrics. */
-function* whyNone({ client, flags }: Call, namespace: string): Run<void> {
+function* verifyEmptyMetrics({ client, flags }: Call, namespace: string): Run<void> {
   const { items } = yield* client.list(compiledIn("v1", "Pod"), namespace, {
     labelSelector: flags.text("selector") || undefined,
     fieldSelector: flags.text("field-selector") || undefined,
@@ -158,10 +160,12 @@ function* whyNone({ client, flags }: Call, namespace: string): Run<void> {
   const now = yield* instantNow()
   for (const { metadata } of items) {
     const age = (now - (parseInstant(metadata.creationTimestamp ?? "") ?? now)) as Micros
-    if (age > patience)
-      throw refuse(`Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${formatDuration(age)}`)
+    if (age > metricsCreationDelay)
+      throw commandError(
+        `Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${formatDuration(age)}`,
+      )
   }
-  if (items.length > 0) throw refuse("metrics not available yet")
+  if (items.length > 0) throw commandError("metrics not available yet")
 }
 
 /** Sorts by the usage of the given resource, highest first, or else by name. */

@@ -3,7 +3,7 @@ import type { JsonObject } from "../../base/json.ts"
 import { formatRelease, simulatedRelease, type Release } from "../../base/release.ts"
 import { print } from "../../command-kit/asks.ts"
 import { outputFlag, type Command } from "../command.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import { kustomizeVersion } from "../kustomize/command.ts"
 import { toYaml } from "../../api/yaml-writer.ts"
 
@@ -27,10 +27,10 @@ export const version: Command = {
   *run(call) {
     const clientVersion = versionInfo(call.release ?? simulatedRelease)
     const output = call.flags.text("output")
-    if (call.args.length > 0) throw refuse(`extra arguments: [${call.args.join(" ")}]`)
-    if (!["", "json", "yaml"].includes(output)) throw refuse("--output must be 'yaml' or 'json'")
-    const answer = call.flags.bool("client") ? undefined : yield* call.client.attempt("GET", "/version")
-    const serverVersion = answer?.ok ? (answer.body as JsonObject) : undefined
+    if (call.args.length > 0) throw commandError(`extra arguments: [${call.args.join(" ")}]`)
+    if (!["", "json", "yaml"].includes(output)) throw commandError("--output must be 'yaml' or 'json'")
+    const response = call.flags.bool("client") ? undefined : yield* call.client.attempt("GET", "/version")
+    const serverVersion = response?.ok ? (response.body as JsonObject) : undefined
     const all = { clientVersion, kustomizeVersion, ...(serverVersion ? { serverVersion } : {}) }
     if (output === "json") yield* print(`${JSON.stringify(all, null, 2)}\n`)
     else if (output === "yaml") yield* print(`${toYaml(all)}\n`)
@@ -40,6 +40,6 @@ export const version: Command = {
         `Client Version: ${textAt(clientVersion, "gitVersion")}\nKustomize Version: ${kustomizeVersion}\n${server}`,
       )
     }
-    if (answer && !answer.ok) throw new CommandError([answer.trouble])
+    if (response && !response.ok) throw new CommandError([response.failure])
   },
 }

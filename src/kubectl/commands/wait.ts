@@ -4,17 +4,17 @@ import type { ApiObject, WatchEvent } from "../../api/meta.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import { micros, millis, seconds, type Micros } from "../../base/time.ts"
 import { instantNow, week, type Run } from "../../command-kit/asks.ts"
-import { isMissing } from "../client.ts"
+import { isNotFound } from "../client.ts"
 import { allFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
-import { CommandError, refuse, type Trouble } from "../../command-kit/errors.ts"
+import { CommandError, commandError, type Failure } from "../../command-kit/errors.ts"
 import { readManifests } from "../manifests.ts"
 import { report } from "../output.ts"
-import { reading } from "../printers.ts"
+import { parseOrFail } from "../printers.ts"
 import { relaxedPath } from "../print/custom-columns.ts"
 import { JsonPath } from "../../api/jsonpath/evaluate.ts"
 import { JsonPathError } from "../../api/jsonpath/nodes.ts"
-import { chosen, type Target } from "../targets.ts"
-import { follow, pause, untilGone } from "../waiting.ts"
+import { selectTargets, type Target } from "../targets.ts"
+import { watchUntil, pause, untilGone } from "../waiting.ts"
 
 /**
  * `kubectl wait --for=…`: waits until objects meet a condition, exist or are deleted. All objects share one timeout.
@@ -34,24 +34,24 @@ export const wait: Command = {
   ],
   *run(call) {
     const goals = goalsOf(call.flags.list("for"))
-    const said = call.flags.duration("timeout", seconds(30))
-    const end = (yield* instantNow()) + (said < 0 ? week : said)
-    if (goals.some(({ type }) => type === "create")) yield* untilThere(call, end)
+    const given = call.flags.duration("timeout", seconds(30))
+    const end = (yield* instantNow()) + (given < 0 ? week : given)
+    if (goals.some(({ type }) => type === "create")) yield* waitForCreation(call, end)
     const deletes = goals.some(({ type }) => type === "delete")
-    const troubles: Trouble[] = []
+    const failures: Failure[] = []
     const { targets, missing } = yield* targetsOf(call, deletes)
-    troubles.push(...missing)
-    let isOver = false
+    failures.push(...missing)
+    let timedOut = false
     for (const target of targets) {
-      const trouble: Trouble | undefined = isOver
-        ? late(target, false)
-        : yield* waitOne(call, target, goals, end, said === 0)
-      if (trouble) troubles.push(trouble)
+      const failure: Failure | undefined = timedOut
+        ? timeoutFailure(target, false)
+        : yield* waitOne(call, target, goals, end, given === 0)
+      if (failure) failures.push(failure)
       // After one object times out, all later ones time out too, whatever their state.
-      isOver ||= said !== 0 && trouble?.type === "text" && trouble.message === textOf(late(target, false))
+      timedOut ||= given !== 0 && failure?.type === "text" && failure.message === textOf(timeoutFailure(target, false))
     }
-    if (troubles.length > 0) throw new CommandError(troubles)
-    if (targets.length === 0 && !deletes) throw refuse("no matching resources found")
+    if (failures.length > 0) throw new CommandError(failures)
+    if (targets.length === 0 && !deletes) throw commandError("no matching resources found")
   },
 }
 
@@ -63,7 +63,7 @@ type Goal =
   | { readonly type: "state"; readonly isMet: (object: ApiObject) => boolean }
 
 function goalsOf(conditions: readonly string[]): readonly Goal[] {
-  if (conditions.length === 0) throw refuse("unrecognized condition: []")
+  if (conditions.length === 0) throw commandError("unrecognized condition: []")
   return conditions.map(goalOf)
 }
 
@@ -79,22 +79,24 @@ function goalOf(text: string): Goal {
     }
   }
   if (text.startsWith("jsonpath=")) return { type: "state", isMet: fieldIs(text.slice("jsonpath=".length)) }
-  throw refuse(`unrecognized condition: ${goQuote(text)}`)
+  throw commandError(`unrecognized condition: ${goQuote(text)}`)
 }
 
 /** Parses `{.status.phase}=Running`: a path and its expected value. Without a value, the field only has to exist. */
 function fieldIs(text: string): (object: ApiObject) => boolean {
   // A filter may hold "==".
-  const [path = "", said, ...more] = text.split(/(?<!=)=(?!=)/)
-  const value = said?.replaceAll(/^['"]+|['"]+$/g, "")
+  const [path = "", given, ...more] = text.split(/(?<!=)=(?!=)/)
+  const value = given?.replaceAll(/^['"]+|['"]+$/g, "")
   if (more.length > 0)
-    throw refuse(
+    throw commandError(
       "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
     )
   if (value === "")
-    throw refuse("jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3")
-  if (path === "") throw refuse("jsonpath expression cannot be empty")
-  const reader = reading(
+    throw commandError(
+      "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
+    )
+  if (path === "") throw commandError("jsonpath expression cannot be empty")
+  const reader = parseOrFail(
     () => new JsonPath(relaxedPath(path), { allowMissingKeys: true }),
     JsonPathError,
     (why) => why,
@@ -104,8 +106,9 @@ function fieldIs(text: string): (object: ApiObject) => boolean {
     const [[first, ...more] = []] = found
     if (first === undefined) return false
     if (value === undefined) return true
-    if (found.length > 1 || more.length > 0) throw refuse("given jsonpath expression matches more than one value")
-    if (typeof first === "object") throw refuse("jsonpath leads to a nested object or list which is not supported")
+    if (found.length > 1 || more.length > 0) throw commandError("given jsonpath expression matches more than one value")
+    if (typeof first === "object")
+      throw commandError("jsonpath leads to a nested object or list which is not supported")
     return String(first) === value.trim()
   }
 }
@@ -130,105 +133,105 @@ function hasCondition(object: ApiObject, name: string, status: string): boolean 
 }
 
 /** The polling interval while waiting for objects to be created. */
-const lookEvery = millis(500)
+const pollInterval = millis(500)
 
-function* untilThere(call: Call, end: number): Run<void> {
+function* waitForCreation(call: Call, end: number): Run<void> {
   for (;;) {
     const { targets, missing } = yield* targetsOf(call, false)
-    const other = missing.filter((trouble) => !isMissing(trouble))
+    const other = missing.filter((failure) => !isNotFound(failure))
     if (other.length > 0) throw new CommandError(other)
     if (targets.length > 0 && missing.length === 0) return
     const left = end - (yield* instantNow())
-    if (left <= 0 || !(yield* pause(Math.min(lookEvery, left) as Micros)))
-      throw refuse("timed out waiting for the condition")
+    if (left <= 0 || !(yield* pause(Math.min(pollInterval, left) as Micros)))
+      throw commandError("timed out waiting for the condition")
   }
 }
 
-type Waited = Target & { readonly object: ApiObject }
+type WaitTarget = Target & { readonly object: ApiObject }
 
 function* targetsOf(
   call: Call,
   ignoresMissing: boolean,
-): Run<{ readonly targets: readonly Waited[]; readonly missing: readonly Trouble[] }> {
-  const everywhere = call.flags.bool("all-namespaces") ? { ...call, namespace: "" } : call
+): Run<{ readonly targets: readonly WaitTarget[]; readonly missing: readonly Failure[] }> {
+  const allNamespaces = call.flags.bool("all-namespaces") ? { ...call, namespace: "" } : call
   const found: readonly (Target & { readonly object?: ApiObject | JsonObject })[] = call.flags.given("filename")
     ? (yield* readManifests(call)).manifests.map(({ kind, namespace, name }) => ({ kind, namespace, name }))
-    : yield* chosen(everywhere, call.args)
-  const targets: Waited[] = []
-  const missing: Trouble[] = []
+    : yield* selectTargets(allNamespaces, call.args)
+  const targets: WaitTarget[] = []
+  const missing: Failure[] = []
   for (const { object, ...target } of found) {
-    const answer = object ? undefined : yield* call.client.get(target.kind, target.namespace, target.name)
-    if (!answer || answer.ok)
-      targets.push({ ...target, object: (answer ? answer.body : object) as unknown as ApiObject })
-    else if (!(ignoresMissing && isMissing(answer.trouble))) missing.push(answer.trouble)
+    const response = object ? undefined : yield* call.client.get(target.kind, target.namespace, target.name)
+    if (!response || response.ok)
+      targets.push({ ...target, object: (response ? response.body : object) as unknown as ApiObject })
+    else if (!(ignoresMissing && isNotFound(response.failure))) missing.push(response.failure)
   }
   return { targets, missing }
 }
 
 function* waitOne(
   call: Call,
-  target: Waited,
+  target: WaitTarget,
   goals: readonly Goal[],
   end: number,
   once: boolean,
-): Run<Trouble | undefined> {
+): Run<Failure | undefined> {
   for (const goal of goals) {
     const left = (end - (yield* instantNow())) as Micros
-    const result = yield* reached(call, target, goal, left, once)
-    if ("trouble" in result) return result.trouble
+    const result = yield* waitForGoal(call, target, goal, left, once)
+    if ("failure" in result) return result.failure
     yield* report(call, target.kind, result.object as unknown as JsonObject, "condition met", "none")
   }
   return undefined
 }
 
-const textOf = (trouble: Trouble): string => (trouble.type === "text" ? trouble.message : "")
+const textOf = (failure: Failure): string => (failure.type === "text" ? failure.message : "")
 
-const late = ({ kind, name }: Target, once: boolean): Trouble => ({
+const timeoutFailure = ({ kind, name }: Target, once: boolean): Failure => ({
   type: "text",
   message: once
     ? `condition not met for ${kind.plural}/${name}`
     : `timed out waiting for the condition on ${kind.plural}/${name}`,
 })
 
-type Reached = { readonly object: ApiObject } | { readonly trouble: Trouble }
+type WaitResult = { readonly object: ApiObject } | { readonly failure: Failure }
 
-function* reached(call: Call, target: Waited, goal: Goal, left: Micros, once: boolean): Run<Reached> {
+function* waitForGoal(call: Call, target: WaitTarget, goal: Goal, left: Micros, once: boolean): Run<WaitResult> {
   switch (goal.type) {
     case "create":
       return { object: target.object }
     case "delete":
       return (yield* untilGone(call, target, target.object.metadata.uid, once ? micros(0) : left))
         ? { object: target.object }
-        : { trouble: late(target, once) }
+        : { failure: timeoutFailure(target, once) }
     case "state":
-      return yield* inState(call, target, goal.isMet, left, once)
+      return yield* waitForState(call, target, goal.isMet, left, once)
     default:
       return unreachable(goal)
   }
 }
 
-function* inState(
+function* waitForState(
   call: Call,
-  target: Waited,
+  target: WaitTarget,
   isMet: (object: ApiObject) => boolean,
   left: Micros,
   once: boolean,
-): Run<Reached> {
+): Run<WaitResult> {
   let last = target.object
   // eslint-disable-next-line require-yield -- other waits have something to say on the way
-  const judge = function* ({ type, object }: WatchEvent): Run<boolean> {
+  const onEvent = function* ({ type, object }: WatchEvent): Run<boolean> {
     last = object
     return type !== "DELETED" && isMet(object)
   }
   const now = yield* call.client.get(target.kind, target.namespace, target.name)
-  if (!now.ok) return { trouble: now.trouble }
+  if (!now.ok) return { failure: now.failure }
   try {
-    if (yield* judge({ type: "MODIFIED", object: now.body as unknown as ApiObject })) return { object: last }
-    if (!once && left > 0 && (yield* follow(call, target, last.metadata.resourceVersion ?? "", left, judge)))
+    if (yield* onEvent({ type: "MODIFIED", object: now.body as unknown as ApiObject })) return { object: last }
+    if (!once && left > 0 && (yield* watchUntil(call, target, last.metadata.resourceVersion ?? "", left, onEvent)))
       return { object: last }
-    return { trouble: late(target, once) }
+    return { failure: timeoutFailure(target, once) }
   } catch (error) {
-    if (error instanceof CommandError && error.troubles[0]) return { trouble: error.troubles[0] }
+    if (error instanceof CommandError && error.failures[0]) return { failure: error.failures[0] }
     throw error
   }
 }

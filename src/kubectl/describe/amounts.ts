@@ -23,13 +23,13 @@ export function podAmounts({ spec }: Pod, what: "requests" | "limits"): Amounts 
   for (const container of spec.initContainers ?? []) {
     const own = listOf(container.resources?.[what])
     if (isSidecar(container)) sidecars = sum(sidecars, own)
-    starting = most(starting, isSidecar(container) ? sidecars : sum(own, sidecars))
+    starting = maxAmounts(starting, isSidecar(container) ? sidecars : sum(own, sidecars))
   }
   const running = (spec.containers ?? []).reduce(
     (all, container: Container) => sum(all, listOf(container.resources?.[what])),
     sidecars,
   )
-  const containers = most(running, starting)
+  const containers = maxAmounts(running, starting)
   const whole = new Map([...containers, ...listOf(spec.resources?.[what])])
   const overhead = listOf(spec.overhead)
   return what === "requests"
@@ -43,7 +43,7 @@ export function sum(a: Amounts, b: Amounts): Amounts {
   return all
 }
 
-function most(a: Amounts, b: Amounts): Amounts {
+function maxAmounts(a: Amounts, b: Amounts): Amounts {
   const all = new Map(a)
   for (const [name, amount] of b)
     if (!all.has(name) || compareQuantity(amount, all.get(name) ?? zero) > 0) all.set(name, amount)

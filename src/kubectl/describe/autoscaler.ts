@@ -87,9 +87,9 @@ function metricText(
 }
 
 type Target = NonNullable<Metric["resource"]>["target"]
-type Reached = NonNullable<Current["resource"]>["current"] | undefined
+type CurrentValue = NonNullable<Current["resource"]>["current"] | undefined
 
-function amountText(target: Target, current: Reached): string {
+function amountText(target: Target, current: CurrentValue): string {
   if (target.averageValue !== undefined) return `:\t${current?.averageValue ?? unknown} / ${target.averageValue}`
   const share =
     current?.averageUtilization === undefined
@@ -98,7 +98,7 @@ function amountText(target: Target, current: Reached): string {
   return `  (as a percentage of request):\t${share} / ${target.averageUtilization === undefined ? "<auto>" : `${target.averageUtilization}%`}`
 }
 
-const valueText = (target: Target, current: Reached): string =>
+const valueText = (target: Target, current: CurrentValue): string =>
   target.averageValue === undefined
     ? `(target value):\t${current?.value ?? unknown} / ${target.value ?? ""}`
     : `(target average value):\t${current?.averageValue ?? unknown} / ${target.averageValue}`

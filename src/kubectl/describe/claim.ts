@@ -3,7 +3,7 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { accessModesText, storageClassOf } from "../../api/kinds/core/volume-columns.ts"
 import type { ApiObject, Served } from "../../api/meta.ts"
 import { byText } from "../../api/go-json.ts"
-import { related, type Describer } from "./describer.ts"
+import { listRelated, type Describer } from "./describer.ts"
 import { dateText, goList, headLines, listLines, metaLines, sinceText, type Lines } from "./text.ts"
 
 type Claim = Served<IPersistentVolumeClaim>
@@ -12,10 +12,10 @@ export const claimDescriber: Describer = {
   kind: "PersistentVolumeClaim",
   group: "",
   events: true,
-  *lines(object, surroundings) {
+  *lines(object, ctx) {
     const claim = object as ApiObject as Claim
     const { metadata, spec = {}, status = {} } = claim
-    const pods = yield* related<Pod>(surroundings, "pods", metadata.namespace ?? "", {})
+    const pods = yield* listRelated<Pod>(ctx, "pods", metadata.namespace ?? "", {})
     const users = pods.filter((pod) =>
       (pod.spec.volumes ?? []).some((volume) => volume.persistentVolumeClaim?.claimName === metadata.name),
     )
@@ -23,7 +23,7 @@ export const claimDescriber: Describer = {
     return [
       ...headLines(claim),
       `StorageClass:\t${storageClassOf(claim)}`,
-      `Status:\t${metadata.deletionTimestamp ? `Terminating (lasts ${sinceText(metadata.deletionTimestamp, surroundings.now)})` : (status.phase ?? "")}`,
+      `Status:\t${metadata.deletionTimestamp ? `Terminating (lasts ${sinceText(metadata.deletionTimestamp, ctx.now)})` : (status.phase ?? "")}`,
       `Volume:\t${spec.volumeName ?? ""}`,
       ...metaLines(claim),
       `Finalizers:\t${goList(metadata.finalizers)}`,

@@ -3,7 +3,7 @@ import { instant, parseInstant, type Instant } from "../../base/instant.ts"
 import type { Container, ContainerStatus, Pod } from "../../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import { compareQuantity } from "../../base/quantity.ts"
-import { stillStore } from "../../testing/still-store.ts"
+import { snapshotServer } from "../../testing/still-store.ts"
 import { testCases } from "../../testing/known-failures.ts"
 import { describeTable } from "../../testing/tables.ts"
 import { runAgainst } from "../drive.ts"
@@ -23,14 +23,14 @@ function described(
 ): string {
   const object = { apiVersion, kind, ...given } as ApiObject
   const metadata = { uid: "1", ...object.metadata, name: object.metadata?.name ?? "bar" }
-  const store = stillStore([{ ...object, metadata }, ...(others as readonly ApiObject[])])
-  const said = runAgainst(
+  const store = snapshotServer([{ ...object, metadata }, ...(others as readonly ApiObject[])])
+  const result = runAgainst(
     { argv: ["describe", kind, metadata.name, "-n", metadata.namespace ?? "default", ...flags] },
     store,
     now,
   )
-  expect(said.stderr).toBe("")
-  return said.stdout.replace(/^Not Simulated:\n(?: {2}.*\n)+/m, "")
+  expect(result.stderr).toBe("")
+  return result.stdout.replace(/^Not Simulated:\n(?: {2}.*\n)+/m, "")
 }
 
 const podText = (pod: object): string =>
@@ -173,18 +173,20 @@ const checks: Readonly<Record<string, (value: Value, now: Instant) => void>> = {
 }
 
 /** Recording times are in whole seconds, and the times in the rows are slightly later. */
-const momentOf = (recordedAt: unknown): Instant =>
+const recordingTime = (recordedAt: unknown): Instant =>
   instant((parseInstant(typeof recordedAt === "string" ? recordedAt : "") ?? 0) + 500_000)
 
 /** Known failures: a row without a recording time, and a volume type that was removed from Kubernetes. */
-const otherwise: readonly string[] = [16, 19].map((row) => `kubectl_pkg_describe/TestPersistentVolumeDescriber/${row}`)
+const skippedCases: readonly string[] = [16, 19].map(
+  (row) => `kubectl_pkg_describe/TestPersistentVolumeDescriber/${row}`,
+)
 
 describeTable("describe", (cases) => {
   testCases(
-    otherwise,
+    skippedCases,
     cases.flatMap(({ id, test: name = "", value, recordedAt }) => {
       const check = checks[name]
-      return check ? [[id, () => check(value as unknown as Value, momentOf(recordedAt))] as const] : []
+      return check ? [[id, () => check(value as unknown as Value, recordingTime(recordedAt))] as const] : []
     }),
   )
   test("most upstream cases cover kinds that have a describer", () => {

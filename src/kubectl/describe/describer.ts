@@ -8,7 +8,7 @@ import type { Call } from "../command.ts"
 import { sinceText, type Lines } from "./text.ts"
 
 /** The context that a describer receives along with the object. */
-export interface Surroundings {
+export interface DescribeContext {
   readonly call: Call
   readonly kind: ResourceType
   readonly now: Instant
@@ -20,7 +20,7 @@ export interface Describer {
   readonly group: string
   /** Whether to show the object's Events. Some kinds do not. */
   readonly events: boolean
-  lines(object: ApiObject, surroundings: Surroundings): Run<Lines>
+  lines(object: ApiObject, ctx: DescribeContext): Run<Lines>
 }
 
 /** Builds a describer that needs only the object itself and sends no requests. */
@@ -40,8 +40,8 @@ export const plainDescriber = <T extends ApiObject>(
 })
 
 /** Lists related objects of another kind. */
-export function* related<T extends ApiObject>(
-  { call }: Surroundings,
+export function* listRelated<T extends ApiObject>(
+  { call }: DescribeContext,
   plural: string,
   namespace: string,
   query: Readonly<Record<string, string>>,
@@ -53,7 +53,7 @@ export function* related<T extends ApiObject>(
 }
 
 /** The Events of an object, sorted by the time they were last seen. */
-export function* eventLines(surroundings: Surroundings, { kind, metadata }: ApiObject): Run<Lines> {
+export function* eventLines(ctx: DescribeContext, { kind, metadata }: ApiObject): Run<Lines> {
   const mirrored = metadata.annotations?.["kubernetes.io/config.mirror"]
   const fields = {
     "involvedObject.name": metadata.name,
@@ -65,9 +65,9 @@ export function* eventLines(surroundings: Surroundings, { kind, metadata }: ApiO
     .filter(([field, value]) => value !== "" || field === "involvedObject.namespace")
     .map(([field, value]) => `${field}=${value}`)
     .join(",")
-  const events = yield* related<Event>(surroundings, "events", metadata.namespace ?? "", { fieldSelector: selector })
+  const events = yield* listRelated<Event>(ctx, "events", metadata.namespace ?? "", { fieldSelector: selector })
   if (events.length === 0) return ["Events:\t<none>"]
-  const lines = events.toSorted((a, b) => lastOf(a) - lastOf(b)).map((event) => eventLine(event, surroundings.now))
+  const lines = events.toSorted((a, b) => lastOf(a) - lastOf(b)).map((event) => eventLine(event, ctx.now))
   return ["Events:", "  Type\tReason\tAge\tFrom\tMessage", "  ----\t------\t----\t----\t-------", ...lines]
 }
 
@@ -83,6 +83,6 @@ export function eventAge({ eventTime, firstTimestamp, lastTimestamp, count = 0, 
 
 function eventLine(event: Event, now: Instant): string {
   const { type = "", reason = "", source, reportingComponent = "", message = "", involvedObject } = event
-  const said = involvedObject?.fieldPath ? `${involvedObject.fieldPath}: ${message.trim()}` : message.trim()
-  return `  ${type}\t${reason}\t${eventAge(event, now)}\t${source?.component || reportingComponent}\t${said}`
+  const text = involvedObject?.fieldPath ? `${involvedObject.fieldPath}: ${message.trim()}` : message.trim()
+  return `  ${type}\t${reason}\t${eventAge(event, now)}\t${source?.component || reportingComponent}\t${text}`
 }

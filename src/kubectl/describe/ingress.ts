@@ -5,7 +5,7 @@ import type { ApiObject, Served } from "../../api/meta.ts"
 import type { Run } from "../../command-kit/asks.ts"
 import { reasonText } from "../../command-kit/errors.ts"
 import { byText } from "../../api/go-json.ts"
-import { plainDescriber, related, type Describer, type Surroundings } from "./describer.ts"
+import { plainDescriber, listRelated, type Describer, type DescribeContext } from "./describer.ts"
 import { endpointsText } from "./service.ts"
 import { annotationLines, labelLines, metaLines, type Lines } from "./text.ts"
 
@@ -16,12 +16,10 @@ const ingressDescriber: Describer = {
   kind: "Ingress",
   group: "networking.k8s.io",
   events: true,
-  *lines(object, surroundings) {
+  *lines(object, ctx) {
     const { metadata, spec = {}, status } = object as ApiObject as Ingress
     const namespace = metadata.namespace ?? ""
-    const fallback = spec.defaultBackend
-      ? yield* backendText(surroundings, namespace, spec.defaultBackend)
-      : "<default>"
+    const fallback = spec.defaultBackend ? yield* backendText(ctx, namespace, spec.defaultBackend) : "<default>"
     const addresses = new Set(
       (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname = "" }) => ip || hostname).filter(Boolean),
     )
@@ -30,7 +28,7 @@ const ingressDescriber: Describer = {
       if (!http) continue
       rules.push(`  ${host || "*"}\t`)
       for (const { path = "", backend } of http.paths)
-        rules.push(`    \t${path} \t${yield* backendText(surroundings, namespace, backend)}`)
+        rules.push(`    \t${path} \t${yield* backendText(ctx, namespace, backend)}`)
     }
     return [
       `Name:\t${metadata.name}`,
@@ -61,21 +59,21 @@ const tlsLines = (entries: NonNullable<Ingress["spec"]>["tls"] = []): Lines =>
       ]
 
 /** Formats a backend with its current endpoints. */
-function* backendText(surroundings: Surroundings, namespace: string, { service, resource }: Backend): Run<string> {
+function* backendText(ctx: DescribeContext, namespace: string, { service, resource }: Backend): Run<string> {
   if (resource) return `APIGroup: ${resource.apiGroup ?? "<none>"}, Kind: ${resource.kind}, Name: ${resource.name}`
   if (!service) return ""
   const { name, port } = service
   const where = `${name}:${port?.number || (port?.name ?? "")}`
-  const slices = yield* related<EndpointSlice>(surroundings, "endpointslices", namespace, {
+  const slices = yield* listRelated<EndpointSlice>(ctx, "endpointslices", namespace, {
     labelSelector: `kubernetes.io/service-name=${name}`,
   })
-  const attempt = yield* surroundings.call.client.attempt("GET", `/api/v1/namespaces/${namespace}/services/${name}`)
-  if (!attempt.ok) return `${where} (<error: ${reasonText(attempt.trouble)}>)`
+  const attempt = yield* ctx.call.client.attempt("GET", `/api/v1/namespaces/${namespace}/services/${name}`)
+  if (!attempt.ok) return `${where} (<error: ${reasonText(attempt.failure)}>)`
   const ports = (attempt.body as unknown as Service).spec?.ports ?? []
-  const meant = ports.findLast((each) =>
+  const servicePort = ports.findLast((each) =>
     port?.number ? each.port === port.number : port?.name !== undefined && each.name === port.name,
   )
-  return `${where} (${endpointsText(slices, meant?.name ?? "")})`
+  return `${where} (${endpointsText(slices, servicePort?.name ?? "")})`
 }
 
 const ingressClassDescriber = plainDescriber<Served<IIngressClass>>(

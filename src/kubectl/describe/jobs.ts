@@ -34,7 +34,7 @@ const jobDescriber = plainDescriber<Served<IJob>>("Job", "batch", true, (job) =>
     ...(from === undefined || to === undefined ? [] : [`Duration:\t${humanDuration(micros(to - from))}`]),
     ...given("Active Deadline Seconds", spec?.activeDeadlineSeconds, "s"),
     `Pods Statuses:\t${active} Active${ready === undefined ? "" : ` (${ready} Ready)`} / ${succeeded} Succeeded / ${failed} Failed`,
-    ...(spec?.completionMode === "Indexed" ? [`Completed Indexes:\t${cut(completedIndexes)}`] : []),
+    ...(spec?.completionMode === "Indexed" ? [`Completed Indexes:\t${truncateIndexes(completedIndexes)}`] : []),
     ...templateLines(spec?.template ?? {}),
   ]
 })
@@ -42,7 +42,7 @@ const jobDescriber = plainDescriber<Served<IJob>>("Job", "batch", true, (job) =>
 const indexesMax = 50
 
 /** Truncates a long list after the entry that reaches the limit. */
-function cut(indexes = ""): string {
+function truncateIndexes(indexes = ""): string {
   const comma = indexes.indexOf(",", indexesMax)
   return comma < 0 ? indexes || "<none>" : `${indexes.slice(0, comma + 1)}...`
 }

@@ -4,21 +4,21 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import type { Instant } from "../../base/instant.ts"
 import type { Run } from "../../command-kit/asks.ts"
-import { listedText } from "../../command-kit/errors.ts"
+import { messageForError } from "../../command-kit/errors.ts"
 import { byText } from "../../api/go-json.ts"
 import { amountText, listOf, podAmounts, shareText, sum, type Amounts } from "./amounts.ts"
-import { related, type Describer, type Surroundings } from "./describer.ts"
+import { listRelated, type Describer, type DescribeContext } from "./describer.ts"
 import { dateText, listLines, metaLines, sinceText, type Lines } from "./text.ts"
 
 export const nodeDescriber: Describer = {
   kind: "Node",
   group: "",
   events: true,
-  *lines(object, surroundings) {
+  *lines(object, ctx) {
     const node = object as ApiObject as Node
     const { metadata, spec = {}, status = {} } = node
     const running = { fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed` }
-    const pods = yield* related<Pod>(surroundings, "pods", "", running)
+    const pods = yield* listRelated<Pod>(ctx, "pods", "", running)
     return [
       `Name:\t${metadata.name}`,
       `Roles:\t${rolesOf(node) || "<none>"}`,
@@ -26,7 +26,7 @@ export const nodeDescriber: Describer = {
       `CreationTimestamp:\t${dateText(metadata.creationTimestamp)}`,
       ...taintLines(spec.taints),
       `Unschedulable:\t${spec.unschedulable ?? false}`,
-      ...(yield* leaseLines(surroundings, metadata.name)),
+      ...(yield* leaseLines(ctx, metadata.name)),
       ...conditionLines(status.conditions),
       "Addresses:",
       ...(status.addresses ?? []).map(({ type, address }) => `  ${type}:\t${address}`),
@@ -39,7 +39,7 @@ export const nodeDescriber: Describer = {
       ...podLines(
         pods,
         listOf(Object.keys(status.allocatable ?? {}).length > 0 ? status.allocatable : status.capacity),
-        surroundings.now,
+        ctx.now,
       ),
     ]
   },
@@ -69,18 +69,18 @@ function taintLines(taints: NonNullable<Node["spec"]>["taints"] = []): Lines {
   )
 }
 
-function* leaseLines({ call }: Surroundings, name: string): Run<Lines> {
+function* leaseLines({ call }: DescribeContext, name: string): Run<Lines> {
   const kind = (yield* call.discovery.types()).byName("leases")
   if (!kind) return []
-  const answer = yield* call.client.attempt(
+  const response = yield* call.client.attempt(
     "GET",
     `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${encodeURIComponent(name)}`,
   )
-  if (!answer.ok)
+  if (!response.ok)
     return [
-      `Lease:\tFailed to get lease: ${answer.trouble.type === "status" ? (answer.trouble.status.message ?? "") : listedText(answer.trouble)}`,
+      `Lease:\tFailed to get lease: ${response.failure.type === "status" ? (response.failure.status.message ?? "") : messageForError(response.failure)}`,
     ]
-  const { spec } = answer.body as unknown as Lease
+  const { spec } = response.body as unknown as Lease
   const time = (value: string | undefined): string => (value ? dateText(value) : "<unset>")
   return [
     "Lease:",

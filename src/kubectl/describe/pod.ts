@@ -15,11 +15,11 @@ export const podDescriber: Describer = {
   // eslint-disable-next-line require-yield -- all is in the Pod itself
   *lines(object, { now }) {
     const pod = object as ApiObject as Pod
-    return [...headLines(pod), ...placeLines(pod), ...metaLines(pod), ...stateLines(pod, now), ...partLines(pod)]
+    return [...headLines(pod), ...schedulingLines(pod), ...metaLines(pod), ...stateLines(pod, now), ...partLines(pod)]
   },
 }
 
-function placeLines({ spec, status }: Pod): Lines {
+function schedulingLines({ spec, status }: Pod): Lines {
   return [
     ...(spec.priority === undefined || spec.priority === null ? [] : [`Priority:\t${spec.priority}`]),
     ...(spec.priorityClassName ? [`Priority Class Name:\t${spec.priorityClassName}`] : []),
@@ -33,10 +33,11 @@ function placeLines({ spec, status }: Pod): Lines {
 function stateLines(pod: Pod, now: Instant): Lines {
   const { metadata, spec, status } = pod
   const profile = spec.securityContext?.seccompProfile
-  const leaving = metadata.deletionTimestamp !== undefined && status.phase !== "Failed" && status.phase !== "Succeeded"
+  const isTerminating =
+    metadata.deletionTimestamp !== undefined && status.phase !== "Failed" && status.phase !== "Succeeded"
   const ips = status.podIPs ?? []
   return [
-    ...(leaving
+    ...(isTerminating
       ? [
           `Status:\tTerminating (lasts ${sinceText(metadata.deletionTimestamp, now)})`,
           `Termination Grace Period:\t${metadata.deletionGracePeriodSeconds ?? 0}s`,

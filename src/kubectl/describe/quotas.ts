@@ -2,7 +2,7 @@ import type { ILimitRange, IResourceQuota } from "kubernetes-models/v1"
 import type { Namespace } from "../../api/kinds/core/namespace.ts"
 import type { ApiObject, Served } from "../../api/meta.ts"
 import { byText } from "../../api/go-json.ts"
-import { plainDescriber, related, type Describer } from "./describer.ts"
+import { plainDescriber, listRelated, type Describer } from "./describer.ts"
 import { conditionLines, headLines, metaLines, type Lines } from "./text.ts"
 
 type Quota = Served<IResourceQuota>
@@ -55,8 +55,8 @@ const limitRangeDescriber = plainDescriber<Limits>("LimitRange", "", false, (ran
 ])
 
 const limitLines = ({ spec }: Limits): Lines =>
-  (spec?.limits ?? []).flatMap(({ type, min, max, defaultRequest, default: usual, maxLimitRequestRatio }) => {
-    const bounds = [min, max, defaultRequest, usual, maxLimitRequestRatio]
+  (spec?.limits ?? []).flatMap(({ type, min, max, defaultRequest, default: defaultValue, maxLimitRequestRatio }) => {
+    const bounds = [min, max, defaultRequest, defaultValue, maxLimitRequestRatio]
     const names = new Set(bounds.flatMap((bound) => Object.keys(bound ?? {})))
     return [...names]
       .toSorted(byText)
@@ -67,10 +67,10 @@ const namespaceDescriber: Describer = {
   kind: "Namespace",
   group: "",
   events: false,
-  *lines(object, surroundings) {
+  *lines(object, ctx) {
     const { metadata, status = {} } = object as ApiObject as Namespace
-    const quotas = yield* related<Quota>(surroundings, "resourcequotas", metadata.name, {})
-    const ranges = yield* related<Limits>(surroundings, "limitranges", metadata.name, {})
+    const quotas = yield* listRelated<Quota>(ctx, "resourcequotas", metadata.name, {})
+    const ranges = yield* listRelated<Limits>(ctx, "limitranges", metadata.name, {})
     return [
       `Name:\t${metadata.name}`,
       ...metaLines(object),

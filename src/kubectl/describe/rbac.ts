@@ -55,7 +55,7 @@ type Rule = NonNullable<IClusterRole["rules"]>[number]
 /** The cells of one row, and its sort key among rows with the same verbs. */
 interface Row {
   readonly cells: string
-  readonly place: string
+  readonly sortKey: string
 }
 
 /**
@@ -70,7 +70,9 @@ function ruleLines(rules: readonly Rule[]): Lines {
       found.set(row.cells, { ...row, verbs: [...verbs, ...rule.verbs.filter((verb) => !verbs.includes(verb))] })
     }
   }
-  const placed = [...found.values()].toSorted((a, b) => byText(goList(a.verbs) + a.place, goList(b.verbs) + b.place))
+  const placed = [...found.values()].toSorted((a, b) =>
+    byText(goList(a.verbs) + a.sortKey, goList(b.verbs) + b.sortKey),
+  )
   return placed.map(({ cells, verbs }) => `  ${cells}\t${goList(verbs)}`)
 }
 
@@ -80,7 +82,7 @@ function rowsOf({ apiGroups = [], resources = [], resourceNames = [], nonResourc
     resources.flatMap((resource) =>
       names.map((name) => ({
         cells: `${grouped(resource, group)}\t[]\t${goList(name)}`,
-        place: goList([group]) + goList([resource]) + goList(name),
+        sortKey: goList([group]) + goList([resource]) + goList(name),
       })),
     ),
   )
@@ -88,7 +90,7 @@ function rowsOf({ apiGroups = [], resources = [], resourceNames = [], nonResourc
     ...ofResources,
     ...nonResourceURLs.map((url) => ({
       cells: `\t${goList([url])}\t[]`,
-      place: goList([]) + goList([]) + goList([url]),
+      sortKey: goList([]) + goList([]) + goList([url]),
     })),
   ]
 }

@@ -2,17 +2,17 @@ import type { EndpointSlice } from "../../api/kinds/discovery/endpoint-slice.ts"
 import type { Endpoints } from "../../api/kinds/core/endpoints.ts"
 import type { Service } from "../../api/kinds/core/service/service.ts"
 import type { ApiObject } from "../../api/meta.ts"
-import { related, type Describer } from "./describer.ts"
+import { listRelated, type Describer } from "./describer.ts"
 import { headLines, mapText, metaLines, type Lines } from "./text.ts"
 
 export const serviceDescriber: Describer = {
   kind: "Service",
   group: "",
   events: true,
-  *lines(object, surroundings) {
+  *lines(object, ctx) {
     const service = object as ApiObject as Service
     const { metadata, spec = {}, status } = service
-    const slices = yield* related<EndpointSlice>(surroundings, "endpointslices", metadata.namespace ?? "", {
+    const slices = yield* listRelated<EndpointSlice>(ctx, "endpointslices", metadata.namespace ?? "", {
       labelSelector: `kubernetes.io/service-name=${metadata.name}`,
     })
     const given = (title: string, value: string | number | undefined): Lines => (value ? [`${title}:\t${value}`] : [])

@@ -16,7 +16,7 @@ type Source = keyof Omit<Volume, "name">
 
 /** The description of a volume's source and its fields, in Kubernetes' order. */
 export function sourceLines(volume: Volume): Lines {
-  const said = (type: string, ...fields: readonly (readonly [string, string | boolean | undefined])[]): Lines => [
+  const format = (type: string, ...fields: readonly (readonly [string, string | boolean | undefined])[]): Lines => [
     `    Type:\t${type}`,
     ...fields.map(([name, value]) => `    ${name}:\t${value ?? ""}`),
   ]
@@ -34,44 +34,44 @@ export function sourceLines(volume: Volume): Lines {
     ephemeral,
   } = volume
   if (hostPath)
-    return said(
+    return format(
       "HostPath (bare host directory volume)",
       ["Path", hostPath.path],
       ["HostPathType", hostPath.type ?? "<none>"],
     )
   if (emptyDir)
-    return said(
+    return format(
       "EmptyDir (a temporary directory that shares a pod's lifetime)",
       ["Medium", emptyDir.medium],
       ["SizeLimit", limitText(emptyDir.sizeLimit)],
     )
   if (secret)
-    return said(
+    return format(
       "Secret (a volume populated by a Secret)",
       ["SecretName", secret.secretName],
       ["Optional", secret.optional ?? false],
     )
   if (configMap)
-    return said(
+    return format(
       "ConfigMap (a volume populated by a ConfigMap)",
       ["Name", configMap.name],
       ["Optional", configMap.optional ?? false],
     )
   if (nfs)
-    return said(
+    return format(
       "NFS (an NFS mount that lasts the lifetime of a pod)",
       ["Server", nfs.server],
       ["Path", nfs.path],
       ["ReadOnly", nfs.readOnly ?? false],
     )
   if (claim)
-    return said(
+    return format(
       "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)",
       ["ClaimName", claim.claimName],
       ["ReadOnly", claim.readOnly ?? false],
     )
   if (ephemeral)
-    return said("EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)")
+    return format("EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)")
   if (downwardAPI)
     return [
       "    Type:\tDownwardAPI (a volume populated by information about the pod)",
@@ -80,14 +80,14 @@ export function sourceLines(volume: Volume): Lines {
     ]
   if (projected) return projectedLines(projected)
   if (csi)
-    return said(
+    return format(
       "CSI (a Container Storage Interface (CSI) volume source)",
       ["Driver", csi.driver],
       ["FSType", csi.fsType],
       ["ReadOnly", csi.readOnly ?? false],
     )
   if (image)
-    return said(
+    return format(
       "Image (a container image or OCI artifact)",
       ["Reference", image.reference],
       ["PullPolicy", image.pullPolicy],

@@ -9,7 +9,7 @@ import type { SelectorObject } from "../../api/selectors.ts"
 import type { Run } from "../../command-kit/asks.ts"
 import { replicaSetsOf, sameTemplate } from "../revisions.ts"
 import { byText } from "../../api/go-json.ts"
-import { related, type Describer, type Surroundings } from "./describer.ts"
+import { listRelated, type Describer, type DescribeContext } from "./describer.ts"
 import { templateLines } from "./pod-template.ts"
 import { controllerLines, dateText, headLines, mapText, metaLines, selectorOf, type Lines } from "./text.ts"
 
@@ -61,7 +61,7 @@ export const replicaSetDescriber: Describer = {
   kind: "ReplicaSet",
   group: "apps",
   events: true,
-  *lines(object, surroundings) {
+  *lines(object, ctx) {
     const set = object as ApiObject as ReplicaSet
     const { spec, status } = set
     return [
@@ -70,7 +70,7 @@ export const replicaSetDescriber: Describer = {
       ...metaLines(set),
       ...controllerLines(set),
       `Replicas:\t${status?.replicas ?? 0} current / ${spec?.replicas ?? 0} desired`,
-      yield* podCounts(surroundings, set, spec?.selector),
+      yield* podCounts(ctx, set, spec?.selector),
       ...templateLines(spec?.template ?? {}),
       ...reasonLines(status?.conditions),
     ]
@@ -81,7 +81,7 @@ export const replicationControllerDescriber: Describer = {
   kind: "ReplicationController",
   group: "",
   events: true,
-  *lines(object, surroundings) {
+  *lines(object, ctx) {
     const controller = object as ApiObject as Served<IReplicationController>
     const { spec, status } = controller
     return [
@@ -89,7 +89,7 @@ export const replicationControllerDescriber: Describer = {
       `Selector:\t${mapText(spec?.selector)}`,
       ...metaLines(controller),
       `Replicas:\t${status?.replicas ?? 0} current / ${spec?.replicas ?? 0} desired`,
-      yield* podCounts(surroundings, controller, { matchLabels: spec?.selector ?? {} }),
+      yield* podCounts(ctx, controller, { matchLabels: spec?.selector ?? {} }),
       ...templateLines((spec?.template ?? {}) as PodTemplate),
       ...reasonLines(status?.conditions),
     ]
@@ -100,7 +100,7 @@ export const daemonSetDescriber: Describer = {
   kind: "DaemonSet",
   group: "apps",
   events: true,
-  *lines(object, surroundings) {
+  *lines(object, ctx) {
     const set = object as ApiObject as DaemonSet
     const { spec, status } = set
     return [
@@ -113,7 +113,7 @@ export const daemonSetDescriber: Describer = {
       `Number of Nodes Scheduled with Up-to-date Pods: ${status?.updatedNumberScheduled ?? 0}`,
       `Number of Nodes Scheduled with Available Pods: ${status?.numberAvailable ?? 0}`,
       `Number of Nodes Misscheduled: ${status?.numberMisscheduled ?? 0}`,
-      yield* podCounts(surroundings, set, spec?.selector),
+      yield* podCounts(ctx, set, spec?.selector),
       ...templateLines(spec?.template ?? {}),
     ]
   },
@@ -125,7 +125,7 @@ export const statefulSetDescriber: Describer = {
   kind: "StatefulSet",
   group: "apps",
   events: true,
-  *lines(object, surroundings) {
+  *lines(object, ctx) {
     const set = object as ApiObject as StatefulSet
     const { metadata, spec, status } = set
     const { partition, maxUnavailable } = spec?.updateStrategy?.rollingUpdate ?? {}
@@ -142,7 +142,7 @@ export const statefulSetDescriber: Describer = {
             `  Partition:\t${partition}`,
             ...(maxUnavailable === undefined ? [] : [`  MaxUnavailable:\t${maxUnavailable}`]),
           ]),
-      yield* podCounts(surroundings, set, spec?.selector),
+      yield* podCounts(ctx, set, spec?.selector),
       ...templateLines(spec?.template ?? {}),
       ...claimLines(spec?.volumeClaimTemplates ?? []),
     ]
@@ -165,8 +165,8 @@ function claimLines(claims: NonNullable<NonNullable<StatefulSet["spec"]>["volume
 }
 
 /** Counts the Pods that the object controls, by phase. */
-function* podCounts(surroundings: Surroundings, object: ApiObject, selector: SelectorObject | undefined): Run<string> {
-  const pods = yield* related<Pod>(surroundings, "pods", object.metadata.namespace ?? "", {
+function* podCounts(ctx: DescribeContext, object: ApiObject, selector: SelectorObject | undefined): Run<string> {
+  const pods = yield* listRelated<Pod>(ctx, "pods", object.metadata.namespace ?? "", {
     labelSelector: selectorOf(selector),
   })
   const own = pods.filter((pod) => controllerOf(pod)?.uid === object.metadata.uid)

@@ -2,11 +2,11 @@ import { describe, expect, test } from "vitest"
 import { openApiIndex, openApiV3 } from "../../api/openapi/document.ts"
 import { instant } from "../../base/instant.ts"
 import { builtinRegistry } from "../../api/kinds/index.ts"
-import { stillStore } from "../../testing/still-store.ts"
+import { snapshotServer } from "../../testing/still-store.ts"
 import { runAgainst } from "../drive.ts"
 import { wrapText } from "./wrap.ts"
 
-const store = stillStore([])
+const store = snapshotServer([])
 
 function explain(words: string): string {
   const { stdout, stderr, exit } = runAgainst(
@@ -75,8 +75,8 @@ exit 0`)
     ["pod.spec..x", "error: invalid jsonpath syntax, first node must be field node\nexit 1"],
     ["deploy --api-version=apps/v9", 'error: couldn\'t find resource for "apps/v9, Resource=deployments"\nexit 1'],
     ["pod --output=x", "error: unrecognized format: x\nexit 1"],
-  ])("rejects %s with the real kubectl's message", (words, said) => {
-    expect(explain(words)).toBe(said)
+  ])("rejects %s with the real kubectl's message", (words, output) => {
+    expect(explain(words)).toBe(output)
   })
 
   test("wraps lines between words, and puts an overlong word on its own line", () => {

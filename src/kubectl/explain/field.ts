@@ -25,10 +25,10 @@ export function typeText(schemas: Schemas, field: Schema): string {
 }
 
 /** The element schema of a field, with any lists and maps unwrapped. */
-export function insideOf(schemas: Schemas, field: Schema): Schema {
+export function elementSchema(schemas: Schemas, field: Schema): Schema {
   const { schema } = resolve(schemas, field)
   const inner = schema.items ?? schema.additionalProperties
-  return inner ? insideOf(schemas, inner) : schema
+  return inner ? elementSchema(schemas, inner) : schema
 }
 
 /** A field's own description, followed by those of the types that it refers to. */

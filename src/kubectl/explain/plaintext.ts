@@ -1,10 +1,10 @@
 import type { Schema } from "../../api/openapi/texts.ts"
 import { goQuote } from "../../api/go-text.ts"
-import { descriptionOf, insideOf, typeText, type Schemas } from "./field.ts"
+import { descriptionOf, elementSchema, typeText, type Schemas } from "./field.ts"
 import { wrapText } from "./wrap.ts"
 
 /** The kind or field to explain. */
-export interface Explained {
+export interface ExplainOptions {
   readonly schemas: Schemas
   readonly root: Schema
   readonly path: readonly string[]
@@ -23,16 +23,16 @@ export function explanation({
   root,
   path,
   recursive,
-}: Explained): { readonly lines: readonly string[] } | { readonly missing: string } {
+}: ExplainOptions): { readonly lines: readonly string[] } | { readonly missing: string } {
   let field = root
   for (const name of path) {
-    const next = insideOf(schemas, field).properties?.[name]
+    const next = elementSchema(schemas, field).properties?.[name]
     // Upstream reports the last path segment, whichever segment is missing.
     if (!next) return { missing: path.at(-1) ?? name }
     field = next
   }
   const name = path.at(-1)
-  const { properties } = insideOf(schemas, field)
+  const { properties } = elementSchema(schemas, field)
   const values = name === undefined ? undefined : field.enum
   return {
     lines: [
@@ -50,8 +50,8 @@ export function explanation({
         ? [
             "FIELDS:",
             ...(recursive
-              ? [...tree(schemas, insideOf(schemas, field), 2, []), ""]
-              : [...list(schemas, insideOf(schemas, field)), ""]),
+              ? [...tree(schemas, elementSchema(schemas, field), 2, []), ""]
+              : [...list(schemas, elementSchema(schemas, field)), ""]),
           ]
         : [""]),
     ],
@@ -59,8 +59,8 @@ export function explanation({
 }
 
 function wrapped(texts: readonly string[], indent: number): readonly string[] {
-  const said = texts.filter(Boolean)
-  return (said.length > 0 ? said : ["<empty>"])
+  const nonEmpty = texts.filter(Boolean)
+  return (nonEmpty.length > 0 ? nonEmpty : ["<empty>"])
     .flatMap((text) => wrapText(text, width - indent))
     .map((line) => " ".repeat(indent) + line)
 }
@@ -86,14 +86,14 @@ const valuesText = (values: readonly string[]): string =>
   `enum: ${values.slice(0, valuesMax).map(valueText).join(", ")}${values.length > valuesMax ? ", ...." : ""}`
 
 /** All nested fields, indented by level. A recursive type is not expanded again. */
-function tree(schemas: Schemas, schema: Schema, indent: number, around: readonly Schema[]): readonly string[] {
+function tree(schemas: Schemas, schema: Schema, indent: number, ancestors: readonly Schema[]): readonly string[] {
   return sorted(schema).flatMap(([name, field]) => {
-    const inner = insideOf(schemas, field)
-    const known = inner === schema || around.includes(inner)
+    const inner = elementSchema(schemas, field)
+    const known = inner === schema || ancestors.includes(inner)
     return [
       " ".repeat(indent) + headline(schemas, schema, name, field),
       ...(field.enum ? [" ".repeat(indent) + valuesText(field.enum)] : []),
-      ...(inner.properties && !known ? tree(schemas, inner, indent + 2, [...around, schema]) : []),
+      ...(inner.properties && !known ? tree(schemas, inner, indent + 2, [...ancestors, schema]) : []),
     ]
   })
 }

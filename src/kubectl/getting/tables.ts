@@ -1,17 +1,17 @@
 import { goQuote } from "../../api/go-text.ts"
-import { complain, instantNow, print, type Run } from "../../command-kit/asks.ts"
+import { printError, instantNow, print, type Run } from "../../command-kit/asks.ts"
 import type { Call } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { sortedBy } from "../print/sort.ts"
 import { tableIn, tableText, tableType, type Table, type TableOptions } from "../print/table.ts"
-import type { Form, Group } from "./found.ts"
+import type { ResponseFormat, Group } from "./found.ts"
 
 /** Whether the output format is a table. */
 export const isTable = ({ flags }: Call): boolean =>
   (flags.text("output") === "" && flags.text("template") === "") || flags.text("output") === "wide"
 
 /** The response format to request. Sorting a table needs the full object in each row. */
-export function formOf({ flags }: Call): Form {
+export function responseFormatOf({ flags }: Call): ResponseFormat {
   const accept = isTable({ flags } as Call) && flags.bool("server-print", true) ? tableType : "application/json"
   return { accept, query: accept === tableType && flags.text("sort-by") !== "" ? { includeObject: "Object" } : {} }
 }
@@ -28,25 +28,25 @@ export const tableOptions = ({ flags }: Call, several: boolean): TableOptions =>
 /** Prints one table per kind, or a notice if there are no objects. */
 export function* showTables(call: Call, groups: readonly Group[]): Run<void> {
   const now = yield* instantNow()
-  const all = groups.map(({ kind, answers }) => ({
+  const all = groups.map(({ kind, responses }) => ({
     kind,
-    table: joined(answers.map((answer) => tableIn(answer, now))),
+    table: joined(responses.map((response) => tableIn(response, now))),
   }))
-  const some = inOrder(call, all).filter(({ table }) => table.rows.length > 0)
-  if (some.length === 0) {
-    const everywhere = call.flags.bool("all-namespaces") || groups.every(({ kind }) => !kind.namespaced)
+  const nonEmpty = inOrder(call, all).filter(({ table }) => table.rows.length > 0)
+  if (nonEmpty.length === 0) {
+    const allNamespaces = call.flags.bool("all-namespaces") || groups.every(({ kind }) => !kind.namespaced)
     if (groups.length > 0 && !call.flags.bool("ignore-not-found"))
-      yield* complain(everywhere ? "No resources found\n" : `No resources found in ${call.namespace} namespace.\n`)
+      yield* printError(allNamespaces ? "No resources found\n" : `No resources found in ${call.namespace} namespace.\n`)
     return
   }
   // An empty table from the server still counts as one of the kinds in the output.
-  const asked = call.flags.bool("server-print", true) ? all : some
+  const counted = call.flags.bool("server-print", true) ? all : nonEmpty
   const options = tableOptions(
     call,
-    asked.some(({ kind }) => kind !== asked[0]?.kind),
+    counted.some(({ kind }) => kind !== counted[0]?.kind),
   )
   yield* print(
-    some
+    nonEmpty
       .map(({ kind, table }) =>
         tableText(kind, table, { ...options, namespaces: options.namespaces && kind.namespaced }),
       )
@@ -66,7 +66,7 @@ function inOrder<T extends { readonly table: Table }>({ flags }: Call, all: read
   if (path === "") return all
   // With several tables, the real kubectl tries to sort the tables themselves as objects.
   if (all.length > 1)
-    throw refuse(
+    throw commandError(
       `couldn't find any field with path ${goQuote(path.startsWith("{") ? path : `{${path}}`)} in the list of objects`,
     )
   return all.map((each) => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { instant } from "../../base/instant.ts"
 import type { Json } from "../../base/json.ts"
-import { stillStore } from "../../testing/still-store.ts"
+import { snapshotServer } from "../../testing/still-store.ts"
 import type { KubectlAsk } from "../../command-kit/asks.ts"
 import { kubectl } from "../kubectl.ts"
 import { compiledTypes } from "../discovery.ts"
@@ -21,25 +21,25 @@ const row = (name: string, first = false): Json => ({
 })
 
 /** Runs a command whose watch delivers these events and then ends. */
-function watched(words: string, told: readonly Json[]): string {
-  const store = stillStore([map("web", "7") as never], instant(3_000_000))
+function watched(words: string, events: readonly Json[]): string {
+  const store = snapshotServer([map("web", "7") as never], instant(3_000_000))
   const flow = kubectl({ argv: words.split(" ") })
-  let said = ""
-  const asked: string[] = []
-  const left = [told, "over"]
-  const reply = (ask: KubectlAsk): unknown => {
-    if (ask.type === "http") return store(ask.request)
-    if (ask.type === "watch") asked.push(ask.request.path)
-    if (ask.type === "watch") return { status: 200, headers: {}, body: null }
-    if (ask.type === "next") return left.shift()
-    if (ask.type === "out") said += ask.text
-    if (ask.type === "recall") return compiledTypes.all
-    if (ask.type === "instant") return instant(3_000_000)
-    return ask.type === "file" ? { problem: "no such file or directory" } : null
+  let output = ""
+  const watchPaths: string[] = []
+  const left = [events, "over"]
+  const reply = (effect: KubectlAsk): unknown => {
+    if (effect.type === "http") return store(effect.request)
+    if (effect.type === "watch") watchPaths.push(effect.request.path)
+    if (effect.type === "watch") return { status: 200, headers: {}, body: null }
+    if (effect.type === "next") return left.shift()
+    if (effect.type === "out") output += effect.text
+    if (effect.type === "recall") return compiledTypes.all
+    if (effect.type === "instant") return instant(3_000_000)
+    return effect.type === "file" ? { problem: "no such file or directory" } : null
   }
   let step = flow.next()
   while (!step.done) step = flow.next(reply(step.value as KubectlAsk))
-  return `${asked.join()}\n${said}exit ${step.value}`
+  return `${watchPaths.join()}\n${output}exit ${step.value}`
 }
 
 test("prints watch events as rows of one table whose columns keep their widths", () => {

@@ -4,16 +4,16 @@ import type { ResourceType } from "../../api/resource-type.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import { instantNow, print, type Run } from "../../command-kit/asks.ts"
 import type { Call } from "../command.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import { shownName } from "../output.ts"
-import { formatsOfGet, printerOf, printed, type Printer } from "../printers.ts"
+import { formatsOfGet, printerOf, printResult, type Printer } from "../printers.ts"
 import { metadataOf, tableIn, tableText, type Table } from "../print/table.ts"
-import { kindsNamed, named, selectorQuery } from "../targets.ts"
+import { kindsNamed, parseResourceArgs, selectorQuery } from "../targets.ts"
 import { endOfStream, nextBefore } from "../waiting.ts"
-import { formOf, isTable, tableOptions } from "./tables.ts"
+import { responseFormatOf, isTable, tableOptions } from "./tables.ts"
 
 /** The target of a watch: one kind, or one object of that kind. */
-interface Watched {
+interface WatchTarget {
   readonly kind: ResourceType
   readonly namespace: string
   readonly name: string | undefined
@@ -25,26 +25,28 @@ interface Watched {
  * `kubectl get -w`: prints the existing objects, and then each change until the watch ends. Upstream: GetOptions.watch.
  */
 export function* watchAll(call: Call): Run<void> {
-  const watched = yield* only(call)
+  const watched = yield* watchTarget(call)
   const { kind, namespace, name } = watched
-  const { accept } = formOf(call)
+  const { accept } = responseFormatOf(call)
   const query = { ...selectorQuery(call), ...(name === undefined ? {} : { fieldSelector: `metadata.name=${name}` }) }
   const first =
-    name === undefined ? yield* call.client.pages(kind, namespace, query, accept) : yield* each(call, watched, accept)
-  const show = yield* shower(call, kind)
-  if (!call.flags.bool("watch-only")) for (const answer of first) yield* show(answer, "ADDED")
-  if (watched.more.length > 0) throw refuse("you may only watch a single resource or type of resource at a time")
+    name === undefined
+      ? yield* call.client.pages(kind, namespace, query, accept)
+      : yield* getNamed(call, watched, accept)
+  const show = yield* createWatchPrinter(call, kind)
+  if (!call.flags.bool("watch-only")) for (const response of first) yield* show(response, "ADDED")
+  if (watched.more.length > 0) throw commandError("you may only watch a single resource or type of resource at a time")
   const { resourceVersion = "" } = metadataOf(first.at(-1) ?? null)
   const head = yield* call.client.watch(
     collectionPath(kind, namespace) + queryText({ ...query, resourceVersion, watch: true }),
     accept,
   )
-  if (!head.ok) throw new CommandError([head.trouble])
+  if (!head.ok) throw new CommandError([head.failure])
   const end = yield* endOfStream(call)
   for (;;) {
-    const told = yield* nextBefore(end)
-    if (told === "over") return
-    for (const { type, object } of told) {
+    const events = yield* nextBefore(end)
+    if (events === "over") return
+    for (const { type, object } of events) {
       if (type === "ERROR") throw new CommandError([{ type: "status", status: object as unknown as Status }])
       if (type !== "BOOKMARK") yield* show(object as unknown as Json, type)
     }
@@ -53,51 +55,55 @@ export function* watchAll(call: Call): Run<void> {
 
 const oneType = "you may only specify a single resource type"
 
-function* only(call: Call): Run<Watched> {
-  const what = yield* named(call, call.args)
-  const everywhere = call.flags.bool("all-namespaces")
+function* watchTarget(call: Call): Run<WatchTarget> {
+  const what = yield* parseResourceArgs(call, call.args)
+  const allNamespaces = call.flags.bool("all-namespaces")
   if (what.type === "objects") {
     const [target, ...more] = what.objects
-    if (!target || more.some(({ kind }) => kind !== target.kind)) throw refuse(oneType)
+    if (!target || more.some(({ kind }) => kind !== target.kind)) throw commandError(oneType)
     return { kind: target.kind, namespace: target.namespace, name: target.name, more: more.map(({ name }) => name) }
   }
   const [kind, ...more] = kindsNamed(what)
-  if (!kind || more.length > 0) throw refuse(oneType)
-  return { kind, namespace: everywhere || !kind.namespaced ? "" : call.namespace, name: undefined, more: [] }
+  if (!kind || more.length > 0) throw commandError(oneType)
+  return { kind, namespace: allNamespaces || !kind.namespaced ? "" : call.namespace, name: undefined, more: [] }
 }
 
-function* each(call: Call, { kind, namespace, name = "", more }: Watched, accept: string): Run<readonly Json[]> {
-  const answers: Json[] = []
-  for (const wanted of [name, ...more]) {
-    const attempt = yield* call.client.get(kind, namespace, wanted, { accept })
-    if (!attempt.ok) throw new CommandError([attempt.trouble])
-    answers.push(attempt.body)
+function* getNamed(
+  call: Call,
+  { kind, namespace, name = "", more }: WatchTarget,
+  accept: string,
+): Run<readonly Json[]> {
+  const responses: Json[] = []
+  for (const requested of [name, ...more]) {
+    const attempt = yield* call.client.get(kind, namespace, requested, { accept })
+    if (!attempt.ok) throw new CommandError([attempt.failure])
+    responses.push(attempt.body)
   }
-  return answers
+  return responses
 }
 
 /**
  * Returns a function that prints successive responses, as objects or as rows of one table whose columns keep their
  * widths.
  */
-function* shower(call: Call, kind: ResourceType): Run<(answer: Json, type: string) => Run<void>> {
+function* createWatchPrinter(call: Call, kind: ResourceType): Run<(response: Json, type: string) => Run<void>> {
   const events = call.flags.bool("output-watch-events")
   if (!isTable(call)) {
     const printer = call.flags.text("output") === "name" ? undefined : yield* printerOf(call, { formats: formatsOfGet })
-    return (answer, type) => showObjects(printer, kind, answer, events ? type : undefined)
+    return (response, type) => showObjects(printer, kind, response, events ? type : undefined)
   }
-  const remembered: number[] = []
+  const columnWidths: number[] = []
   let options = tableOptions(call, false)
   let columns: Table["columns"] = []
-  return function* (answer, type) {
-    const table = tableIn(answer, yield* instantNow())
+  return function* (response, type) {
+    const table = tableIn(response, yield* instantNow())
     // A watch sends its column definitions only once.
     if (table.columns.length > 0) ({ columns } = table)
     const text = tableText(
       kind,
       withEvents({ ...table, columns }, events ? type : undefined),
       { ...options, namespaces: options.namespaces && kind.namespaced },
-      remembered,
+      columnWidths,
     )
     if (table.rows.length === 0) return
     options = { ...options, headers: false }
@@ -116,15 +122,15 @@ function withEvents({ columns, rows }: Table, type: string | undefined): Table {
 function* showObjects(
   printer: Printer | undefined,
   kind: ResourceType,
-  answer: Json,
+  response: Json,
   type: string | undefined,
 ): Run<void> {
-  const { items } = answer as JsonObject
+  const { items } = response as JsonObject
   const objects = Array.isArray(items)
     ? (items as readonly JsonObject[]).map((item) => ({ ...item, apiVersion: kind.apiVersion, kind: kind.kind }))
-    : [answer]
+    : [response]
   for (const object of objects) {
     if (!printer) yield* print(`${shownName(kind, metadataOf(object).name ?? "")}\n`)
-    else yield* printed(printer(type === undefined ? object : { type, object }))
+    else yield* printResult(printer(type === undefined ? object : { type, object }))
   }
 }

@@ -208,7 +208,7 @@ watch Keep watching for changes
 watch-only Watch for changes without listing first`
 
 interface FlagText {
-  readonly usual: string | undefined
+  readonly defaultValue: string | undefined
   readonly text: string
 }
 
@@ -217,9 +217,9 @@ const texts: ReadonlyMap<string, FlagText> = new Map(
     .trim()
     .split("\n")
     .map((line) => {
-      const [, name = "", usual, text = ""] = /^(\S+) (?:=(\S+) )?(.*)$/.exec(line) ?? []
-      return [name, { usual, text }]
+      const [, name = "", defaultValue, text = ""] = /^(\S+) (?:=(\S+) )?(.*)$/.exec(line) ?? []
+      return [name, { defaultValue, text }]
     }),
 )
 
-export const flagText = (name: string): FlagText => texts.get(name) ?? { usual: undefined, text: "" }
+export const flagText = (name: string): FlagText => texts.get(name) ?? { defaultValue: undefined, text: "" }

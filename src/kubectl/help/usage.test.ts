@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest"
 import { instant } from "../../base/instant.ts"
-import { stillStore } from "../../testing/still-store.ts"
+import { snapshotServer } from "../../testing/still-store.ts"
 import { commands } from "../commands/index.ts"
 import { runAgainst } from "../drive.ts"
 import { splitWords } from "../words.ts"
 import { examples } from "./examples.ts"
 
 const run = (line: string): ReturnType<typeof runAgainst> =>
-  runAgainst({ argv: splitWords(line) ?? [] }, stillStore([]), instant(0))
+  runAgainst({ argv: splitWords(line) ?? [] }, snapshotServer([]), instant(0))
 
 describe("kubectl help and usage", () => {
   test.each(commands.map(({ name }) => name))("%s --help prints its usage", (name) => {

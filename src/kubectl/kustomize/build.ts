@@ -1,8 +1,8 @@
 import { toYaml } from "../../api/yaml-writer.ts"
 import type { Json } from "../../base/json.ts"
-import { complain, readFile, readFolder, type Run } from "../../command-kit/asks.ts"
+import { printError, readFile, readFolder, type Run } from "../../command-kit/asks.ts"
 import { withContext } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { childOf, isFields, stringAt } from "../../command-kit/mutable.ts"
 import { absolutePath, joinPath, pathFrom } from "../../command-kit/paths.ts"
 import { appendHash, generate } from "./generators.ts"
@@ -26,7 +26,7 @@ export function* buildKustomization(path: string, restricted = true): Run<string
   updateReferences(resources)
   const { order = "legacy" } = file.sortOptions ?? {}
   if (order !== "legacy" && order !== "fifo")
-    throw refuse("the field 'sortOptions.order' must be one of [fifo, legacy]")
+    throw commandError("the field 'sortOptions.order' must be one of [fifo, legacy]")
   return (order === "fifo" ? resources : resources.toSorted(compareResources))
     .filter((resource) => !isLocalConfig(resource))
     .map(outputOf)
@@ -46,12 +46,13 @@ function outputOf({ object }: Resource): string {
 function* openRoot(path: string, restricted: boolean, visited: readonly Root[]): Run<Root> {
   const absolute = yield* absolutePath(path)
   if (typeof (yield* readFile(path)) === "string")
-    throw refuse(`must build at directory: '${absolute}': file is not directory`)
+    throw commandError(`must build at directory: '${absolute}': file is not directory`)
   // A folder without files cannot be listed everywhere, but the current one always exists.
   if (path !== "." && !Array.isArray(yield* readFolder(path)))
-    throw refuse(`must build at directory: not a valid directory: ${missingPath(absolute)}`)
+    throw commandError(`must build at directory: not a valid directory: ${missingPath(absolute)}`)
   const inside = visited.find((root) => `${root.absolute}/`.startsWith(`${absolute}/`))
-  if (inside) throw refuse(`cycle detected: candidate root '${absolute}' contains visited root '${inside.absolute}'`)
+  if (inside)
+    throw commandError(`cycle detected: candidate root '${absolute}' contains visited root '${inside.absolute}'`)
   return { path, absolute, restricted }
 }
 
@@ -63,9 +64,9 @@ export function* findKustomization(directory: string): Run<{ readonly path: stri
     if (typeof text === "string") found.push({ path, text })
   }
   const absolute = yield* absolutePath(directory)
-  if (found.length > 1) throw refuse(`Found multiple kustomization files under: ${absolute}`)
+  if (found.length > 1) throw commandError(`Found multiple kustomization files under: ${absolute}`)
   if (!found[0])
-    throw refuse(
+    throw commandError(
       `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${absolute}'`,
     )
   return found[0]
@@ -74,14 +75,14 @@ export function* findKustomization(directory: string): Run<{ readonly path: stri
 function* readKustomization(root: Root): Run<Kustomization> {
   const file = parseKustomization((yield* findKustomization(root.path)).text)
   if (Object.keys(file).every((field) => field === "apiVersion" || field === "kind"))
-    throw refuse("kustomization.yaml is empty")
+    throw commandError("kustomization.yaml is empty")
   const { kind = "Kustomization" } = file
   const apiVersion = `kustomize.config.k8s.io/${kind === "Component" ? "v1alpha1" : "v1beta1"}`
   const invalid = (reason: string): Error =>
-    refuse(`Failed to read kustomization file under ${root.absolute}:\n${reason}`)
+    commandError(`Failed to read kustomization file under ${root.absolute}:\n${reason}`)
   if (kind !== "Kustomization" && kind !== "Component") throw invalid("kind should be Kustomization or Component")
   if ((file.apiVersion ?? apiVersion) !== apiVersion) throw invalid(`apiVersion for ${kind} should be ${apiVersion}`)
-  yield* complain(deprecationWarnings(file))
+  yield* printError(deprecationWarnings(file))
   return file
 }
 
@@ -118,7 +119,7 @@ function* addDirectory(
   const file = yield* readKustomization(root)
   const { kind = "Kustomization" } = file
   if (kind !== expected)
-    throw refuse(
+    throw commandError(
       expected === "Component"
         ? `expected kind 'Component' for path '${root.absolute}' but got '${kind}'`
         : `expected kind != 'Component' for path '${root.absolute}'`,

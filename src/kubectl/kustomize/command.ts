@@ -1,6 +1,6 @@
 import { print, type Run } from "../../command-kit/asks.ts"
 import type { Command } from "../command.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flag, Flags } from "../../command-kit/flags.ts"
 import { runTool, type Tool } from "../../command-kit/subcommands.ts"
 import { writeFile } from "../../command-kit/write-file.ts"
@@ -17,13 +17,13 @@ const buildFlags: readonly Flag[] = [
 ]
 
 function* build({ args, flags }: { readonly args: readonly string[]; readonly flags: Flags }): Run<void> {
-  if (args.length > 1) throw refuse("specify one path to kustomization.yaml")
+  if (args.length > 1) throw commandError("specify one path to kustomization.yaml")
   for (const name of ["enable-helm", "enable-alpha-plugins"])
-    if (flags.bool(name)) throw refuse(`the flag --${name} is not simulated`)
+    if (flags.bool(name)) throw commandError(`the flag --${name} is not simulated`)
   const restrictors = ["LoadRestrictionsRootOnly", "LoadRestrictionsNone"]
   const restrictor = flags.text("load-restrictor", restrictors[0])
   if (!restrictors.includes(restrictor))
-    throw refuse(`illegal flag value --load-restrictor ${restrictor}; legal values: [${restrictors.join(" ")}]`)
+    throw commandError(`illegal flag value --load-restrictor ${restrictor}; legal values: [${restrictors.join(" ")}]`)
   const text = yield* buildKustomization(args[0] ?? ".", restrictor === restrictors[0])
   yield* flags.given("output") ? writeFile(flags.text("output"), text) : print(text)
 }
@@ -31,8 +31,8 @@ function* build({ args, flags }: { readonly args: readonly string[]; readonly fl
 /** Commands treat `-k DIR` as `-f DIR`; only the reading of manifests tells them apart. */
 export function kustomizationAsFilename(flags: Flags): Flags {
   if (!flags.given("kustomize")) return flags
-  if (flags.given("filename")) throw refuse("only one of -f or -k can be specified")
-  if (flags.bool("recursive")) throw refuse("the -k flag can't be used with -f or -R")
+  if (flags.given("filename")) throw commandError("only one of -f or -k can be specified")
+  if (flags.bool("recursive")) throw commandError("the -k flag can't be used with -f or -R")
   return flags.with("filename", flags.text("kustomize"))
 }
 

@@ -3,7 +3,7 @@ import { toYaml } from "../../api/yaml-writer.ts"
 import type { Json } from "../../base/json.ts"
 import { readFile, readFolder, type Run } from "../../command-kit/asks.ts"
 import { errorMessage } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"
 import type { Subcommand } from "../../command-kit/subcommands.ts"
 import { writeFile } from "../../command-kit/write-file.ts"
@@ -55,7 +55,7 @@ const pairsOf = (words: readonly string[]): Pairs =>
       .flatMap((word) => word.split(","))
       .map((pair) => {
         const [key = "", ...value] = pair.split(":")
-        if (key === "") throw refuse(`invalid pair '${pair}': expected key:value`)
+        if (key === "") throw commandError(`invalid pair '${pair}': expected key:value`)
         return [key, value.join(":")]
       }),
   )
@@ -64,7 +64,7 @@ function imageOf(word: string): Image {
   const [from = "", to] = word.split("=")
   const { name, tag, digest } = splitImage(to ?? from)
   if (to === undefined && tag === "" && digest === "")
-    throw refuse(`invalid format of image '${word}': use NAME:TAG, NAME@DIGEST or NAME=NEW_NAME[:TAG]`)
+    throw commandError(`invalid format of image '${word}': use NAME:TAG, NAME@DIGEST or NAME=NEW_NAME[:TAG]`)
   return {
     ...(to === undefined ? { name } : { name: from, newName: name }),
     ...(tag === "" ? {} : { newTag: tag }),
@@ -74,7 +74,7 @@ function imageOf(word: string): Image {
 
 function replicasOf(word: string): { name: string; count: number } {
   const [, name, count] = /^([^=]+)=(\d+)$/.exec(word) ?? []
-  if (name === undefined) throw refuse(`invalid format of replica '${word}': use NAME=COUNT`)
+  if (name === undefined) throw commandError(`invalid format of replica '${word}': use NAME=COUNT`)
   return { name, count: Number(count) }
 }
 
@@ -95,7 +95,7 @@ const generatorCommand = (name: string, field: "configMapGenerator" | "secretGen
         files: [...(old.files ?? []), ...flags.list("from-file")],
         envs: [...(old.envs ?? []), ...flags.list("from-env-file")],
       }).filter(([, list]) => list.length > 0)
-      if (sources.length === 0) throw refuse("at least from-env-file, or from-file or from-literal must be set")
+      if (sources.length === 0) throw commandError("at least from-env-file, or from-file or from-literal must be set")
       return { [field]: replacingByName(file[field], [{ ...old, name: generated, ...Object.fromEntries(sources) }]) }
     },
     [
@@ -140,7 +140,7 @@ export const editCommands: readonly Subcommand[] = [
     "",
     "Add a patch",
     (file, _, flags) => {
-      if (flags.given("path") === flags.given("patch")) throw refuse("must provide either patch or path")
+      if (flags.given("path") === flags.given("patch")) throw commandError("must provide either patch or path")
       const target = givenTexts(flags, patchTargetFields)
       const patch = { ...givenTexts(flags, ["path", "patch"]), ...(Object.keys(target).length > 0 ? { target } : {}) }
       return { patches: [...(file.patches ?? []), patch] }
@@ -182,7 +182,7 @@ export const createCommand: Subcommand = {
   ],
   *run({ flags }) {
     for (const name of kustomizationFileNames)
-      if (typeof (yield* readFile(name)) === "string") throw refuse("kustomization file already exists")
+      if (typeof (yield* readFile(name)) === "string") throw commandError("kustomization file already exists")
     const resources = [
       ...new Set([...flags.list("resources"), ...(flags.bool("autodetect") ? yield* manifestsHere() : [])]),
     ]

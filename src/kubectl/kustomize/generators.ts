@@ -6,7 +6,7 @@ import type { Run } from "../../command-kit/asks.ts"
 import { contentHash } from "../content-hash.ts"
 import { parseLiteral } from "../contents.ts"
 import { withContext } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { childOf, isFields, put, valueAt, type Fields } from "../../command-kit/mutable.ts"
 import { baseName } from "../../command-kit/paths.ts"
 import type { Generator, GeneratorOptions } from "./kustomization.ts"
@@ -51,12 +51,13 @@ export function* generate(
   shared: GeneratorOptions = {},
 ): Run<void> {
   const { name, namespace, options = {} } = generator
-  if (!name) throw refuse(`a ${kind.toLowerCase()} must have a name`)
+  if (!name) throw commandError(`a ${kind.toLowerCase()} must have a name`)
   const data: Fields = {}
   for (const [key, value] of yield* withContext("loading KV pairs", readPairs(root, generator))) {
     const reasons = isConfigMapKey(key)
-    if (reasons.length > 0) throw refuse(`"${key}" is not a valid key name for a ${kind}: ${reasons.join(";")}`)
-    if (Object.hasOwn(data, key)) throw refuse(`${kind.toLowerCase()} ${name} illegally repeats the key \`${key}\``)
+    if (reasons.length > 0) throw commandError(`"${key}" is not a valid key name for a ${kind}: ${reasons.join(";")}`)
+    if (Object.hasOwn(data, key))
+      throw commandError(`${kind.toLowerCase()} ${name} illegally repeats the key \`${key}\``)
     put(data, key, kind === "Secret" ? wrappedBase64(value) : value)
   }
   const object: Fields = {
@@ -87,12 +88,13 @@ function absorb(resources: Resource[], generated: Resource, behavior = "unspecif
   const overrides = behavior === "merge" || behavior === "replace"
   const existing = resources.find((resource) => allIds(resource).some((other) => sameId(other, id)))
   if (!existing) {
-    if (overrides) throw refuse(`merging from generator: id ${idText(id)} does not exist; cannot merge or replace`)
+    if (overrides)
+      throw commandError(`merging from generator: id ${idText(id)} does not exist; cannot merge or replace`)
     resources.push(generated)
     return
   }
   if (!overrides)
-    throw refuse(
+    throw commandError(
       `merging from generator: id ${idText(id)} exists; can not use behavior: '${behavior}', behavior must be merge or replace`,
     )
   const [before, after] = [existing.object, generated.object]

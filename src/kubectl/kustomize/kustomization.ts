@@ -1,8 +1,8 @@
 // The fields of kustomization.yaml. https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/
 import { goQuote } from "../../api/go-text.ts"
-import { complaint } from "../../api/yaml-words.ts"
+import { formatYamlError } from "../../api/yaml-words.ts"
 import { readDocuments } from "../../api/yaml.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { isFields, own, type Fields } from "../../command-kit/mutable.ts"
 
 export type Pairs = Readonly<Record<string, string>>
@@ -200,11 +200,11 @@ const jsonType = (value: unknown): string =>
 /** Checks a value against its shape and drops fields that are null. Like Go's decoder, it ignores the case of names. */
 function decode(value: unknown, shape: Shape, path: string, struct: string): unknown {
   const mismatch = (): Error =>
-    refuse(
+    commandError(
       `invalid Kustomization: json: cannot unmarshal ${jsonType(value)} into Go ${path === "" ? "value" : `struct field ${struct}.${path}`} of type ${goType(shape)}`,
     )
   if (shape === "any") return value
-  if (shape === "not simulated") throw refuse(`the kustomization field ${goQuote(path)} is not simulated`)
+  if (shape === "not simulated") throw commandError(`the kustomization field ${goQuote(path)} is not simulated`)
   if (shape === "pairs") {
     if (!isFields(value)) throw mismatch()
     return Object.fromEntries(
@@ -224,7 +224,7 @@ function decode(value: unknown, shape: Shape, path: string, struct: string): unk
   for (const [key, item] of Object.entries(value)) {
     const name = Object.keys(shape.fields).find((known) => known.toLowerCase() === key.toLowerCase()) ?? key
     const field = own(shape.fields, name)
-    if (!field) throw refuse(`invalid Kustomization: json: unknown field ${goQuote(key)}`)
+    if (!field) throw commandError(`invalid Kustomization: json: unknown field ${goQuote(key)}`)
     if (item !== null) decoded[name] = decode(item, field, path === "" ? name : `${path}.${name}`, shape.name)
   }
   return decoded
@@ -232,7 +232,7 @@ function decode(value: unknown, shape: Shape, path: string, struct: string): unk
 
 export function parseKustomization(text: string): Kustomization {
   const { documents, problem } = readDocuments(text)
-  if (problem) throw refuse(`invalid Kustomization: ${complaint(problem)}`)
+  if (problem) throw commandError(`invalid Kustomization: ${formatYamlError(problem)}`)
   return decode(documents[0]?.value ?? {}, kustomization, "", "") as Kustomization
 }
 

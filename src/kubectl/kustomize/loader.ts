@@ -1,5 +1,5 @@
 import { isUrl, readFile, type Run } from "../../command-kit/asks.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { absolutePath, pathFrom } from "../../command-kit/paths.ts"
 
 /** The directory of a kustomization, from which its files are read. */
@@ -16,7 +16,7 @@ export const missingPath = (absolute: string): string =>
 
 export function refuseRemote(path: string): void {
   if (isUrl(path) || /^(git@|ssh:\/\/|git::|github\.com[/:])/.test(path))
-    throw refuse(`remote resources are not simulated, because the laptop has no internet access: ${path}`)
+    throw commandError(`remote resources are not simulated, because the laptop has no internet access: ${path}`)
 }
 
 export function* loadFile(root: Root, name: string): Run<string> {
@@ -25,8 +25,10 @@ export function* loadFile(root: Root, name: string): Run<string> {
   const absolute = yield* absolutePath(path)
   const text = yield* readFile(path)
   if (typeof text !== "string")
-    throw refuse(text.problem === "is a directory" ? `'${absolute}' must resolve to a file` : missingPath(absolute))
+    throw commandError(
+      text.problem === "is a directory" ? `'${absolute}' must resolve to a file` : missingPath(absolute),
+    )
   if (root.restricted && !absolute.startsWith(root.absolute.replace(/\/?$/, "/")))
-    throw refuse(`security; file '${absolute}' is not in or below '${root.absolute}'`)
+    throw commandError(`security; file '${absolute}' is not in or below '${root.absolute}'`)
   return text
 }

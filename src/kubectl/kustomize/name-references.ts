@@ -1,5 +1,5 @@
 // After objects are renamed, the fields that refer to them follow. Upstream: Kustomize's nameReference transformer.
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { isFields, own, stringAt, type Fields } from "../../command-kit/mutable.ts"
 import { podTemplatePaths, visitPath } from "./field-paths.ts"
 import { effectiveNamespace, idOf, idText, isClusterScoped, type Resource } from "./resource.ts"
@@ -124,6 +124,6 @@ function choose(name: string, candidates: readonly Resource[], referrer: Resourc
     )
   }
   if (new Set(found.map((each) => idOf(each).name)).size > 1)
-    throw refuse(`found multiple possible referrals: ${found.map((each) => idText(idOf(each))).join(", ")}`)
+    throw commandError(`found multiple possible referrals: ${found.map((each) => idText(idOf(each))).join(", ")}`)
   return found[0]
 }

@@ -3,7 +3,7 @@ import { PatchError } from "../../api/patch/patch-schema.ts"
 import type { Json } from "../../base/json.ts"
 import type { Run } from "../../command-kit/asks.ts"
 import { withContext } from "../../command-kit/error-context.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { childOf, deepCopy, isFields, stringAt, type Fields } from "../../command-kit/mutable.ts"
 import type { Patch } from "./kustomization.ts"
 import { loadFile, type Root } from "./loader.ts"
@@ -13,7 +13,7 @@ import { strategicMerge } from "./strategic-merge.ts"
 /** Applies an entry of `patches`: a JSON patch if it is a list, and strategic merge patches otherwise. */
 export function* applyPatch(resources: Resource[], root: Root, entry: Patch): Run<void> {
   const { path, patch, target, options = {} } = entry
-  if (!path === !patch) throw refuse("a patch must specify exactly one of patch and path")
+  if (!path === !patch) throw commandError("a patch must specify exactly one of patch and path")
   const text = path
     ? yield* withContext(`failed to get the patch file from path(${path})`, loadFile(root, path))
     : (patch ?? "")
@@ -22,16 +22,17 @@ export function* applyPatch(resources: Resource[], root: Root, entry: Patch): Ru
   const [first] = parseYaml(text, path ?? "patch")
   if (Array.isArray(first)) {
     // A JSON patch that starts with a bracket is read as JSON, not as YAML.
-    if (text.trim().startsWith("[") && !isJson(text)) throw refuse(`unable to parse SM or JSON patch from ${source}`)
-    if (!selected) throw refuse(`must specify a target for JSON patch ${source}`)
+    if (text.trim().startsWith("[") && !isJson(text))
+      throw commandError(`unable to parse SM or JSON patch from ${source}`)
+    if (!selected) throw commandError(`must specify a target for JSON patch ${source}`)
     for (const resource of selected) jsonPatch(resource, first as Json)
     return
   }
   if (stringAt(first, "kind") === "" || stringAt(first, "metadata", "name") === "")
-    throw refuse(`unable to parse SM or JSON patch from ${source}`)
+    throw commandError(`unable to parse SM or JSON patch from ${source}`)
   const patches = parseObjects(text, path ?? "patch")
   if (selected && patches.length > 1)
-    throw refuse(
+    throw commandError(
       `Multiple Strategic-Merge Patches in one \`patches\` entry is not allowed to set \`patches.target\` field: ${source}`,
     )
   for (const each of patches)
@@ -52,7 +53,7 @@ function namedBy(patch: Fields, resources: readonly Resource[]): Resource {
   const [found, ...others] = resources.filter((resource) => allIds(resource).some((other) => sameId(other, id)))
   if (found && others.length === 0) return found
   const text = idText(id)
-  throw refuse(
+  throw commandError(
     `no resource matches strategic merge patch "${text}": ${found ? "multiple" : "no"} matches for Id ${text}; failed to find unique target for patch ${text}`,
   )
 }
@@ -61,10 +62,10 @@ function jsonPatch(resource: Resource, operations: Json): void {
   resource.previousIds.push(idOf(resource))
   try {
     const patched = deepCopy(applyJsonPatch(resource.object as Json, operations))
-    if (!isFields(patched)) throw refuse("the result of a JSON patch must be an object")
+    if (!isFields(patched)) throw commandError("the result of a JSON patch must be an object")
     resource.object = patched
   } catch (error) {
-    throw error instanceof PatchError ? refuse(error.message) : error
+    throw error instanceof PatchError ? commandError(error.message) : error
   }
 }
 

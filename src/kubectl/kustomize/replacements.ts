@@ -1,6 +1,6 @@
 // `replacements` copy a field of one resource into fields of others.
 import type { Run } from "../../command-kit/asks.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { deepCopy, isFields, own, put, stringAt } from "../../command-kit/mutable.ts"
 import { decodeReplacements, type Replacement, type ReplacementOptions } from "./kustomization.ts"
 import { loadFile, type Root } from "./loader.ts"
@@ -25,11 +25,11 @@ function childSlots(parent: unknown, segment: string, create: boolean): Slot[] {
       : []
   if (!Array.isArray(parent)) return []
   const items = parent as unknown[]
-  const [, key, wanted] = /^\[(.*?)=(.*)\]$/.exec(segment) ?? []
+  const [, key, requested] = /^\[(.*?)=(.*)\]$/.exec(segment) ?? []
   const isMatch = (item: unknown, index: number): boolean =>
-    key === undefined ? segment === "*" || segment === String(index) : (key ? stringAt(item, key) : item) === wanted
+    key === undefined ? segment === "*" || segment === String(index) : (key ? stringAt(item, key) : item) === requested
   if (create && !items.some(isMatch)) {
-    if (key) items.push({ [key]: wanted })
+    if (key) items.push({ [key]: requested })
     else if (segment === String(items.length)) items.push(undefined)
   }
   return items.flatMap((item, index) =>
@@ -50,22 +50,22 @@ function slotsAt(parent: unknown, [segment = "", ...rest]: readonly string[], cr
 function scalarText(value: unknown): string {
   if (typeof value === "string" || typeof value === "number" || typeof value === "boolean") return String(value)
   if (value === undefined || value === null) return ""
-  throw refuse("delimiter option can only be used with scalar nodes")
+  throw commandError("delimiter option can only be used with scalar nodes")
 }
 
 function sourceValueOf({ source, sourceValue }: Replacement, resources: readonly Resource[]): unknown {
   if (sourceValue !== undefined) return sourceValue
-  if (!source) throw refuse("replacements must specify a source and at least one target")
+  if (!source) throw commandError("replacements must specify a source and at least one target")
   const { fieldPath = defaultFieldPath, options: { delimiter, index = 0 } = {} } = source
   const label = `${source.kind ?? "[noKind]"}.${source.version ?? "[noVer]"}.${source.group ?? "[noGrp]"}/${source.name ?? "[noName]"}.${source.namespace ?? "[noNs]"}`
   const [found, ...others] = resources.filter((resource) => isSelected(resource, source))
-  if (!found) throw refuse(`nothing selected by ${label}:${fieldPath}`)
-  if (others.length > 0) throw refuse(`multiple matches for selector ${label}:${fieldPath}`)
+  if (!found) throw commandError(`nothing selected by ${label}:${fieldPath}`)
+  if (others.length > 0) throw commandError(`multiple matches for selector ${label}:${fieldPath}`)
   const value = slotsAt(found.object, segmentsOf(fieldPath), false)[0]?.value ?? null
-  if (value === null) throw refuse(`fieldPath \`${fieldPath}\` is missing for replacement source ${label}`)
+  if (value === null) throw commandError(`fieldPath \`${fieldPath}\` is missing for replacement source ${label}`)
   if (!delimiter) return value
   const part = scalarText(value).split(delimiter)[index]
-  if (part === undefined) throw refuse(`options.index ${index} is out of bounds for value ${scalarText(value)}`)
+  if (part === undefined) throw commandError(`options.index ${index} is out of bounds for value ${scalarText(value)}`)
   return part
 }
 
@@ -87,15 +87,15 @@ export function* applyReplacements(resources: readonly Resource[], root: Root, e
     ? decodeReplacements(parseYaml(yield* loadFile(root, entry.path), entry.path)[0] ?? [])
     : [entry]
   for (const replacement of replacements) {
-    if (!replacement.targets) throw refuse("replacements must specify a source and at least one target")
+    if (!replacement.targets) throw commandError("replacements must specify a source and at least one target")
     const value = sourceValueOf(replacement, resources)
     for (const { select, reject = [], fieldPaths = [defaultFieldPath], options = {} } of replacement.targets) {
-      if (!select) throw refuse("target must specify resources to select")
+      if (!select) throw commandError("target must specify resources to select")
       for (const resource of resources) {
         if (!isSelected(resource, select) || reject.some((selector) => isSelected(resource, selector))) continue
         for (const path of fieldPaths) {
           const slots = slotsAt(resource.object, segmentsOf(path), options.create ?? false)
-          if (slots.length === 0) throw refuse(`unable to find field "${path}" in replacement target`)
+          if (slots.length === 0) throw commandError(`unable to find field "${path}" in replacement target`)
           for (const slot of slots) slot.set(replaced(slot.value, value, options))
         }
       }

@@ -1,9 +1,9 @@
 import { parseLabelSelector } from "../../api/label-parser.ts"
 import { matches, type Labels } from "../../api/selectors.ts"
-import { complaint } from "../../api/yaml-words.ts"
+import { formatYamlError } from "../../api/yaml-words.ts"
 import { readDocuments } from "../../api/yaml.ts"
 import { compiledTypes } from "../discovery.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { childOf, deepCopy, isFields, stringAt, valueAt, type Fields } from "../../command-kit/mutable.ts"
 import { compileRegexp } from "../../command-kit/regexp.ts"
 import type { Selector } from "./kustomization.ts"
@@ -74,14 +74,14 @@ export function setMetadata(resource: Resource, field: "name" | "namespace", val
 export function append(resources: Resource[], resource: Resource): void {
   const id = idOf(resource)
   if (resources.some((other) => sameId(idOf(other), id)))
-    throw refuse(`may not add resource with an already registered id: ${idText(id)}`)
+    throw commandError(`may not add resource with an already registered id: ${idText(id)}`)
   resources.push(resource)
 }
 
 /** The documents of a YAML file, as copies that may be edited. */
 export function parseYaml(text: string, file: string): unknown[] {
   const { documents, problem } = readDocuments(text)
-  if (problem) throw refuse(`MalformedYAMLError: ${complaint(problem)} in File: ${file}`)
+  if (problem) throw commandError(`MalformedYAMLError: ${formatYamlError(problem)} in File: ${file}`)
   return documents.map(({ value }) => deepCopy(value))
 }
 
@@ -92,21 +92,21 @@ export function parseObjects(text: string, file: string): Fields[] {
     return stringAt(value, "kind").endsWith("List") && Array.isArray(items) ? (items as unknown[]) : [value]
   })
   return objects.map((object) => {
-    if (!isFields(object)) throw refuse(`missing Resource metadata in ${file}`)
+    if (!isFields(object)) throw commandError(`missing Resource metadata in ${file}`)
     const id = idOf({ object })
-    if (id.kind === "") throw refuse(`missing kind in object ${idText(id)}`)
-    if (id.name === "") throw refuse(`missing metadata.name in object ${idText(id)}`)
+    if (id.kind === "") throw commandError(`missing kind in object ${idText(id)}`)
+    if (id.name === "") throw commandError(`missing metadata.name in object ${idText(id)}`)
     return object
   })
 }
 
 const matchesPattern = (pattern: string | undefined, text: string): boolean =>
-  !pattern || compileRegexp(pattern, refuse).matches(text)
+  !pattern || compileRegexp(pattern, commandError).matches(text)
 
 function matchesPairs(selector: string | undefined, pairs: unknown): boolean {
   if (!selector) return true
   const parsed = parseLabelSelector(selector)
-  if (!parsed.ok) throw refuse(parsed.error)
+  if (!parsed.ok) throw commandError(parsed.error)
   return matches(parsed.value, isFields(pairs) ? (pairs as Labels) : undefined)
 }
 

@@ -3,7 +3,7 @@
 import { patchMarker, type PatchField, type PatchSchema } from "../../api/patch/patch-schema.ts"
 import { definitionOf, patchSchemaOf } from "../../api/schema/definition.ts"
 import { builtIn, compiledTypes } from "../discovery.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { deepCopy, isFields, own, put, stringAt, valueAt, type Fields } from "../../command-kit/mutable.ts"
 
 /** Returns the patched object, or undefined if the patch deletes it. */
@@ -16,7 +16,7 @@ export function strategicMerge(object: Fields, patch: Fields): Fields | undefine
 function mergeMaps(original: unknown, patch: Fields, schema: PatchSchema | undefined): Fields | undefined {
   const directive = stringAt(patch, patchMarker) || "merge"
   if (directive === "delete") return undefined
-  if (directive !== "merge" && directive !== "replace") throw refuse(`unknown patch strategy '${directive}'`)
+  if (directive !== "merge" && directive !== "replace") throw commandError(`unknown patch strategy '${directive}'`)
   const merged = isFields(original) && directive === "merge" ? { ...original } : {}
   for (const [key, change] of Object.entries(patch)) {
     if (key === patchMarker) continue
@@ -50,7 +50,7 @@ function mergeLists(original: unknown[], patch: unknown[], { mergeKey, schema }:
   }
   const changed = changes.flatMap((change) => {
     if (!isFields(change) || valueAt(change, mergeKey) === undefined)
-      throw refuse(`a list item in the patch lacks its merge key "${mergeKey}": ${JSON.stringify(change)}`)
+      throw commandError(`a list item in the patch lacks its merge key "${mergeKey}": ${JSON.stringify(change)}`)
     const before = kept.find((item) => isSameItem(item, change))
     return mergeMaps(before, change, schema) ?? []
   })

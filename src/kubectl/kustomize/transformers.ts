@@ -1,5 +1,5 @@
 // The fields of a kustomization that change every resource. The paths are Kustomize's default field specs.
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 import { childOf, isFields, own, put, stringAt } from "../../command-kit/mutable.ts"
 import { podTemplatePaths, visitPath } from "./field-paths.ts"
 import type { Image, Labels, Pairs } from "./kustomization.ts"
@@ -98,7 +98,7 @@ export function setReplicas(resources: readonly Resource[], name: string, count:
   )
   const kinds = scalableKinds.map((kind) => `${kind}.[noVer].[noGrp]`).join(" ")
   if (found.length === 0)
-    throw refuse(`resource with name ${name} does not match a config with the following GVK [${kinds}]`)
+    throw commandError(`resource with name ${name} does not match a config with the following GVK [${kinds}]`)
   for (const { object } of found) childOf(object, "spec")["replicas"] = count
 }
 

@@ -1,6 +1,6 @@
 import { goQuote } from "../../api/go-text.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { refuse } from "../../command-kit/errors.ts"
+import { commandError } from "../../command-kit/errors.ts"
 
 /** Names the container that commands use if none is specified. */
 const defaultAnnotation = "kubectl.kubernetes.io/default-container"
@@ -23,9 +23,9 @@ export const containerNames = ({ spec }: Pod): readonly string[] =>
   )
 
 /** Returns `name` if the Pod has such a container, and throws otherwise. */
-export function containerNamed(pod: Pod, name: string, lead = ""): string {
+export function containerNamed(pod: Pod, name: string, prefix = ""): string {
   if (containerNames(pod).includes(name)) return name
-  throw refuse(`${lead}container ${name} is not valid for pod ${pod.metadata.name} out of: ${listed(pod)}`)
+  throw commandError(`${prefix}container ${name} is not valid for pod ${pod.metadata.name} out of: ${listed(pod)}`)
 }
 
 /**

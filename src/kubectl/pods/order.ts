@@ -1,7 +1,7 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 
 /** Compares two Pods. Negative if the first is preferred. */
-export type Order = (a: Pod, b: Pod) => number
+export type PodComparator = (a: Pod, b: Pod) => number
 
 const isReady = (pod: Pod): boolean => readySince(pod) !== undefined
 const readySince = ({ status }: Pod): string | undefined =>
@@ -20,7 +20,7 @@ const phase = ({ status }: Pod): number => phases[status.phase ?? ""] ?? 0
  * Prefers the Pod with the most useful log: scheduled, running, ready, ready for longest, most restarts, oldest.
  * Upstream: podutils.ByLogging.
  */
-export const byLogging: Order = (a, b) =>
+export const byLogging: PodComparator = (a, b) =>
   flags(Boolean(a.spec.nodeName), Boolean(b.spec.nodeName)) ||
   phase(a) - phase(b) ||
   flags(isReady(a), isReady(b)) ||
@@ -29,7 +29,7 @@ export const byLogging: Order = (a, b) =>
   times(a.metadata.creationTimestamp ?? undefined, b.metadata.creationTimestamp ?? undefined)
 
 /** Prefers the best Pod to exec into or attach to. Upstream: podutils.ActivePods, reversed. */
-export const byActivity: Order = (a, b) =>
+export const byActivity: PodComparator = (a, b) =>
   flags(Boolean(a.spec.nodeName), Boolean(b.spec.nodeName)) ||
   phase(a) - phase(b) ||
   flags(isReady(a), isReady(b)) ||

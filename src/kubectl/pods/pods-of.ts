@@ -7,34 +7,34 @@ import { seconds, type Micros } from "../../base/time.ts"
 import { instantNow, nextOf, type Run } from "../../command-kit/asks.ts"
 import type { Attempt } from "../client.ts"
 import type { Call } from "../command.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
-import { named, type Target } from "../targets.ts"
+import { parseResourceArgs, type Target } from "../targets.ts"
 import { pause } from "../waiting.ts"
-import { byActivity, type Order } from "./order.ts"
+import { byActivity, type PodComparator } from "./order.ts"
 
 /** How long a command waits for a Pod to exist. */
 export const podRunningTimeoutFlag: Flag = { name: "pod-running-timeout", type: "duration" }
 
-export function podRunningTimeout({ flags }: Call, usual: Micros): Micros {
-  const timeout = flags.duration("pod-running-timeout", usual)
-  if (timeout <= 0) throw refuse("--pod-running-timeout must be higher than zero")
+export function podRunningTimeout({ flags }: Call, defaultTimeout: Micros): Micros {
+  const timeout = flags.duration("pod-running-timeout", defaultTimeout)
+  if (timeout <= 0) throw commandError("--pod-running-timeout must be higher than zero")
   return timeout
 }
 
 /** Fetches the object named by `POD` or `TYPE/NAME`. */
 export function* objectNamed(call: Call, word: string): Run<{ readonly target: Target; readonly attempt: Attempt }> {
-  const what = yield* named(call, word.includes("/") ? [word] : ["pods", word])
+  const what = yield* parseResourceArgs(call, word.includes("/") ? [word] : ["pods", word])
   const [target] = what.type === "objects" ? what.objects : []
-  if (!target) throw refuse("expected a resource")
+  if (!target) throw commandError("expected a resource")
   return { target, attempt: yield* call.client.get(target.kind, target.namespace, target.name) }
 }
 
 /** Resolves `POD` to that Pod, or `TYPE/NAME` to the workload's most active Pod. */
-export function* podMeant(call: Call, word: string): Run<Pod> {
+export function* resolvePod(call: Call, word: string): Run<Pod> {
   const timeout = podRunningTimeout(call, seconds(60))
   const { target, attempt } = yield* objectNamed(call, word)
-  if (!attempt.ok) throw new CommandError([attempt.trouble])
+  if (!attempt.ok) throw new CommandError([attempt.failure])
   if (target.kind.kind === "Pod") return attempt.body as unknown as Pod
   const [best] = yield* podsOf(call, target, attempt.body as unknown as ApiObject, "attach to", byActivity, timeout)
   return best as Pod
@@ -49,15 +49,15 @@ export function* podsOf(
   { kind, namespace }: Target,
   object: ApiObject,
   doing: string,
-  order: Order,
+  order: PodComparator,
   timeout: Micros,
 ): Run<readonly Pod[]> {
   const selector = selectorOf(kind.kind, object)
-  if (typeof selector === "string") throw refuse(`cannot ${doing} *${kind.version}.${kind.kind}: ${selector}`)
+  if (typeof selector === "string") throw commandError(`cannot ${doing} *${kind.version}.${kind.kind}: ${selector}`)
   const { items, version } = yield* podsWith(call, namespace, selectorText(selector))
   if (items.length > 0) return items.toSorted(order)
   const first = yield* firstPod(call, namespace, selectorText(selector), version, timeout)
-  if (!first) throw refuse("timed out waiting for the condition")
+  if (!first) throw commandError("timed out waiting for the condition")
   return [first]
 }
 
@@ -92,10 +92,10 @@ function* firstPod(
     return undefined
   }
   for (let left = timeout; left > 0; left = (until - (yield* instantNow())) as Micros) {
-    const told = yield* nextOf(left)
+    const events = yield* nextOf(left)
     const found =
-      told === "over" ? undefined : told.find(({ type }: WatchEvent) => type === "ADDED" || type === "MODIFIED")
-    if (!found && told !== "over") continue
+      events === "over" ? undefined : events.find(({ type }: WatchEvent) => type === "ADDED" || type === "MODIFIED")
+    if (!found && events !== "over") continue
     yield { type: "unwatch" }
     return found?.object as unknown as Pod | undefined
   }

@@ -1,9 +1,9 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { objectPath } from "../../api/path.ts"
-import { hearExecution } from "../../terminal/execution.ts"
-import { complain, type Run } from "../../command-kit/asks.ts"
+import { streamExecOutput } from "../../terminal/execution.ts"
+import { printError, type Run } from "../../command-kit/asks.ts"
 import type { Call } from "../command.ts"
-import { CommandError, refuse } from "../../command-kit/errors.ts"
+import { CommandError, commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
 import { containerNamed, defaultContainer } from "./containers.ts"
 
@@ -15,7 +15,7 @@ export const terminalFlags: readonly Flag[] = [
 ]
 
 /** The remote process of a session: a new command (exec) or the container's main process (attach). */
-export interface Partner {
+export interface SessionOptions {
   readonly pod: Pod
   readonly container: string
   readonly subresource: "exec" | "attach"
@@ -30,9 +30,9 @@ const pods = { group: "", version: "v1", plural: "pods", namespaced: true } as c
  * Streams to and from a process in a container and returns its exit code. Prints its output, or appends its standard
  * output to `captured`.
  */
-export function* converse(
+export function* streamSession(
   call: Call,
-  { pod, container, subresource, argv, stdin, tty }: Partner,
+  { pod, container, subresource, argv, stdin, tty }: SessionOptions,
   captured?: string[],
 ): Run<number> {
   const query = [
@@ -47,29 +47,30 @@ export function* converse(
     `${objectPath(pods, pod.metadata.namespace ?? "", pod.metadata.name, subresource)}?${query.join("&")}`,
   )
   if (!opened.ok)
-    throw opened.trouble.type === "status"
-      ? refuse(`unable to upgrade connection: ${opened.trouble.status.message ?? ""}`)
-      : new CommandError([opened.trouble])
+    throw opened.failure.type === "status"
+      ? commandError(`unable to upgrade connection: ${opened.failure.status.message ?? ""}`)
+      : new CommandError([opened.failure])
   if (stdin) yield { type: "upload", text: call.stdin ?? null, tty }
-  const end = yield* hearExecution(captured)
-  if (end === "over") throw refuse("unexpected EOF")
-  if (end.type === "failed") throw refuse(end.message)
+  const end = yield* streamExecOutput(captured)
+  if (end === "over") throw commandError("unexpected EOF")
+  if (end.type === "failed") throw commandError(end.message)
   yield { type: "unwatch" }
   return end.code
 }
 
 /** The container that `-c` names, or the default container. */
-export function* containerMeant({ flags }: Call, pod: Pod, lead = ""): Run<string> {
-  const asked = flags.text("container")
-  if (asked !== "") return containerNamed(pod, asked, lead)
+export function* resolveContainer({ flags }: Call, pod: Pod, prefix = ""): Run<string> {
+  const requested = flags.text("container")
+  if (requested !== "") return containerNamed(pod, requested, prefix)
   const { name, notice } = defaultContainer(pod)
-  if (!flags.bool("quiet")) yield* complain(notice)
-  return containerNamed(pod, name, lead)
+  if (!flags.bool("quiet")) yield* printError(notice)
+  return containerNamed(pod, name, prefix)
 }
 
 /** Whether standard input is a terminal rather than a pipe. */
 export function* hasTerminal({ stdin, flags }: Call): Run<boolean> {
   if (stdin === undefined) return true
-  if (!flags.bool("quiet")) yield* complain("Unable to use a TTY - input is not a terminal or the right kind of file\n")
+  if (!flags.bool("quiet"))
+    yield* printError("Unable to use a TTY - input is not a terminal or the right kind of file\n")
   return false
 }

@@ -72,9 +72,9 @@ function escaped(value: string, newline: string): string {
 
 /** Whether an unquoted key would be parsed as something other than this string. */
 const needsQuotes = (key: string): boolean =>
-  !/^[\p{L}\p{N}_](?:[\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u.test(key) || isRead(key)
+  !/^[\p{L}\p{N}_](?:[\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u.test(key) || parsesAsNonString(key)
 
 const words = /^(?:null|~|true|false|t|f|y|n|yes|no|on|off)$/i
 const numbers = /^[-+]?(?:0x[\da-f]+|0o?[0-7]+|0b[01]+|\d+\.?\d*(?:e[-+]?\d+)?|inf(?:inity)?|nan)$/i
-const isRead = (key: string): boolean =>
+const parsesAsNonString = (key: string): boolean =>
   words.test(key) || numbers.test(key.replaceAll("_", "")) || /^\d{4}-\d\d?-\d\d?(?:$|[Tt])/.test(key)

@@ -64,7 +64,7 @@ export function tableText(
   kind: GroupKind,
   { columns, rows }: Table,
   options: TableOptions,
-  remembered?: number[],
+  minWidths?: number[],
 ): string {
   const shown = columns.flatMap(({ priority }, i) => (options.wide || priority === 0 ? [i] : []))
   const headers = [
@@ -88,7 +88,7 @@ export function tableText(
   return tabulate(
     [...(options.headers ? [headers] : []), ...lines].map((cells) => cells.join("\t")),
     tableStyle,
-    remembered,
+    minWidths,
   )
 }
 

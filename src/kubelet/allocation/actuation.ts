@@ -10,7 +10,7 @@ import { appliedResources } from "../kuberuntime/container-resources.ts"
 import { pendingResizes } from "../kuberuntime/resize-actions.ts"
 import { callRuntime } from "../kuberuntime/runtime-client.ts"
 import { putWorker, type Worker } from "../pod-workers/state.ts"
-import { tellResize } from "./allocation.ts"
+import { recordResizeEvent } from "./allocation.ts"
 
 /** Asks the runtime to resize the containers that need no restart. The flow resumes with a Result. */
 export function actuateResize(
@@ -34,7 +34,7 @@ export function actuateResize(
   if (tooLow.length === 0)
     return callRuntime(state, context, flow, { type: "cri/UpdateContainerResources", uid, updates })
   const error = `cannot decrease memory limits: ${tooLow.length === 1 ? tooLow.join() : `[${tooLow.join(", ")}]`}`
-  if (!worker.resizing?.error) tellResize(state, context, pod, "ResizeError", "error", error)
+  if (!worker.resizing?.error) recordResizeEvent(state, context, pod, "ResizeError", "error", error)
   putWorker(state.pods, worker, { resizing: Object.freeze({ error }) })
   return { now: refusal(error) }
 }
@@ -42,6 +42,6 @@ export function actuateResize(
 /** Ends a resize once every running container has its new size. */
 export function completeResize(state: KubeletState, context: Context, worker: Worker): Worker {
   if (!worker.resizing || pendingResizes(worker.pod, podIn(context.disk, worker.uid)).length > 0) return worker
-  tellResize(state, context, worker.pod, "ResizeCompleted", "completed")
+  recordResizeEvent(state, context, worker.pod, "ResizeCompleted", "completed")
   return putWorker(state.pods, worker, { resizing: undefined })
 }

@@ -10,7 +10,7 @@ import { recordEvent, type KubeletState } from "../kubelet-state.ts"
 import { everyContainer } from "../kuberuntime/restart-policy.ts"
 import { shortageFor } from "../lifecycle/pod-admission.ts"
 import { putWorker, type Worker } from "../pod-workers/state.ts"
-import { isEnded } from "../status/pod-status.ts"
+import { isTerminalPhase } from "../status/pod-status.ts"
 
 const sizesOf = ({ spec }: Pod): Json =>
   [spec.resources ?? {}, ...everyContainer(spec).map(({ resources }) => resources ?? {})] as unknown as Json
@@ -44,7 +44,7 @@ export const admittedPods = ({ pods }: KubeletState): readonly Pod[] =>
       ({ deleted, stage, uid, pod }) =>
         !deleted &&
         (stage === "sync" || stage === "ending") &&
-        !isEnded((pods.said.get(uid)?.status ?? pod.status).phase),
+        !isTerminalPhase((pods.statuses.get(uid)?.status ?? pod.status).phase),
     )
     .map(({ pod }) => pod)
 
@@ -57,18 +57,18 @@ export function allocate(state: KubeletState, context: Context, worker: Worker, 
   const others = admittedPods(state).filter(({ metadata }) => metadata.uid !== worker.uid)
   const shortage = node && shortageFor(desired, others, amountsOf(node.status?.allocatable))
   if (!shortage) {
-    tellResize(state, context, desired, "ResizeStarted", "started")
+    recordResizeEvent(state, context, desired, "ResizeStarted", "started")
     return putWorker(pods, worker, { pod: desired, deferred: undefined, resizing: Object.freeze({}) })
   }
   const { reason, message } = shortage
   if (worker.deferred?.pod.metadata.generation !== desired.metadata.generation)
-    tellResize(state, context, desired, "ResizeDeferred", reason, message)
+    recordResizeEvent(state, context, desired, "ResizeDeferred", reason, message)
   const allocated = everyContainer(worker.pod.spec)
   const pod = withSizes(desired, (name) => allocated.find((each) => each.name === name)?.resources ?? {})
   return putWorker(pods, worker, deepFreeze({ pod, deferred: { pod: desired, message } }))
 }
 
-export function tellResize(
+export function recordResizeEvent(
   state: KubeletState,
   context: Context,
   { metadata, spec }: Pod,

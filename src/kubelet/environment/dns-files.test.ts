@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { namesOf } from "./dns-files.ts"
+import { dnsFilesOf } from "./dns-files.ts"
 
 const files = (spec: object = {}): Readonly<Record<string, string>> =>
-  namesOf(
+  dnsFilesOf(
     {
       apiVersion: "v1",
       kind: "Pod",

@@ -11,7 +11,7 @@ export interface ClusterDns {
   readonly domain: string
 }
 
-const usualDns: ClusterDns = { servers: [clusterDns.address], domain: clusterDns.domain }
+const defaultDns: ClusterDns = { servers: [clusterDns.address], domain: clusterDns.domain }
 
 interface DnsConfig {
   readonly nameservers?: readonly string[]
@@ -23,7 +23,7 @@ interface DnsConfig {
  * Generates a container's /etc/resolv.conf, /etc/hosts and /etc/hostname, keyed by path. Upstream:
  * pkg/kubelet/network/dns, ensureHostsFile.
  */
-export function namesOf(pod: Pod, address: string, dns = usualDns): Readonly<Record<string, string>> {
+export function dnsFilesOf(pod: Pod, address: string, dns = defaultDns): Readonly<Record<string, string>> {
   const hostname = hostNameOf(pod)
   return {
     "/etc/resolv.conf": resolvConf(pod, dns),

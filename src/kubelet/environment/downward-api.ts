@@ -5,7 +5,7 @@ import { milliValue, wholeValue } from "../../base/quantity.ts"
 import { refusal, success, type Result } from "../../base/result.ts"
 
 /** Runtime facts about a Pod and its node that the downward API can expose. */
-export interface Surroundings {
+export interface DownwardApiContext {
   readonly hostAddress: string
   readonly podAddress: string
   /** The node's allocatable resources, used as the limit of a container that has none. */
@@ -13,7 +13,7 @@ export interface Surroundings {
 }
 
 /** Resolves a downward API field path against a Pod. Upstream: podFieldSelectorRuntimeValue, and pkg/fieldpath. */
-export function fieldOf(pod: Pod, path: string, { hostAddress, podAddress }: Surroundings): Result<string> {
+export function fieldOf(pod: Pod, path: string, { hostAddress, podAddress }: DownwardApiContext): Result<string> {
   switch (path) {
     case "spec.nodeName":
       return success(pod.spec.nodeName ?? "")
@@ -87,7 +87,7 @@ export type ResourceReference = NonNullable<
 export function resourceOf(
   { resources }: Pick<Container, "resources">,
   { resource, divisor }: Pick<ResourceReference, "resource" | "divisor">,
-  { allocatable }: Pick<Surroundings, "allocatable">,
+  { allocatable }: Pick<DownwardApiContext, "allocatable">,
 ): Result<string> {
   const dot = resource.indexOf(".")
   const [kind, name] = [resource.slice(0, dot), resource.slice(dot + 1)]

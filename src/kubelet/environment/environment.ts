@@ -2,7 +2,7 @@ import type { ApiObject } from "../../api/meta.ts"
 import type { Container, Pod } from "../../api/kinds/core/pod/types.ts"
 import { refusal, success, type Result } from "../../base/result.ts"
 import { expand, expandedMax } from "./expansion.ts"
-import { fieldOf, resourceOf, type Surroundings } from "./downward-api.ts"
+import { fieldOf, resourceOf, type DownwardApiContext } from "./downward-api.ts"
 import { everyContainer } from "../kuberuntime/restart-policy.ts"
 import { dataOf, missingText, type Sources } from "../volumes/contents.ts"
 import { hostNameOf } from "./dns-files.ts"
@@ -16,7 +16,7 @@ type Reference = { readonly name?: string; readonly optional?: boolean }
 export const tooLong = refusal("argument list too long")
 
 /** The runtime's default PATH. */
-const usualPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+const defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 /**
  * Builds a container's environment, or returns an error: `envFrom` ConfigMaps and Secrets, then `env` in order (each
@@ -27,11 +27,11 @@ export function environmentOf(
   pod: Pod,
   container: Container,
   services: Environment,
-  { surroundings, object }: Pick<Sources, "surroundings" | "object">,
+  { surroundings: downwardApi, object }: Pick<Sources, "surroundings" | "object">,
 ): Result<Environment> {
   const own: Record<string, string> = {}
   for (const { configMapRef, secretRef, prefix = "" } of container.envFrom ?? []) {
-    const found = whole(object, configMapRef ? "configmaps" : "secrets", configMapRef ?? secretRef ?? {})
+    const found = referencedObject(object, configMapRef ? "configmaps" : "secrets", configMapRef ?? secretRef ?? {})
     if (!found.ok) return found
     if (found.value) for (const [key, value] of Object.entries(dataOf(found.value))) own[prefix + key] = value
   }
@@ -39,17 +39,17 @@ export function environmentOf(
   for (const variable of container.env ?? []) {
     const value = variable.value
       ? success(expand(variable.value, (name) => own[name] ?? services[name]))
-      : valueFrom(pod, container, variable, surroundings, object)
+      : valueFrom(pod, container, variable, downwardApi, object)
     if (!value.ok) return value
     size += value.value?.length ?? 0
     if (size > expandedMax) return tooLong
     if (value.value !== undefined) own[variable.name] = value.value
   }
-  return success({ PATH: usualPath, HOSTNAME: hostNameOf(pod), ...services, ...own })
+  return success({ PATH: defaultPath, HOSTNAME: hostNameOf(pod), ...services, ...own })
 }
 
 /** Looks up a referenced ConfigMap or Secret. The value is undefined if it is optional and missing. */
-function whole(
+function referencedObject(
   object: Sources["object"],
   plural: "configmaps" | "secrets",
   { name = "", optional = false }: Reference,
@@ -63,14 +63,14 @@ function valueFrom(
   pod: Pod,
   container: Container,
   { valueFrom: from }: Variable,
-  surroundings: Surroundings,
+  downwardApi: DownwardApiContext,
   object: Sources["object"],
 ): Result<string | undefined> {
-  if (from?.fieldRef) return fieldOf(pod, from.fieldRef.fieldPath, surroundings)
+  if (from?.fieldRef) return fieldOf(pod, from.fieldRef.fieldPath, downwardApi)
   if (from?.resourceFieldRef) {
     const named = from.resourceFieldRef.containerName
     const other = named ? everyContainer(pod.spec).find(({ name }) => name === named) : container
-    return other ? resourceOf(other, from.resourceFieldRef, surroundings) : refusal(`container ${named} not found`)
+    return other ? resourceOf(other, from.resourceFieldRef, downwardApi) : refusal(`container ${named} not found`)
   }
   if (from?.configMapKeyRef) return entry(pod, object, "configmaps", from.configMapKeyRef)
   return from?.secretKeyRef ? entry(pod, object, "secrets", from.secretKeyRef) : success("")
@@ -82,7 +82,7 @@ function entry(
   plural: "configmaps" | "secrets",
   reference: Reference & { readonly key: string },
 ): Result<string | undefined> {
-  const found = whole(object, plural, reference)
+  const found = referencedObject(object, plural, reference)
   if (!found.ok || !found.value) return found.ok ? success(undefined) : found
   const value = Object.hasOwn(dataOf(found.value), reference.key) ? dataOf(found.value)[reference.key] : undefined
   if (value !== undefined || reference.optional) return success(value)

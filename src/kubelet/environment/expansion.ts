@@ -8,7 +8,7 @@ export const expandedMax = 2 * 1024 * 1024
  * Replaces $(NAME) with the variable's value, and $$ with $. Unknown references are left as written. Stops once the
  * result exceeds {@link expandedMax}. Upstream: third_party/forked/golang/expansion.
  */
-export function expand(text: string, known: (name: string) => string | undefined): string {
+export function expand(text: string, lookup: (name: string) => string | undefined): string {
   let out = ""
   for (let i = 0; i < text.length && out.length <= expandedMax; i++) {
     const c = text.charAt(i)
@@ -23,7 +23,7 @@ export function expand(text: string, known: (name: string) => string | undefined
     else if (end < 0) out += "$("
     else {
       const name = text.slice(i + 1, end)
-      out += known(name) ?? `$(${name})`
+      out += lookup(name) ?? `$(${name})`
       i = end
     }
   }

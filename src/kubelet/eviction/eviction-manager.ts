@@ -9,8 +9,8 @@ import type { Body, Context } from "../../sim/types.ts"
 import { recordEvent, type KubeletState } from "../kubelet-state.ts"
 import { isCritical } from "../lifecycle/pod-admission.ts"
 import type { KubeletConfig, Pressure } from "../node-status/node-status.ts"
-import { lookSoon } from "../node-status/status-loop.ts"
-import { endSoon } from "../pleg/pleg.ts"
+import { scheduleStatusCheck } from "../node-status/status-loop.ts"
+import { terminatePod } from "../pleg/pleg.ts"
 import { explain } from "../pod-workers/evidence.ts"
 import { putWorker, type Eviction, type Worker } from "../pod-workers/state.ts"
 import { emptyDirUsage, observe, usageOf } from "./observations.ts"
@@ -160,7 +160,7 @@ function updatePressures(state: KubeletState, context: Context, shortages: reado
   )
   const changed = lasting.map(([name]) => name).join() !== Object.keys(state.pressures).join()
   state.pressures = Object.freeze(Object.fromEntries(lasting))
-  if (changed) lookSoon(state, context)
+  if (changed) scheduleStatusCheck(state, context)
   for (const [, at] of lasting) syncAfter(state, context, (at + transitionPeriod - 1) as Micros)
 }
 
@@ -177,7 +177,7 @@ function evict(state: KubeletState, context: Context, worker: Worker, eviction: 
   explain(context, pod, "kubelet/evicted", { message: message.trim() })
   const involved = involving({ apiVersion: "v1", kind: "Pod" }, pod.metadata)
   recordEvent(state, context, { involved, type: "Warning", reason: "Evicted", message })
-  endSoon(state, context, putWorker(state.pods, worker, { eviction: Object.freeze(eviction) }))
+  terminatePod(state, context, putWorker(state.pods, worker, { eviction: Object.freeze(eviction) }))
 }
 
 function warnOfNode(state: KubeletState, context: Context, reason: string, message: string): void {

@@ -3,23 +3,23 @@ import type { Table } from "../../base/table.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 
 /** The current back-off of a key, and when it was last updated. Frozen. */
-export interface Wait {
+export interface BackoffEntry {
   readonly micros: Micros
   readonly updatedAt: Micros
 }
 
-export type Backoffs = Table<string, Wait>
+export type Backoffs = Table<string, BackoffEntry>
 
 /** The common prefix of the restart back-off keys of a Pod's containers. */
-export const backoffPlace = ({ metadata: { name, namespace = "", uid = "" } }: Pod): string =>
+export const backoffKeyPrefix = ({ metadata: { name, namespace = "", uid = "" } }: Pod): string =>
   `${name}_${namespace}(${uid})/`
 
 /** The back-off starts at 10 s and doubles up to 5 minutes. It resets after twice the maximum without a failure. */
-const first = seconds(10)
+const backoffInitial = seconds(10)
 export const backoffMax = seconds(300)
 
 /** When the back-off for a failure at `since` ends; undefined if it has ended by `now`. */
-export function waitsUntil(backoffs: Backoffs, key: string, since: Micros, now: Micros): Micros | undefined {
+export function backoffUntilSince(backoffs: Backoffs, key: string, since: Micros, now: Micros): Micros | undefined {
   const wait = backoffs.get(key)
   if (!wait || hasExpired(wait, since)) return undefined
   const until = (since + wait.micros) as Micros
@@ -27,7 +27,7 @@ export function waitsUntil(backoffs: Backoffs, key: string, since: Micros, now: 
 }
 
 /** Like {@link backoffUntilSince}, but measured from the key's last recorded failure. */
-export function waitsNow(backoffs: Backoffs, key: string, now: Micros): Micros | undefined {
+export function backoffUntil(backoffs: Backoffs, key: string, now: Micros): Micros | undefined {
   const wait = backoffs.get(key)
   if (!wait || hasExpired(wait, now)) return undefined
   const until = (wait.updatedAt + wait.micros) as Micros
@@ -35,10 +35,10 @@ export function waitsNow(backoffs: Backoffs, key: string, now: Micros): Micros |
 }
 
 /** Records a failure at `now` and doubles the back-off. It resets instead if the entry had expired by `since`. */
-export function lengthen(backoffs: Backoffs, key: string, since: Micros, now: Micros): void {
+export function increaseBackoff(backoffs: Backoffs, key: string, since: Micros, now: Micros): void {
   const wait = backoffs.get(key)
-  const micros = !wait || hasExpired(wait, since) ? first : Math.min(backoffMax, wait.micros * 2)
+  const micros = !wait || hasExpired(wait, since) ? backoffInitial : Math.min(backoffMax, wait.micros * 2)
   backoffs.set(key, Object.freeze({ micros: micros as Micros, updatedAt: now }))
 }
 
-const hasExpired = ({ updatedAt }: Wait, at: Micros): boolean => at - updatedAt > 2 * backoffMax
+const hasExpired = ({ updatedAt }: BackoffEntry, at: Micros): boolean => at - updatedAt > 2 * backoffMax

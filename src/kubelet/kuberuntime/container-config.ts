@@ -7,7 +7,7 @@ import type { Mount } from "../../containers/files/mounts.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import type { Worker } from "../pod-workers/state.ts"
 import type { AppliedResources, NewProcess } from "../../containers/runtime/cri.ts"
-import { namesOf, type ClusterDns } from "../environment/dns-files.ts"
+import { dnsFilesOf, type ClusterDns } from "../environment/dns-files.ts"
 import { serviceEnvironment } from "../environment/service-environment.ts"
 import { isStatic } from "../static-pods/annotations.ts"
 import { containerMounts } from "../volumes/container-mounts.ts"
@@ -18,7 +18,7 @@ import { wholeValue } from "../../base/quantity.ts"
 import { appliedResources } from "./container-resources.ts"
 
 /** A container's runtime configuration, apart from its image. */
-export interface Setting {
+export interface ContainerConfig {
   readonly env: Environment
   readonly mounts: readonly Mount[]
   readonly security?: SecurityRequest
@@ -26,10 +26,15 @@ export interface Setting {
   readonly dns?: ClusterDns
 }
 
-export type Configured = Result<Setting>
+export type ContainerConfigResult = Result<ContainerConfig>
 
 /** Builds a container's configuration, or returns an error. Upstream: generateContainerConfig. */
-export function configure(state: KubeletState, context: Context, { pod }: Worker, container: Container): Configured {
+export function configure(
+  state: KubeletState,
+  context: Context,
+  { pod }: Worker,
+  container: Container,
+): ContainerConfigResult {
   // Static Pods don't wait for the Service informer, because one of them may be the API server.
   if (!state.services.synced && !isStatic(pod))
     return refusal("services have not yet been read at least once, cannot construct envvars")
@@ -59,7 +64,7 @@ export const processOf = (
   pod: Pod,
   container: Container,
   address: string,
-  { env, mounts, security, resources, dns }: Setting,
+  { env, mounts, security, resources, dns }: ContainerConfig,
 ): NewProcess => ({
   name: `${pod.metadata.name}/${container.name}`,
   command: expandAll(container.command, env),
@@ -68,7 +73,7 @@ export const processOf = (
   env,
   ports: (container.ports ?? []).map(({ containerPort }) => containerPort),
   mounts,
-  files: namesOf(pod, address, dns),
+  files: dnsFilesOf(pod, address, dns),
   ...(security ? { security } : {}),
   ...(resources ? { resources } : {}),
   ...(container.stdin

@@ -1,15 +1,15 @@
 import { isSidecar, type Container, type Pod } from "../../api/kinds/core/pod/types.ts"
-import type { Kill, Knowledge, PodActions } from "./pod-plan.ts"
+import type { Kill, ContainerFacts, PodActions } from "./pod-plan.ts"
 import { restartsAfter } from "./restart-policy.ts"
 import { latest, type RuntimeContainer, type RuntimePod } from "../../containers/runtime/records.ts"
 
-interface Walk {
+interface InitScan {
   readonly pod: Pod
-  readonly know: Knowledge
+  readonly facts: ContainerFacts
   readonly actions: PodActions
   readonly inits: readonly Container[]
   /** Whether a container later than the current one has already started. */
-  previously: boolean
+  laterStarted: boolean
   hasInitialized: boolean
   /** Initialization has failed permanently. */
   failed: boolean
@@ -21,55 +21,55 @@ interface Walk {
  * to first, because finished init containers may have been removed. Upstream: computeInitContainerActions of
  * kuberuntime.
  */
-export function initActions(pod: Pod, runtime: RuntimePod, know: Knowledge, actions: PodActions): boolean {
+export function initActions(pod: Pod, runtime: RuntimePod, facts: ContainerFacts, actions: PodActions): boolean {
   const inits = pod.spec.initContainers ?? []
   if (inits.length === 0) return true
   const hasInitialized = pod.spec.containers.some(({ name }) =>
     ["created", "running"].includes(latest(runtime, name)?.state ?? ""),
   )
-  const walk: Walk = { pod, know, actions, inits, previously: hasInitialized, hasInitialized, failed: false }
-  for (let i = inits.length - 1; i >= 0 && !walk.failed; i--) {
+  const scan: InitScan = { pod, facts, actions, inits, laterStarted: hasInitialized, hasInitialized, failed: false }
+  for (let i = inits.length - 1; i >= 0 && !scan.failed; i--) {
     const container = inits[i] as Container
     const record = latest(runtime, container.name)
     if (!record) {
-      if (walk.previously && isSidecar(container)) actions.initToStart.push(i)
-    } else if (!walk.previously || isSidecar(container)) {
-      if (isSidecar(container)) sidecar(walk, container, record, i)
-      else initContainer(walk, container, record, i)
-      walk.previously = true
+      if (scan.laterStarted && isSidecar(container)) actions.initToStart.push(i)
+    } else if (!scan.laterStarted || isSidecar(container)) {
+      if (isSidecar(container)) sidecar(scan, container, record, i)
+      else initContainer(scan, container, record, i)
+      scan.laterStarted = true
     }
   }
-  if (walk.failed) {
+  if (scan.failed) {
     actions.killPod = true
     actions.initToStart = []
     return false
   }
-  if (!walk.previously) actions.initToStart.push(0)
+  if (!scan.laterStarted) actions.initToStart.push(0)
   actions.initToStart.reverse()
-  return walk.hasInitialized
+  return scan.hasInitialized
 }
 
-function initContainer(walk: Walk, container: Container, record: RuntimeContainer, index: number): void {
-  const { pod, actions } = walk
+function initContainer(scan: InitScan, container: Container, record: RuntimeContainer, index: number): void {
+  const { pod, actions } = scan
   if (record.state === "running") return
   if (record.state === "created") return void actions.initToStart.push(index)
-  if (record.state === "exited" && record.exitCode === 0) return begun(walk, index)
+  if (record.state === "exited" && record.exitCode === 0) return startNext(scan, index)
   if (!restartsAfter(container, pod.spec, record.exitCode || 1)) {
-    walk.failed = true
+    scan.failed = true
     return
   }
   if (record.state === "unknown") actions.toKill.push(unknown(container, record))
   actions.initToStart.push(index)
 }
 
-function sidecar(walk: Walk, container: Container, record: RuntimeContainer, index: number): void {
-  const { know, actions } = walk
-  const again = (kill?: Kill): void => {
+function sidecar(scan: InitScan, container: Container, record: RuntimeContainer, index: number): void {
+  const { facts, actions } = scan
+  const restart = (kill?: Kill): void => {
     if (kill) actions.toKill.push(kill)
     actions.initToStart.push(index)
   }
-  if (record.state === "unknown") return again(unknown(container, record))
-  if (record.state !== "running") return again()
+  if (record.state === "unknown") return restart(unknown(container, record))
+  if (record.state !== "running") return restart()
   const failed = (probe: "startup" | "liveness"): Kill => ({
     id: record.id,
     container,
@@ -77,20 +77,20 @@ function sidecar(walk: Walk, container: Container, record: RuntimeContainer, ind
     reason: probe === "startup" ? "StartupProbe" : "LivenessProbe",
   })
   if (container.startupProbe) {
-    const startup = know.startup(record.id)
-    if (startup === "failure") again(failed("startup"))
+    const startup = facts.startup(record.id)
+    if (startup === "failure") restart(failed("startup"))
     if (startup !== "success") return
   }
-  begun(walk, index)
-  if (know.changed(container, record))
-    again({ id: record.id, container, message: `Init container ${container.name} definition changed`, reason: "" })
-  else if (container.livenessProbe && know.liveness(record.id) === "failure") again(failed("liveness"))
+  startNext(scan, index)
+  if (facts.changed(container, record))
+    restart({ id: record.id, container, message: `Init container ${container.name} definition changed`, reason: "" })
+  else if (container.livenessProbe && facts.liveness(record.id) === "failure") restart(failed("liveness"))
 }
 
 /** The container has succeeded (or, for a sidecar, started): starts the next one unless it has already started. */
-function begun(walk: Walk, index: number): void {
-  if (index === walk.inits.length - 1) walk.hasInitialized = true
-  else if (!walk.previously) walk.actions.initToStart.push(index + 1)
+function startNext(scan: InitScan, index: number): void {
+  if (index === scan.inits.length - 1) scan.hasInitialized = true
+  else if (!scan.laterStarted) scan.actions.initToStart.push(index + 1)
 }
 
 const unknown = (container: Container, { id }: RuntimeContainer): Kill => ({

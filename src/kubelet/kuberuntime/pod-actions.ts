@@ -1,11 +1,11 @@
 import type { Container, Pod } from "../../api/kinds/core/pod/types.ts"
 import { inCurrentSandbox, initActions } from "./init-actions.ts"
 import { sandboxChange } from "../status/pod-conditions.ts"
-import type { Knowledge, PodActions } from "./pod-plan.ts"
+import type { ContainerFacts, PodActions } from "./pod-plan.ts"
 import {
   allContainersRestart,
   everyContainer,
-  isToBeStarted,
+  shouldStart,
   mayRestart,
   restartsAfter,
   restartsAll,
@@ -14,7 +14,7 @@ import { latest, type RuntimePod } from "../../containers/runtime/records.ts"
 import { addResizeActions } from "./resize-actions.ts"
 
 /** Kubernetes hashes only the name and image, because nothing else in a running container's spec can change. */
-export const imageChanged: Knowledge["changed"] = ({ image }, { asked }) => asked !== (image ?? "")
+export const imageChanged: ContainerFacts["changed"] = ({ image }, { asked }) => asked !== (image ?? "")
 
 /**
  * Compares a Pod's spec with its runtime state and returns the actions to take. Pure. Upstream: computePodActions of
@@ -23,7 +23,7 @@ export const imageChanged: Knowledge["changed"] = ({ image }, { asked }) => aske
 export function podActions(
   pod: Pod,
   runtime: RuntimePod,
-  know: Knowledge,
+  facts: ContainerFacts,
   restartAll = allContainersRestart(pod, runtime, pod.status),
 ): PodActions {
   const { changed, attempt, sandbox } = sandboxChange(pod, runtime)
@@ -43,9 +43,11 @@ export function podActions(
   pod.spec.ephemeralContainers?.forEach(({ name }, i) => {
     if (!latest(runtime, name)) actions.ephemeralToStart.push(i)
   })
-  const hasInitialized = initActions(pod, inCurrentSandbox(runtime), know, actions)
+  const hasInitialized = initActions(pod, inCurrentSandbox(runtime), facts, actions)
   if (actions.killPod || !hasInitialized) return actions
-  const kept = pod.spec.containers.filter((container, i) => regular(pod, runtime, know, actions, container, i)).length
+  const kept = pod.spec.containers.filter((container, i) =>
+    planRegularContainer(pod, runtime, facts, actions, container, i),
+  ).length
   if (kept === 0 && actions.toStart.length === 0) {
     actions.killPod = true
     actions.initToStart = []
@@ -81,17 +83,17 @@ function reset({ spec }: Pod, runtime: RuntimePod, actions: PodActions): PodActi
 }
 
 /** Adds the actions for one regular container. Returns true if it keeps running unchanged. */
-function regular(
+function planRegularContainer(
   pod: Pod,
   runtime: RuntimePod,
-  know: Knowledge,
+  facts: ContainerFacts,
   actions: PodActions,
   container: Container,
   index: number,
 ): boolean {
   const record = latest(runtime, container.name)
   if (record?.state !== "running") {
-    if (!isToBeStarted(container, pod, runtime)) return false
+    if (!shouldStart(container, pod, runtime)) return false
     actions.toStart.push(index)
     // The container may still be running. Kill it first, so that there are never two instances.
     if (record?.state === "unknown")
@@ -103,9 +105,13 @@ function regular(
       })
     return false
   }
-  const changed = know.changed(container, record)
+  const changed = facts.changed(container, record)
   const probe =
-    know.liveness(record.id) === "failure" ? "liveness" : know.startup(record.id) === "failure" ? "startup" : undefined
+    facts.liveness(record.id) === "failure"
+      ? "liveness"
+      : facts.startup(record.id) === "failure"
+        ? "startup"
+        : undefined
   if (!changed && !probe) return true
   const restart = changed || (container.restartPolicy ?? pod.spec.restartPolicy) !== "Never"
   if (restart) actions.toStart.push(index)

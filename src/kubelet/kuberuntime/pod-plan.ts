@@ -28,7 +28,7 @@ export interface PodActions {
 }
 
 /** The inputs to `podActions` other than the Pod and its runtime state. */
-export interface Knowledge {
+export interface ContainerFacts {
   /** The probe results of a container instance; undefined until there is a result. */
   readonly liveness: (id: string) => "success" | "failure" | undefined
   readonly startup: (id: string) => "success" | "failure" | undefined

@@ -16,13 +16,13 @@ export function podResources({ spec, status }: Pod): Pick<PodStatus, "allocatedR
   const [requests, limits] = [podTotal(spec, "requests"), podTotal(spec, "limits")]
   const resources =
     status.phase === "Running"
-      ? grouped(spec, requests, limits)
-      : { ...spec.resources, ...given("requests", requests), ...given("limits", limits) }
+      ? cgroupResources(spec, requests, limits)
+      : { ...spec.resources, ...unlessEmpty("requests", requests), ...unlessEmpty("limits", limits) }
   return { ...(isEmpty(requests) ? {} : { allocatedResources: requests }), resources }
 }
 
 /** The Pod's cgroup has a limit only if the Pod or every container has one. */
-function grouped(spec: PodSpec, requests: ResourceList, limits: ResourceList): Lists {
+function cgroupResources(spec: PodSpec, requests: ResourceList, limits: ResourceList): Lists {
   const cpu = requests["cpu"] !== undefined && milliValue(requests["cpu"]) > leastMilliCpu
   const isLimited = (name: string): boolean =>
     spec.resources?.limits?.[name] !== undefined ||
@@ -35,12 +35,12 @@ function grouped(spec: PodSpec, requests: ResourceList, limits: ResourceList): L
   }
   return {
     ...spec.resources,
-    ...given("requests", { ...spec.resources?.requests, ...own.requests }),
-    ...given("limits", { ...spec.resources?.limits, ...own.limits }),
+    ...unlessEmpty("requests", { ...spec.resources?.requests, ...own.requests }),
+    ...unlessEmpty("limits", { ...spec.resources?.limits, ...own.limits }),
   }
 }
 
-const only = (list: ResourceList, isMeant: (name: string) => boolean): ResourceList =>
-  Object.fromEntries(Object.entries(list).filter(([name]) => isMeant(name)))
+const only = (list: ResourceList, include: (name: string) => boolean): ResourceList =>
+  Object.fromEntries(Object.entries(list).filter(([name]) => include(name)))
 const isEmpty = (list: ResourceList): boolean => Object.keys(list).length === 0
-const given = (what: "requests" | "limits", list: ResourceList): Lists => (isEmpty(list) ? {} : { [what]: list })
+const unlessEmpty = (what: "requests" | "limits", list: ResourceList): Lists => (isEmpty(list) ? {} : { [what]: list })

@@ -51,7 +51,7 @@ const restartsItself = ({ restartPolicy, restartPolicyRules }: Container): boole
  * Whether the container should be started or restarted: never while its Pod is being deleted, and always if it has not
  * run yet.
  */
-export function isToBeStarted(container: Container, pod: Pod, runtime: RuntimePod): boolean {
+export function shouldStart(container: Container, pod: Pod, runtime: RuntimePod): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false
   const record = latest(runtime, container.name)
   if (!record) return true
@@ -78,11 +78,11 @@ export function allContainersRestart(
 ): boolean {
   if (status?.conditions?.some(({ type, status: value }) => type === "AllContainersRestarting" && value === "True"))
     return true
-  const told = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
+  const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
   return everyContainer(spec).some((container) => {
     const record = runtime && latest(runtime, container.name)
     if (record?.state === "exited" && restartsAll(container, record.exitCode)) return true
-    const terminated = told.find(({ name }) => name === container.name)?.state?.terminated
+    const terminated = statuses.find(({ name }) => name === container.name)?.state?.terminated
     return terminated !== undefined && restartsAll(container, terminated.exitCode)
   })
 }

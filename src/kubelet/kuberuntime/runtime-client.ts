@@ -2,28 +2,33 @@ import { formatDuration } from "../../base/duration.ts"
 import { refusal, type Result } from "../../base/result.ts"
 import { Table } from "../../base/table.ts"
 import { minutes, nextOnGrid, seconds, type Micros } from "../../base/time.ts"
-import { askLocally } from "../../net/local.ts"
+import { requestLocally } from "../../net/local.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import type { KubeletState, RuntimeLink } from "../kubelet-state.ts"
 import { runtimes } from "../../config/runtimes.ts"
 import { connectionError, deadlineExceeded, dialError } from "../../containers/runtime/connection.ts"
 import { kubeletRuntime } from "../../containers/runtime/records.ts"
-import { criSockets, type RuntimeAnswer, type RuntimeAsk, type RuntimeCall } from "../../containers/runtime/cri.ts"
+import {
+  criSockets,
+  type RuntimeResponse,
+  type RuntimeRequest,
+  type RuntimeCall,
+} from "../../containers/runtime/cri.ts"
 
 /**
  * The interval between runtime health checks, and the timeout after which the runtime counts as down. Upstream:
  * updateRuntimeUp, maxWaitForContainerRuntime.
  */
-const askPeriod = seconds(5)
-const patience = seconds(30)
+const healthCheckPeriod = seconds(5)
+const runtimeDownTimeout = seconds(30)
 /**
  * The PLEG relists containers every second, and is unhealthy once relisting has failed for the threshold. Upstream:
  * relistThreshold.
  */
-const listPeriod = seconds(1)
-const listPatience = minutes(3)
+const relistPeriod = seconds(1)
+const relistThreshold = minutes(3)
 /** The timeout of runtime calls other than image pulls (runtimeRequestTimeout). */
-const callPatience = minutes(2)
+const callTimeout = minutes(2)
 
 const brokenCall = "rpc error: code = Unavailable desc = error reading from server: EOF"
 
@@ -46,60 +51,60 @@ const versionTag = "version"
 
 /** Checks for the runtime at startup. Without one, the kubelet exits and is restarted. */
 export function findRuntime(context: Context): void {
-  tellRuntime(context, { type: "cri/Version" }, versionTag)
-  context.timer("kubelet/begin", (context.now + callPatience) as Micros, { type: "kubelet/no runtime" })
+  sendToRuntime(context, { type: "cri/Version" }, versionTag)
+  context.timer("kubelet/begin", (context.now + callTimeout) as Micros, { type: "kubelet/no runtime" })
 }
 
 /** Whether this is the response to the Version call, or its refusal. */
 export const isVersion = (body: Body): boolean => "tag" in body && body.tag === versionTag
 
-const tagStart = "cri/"
-export const isRuntimeTag = (tag: string): boolean => tag.startsWith(tagStart)
+const tagPrefix = "cri/"
+export const isRuntimeTag = (tag: string): boolean => tag.startsWith(tagPrefix)
 
 /** Makes a runtime call that takes `micros`. The flow resumes with a {@link Result}. */
 export function callRuntime(
   { runtime }: KubeletState,
   context: Context,
   flow: number,
-  ask: RuntimeAsk,
+  request: RuntimeRequest,
   micros?: Micros,
 ): "later" {
-  const tag = `${tagStart}${context.incarnation}/${runtime.nextCall++}`
+  const tag = `${tagPrefix}${context.incarnation}/${runtime.nextCall++}`
   runtime.calls.set(tag, flow)
-  tellRuntime(context, ask, tag, micros)
+  sendToRuntime(context, request, tag, micros)
   return "later"
 }
 
 /** Makes a runtime call that no flow waits for. */
-export function tellRuntime(context: Context, ask: RuntimeAsk, tag = "", micros?: Micros): void {
-  const call: RuntimeCall = { ...ask, binding: criSockets[kubeletRuntime(context.disk)], from: context.self, tag }
-  askLocally(context, call, micros)
+export function sendToRuntime(context: Context, request: RuntimeRequest, tag = "", micros?: Micros): void {
+  const call: RuntimeCall = { ...request, binding: criSockets[kubeletRuntime(context.disk)], from: context.self, tag }
+  requestLocally(context, call, micros)
 }
 
-const stopStart = "stop/"
+const stopTagPrefix = "stop/"
 
 /** Has the runtime signal or kill containers. The flow waits for them to exit; see {@link stopRefused}. */
 export const stopByRuntime = (
   context: Context,
   flow: number,
-  stop: Omit<Extract<RuntimeAsk, { type: "cri/StopContainer" }>, "type">,
-): void => tellRuntime(context, { type: "cri/StopContainer", ...stop }, `${stopStart}${flow}`)
+  stop: Omit<Extract<RuntimeRequest, { type: "cri/StopContainer" }>, "type">,
+): void => sendToRuntime(context, { type: "cri/StopContainer", ...stop }, `${stopTagPrefix}${flow}`)
 
 /** For a StopContainer call that no runtime accepted, the flow that is waiting for the containers to exit. */
 export const stopRefused = (tag: string): number | undefined =>
-  tag.startsWith(stopStart) ? Number(tag.slice(stopStart.length)) : undefined
+  tag.startsWith(stopTagPrefix) ? Number(tag.slice(stopTagPrefix.length)) : undefined
 
 /** The result of a runtime call, and the flow to resume with it. */
-export interface Told {
+export interface CallResult {
   readonly flow: number
   readonly result: Result<unknown>
 }
 
 /** Completes a call that the runtime answered or refused. Returns undefined if no flow is waiting for it any more. */
-export function hearRuntime(
+export function completeRuntimeCall(
   { runtime }: KubeletState,
-  { tag, result }: Pick<RuntimeAnswer, "tag" | "result">,
-): Told | undefined {
+  { tag, result }: Pick<RuntimeResponse, "tag" | "result">,
+): CallResult | undefined {
   const flow = runtime.calls.get(tag)
   if (flow === undefined) return undefined
   runtime.calls.delete(tag)
@@ -107,33 +112,37 @@ export function hearRuntime(
 }
 
 /** Records that the runtime has exited or hangs. Returns the calls that fail as a result. */
-export function loseRuntime({ runtime }: KubeletState, context: Context, how: "ended" | "hung"): readonly Told[] {
+export function onRuntimeLost(
+  { runtime }: KubeletState,
+  context: Context,
+  how: "ended" | "hung",
+): readonly CallResult[] {
   runtime.lostAt ??= context.now
   context.cancel("runtime/back")
   if (how === "ended") return failCalls(runtime, brokenCall)
-  context.timer("runtime/late", (context.now + callPatience) as Micros, { type: "runtime/late" })
+  context.timer("runtime/late", (context.now + callTimeout) as Micros, { type: "runtime/late" })
   return []
 }
 
 /** Times out the calls to a hung runtime. */
-export const callsLate = ({ runtime }: KubeletState): readonly Told[] => failCalls(runtime, deadlineExceeded)
+export const timeOutCalls = ({ runtime }: KubeletState): readonly CallResult[] => failCalls(runtime, deadlineExceeded)
 
-function failCalls({ calls }: RuntimeLink, error: string): readonly Told[] {
-  const told = calls.values().map((flow) => ({ flow, result: refusal(error) }))
+function failCalls({ calls }: RuntimeLink, error: string): readonly CallResult[] {
+  const results = calls.values().map((flow) => ({ flow, result: refusal(error) }))
   calls.clear()
-  return told
+  return results
 }
 
 /**
  * The runtime responds again. The kubelet notices at the next relist or, if it had marked the runtime as down, at the
  * next health check.
  */
-export function runtimeReturns({ runtime, pods }: KubeletState, context: Context): void {
+export function onRuntimeRecovered({ runtime, pods }: KubeletState, context: Context): void {
   context.cancel("runtime/late")
   if (runtime.lostAt === undefined) return
   const at = isDown(runtime, context.now)
-    ? nextOnGrid(runtime.origin, askPeriod, context.now)
-    : nextOnGrid(pods.inspectOrigin, listPeriod, context.now)
+    ? nextOnGrid(runtime.origin, healthCheckPeriod, context.now)
+    : nextOnGrid(pods.relistOrigin, relistPeriod, context.now)
   context.timer("runtime/back", at, { type: "runtime/back" })
 }
 
@@ -142,17 +151,21 @@ const lastOnGrid = (origin: Micros, period: Micros, at: Micros): Micros =>
 
 /** Whether the kubelet considers the runtime down. It then syncs no Pods. */
 export const isDown = ({ lostAt, origin }: RuntimeLink, now: Micros): boolean =>
-  lostAt !== undefined && now >= lastOnGrid(origin, askPeriod, lostAt) + patience
+  lostAt !== undefined && now >= lastOnGrid(origin, healthCheckPeriod, lostAt) + runtimeDownTimeout
 
 /**
  * Whether a Pod's sync must wait for the runtime. Until the runtime counts as down, each Pod gets one more sync with
  * its last known state.
  */
-export function isHeldUp({ runtime, pods }: KubeletState, now: Micros, turnedAt: Micros | undefined): boolean {
+export function isBlockedByRuntime(
+  { runtime, pods }: KubeletState,
+  now: Micros,
+  syncedAt: Micros | undefined,
+): boolean {
   const { lostAt } = runtime
   return (
     lostAt !== undefined &&
-    (isDown(runtime, now) || (turnedAt ?? 0) > lastOnGrid(pods.inspectOrigin, listPeriod, lostAt))
+    (isDown(runtime, now) || (syncedAt ?? 0) > lastOnGrid(pods.relistOrigin, relistPeriod, lostAt))
   )
 }
 
@@ -160,12 +173,12 @@ export function isHeldUp({ runtime, pods }: KubeletState, now: Micros, turnedAt:
 export function runtimeErrors({ runtime, pods }: KubeletState, now: Micros): readonly string[] {
   const { lostAt } = runtime
   if (lostAt === undefined) return []
-  const silence = (now - lastOnGrid(pods.inspectOrigin, listPeriod, lostAt)) as Micros
+  const silence = (now - lastOnGrid(pods.relistOrigin, relistPeriod, lostAt)) as Micros
   return [
     ...(isDown(runtime, now) ? ["container runtime is down"] : []),
-    ...(silence > listPatience
+    ...(silence > relistThreshold
       ? [
-          `PLEG is not healthy: pleg was last seen active ${formatDuration(silence)} ago; threshold is ${formatDuration(listPatience)}`,
+          `PLEG is not healthy: pleg was last seen active ${formatDuration(silence)} ago; threshold is ${formatDuration(relistThreshold)}`,
         ]
       : []),
   ]

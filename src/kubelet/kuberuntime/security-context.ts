@@ -1,7 +1,7 @@
 import type { Container, Pod } from "../../api/kinds/core/pod/types.ts"
 import { pulledImage } from "../../containers/images/pulled.ts"
 import type { Context } from "../../sim/types.ts"
-import { lastWordsOf } from "../../containers/runtime/termination-message.ts"
+import { terminationMessageSourceOf } from "../../containers/runtime/termination-message.ts"
 import type { SecurityRequest } from "../../containers/security.ts"
 import { dottedSysctl } from "../../containers/sysctls.ts"
 
@@ -13,7 +13,7 @@ export function securityRequestOf({ spec }: Pod, container: Container): Security
   const supplementalGroups = [...(pod.fsGroup === undefined ? [] : [pod.fsGroup]), ...(pod.supplementalGroups ?? [])]
   const sysctls = (pod.sysctls ?? []).map(({ name, value }) => [dottedSysctl(name), value || ""] as const)
   return {
-    terminationLog: lastWordsOf(container).path,
+    terminationLog: terminationMessageSourceOf(container).path,
     ...(runAsUser === undefined ? {} : { runAsUser }),
     ...(runAsGroup === undefined ? {} : { runAsGroup }),
     ...(supplementalGroups.length > 0 ? { supplementalGroups } : {}),

@@ -2,8 +2,15 @@ import type { Container, Pod, Volume } from "../../api/kinds/core/pod/types.ts"
 import { formatDuration } from "../../base/duration.ts"
 import type { Result } from "../../base/result.ts"
 import { never, type Micros } from "../../base/time.ts"
-import { ask, pullImage, type ImageSource, type ImageView, type Turn, type View } from "../pod-workers/sync-requests.ts"
-import type { Configured } from "./container-config.ts"
+import {
+  request,
+  pullImage,
+  type ImageSource,
+  type ImageView,
+  type SyncFlow,
+  type SyncView,
+} from "../pod-workers/sync-requests.ts"
+import type { ContainerConfigResult } from "./container-config.ts"
 import type { Delays } from "../../containers/delays.ts"
 import { stopContainer } from "./stop-containers.ts"
 import type { FailedHook } from "../pod-workers/state.ts"
@@ -15,7 +22,7 @@ interface Started {
 }
 
 /** Starts the planned containers one at a time: ephemeral containers, init containers, then regular containers. */
-export function* startContainers({ pod, actions }: View, delays: Delays): Turn<Started> {
+export function* startContainers({ pod, actions }: SyncView, delays: Delays): SyncFlow<Started> {
   const { spec } = pod
   const view = (container: Container | undefined, list: string): Starting => ({
     pod,
@@ -27,7 +34,7 @@ export function* startContainers({ pod, actions }: View, delays: Delays): Turn<S
   const note = (outcome: Outcome): boolean => {
     changed ||= outcome === "started"
     if (outcome === "started") return true
-    failure = worse(failure, outcome)
+    failure = pickFailure(failure, outcome)
     return false
   }
   for (const i of actions.ephemeralToStart)
@@ -45,7 +52,7 @@ export function* startContainers({ pod, actions }: View, delays: Delays): Turn<S
 type Outcome = "started" | SyncFailure
 
 /** Of two failures, picks the one that decides the retry: a back-off wins, and of two back-offs the shorter. */
-function worse(before: SyncFailure | undefined, next: SyncFailure): SyncFailure {
+function pickFailure(before: SyncFailure | undefined, next: SyncFailure): SyncFailure {
   if (before?.type === "backoff" && next.type === "backoff") return before.leftMicros <= next.leftMicros ? before : next
   return before?.type === "backoff" ? before : next
 }
@@ -57,27 +64,27 @@ interface Starting {
   readonly path: string
 }
 
-function* startOne(starting: Starting, delays: Delays): Turn<Outcome> {
+function* startOne(starting: Starting, delays: Delays): SyncFlow<Outcome> {
   const { container, path } = starting
   const { name } = container
-  const wait = yield* ask<{ readonly leftMicros: number; readonly event: string } | null>({
+  const wait = yield* request<{ readonly leftMicros: number; readonly event: string } | null>({
     type: "hold off",
     container: name,
   })
   if (wait) {
-    yield* ask({ type: "event", kind: "Warning", reason: "BackOff", message: wait.event, container: path })
+    yield* request({ type: "event", kind: "Warning", reason: "BackOff", message: wait.event, container: path })
     return { type: "backoff", leftMicros: wait.leftMicros }
   }
   if (!(yield* ensureVolumeImages(starting))) return { type: "error" }
   const image = yield* ensureImage(starting, container)
   if (image === undefined) return { type: "error" }
-  yield* ask({ type: "objects" })
-  const configured = yield* ask<Configured>({ type: "configure", container: name })
+  yield* request({ type: "objects" })
+  const configured = yield* request<ContainerConfigResult>({ type: "configure", container: name })
   if (!configured.ok) return yield* failed(starting, "CreateContainerConfigError", configured.error)
-  const created = yield* ask<Result<string>>({ type: "create", container: name, image })
+  const created = yield* request<Result<string>>({ type: "create", container: name, image })
   if (!created.ok) return yield* failed(starting, "CreateContainerError", created.error)
-  yield* ask({ type: "event", kind: "Normal", reason: "Created", message: "Container created", container: path })
-  const started = yield* ask<Result<null>>({
+  yield* request({ type: "event", kind: "Normal", reason: "Created", message: "Container created", container: path })
+  const started = yield* request<Result<null>>({
     type: "start",
     container: name,
     id: created.value,
@@ -85,17 +92,17 @@ function* startOne(starting: Starting, delays: Delays): Turn<Outcome> {
     micros: delays.startMicros,
   })
   if (!started.ok) return yield* failed(starting, "RunContainerError", started.error)
-  yield* ask({ type: "runs", container: name })
-  yield* ask({ type: "event", kind: "Normal", reason: "Started", message: "Container started", container: path })
-  if (!(yield* firstAct(starting, created.value, delays))) return { type: "error" }
-  yield* ask({ type: "started", container: name })
+  yield* request({ type: "runs", container: name })
+  yield* request({ type: "event", kind: "Normal", reason: "Started", message: "Container started", container: path })
+  if (!(yield* runPostStartHook(starting, created.value, delays))) return { type: "error" }
+  yield* request({ type: "started", container: name })
   return "started"
 }
 
 /** Reports a failure to create or start the container. Its status shows the reason until the next attempt. */
-function* failed({ container, path }: Starting, reason: string, message: string): Turn<Outcome> {
-  yield* ask({ type: "failure", container: container.name, reason, message })
-  yield* ask({ type: "event", kind: "Warning", reason: "Failed", message: `Error: ${message}`, container: path })
+function* failed({ container, path }: Starting, reason: string, message: string): SyncFlow<Outcome> {
+  yield* request({ type: "failure", container: container.name, reason, message })
+  yield* request({ type: "event", kind: "Warning", reason: "Failed", message: `Error: ${message}`, container: path })
   return { type: "error" }
 }
 
@@ -103,10 +110,10 @@ function* failed({ container, path }: Starting, reason: string, message: string)
  * Runs the postStart hook. Until it finishes, the container does not count as running and no other container starts. If
  * it fails, kills the container and returns false.
  */
-function* firstAct({ pod, container, path }: Starting, id: string, delays: Delays): Turn<boolean> {
+function* runPostStartHook({ pod, container, path }: Starting, id: string, delays: Delays): SyncFlow<boolean> {
   const handler = container.lifecycle?.postStart
   const [failure] = handler
-    ? yield* ask<readonly FailedHook[]>({
+    ? yield* request<readonly FailedHook[]>({
         type: "hooks",
         hooks: [{ id, container, handler }],
         micros: never,
@@ -114,7 +121,7 @@ function* firstAct({ pod, container, path }: Starting, id: string, delays: Delay
       })
     : []
   if (!failure) return true
-  yield* ask({
+  yield* request({
     type: "event",
     kind: "Warning",
     reason: "FailedPostStartHook",
@@ -122,14 +129,14 @@ function* firstAct({ pod, container, path }: Starting, id: string, delays: Delay
     container: path,
   })
   yield* stopContainer(pod, { id, container, message: "FailedPostStartHook", reason: "" }, delays)
-  yield* ask({ type: "failure", container: container.name, reason: "PostStartHookError", message: failure.message })
+  yield* request({ type: "failure", container: container.name, reason: "PostStartHookError", message: failure.message })
   return false
 }
 
 /** Pulls the images of the volumes that a container mounts. Upstream pulls them once for the whole Pod. */
-function* ensureVolumeImages(starting: Starting): Turn<boolean> {
+function* ensureVolumeImages(starting: Starting): SyncFlow<boolean> {
   if (!starting.pod.spec.volumes?.some(({ image }) => image)) return true
-  for (const { name, image } of yield* ask<readonly Volume[]>({ type: "image volumes" })) {
+  for (const { name, image } of yield* request<readonly Volume[]>({ type: "image volumes" })) {
     if (!starting.container.volumeMounts?.some((mount) => mount.name === name)) continue
     const source = { image: image?.reference ?? "", imagePullPolicy: image?.pullPolicy ?? "IfNotPresent" }
     if ((yield* ensureImage(starting, source)) === undefined) return false
@@ -138,18 +145,18 @@ function* ensureVolumeImages(starting: Starting): Turn<boolean> {
 }
 
 /** Pulls the image if needed. Returns its full name, or undefined if it is unavailable. Upstream: EnsureImageExists. */
-function* ensureImage({ container, path }: Starting, source: ImageSource): Turn<string | undefined> {
-  const asked = source.image ?? ""
-  const event = (kind: "Normal" | "Warning", reason: string, message: string): Turn<unknown> =>
-    ask({ type: "event", kind, reason, message, container: path })
-  const fail = function* (reason: string, message: string): Turn<undefined> {
+function* ensureImage({ container, path }: Starting, source: ImageSource): SyncFlow<string | undefined> {
+  const imageName = source.image ?? ""
+  const event = (kind: "Normal" | "Warning", reason: string, message: string): SyncFlow<unknown> =>
+    request({ type: "event", kind, reason, message, container: path })
+  const fail = function* (reason: string, message: string): SyncFlow<undefined> {
     yield* event("Warning", "Failed", `Error: ${reason}`)
-    yield* ask({ type: "failure", container: container.name, reason, message })
+    yield* request({ type: "failure", container: container.name, reason, message })
   }
-  const found = yield* ask<ImageView>({ type: "image", source })
+  const found = yield* request<ImageView>({ type: "image", source })
   switch (found.type) {
     case "invalid": {
-      const message = `Failed to apply default image tag "${asked}": couldn't parse image name "${asked}": ${found.error}`
+      const message = `Failed to apply default image tag "${imageName}": couldn't parse image name "${imageName}": ${found.error}`
       yield* event("Warning", "InspectFailed", message)
       return yield* fail("InvalidImageName", message)
     }
@@ -157,31 +164,31 @@ function* ensureImage({ container, path }: Starting, source: ImageSource): Turn<
       yield* event(
         "Normal",
         "Pulled",
-        `Container image "${asked}" already present on machine and can be accessed by the pod`,
+        `Container image "${imageName}" already present on machine and can be accessed by the pod`,
       )
       return found.full
     case "never": {
-      const message = `Container image "${asked}" is not present with pull policy of Never`
+      const message = `Container image "${imageName}" is not present with pull policy of Never`
       yield* event("Warning", "ErrImageNeverPull", message)
       return yield* fail("ErrImageNeverPull", message)
     }
     case "backed off":
-      yield* event("Normal", "BackOff", `Back-off pulling image "${asked}"`)
-      return yield* fail("ImagePullBackOff", `Back-off pulling image "${asked}": ErrImagePull: ${found.error}`)
+      yield* event("Normal", "BackOff", `Back-off pulling image "${imageName}"`)
+      return yield* fail("ImagePullBackOff", `Back-off pulling image "${imageName}": ErrImagePull: ${found.error}`)
     default:
   }
-  yield* event("Normal", "Pulling", `Pulling image "${asked}"`)
+  yield* event("Normal", "Pulling", `Pulling image "${imageName}"`)
   const pulled = yield* pullImage(found.full)
   if (pulled.ok) {
-    const whole = (micros: number): string => formatDuration((Math.floor(micros / 1_000) * 1_000) as Micros)
+    const formatMillis = (micros: number): string => formatDuration((Math.floor(micros / 1_000) * 1_000) as Micros)
     yield* event(
       "Normal",
       "Pulled",
-      `Successfully pulled image "${asked}" in ${whole(pulled.value.micros)} (${whole(pulled.value.waitedMicros)} including waiting). Image size: ${pulled.value.sizeBytes} bytes.`,
+      `Successfully pulled image "${imageName}" in ${formatMillis(pulled.value.micros)} (${formatMillis(pulled.value.waitedMicros)} including waiting). Image size: ${pulled.value.sizeBytes} bytes.`,
     )
     return found.full
   }
-  yield* event("Warning", "Failed", `Failed to pull image "${asked}": ${pulled.error}`)
-  yield* ask({ type: "pull trouble", image: asked, error: pulled.error })
+  yield* event("Warning", "Failed", `Failed to pull image "${imageName}": ${pulled.error}`)
+  yield* request({ type: "pull trouble", image: imageName, error: pulled.error })
   return yield* fail("ErrImagePull", pulled.error)
 }

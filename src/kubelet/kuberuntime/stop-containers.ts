@@ -2,7 +2,7 @@ import { isSidecar, type Container, type Pod } from "../../api/kinds/core/pod/ty
 import type { Result } from "../../base/result.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import { killGraceSeconds } from "../lifecycle/grace-period.ts"
-import { ask, look, settledTurn, sleep, type Turn } from "../pod-workers/sync-requests.ts"
+import { request, readSyncView, unchangedResult, sleep, type SyncFlow } from "../pod-workers/sync-requests.ts"
 import type { Kill } from "./pod-plan.ts"
 import type { Delays } from "../../containers/delays.ts"
 import type { FailedHook } from "../pod-workers/state.ts"
@@ -11,21 +11,27 @@ import type { SyncFailure } from "../pod-workers/resync.ts"
 import type { RuntimePod } from "../../containers/runtime/records.ts"
 
 /** Syncs a terminating Pod: stops its containers and reports their final status. Upstream: SyncTerminatingPod. */
-export function* endPod({ delays, graceSeconds }: { readonly delays: Delays; readonly graceSeconds: number }): Turn {
-  yield* ask({ type: "status", ended: true })
-  yield* ask({ type: "end probes" })
-  const { pod, runtime } = yield* look()
+export function* syncTerminatingPod({
+  delays,
+  graceSeconds,
+}: {
+  readonly delays: Delays
+  readonly graceSeconds: number
+}): SyncFlow {
+  yield* request({ type: "status", ended: true })
+  yield* request({ type: "end probes" })
+  const { pod, runtime } = yield* readSyncView()
   yield* stopContainers(pod, runtime, delays, graceSeconds)
   const stopped = yield* stopSandbox()
-  if (stopped) return { ...settledTurn, failure: stopped }
-  yield* ask({ type: "status", ended: true })
+  if (stopped) return { ...unchangedResult, failure: stopped }
+  yield* request({ type: "status", ended: true })
   return { changed: false, ended: true, failure: undefined }
 }
 
-function* stopSandbox(): Turn<SyncFailure | undefined> {
-  const stopped = yield* ask<Result<null>>({ type: "stop sandbox" })
+function* stopSandbox(): SyncFlow<SyncFailure | undefined> {
+  const stopped = yield* request<Result<null>>({ type: "stop sandbox" })
   if (stopped.ok) return undefined
-  yield* ask({
+  yield* request({
     type: "event",
     kind: "Warning",
     reason: "FailedKillPod",
@@ -38,16 +44,16 @@ function* stopSandbox(): Turn<SyncFailure | undefined> {
  * Syncs a Pod whose containers have all stopped: removes its volumes and reports its final status. Upstream:
  * SyncTerminatedPod.
  */
-export function* cleanPod(): Turn {
-  yield* ask({ type: "remove volumes" })
-  yield* ask({ type: "last words" })
-  return settledTurn
+export function* syncTerminatedPod(): SyncFlow {
+  yield* request({ type: "remove volumes" })
+  yield* request({ type: "last words" })
+  return unchangedResult
 }
 
 /**
  * Stops all of a Pod's containers within one grace period: regular containers together, then sidecars in reverse order.
  */
-export function* stopContainers(pod: Pod, runtime: RuntimePod, delays: Delays, graceSeconds?: number): Turn<void> {
+export function* stopContainers(pod: Pod, runtime: RuntimePod, delays: Delays, graceSeconds?: number): SyncFlow<void> {
   const ephemeral = (pod.spec.ephemeralContainers ?? []) as readonly Container[]
   const running = [...everyContainer(pod.spec), ...ephemeral].flatMap((container) => {
     const record = runtime.containers.find(({ name }) => name === container.name)
@@ -56,21 +62,21 @@ export function* stopContainers(pod: Pod, runtime: RuntimePod, delays: Delays, g
       : []
   })
   if (running.length === 0) return
-  const began = yield* ask<Micros>({ type: "now" })
+  const startedAt = yield* request<Micros>({ type: "now" })
   const sidecars = running.filter(({ container }) => isSidecar(container)).reverse()
   const groups = [running.filter(({ container }) => !isSidecar(container)), ...sidecars.map((kill) => [kill])].filter(
     (group) => group.length > 0,
   )
   for (const group of groups) {
-    const now = yield* ask<Micros>({ type: "now" })
+    const now = yield* request<Micros>({ type: "now" })
     const first = group[0] as Kill
     const grace = seconds(graceSeconds ?? killGraceSeconds(pod, first))
-    yield* stopGroup(group, Math.max(0, grace - (now - began)) as Micros, delays)
+    yield* stopGroup(group, Math.max(0, grace - (now - startedAt)) as Micros, delays)
   }
 }
 
 /** Stops a single container. */
-export function* stopContainer(pod: Pod, kill: Kill, delays: Delays): Turn<void> {
+export function* stopContainer(pod: Pod, kill: Kill, delays: Delays): SyncFlow<void> {
   yield* stopGroup([kill], seconds(killGraceSeconds(pod, kill)), delays)
 }
 
@@ -78,27 +84,27 @@ export function* stopContainer(pod: Pod, kill: Kill, delays: Delays): Turn<void>
  * Signals the containers to stop, each after its preStop hook, and kills those still running when the grace period
  * expires.
  */
-function* stopGroup(kills: readonly Kill[], graceMicros: Micros, delays: Delays): Turn<void> {
-  const began = yield* ask<Micros>({ type: "now" })
+function* stopGroup(kills: readonly Kill[], graceMicros: Micros, delays: Delays): SyncFlow<void> {
+  const startedAt = yield* request<Micros>({ type: "now" })
   for (const { container, message } of kills)
-    yield* ask({ type: "event", kind: "Normal", reason: "Killing", message, container: pathOf(container) })
+    yield* request({ type: "event", kind: "Normal", reason: "Killing", message, container: pathOf(container) })
   const hooked = graceMicros > 0 ? kills.filter(({ container }) => container.lifecycle?.preStop) : []
   const others = kills.filter((kill) => !hooked.includes(kill))
-  if (others.length > 0) yield* ask({ type: "signal", ids: idsOf(others) })
-  if (hooked.length > 0) yield* lastActs(hooked, graceMicros)
-  const now = yield* ask<Micros>({ type: "now" })
+  if (others.length > 0) yield* request({ type: "signal", ids: idsOf(others) })
+  if (hooked.length > 0) yield* runPreStopHooks(hooked, graceMicros)
+  const now = yield* request<Micros>({ type: "now" })
   const ids = idsOf(kills)
-  const all = yield* ask<boolean>({
+  const all = yield* request<boolean>({
     type: "until ended",
     ids,
-    micros: Math.max(shutdownMicrosMin, graceMicros - (now - began)) as Micros,
+    micros: Math.max(shutdownMicrosMin, graceMicros - (now - startedAt)) as Micros,
   })
   if (!all) {
-    yield* ask({ type: "kill", ids })
-    yield* ask({ type: "until ended", ids, micros: seconds(1) })
+    yield* request({ type: "kill", ids })
+    yield* request({ type: "until ended", ids, micros: seconds(1) })
   }
-  const after = yield* ask<Micros>({ type: "now" })
-  const rest = began + delays.stopMicros - after
+  const after = yield* request<Micros>({ type: "now" })
+  const rest = startedAt + delays.stopMicros - after
   if (rest > 0) yield* sleep(rest as Micros)
 }
 
@@ -109,11 +115,11 @@ const idsOf = (kills: readonly Kill[]): readonly string[] => kills.map(({ id }) 
 const pathOf = ({ name }: Container): string => `spec.containers{${name}}`
 
 /** Runs preStop hooks within the grace period. Each container is signalled as soon as its own hook finishes. */
-function* lastActs(kills: readonly Kill[], graceMicros: Micros): Turn<void> {
+function* runPreStopHooks(kills: readonly Kill[], graceMicros: Micros): SyncFlow<void> {
   const hooks = kills.map(({ id, container }) => ({ id, container, handler: container.lifecycle?.preStop ?? {} }))
-  const failed = yield* ask<readonly FailedHook[]>({ type: "hooks", hooks, micros: graceMicros, last: true })
+  const failed = yield* request<readonly FailedHook[]>({ type: "hooks", hooks, micros: graceMicros, last: true })
   for (const { container } of kills.filter((kill) => failed.some(({ id }) => id === kill.id)))
-    yield* ask({
+    yield* request({
       type: "event",
       kind: "Warning",
       reason: "FailedPreStopHook",

@@ -7,7 +7,7 @@ import { recordEvent, type KubeletState } from "../kubelet-state.ts"
 import { explain } from "../pod-workers/evidence.ts"
 
 /** The reason and message of a Pod that exceeded activeDeadlineSeconds. */
-export const overdue: Pick<PodStatus, "reason" | "message"> = Object.freeze({
+export const deadlineExceededStatus: Pick<PodStatus, "reason" | "message"> = Object.freeze({
   reason: "DeadlineExceeded",
   message: "Pod was active on the node longer than the specified deadline",
 })
@@ -18,26 +18,26 @@ export function deadlineOf(
   { epochMicros }: Context,
   { metadata, spec, status }: Pod,
 ): Micros | undefined {
-  const { startTime } = pods.said.get(metadata.uid ?? "")?.status ?? status
-  const began = startTime === undefined ? undefined : parseInstant(startTime)
-  return began === undefined || spec.activeDeadlineSeconds === undefined
+  const { startTime } = pods.statuses.get(metadata.uid ?? "")?.status ?? status
+  const startedAt = startTime === undefined ? undefined : parseInstant(startTime)
+  return startedAt === undefined || spec.activeDeadlineSeconds === undefined
     ? undefined
-    : ((began + seconds(spec.activeDeadlineSeconds) - epochMicros) as Micros)
+    : ((startedAt + seconds(spec.activeDeadlineSeconds) - epochMicros) as Micros)
 }
 
 /**
  * Whether the deadline has passed. If so, records an Event, as upstream does each time it generates the Pod's status.
  * Upstream: ShouldEvict.
  */
-export function tellOverdue(state: KubeletState, context: Context, pod: Pod): boolean {
+export function checkActiveDeadline(state: KubeletState, context: Context, pod: Pod): boolean {
   const isOverdue = (deadlineOf(state, context, pod) ?? Infinity) <= context.now
   if (!isOverdue) return false
   explain(context, pod, "kubelet/overdue", { seconds: pod.spec.activeDeadlineSeconds ?? 0 })
   recordEvent(state, context, {
     involved: involving({ apiVersion: "v1", kind: "Pod" }, pod.metadata),
     type: "Normal",
-    reason: overdue.reason ?? "",
-    message: overdue.message ?? "",
+    reason: deadlineExceededStatus.reason ?? "",
+    message: deadlineExceededStatus.message ?? "",
   })
   return true
 }

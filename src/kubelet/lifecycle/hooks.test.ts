@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { PodStory } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-story.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { containerLog } from "../../containers/log-lines.ts"
 
@@ -13,26 +13,26 @@ const container = (name: string, preStop: object, image = "nginx:1.27"): object 
 const exec = (script: string): object => ({ exec: { command: ["sh", "-c", script] } })
 
 /** Starts a node and a Pod with this spec, and returns the transcript of the Pod's startup. */
-function beginning(spec: object, seconds = 8): { readonly story: PodStory; readonly told: string } {
+function startPod(spec: object, seconds = 8): { readonly story: PodTranscript; readonly told: string } {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
-  script.play("run 12s")
-  const story = new PodStory(script)
+  script.execute("run 12s")
+  const story = new PodTranscript(script)
   return {
     story,
-    told: story.play(
+    told: story.execute(
       `POST ${path} ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "web" }, spec: { nodeName: "node-1", ...spec } })}\nrun ${seconds}s`,
     ),
   }
 }
 
 /** The transcript of deleting a Pod with this spec. */
-const deleting = (spec: object, seconds = 12): string =>
-  beginning(spec).story.play(`DELETE ${path}/web\nrun ${seconds}s`)
+const deletePod = (spec: object, seconds = 12): string =>
+  startPod(spec).story.execute(`DELETE ${path}/web\nrun ${seconds}s`)
 
 describe("a preStop hook", () => {
   it("runs to completion before the stop signal, in parallel with other containers' hooks, and a sleep hook lasts as configured", () => {
     expect(
-      deleting({
+      deletePod({
         containers: [
           container("web", exec("sleep 3")),
           container("log", exec("sleep 2"), "redis:7"),
@@ -52,7 +52,7 @@ describe("a preStop hook", () => {
 
   it("is cut off when the grace period expires, after which the container gets two more seconds", () => {
     expect(
-      deleting({
+      deletePod({
         terminationGracePeriodSeconds: 3,
         containers: [{ ...container("web", exec("sleep 60"), "busybox:1.37"), command: ["sleep", "3600"] }],
       }),
@@ -66,7 +66,7 @@ describe("a preStop hook", () => {
   })
 
   it("records an Event when it fails, and does not block termination", () => {
-    expect(deleting({ containers: [container("web", exec("exit 3"))] }, 2)).toMatchInlineSnapshot(`
+    expect(deletePod({ containers: [container("web", exec("exit 3"))] }, 2)).toMatchInlineSnapshot(`
       "  20.05  web: grace 30
         20.05  web/web Killing: Stopping container web
         20.05  web/web FailedPreStopHook: PreStopHook failed
@@ -77,14 +77,14 @@ describe("a preStop hook", () => {
   })
 
   it("can be an HTTP request, which succeeds with any response and fails without one", () => {
-    const { story } = beginning({
+    const { story } = startPod({
       containers: [
         container("web", { httpGet: { path: "/bye", port: 80 } }),
         container("log", { httpGet: { port: 81 } }, "redis:7"),
       ],
     })
     const { uid = "" } = (story.script.object("pods/default/web") as unknown as Pod).metadata
-    expect(story.play(`DELETE ${path}/web\nrun 500ms`)).toMatchInlineSnapshot(`
+    expect(story.execute(`DELETE ${path}/web\nrun 500ms`)).toMatchInlineSnapshot(`
       "  20.05  web: grace 30
         20.05  web/web Killing: Stopping container web
         20.05  web/log Killing: Stopping container log
@@ -99,7 +99,7 @@ describe("a preStop hook", () => {
 })
 
 describe("a postStart hook", () => {
-  const told = (lines: string): string =>
+  const relevantLines = (lines: string): string =>
     lines
       .split("\n")
       .filter((line) => /Started|Hook|Killing|running|ended|BackOff/.test(line))
@@ -113,8 +113,8 @@ describe("a postStart hook", () => {
       lifecycle: { postStart: exec("sleep 3; echo ready > /ready") },
     }
     expect(
-      told(
-        beginning({
+      relevantLines(
+        startPod({
           containers: [
             first,
             { name: "second", image: "nginx:1.27", lifecycle: { postStart: { httpGet: { path: "/", port: 80 } } } },
@@ -129,11 +129,11 @@ describe("a postStart hook", () => {
   })
 
   it("kills the container when it fails, and runs again after the restart", () => {
-    const { story, told: said } = beginning({
+    const { story, told: transcript } = startPod({
       terminationGracePeriodSeconds: 1,
       containers: [{ name: "web", image: "nginx:1.27", lifecycle: { postStart: exec("echo no; exit 3") } }],
     })
-    expect(told(said)).toMatchInlineSnapshot(`
+    expect(relevantLines(transcript)).toMatchInlineSnapshot(`
       "  13.45  web/web Started: Container started
         13.45  web/web FailedPostStartHook: PostStartHook failed
         13.45  web/web Killing: FailedPostStartHook
@@ -155,13 +155,13 @@ describe("a postStart hook", () => {
 
 it("a single sync can start a Pod with many containers", () => {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
-  script.play("run 12s")
+  script.execute("run 12s")
   const containers = Array.from({ length: 40 }, (_, i) => ({
     name: `c${i}`,
     image: "busybox:1.37",
     command: ["sleep", "3600"],
   }))
-  script.play(
+  script.execute(
     `POST ${path} ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "many" }, spec: { nodeName: "node-1", containers } })}\nrun 20s`,
   )
   expect(script.object("pods/default/many")?.["status"]).toMatchObject({

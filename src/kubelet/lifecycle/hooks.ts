@@ -1,12 +1,12 @@
 import type { Container, LifecycleHandler, Pod } from "../../api/kinds/core/pod/types.ts"
 import { never, seconds, type Micros } from "../../base/time.ts"
-import { askLocally, type LocalAsk } from "../../net/local.ts"
+import { requestLocally, type LocalRequest } from "../../net/local.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import type { FailedHook, HookWait } from "../pod-workers/state.ts"
 import { customHeaders, portOf, urlOf } from "../prober/target.ts"
 import { portBinding, type Outcome } from "../../containers/programs/contract.ts"
-import { tellRuntime } from "../kuberuntime/runtime-client.ts"
+import { sendToRuntime } from "../kuberuntime/runtime-client.ts"
 import { podIn, processIn } from "../../containers/runtime/records.ts"
 
 // The postStart and preStop lifecycle hooks. Upstream: pkg/kubelet/lifecycle/handlers.go.
@@ -24,11 +24,11 @@ interface HookTimer extends Body {
   readonly id: string
 }
 
-const tagStart = "hook/"
+const tagPrefix = "hook/"
 const timerOf = (flow: number): string => `hooks/${flow}`
 const sleepOf = (flow: number, id: string): string => `hooks/${flow}/${id}`
 
-export const isHookOutcome = ({ tag }: Outcome): boolean => tag.startsWith(tagStart)
+export const isHookOutcome = ({ tag }: Outcome): boolean => tag.startsWith(tagPrefix)
 
 /**
  * Hooks of one Pod, with their timeout. `last` marks preStop hooks: each container is signalled as soon as its own hook
@@ -59,16 +59,18 @@ export function runHooks(
       left: Object.freeze(running.map(({ id }) => id)),
       failed: Object.freeze([]),
       last,
-      words: Object.freeze(Object.fromEntries(running.map((hook) => [hook.id, wordsOf(hook, pod, address)]))),
+      failurePrefixes: Object.freeze(
+        Object.fromEntries(running.map((hook) => [hook.id, failurePrefixOf(hook, pod, address)])),
+      ),
     }),
   )
-  for (const hook of running) begin(state, context, flow, uid, hook, address)
+  for (const hook of running) startHook(state, context, flow, uid, hook, address)
   if (micros < never)
     context.timer(timerOf(flow), (context.now + micros) as Micros, { type: "pod/hooks over", flow } as never)
   return "later"
 }
 
-function begin(
+function startHook(
   { config }: KubeletState,
   context: Context,
   flow: number,
@@ -77,9 +79,9 @@ function begin(
   address: string,
 ): void {
   const { exec, httpGet, sleep } = handler
-  const tag = `${tagStart}${flow}/${id}`
+  const tag = `${tagPrefix}${flow}/${id}`
   if (exec)
-    tellRuntime(
+    sendToRuntime(
       context,
       { type: "cri/Exec", uid, id, words: { type: "container/exec", argv: exec.command ?? [] } },
       tag,
@@ -88,7 +90,7 @@ function begin(
     const slept: HookTimer = { type: "hook/slept", flow, id }
     context.timer(sleepOf(flow, id), (context.now + Math.max(1, seconds(sleep.seconds))) as Micros, slept)
   } else
-    askLocally(context, {
+    requestLocally(context, {
       type: "container/get",
       path: httpGet?.path || "/",
       agent: "kube-lifecycle/1.36",
@@ -97,21 +99,21 @@ function begin(
       binding: portBinding(httpGet?.host || address, portOf(httpGet?.port, container) ?? 0),
       from: context.self,
       tag,
-    } as LocalAsk)
+    } as LocalRequest)
 }
 
 /** The start of the hook's failure message. The details are appended when it fails. */
-function wordsOf(
+function failurePrefixOf(
   { container, handler: { exec, httpGet } }: Hook,
   { metadata: { name, namespace = "", uid = "" } }: Pod,
   address: string,
 ): string {
-  const whose = `for Container "${container.name}" in Pod "${name}_${namespace}(${uid})" failed - error:`
+  const subject = `for Container "${container.name}" in Pod "${name}_${namespace}(${uid})" failed - error:`
   if (exec)
-    return `Exec lifecycle hook ([${(exec.command ?? []).join(" ")}]) ${whose} command '${(exec.command ?? []).join(" ")}' exited with`
+    return `Exec lifecycle hook ([${(exec.command ?? []).join(" ")}]) ${subject} command '${(exec.command ?? []).join(" ")}' exited with`
   const host = httpGet?.host || address
   const port = portOf(httpGet?.port, container) ?? 0
-  return `HTTP lifecycle hook (${httpGet?.path ?? ""}) ${whose} Get "${urlOf(httpGet?.scheme ?? "http", host, port, httpGet?.path ?? "")}": dial tcp ${host}:${port}: connect: connection refused`
+  return `HTTP lifecycle hook (${httpGet?.path ?? ""}) ${subject} Get "${urlOf(httpGet?.scheme ?? "http", host, port, httpGet?.path ?? "")}": dial tcp ${host}:${port}: connect: connection refused`
 }
 
 /** A flow whose hooks have finished, and the failures to resume it with. */
@@ -124,9 +126,9 @@ export interface HooksDone {
  * Handles a hook's outcome. Any HTTP response counts as success. Returns undefined if other hooks are still running or
  * no flow is waiting.
  */
-export function hearHook(state: KubeletState, context: Context, { tag, result }: Outcome): HooksDone | undefined {
-  const end = tag.indexOf("/", tagStart.length)
-  const how =
+export function onHookOutcome(state: KubeletState, context: Context, { tag, result }: Outcome): HooksDone | undefined {
+  const end = tag.indexOf("/", tagPrefix.length)
+  const failure =
     result.type === "exited"
       ? result.code === 0
         ? undefined
@@ -134,12 +136,12 @@ export function hearHook(state: KubeletState, context: Context, { tag, result }:
       : result.type === "http"
         ? undefined
         : ""
-  return hookOver(state, context, Number(tag.slice(tagStart.length, end)), tag.slice(end + 1), how)
+  return finishHook(state, context, Number(tag.slice(tagPrefix.length, end)), tag.slice(end + 1), failure)
 }
 
 /** Handles the end of a sleep hook. */
-export const hookSlept = (state: KubeletState, context: Context, body: Body): HooksDone | undefined =>
-  hookOver(state, context, (body as HookTimer).flow, (body as HookTimer).id, undefined)
+export const onSleepHookDone = (state: KubeletState, context: Context, body: Body): HooksDone | undefined =>
+  finishHook(state, context, (body as HookTimer).flow, (body as HookTimer).id, undefined)
 
 /** Ends the hooks of a container that has exited. This counts as a failure only for a postStart hook. */
 export function hooksEndedWith(state: KubeletState, context: Context, id: string): readonly HooksDone[] {
@@ -147,7 +149,7 @@ export function hooksEndedWith(state: KubeletState, context: Context, id: string
   return hooks.keys().flatMap((flow) => {
     const wait = hooks.get(flow)
     return wait?.left.includes(id)
-      ? (hookOver(state, context, flow, id, wait.last ? undefined : ' 137: , message: ""') ?? [])
+      ? (finishHook(state, context, flow, id, wait.last ? undefined : ' 137: , message: ""') ?? [])
       : []
   })
 }
@@ -156,29 +158,29 @@ export function hooksEndedWith(state: KubeletState, context: Context, id: string
  * Handles the timeout of a flow's hooks. Hooks still running do not count as failed, and after preStop their containers
  * are signalled.
  */
-export function hooksLate(state: KubeletState, context: Context, flow: number): HooksDone | undefined {
+export function onHooksTimeout(state: KubeletState, context: Context, flow: number): HooksDone | undefined {
   const wait = state.pods.hooks.get(flow)
   if (wait?.last) terminate(context, wait, wait.left)
   return forgetHooks(state, context, flow)
 }
 
 const terminate = (context: Context, { uid }: HookWait, ids: readonly string[]): void =>
-  tellRuntime(context, { type: "cri/StopContainer", uid, ids, force: false })
+  sendToRuntime(context, { type: "cri/StopContainer", uid, ids, force: false })
 
-function hookOver(
+function finishHook(
   state: KubeletState,
   context: Context,
   flow: number,
   id: string,
-  how: string | undefined,
+  failure: string | undefined,
 ): HooksDone | undefined {
   const { hooks } = state.pods
   const wait = hooks.get(flow)
   if (!wait?.left.includes(id)) return undefined
   const failed =
-    how === undefined
+    failure === undefined
       ? wait.failed
-      : Object.freeze([...wait.failed, Object.freeze({ id, message: `${wait.words[id] ?? ""}${how}` })])
+      : Object.freeze([...wait.failed, Object.freeze({ id, message: `${wait.failurePrefixes[id] ?? ""}${failure}` })])
   const next: HookWait = Object.freeze({
     ...wait,
     left: Object.freeze(wait.left.filter((each) => each !== id)),

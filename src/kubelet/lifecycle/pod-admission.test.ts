@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from "vitest"
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { PodStory } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-story.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { whyRefused } from "./pod-admission.ts"
 
@@ -55,16 +55,16 @@ describe("kubelet admission of a bound Pod", () => {
       [],
       "TaintToleration: Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate",
     ],
-  ])("%s", (_when, asked, others, expected) => {
-    const refusal = whyRefused(asked, others, node)
+  ])("%s", (_when, candidate, others, expected) => {
+    const refusal = whyRefused(candidate, others, node)
     expect(refusal && `${refusal.reason}: ${refusal.message}`).toBe(expected)
   })
 })
 
 it("a rejected Pod gets an Event and the phase Failed, and can be deleted", () => {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
-  script.play("run 12s")
-  const story = new PodStory(script)
+  script.execute("run 12s")
+  const story = new PodTranscript(script)
   const path = "/api/v1/namespaces/default/pods"
   const body = {
     apiVersion: "v1",
@@ -75,7 +75,8 @@ it("a rejected Pod gets an Event and the phase Failed, and can be deleted", () =
       containers: [{ name: "c", image: "nginx:1.27", resources: { requests: { cpu: "100" } } }],
     },
   }
-  expect(story.play(`POST ${path} ${JSON.stringify(body)}\nrun 2s\nDELETE ${path}/big\nrun 3s`)).toMatchInlineSnapshot(`
+  expect(story.execute(`POST ${path} ${JSON.stringify(body)}\nrun 2s\nDELETE ${path}/big\nrun 3s`))
+    .toMatchInlineSnapshot(`
     "  12.05  big is created
       12.05  big OutOfcpu: Node didn't have enough resource: cpu, requested: 100000, used: 0, capacity: 4000
       12.05  big: phase Failed

@@ -1,7 +1,7 @@
 import { derived } from "../../base/memo.ts"
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { demandOf, meetsDemand } from "../../api/rules/node-affinity.ts"
+import { requiredNodeAffinityOf, matchesNodeAffinity } from "../../api/rules/node-affinity.ts"
 import { amountsOf, podRequests, type Amounts } from "../../api/rules/pod-requests.ts"
 import { isExtendedResource } from "../../api/rules/resources.ts"
 import { untoleratedTaint } from "../../api/rules/tolerations.ts"
@@ -23,13 +23,15 @@ export interface Refusal {
 export function whyRefused(pod: Pod, others: readonly Pod[], node: Node): Refusal | undefined {
   const shortage = isCritical(pod) ? undefined : shortageFor(pod, others, amountsOf(node.status?.allocatable))
   if (shortage) return shortage
-  if (!meetsDemand(demandOf(pod), node))
+  if (!matchesNodeAffinity(requiredNodeAffinityOf(pod), node))
     return predicate("NodeAffinity", "node(s) didn't match Pod's node affinity/selector")
-  const isRepelled =
+  const hasUntoleratedTaint =
     !isStatic(pod) &&
     untoleratedTaint((node.spec?.taints ?? []) as never, (pod.spec.tolerations ?? []) as never, ["NoExecute"]) !==
       undefined
-  return isRepelled ? predicate("TaintToleration", "node(s) had taints that the pod didn't tolerate") : undefined
+  return hasUntoleratedTaint
+    ? predicate("TaintToleration", "node(s) had taints that the pod didn't tolerate")
+    : undefined
 }
 
 /** Under memory pressure alone, only BestEffort Pods are refused. Upstream: Admit of the eviction manager. */
@@ -51,7 +53,7 @@ export function whySysctlForbidden({ spec }: Pod): Refusal | undefined {
 }
 
 /** The nodes run Linux. Upstream: rejectPodAdmissionBasedOnOSSelector and …OSField. */
-export function whyWrongSystem({ metadata, spec }: Pod): Refusal | undefined {
+export function whyWrongOs({ metadata, spec }: Pod): Refusal | undefined {
   if ((metadata.labels?.["kubernetes.io/os"] ?? "linux") !== "linux")
     return {
       reason: "PodOSSelectorNodeLabelDoesNotMatch",
@@ -89,30 +91,30 @@ const predicate = (reason: string, why: string): Refusal => ({ reason, message: 
 const criticalPriority = 2_000_000_000
 export const isCritical = (pod: Pod): boolean => isStatic(pod) || (pod.spec.priority ?? 0) >= criticalPriority
 
-const first = ["cpu", "memory", "ephemeral-storage"]
+const standardResources = ["cpu", "memory", "ephemeral-storage"]
 
 const requestsOf = derived((pod: Pod): Amounts => podRequests(pod))
 
 export function shortageFor(pod: Pod, others: readonly Pod[], allocatable: Amounts): Refusal | undefined {
-  const places = allocatable["pods"] ?? 0
-  if (others.length + 1 > places) return short("pods", 1, others.length, places)
-  const wanted = podRequests(pod)
+  const maxPods = allocatable["pods"] ?? 0
+  if (others.length + 1 > maxPods) return outOf("pods", 1, others.length, maxPods)
+  const requested = podRequests(pod)
   const used = (name: string): number => others.reduce((sum, other) => sum + (requestsOf(other)[name] ?? 0), 0)
   const names = [
-    ...first,
-    ...Object.keys(wanted)
-      .filter((name) => !first.includes(name))
+    ...standardResources,
+    ...Object.keys(requested)
+      .filter((name) => !standardResources.includes(name))
       .toSorted(),
   ]
   // Extended resources that the node does not list are cluster-level resources, and are not checked here.
   const counted = names.filter(
-    (name) => (wanted[name] ?? 0) > 0 && !(isExtendedResource(name) && allocatable[name] === undefined),
+    (name) => (requested[name] ?? 0) > 0 && !(isExtendedResource(name) && allocatable[name] === undefined),
   )
-  const name = counted.find((each) => (wanted[each] ?? 0) > (allocatable[each] ?? 0) - used(each))
-  return name === undefined ? undefined : short(name, wanted[name] ?? 0, used(name), allocatable[name] ?? 0)
+  const name = counted.find((each) => (requested[each] ?? 0) > (allocatable[each] ?? 0) - used(each))
+  return name === undefined ? undefined : outOf(name, requested[name] ?? 0, used(name), allocatable[name] ?? 0)
 }
 
-const short = (resource: string, requested: number, used: number, capacity: number): Refusal => ({
+const outOf = (resource: string, requested: number, used: number, capacity: number): Refusal => ({
   reason: `OutOf${resource}`,
   message: `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`,
 })

@@ -3,7 +3,7 @@ import { millis, seconds, type Micros } from "../../base/time.ts"
 import { goQuote } from "../../api/go-text.ts"
 import { formatMicroTime, instantAt, type Instant } from "../../base/instant.ts"
 import type { ApiObject } from "../../api/meta.ts"
-import { ask, type Heard } from "../../client/api-client.ts"
+import { sendRequest, type ApiReply } from "../../client/api-client.ts"
 import { nothing, type Context } from "../../sim/types.ts"
 import { log } from "../journal.ts"
 import type { KubeletState, LeaseLoop } from "../kubelet-state.ts"
@@ -21,25 +21,25 @@ const waitMax = seconds(7)
 const timeout = renewInterval
 const namespace = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
 
-export const newLeaseLoop = (): LeaseLoop => ({ lease: undefined, call: undefined, began: nothing, tries: 0, waits: 0 })
+export const newLeaseLoop = (): LeaseLoop => ({ lease: undefined, call: undefined, cause: nothing, tries: 0, waits: 0 })
 
 /** Renews the Lease. A cached Lease is updated directly, since it has no other writer; otherwise it is read first. */
-export function askLease(state: KubeletState, context: Context): void {
+export function renewLease(state: KubeletState, context: Context): void {
   if (state.lease.call !== undefined) return
-  if (state.lease.began === nothing) state.lease.began = context.cause
+  if (state.lease.cause === nothing) state.lease.cause = context.cause
   if (state.lease.lease) update(state, context)
   else send(state, context, "get")
 }
 
 /** Handles the response to a request of the lease loop. */
-export function hearLease(state: KubeletState, context: Context, heard: Heard): void {
+export function onLeaseResponse(state: KubeletState, context: Context, event: ApiReply): void {
   const { lease: loop } = state
   const { call } = loop
   loop.call = undefined
-  const status = heard.type === "answer" ? heard.response.status : 0
-  const body = heard.type === "answer" ? heard.response.body : null
-  if (heard.type === "failed") logFailure(state, context, call, heard.error.message)
-  const denial = heard.type === "answer" ? denialIn(heard.response) : undefined
+  const status = event.type === "answer" ? event.response.status : 0
+  const body = event.type === "answer" ? event.response.body : null
+  if (event.type === "failed") logFailure(state, context, call, event.error.message)
+  const denial = event.type === "answer" ? denialIn(event.response) : undefined
   if (denial) logError(context, call, denial)
   if (call === "update") return afterUpdate(state, context, status, body)
   if (status === 200 && call === "get") {
@@ -48,10 +48,11 @@ export function hearLease(state: KubeletState, context: Context, heard: Heard): 
   }
   if (status === 404 && call === "get") return send(state, context, "node")
   // The Node owns the Lease, so none is created without a Node. The next renewal tries again.
-  if (call === "node") return status === 200 ? create(state, context, body as JsonObject) : nextTurn(state, context)
+  if (call === "node")
+    return status === 200 ? create(state, context, body as JsonObject) : scheduleRenewal(state, context)
   if (status === 201) {
     loop.lease = body as unknown as ApiObject
-    return nextTurn(state, context)
+    return scheduleRenewal(state, context)
   }
   const wait = Math.min(waitMax, waitFirst * (1 << Math.min(loop.waits++, 10)))
   context.timer("kubelet/lease", (context.now + wait) as Micros, { type: "kubelet/lease" })
@@ -77,7 +78,7 @@ function afterUpdate(state: KubeletState, context: Context, status: number, body
   const { lease: loop } = state
   if (status === 200) {
     loop.lease = body as unknown as ApiObject
-    return nextTurn(state, context)
+    return scheduleRenewal(state, context)
   }
   // On Conflict or NotFound, read it again. On any other error, try up to five times, then read it and try five more
   // times.
@@ -89,15 +90,17 @@ function afterUpdate(state: KubeletState, context: Context, status: number, body
   if (loop.tries % triesMax !== 0) return update(state, context)
   loop.lease = undefined
   if (loop.tries === triesMax) send(state, context, "get")
-  else nextTurn(state, context)
+  else scheduleRenewal(state, context)
 }
 
-function nextTurn(state: KubeletState, context: Context): void {
+function scheduleRenewal(state: KubeletState, context: Context): void {
   state.lease.tries = 0
   state.lease.waits = 0
   const jitter = context.draw("lease jitter", jitterMax)
-  context.onBehalf(state.lease.began, () =>
-    context.round("kubelet/lease", (context.now + renewInterval + jitter) as Micros, { type: "kubelet/lease" }),
+  context.onBehalf(state.lease.cause, () =>
+    context.backgroundTimer("kubelet/lease", (context.now + renewInterval + jitter) as Micros, {
+      type: "kubelet/lease",
+    }),
   )
 }
 
@@ -138,5 +141,12 @@ function send(state: KubeletState, context: Context, call: NonNullable<LeaseLoop
       : call === "create"
         ? namespace
         : `${namespace}/${context.hostName}`
-  ask(context, state.net, state.client, state.asker, { method, path, timeout, ...(body ? { body } : {}) }, "lease")
+  sendRequest(
+    context,
+    state.net,
+    state.client,
+    state.requester,
+    { method, path, timeout, ...(body ? { body } : {}) },
+    "lease",
+  )
 }

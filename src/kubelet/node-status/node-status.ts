@@ -63,9 +63,9 @@ export interface Condition {
   readonly message: string
 }
 
-type Finding = Pick<Condition, "type" | "status" | "reason" | "message">
+type ConditionState = Pick<Condition, "type" | "status" | "reason" | "message">
 
-const pressures: readonly Finding[] = [
+const pressures: readonly ConditionState[] = [
   {
     type: "MemoryPressure",
     status: "False",
@@ -180,21 +180,23 @@ function runtimeVersion(endpoint: string, { runtime }: Readiness): string {
 
 function conditions(readiness: Readiness, before: readonly Condition[], at: Instant): Condition[] {
   const now = formatTime(at)
-  const observed = pressures.map((finding): Finding => {
-    const words = readiness.pressures?.includes(finding.type) ? underPressure[finding.type] : undefined
-    return words ? { type: finding.type, status: "True", reason: words.reason, message: words.message } : finding
+  const observed = pressures.map((condition): ConditionState => {
+    const pressure = readiness.pressures?.includes(condition.type) ? underPressure[condition.type] : undefined
+    return pressure
+      ? { type: condition.type, status: "True", reason: pressure.reason, message: pressure.message }
+      : condition
   })
-  return [...observed, ready(readiness)].map((finding) => {
-    const was = before.find(({ type }) => type === finding.type)
+  return [...observed, ready(readiness)].map((condition) => {
+    const was = before.find(({ type }) => type === condition.type)
     return {
-      ...finding,
+      ...condition,
       lastHeartbeatTime: now,
-      lastTransitionTime: was?.status === finding.status ? was.lastTransitionTime : now,
+      lastTransitionTime: was?.status === condition.status ? was.lastTransitionTime : now,
     }
   })
 }
 
-function ready({ network, csiNode, runtime }: Readiness): Finding {
+function ready({ network, csiNode, runtime }: Readiness): ConditionState {
   const problems = [...runtime.errors, ...(network ? [] : [networkDown]), ...(csiNode ? [] : [csiNodeMissing])]
   if (problems.length === 0)
     return { type: "Ready", status: "True", reason: "KubeletReady", message: "kubelet is posting ready status" }
@@ -215,15 +217,15 @@ export const conditionsOf = (node: JsonObject | undefined): readonly Condition[]
  * Whether a status differs from the stored one, ignoring heartbeat times. An unchanged status waits for the five-minute
  * report.
  */
-export function saysSomethingNew(status: JsonObject, stored: JsonObject | undefined): boolean {
+export function statusDiffers(status: JsonObject, stored: JsonObject | undefined): boolean {
   const known = (stored?.["status"] ?? {}) as JsonObject
   return (
     Object.keys(status).some((key) => key !== "conditions" && !equalJson(status[key], known[key])) ||
-    !equalJson(bare(status), bare(known))
+    !equalJson(conditionsWithoutTimes(status), conditionsWithoutTimes(known))
   )
 }
 
-const bare = (status: JsonObject): Json =>
+const conditionsWithoutTimes = (status: JsonObject): Json =>
   ((status["conditions"] ?? []) as readonly JsonObject[]).map(({ type, status: value, reason, message }) => ({
     type: type ?? null,
     status: value ?? null,

@@ -2,10 +2,10 @@ import { goQuote } from "../../api/go-text.ts"
 import { isObject, type JsonObject } from "../../base/json.ts"
 import { millis, seconds, type Micros } from "../../base/time.ts"
 import { instantAt, type Instant } from "../../base/instant.ts"
-import { ask, type Heard } from "../../client/api-client.ts"
+import { sendRequest, type ApiReply } from "../../client/api-client.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import { log } from "../journal.ts"
-import { okBody, tellPressures, type KubeletState, type Registration } from "../kubelet-state.ts"
+import { okBody, recordNoPressureEvents, type KubeletState, type Registration } from "../kubelet-state.ts"
 import { csiNodeOf, initialNode } from "./node-status.ts"
 import { reconcileSoon } from "../volumes/csi-volumes.ts"
 import { statusChanged } from "./status-loop.ts"
@@ -36,15 +36,15 @@ export const isRegistrationTag = (tag: unknown): tag is RegistrationTag =>
 
 /** Records the initial condition Events and schedules the first registration attempt. */
 export function beginRegistration(state: KubeletState, context: Context): void {
-  tellPressures(state, context)
-  waitForTurn(state, context)
+  recordNoPressureEvents(state, context)
+  scheduleAttempt(state, context)
 }
 
-export function registrationTurn(state: KubeletState, context: Context, body: Body): void {
+export function attemptRegistration(state: KubeletState, context: Context, body: Body): void {
   const { step, node } = body as RegistrationTimer
   if (step === "csinode" && node)
     return send(state, context, "new csinode", "POST", "/apis/storage.k8s.io/v1/csinodes", csiNodeOf(node))
-  tellPressures(state, context)
+  recordNoPressureEvents(state, context)
   const initial = initialNode(
     context.hostName,
     state.config,
@@ -54,9 +54,14 @@ export function registrationTurn(state: KubeletState, context: Context, body: Bo
   send(state, context, "node", "POST", "/api/v1/nodes", initial)
 }
 
-export function hearRegistration(state: KubeletState, context: Context, heard: Heard, tag: RegistrationTag): void {
-  const status = heard.type === "answer" ? heard.response.status : 0
-  const body = okBody(heard)
+export function onRegistrationResponse(
+  state: KubeletState,
+  context: Context,
+  event: ApiReply,
+  tag: RegistrationTag,
+): void {
+  const status = event.type === "answer" ? event.response.status : 0
+  const body = okBody(event)
   const node = isObject(body) ? body : undefined
   switch (tag.registration) {
     case "node":
@@ -65,15 +70,15 @@ export function hearRegistration(state: KubeletState, context: Context, heard: H
         const fields = { err: failureText(state.client.failure), node: context.hostName }
         log(context, "E", structured("kubelet_node_status.go:107", "Unable to register node with API server", fields))
       }
-      return node ? registered(state, context, node) : waitForTurn(state, context)
+      return node ? registered(state, context, node) : scheduleAttempt(state, context)
     case "known node":
-      return node ? registered(state, context, node) : waitForTurn(state, context)
+      return node ? registered(state, context, node) : scheduleAttempt(state, context)
     case "csinode":
-      if (node) return csiNodeIsThere(state, context)
+      if (node) return onCsiNodeReady(state, context)
       statusChanged(state, context)
       return waitForCsiNode(context, state)
     default:
-      return node || status === 409 ? csiNodeIsThere(state, context) : waitForCsiNode(context, state)
+      return node || status === 409 ? onCsiNodeReady(state, context) : waitForCsiNode(context, state)
   }
 }
 
@@ -84,7 +89,7 @@ function registered(state: KubeletState, context: Context, node: JsonObject): vo
   send(state, context, "csinode", "GET", `/apis/storage.k8s.io/v1/csinodes/${context.hostName}`)
 }
 
-function csiNodeIsThere(state: KubeletState, context: Context): void {
+function onCsiNodeReady(state: KubeletState, context: Context): void {
   state.status.readiness = { ...state.status.readiness, csiNode: true }
   if (state.volumes.isEnabled) reconcileSoon(context)
   statusChanged(state, context)
@@ -99,7 +104,7 @@ function waitForCsiNode(context: Context, state: KubeletState): void {
   context.timer("kubelet/csinode", (context.now + csiNodeMin + context.draw("csinode", csiNodeSpread)) as Micros, timer)
 }
 
-function waitForTurn(state: KubeletState, context: Context): void {
+function scheduleAttempt(state: KubeletState, context: Context): void {
   const wait = Math.min(waitMax, waitFirst * (1 << Math.min(state.registration.tries++, 10)))
   const timer: RegistrationTimer = { type: "kubelet/register", step: "node" }
   context.timer("kubelet/register", (context.now + wait) as Micros, timer)
@@ -113,11 +118,11 @@ function send(
   path: string,
   body?: JsonObject,
 ): void {
-  ask(
+  sendRequest(
     context,
     state.net,
     state.client,
-    state.asker,
+    state.requester,
     { method, path, ...(body ? { body } : {}) },
     Object.freeze({ registration }),
   )

@@ -1,11 +1,11 @@
 import { isObject, type JsonObject } from "../../base/json.ts"
 import { millis, minutes, nextOnGrid, seconds, type Micros } from "../../base/time.ts"
 import { instantAt, type Instant } from "../../base/instant.ts"
-import { ask, type Heard } from "../../client/api-client.ts"
+import { sendRequest, type ApiReply } from "../../client/api-client.ts"
 import { hasCniConfig } from "../../config/cni.ts"
 import type { Context } from "../../sim/types.ts"
-import { okBody, tellEvent, type KubeletState, type StatusLoop } from "../kubelet-state.ts"
-import { conditionsOf, extendedResourcesOf, nodeStatus, saysSomethingNew, underPressure } from "./node-status.ts"
+import { okBody, recordNodeEvent, type KubeletState, type StatusLoop } from "../kubelet-state.ts"
+import { conditionsOf, extendedResourcesOf, nodeStatus, statusDiffers, underPressure } from "./node-status.ts"
 import { volumesInUse } from "../volumes/csi-volumes.ts"
 import { runtimeErrors } from "../kuberuntime/runtime-client.ts"
 
@@ -13,7 +13,7 @@ import { runtimeErrors } from "../kuberuntime/runtime-client.ts"
  * nodeStatusUpdateFrequency: how often the kubelet computes its status. Upstream adds up to 4% jitter to each interval;
  * here the offset is chosen once.
  */
-const lookPeriod = seconds(10)
+const updatePeriod = seconds(10)
 /** nodeStatusReportFrequency: how often it reports an unchanged status. */
 const reportPeriod = minutes(5)
 /** Until the node is first ready, the kubelet checks its status every 100 ms. */
@@ -32,7 +32,7 @@ export const newStatusLoop = (): StatusLoop => ({
   reportedAt: undefined,
   delay: 0,
   busy: false,
-  again: false,
+  recheck: false,
 })
 
 /**
@@ -55,41 +55,41 @@ export function nodeChanged(state: KubeletState, context: Context): void {
   const node = state.nodes.cache.get(context.hostName) as unknown as JsonObject | undefined
   if (!node) return
   status.node = node
-  if (status.reportedAt !== undefined && !status.busy && saysSomethingNew(statusNow(state, context), node))
-    armEarlier(context, nextOnGrid(status.origin, lookPeriod, context.now))
+  if (status.reportedAt !== undefined && !status.busy && statusDiffers(statusNow(state, context), node))
+    armEarlier(context, nextOnGrid(status.origin, updatePeriod, context.now))
 }
 
 /** Reports the status if it has changed or a periodic report is due. */
-export function statusTurn(state: KubeletState, context: Context): void {
+export function syncNodeStatus(state: KubeletState, context: Context): void {
   const { status } = state
   if (!state.registration.registered) return
   if (status.busy) {
-    status.again = true
+    status.recheck = true
     return
   }
   const due = status.reportedAt === undefined || context.now >= status.reportedAt + reportPeriod + status.delay
-  if (due || saysSomethingNew(statusNow(state, context), status.node)) report(state, context)
+  if (due || statusDiffers(statusNow(state, context), status.node)) report(state, context)
   else armReport(state, context)
 }
 
-export function hearStatus(state: KubeletState, context: Context, heard: Heard): void {
+export function onStatusResponse(state: KubeletState, context: Context, event: ApiReply): void {
   const { status } = state
-  const body = okBody(heard)
+  const body = okBody(event)
   status.busy = false
-  if (!isObject(body)) return arm(context, nextOnGrid(status.origin, lookPeriod, context.now))
+  if (!isObject(body)) return arm(context, nextOnGrid(status.origin, updatePeriod, context.now))
   const first = status.reportedAt === undefined
   status.node = body
   status.reportedAt = context.now
   if (first) begin(state, context)
-  else if (status.again) arm(context, (context.now + 1) as Micros)
+  else if (status.recheck) arm(context, (context.now + 1) as Micros)
   else armReport(state, context)
-  status.again = false
+  status.recheck = false
 }
 
 /** After the first report, the runtime's network becomes ready and the regular ticks start. */
 function begin(state: KubeletState, context: Context): void {
   const { status } = state
-  status.origin = (context.now + context.draw("status grid", lookPeriod)) as Micros
+  status.origin = (context.now + context.draw("status grid", updatePeriod)) as Micros
   status.readiness = Object.freeze({ ...status.readiness, network: true })
   if (isReady(status)) arm(context, (context.now + networkMicros) as Micros)
   else armReport(state, context)
@@ -129,39 +129,39 @@ function statusNow(state: KubeletState, context: Context): JsonObject {
 function report(state: KubeletState, context: Context): void {
   const { status } = state
   const next = statusNow(state, context)
-  const changed = saysSomethingNew(next, status.node)
-  tellTransitions(state, context, next)
+  const changed = statusDiffers(next, status.node)
+  recordTransitionEvents(state, context, next)
   status.busy = true
   // The real kubelet draws this delay between -50 and +50 % of the period after a report that changed something.
   status.delay = changed ? context.draw("report delay", reportPeriod) - reportPeriod / 2 : 0
   const body = patchOf(next, status.node)
-  ask(
+  sendRequest(
     context,
     state.net,
     state.client,
-    state.asker,
+    state.requester,
     {
       method: "PATCH",
       path: `/api/v1/nodes/${context.hostName}/status`,
       body,
       contentType: "application/strategic-merge-patch+json",
-      timeout: lookPeriod,
+      timeout: updatePeriod,
     },
     "status",
   )
 }
 
-function tellTransitions(state: KubeletState, context: Context, next: JsonObject): void {
+function recordTransitionEvents(state: KubeletState, context: Context, next: JsonObject): void {
   const before = conditionsOf(state.status.node)
   const statusOf = (type: string): string | undefined => before.find((condition) => condition.type === type)?.status
   for (const { type, status, reason } of conditionsOf({ status: next })) {
     if (type === "Ready" || status === statusOf(type)) continue
     const event = status === "True" ? underPressure[type]?.event : undefined
-    tellEvent(state, context, event ?? reason.replace(/^Kubelet/, "Node"))
+    recordNodeEvent(state, context, event ?? reason.replace(/^Kubelet/, "Node"))
   }
   const ready = conditionsOf({ status: next }).find(({ type }) => type === "Ready")
   if (ready && ready.status !== statusOf("Ready"))
-    tellEvent(state, context, ready.status === "True" ? "NodeReady" : "NodeNotReady")
+    recordNodeEvent(state, context, ready.status === "True" ? "NodeReady" : "NodeNotReady")
 }
 
 /**
@@ -192,21 +192,22 @@ function patchOf(next: JsonObject, node: JsonObject | undefined): JsonObject {
 }
 
 /** Schedules a status check for the next tick, after the runtime's health or a pressure condition has changed. */
-export function lookSoon({ status }: KubeletState, context: Context): void {
+export function scheduleStatusCheck({ status }: KubeletState, context: Context): void {
   if (status.reportedAt === undefined) return
-  if (!status.busy) armEarlier(context, nextOnGrid(status.origin, lookPeriod, context.now))
-  else if (!context.firstRelease) status.again = true
+  if (!status.busy) armEarlier(context, nextOnGrid(status.origin, updatePeriod, context.now))
+  else if (!context.firstRelease) status.recheck = true
 }
 
 function armReport(state: KubeletState, context: Context): void {
   const { status } = state
   // The errors for an unresponsive runtime change over time, so check on every tick.
-  if (state.runtime.lostAt !== undefined) return arm(context, nextOnGrid(status.origin, lookPeriod, context.now))
+  if (state.runtime.lostAt !== undefined) return arm(context, nextOnGrid(status.origin, updatePeriod, context.now))
   const due = ((status.reportedAt ?? context.now) + reportPeriod + status.delay) as Micros
-  arm(context, nextOnGrid(status.origin, lookPeriod, Math.max(due - 1, context.now) as Micros))
+  arm(context, nextOnGrid(status.origin, updatePeriod, Math.max(due - 1, context.now) as Micros))
 }
 
-const arm = (context: Context, at: Micros): void => context.round("kubelet/status", at, { type: "kubelet/status" })
+const arm = (context: Context, at: Micros): void =>
+  context.backgroundTimer("kubelet/status", at, { type: "kubelet/status" })
 
 function armEarlier(context: Context, at: Micros): void {
   const armed = context.armed("kubelet/status")

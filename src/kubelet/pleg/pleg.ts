@@ -6,22 +6,22 @@ import { deadlineOf } from "../lifecycle/active-deadline.ts"
 import { podGraceSeconds } from "../lifecycle/grace-period.ts"
 import { forgetHooks } from "../lifecycle/hooks.ts"
 import type { KubeletState } from "../kubelet-state.ts"
-import type { PodAsk, TurnResult } from "../pod-workers/sync-requests.ts"
-import { podOfTurn, turnDriver } from "../pod-workers/sync-driver.ts"
-import { backoffPlace } from "../kuberuntime/backoff.ts"
+import type { SyncRequest, SyncResult } from "../pod-workers/sync-requests.ts"
+import { podOfFlow, syncDriver } from "../pod-workers/sync-driver.ts"
+import { backoffKeyPrefix } from "../kuberuntime/backoff.ts"
 import { defaultDelays } from "../../containers/delays.ts"
 import { putWorker, type Worker } from "../pod-workers/state.ts"
 import { ensureProbes } from "../prober/prober.ts"
 import { resyncWait, type SyncFailure } from "../pod-workers/resync.ts"
-import { isHeldUp, tellRuntime } from "../kuberuntime/runtime-client.ts"
+import { isBlockedByRuntime, sendToRuntime } from "../kuberuntime/runtime-client.ts"
 import { isStatic, nameOf } from "../static-pods/annotations.ts"
-import { forgetStatus, writeSoon } from "../status/status-manager.ts"
+import { forgetStatus, queueWrite } from "../status/status-manager.ts"
 import { registerPod, stopWaiting, unregisterPod } from "../volumes/objects.ts"
 import { stopAwaitingMount } from "../volumes/retry-mounts.ts"
 import { removeVolumes } from "../volumes/pod-volumes.ts"
 import { forgetTokens, tokensDue } from "../volumes/tokens.ts"
 
-interface TurnTimer extends Body {
+interface SyncTimer extends Body {
   readonly type: "pod/turn"
   readonly uid: string
 }
@@ -36,7 +36,7 @@ export interface StaticTimer extends Body {
  * Every second the kubelet relists containers (PLEG) and checks for Pods that are due for a sync. Ticks that would find
  * nothing are not simulated.
  */
-const lookPeriod = seconds(1)
+const relistPeriod = seconds(1)
 /** After a sync has changed something, the runtime is inspected again almost immediately. */
 const inspectMicros = millis(5)
 
@@ -44,38 +44,38 @@ const inspectMicros = millis(5)
  * A back-off lasts at most five minutes, so anything later, such as a token renewal after most of an hour, is periodic
  * work.
  */
-const farMicros = minutes(6)
+const periodicThresholdMicros = minutes(6)
 
-export const isTurn = (body: Body): body is TurnTimer => body.type === "pod/turn"
+export const isSyncTimer = (body: Body): body is SyncTimer => body.type === "pod/turn"
 
 /** Enough flow results for the largest Pod that fits in an API request. */
 const resultsMax = 100_000
 
-const podDriver: FlowDriver<PodAsk, KubeletState> = {
-  ...turnDriver,
+const podDriver: FlowDriver<SyncRequest, KubeletState> = {
+  ...syncDriver,
   resultsMax,
-  done: (state, context, _flow, record, result) => turnEnded(state, context, podOfTurn(record), result as TurnResult),
+  done: (state, context, _flow, record, result) => onSyncDone(state, context, podOfFlow(record), result as SyncResult),
 }
 
 /** Resumes a sync flow with the result that it was waiting for. */
-export const goOn = (state: KubeletState, context: Context, flow: number, result: unknown): void =>
+export const resumeSync = (state: KubeletState, context: Context, flow: number, result: unknown): void =>
   resume(podDriver, state, context, flow, result)
 
 /**
  * Resumes a flow that waits for containers to exit. `all` is true if they all have, and false if the grace period
  * expired.
  */
-export function graceOver(state: KubeletState, context: Context, flow: number, all: boolean): void {
-  if (!state.pods.endings.delete(flow)) return
+export function finishExitWait(state: KubeletState, context: Context, flow: number, all: boolean): void {
+  if (!state.pods.exitWaits.delete(flow)) return
   context.cancel(`ending/${flow}`)
-  goOn(state, context, flow, all)
+  resumeSync(state, context, flow, all)
 }
 
 /**
  * Schedules a sync of the Pod at `at` or as soon as possible after it, but never before the runtime has been inspected
  * again.
  */
-export function wake(
+export function scheduleSync(
   state: KubeletState,
   context: Context,
   { uid }: Worker,
@@ -83,65 +83,65 @@ export function wake(
 ): void {
   const worker = state.pods.workers.get(uid)
   if (worker && worker.stage !== "over")
-    comeRound(
+    requeue(
       state,
       context,
-      worker.news === nothing ? putWorker(state.pods, worker, { news: context.cause }) : worker,
+      worker.cause === nothing ? putWorker(state.pods, worker, { cause: context.cause }) : worker,
       at,
     )
 }
 
 /** Like {@link scheduleSync}, but records no cause. Used for periodic syncs and retries. */
-function comeRound(state: KubeletState, context: Context, worker: Worker, at: Micros): void {
-  if (worker.flow !== 0) return void putWorker(state.pods, worker, { again: true })
-  const seen =
+function requeue(state: KubeletState, context: Context, worker: Worker, at: Micros): void {
+  if (worker.flow !== 0) return void putWorker(state.pods, worker, { syncQueued: true })
+  const relistAt =
     worker.inspected || worker.turnedAt === undefined
       ? 0
-      : nextOnGrid(state.pods.inspectOrigin, lookPeriod, worker.turnedAt)
-  const due = Math.max(at, seen, context.now + 1) as Micros
+      : nextOnGrid(state.pods.relistOrigin, relistPeriod, worker.turnedAt)
+  const due = Math.max(at, relistAt, context.now + 1) as Micros
   const armed = context.armed(`pod/${worker.uid}`)
   if (armed !== undefined && armed <= due) return
-  const timer: TurnTimer = { type: "pod/turn", uid: worker.uid }
+  const timer: SyncTimer = { type: "pod/turn", uid: worker.uid }
   // A sync this far ahead is periodic work, so the current event is not recorded as its cause.
-  if (due > context.now + farMicros) context.round(`pod/${worker.uid}`, due, timer)
+  if (due > context.now + periodicThresholdMicros) context.backgroundTimer(`pod/${worker.uid}`, due, timer)
   else context.timer(`pod/${worker.uid}`, due, timer)
 }
 
 /** Schedules a sync for the next PLEG relist, after a change in the runtime. */
-export function wakeAtLook(state: KubeletState, context: Context, uid: string): void {
+export function syncAtRelist(state: KubeletState, context: Context, uid: string): void {
   const worker = state.pods.workers.get(uid)
-  if (worker) wake(state, context, worker, nextOnGrid(state.pods.inspectOrigin, lookPeriod, context.now))
+  if (worker) scheduleSync(state, context, worker, nextOnGrid(state.pods.relistOrigin, relistPeriod, context.now))
 }
 
 /**
  * Schedules the Pod's periodic resync, 60 to 90 s after its last sync. Used for changes that the kubelet only notices
  * then.
  */
-export function wakeAtSync(state: KubeletState, context: Context, worker: Worker): void {
+export function syncAtResync(state: KubeletState, context: Context, worker: Worker): void {
   const period = (resyncWait(undefined) + context.draw("resync", resyncWait(undefined) / 2)) as Micros
-  wake(
+  scheduleSync(
     state,
     context,
     worker,
     nextOnGrid(
       state.pods.workOrigin,
-      lookPeriod,
+      relistPeriod,
       (nextOnGrid(worker.turnedAt ?? context.now, period, context.now) - 1) as Micros,
     ),
   )
 }
 
 /** Starts the worker's sync, unless one is running or the runtime blocks it. */
-export function beginTurn(state: KubeletState, context: Context, { uid }: TurnTimer): void {
+export function startSync(state: KubeletState, context: Context, { uid }: SyncTimer): void {
   const { pods } = state
   const worker = pods.workers.get(uid)
   if (!worker || worker.flow !== 0 || worker.stage === "over") return
-  if (isHeldUp(state, context.now, worker.turnedAt)) return void putWorker(pods, worker, { again: true })
-  const begun = putWorker(pods, worker, { flow: pods.flows.next, again: false, news: nothing })
-  context.onBehalf(worker.news, () => runTurn(state, context, begun))
+  if (isBlockedByRuntime(state, context.now, worker.turnedAt)) return void putWorker(pods, worker, { syncQueued: true })
+  const started = putWorker(pods, worker, { flow: pods.flows.next, syncQueued: false, cause: nothing })
+  context.onBehalf(worker.cause, () => runSync(state, context, started))
 }
 
-function runTurn(state: KubeletState, context: Context, worker: Worker): void {
+function runSync(state: KubeletState, context: Context, worker: Worker): void {
   const { config } = state
   const { uid } = worker
   if (worker.stage === "sync") {
@@ -155,7 +155,7 @@ function runTurn(state: KubeletState, context: Context, worker: Worker): void {
 }
 
 /** Advances the worker's stage after a sync, and schedules the next sync if one is needed. */
-function turnEnded(state: KubeletState, context: Context, uid: string, result: TurnResult): void {
+function onSyncDone(state: KubeletState, context: Context, uid: string, result: SyncResult): void {
   const worker = state.pods.workers.get(uid)
   if (!worker) return
   const done = { flow: 0, turnedAt: context.now, inspected: false }
@@ -164,77 +164,77 @@ function turnEnded(state: KubeletState, context: Context, uid: string, result: T
   if (worker.stage === "ending" && result.ended)
     return advance(state, context, putWorker(state.pods, worker, done), "cleaning")
   if (worker.stage === "cleaning")
-    return over(state, context, putWorker(state.pods, worker, { ...done, stage: "over" }))
-  const looked = result.changed && result.failure === undefined
-  const next = putWorker(state.pods, worker, { ...done, inspected: looked })
-  if (looked) wake(state, context, next, (context.now + inspectMicros) as Micros)
-  else if (worker.again) wake(state, context, next)
-  if (result.failure) comeRound(state, context, next, dueAfter(state, context, result.failure))
+    return finishWorker(state, context, putWorker(state.pods, worker, { ...done, stage: "over" }))
+  const reinspect = result.changed && result.failure === undefined
+  const next = putWorker(state.pods, worker, { ...done, inspected: reinspect })
+  if (reinspect) scheduleSync(state, context, next, (context.now + inspectMicros) as Micros)
+  else if (worker.syncQueued) scheduleSync(state, context, next)
+  if (result.failure) requeue(state, context, next, dueAfter(state, context, result.failure))
   const renewal = tokensDue(state, worker.pod)
-  if (renewal !== undefined) comeRound(state, context, next, renewal)
+  if (renewal !== undefined) requeue(state, context, next, renewal)
   const deadline = worker.stage === "sync" ? deadlineOf(state, context, worker.pod) : undefined
   if (deadline !== undefined)
-    comeRound(state, context, next, nextOnGrid(state.pods.workOrigin, lookPeriod, (deadline - 1) as Micros))
+    requeue(state, context, next, nextOnGrid(state.pods.workOrigin, relistPeriod, (deadline - 1) as Micros))
   // The next relist notices a new sandbox, or a container that exited during the sync.
-  if (result.failure && (result.changed || hasNews(state, worker))) wakeAtLook(state, context, worker.uid)
+  if (result.failure && (result.changed || isStatusStale(state, worker))) syncAtRelist(state, context, worker.uid)
 }
 
 /** Whether the reported status may lag behind the runtime. It does while it has no Pod IP. */
-function hasNews({ pods }: KubeletState, { uid }: Worker): boolean {
-  return pods.said.get(uid)?.status.podIP === undefined
+function isStatusStale({ pods }: KubeletState, { uid }: Worker): boolean {
+  return pods.statuses.get(uid)?.status.podIP === undefined
 }
 
 function dueAfter({ pods }: KubeletState, context: Context, failure: SyncFailure): Micros {
   const wait = resyncWait(failure)
   const jitter = context.draw("resync", Math.max(1, Math.floor(wait / 2)))
-  return nextOnGrid(pods.workOrigin, lookPeriod, (context.now + wait + jitter - 1) as Micros)
+  return nextOnGrid(pods.workOrigin, relistPeriod, (context.now + wait + jitter - 1) as Micros)
 }
 
 function advance(state: KubeletState, context: Context, worker: Worker, stage: Worker["stage"]): void {
-  wake(state, context, putWorker(state.pods, worker, { stage }))
+  scheduleSync(state, context, putWorker(state.pods, worker, { stage }))
 }
 
 /** Moves the Pod to termination, cancelling any sync in progress. */
-export function endSoon(state: KubeletState, context: Context, worker: Worker): void {
+export function terminatePod(state: KubeletState, context: Context, worker: Worker): void {
   if (worker.stage !== "sync") return
   const { flow } = worker
-  const next = putWorker(state.pods, worker, { stage: "ending", flow: 0, again: false })
+  const next = putWorker(state.pods, worker, { stage: "ending", flow: 0, syncQueued: false })
   if (flow !== 0) {
     drop(podDriver, state, context, flow)
     context.cancel(`ending/${flow}`)
     stopWaiting(state, context, flow)
     stopAwaitingMount(context, flow)
-    state.pods.endings.delete(flow)
+    state.pods.exitWaits.delete(flow)
     forgetHooks(state, context, flow)
   }
   // If a sync was cancelled, the runtime is inspected again immediately.
-  wake(state, context, flow === 0 ? next : putWorker(state.pods, next, { inspected: true }))
+  scheduleSync(state, context, flow === 0 ? next : putWorker(state.pods, next, { inspected: true }))
 }
 
 /** The worker has finished. Its state is kept until the Pod object is deleted. */
-function over(state: KubeletState, context: Context, worker: Worker): void {
+function finishWorker(state: KubeletState, context: Context, worker: Worker): void {
   unregisterPod(state, context, worker.pod)
   if (worker.deleted) return forgetPod(state, context, worker)
   // The containers of an evicted Pod are removed at once, with their logs, to free the disk.
-  if (worker.eviction) takeAway(context, worker.uid)
-  writeSoon(state, context, worker.uid)
+  if (worker.eviction) removePodFromNode(context, worker.uid)
+  queueWrite(state, context, worker.uid)
 }
 
-export function settleAt(context: Context, key: string, at: Micros): void {
+export function scheduleStaticSync(context: Context, key: string, at: Micros): void {
   const timer: StaticTimer = { type: "static/settle", key }
   context.timer(`static/${key}`, at, timer)
 }
 
 /** Syncs the Pods that were blocked while the runtime was unavailable. */
-export function goOnWithAll(state: KubeletState, context: Context): void {
+export function resumeBlockedWorkers(state: KubeletState, context: Context): void {
   for (const worker of state.pods.workers.values())
-    if (worker.again && worker.flow === 0 && worker.stage !== "over")
-      comeRound(state, context, worker, (context.now + 1) as Micros)
+    if (worker.syncQueued && worker.flow === 0 && worker.stage !== "over")
+      requeue(state, context, worker, (context.now + 1) as Micros)
 }
 
 /** Removes a Pod's sandbox, containers and volumes from the node, even if containers are still running. */
-export function takeAway(context: Context, uid: string): void {
-  tellRuntime(context, { type: "cri/RemovePodSandbox", uid })
+export function removePodFromNode(context: Context, uid: string): void {
+  sendToRuntime(context, { type: "cri/RemovePodSandbox", uid })
   removeVolumes(context, uid)
 }
 
@@ -242,13 +242,13 @@ export function takeAway(context: Context, uid: string): void {
 export function forgetPod(state: KubeletState, context: Context, { uid, pod }: Worker): void {
   const { pods } = state
   pods.workers.delete(uid)
-  const restarts = backoffPlace(pod)
+  const restarts = backoffKeyPrefix(pod)
   for (const key of pods.backoffs.keys(restarts, prefixEnd(restarts))) pods.backoffs.delete(key)
   for (const table of [pods.failures, pods.pullErrors, pods.pullBackoffs])
     for (const key of table.keys(`${uid}/`, `${uid}0`)) table.delete(key)
   forgetStatus(state, uid)
   forgetTokens(state, uid)
   context.cancel(`pod/${uid}`)
-  takeAway(context, uid)
-  if (isStatic(pod)) settleAt(context, nameOf(pod), (context.now + 1) as Micros)
+  removePodFromNode(context, uid)
+  if (isStatic(pod)) scheduleStaticSync(context, nameOf(pod), (context.now + 1) as Micros)
 }

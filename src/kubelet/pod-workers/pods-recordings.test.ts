@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
-import { comparable, readPodRecording, type Told } from "../../testing/pod-recording.ts"
-import { PodStory } from "../../testing/pod-story.ts"
+import { comparable, readPodRecording, type PodUpdates } from "../../testing/pod-recording.ts"
+import { PodTranscript } from "../../testing/pod-story.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 
-interface Played {
+interface RecordingCase {
   readonly name: string
   /** Images to pull beforehand, as "image on node". */
   readonly present: readonly string[]
@@ -11,7 +11,7 @@ interface Played {
   readonly until?: number
 }
 
-const recordings: readonly Played[] = [
+const recordings: readonly RecordingCase[] = [
   { name: "pod-bare", present: ["nginx:1.27 on node-1"] },
   { name: "init-containers", present: ["nginx:1.27 on node-1", "busybox:1.37 on node-1", "nginx:1.27 on node-3"] },
   { name: "crash-loop", present: ["busybox:1.37 on node-2"], until: 50_000 },
@@ -19,30 +19,32 @@ const recordings: readonly Played[] = [
 ]
 
 /** Replays the recording's actions on a simulated cluster, and returns the history of its Pods. */
-function play(
-  { present, until = Infinity }: Played,
-  deeds: readonly { readonly t: number; readonly line: string }[],
+function replay(
+  { present, until = Infinity }: RecordingCase,
+  actions: readonly { readonly t: number; readonly line: string }[],
   end: number,
-): PodStory {
+): PodTranscript {
   const script = new ClusterScript({ nodes: 3, without: ["scheduler"], delays: { pull: "500ms" } })
-  script.play("run 12s")
+  script.execute("run 12s")
   present.forEach((each, i) => {
     const [image, node] = each.split(" on ")
-    script.play(
+    script.execute(
       `POST /api/v1/namespaces/default/pods ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: `before-${i}` }, spec: { nodeName: node, containers: [{ name: "x", image }] } })}`,
     )
   })
-  script.play("run 3s")
-  present.forEach((_, i) => script.play(`DELETE /api/v1/namespaces/default/pods/before-${i} {"gracePeriodSeconds":0}`))
-  script.play("run 5s")
-  const story = new PodStory(script)
+  script.execute("run 3s")
+  present.forEach((_, i) =>
+    script.execute(`DELETE /api/v1/namespaces/default/pods/before-${i} {"gracePeriodSeconds":0}`),
+  )
+  script.execute("run 5s")
+  const story = new PodTranscript(script)
   let now = 0
-  for (const { t, line } of deeds) {
-    if (t - now >= 1) story.play(`run ${Math.round(t - now)}ms`)
-    story.play(line)
+  for (const { t, line } of actions) {
+    if (t - now >= 1) story.execute(`run ${Math.round(t - now)}ms`)
+    story.execute(line)
     now = Math.max(now, t)
   }
-  story.play(`run ${Math.round(Math.min(end, until) - now)}ms`)
+  story.execute(`run ${Math.round(Math.min(end, until) - now)}ms`)
   return story
 }
 
@@ -60,30 +62,35 @@ function masked(lines: readonly string[], namespace: string): string[] {
 }
 
 /** If the runs may end at different points (`open`), truncates the lists to the length that both reached. */
-function common(told: Told, other: Told, open: boolean): Told {
-  if (!open) return told
-  const cut = (kind: keyof Told): readonly string[] =>
-    told[kind].slice(0, Math.max(Math.min(told[kind].length, other[kind].length), Math.ceil(other[kind].length / 2)))
+function common(history: PodUpdates, other: PodUpdates, open: boolean): PodUpdates {
+  if (!open) return history
+  const cut = (kind: keyof PodUpdates): readonly string[] =>
+    history[kind].slice(
+      0,
+      Math.max(Math.min(history[kind].length, other[kind].length), Math.ceil(other[kind].length / 2)),
+    )
   return { statuses: cut("statuses"), events: cut("events") }
 }
 
-const compared = ({ statuses, events }: Told, namespace = "default"): Told => ({
+const compared = ({ statuses, events }: PodUpdates, namespace = "default"): PodUpdates => ({
   statuses: masked(statuses, namespace),
   events: masked(events, namespace),
 })
 
 describe("Pod statuses and events match recordings of a real kubelet, in order", () => {
-  for (const played of recordings)
-    test(played.name, (context) => {
-      const recording = readPodRecording(played.name, played.until)
+  for (const recordingCase of recordings)
+    test(recordingCase.name, (context) => {
+      const recording = readPodRecording(recordingCase.name, recordingCase.until)
       if (!recording)
-        return context.skip(`needs traces/${played.name}.jsonl: set ORRERY_SHARED to the folder that holds traces/`)
-      const last = Math.max(...recording.deeds.map(({ t }) => t))
-      const story = play(played, recording.deeds, Math.max(last + 3_000, played.until ?? 0))
-      for (const [name, recorded] of recording.told) {
-        const [ours, theirs] = [compared(story.told(name)), compared(recorded, played.name)]
-        const open = played.until !== undefined
-        expect(common(ours, theirs, open), name).toEqual(common(theirs, ours, open))
+        return context.skip(
+          `needs traces/${recordingCase.name}.jsonl: set ORRERY_SHARED to the folder that holds traces/`,
+        )
+      const last = Math.max(...recording.actions.map(({ t }) => t))
+      const story = replay(recordingCase, recording.actions, Math.max(last + 3_000, recordingCase.until ?? 0))
+      for (const [name, recorded] of recording.updates) {
+        const [simulated, real] = [compared(story.updatesOf(name)), compared(recorded, recordingCase.name)]
+        const open = recordingCase.until !== undefined
+        expect(common(simulated, real, open), name).toEqual(common(real, simulated, open))
       }
     })
 })

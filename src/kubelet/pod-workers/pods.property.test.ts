@@ -29,7 +29,7 @@ function setupOf(seed: number): Setup {
     { ...defaultTopology, nodes: 2, seed, without: ["scheduler"] },
     { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true },
   )
-  const somebody = {
+  const clientSpec = {
     name: "somebody",
     facts: { address: "10.0.8.40", zone: "" },
     units: [{ name: "client", program: "client", config: {}, restartMicros: seconds(1) }],
@@ -37,29 +37,29 @@ function setupOf(seed: number): Setup {
     startMicros: 0 as Micros,
     bootMicros: seconds(1),
   }
-  return { ...setup, hosts: [...setup.hosts, somebody], programs: { ...programs, client: scriptedClient } }
+  return { ...setup, hosts: [...setup.hosts, clientSpec], programs: { ...programs, client: scriptedClient } }
 }
 
-const somebodysHost = 6 as HostId
+const clientHost = 6 as HostId
 const end = seconds(60)
 
-interface Stroke {
+interface TimedInput {
   readonly at: number
   readonly body: Body
   readonly host: number
 }
 
-function inputs(world: World, list: readonly Stroke[], until: Micros): void {
+function inputs(world: World, list: readonly TimedInput[], until: Micros): void {
   for (const { at, host, body } of list) {
     world.run(at as Micros)
-    world.input(actorId(host as HostId, host === somebodysHost ? 1 : 0), body)
+    world.input(actorId(host as HostId, host === clientHost ? 1 : 0), body)
   }
   world.run(until)
 }
 
-const creations: readonly Stroke[] = specs.map((spec, i) => ({
+const creations: readonly TimedInput[] = specs.map((spec, i) => ({
   at: seconds(13) + i * 1_000,
-  host: somebodysHost,
+  host: clientHost,
   body: requestOf(i + 1, "POST", "/api/v1/namespaces/default/pods", {
     apiVersion: "v1",
     kind: "Pod",
@@ -67,9 +67,9 @@ const creations: readonly Stroke[] = specs.map((spec, i) => ({
     spec: { nodeName: `node-${1 + (i % 2)}`, terminationGracePeriodSeconds: 3, ...spec },
   } as never),
 }))
-const deletion: Stroke = {
+const deletion: TimedInput = {
   at: seconds(40),
-  host: somebodysHost,
+  host: clientHost,
   body: requestOf(9, "DELETE", "/api/v1/namespaces/default/pods/pod-1", undefined),
 }
 
@@ -89,21 +89,25 @@ it("Pod history is the same when replayed or forked from any checkpoint, under r
       faults,
       fc.integer({ min: 13_000_000, max: 59_000_000 }),
       (seed, list, cut) => {
-        const strokes = [
+        const steps = [
           ...creations,
           deletion,
-          ...list.map(({ at, host, word }): Stroke => ({ at, host, body: { type: word, process: "kubelet" } as Body })),
+          ...list.map(({ at, host, word }): TimedInput => ({
+            at,
+            host,
+            body: { type: word, process: "kubelet" } as Body,
+          })),
         ].toSorted((a, b) => a.at - b.at)
         const straight = new World(setupOf(seed))
-        inputs(straight, strokes, end)
+        inputs(straight, steps, end)
         const first = new World(setupOf(seed))
         inputs(
           first,
-          strokes.filter(({ at }) => at <= cut),
+          steps.filter(({ at }) => at <= cut),
           cut as Micros,
         )
-        const fork = new World(setupOf(seed), { from: first.moment() })
-        const late = strokes.filter(({ at }) => at > cut)
+        const fork = new World(setupOf(seed), { from: first.checkpoint() })
+        const late = steps.filter(({ at }) => at > cut)
         inputs(first, late, end)
         inputs(fork, late, end)
         expect([first.hash(), fork.hash()]).toEqual([straight.hash(), straight.hash()])

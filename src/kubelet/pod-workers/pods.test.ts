@@ -1,24 +1,24 @@
 import { describe, expect, it } from "vitest"
 import type { Audit } from "../../apiserver/audit.ts"
 import type { PodStatus } from "../../api/kinds/core/pod/types.ts"
-import { PodStory } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-story.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 
 /** A node that is ready, on which every pull takes half a second. */
-function node(delays: { readonly pull?: string } = { pull: "500ms" }): PodStory {
+function node(delays: { readonly pull?: string } = { pull: "500ms" }): PodTranscript {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays })
-  script.play("run 12s")
-  return new PodStory(script)
+  script.execute("run 12s")
+  return new PodTranscript(script)
 }
 
 const path = "/api/v1/namespaces/default/pods"
 const pod = (name: string, spec: object): string =>
   `POST ${path} ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name, uid: "" }, spec: { nodeName: "node-1", ...spec } })}`
 const shell = (story: string, name = "main"): object => ({ name, image: "busybox:1.37", command: ["sh", "-c", story] })
-const statusOf = ({ script }: PodStory, name: string): PodStatus =>
+const statusOf = ({ script }: PodTranscript, name: string): PodStatus =>
   (script.object(`pods/default/${name}`)?.["status"] ?? {}) as PodStatus
 /** The delete requests that kubelets made, whether or not they succeeded. */
-function asked({ script: { world } }: PodStory): string[] {
+function kubeletDeletes({ script: { world } }: PodTranscript): string[] {
   const servers = world.kernels
     .flatMap(({ hosts }) => hosts)
     .flatMap((host) => host?.actors ?? [])
@@ -30,16 +30,16 @@ function asked({ script: { world } }: PodStory): string[] {
 }
 
 /** The times, in seconds, of the transcript lines that match. */
-const times = (text: string, words: RegExp): number[] =>
+const times = (text: string, pattern: RegExp): number[] =>
   text
     .split("\n")
-    .filter((line) => words.test(line))
+    .filter((line) => pattern.test(line))
     .map((line) => Number(line.trim().split(" ")[0]))
 
 describe("a Pod on a node", () => {
   it("starts in order: initial status, sandbox, image, container, then Running and Ready with an IP", () => {
     const story = node()
-    expect(story.play(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`))
+    expect(story.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`))
       .toMatchInlineSnapshot(`
       "  12.05  web is created
         12.05  web: PodReadyToStartContainers False, Initialized True, Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), PodScheduled True, web ContainerCreating
@@ -61,8 +61,8 @@ describe("a Pod on a node", () => {
 
   it("stops its containers when deleted, reaches a terminal phase, and is then removed", () => {
     const story = node()
-    story.play(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
-    expect(story.play(`DELETE ${path}/web\nrun 3s`)).toMatchInlineSnapshot(`
+    story.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
+    expect(story.execute(`DELETE ${path}/web\nrun 3s`)).toMatchInlineSnapshot(`
       "  17.05  web: grace 30
         17.05  web/web Killing: Stopping container web
         17.15  web: phase Succeeded, PodReadyToStartContainers False, Initialized True(PodCompleted), Ready False(PodCompleted), ContainersReady False(PodCompleted), web ended(0 Completed)
@@ -75,7 +75,7 @@ describe("a Pod on a node", () => {
   it("fails after activeDeadlineSeconds, once its containers have stopped", () => {
     const story = node()
     expect(
-      story.play(
+      story.execute(
         `${pod("short", { activeDeadlineSeconds: 5, terminationGracePeriodSeconds: 2, containers: [{ name: "main", image: "busybox:1.37", command: ["sleep", "3600"] }] })}\nrun 15s`,
       ),
     ).toMatchInlineSnapshot(`
@@ -104,19 +104,19 @@ describe("a Pod on a node", () => {
 
   it("is removed by the API server without the kubelet if it has already finished", () => {
     const story = node()
-    story.play(`${pod("done", { restartPolicy: "Never", containers: [shell("exit 0")] })}\nrun 8s`)
+    story.execute(`${pod("done", { restartPolicy: "Never", containers: [shell("exit 0")] })}\nrun 8s`)
     expect(statusOf(story, "done").phase).toBe("Succeeded")
-    story.play(`DELETE ${path}/done\nrun 15s`)
+    story.execute(`DELETE ${path}/done\nrun 15s`)
     expect(story.script.object("pods/default/done")).toBeUndefined()
-    expect(asked(story).filter((line) => line.includes("pods done"))).toEqual([])
+    expect(kubeletDeletes(story).filter((line) => line.includes("pods done"))).toEqual([])
   })
 
   it("is killed after its grace period if it ignores SIGTERM", () => {
     const story = node()
-    story.play(
+    story.execute(
       `${pod("stubborn", { terminationGracePeriodSeconds: 8, containers: [{ name: "main", image: "busybox:1.37", command: ["sleep", "3600"] }] })}\nrun 5s`,
     )
-    expect(story.play(`DELETE ${path}/stubborn\nrun 12s`)).toMatchInlineSnapshot(`
+    expect(story.execute(`DELETE ${path}/stubborn\nrun 12s`)).toMatchInlineSnapshot(`
       "  17.05  stubborn: grace 8
         17.05  stubborn/main Killing: Stopping container main
         25.05  stubborn: phase Failed, PodReadyToStartContainers False, Ready False(PodFailed), ContainersReady False(PodFailed), main ended(137 Error)
@@ -127,18 +127,18 @@ describe("a Pod on a node", () => {
 
   it("is still stopped after a force deletion", () => {
     const story = node()
-    story.play(
+    story.execute(
       `${pod("forced", { terminationGracePeriodSeconds: 8, containers: [{ name: "main", image: "nginx:1.27" }] })}\nrun 5s`,
     )
     expect(story.script.runs("node-1", "forced/main")).toBe(true)
-    story.play(`DELETE ${path}/forced {"gracePeriodSeconds":0}\nrun 3s`)
+    story.execute(`DELETE ${path}/forced {"gracePeriodSeconds":0}\nrun 3s`)
     expect(story.script.runs("node-1", "forced/main")).toBe(false)
   })
 
   it("completes or fails by the exit code of its container", () => {
     const story = node()
     expect(
-      story.play(
+      story.execute(
         `${pod("done", { restartPolicy: "Never", containers: [shell("sleep 2")] })}\nrun 5s\n${pod("bad", { restartPolicy: "Never", containers: [shell("sleep 2; exit 3")] })}\nrun 5s`,
       ),
     ).toMatchInlineSnapshot(`
@@ -171,7 +171,7 @@ describe("a Pod on a node", () => {
 
   it("is restarted with increasing back-off, which its status shows only at the next sync", () => {
     const story = node()
-    const first = story.play(`${pod("crash", { containers: [shell("sleep 1; exit 1")] })}\nrun 6s`)
+    const first = story.execute(`${pod("crash", { containers: [shell("sleep 1; exit 1")] })}\nrun 6s`)
     expect(first).toMatchInlineSnapshot(`
       "  12.05  crash is created
         12.05  crash: PodReadyToStartContainers False, Initialized True, Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), PodScheduled True, main ContainerCreating
@@ -189,7 +189,7 @@ describe("a Pod on a node", () => {
         16.85  crash/main BackOff: Back-off restarting failed container main in pod crash_default(UID)
         16.90  crash: Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), main ended(1 Error) restarts=1"
     `)
-    const rest = story.play("run 260s")
+    const rest = story.execute("run 260s")
     const starts = times(`${first}\n${rest}`, / Started/)
     const waits = starts.slice(1).map((at, i) => at - (starts[i] ?? 0))
     // Immediately, then 10, 20, 40 and 80 s after the exit, with up to 50% jitter, rounded up to the one-second tick.
@@ -210,7 +210,7 @@ describe("a Pod on a node", () => {
     const story = node()
     const init = [shell("sleep 2", "i0"), shell("sleep 1", "i1")]
     expect(
-      story.play(
+      story.execute(
         `${pod("good", { initContainers: init, containers: [{ name: "main", image: "nginx:1.27" }] })}\nrun 9s`,
       ),
     ).toMatchInlineSnapshot(`
@@ -234,7 +234,7 @@ describe("a Pod on a node", () => {
         18.40  good/main Started: Container started
         18.45  good: phase Running, Ready True, ContainersReady True, main running ready"
     `)
-    story.play(
+    story.execute(
       `${pod("never", { restartPolicy: "Never", initContainers: [shell("sleep 1; exit 2", "i0")], containers: [{ name: "main", image: "nginx:1.27" }] })}\nrun 6s`,
     )
     expect(statusOf(story, "never")).toMatchObject({
@@ -245,7 +245,9 @@ describe("a Pod on a node", () => {
 
   it("runs again in a new sandbox after its node restarts, and keeps its restart count", () => {
     const story = node()
-    story.play(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s\nrestart node-1\nrun 30s`)
+    story.execute(
+      `${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s\nrestart node-1\nrun 30s`,
+    )
     expect(statusOf(story, "web")).toMatchObject({
       phase: "Running",
       containerStatuses: [
@@ -256,16 +258,16 @@ describe("a Pod on a node", () => {
 
   it("keeps running while its kubelet is down, with its status unchanged afterwards", () => {
     const story = node()
-    story.play(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
+    story.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
     const before = statusOf(story, "web")
-    expect(story.play("kill kubelet on node-1\nrun 30s")).toBe("")
+    expect(story.execute("kill kubelet on node-1\nrun 30s")).toBe("")
     expect(story.script.runs("node-1", "web/web")).toBe(true)
     expect(statusOf(story, "web")).toEqual(before)
   })
 
   it("reports the exit code of a container that exited while the kubelet was down", () => {
     const story = node()
-    story.play(
+    story.execute(
       `${pod("done", { restartPolicy: "Never", containers: [shell("sleep 8; exit 4")] })}\nrun 5s\nkill kubelet on node-1\nrun 30s`,
     )
     expect(statusOf(story, "done")).toMatchObject({
@@ -279,7 +281,7 @@ describe("an image", () => {
   it("that does not exist is retried with back-off until the Pod's image is changed", () => {
     const story = node()
     expect(
-      story.play(
+      story.execute(
         `${pod("web", { containers: [{ name: "web", image: "ngnix" }] })}\nrun 40s\nPATCH ${path}/web {"spec":{"containers":[{"name":"web","image":"nginx:1.27"}]}}\nrun 3s`,
       ),
     ).toMatchInlineSnapshot(`
@@ -311,7 +313,7 @@ describe("an image", () => {
 
   it("is pulled in a time that depends on its size, one pull at a time", () => {
     const story = node({})
-    const lines = story.play(
+    const lines = story.execute(
       `${pod("two", { containers: [{ name: "a", image: "nginx:1.27" }] })}\n${pod("one", { containers: [{ name: "a", image: "httpd:2.4" }] })}\nrun 5s`,
     )
     expect(lines.split("\n").filter((line) => line.includes("Successfully"))).toMatchInlineSnapshot(`
@@ -324,7 +326,7 @@ describe("an image", () => {
 
   it("from a third party runs as a stand-in", () => {
     const story = node()
-    story.play(
+    story.execute(
       `${pod("shop", { containers: [{ name: "shop", image: "example.com/shop:1", ports: [{ containerPort: 8080 }], readinessProbe: { tcpSocket: { port: 8080 } } }] })}\nrun 5s`,
     )
     expect(statusOf(story, "shop").containerStatuses?.[0]?.ready).toBe(true)
@@ -332,7 +334,7 @@ describe("an image", () => {
 
   it("that lacks the command's executable fails with StartError", () => {
     const story = node()
-    story.play(
+    story.execute(
       `${pod("odd", { containers: [{ name: "odd", image: "registry.k8s.io/pause:3.10", command: ["bash"] }] })}\nrun 5s`,
     )
     expect(
@@ -346,9 +348,9 @@ describe("a probe", () => {
   it("for readiness makes a Pod ready only when a process responds", () => {
     const story = node()
     const probe = (port: number): object => ({ readinessProbe: { httpGet: { path: "/", port }, periodSeconds: 5 } })
-    story.play(`${pod("ready", { containers: [{ name: "web", image: "nginx:1.27", ...probe(80) }] })}\nrun 5s`)
+    story.execute(`${pod("ready", { containers: [{ name: "web", image: "nginx:1.27", ...probe(80) }] })}\nrun 5s`)
     expect(statusOf(story, "ready").containerStatuses?.[0]?.ready).toBe(true)
-    const lines = story.play(
+    const lines = story.execute(
       `${pod("deaf", { containers: [{ name: "web", image: "nginx:1.27", ...probe(81) }] })}\nrun 8s`,
     )
     expect(
@@ -370,7 +372,7 @@ describe("a probe", () => {
     const probe = {
       readinessProbe: { exec: { command: ["cat", "/tmp/ready"] }, periodSeconds: 4, failureThreshold: 2 },
     }
-    const lines = story.play(
+    const lines = story.execute(
       `${pod("late", { terminationGracePeriodSeconds: 1, containers: [{ ...shell("sleep 6; touch /tmp/ready; sleep 6; rm /tmp/ready; sleep 600"), ...probe }] })}\nrun 25s`,
     )
     // It runs when the container is first seen running and again on the next sync, then every 4 s, and immediately
@@ -395,7 +397,7 @@ describe("a probe", () => {
 
   it("for readiness does not run before its initial delay has passed", () => {
     const story = node()
-    const lines = story.play(
+    const lines = story.execute(
       `${pod("late", { containers: [{ ...shell("sleep 600"), readinessProbe: { exec: { command: ["false"] }, initialDelaySeconds: 6, periodSeconds: 4 } }] })}\nrun 12s`,
     )
     expect(
@@ -414,7 +416,7 @@ describe("a probe", () => {
     const probe = {
       livenessProbe: { exec: { command: ["cat", "/tmp/healthy"] }, initialDelaySeconds: 5, periodSeconds: 5 },
     }
-    const lines = story.play(
+    const lines = story.execute(
       `${pod("live", { terminationGracePeriodSeconds: 5, containers: [{ ...shell("touch /tmp/healthy; sleep 20; rm -f /tmp/healthy; sleep 600"), ...probe }] })}\nrun 60s`,
     )
     expect(
@@ -439,11 +441,11 @@ describe("a probe", () => {
   it("for startup blocks the other probes until it succeeds", () => {
     const story = node()
     const get = { httpGet: { path: "/", port: 80 } }
-    story.play(
+    story.execute(
       `${pod("slow", { containers: [{ name: "web", image: "nginx:1.27", startupProbe: { ...get, initialDelaySeconds: 5, periodSeconds: 2 }, readinessProbe: get }] })}\nrun 4s`,
     )
     expect(statusOf(story, "slow").containerStatuses?.[0]).toMatchObject({ started: false, ready: false })
-    story.play("run 6s")
+    story.execute("run 6s")
     expect(statusOf(story, "slow").containerStatuses?.[0]).toMatchObject({ started: true, ready: true })
   })
 })

@@ -14,14 +14,14 @@ export interface Worker {
   readonly uid: string
   /** The Pod as last seen. It is kept after the object is deleted. */
   readonly pod: Pod
-  readonly stage: Stage
+  readonly stage: WorkerStage
   /** The flow of the sync in progress (0 if none), and whether another sync is queued after it. */
   readonly flow: number
-  readonly again: boolean
+  readonly syncQueued: boolean
   /**
    * The first event that affected the Pod since its last sync started. It is recorded as the cause of the next sync.
    */
-  readonly news: EventId
+  readonly cause: EventId
   /** When the last sync ended, and whether the runtime has been inspected since. */
   readonly turnedAt: Micros | undefined
   readonly inspected: boolean
@@ -46,12 +46,12 @@ export interface Eviction {
  * A Pod is synced until it must terminate. Then its containers are stopped ("ending"), its resources are released
  * ("cleaning"), and the worker is finished ("over").
  */
-export type Stage = "sync" | "ending" | "cleaning" | "over"
+export type WorkerStage = "sync" | "ending" | "cleaning" | "over"
 
 /**
  * The status that the kubelet has generated for a Pod, and the version that it last wrote to the API server. Frozen.
  */
-export interface Said {
+export interface StatusRecord {
   readonly status: PodStatus
   /** The status returned by the last write; undefined once the watch has delivered it. */
   readonly written: PodStatus | undefined
@@ -64,7 +64,7 @@ export interface HookWait {
   readonly left: readonly string[]
   readonly failed: readonly FailedHook[]
   readonly last: boolean
-  readonly words: Readonly<Record<string, string>>
+  readonly failurePrefixes: Readonly<Record<string, string>>
 }
 
 export interface FailedHook {
@@ -89,7 +89,7 @@ export interface PodsState {
   readonly pullBackoffs: Backoffs
   /** The last error of a pull that is in back-off, keyed by "uid/image". */
   readonly pullErrors: Table<string, string>
-  readonly said: Table<string, Said>
+  readonly statuses: Table<string, StatusRecord>
   /**
    * The queue of Pods whose status must be written, each with the cause of its change. `writing` is the one in flight.
    */
@@ -97,7 +97,7 @@ export interface PodsState {
   nextUnwritten: number
   writing: string
   /** The containers whose exit each flow is waiting for. */
-  readonly endings: Table<number, readonly string[]>
+  readonly exitWaits: Table<number, readonly string[]>
   /** Flows that are waiting for lifecycle hooks. */
   readonly hooks: Table<number, HookWait>
   readonly probes: ProbeState
@@ -109,11 +109,11 @@ export interface PodsState {
    * The times from which the ticks of two loops are counted: the PLEG relist, and the check for Pods that are due for a
    * sync.
    */
-  inspectOrigin: Micros
+  relistOrigin: Micros
   workOrigin: Micros
 }
 
-export const newPodsState = (informer: Informer, inspectOrigin: Micros, workOrigin: Micros): PodsState => ({
+export const newPodsState = (informer: Informer, relistOrigin: Micros, workOrigin: Micros): PodsState => ({
   informer,
   workers: new Table(),
   statics: new Table(),
@@ -123,17 +123,17 @@ export const newPodsState = (informer: Informer, inspectOrigin: Micros, workOrig
   backoffs: new Table(),
   pullBackoffs: new Table(),
   pullErrors: new Table(),
-  said: new Table(),
+  statuses: new Table(),
   unwritten: new Table(),
   nextUnwritten: 1,
   writing: "",
-  endings: new Table(),
+  exitWaits: new Table(),
   hooks: new Table(),
   probes: { workers: new Table() },
   objects: newObjectWatches(),
   tokens: new Table(),
   tokenErrors: new Table(),
-  inspectOrigin,
+  relistOrigin,
   workOrigin,
 })
 

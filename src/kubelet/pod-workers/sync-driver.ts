@@ -6,23 +6,23 @@ import type { Container, Pod } from "../../api/kinds/core/pod/types.ts"
 import { involving } from "../../client/event-correlation.ts"
 import type { FlowDriver, FlowRecord } from "../../sim/flows.ts"
 import type { Context } from "../../sim/types.ts"
-import { backoffPlace, lengthen, waitsNow, waitsUntil } from "../kuberuntime/backoff.ts"
+import { backoffKeyPrefix, increaseBackoff, backoffUntil, backoffUntilSince } from "../kuberuntime/backoff.ts"
 import { configure, processOf } from "../kuberuntime/container-config.ts"
 import { runHooks } from "../lifecycle/hooks.ts"
 import { parseReference } from "../../containers/images/reference.ts"
 import { recordEvent, type KubeletState } from "../kubelet-state.ts"
 import { imageChanged, podActions } from "../kuberuntime/pod-actions.ts"
 import { explain } from "./evidence.ts"
-import type { ImageSource, ImageView, PodAsk, View } from "./sync-requests.ts"
-import { cleanPod, endPod } from "../kuberuntime/stop-containers.ts"
+import type { ImageSource, ImageView, SyncRequest, SyncView } from "./sync-requests.ts"
+import { syncTerminatedPod, syncTerminatingPod } from "../kuberuntime/stop-containers.ts"
 import { syncPod } from "./sync-pod.ts"
-import { ensureProbes, forgetProbes, probeResult, promptReadiness } from "../prober/prober.ts"
+import { ensureProbes, forgetProbes, probeResult, triggerReadinessProbes } from "../prober/prober.ts"
 import { everyContainer, isHostNetwork } from "../kuberuntime/restart-policy.ts"
-import { callRuntime, stopByRuntime, tellRuntime } from "../kuberuntime/runtime-client.ts"
+import { callRuntime, stopByRuntime, sendToRuntime } from "../kuberuntime/runtime-client.ts"
 import { imageIn, latest, podIn, processIn } from "../../containers/runtime/records.ts"
-import { sayLastWords, saySandbox, sayStatus } from "../status/status-manager.ts"
+import { setTerminalStatus, setSandboxReady, updatePodStatus } from "../status/status-manager.ts"
 import type { Worker } from "./state.ts"
-import { lastWordsOf } from "../../containers/runtime/termination-message.ts"
+import { terminationMessageSourceOf } from "../../containers/runtime/termination-message.ts"
 import { waitForObjects } from "../volumes/objects.ts"
 import { releaseCsiVolumes } from "../volumes/csi-volumes.ts"
 import { mountVolumes, removeVolumes, unsimulatedVolumes } from "../volumes/pod-volumes.ts"
@@ -32,38 +32,38 @@ import { actuateResize, completeResize } from "../allocation/actuation.ts"
 import { imageVolumesOf } from "../volumes/image-volumes.ts"
 import { checkContainerStart } from "../invariants.ts"
 
-type Answer = { readonly now: unknown } | "later"
+type RequestResult = { readonly now: unknown } | "later"
 
 /** The flow driver for Pod syncs, without the completion handler. */
-export const turnDriver: Omit<FlowDriver<PodAsk, KubeletState>, "done"> = {
-  bodies: { sync: syncPod, ending: (given) => endPod(given), cleaning: () => cleanPod() },
+export const syncDriver: Omit<FlowDriver<SyncRequest, KubeletState>, "done"> = {
+  bodies: { sync: syncPod, ending: (given) => syncTerminatingPod(given), cleaning: () => syncTerminatedPod() },
   flows: ({ pods }) => pods.flows,
-  ask: answer,
+  request: handleRequest,
 }
 
 /** The uid of the Pod that a flow syncs. */
-export const podOfTurn = (record: FlowRecord | undefined): string =>
+export const podOfFlow = (record: FlowRecord | undefined): string =>
   (record?.args as { readonly uid: string } | undefined)?.uid ?? ""
 
-const now = (value: unknown): Answer => ({ now: value ?? null })
+const now = (value: unknown): RequestResult => ({ now: value ?? null })
 
-function answer(state: KubeletState, context: Context, flow: number, ask: PodAsk): Answer {
+function handleRequest(state: KubeletState, context: Context, flow: number, request: SyncRequest): RequestResult {
   const { pods } = state
-  const worker = pods.workers.get(podOfTurn(pods.flows.running.get(flow)))
+  const worker = pods.workers.get(podOfFlow(pods.flows.running.get(flow)))
   if (!worker) return now(null)
   const { uid, pod } = worker
-  switch (ask.type) {
+  switch (request.type) {
     case "look":
       return now(viewOf(state, context, worker))
     case "status":
-      if (worker.stage === "sync") promptReadiness(state, context, worker)
-      return now(sayStatus(state, context, completeResize(state, context, worker), ask.ended))
+      if (worker.stage === "sync") triggerReadinessProbes(state, context, worker)
+      return now(updatePodStatus(state, context, completeResize(state, context, worker), request.ended))
     case "sandbox status":
-      return now(saySandbox(state, context, worker))
+      return now(setSandboxReady(state, context, worker))
     case "last words":
-      return now(sayLastWords(state, context, worker))
+      return now(setTerminalStatus(state, context, worker))
     case "event":
-      return now(tell(state, context, pod, ask))
+      return now(recordPodEvent(state, context, pod, request))
     case "sandbox":
       return callRuntime(
         state,
@@ -74,7 +74,7 @@ function answer(state: KubeletState, context: Context, flow: number, ask: PodAsk
           uid,
           name: pod.metadata.name,
           namespace: pod.metadata.namespace ?? "default",
-          attempt: ask.attempt,
+          attempt: request.attempt,
           address: isHostNetwork(pod) ? { host: state.config.address } : { range: podRange(state, context) },
           portMappings: pod.spec.containers
             .flatMap(({ ports = [] }) => ports)
@@ -82,7 +82,7 @@ function answer(state: KubeletState, context: Context, flow: number, ask: PodAsk
               hostPort ? { protocol: protocol.toLowerCase(), hostIP, hostPort, containerPort } : [],
             ),
         },
-        ask.micros,
+        request.micros,
       )
     case "stop sandbox":
       return callRuntime(state, context, flow, { type: "cri/StopPodSandbox", uid })
@@ -91,32 +91,35 @@ function answer(state: KubeletState, context: Context, flow: number, ask: PodAsk
     case "end probes":
       return now(forgetProbes(state, context, uid))
     case "image":
-      return now(imageOf(state, context, worker, ask.source))
+      return now(imageOf(state, context, worker, request.source))
     case "image volumes":
       return now(imageVolumesOf(context, pod))
     case "pull":
-      return callRuntime(state, context, flow, { type: "cri/PullImage", image: ask.image })
+      return callRuntime(state, context, flow, { type: "cri/PullImage", image: request.image })
     case "pull trouble":
-      lengthen(pods.pullBackoffs, pullKey(uid, ask.image), context.now, context.now)
+      increaseBackoff(pods.pullBackoffs, pullKey(uid, request.image), context.now, context.now)
       explain(context, pod, "kubelet/pull-failed", {
-        image: ask.image,
-        error: ask.error,
-        ...waitOf(pods.pullBackoffs.get(pullKey(uid, ask.image))?.micros),
+        image: request.image,
+        error: request.error,
+        ...waitOf(pods.pullBackoffs.get(pullKey(uid, request.image))?.micros),
       })
-      return now(pods.pullErrors.set(pullKey(uid, ask.image), ask.error))
+      return now(pods.pullErrors.set(pullKey(uid, request.image), request.error))
     case "failure":
-      if (ask.reason === "RunContainerError")
+      if (request.reason === "RunContainerError")
         explain(context, pod, "kubelet/start-failed", {
-          error: ask.message,
-          ...startOf(context, worker, ask.container),
+          error: request.message,
+          ...startOf(context, worker, request.container),
         })
       return now(
-        pods.failures.set(`${uid}/${ask.container}`, Object.freeze({ reason: ask.reason, message: ask.message })),
+        pods.failures.set(
+          `${uid}/${request.container}`,
+          Object.freeze({ reason: request.reason, message: request.message }),
+        ),
       )
     case "mount":
       return now(mountVolumes(state, context, pod))
     case "await mount":
-      awaitMount(context, flow, ask.micros)
+      awaitMount(context, flow, request.micros)
       return "later"
     case "unsimulated volumes":
       return now(unsimulatedVolumes(context, pod))
@@ -128,36 +131,42 @@ function answer(state: KubeletState, context: Context, flow: number, ask: PodAsk
     case "token":
       return fetchTokens(state, context, flow, pod) ? "later" : now(false)
     case "hooks":
-      return runHooks(state, context, flow, pod, ask)
+      return runHooks(state, context, flow, pod, request)
     case "until ended":
-      return untilEnded(state, context, flow, uid, ask.ids, ask.micros)
+      return awaitExit(state, context, flow, uid, request.ids, request.micros)
     default:
-      return onContainer(state, context, flow, worker, ask)
+      return onContainer(state, context, flow, worker, request)
   }
 }
 
-type ContainerAsk = Extract<
-  PodAsk,
+type ContainerRequest = Extract<
+  SyncRequest,
   { type: "create" | "configure" | "start" | "runs" | "started" | "hold off" | "reset" | "signal" | "kill" }
 >
 
-function onContainer(state: KubeletState, context: Context, flow: number, worker: Worker, ask: ContainerAsk): Answer {
+function onContainer(
+  state: KubeletState,
+  context: Context,
+  flow: number,
+  worker: Worker,
+  request: ContainerRequest,
+): RequestResult {
   const { uid, pod } = worker
-  switch (ask.type) {
+  switch (request.type) {
     case "create": {
-      const before = latest(podIn(context.disk, uid), ask.container)
-      const restartCount = before ? before.restartCount + 1 : statusCount(state, worker, ask.container)
+      const before = latest(podIn(context.disk, uid), request.container)
+      const restartCount = before ? before.restartCount + 1 : restartCountFromStatus(state, worker, request.container)
       const container = {
-        name: ask.container,
-        asked: containerOf(pod, ask.container).image ?? "",
-        image: ask.image,
+        name: request.container,
+        asked: containerOf(pod, request.container).image ?? "",
+        image: request.image,
         restartCount,
-        lastWords: lastWordsOf(containerOf(pod, ask.container)),
+        lastWords: terminationMessageSourceOf(containerOf(pod, request.container)),
       }
       return callRuntime(state, context, flow, { type: "cri/CreateContainer", uid, container })
     }
     case "start": {
-      if (context.strict) checkContainerStart(pod, podIn(context.disk, uid), ask.container)
+      if (context.strict) checkContainerStart(pod, podIn(context.disk, uid), request.container)
       const address = podIn(context.disk, uid).sandboxes[0]?.ip ?? ""
       return callRuntime(
         state,
@@ -166,28 +175,28 @@ function onContainer(state: KubeletState, context: Context, flow: number, worker
         {
           type: "cri/StartContainer",
           uid,
-          id: ask.id,
-          process: processOf(pod, containerOf(pod, ask.container), address, ask.setting),
+          id: request.id,
+          process: processOf(pod, containerOf(pod, request.container), address, request.setting),
         },
-        ask.micros,
+        request.micros,
       )
     }
     case "configure":
-      return now(configure(state, context, worker, containerOf(pod, ask.container)))
+      return now(configure(state, context, worker, containerOf(pod, request.container)))
     case "runs":
-      return now(explain(context, pod, "kubelet/started", startOf(context, worker, ask.container)))
+      return now(explain(context, pod, "kubelet/started", startOf(context, worker, request.container)))
     case "started":
-      state.pods.failures.delete(`${uid}/${ask.container}`)
+      state.pods.failures.delete(`${uid}/${request.container}`)
       return now(ensureProbes(state, context, worker))
     case "hold off":
-      return now(holdOff(state, context, worker, containerOf(pod, ask.container)))
+      return now(checkRestartBackoff(state, context, worker, containerOf(pod, request.container)))
     case "reset":
-      return now(tellRuntime(context, { type: "cri/RemoveContainer", uid, ids: ask.ids }))
+      return now(sendToRuntime(context, { type: "cri/RemoveContainer", uid, ids: request.ids }))
     case "signal":
     case "kill":
-      return now(stopByRuntime(context, flow, { uid, ids: ask.ids, force: ask.type === "kill" }))
+      return now(stopByRuntime(context, flow, { uid, ids: request.ids, force: request.type === "kill" }))
     default:
-      return unreachable(ask)
+      return unreachable(request)
   }
 }
 
@@ -202,9 +211,9 @@ const containerOf = ({ spec }: Pod, name: string): Container =>
     (each) => each.name === name,
   ) as Container
 
-function viewOf(state: KubeletState, context: Context, { uid, pod }: Worker): View {
+function viewOf(state: KubeletState, context: Context, { uid, pod }: Worker): SyncView {
   const runtime = podIn(context.disk, uid)
-  const know = {
+  const facts = {
     liveness: (id: string) => probeResult(state, uid, id, "liveness"),
     startup: (id: string) => probeResult(state, uid, id, "startup"),
     changed: imageChanged,
@@ -212,7 +221,7 @@ function viewOf(state: KubeletState, context: Context, { uid, pod }: Worker): Vi
   return {
     pod,
     runtime,
-    actions: podActions(pod, runtime, know),
+    actions: podActions(pod, runtime, facts),
     networkReady: isHostNetwork(pod) || (podRange(state, context) !== undefined && isCniReady(state, context)),
     now: context.now,
   }
@@ -228,19 +237,19 @@ function podRange(state: KubeletState, context: Context): string | undefined {
  * The restart count for a new instance according to the Pod's status, used when the runtime has lost the previous
  * instances.
  */
-function statusCount({ pods }: KubeletState, { uid, pod }: Worker, name: string): number {
-  const status = pods.said.get(uid)?.status ?? pod.status
-  const had = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
+function restartCountFromStatus({ pods }: KubeletState, { uid, pod }: Worker, name: string): number {
+  const status = pods.statuses.get(uid)?.status ?? pod.status
+  const previous = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
     (each) => each.name === name,
   )
-  return had?.containerID === undefined ? 0 : had.restartCount + 1
+  return previous?.containerID === undefined ? 0 : previous.restartCount + 1
 }
 
-function tell(
+function recordPodEvent(
   state: KubeletState,
   context: Context,
   pod: Pod,
-  { kind, reason, message, container }: Extract<PodAsk, { type: "event" }>,
+  { kind, reason, message, container }: Extract<SyncRequest, { type: "event" }>,
 ): void {
   if (reason === "Killing") explain(context, pod, "kubelet/kill", { message })
   const involved = {
@@ -261,7 +270,7 @@ function imageOf({ pods }: KubeletState, context: Context, { uid, pod }: Worker,
   if (stored && policy !== "Always") return { type: "present", full, sizeBytes: stored.sizeBytes }
   if (policy === "Never") return { type: "never", full }
   const key = pullKey(uid, source.image ?? "")
-  const until = waitsNow(pods.pullBackoffs, key, context.now)
+  const until = backoffUntil(pods.pullBackoffs, key, context.now)
   if (until !== undefined)
     explain(context, pod, "kubelet/pull-waits", {
       image: source.image ?? "",
@@ -277,7 +286,7 @@ function imageOf({ pods }: KubeletState, context: Context, { uid, pod }: Worker,
  * Checks whether an exited container is in restart back-off, and if so records CrashLoopBackOff for its status.
  * Upstream: doBackOff.
  */
-function holdOff(
+function checkRestartBackoff(
   { pods }: KubeletState,
   context: Context,
   { uid, pod }: Worker,
@@ -286,11 +295,11 @@ function holdOff(
   const record = latest(podIn(context.disk, uid), container.name)
   if (record?.state !== "exited") return undefined
   const { name, namespace = "" } = pod.metadata
-  const key = `${backoffPlace(pod)}${container.name}/${container.image ?? ""}`
+  const key = `${backoffKeyPrefix(pod)}${container.name}/${container.image ?? ""}`
   const since = record.finishedAt ?? context.now
-  const until = waitsUntil(pods.backoffs, key, since, context.now)
+  const until = backoffUntilSince(pods.backoffs, key, since, context.now)
   if (until === undefined) {
-    lengthen(pods.backoffs, key, since, context.now)
+    increaseBackoff(pods.backoffs, key, since, context.now)
     return undefined
   }
   const wait = pods.backoffs.get(key)?.micros ?? 0
@@ -300,14 +309,14 @@ function holdOff(
     until,
     ...waitOf(wait),
   })
-  const words =
+  const duration =
     wait >= minutes(1) ? `${Math.floor(wait / minutes(1))}m${(wait % minutes(1)) / 1_000_000}s` : `${wait / 1_000_000}s`
-  const place = `pod=${name}_${namespace}(${uid})`
+  const podRef = `pod=${name}_${namespace}(${uid})`
   pods.failures.set(
     `${uid}/${container.name}`,
     Object.freeze({
       reason: "CrashLoopBackOff",
-      message: `back-off ${words} restarting failed container=${container.name} ${place}`,
+      message: `back-off ${duration} restarting failed container=${container.name} ${podRef}`,
     }),
   )
   return {
@@ -318,17 +327,17 @@ function holdOff(
 
 const waitOf = (micros = 0): { readonly seconds: number } => ({ seconds: Math.round(micros / 1_000_000) })
 
-function untilEnded(
+function awaitExit(
   { pods }: KubeletState,
   context: Context,
   flow: number,
   uid: string,
   ids: readonly string[],
   micros: Micros,
-): Answer {
+): RequestResult {
   const running = ids.filter((id) => processIn(context.disk, uid, id) !== undefined)
   if (running.length === 0) return now(true)
-  pods.endings.set(flow, Object.freeze(running))
+  pods.exitWaits.set(flow, Object.freeze(running))
   context.timer(`ending/${flow}`, (context.now + micros) as Micros, { type: "pod/grace over", flow } as never)
   return "later"
 }

@@ -1,9 +1,9 @@
 import type { Result } from "../../base/result.ts"
 import type { Delays } from "../../containers/delays.ts"
-import { ask, look, settledTurn, type Turn, type View } from "./sync-requests.ts"
+import { request, readSyncView, unchangedResult, type SyncFlow, type SyncView } from "./sync-requests.ts"
 import { startContainers } from "../kuberuntime/start-containers.ts"
 import { stopContainer, stopContainers } from "../kuberuntime/stop-containers.ts"
-import { isEnded } from "../status/pod-status.ts"
+import { isTerminalPhase } from "../status/pod-status.ts"
 import type { SyncFailure } from "./resync.ts"
 import { mountVolumes } from "../volumes/wait-for-mount.ts"
 
@@ -14,29 +14,29 @@ const networkMessage =
  * One sync of a Pod that should be running. Reports its status, then creates whatever is missing: the sandbox, init
  * containers, containers. Later work needs another sync. Upstream: SyncPod of the kubelet and of its runtime manager.
  */
-export function* syncPod({ delays }: { readonly delays: Delays }): Turn {
-  const { phase } = yield* ask<{ phase: string }>({ type: "status", ended: false })
-  if (isEnded(phase)) return { ...settledTurn, ended: true }
-  const view = yield* look()
+export function* syncPod({ delays }: { readonly delays: Delays }): SyncFlow {
+  const { phase } = yield* request<{ phase: string }>({ type: "status", ended: false })
+  if (isTerminalPhase(phase)) return { ...unchangedResult, ended: true }
+  const view = yield* readSyncView()
   const { pod, actions } = view
   if (!view.networkReady) {
-    yield* ask({ type: "event", kind: "Warning", reason: "NetworkNotReady", message: networkMessage })
-    return { ...settledTurn, failure: { type: "network" } }
+    yield* request({ type: "event", kind: "Warning", reason: "NetworkNotReady", message: networkMessage })
+    return { ...unchangedResult, failure: { type: "network" } }
   }
   const unmounted = yield* mountVolumes(pod, actions.createSandbox && view.runtime.sandboxes.length === 0)
-  if (unmounted) return { ...settledTurn, failure: unmounted }
-  const killed = yield* clearAway(view, delays)
+  if (unmounted) return { ...unchangedResult, failure: unmounted }
+  const killed = yield* killContainers(view, delays)
   if (actions.killPod && !actions.createSandbox) return { changed: killed, ended: false, failure: undefined }
   const problem = actions.createSandbox ? yield* newSandbox(view, delays) : undefined
-  if (problem) return { ...settledTurn, changed: killed, failure: problem }
-  const resized = actions.resize ? yield* ask<Result<null>>({ type: "resize" }) : undefined
+  if (problem) return { ...unchangedResult, changed: killed, failure: problem }
+  const resized = actions.resize ? yield* request<Result<null>>({ type: "resize" }) : undefined
   const started = yield* startContainers(view, delays)
   const changed = killed || actions.createSandbox || started.changed || resized?.ok === true
   return { changed, ended: false, failure: started.failure ?? (resized?.ok === false ? { type: "error" } : undefined) }
 }
 
 /** Stops the containers that should no longer run. Returns whether it stopped any. */
-function* clearAway({ pod, runtime, actions }: View, delays: Delays): Turn<boolean> {
+function* killContainers({ pod, runtime, actions }: SyncView, delays: Delays): SyncFlow<boolean> {
   if (actions.toReset.length > 0) {
     for (const { id, container, kill } of actions.toReset)
       if (kill)
@@ -45,33 +45,33 @@ function* clearAway({ pod, runtime, actions }: View, delays: Delays): Turn<boole
           { id, container, message: `Stopping container ${container.name}`, reason: "" },
           delays,
         )
-    yield* ask({ type: "reset", ids: actions.toReset.map(({ id }) => id) })
+    yield* request({ type: "reset", ids: actions.toReset.map(({ id }) => id) })
     return true
   }
   if (actions.killPod) {
     const running = runtime.containers.some(({ state }) => state === "running")
     if (running) yield* stopContainers(pod, runtime, delays)
-    if (runtime.sandboxes.length > 0) yield* ask({ type: "stop sandbox" })
+    if (runtime.sandboxes.length > 0) yield* request({ type: "stop sandbox" })
     return running
   }
   for (const kill of actions.toKill) yield* stopContainer(pod, kill, delays)
   return actions.toKill.length > 0
 }
 
-function* newSandbox({ actions, runtime }: View, delays: Delays): Turn<SyncFailure | undefined> {
+function* newSandbox({ actions, runtime }: SyncView, delays: Delays): SyncFlow<SyncFailure | undefined> {
   if (runtime.sandboxes.length > 0)
-    yield* ask({
+    yield* request({
       type: "event",
       kind: "Normal",
       reason: "SandboxChanged",
       message: "Pod sandbox changed, it will be killed and re-created.",
     })
-  const made = yield* ask<Result<null>>({ type: "sandbox", attempt: actions.attempt, micros: delays.sandboxMicros })
+  const made = yield* request<Result<null>>({ type: "sandbox", attempt: actions.attempt, micros: delays.sandboxMicros })
   if (made.ok) {
-    yield* ask({ type: "sandbox status" })
+    yield* request({ type: "sandbox status" })
     return undefined
   }
-  yield* ask({
+  yield* request({
     type: "event",
     kind: "Warning",
     reason: "FailedCreatePodSandBox",

@@ -1,8 +1,8 @@
 import type { Container, Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Result } from "../../base/result.ts"
 import type { Micros } from "../../base/time.ts"
-import type { Flow, KernelAsk } from "../../sim/flows.ts"
-import type { Setting } from "../kuberuntime/container-config.ts"
+import type { Flow, KernelRequest } from "../../sim/flows.ts"
+import type { ContainerConfig } from "../kuberuntime/container-config.ts"
 import type { Hooks } from "../lifecycle/hooks.ts"
 import type { PodActions } from "../kuberuntime/pod-plan.ts"
 import type { SyncFailure } from "./resync.ts"
@@ -13,7 +13,7 @@ import type { RuntimePod } from "../../containers/runtime/records.ts"
  * A request from a Pod's sync flow to its kubelet. Requests that call the runtime take the given time and can fail, so
  * they return a Result.
  */
-export type PodAsk =
+export type SyncRequest =
   | { readonly type: "look" }
   | { readonly type: "status"; readonly ended: boolean }
   /** The sandbox is ready. Updates only the PodReadyToStartContainers condition. */
@@ -36,7 +36,7 @@ export type PodAsk =
       readonly type: "start"
       readonly container: string
       readonly id: string
-      readonly setting: Setting
+      readonly setting: ContainerConfig
       readonly micros: Micros
     }
   /** Builds a container's environment and volume mounts, or returns an error. */
@@ -66,17 +66,17 @@ export type PodAsk =
   | ({ readonly type: "hooks" } & Hooks)
   | { readonly type: "pull"; readonly image: string }
 
-export type Turn<Result = TurnResult> = Flow<PodAsk, Result>
+export type SyncFlow<Result = SyncResult> = Flow<SyncRequest, Result>
 
 /** The result of a sync: whether it changed anything, whether the Pod has terminated, and why it failed. */
-export interface TurnResult {
+export interface SyncResult {
   readonly changed: boolean
   readonly ended: boolean
   readonly failure: SyncFailure | undefined
 }
 
 /** A snapshot of a Pod, its runtime state and the actions to take. */
-export interface View {
+export interface SyncView {
   readonly pod: Pod
   readonly runtime: RuntimePod
   readonly actions: PodActions
@@ -96,14 +96,14 @@ export type ImageView =
   | { readonly type: "never"; readonly full: string }
   | { readonly type: "backed off"; readonly full: string; readonly error: string }
 
-export const settledTurn: TurnResult = Object.freeze({ changed: false, ended: false, failure: undefined })
+export const unchangedResult: SyncResult = Object.freeze({ changed: false, ended: false, failure: undefined })
 
 /** Yields a request, and casts its result to the type that the caller expects. */
-export function* ask<T>(what: PodAsk | KernelAsk): Flow<PodAsk, T> {
-  return (yield what) as T
+export function* request<T>(syncRequest: SyncRequest | KernelRequest): Flow<SyncRequest, T> {
+  return (yield syncRequest) as T
 }
 
-export const look = (): Flow<PodAsk, View> => ask<View>({ type: "look" })
-export const pullImage = (image: string): Flow<PodAsk, Result<PulledImage>> =>
-  ask<Result<PulledImage>>({ type: "pull", image })
-export const sleep = (micros: Micros): Flow<PodAsk, unknown> => ask({ type: "sleep", micros })
+export const readSyncView = (): Flow<SyncRequest, SyncView> => request<SyncView>({ type: "look" })
+export const pullImage = (image: string): Flow<SyncRequest, Result<PulledImage>> =>
+  request<Result<PulledImage>>({ type: "pull", image })
+export const sleep = (micros: Micros): Flow<SyncRequest, unknown> => request({ type: "sleep", micros })

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import type { PodStatus } from "../../api/kinds/core/pod/types.ts"
-import { PodStory } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-story.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 
 const path = "/api/v1/namespaces/default/pods"
@@ -10,10 +10,10 @@ function probed(
   script: string,
   probe: object,
   seconds: number,
-): { readonly story: PodStory; readonly lines: readonly string[] } {
+): { readonly story: PodTranscript; readonly lines: readonly string[] } {
   const cluster = new ClusterScript({ nodes: 1, without: ["scheduler"] })
-  cluster.play("run 12s")
-  const story = new PodStory(cluster)
+  cluster.execute("run 12s")
+  const story = new PodTranscript(cluster)
   const readinessProbe = { exec: { command: ["sh", "-c", script] }, ...probe }
   const pod = {
     apiVersion: "v1",
@@ -24,12 +24,12 @@ function probed(
   return {
     story,
     lines: story
-      .play(`POST ${path} ${JSON.stringify(pod)}\nrun ${seconds}s`)
+      .execute(`POST ${path} ${JSON.stringify(pod)}\nrun ${seconds}s`)
       .split("\n")
       .map((line) => line.trim()),
   }
 }
-const isReady = ({ script }: PodStory): boolean =>
+const isReady = ({ script }: PodTranscript): boolean =>
   (script.object("pods/default/web")?.["status"] as PodStatus | undefined)?.containerStatuses?.[0]?.ready ?? false
 
 it("an exec probe that exceeds its timeout fails, and its command is killed", () => {

@@ -1,7 +1,7 @@
 import { formatDuration } from "../../base/duration.ts"
 import { millis, nextOnGrid, seconds, type Micros } from "../../base/time.ts"
 import { isSidecar, type Container, type Probe } from "../../api/kinds/core/pod/types.ts"
-import { askLocally, type LocalAsk } from "../../net/local.ts"
+import { requestLocally, type LocalRequest } from "../../net/local.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import type { ProbeView } from "../status/container-statuses.ts"
 import type { KubeletState } from "../kubelet-state.ts"
@@ -11,7 +11,7 @@ import { probeKey, type ProbeKind, type ProbeWorker } from "./state.ts"
 import { targetOf, type ProbeTarget } from "./target.ts"
 import { portBinding, type Outcome } from "../../containers/programs/contract.ts"
 import { everyContainer } from "../kuberuntime/restart-policy.ts"
-import { refusedCall, tellRuntime } from "../kuberuntime/runtime-client.ts"
+import { refusedCall, sendToRuntime } from "../kuberuntime/runtime-client.ts"
 import { latest, podIn, processIn } from "../../containers/runtime/records.ts"
 
 /** Timer for a periodic probe, a probe triggered by a Pod sync, or a probe's timeout. */
@@ -24,12 +24,12 @@ interface ProbeTimer extends Body {
  * The delay of a triggered probe, so that the status computed by the same sync is sent before the probe's result
  * arrives.
  */
-const promptMicros = millis(2)
+const triggerMicros = millis(2)
 
 /** The outcome of a probe for the Pod worker: whether the result changed, and the Event to record. */
-export interface Finding {
+export interface ProbeUpdate {
   readonly uid: string
-  readonly turned: boolean
+  readonly changed: boolean
   readonly event: { readonly container: string; readonly message: string } | undefined
 }
 
@@ -42,7 +42,7 @@ const initial: Readonly<Record<ProbeKind, ProbeWorker["result"]>> = {
 
 const kinds: readonly ProbeKind[] = ["startup", "liveness", "readiness"]
 
-export const isProbeTurn = (body: Body): body is ProbeTimer =>
+export const isProbeTimer = (body: Body): body is ProbeTimer =>
   body.type === "probe/turn" || body.type === "probe/prompted" || body.type === "probe/late"
 export const isProbeOutcome = ({ tag }: Outcome): boolean => tag.startsWith("probe/")
 
@@ -73,7 +73,7 @@ export function ensureProbes(state: KubeletState, context: Context, { uid, pod }
           isNew: false,
           origin: context.now,
           attempt: 0,
-          asking: false,
+          inFlight: false,
         })
       const record = latest(podIn(context.disk, uid), container.name)
       if (record?.state !== "running" || record.id === known.id) continue
@@ -85,22 +85,22 @@ export function ensureProbes(state: KubeletState, context: Context, { uid, pod }
         inARow: 0,
         onHold: false,
         isNew: true,
-        asking: false,
+        inFlight: false,
       })
-      arm(context, key, firstTurn(fresh, probe, record.startedAt ?? context.now, context.now))
+      arm(context, key, firstProbeAt(fresh, probe, record.startedAt ?? context.now, context.now))
     }
   }
 }
 
 /** The worker's first periodic tick after the initial delay. */
-const firstTurn = ({ origin }: ProbeWorker, probe: Probe, startedAt: Micros, now: Micros): Micros =>
+const firstProbeAt = ({ origin }: ProbeWorker, probe: Probe, startedAt: Micros, now: Micros): Micros =>
   nextOnGrid(origin, periodOf(probe), Math.max(now, startedAt + seconds(probe.initialDelaySeconds ?? 0) - 1) as Micros)
 
 /**
  * On every Pod sync, triggers the readiness probes of containers that have started and are not ready. Upstream:
  * UpdatePodStatus of the prober's manager.
  */
-export function promptReadiness(state: KubeletState, context: Context, { uid, pod }: Worker): void {
+export function triggerReadinessProbes(state: KubeletState, context: Context, { uid, pod }: Worker): void {
   for (const { name, readinessProbe } of everyContainer(pod.spec)) {
     const key = probeKey(uid, name, "readiness")
     const worker = state.pods.probes.workers.get(key)
@@ -113,9 +113,9 @@ export function promptReadiness(state: KubeletState, context: Context, { uid, po
       (startup && startup.result !== "success")
     )
       continue
-    const prompt: ProbeTimer = { type: "probe/prompted", key }
+    const timer: ProbeTimer = { type: "probe/prompted", key }
     if (latest(podIn(context.disk, uid), name)?.id === worker.id)
-      context.timer(`probe/${key}`, (context.now + promptMicros) as Micros, prompt)
+      context.timer(`probe/${key}`, (context.now + triggerMicros) as Micros, timer)
   }
 }
 
@@ -124,7 +124,7 @@ const periodOf = ({ periodSeconds }: Probe): Micros => seconds(periodSeconds ?? 
 /** Schedules the next probe. After a success it is periodic work and records no cause. */
 function arm(context: Context, key: string, at: Micros, result?: ProbeWorker["result"]): void {
   const timer: ProbeTimer = { type: "probe/turn", key }
-  if (result === "success") context.round(`probe/${key}`, at, timer)
+  if (result === "success") context.backgroundTimer(`probe/${key}`, at, timer)
   else context.timer(`probe/${key}`, at, timer)
 }
 
@@ -133,13 +133,13 @@ function put({ pods }: KubeletState, key: string, worker: ProbeWorker): ProbeWor
   return worker
 }
 
-interface Asking {
+interface ResolvedProbe {
   readonly worker: ProbeWorker
   readonly probe: Probe
   readonly target: ProbeTarget
 }
 
-function askingOf({ pods }: KubeletState, { disk }: Context, key: string): Asking | undefined {
+function resolveProbe({ pods }: KubeletState, { disk }: Context, key: string): ResolvedProbe | undefined {
   const worker = pods.probes.workers.get(key)
   const pod = worker && pods.workers.get(worker.uid)?.pod
   const container = pod && everyContainer(pod.spec).find(({ name }) => name === worker.container)
@@ -151,56 +151,60 @@ function askingOf({ pods }: KubeletState, { disk }: Context, key: string): Askin
 }
 
 /** Handles a probe timer: runs the probe, unless the container is gone or the probe must wait. */
-export function probeTurn(state: KubeletState, context: Context, { key, type }: ProbeTimer): Finding | undefined {
+export function onProbeTimer(
+  state: KubeletState,
+  context: Context,
+  { key, type }: ProbeTimer,
+): ProbeUpdate | undefined {
   const { pods } = state
-  const asking = askingOf(state, context, key)
-  const process = asking && processIn(context.disk, asking.worker.uid, asking.worker.id)
-  if (!asking || process === undefined) return undefined
-  const { worker, probe, target } = asking
-  const isPrompted = type === "probe/prompted" && worker.result !== "success"
+  const resolved = resolveProbe(state, context, key)
+  const process = resolved && processIn(context.disk, resolved.worker.uid, resolved.worker.id)
+  if (!resolved || process === undefined) return undefined
+  const { worker, probe, target } = resolved
+  const isTriggered = type === "probe/prompted" && worker.result !== "success"
   if (type === "probe/late")
-    return found(
+    return recordResult(
       state,
       context,
       key,
-      { ...worker, attempt: worker.attempt + 1, asking: false },
+      { ...worker, attempt: worker.attempt + 1, inFlight: false },
       probe,
-      isPatient(target),
-      lateWords(target, probe),
+      neverTimesOut(target),
+      timeoutMessage(target, probe),
     )
   const startup = pods.probes.workers.get(probeKey(worker.uid, worker.container, "startup"))
   if (worker.onHold || (worker.kind === "startup" && worker.result === "success")) return undefined
   // A triggered probe restarts the period.
-  const own = isPrompted ? put(state, key, { ...worker, isNew: false, origin: context.now }) : worker
+  const own = isTriggered ? put(state, key, { ...worker, isNew: false, origin: context.now }) : worker
   // The initial not-ready result also counts as a change, so the Pod is synced once more.
-  const news = isPrompted && worker.isNew ? { uid: worker.uid, turned: true, event: undefined } : undefined
+  const update = isTriggered && worker.isNew ? { uid: worker.uid, changed: true, event: undefined } : undefined
   arm(context, key, nextOnGrid(own.origin, periodOf(probe), context.now), worker.result)
-  if (worker.kind !== "startup" && startup && startup.result !== "success") return news
-  if (isEarly(context, probe, worker)) return news
+  if (worker.kind !== "startup" && startup && startup.result !== "success") return update
+  if (isInInitialDelay(context, probe, worker)) return update
   if (context.conditionOf(process) === "hung") {
-    if (context.armed(`late/${key}`) === undefined) expect(context, key, probe)
-    return news
+    if (context.armed(`late/${key}`) === undefined) armTimeout(context, key, probe)
+    return update
   }
   // Only one probe is in flight at a time, until it completes or times out.
-  if (worker.asking) return news
-  const asked = put(state, key, {
+  if (worker.inFlight) return update
+  const probing = put(state, key, {
     ...own,
     attempt: own.attempt + 1,
-    asking: target.type !== "invalid" && !isPatient(target),
+    inFlight: target.type !== "invalid" && !neverTimesOut(target),
   })
-  if (target.type === "invalid") return found(state, context, key, asked, probe, false, target.error)
-  send(state, context, key, asked, probe, target)
-  return news
+  if (target.type === "invalid") return recordResult(state, context, key, probing, probe, false, target.error)
+  send(state, context, key, probing, probe, target)
+  return update
 }
 
 /** Arms the timeout, after which the probe counts as failed. */
-function expect(context: Context, key: string, probe: Probe): void {
+function armTimeout(context: Context, key: string, probe: Probe): void {
   const late: ProbeTimer = { type: "probe/late", key }
-  context.round(`late/${key}`, (context.now + timeoutOf(probe)) as Micros, late)
+  context.backgroundTimer(`late/${key}`, (context.now + timeoutOf(probe)) as Micros, late)
 }
 
 /** Whether the probe's initial delay is still running. */
-const isEarly = (
+const isInInitialDelay = (
   { disk, now }: Context,
   { initialDelaySeconds = 0 }: Probe,
   { uid, container }: ProbeWorker,
@@ -218,7 +222,7 @@ function send(
 ): void {
   const tag = tagOf(key, attempt)
   if (target.type === "exec")
-    return tellRuntime(
+    return sendToRuntime(
       context,
       {
         type: "cri/Exec",
@@ -229,7 +233,7 @@ function send(
       tag,
     )
   const local = { binding: portBinding(target.address, target.port), from: context.self, tag }
-  askLocally(
+  requestLocally(
     context,
     target.type === "get"
       ? ({
@@ -239,40 +243,40 @@ function send(
           client: state.config.address,
           ...target.headers,
           ...local,
-        } as LocalAsk)
+        } as LocalRequest)
       : { type: `container/${target.type}`, ...local },
   )
-  if (!isPatient(target)) expect(context, key, probe)
+  if (!neverTimesOut(target)) armTimeout(context, key, probe)
 }
 
 /** Handles the response to a probe. */
-export function hearProbe(
+export function onProbeOutcome(
   state: KubeletState,
   context: Context,
   { tag, result, steady }: Outcome,
-): Finding | undefined {
+): ProbeUpdate | undefined {
   const key = tag.slice(tag.indexOf("/", "probe/".length) + 1)
-  const asking = askingOf(state, context, key)
-  if (!asking || tag !== tagOf(key, asking.worker.attempt)) return undefined
-  const { probe, target } = asking
-  const worker = put(state, key, { ...asking.worker, asking: false })
+  const resolved = resolveProbe(state, context, key)
+  if (!resolved || tag !== tagOf(key, resolved.worker.attempt)) return undefined
+  const { probe, target } = resolved
+  const worker = put(state, key, { ...resolved.worker, inFlight: false })
   context.cancel(`late/${key}`)
   // An exec probe cannot run without the runtime, so this is not a failure of the container.
   if (target.type === "exec" && result.type === "refused")
     return {
       uid: worker.uid,
-      turned: false,
+      changed: false,
       event: {
         container: worker.container,
         message: `${nameOf(worker)} probe errored and resulted in unknown state: ${refusedCall(context)}`,
       },
     }
-  const { ok, words } = judge(result, target, probe)
-  const finding = found(state, context, key, worker, probe, ok, words)
+  const { ok, words: message } = evaluate(result, target, probe)
+  const update = recordResult(state, context, key, worker, probe, ok, message)
   // The probe will keep succeeding, so stop probing until the process reports a change, exits or is frozen.
   if (ok && steady && probeResult(state, worker.uid, worker.id, worker.kind) === "success")
     context.cancel(`probe/${key}`)
-  return finding
+  return update
 }
 
 /**
@@ -282,7 +286,7 @@ export function hearProbe(
 export function wakeProbes(state: KubeletState, context: Context, actor: number, isThawed: boolean): void {
   for (const [key, worker] of state.pods.probes.workers.entries()) {
     if (worker.id === "" || processIn(context.disk, worker.uid, worker.id) !== actor) continue
-    const { probe } = askingOf(state, context, key) ?? {}
+    const { probe } = resolveProbe(state, context, key) ?? {}
     const waited = context.armed(`late/${key}`) !== undefined
     context.cancel(`late/${key}`)
     if (probe)
@@ -297,16 +301,16 @@ export function wakeProbes(state: KubeletState, context: Context, actor: number,
 const timeoutOf = ({ timeoutSeconds }: Probe): Micros => seconds(timeoutSeconds ?? 1)
 
 /** The host's kernel accepts TCP connections even for a frozen process. */
-const isPatient = (target: ProbeTarget): boolean => target.type === "connect"
+const neverTimesOut = (target: ProbeTarget): boolean => target.type === "connect"
 
-function lateWords(target: ProbeTarget, probe: Probe): string {
+function timeoutMessage(target: ProbeTarget, probe: Probe): string {
   if (target.type === "health") return `timeout: health rpc did not complete within ${formatDuration(timeoutOf(probe))}`
   if (target.type === "get")
     return `Get "${target.url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`
   return `command timed out: "${target.type === "exec" ? target.argv.join(" ") : ""}" timed out after ${formatDuration(timeoutOf(probe))}`
 }
 
-function judge(
+function evaluate(
   result: Outcome["result"],
   target: ProbeTarget,
   probe: Probe,
@@ -320,7 +324,7 @@ function judge(
         words: `HTTP probe failed with statuscode: ${result.status}`,
       }
     case "late":
-      return { ok: false, words: lateWords(target, probe) }
+      return { ok: false, words: timeoutMessage(target, probe) }
     case "refused":
       return { ok: false, words: refused(target, probe) }
     case "not serving":
@@ -348,46 +352,46 @@ function refused(target: ProbeTarget, probe: Probe): string {
  * Records a probe's outcome. The result changes once the success or failure threshold is reached. Upstream: doProbe of
  * the prober's workers.
  */
-function found(
+function recordResult(
   state: KubeletState,
   context: Context,
   key: string,
   worker: ProbeWorker,
   probe: Probe,
   ok: boolean,
-  words: string,
-): Finding {
-  const answer = ok ? "success" : "failure"
-  const inARow = worker.last === answer ? worker.inARow + 1 : 1
-  const enough = inARow >= (ok ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3))
-  const turned = enough && worker.result !== answer
+  message: string,
+): ProbeUpdate {
+  const outcome = ok ? "success" : "failure"
+  const inARow = worker.last === outcome ? worker.inARow + 1 : 1
+  const reachedThreshold = inARow >= (ok ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3))
+  const changed = reachedThreshold && worker.result !== outcome
   // A container that is about to be killed is not probed again.
-  const onHold = enough && !ok && worker.kind !== "readiness"
+  const onHold = reachedThreshold && !ok && worker.kind !== "readiness"
   put(state, key, {
     ...worker,
-    last: answer,
+    last: outcome,
     inARow: onHold ? 0 : inARow,
-    result: enough ? answer : worker.result,
+    result: reachedThreshold ? outcome : worker.result,
     onHold,
   })
   const pod = state.pods.workers.get(worker.uid)?.pod
-  if (pod && (turned || !ok)) {
+  if (pod && (changed || !ok)) {
     const about = {
       container: worker.container,
       probe: worker.kind,
       times: inARow,
       threshold: ok ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3),
-      message: words,
+      message,
     }
     explain(context, pod, ok ? "kubelet/probe-succeeded" : "kubelet/probe-failed", {
       ...about,
-      ...(enough ? { context: worker.kind } : {}),
+      ...(reachedThreshold ? { context: worker.kind } : {}),
     })
   }
   return {
     uid: worker.uid,
-    turned,
-    event: ok ? undefined : { container: worker.container, message: `${nameOf(worker)} probe failed: ${words}` },
+    changed,
+    event: ok ? undefined : { container: worker.container, message: `${nameOf(worker)} probe failed: ${message}` },
   }
 }
 
@@ -406,11 +410,11 @@ export function probeResult(
 
 /** A Pod's probe results, for its container statuses. */
 export function probeView(state: KubeletState, uid: string): ProbeView {
-  const holds = (container: Container, id: string, kind: ProbeKind): boolean | undefined =>
+  const hasSucceeded = (container: Container, id: string, kind: ProbeKind): boolean | undefined =>
     probeOf(container, kind) ? probeResult(state, uid, id, kind) === "success" : undefined
   return {
-    started: (container, id) => holds(container, id, "startup"),
-    ready: (container, id) => holds(container, id, "readiness"),
+    started: (container, id) => hasSucceeded(container, id, "startup"),
+    ready: (container, id) => hasSucceeded(container, id, "readiness"),
   }
 }
 

@@ -24,7 +24,7 @@ export interface ProbeWorker {
   /** Numbers the probes, so that late responses to earlier ones are ignored. */
   readonly attempt: number
   /** Whether a probe is in flight. */
-  readonly asking: boolean
+  readonly inFlight: boolean
 }
 
 /** By "uid/container/kind". */

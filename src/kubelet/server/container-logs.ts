@@ -6,27 +6,27 @@ import { end, push, respond, type Handle } from "../../net/rpc.ts"
 import { processWatch, type Context } from "../../sim/types.ts"
 import { followersKey, followersRoot } from "../../containers/files/disk-layout.ts"
 import type { KubeletState } from "../kubelet-state.ts"
-import { readLog, type LogPart } from "../../containers/log-lines.ts"
+import { readLog, type LogOptions } from "../../containers/log-lines.ts"
 import type { LogGrown } from "../../containers/programs/contract.ts"
 import { everyContainer } from "../kuberuntime/restart-policy.ts"
 import { podIn, processIn } from "../../containers/runtime/records.ts"
-import { isSet, plainText, podOf, type Asked } from "./request.ts"
+import { isSet, plainText, podOf, type ContainerRequest } from "./request.ts"
 import { streamKey, type Follower } from "./state.ts"
 
 /**
  * Serves a container's log, streaming it until the container exits if `follow` is set. Upstream: the kubelet's
  * getContainerLogs.
  */
-export function containerLogs(state: KubeletState, context: Context, stream: Handle, asked: Asked): void {
-  const found = logOf(state, context, asked)
+export function containerLogs(state: KubeletState, context: Context, stream: Handle, request: ContainerRequest): void {
+  const found = logOf(state, context, request)
   if ("status" in found) return respond(context, state.net, stream, plainText(found.status, found.message))
   const { uid, container } = found
-  const part = partOf(asked, context)
+  const part = partOf(request, context)
   const running = processIn(context.disk, uid, container) !== undefined
   // The runtime writes whole lines. An unfinished line, such as a prompt, is not in the log until its newline or the
   // process exits.
   const written = running ? { ...part, until: plus(context.now, micros(1)) } : part
-  if (!isSet(asked, "follow"))
+  if (!isSet(request, "follow"))
     return respond(
       context,
       state.net,
@@ -43,7 +43,7 @@ export function containerLogs(state: KubeletState, context: Context, stream: Han
     bytesLeft: part.limitBytes,
   })
   state.server.followers.set(streamKey(stream), follower)
-  tell(state, context, follower, running ? { ...part, until: context.now } : part)
+  sendLog(state, context, follower, running ? { ...part, until: context.now } : part)
   if (!running) return stop(state, context, follower)
   // The follower has already reached limitBytes.
   if (!state.server.followers.has(streamKey(stream))) return
@@ -56,19 +56,19 @@ export function containerLogs(state: KubeletState, context: Context, stream: Han
 /** Sends a container's new output to its followers. */
 export function logGrown(state: KubeletState, context: Context, container: string): void {
   for (const follower of followersIn(state, container))
-    tell(state, context, follower, { from: follower.from, until: context.now })
+    sendLog(state, context, follower, { from: follower.from, until: context.now })
 }
 
 /** A container has exited: sends the rest of its log to its followers and closes their streams. */
 export function logEnded(state: KubeletState, context: Context, container: string): void {
   for (const follower of followersIn(state, container)) {
-    tell(state, context, follower, { from: follower.from })
+    sendLog(state, context, follower, { from: follower.from })
     stop(state, context, follower)
   }
 }
 
 /** Closes the log streams of containers that no longer run. */
-export function followersLeft(state: KubeletState, context: Context): void {
+export function closeOrphanedLogStreams(state: KubeletState, context: Context): void {
   for (const { uid, container } of state.server.followers.values())
     if (processIn(context.disk, uid, container) === undefined) logEnded(state, context, container)
 }
@@ -87,7 +87,7 @@ export function forgetFollowers({ disk }: Context): void {
 const followersIn = ({ server }: KubeletState, container: string): readonly Follower[] =>
   server.followers.values().filter((each) => each.container === container)
 
-function tell(state: KubeletState, context: Context, follower: Follower, part: LogPart): void {
+function sendLog(state: KubeletState, context: Context, follower: Follower, part: LogOptions): void {
   const { stream, container, timestamps, bytesLeft } = follower
   const { text, bytes } = readLog(context.disk, container, context.epochMicros, {
     ...part,
@@ -120,15 +120,15 @@ interface Refusal {
 function logOf(
   state: KubeletState,
   { disk }: Context,
-  asked: Asked,
+  request: ContainerRequest,
 ): { readonly uid: string; readonly container: string } | Refusal {
   const { pods, runtime } = state
-  const worker = podOf(state, asked)
-  if (!worker) return { status: 404, message: `pod "${asked.pod}" does not exist\n` }
+  const worker = podOf(state, request)
+  if (!worker) return { status: 404, message: `pod "${request.pod}" does not exist\n` }
   const { uid, pod } = worker
-  if (!containersOf(pod).includes(asked.container))
-    return { status: 404, message: `container "${asked.container}" not found in pod "${asked.pod}"\n` }
-  const id = instanceOf(pods.said.get(uid)?.status ?? pod.status, asked)
+  if (!containersOf(pod).includes(request.container))
+    return { status: 404, message: `container "${request.container}" not found in pod "${request.pod}"\n` }
+  const id = instanceOf(pods.statuses.get(uid)?.status ?? pod.status, request)
   if (typeof id !== "string") return id
   // The kubelet needs the runtime to locate the log.
   if (runtime.lostAt !== undefined || !podIn(disk, uid).containers.some((record) => record.id === id))
@@ -142,9 +142,9 @@ const containersOf = ({ spec }: Pod): readonly string[] =>
 /** Picks the container instance from the Pod's status. Upstream: validateContainerLogStatus. */
 export function instanceOf(
   { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] }: PodStatus,
-  asked: Asked,
+  request: ContainerRequest,
 ): string | Refusal {
-  const { container, pod } = asked
+  const { container, pod } = request
   const refuse = (why: string): Refusal => ({ status: 400, message: `${why}` })
   const status = [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
     ({ name }) => name === container,
@@ -152,25 +152,25 @@ export function instanceOf(
   if (!status) return refuse(`container "${container}" in pod "${pod}" is not available`)
   const { containerID = "", state: { waiting, running, terminated } = {}, lastState } = status
   const last = lastState?.terminated?.containerID
-  if (isSet(asked, "previous"))
+  if (isSet(request, "previous"))
     return last || refuse(`previous terminated container "${container}" in pod "${pod}" not found`)
   if (running) return containerID
   const gone = (): Refusal => refuse(`container "${container}" in pod "${pod}" is terminated`)
   if (terminated) return terminated.containerID || last || gone()
   if (lastState?.terminated) return last || gone()
   return refuse(
-    `container "${container}" in pod "${pod}" is waiting to start${waiting ? `: ${waitingWords[waiting.reason ?? ""] ?? waiting.reason ?? ""}` : " - no logs yet"}`,
+    `container "${container}" in pod "${pod}" is waiting to start${waiting ? `: ${waitingMessages[waiting.reason ?? ""] ?? waiting.reason ?? ""}` : " - no logs yet"}`,
   )
 }
 
-const waitingWords: Readonly<Record<string, string>> = {
+const waitingMessages: Readonly<Record<string, string>> = {
   ErrImagePull: "image can't be pulled",
   ImagePullBackOff: "trying and failing to pull image",
 }
 
-function partOf(asked: Asked, { now, epochMicros }: Context): LogPart {
+function partOf(request: ContainerRequest, { now, epochMicros }: Context): LogOptions {
   const number = (name: string): number | undefined => {
-    const text = first(asked.query, name)
+    const text = first(request.query, name)
     // The API server validates these parameters, but clients can also reach the kubelet's port directly.
     return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : undefined
   }
@@ -178,11 +178,11 @@ function partOf(asked: Asked, { now, epochMicros }: Context): LogPart {
     number("tailLines"),
     number("limitBytes"),
     number("sinceSeconds"),
-    first(asked.query, "sinceTime"),
+    first(request.query, "sinceTime"),
   ]
   const since = sinceSeconds === undefined ? parseInstant(sinceTime ?? "") : now + epochMicros - seconds(sinceSeconds)
   return {
-    timestamps: isSet(asked, "timestamps"),
+    timestamps: isSet(request, "timestamps"),
     ...(tailLines === undefined ? {} : { tailLines }),
     ...(limitBytes === undefined ? {} : { limitBytes }),
     ...(since === undefined ? {} : { since: (since - epochMicros) as Micros }),

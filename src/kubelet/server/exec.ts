@@ -3,30 +3,30 @@ import type { ExecDown, ExecUp } from "../../net/exec.ts"
 import { end, push, respond, type Handle } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
-import type { AttachAsk, ExecAsk, InputAsk, Outcome } from "../../containers/programs/contract.ts"
-import { refusedCall, tellRuntime } from "../kuberuntime/runtime-client.ts"
+import type { AttachRequest, ExecRequest, InputRequest, Outcome } from "../../containers/programs/contract.ts"
+import { refusedCall, sendToRuntime } from "../kuberuntime/runtime-client.ts"
 import { kubeletRuntime, latest, podIn } from "../../containers/runtime/records.ts"
-import { isSet, plainText, podOf, switchingProtocols, type Asked } from "./request.ts"
+import { isSet, plainText, podOf, switchingProtocols, type ContainerRequest } from "./request.ts"
 import { streamKey, type Execution } from "./state.ts"
 
-const tagStart = "exec/"
+const tagPrefix = "exec/"
 
-export const isExecOutcome = ({ tag }: Outcome): boolean => tag.startsWith(tagStart)
+export const isExecOutcome = ({ tag }: Outcome): boolean => tag.startsWith(tagPrefix)
 
 /**
  * Runs a command in a container and connects the client's stream to it. Upstream: the kubelet's getExec, and the
  * runtime's streaming server.
  */
-export function exec(state: KubeletState, context: Context, stream: Handle, asked: Asked): void {
-  join(
+export function exec(state: KubeletState, context: Context, stream: Handle, request: ContainerRequest): void {
+  openSession(
     state,
     context,
     stream,
-    asked,
+    request,
     {
       type: "container/exec",
-      argv: asked.query["command"] ?? [],
-      session: { stdin: isSet(asked, "input"), tty: isSet(asked, "tty") },
+      argv: request.query["command"] ?? [],
+      session: { stdin: isSet(request, "input"), tty: isSet(request, "tty") },
     },
     137,
   )
@@ -36,23 +36,23 @@ export function exec(state: KubeletState, context: Context, stream: Handle, aske
  * Connects the client to the container's main process, until it exits or the client disconnects. Upstream: the
  * kubelet's getAttach.
  */
-export function attach(state: KubeletState, context: Context, stream: Handle, asked: Asked): void {
-  join(state, context, stream, asked, { type: "container/attach" }, 0)
+export function attach(state: KubeletState, context: Context, stream: Handle, request: ContainerRequest): void {
+  openSession(state, context, stream, request, { type: "container/attach" }, 0)
 }
 
 /** `code` is the exit code to report if the container exits first. */
-function join(
+function openSession(
   state: KubeletState,
   context: Context,
   stream: Handle,
-  asked: Asked,
-  words: ExecAsk | AttachAsk,
+  request: ContainerRequest,
+  message: ExecRequest | AttachRequest,
   code: number,
 ): void {
   const { server, net } = state
-  const worker = podOf(state, asked)
+  const worker = podOf(state, request)
   if (!worker) return respond(context, net, stream, plainText(404, "pod does not exist"))
-  const record = latest(podIn(context.disk, worker.uid), asked.container)
+  const record = latest(podIn(context.disk, worker.uid), request.container)
   if (record?.process === undefined)
     return respond(
       context,
@@ -60,14 +60,14 @@ function join(
       stream,
       plainText(
         500,
-        words.type === "container/exec"
-          ? `container not found (${JSON.stringify(asked.container)})`
-          : `container ${asked.container} not found in pod ${asked.pod}_${asked.namespace}`,
+        message.type === "container/exec"
+          ? `container not found (${JSON.stringify(request.container)})`
+          : `container ${request.container} not found in pod ${request.pod}_${request.namespace}`,
       ),
     )
   const execution: Execution = Object.freeze({
     stream,
-    tag: `${tagStart}${server.nextExecution++}`,
+    tag: `${tagPrefix}${server.nextExecution++}`,
     uid: worker.uid,
     container: record.id,
     code,
@@ -75,19 +75,19 @@ function join(
   server.executions.set(execution.tag, execution)
   server.executionOf.set(streamKey(stream), execution.tag)
   respond(context, net, stream, switchingProtocols, "more")
-  ask(context, execution, words)
+  sendToProcess(context, execution, message)
 }
 
 /** Handles a command's output or exit. */
-export function hearExec(state: KubeletState, context: Context, { tag, result }: Outcome): void {
+export function onExecOutcome(state: KubeletState, context: Context, { tag, result }: Outcome): void {
   const execution = state.server.executions.get(tag)
   if (!execution) return
-  if (result.type === "said") return tell(state, context, execution, { ...result, type: "out" })
-  if (result.type === "exited") return over(state, context, execution, { type: "exit", code: result.code })
+  if (result.type === "said") return sendToClient(state, context, execution, { ...result, type: "out" })
+  if (result.type === "exited") return finish(state, context, execution, { type: "exit", code: result.code })
   if (result.type === "refused")
-    return over(state, context, execution, { type: "failed", message: refusedCall(context) })
+    return finish(state, context, execution, { type: "failed", message: refusedCall(context) })
   if (result.type === "missing")
-    over(state, context, execution, { type: "failed", message: missing(result.file, tag, context) })
+    finish(state, context, execution, { type: "failed", message: missing(result.file, tag, context) })
 }
 
 /** The error from containerd and runc for a missing executable. It includes the ID of the exec that failed to start. */
@@ -103,7 +103,7 @@ export function execInput({ server }: KubeletState, context: Context, stream: Ha
   const execution = server.executions.get(server.executionOf.get(streamKey(stream)) ?? "")
   const text = items.map((item) => (item.type === "stdin" ? item.text : "")).join("")
   if (execution)
-    ask(context, execution, { type: "container/input", text, over: items.some(({ type }) => type === "eof") })
+    sendToProcess(context, execution, { type: "container/input", text, over: items.some(({ type }) => type === "eof") })
 }
 
 /** The client has disconnected: hangs up its command. */
@@ -111,23 +111,26 @@ export function hangUpExec(state: KubeletState, context: Context, stream: Handle
   const execution = state.server.executions.get(state.server.executionOf.get(streamKey(stream)) ?? "")
   if (!execution) return
   forget(state, execution)
-  ask(context, execution, { type: "container/hangup" })
+  sendToProcess(context, execution, { type: "container/hangup" })
 }
 
 /** Ends the exec sessions of a container that has exited. */
 export function executionsEnded(state: KubeletState, context: Context, container: string): void {
   for (const execution of state.server.executions.values())
-    if (execution.container === container) over(state, context, execution, { type: "exit", code: execution.code })
+    if (execution.container === container) finish(state, context, execution, { type: "exit", code: execution.code })
 }
 
-const ask = (context: Context, { uid, container, tag }: Execution, words: ExecAsk | AttachAsk | InputAsk): void =>
-  tellRuntime(context, { type: "cri/Exec", uid, id: container, words }, tag)
+const sendToProcess = (
+  context: Context,
+  { uid, container, tag }: Execution,
+  message: ExecRequest | AttachRequest | InputRequest,
+): void => sendToRuntime(context, { type: "cri/Exec", uid, id: container, words: message }, tag)
 
-const tell = ({ net }: KubeletState, context: Context, { stream }: Execution, item: ExecDown): void =>
+const sendToClient = ({ net }: KubeletState, context: Context, { stream }: Execution, item: ExecDown): void =>
   push(context, net, stream, Object.freeze([Object.freeze(item)]))
 
-function over(state: KubeletState, context: Context, execution: Execution, item: ExecDown): void {
-  tell(state, context, execution, item)
+function finish(state: KubeletState, context: Context, execution: Execution, item: ExecDown): void {
+  sendToClient(state, context, execution, item)
   end(context, state.net, execution.stream)
   forget(state, execution)
 }

@@ -1,11 +1,11 @@
 import { portBinding, type Outcome } from "../../containers/programs/contract.ts"
 import { podIn, type Sandbox } from "../../containers/runtime/records.ts"
-import { askLocally } from "../../net/local.ts"
+import { requestLocally } from "../../net/local.ts"
 import type { Forward, Forwarded } from "../../net/port-forward.ts"
 import { push, respond, type Handle } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
-import { plainText, podOf, switchingProtocols, type Asked } from "./request.ts"
+import { plainText, podOf, switchingProtocols, type ContainerRequest } from "./request.ts"
 import { streamKey } from "./state.ts"
 
 // The runtime connects to localhost inside the Pod's network namespace, so no Service, route or NetworkPolicy is involved.
@@ -15,8 +15,8 @@ const tagPrefix = "forward/"
 export const isForwardOutcome = ({ tag }: Outcome): boolean => tag.startsWith(tagPrefix)
 
 /** Opens a stream that carries requests to the ports of a Pod. Upstream: the kubelet's getPortForward. */
-export function portForward(state: KubeletState, context: Context, stream: Handle, asked: Asked): void {
-  const worker = podOf(state, asked)
+export function portForward(state: KubeletState, context: Context, stream: Handle, request: ContainerRequest): void {
+  const worker = podOf(state, request)
   if (!worker) return respond(context, state.net, stream, plainText(404, "pod does not exist"))
   const sandbox = podIn(context.disk, worker.uid).sandboxes[0]?.id ?? ""
   state.server.forwards.set(streamKey(stream), Object.freeze({ stream, uid: worker.uid, sandbox }))
@@ -32,12 +32,12 @@ export function forwardInput(state: KubeletState, context: Context, stream: Hand
   for (const { id, port, request } of items) {
     const tag = `${tagPrefix}${id}/${port}/${key}`
     const ask = { ...request, client: "127.0.0.1", from: context.self, tag }
-    if (sandbox) askLocally(context, { ...ask, binding: portBinding(sandbox.ip, port) })
+    if (sandbox) requestLocally(context, { ...ask, binding: portBinding(sandbox.ip, port) })
     else fail(state, context, key, id, port, `failed to find sandbox "${session.sandbox}" in store: not found`)
   }
 }
 
-export function hearForward(state: KubeletState, context: Context, { tag, result }: Outcome): void {
+export function onForwardOutcome(state: KubeletState, context: Context, { tag, result }: Outcome): void {
   const [id = "", port = "", ...rest] = tag.slice(tagPrefix.length).split("/")
   const key = rest.join("/")
   if (result.type !== "refused") return send(state, context, key, { type: "forwarded", id: Number(id), result })

@@ -4,7 +4,7 @@ import type { KubeletState } from "../kubelet-state.ts"
 import type { Worker } from "../pod-workers/state.ts"
 
 /** A request about a container: the segments of its path, and its query. */
-export interface Asked {
+export interface ContainerRequest {
   readonly namespace: string
   readonly pod: string
   readonly container: string
@@ -12,12 +12,12 @@ export interface Asked {
 }
 
 /** The worker of the requested Pod, unless the Pod has been deleted. */
-export const podOf = ({ pods }: KubeletState, { namespace, pod: name }: Asked): Worker | undefined =>
+export const podOf = ({ pods }: KubeletState, { namespace, pod: name }: ContainerRequest): Worker | undefined =>
   pods.workers
     .values()
     .find(({ pod: { metadata }, deleted }) => !deleted && metadata.name === name && metadata.namespace === namespace)
 
-export const isSet = ({ query }: Asked, name: string): boolean => first(query, name) === "true"
+export const isSet = ({ query }: ContainerRequest, name: string): boolean => first(query, name) === "true"
 
 export const plainText = (status: number, body: string): HttpResponse =>
   Object.freeze({ status, headers: Object.freeze({ "content-type": "text/plain" }), body })

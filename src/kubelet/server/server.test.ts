@@ -3,7 +3,7 @@ import { Laptop } from "../../testing/laptop.ts"
 
 it("the kubelet's server handles a badly escaped path or an invalid query, and keeps serving", () => {
   const laptop = new Laptop()
-  laptop.ask(
+  laptop.exec(
     "kubectl apply -f -",
     20,
     [
@@ -15,12 +15,12 @@ it("the kubelet's server handles a badly escaped path or an invalid query, and k
       }),
     ].join(""),
   )
-  const address = laptop.ask("kubectl get pod p -o jsonpath={.status.hostIP}", 5).replace(/\n?\[0\]$/, "")
+  const address = laptop.exec("kubectl get pod p -o jsonpath={.status.hostIP}", 5).replace(/\n?\[0\]$/, "")
   expect(address).toMatch(/^10\./)
-  expect(laptop.ask(`curl -sk https://${address}:10250/%zz`, 5)).toContain("404: Page Not Found")
-  expect(laptop.ask(`curl -sk https://${address}:10250/containerLogs/%/p/main`, 5)).toContain('pod "p" does not exist')
+  expect(laptop.exec(`curl -sk https://${address}:10250/%zz`, 5)).toContain("404: Page Not Found")
+  expect(laptop.exec(`curl -sk https://${address}:10250/containerLogs/%/p/main`, 5)).toContain('pod "p" does not exist')
   expect(
-    laptop.ask(`curl -sk "https://${address}:10250/containerLogs/default/p/main?tailLines=x&sinceSeconds=y"`, 5),
+    laptop.exec(`curl -sk "https://${address}:10250/containerLogs/default/p/main?tailLines=x&sinceSeconds=y"`, 5),
   ).toContain("one")
-  expect(laptop.ask("kubectl logs p", 5)).toContain("one")
+  expect(laptop.exec("kubectl logs p", 5)).toContain("one")
 })

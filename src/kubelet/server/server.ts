@@ -5,7 +5,7 @@ import type { Forward } from "../../net/port-forward.ts"
 import { listen, respond, type Delivery, type Handle } from "../../net/rpc.ts"
 import type { Context } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
-import { plainText, type Asked } from "./request.ts"
+import { plainText, type ContainerRequest } from "./request.ts"
 import { containerLogs, forgetFollowers, unfollow } from "./container-logs.ts"
 import { attach, exec, execInput, hangUpExec } from "./exec.ts"
 import { forwardInput, portForward } from "./port-forward.ts"
@@ -35,7 +35,7 @@ export function onServed(state: KubeletState, context: Context, delivery: Delive
   return true
 }
 
-type Route = (state: KubeletState, context: Context, stream: Handle, asked: Asked) => void
+type Route = (state: KubeletState, context: Context, stream: Handle, request: ContainerRequest) => void
 
 const streamRoutes: ReadonlyMap<string, Route> = new Map([
   ["exec", exec],
@@ -49,10 +49,10 @@ function routeOf(method: string, root: string): Route | undefined {
 }
 
 function serve(state: KubeletState, context: Context, stream: Handle, { method, path }: HttpRequest): void {
-  const [place = "", query = ""] = path.split("?")
-  const page = method === "GET" ? statusPage(state, context, place) : undefined
+  const [pathname = "", query = ""] = path.split("?")
+  const page = method === "GET" ? statusPage(state, context, pathname) : undefined
   if (page) return respond(context, state.net, stream, page)
-  const [, root = "", namespace = "", pod = "", container = "", ...more] = place.split("/").map(unescaped)
+  const [, root = "", namespace = "", pod = "", container = "", ...more] = pathname.split("/").map(unescaped)
   const route = routeOf(method, root)
   if (!route || (container === "") !== (route === portForward) || more.length > 0)
     return respond(context, state.net, stream, plainText(404, "404: Page Not Found"))

@@ -19,7 +19,7 @@ export function statusPage(state: KubeletState, context: Context, path: string):
     const items = state.pods.workers
       .values()
       .filter(({ deleted }) => !deleted)
-      .map(({ uid, pod }) => ({ ...pod, status: state.pods.said.get(uid)?.status ?? pod.status }))
+      .map(({ uid, pod }) => ({ ...pod, status: state.pods.statuses.get(uid)?.status ?? pod.status }))
     return json({ kind: "PodList", apiVersion: "v1", metadata: {}, items })
   }
   return notSimulated.test(path) ? plainText(501, `the kubelet's ${path} endpoint is not simulated\n`) : undefined

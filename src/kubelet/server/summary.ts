@@ -11,7 +11,7 @@ import { podsIn, type RuntimeContainer } from "../../containers/runtime/records.
 
 const nanosPerMilli = 1_000_000
 
-interface Used {
+interface Usage {
   /**
    * CPU usage in nanocores over the last sample period, and (`coreNanos`) in total core-nanoseconds since the start.
    */
@@ -27,8 +27,8 @@ interface Used {
  */
 export function summaryOf({ config }: KubeletState, context: Context): Json {
   const at = lastSampleAt(context.now)
-  const timeOf = (moment: Micros): string => formatTime(instantAt(context.epochMicros as Instant, moment))
-  const told = ({ nanos, coreNanos, bytes }: Used): JsonObject => ({
+  const timeOf = (time: Micros): string => formatTime(instantAt(context.epochMicros as Instant, time))
+  const statsOf = ({ nanos, coreNanos, bytes }: Usage): JsonObject => ({
     cpu: { time: timeOf(at), usageNanoCores: nanos, usageCoreNanoSeconds: coreNanos },
     memory: { time: timeOf(at), usageBytes: bytes, workingSetBytes: bytes },
   })
@@ -44,9 +44,9 @@ export function summaryOf({ config }: KubeletState, context: Context): Json {
       : []
   })
   const all = found.flatMap(({ containers }) => containers.flatMap(({ used }) => used ?? []))
-  const sum = (of: (used: Used) => number): number => all.reduce((total, used) => total + of(used), 0)
+  const sum = (of: (used: Usage) => number): number => all.reduce((total, used) => total + of(used), 0)
   const fit = fitToNode(all, milliValue(config.size.cpu) * nanosPerMilli)
-  const whole: Used = {
+  const nodeUsage: Usage = {
     // Usage cannot exceed the node's capacity.
     nanos: Math.min(
       milliValue(config.size.cpu) * nanosPerMilli,
@@ -56,13 +56,13 @@ export function summaryOf({ config }: KubeletState, context: Context): Json {
     bytes: Math.min(wholeValue(config.size.memory), sum(({ bytes }) => bytes) + systemUsage.bytes),
   }
   return {
-    node: { nodeName: context.hostName, ...told(whole) },
+    node: { nodeName: context.hostName, ...statsOf(nodeUsage) },
     pods: found.map(({ podRef, containers }) => ({
       podRef,
       containers: containers.map(({ container, used }) => ({
         name: container.name,
         startTime: timeOf(container.startedAt ?? at),
-        ...(used ? told(fit(used)) : {}),
+        ...(used ? statsOf(fit(used)) : {}),
       })),
     })),
   }
@@ -73,7 +73,7 @@ function usedBy(
   context: Context,
   { id, image, startedAt = 0 as Micros }: RuntimeContainer,
   at: Micros,
-): Used | undefined {
+): Usage | undefined {
   const since = Math.max(startedAt, at - samplePeriod)
   if (since >= at) return undefined
   const resting = restingUsage(image)
@@ -93,7 +93,7 @@ function usedBy(
  * Busy-looping threads are counted as if they had the whole node, so they are scaled down to the CPU that the others
  * leave.
  */
-function fitToNode(all: readonly Used[], cpuNanos: number): (used: Used) => Used {
+function fitToNode(all: readonly Usage[], cpuNanos: number): (used: Usage) => Usage {
   const busy = sumOf(all, ({ nanos, isBusy }) => (isBusy ? nanos : 0))
   const left = Math.max(0, cpuNanos - (sumOf(all, ({ nanos }) => nanos) - busy))
   return (used) => (used.isBusy && busy > left ? { ...used, nanos: Math.round((used.nanos * left) / busy) } : used)

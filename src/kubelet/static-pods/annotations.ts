@@ -30,7 +30,7 @@ export function mirrorAt({ informer }: PodsState, key: string): Pod | undefined 
 /**
  * The API object for a worker's Pod. For a static Pod, this is the mirror Pod of its current manifest, if one exists.
  */
-export function servedPod(pods: PodsState, { pod, uid }: Worker): Pod | undefined {
+export function apiPodOf(pods: PodsState, { pod, uid }: Worker): Pod | undefined {
   if (!isStatic(pod)) return pod
   const mirror = mirrorAt(pods, nameOf(pod))
   return mirror?.metadata.annotations?.[mirrorAnnotation] === uid ? mirror : undefined

@@ -1,12 +1,12 @@
 import type { JsonObject } from "../../base/json.ts"
 import { nextOnGrid, seconds } from "../../base/time.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { ask, type Heard } from "../../client/api-client.ts"
+import { sendRequest, type ApiReply } from "../../client/api-client.ts"
 import type { Context } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import { mirrorAnnotation, mirrorAt, nameOf, staticWorker } from "./annotations.ts"
-import { serveAnew, seenByWatch } from "../status/status-manager.ts"
-import { settleAt } from "../pleg/pleg.ts"
+import { rewriteStatus, onPodWatchEvent } from "../status/status-manager.ts"
+import { scheduleStaticSync } from "../pleg/pleg.ts"
 
 interface MirrorTag {
   readonly mirror: "create" | "delete"
@@ -20,24 +20,24 @@ export const isMirrorTag = (tag: unknown): tag is MirrorTag =>
   typeof tag === "object" && tag !== null && "mirror" in tag
 
 /** Syncs the mirror Pods of all static Pods, including those whose manifest is gone. */
-export function settleMirrors(state: KubeletState, context: Context): void {
+export function syncMirrors(state: KubeletState, context: Context): void {
   const { statics, informer } = state.pods
-  const shown = informer.cache.keys().filter((key) => mirrorAt(state.pods, key))
-  for (const key of new Set([...statics.keys(), ...shown])) settleMirror(state, context, key)
+  const mirrored = informer.cache.keys().filter((key) => mirrorAt(state.pods, key))
+  for (const key of new Set([...statics.keys(), ...mirrored])) syncMirror(state, context, key)
 }
 
 /**
  * Syncs one mirror Pod. A mirror that is terminating or belongs to an older manifest is deleted and recreated. One
  * whose static Pod is removed and has stopped is deleted. No mirror is created before the Node exists.
  */
-export function settleMirror(state: KubeletState, context: Context, key: string): void {
+export function syncMirror(state: KubeletState, context: Context, key: string): void {
   const { pods } = state
   if (!pods.informer.synced || pods.mirrors.has(key)) return
-  const wanted = pods.statics.get(key)
+  const desired = pods.statics.get(key)
   const mirror = mirrorAt(pods, key)
   if (!mirror) {
-    if (wanted) create(state, context, wanted)
-  } else if (wanted ? isStale(mirror, wanted) : !staticWorker(pods, key)) {
+    if (desired) create(state, context, desired)
+  } else if (desired ? isStale(mirror, desired) : !staticWorker(pods, key)) {
     const body = {
       kind: "DeleteOptions",
       apiVersion: "v1",
@@ -53,8 +53,8 @@ export function settleMirror(state: KubeletState, context: Context, key: string)
   }
 }
 
-const isStale = ({ metadata }: Pod, wanted: Pod): boolean =>
-  metadata.deletionTimestamp !== undefined || metadata.annotations?.[mirrorAnnotation] !== wanted.metadata.uid
+const isStale = ({ metadata }: Pod, desired: Pod): boolean =>
+  metadata.deletionTimestamp !== undefined || metadata.annotations?.[mirrorAnnotation] !== desired.metadata.uid
 
 const collectionOf = ({ metadata }: Pod): string => `/api/v1/namespaces/${metadata.namespace}/pods`
 
@@ -76,26 +76,31 @@ function create(state: KubeletState, context: Context, pod: Pod): void {
   send(state, context, { mirror: "create", key: nameOf(pod) }, { method: "POST", path: collectionOf(pod), body })
 }
 
-function send(state: KubeletState, context: Context, tag: MirrorTag, request: Parameters<typeof ask>[4]): void {
+function send(state: KubeletState, context: Context, tag: MirrorTag, request: Parameters<typeof sendRequest>[4]): void {
   state.pods.mirrors.set(tag.key, true)
-  ask(context, state.net, state.client, state.asker, request, Object.freeze(tag))
+  sendRequest(context, state.net, state.client, state.requester, request, Object.freeze(tag))
 }
 
 /** Handles the response to a write. The result arrives through the watch, possibly before this response. */
-export function hearMirror(state: KubeletState, context: Context, heard: Heard, { mirror, key }: MirrorTag): void {
+export function onMirrorResponse(
+  state: KubeletState,
+  context: Context,
+  event: ApiReply,
+  { mirror, key }: MirrorTag,
+): void {
   const { pods } = state
   pods.mirrors.delete(key)
-  const status = heard.type === "answer" ? heard.response.status : 0
+  const status = event.type === "answer" ? event.response.status : 0
   // Conflict, or NotFound on a delete, counts as success.
   const isDone = (status >= 200 && status < 300) || status === 409 || (status === 404 && mirror === "delete")
-  if (!isDone) return settleAt(context, key, nextOnGrid(pods.workOrigin, retryPeriod, context.now))
-  if ((mirror === "create") === (mirrorAt(pods, key) !== undefined)) settleMirror(state, context, key)
+  if (!isDone) return scheduleStaticSync(context, key, nextOnGrid(pods.workOrigin, retryPeriod, context.now))
+  if ((mirror === "create") === (mirrorAt(pods, key) !== undefined)) syncMirror(state, context, key)
 }
 
 /** Handles a watch event for a mirror Pod. A new mirror needs the static Pod's status written to it. */
-export function mirrorSeen(state: KubeletState, context: Context, mirror: Pod, before: Pod | undefined): void {
+export function onMirrorEvent(state: KubeletState, context: Context, mirror: Pod, before: Pod | undefined): void {
   const worker = staticWorker(state.pods, nameOf(mirror))
   if (!worker) return
-  if (before?.metadata.uid !== mirror.metadata.uid) serveAnew(state, context, worker.uid)
-  else seenByWatch(state, context, worker, mirror.metadata.resourceVersion ?? "")
+  if (before?.metadata.uid !== mirror.metadata.uid) rewriteStatus(state, context, worker.uid)
+  else onPodWatchEvent(state, context, worker, mirror.metadata.resourceVersion ?? "")
 }

@@ -15,10 +15,10 @@ import { structured } from "../../config/klog.ts"
 import { log } from "../journal.ts"
 import { noticeOf, nothing, type Body, type Context, type Disk } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
-import { settleMirror } from "./mirror-pods.ts"
+import { syncMirror } from "./mirror-pods.ts"
 import { putWorker, type Worker } from "../pod-workers/state.ts"
 import { hashAnnotation, nameOf, seenAnnotation, sourceAnnotation, staticWorker } from "./annotations.ts"
-import { endSoon, forgetPod, wake, type StaticTimer } from "../pleg/pleg.ts"
+import { terminatePod, forgetPod, scheduleSync, type StaticTimer } from "../pleg/pleg.ts"
 import { noteError } from "../../containers/programs/startup.ts"
 
 /** kubeadm's staticPodPath. The kubelet runs each file in it as a Pod, with or without an API server. */
@@ -46,7 +46,7 @@ export function openManifests(state: KubeletState, context: Context): void {
 /** Handles an event about static Pods. Returns false for any other event. */
 export function onStaticBody(state: KubeletState, context: Context, body: Body): boolean {
   if (body.type === "file/changed") readManifests(state, context)
-  else if (body.type === "static/settle") settleStatic(state, context, (body as StaticTimer).key)
+  else if (body.type === "static/settle") syncStaticPod(state, context, (body as StaticTimer).key)
   else return false
   return true
 }
@@ -73,7 +73,7 @@ function readManifests(state: KubeletState, context: Context): void {
     const pod = found.get(key)
     if (pod) statics.set(key, pod)
     else statics.delete(key)
-    settleStatic(state, context, key)
+    syncStaticPod(state, context, key)
   }
 }
 
@@ -131,13 +131,13 @@ function staticPod(text: string, file: string, context: Context): Result<Pod> {
  * Syncs a static Pod and its mirror. A Pod whose manifest was removed or changed is terminated, and its replacement
  * starts only once it is completely gone.
  */
-function settleStatic(state: KubeletState, context: Context, key: string): void {
+function syncStaticPod(state: KubeletState, context: Context, key: string): void {
   const { pods } = state
-  const wanted = pods.statics.get(key)
+  const desired = pods.statics.get(key)
   const worker = staticWorker(pods, key)
-  if (worker && worker.uid !== wanted?.metadata.uid) end(state, context, worker)
-  else if (!worker && wanted) begin(state, context, wanted)
-  settleMirror(state, context, key)
+  if (worker && worker.uid !== desired?.metadata.uid) end(state, context, worker)
+  else if (!worker && desired) begin(state, context, desired)
+  syncMirror(state, context, key)
 }
 
 function begin(state: KubeletState, context: Context, pod: Pod): void {
@@ -146,17 +146,17 @@ function begin(state: KubeletState, context: Context, pod: Pod): void {
     pod,
     stage: "sync",
     flow: 0,
-    again: false,
-    news: nothing,
+    syncQueued: false,
+    cause: nothing,
     turnedAt: undefined,
     inspected: false,
     deleted: false,
   }
-  wake(state, context, putWorker(state.pods, worker))
+  scheduleSync(state, context, putWorker(state.pods, worker))
 }
 
 function end(state: KubeletState, context: Context, worker: Worker): void {
   const next = putWorker(state.pods, worker, { deleted: true })
   if (next.stage === "over") forgetPod(state, context, next)
-  else endSoon(state, context, next)
+  else terminatePod(state, context, next)
 }

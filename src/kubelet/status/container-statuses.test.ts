@@ -31,7 +31,7 @@ const before = (fields: Partial<ContainerStatus>): ContainerStatus => ({
 })
 
 /** The restart count and the last exit code in the status of the only container. */
-function said(containers: readonly RuntimeContainer[], previous: ContainerStatus): readonly unknown[] {
+function reported(containers: readonly RuntimeContainer[], previous: ContainerStatus): readonly unknown[] {
   const input = {
     pod,
     runtime: { ...noRuntimePod, containers },
@@ -70,6 +70,6 @@ describe("a restarted container", () => {
       [5, 3],
     ],
   ] as const)("%s", (_what, containers, previous, expected) => {
-    expect(said(containers, previous)).toEqual(expected)
+    expect(reported(containers, previous)).toEqual(expected)
   })
 })

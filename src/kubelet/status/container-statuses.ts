@@ -1,6 +1,6 @@
 import type { Micros } from "../../base/time.ts"
 import { isSidecar, type Container, type ContainerStatus, type Pod } from "../../api/kinds/core/pod/types.ts"
-import { allContainersRestart, isToBeStarted, restartingAll } from "../kuberuntime/restart-policy.ts"
+import { allContainersRestart, shouldStart, restartingAll } from "../kuberuntime/restart-policy.ts"
 import type { RuntimeContainer, RuntimePod } from "../../containers/runtime/records.ts"
 
 type State = NonNullable<ContainerStatus["state"]>
@@ -40,8 +40,9 @@ export function containerStatuses(
   const statuses = containers.map((container) => {
     const before = previous.find(({ name }) => name === container.name)
     const found = containerStatus(input, container, before, areInits)
-    const status = before && isReset(input, before) ? unseenEnd(found, before) : restarting ? takenBack(found) : found
-    return probed(input, container, status, areInits)
+    const status =
+      before && isReset(input, before) ? withUnobservedExit(found, before) : restarting ? withRestartAll(found) : found
+    return withProbeResults(input, container, status, areInits)
   })
   return areInits ? statuses : statuses.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0))
 }
@@ -72,11 +73,11 @@ function isReset({ pod: { status }, runtime }: StatusInput, before: ContainerSta
 const waitsForAll: State = { waiting: { reason: restartingAll } }
 
 /** A container's status during RestartAllContainers: once it has terminated, it waits to be started again. */
-function takenBack(status: ContainerStatus): ContainerStatus {
+function withRestartAll(status: ContainerStatus): ContainerStatus {
   return status.state?.terminated ? { ...status, lastState: status.state, state: waitsForAll } : status
 }
 
-function unseenEnd(status: ContainerStatus, { restartCount }: ContainerStatus): ContainerStatus {
+function withUnobservedExit(status: ContainerStatus, { restartCount }: ContainerStatus): ContainerStatus {
   return {
     ...status,
     restartCount: restartCount + 1,
@@ -99,7 +100,7 @@ function containerStatus(
     : withoutInstance(input, container, before)
   if (areInits && newest?.state === "exited" && newest.exitCode === 0) return status
   // A container that should start, but failed to on the last attempt, is waiting.
-  const failure = isToBeStarted(container, pod, runtime) ? input.failureOf(container.name) : undefined
+  const failure = shouldStart(container, pod, runtime) ? input.failureOf(container.name) : undefined
   if (!failure) return status
   const lastState = status.state?.terminated ? status.state : (status.lastState ?? {})
   return {
@@ -145,7 +146,7 @@ function fromRuntime(
   return {
     name: container.name,
     state,
-    lastState: older ? stateOf(input, older, before) : lastSaid(newest, before),
+    lastState: older ? stateOf(input, older, before) : carriedLastState(newest, before),
     ready: false,
     restartCount: restartCount(newest, before),
     image: newest.image,
@@ -162,7 +163,7 @@ const userOf = ({ user }: RuntimeContainer): Pick<ContainerStatus, "user"> =>
   user ? { user: { linux: { uid: user.uid, gid: user.gid, supplementalGroups: [...user.groups] } } } : {}
 
 /** The lastState when the runtime has lost the previous instance, carried over from the previous status. */
-function lastSaid({ id }: RuntimeContainer, before: ContainerStatus | undefined): State {
+function carriedLastState({ id }: RuntimeContainer, before: ContainerStatus | undefined): State {
   if (before?.containerID !== id && before?.state?.terminated) return before.state
   return before?.lastState?.terminated ? before.lastState : {}
 }
@@ -184,11 +185,11 @@ function stateOf({ timeOf }: StatusInput, record: RuntimeContainer, before: Cont
   const startedText = startedAt === undefined ? {} : { startedAt: timeOf(startedAt) }
   if (state === "running") return { running: startedText }
   if (state === "exited") {
-    const words = { ...(reason === "" ? {} : { reason }), ...(message === "" ? {} : { message }) }
+    const details = { ...(reason === "" ? {} : { reason }), ...(message === "" ? {} : { message }) }
     return {
       terminated: {
         exitCode,
-        ...words,
+        ...details,
         ...startedText,
         ...(finishedAt === undefined ? {} : { finishedAt: timeOf(finishedAt) }),
         containerID: id,
@@ -223,7 +224,7 @@ function mountsOf({ volumeMounts }: Container): Pick<ContainerStatus, "volumeMou
  * Sets `started` and `ready` from the probe results. Without probes, a running container is both. An init container is
  * ready once it has succeeded.
  */
-function probed(
+function withProbeResults(
   { probes }: StatusInput,
   container: Container,
   status: ContainerStatus,

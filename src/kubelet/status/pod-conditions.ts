@@ -4,7 +4,7 @@ import { anyRegularStarted, isHostNetwork, sidecarsOf } from "../kuberuntime/res
 import type { RuntimePod, Sandbox } from "../../containers/runtime/records.ts"
 
 /** A Pod condition without its timestamps. */
-export interface Finding {
+export interface ConditionState {
   readonly type: string
   readonly status: "True" | "False" | "Unknown"
   readonly reason?: string
@@ -48,7 +48,11 @@ function messageOf({ unknown, lacking }: Missing, word: string): string {
 }
 
 /** "ContainersReady": whether all regular containers and sidecars are ready. */
-export function containersReady({ spec }: Pick<Pod, "spec">, statuses: Statuses | undefined, phase: Phase): Finding {
+export function containersReady(
+  { spec }: Pick<Pod, "spec">,
+  statuses: Statuses | undefined,
+  phase: Phase,
+): ConditionState {
   const type = "ContainersReady"
   if (!statuses) return { type, status: "False", reason: "UnknownContainerStatuses" }
   const found = missing([...sidecarsOf(spec), ...(spec.containers ?? [])], statuses, (_, { ready }) => !ready)
@@ -61,10 +65,10 @@ export function containersReady({ spec }: Pick<Pod, "spec">, statuses: Statuses 
 /** "Ready": all containers are ready and all readiness gates are true. */
 export function podReady(
   pod: Pick<Pod, "spec">,
-  conditions: readonly Pick<Finding, "type" | "status">[],
+  conditions: readonly Pick<ConditionState, "type" | "status">[],
   statuses: Statuses | undefined,
   phase: Phase,
-): Finding {
+): ConditionState {
   const containers = containersReady(pod, statuses, phase)
   if (containers.status !== "True") return { ...containers, type: "Ready" }
   const closed = (pod.spec.readinessGates ?? []).flatMap(({ conditionType }) => {
@@ -80,7 +84,7 @@ export function podReady(
 }
 
 /** "Initialized": the init containers have succeeded, the sidecars have started. */
-export function initialized({ spec }: Pick<Pod, "spec">, statuses: Statuses | undefined, phase: Phase): Finding {
+export function initialized({ spec }: Pick<Pod, "spec">, statuses: Statuses | undefined, phase: Phase): ConditionState {
   const type = "Initialized"
   const inits = spec.initContainers ?? []
   if (!statuses && inits.length > 0) return { type, status: "False", reason: "UnknownContainerStatuses" }
@@ -108,7 +112,7 @@ export function sandboxChange(
 }
 
 /** "PodReadyToStartContainers": the sandbox is ready and has its network. */
-export const readyToStart = (pod: Pod, runtime: RuntimePod): Finding => ({
+export const readyToStart = (pod: Pod, runtime: RuntimePod): ConditionState => ({
   type: "PodReadyToStartContainers",
   status: sandboxChange(pod, runtime).changed ? "False" : "True",
 })

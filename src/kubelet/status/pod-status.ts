@@ -1,8 +1,8 @@
 import type { Micros } from "../../base/time.ts"
 import type { ContainerStatus, Pod, PodStatus } from "../../api/kinds/core/pod/types.ts"
-import { overdue } from "../lifecycle/active-deadline.ts"
+import { deadlineExceededStatus } from "../lifecycle/active-deadline.ts"
 import { containerStatuses, ephemeralStatuses, type ProbeView, type StartFailure } from "./container-statuses.ts"
-import { containersReady, initialized, podReady, readyToStart, type Finding } from "./pod-conditions.ts"
+import { containersReady, initialized, podReady, readyToStart, type ConditionState } from "./pod-conditions.ts"
 import { podPhase, type Phase } from "./pod-phase.ts"
 import { podResources } from "../kuberuntime/pod-resources.ts"
 import { isHostNetwork } from "../kuberuntime/restart-policy.ts"
@@ -30,7 +30,7 @@ export interface PodStatusInput {
 }
 
 /** The conditions that the kubelet owns, in the order that it writes them. It leaves all others unchanged. */
-const own: readonly string[] = [
+const ownConditions: readonly string[] = [
   "PodReadyToStartContainers",
   "Initialized",
   "Ready",
@@ -40,14 +40,14 @@ const own: readonly string[] = [
   "PodResizeInProgress",
 ]
 
-export const isOwnCondition = (type: string): boolean => own.includes(type)
+export const isOwnCondition = (type: string): boolean => ownConditions.includes(type)
 
-export const isEnded = (phase: string | undefined): boolean => phase === "Succeeded" || phase === "Failed"
+export const isTerminalPhase = (phase: string | undefined): boolean => phase === "Succeeded" || phase === "Failed"
 
 /** Generates a Pod's status. Pure. Upstream: generateAPIPodStatus. */
 export function podStatus(input: PodStatusInput): PodStatus {
   const { pod, runtime, before, isTerminal, isOverdue, hostAddress } = input
-  const { spec, metadata, status: served } = pod
+  const { spec, metadata, status: apiStatus } = pod
   const inits = containerStatuses(input, spec.initContainers ?? [], before.initContainerStatuses ?? [], true)
   const regular = containerStatuses(input, spec.containers, before.containerStatuses ?? [])
   const ephemeral = ephemeralStatuses(input, before.ephemeralContainerStatuses ?? [])
@@ -56,15 +56,15 @@ export function podStatus(input: PodStatusInput): PodStatus {
   const next = podPhase({ spec, statuses, isTerminal, hasInitialized, isStatic: isStatic(pod) })
   const eviction = input.worker?.eviction
   const evicted = eviction && { reason: "Evicted", message: eviction.message }
-  const failure = evicted ?? (isOverdue && !isEnded(served.phase) ? overdue : undefined)
-  const phase = failure ? "Failed" : lastingPhase(next, before, served)
+  const failure = evicted ?? (isOverdue && !isTerminalPhase(apiStatus.phase) ? deadlineExceededStatus : undefined)
+  const phase = failure ? "Failed" : lastingPhase(next, before, apiStatus)
   const podIp = runtime.sandboxes[0]?.ip || (isHostNetwork(pod) ? hostAddress : "")
   return {
     observedGeneration: metadata?.generation ?? 0,
     phase,
     conditions: conditions(input, statuses, phase),
-    ...(failure ?? wordsOf(phase, before, served)),
-    ...(served.nominatedNodeName === undefined ? {} : { nominatedNodeName: served.nominatedNodeName }),
+    ...(failure ?? carriedReason(phase, before, apiStatus)),
+    ...(apiStatus.nominatedNodeName === undefined ? {} : { nominatedNodeName: apiStatus.nominatedNodeName }),
     hostIP: hostAddress,
     hostIPs: [{ ip: hostAddress }],
     ...(podIp === "" ? {} : { podIP: podIp, podIPs: [{ ip: podIp }] }),
@@ -72,105 +72,107 @@ export function podStatus(input: PodStatusInput): PodStatus {
     ...(inits.length > 0 ? { initContainerStatuses: inits } : {}),
     containerStatuses: regular,
     ...(ephemeral.length > 0 ? { ephemeralContainerStatuses: ephemeral } : {}),
-    ...(served.qosClass === undefined ? {} : { qosClass: served.qosClass }),
+    ...(apiStatus.qosClass === undefined ? {} : { qosClass: apiStatus.qosClass }),
     ...podResources(pod),
   }
 }
 
 /** A Pod never leaves a terminal phase. */
-function lastingPhase(next: Phase, before: PodStatus, served: PodStatus): Phase {
-  const ended = [served.phase, before.phase].find(isEnded) as Phase | undefined
-  return isEnded(served.phase) || !isEnded(next) ? (ended ?? next) : next
+function lastingPhase(next: Phase, before: PodStatus, apiStatus: PodStatus): Phase {
+  const ended = [apiStatus.phase, before.phase].find(isTerminalPhase) as Phase | undefined
+  return isTerminalPhase(apiStatus.phase) || !isTerminalPhase(next) ? (ended ?? next) : next
 }
 
 /** Keeps the previous reason and message only while the phase is unchanged. */
-function wordsOf(phase: Phase, before: PodStatus, served: PodStatus): Pick<PodStatus, "reason" | "message"> {
+function carriedReason(phase: Phase, before: PodStatus, apiStatus: PodStatus): Pick<PodStatus, "reason" | "message"> {
   if (phase !== before.phase) return {}
-  const reason = before.reason ?? served.reason
-  const message = before.message ?? served.message
+  const reason = before.reason ?? apiStatus.reason
+  const message = before.message ?? apiStatus.message
   return { ...(reason === undefined ? {} : { reason }), ...(message === undefined ? {} : { message }) }
 }
 
 function conditions(input: PodStatusInput, statuses: readonly ContainerStatus[], phase: Phase): Condition[] {
   const { pod, runtime, before, now, timeOf } = input
   const others = (pod.status.conditions ?? []).filter(({ type }) => !isOwnCondition(type))
-  const findings: Finding[] = [
-    ...resourceFindings(input.worker ?? {}),
+  const states: ConditionState[] = [
+    ...resourceConditions(input.worker ?? {}),
     readyToStart(pod, runtime),
     initialized(pod, statuses, phase),
-    podReady(pod, others as readonly Finding[], statuses, phase),
+    podReady(pod, others as readonly ConditionState[], statuses, phase),
     containersReady(pod, statuses, phase),
     { type: "PodScheduled", status: "True" },
   ]
   const observedGeneration = pod.metadata.generation ?? 0
   const known = (type: string): Condition | undefined =>
     [...(before.conditions ?? []), ...(pod.status.conditions ?? [])].find((each) => each.type === type)
-  const timed = findings.map((finding): Condition => {
-    const had = known(finding.type)
-    const since = had?.status === finding.status ? had.lastTransitionTime : undefined
-    return { ...finding, observedGeneration, lastTransitionTime: since ?? timeOf(now) }
+  const timed = states.map((condition): Condition => {
+    const previous = known(condition.type)
+    const since = previous?.status === condition.status ? previous.lastTransitionTime : undefined
+    return { ...condition, observedGeneration, lastTransitionTime: since ?? timeOf(now) }
   })
   return [...others.filter(({ type }) => !timed.some((each) => each.type === type)), ...timed]
 }
 
-function resourceFindings({ eviction, deferred, resizing }: NonNullable<PodStatusInput["worker"]>): Finding[] {
-  const finding = (type: string, words: Pick<Finding, "reason" | "message">): Finding[] => [
-    { type, status: "True", ...words },
+function resourceConditions({ eviction, deferred, resizing }: NonNullable<PodStatusInput["worker"]>): ConditionState[] {
+  const condition = (type: string, details: Pick<ConditionState, "reason" | "message">): ConditionState[] => [
+    { type, status: "True", ...details },
   ]
   const error = resizing?.error === undefined ? {} : { reason: "Error", message: resizing.error }
   return [
-    ...(deferred ? finding("PodResizePending", { reason: "Deferred", message: deferred.message }) : []),
-    ...(resizing ? finding("PodResizeInProgress", error) : []),
-    ...(eviction?.isDisruption ? finding("DisruptionTarget", { reason: byKubelet, message: eviction.message }) : []),
+    ...(deferred ? condition("PodResizePending", { reason: "Deferred", message: deferred.message }) : []),
+    ...(resizing ? condition("PodResizeInProgress", error) : []),
+    ...(eviction?.isDisruption
+      ? condition("DisruptionTarget", { reason: terminationByKubelet, message: eviction.message })
+      : []),
   ]
 }
 
 /** The reason of the DisruptionTarget condition of a Pod that its kubelet has evicted. */
-export const byKubelet = "TerminationByKubelet"
+export const terminationByKubelet = "TerminationByKubelet"
 
 /**
  * The status to write to the API server. A terminal phase is withheld while containers may still be running, but the
  * conditions already reflect it. Upstream: mergePodStatus.
  */
-export function writtenStatus(said: PodStatus, served: PodStatus, mayRun: boolean): PodStatus {
-  const early = mayRun && isEnded(said.phase) && !isEnded(served.phase)
-  if (!early) return said
-  const { phase: _phase, reason: _reason, message: _message, ...rest } = said
-  const words = {
-    ...(served.reason === undefined ? {} : { reason: served.reason }),
-    ...(served.message === undefined ? {} : { message: served.message }),
+export function writtenStatus(generated: PodStatus, apiStatus: PodStatus, mayRun: boolean): PodStatus {
+  const early = mayRun && isTerminalPhase(generated.phase) && !isTerminalPhase(apiStatus.phase)
+  if (!early) return generated
+  const { phase: _phase, reason: _reason, message: _message, ...rest } = generated
+  const details = {
+    ...(apiStatus.reason === undefined ? {} : { reason: apiStatus.reason }),
+    ...(apiStatus.message === undefined ? {} : { message: apiStatus.message }),
   }
-  return { ...rest, phase: served.phase ?? "Pending", ...words }
+  return { ...rest, phase: apiStatus.phase ?? "Pending", ...details }
 }
 
 /**
  * The final status of a Pod with no running containers. Containers whose exit was not observed become
  * ContainerStatusUnknown, and a non-terminal phase becomes Failed. Upstream: TerminatePod of the status manager.
  */
-export function endedStatus(said: PodStatus, { spec }: Pod): PodStatus {
-  const { initContainerStatuses: inits, containerStatuses: regular } = said
+export function terminalStatus(generated: PodStatus, { spec }: Pod): PodStatus {
+  const { initContainerStatuses: inits, containerStatuses: regular } = generated
   // Only init containers up to the last one that ran (at least the first) are marked as terminated. Later ones never
   // started.
   const reached = Math.max(0, (inits ?? []).findLastIndex(hasRun))
-  const begun =
+  const wasInitialized =
     !inits?.length ||
     (regular ?? []).some(hasRun) ||
     inits.at(-1)?.state?.terminated?.exitCode === 0 ||
     inits.at(-1)?.lastState?.terminated?.exitCode === 0
   return {
-    ...said,
+    ...generated,
     ...(inits && spec.initContainers
-      ? { initContainerStatuses: inits.map((status, i) => (i <= reached ? settled(status) : status)) }
+      ? { initContainerStatuses: inits.map((status, i) => (i <= reached ? asTerminated(status) : status)) }
       : {}),
-    ...(regular && begun ? { containerStatuses: regular.map(settled) } : {}),
-    phase: isEnded(said.phase) ? (said.phase as Phase) : "Failed",
+    ...(regular && wasInitialized ? { containerStatuses: regular.map(asTerminated) } : {}),
+    phase: isTerminalPhase(generated.phase) ? (generated.phase as Phase) : "Failed",
   }
 }
 
 const hasRun = ({ state, lastState }: ContainerStatus): boolean =>
   (state?.running ?? state?.terminated ?? lastState?.terminated) !== undefined
 
-function settled(status: ContainerStatus): ContainerStatus {
+function asTerminated(status: ContainerStatus): ContainerStatus {
   const message = "The container could not be located when the pod was terminated"
   return status.state?.terminated
     ? status

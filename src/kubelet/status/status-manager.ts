@@ -7,16 +7,23 @@ import type { Pod, PodStatus } from "../../api/kinds/core/pod/types.ts"
 import { pod as podKind } from "../../api/kinds/core/pod/pod.ts"
 import { diffStrategic } from "../../api/patch/strategic-diff.ts"
 import { definitionOf, patchSchemaOf } from "../../api/schema/definition.ts"
-import { ask, type Heard } from "../../client/api-client.ts"
+import { sendRequest, type ApiReply } from "../../client/api-client.ts"
 import type { Context } from "../../sim/types.ts"
-import { tellOverdue } from "../lifecycle/active-deadline.ts"
+import { checkActiveDeadline } from "../lifecycle/active-deadline.ts"
 import { okBody, type KubeletState } from "../kubelet-state.ts"
 import type { Refusal } from "../lifecycle/pod-admission.ts"
-import { byKubelet, endedStatus, isEnded, isOwnCondition, podStatus, writtenStatus } from "./pod-status.ts"
-import type { Said, Worker } from "../pod-workers/state.ts"
+import {
+  terminationByKubelet,
+  terminalStatus,
+  isTerminalPhase,
+  isOwnCondition,
+  podStatus,
+  writtenStatus,
+} from "./pod-status.ts"
+import type { StatusRecord, Worker } from "../pod-workers/state.ts"
 import { probeView } from "../prober/prober.ts"
 import { podIn } from "../../containers/runtime/records.ts"
-import { servedPod } from "../static-pods/annotations.ts"
+import { apiPodOf } from "../static-pods/annotations.ts"
 import { checkStatusChange } from "../invariants.ts"
 
 interface WriteTag {
@@ -36,7 +43,7 @@ export const isWriteTag = (tag: unknown): tag is WriteTag =>
   typeof tag === "object" && tag !== null && "podWrite" in tag
 
 /** Generates a Pod's status and queues a write if it changed. Returns the phase. */
-export function sayStatus(
+export function updatePodStatus(
   state: KubeletState,
   context: Context,
   worker: Worker,
@@ -47,9 +54,9 @@ export function sayStatus(
   const status = podStatus({
     pod,
     runtime: podIn(context.disk, uid),
-    before: pods.said.get(uid)?.status ?? pod.status,
+    before: pods.statuses.get(uid)?.status ?? pod.status,
     isTerminal,
-    isOverdue: tellOverdue(state, context, pod),
+    isOverdue: checkActiveDeadline(state, context, pod),
     worker,
     hostAddress: config.address,
     now: context.now,
@@ -57,7 +64,7 @@ export function sayStatus(
     failureOf: (container) => pods.failures.get(`${uid}/${container}`),
     probes: probeView(state, uid),
   })
-  say(state, context, uid, status)
+  setStatus(state, context, uid, status)
   return { phase: status.phase ?? "" }
 }
 
@@ -65,27 +72,27 @@ export function sayStatus(
  * Sets PodReadyToStartContainers once the sandbox is ready. The Pod IP is reported later, after the runtime is
  * inspected.
  */
-export function saySandbox(state: KubeletState, context: Context, { uid }: Worker): void {
-  const said = state.pods.said.get(uid)?.status
-  if (!said) return
+export function setSandboxReady(state: KubeletState, context: Context, { uid }: Worker): void {
+  const cached = state.pods.statuses.get(uid)?.status
+  if (!cached) return
   const now = formatTime(instantAt(context.epochMicros as Instant, context.now))
-  const conditions = (said.conditions ?? []).map((condition) =>
+  const conditions = (cached.conditions ?? []).map((condition) =>
     condition.type === "PodReadyToStartContainers" && condition.status !== "True"
       ? { ...condition, status: "True" as const, lastTransitionTime: now }
       : condition,
   )
-  say(state, context, uid, { ...said, conditions })
+  setStatus(state, context, uid, { ...cached, conditions })
 }
 
 /** Sets the final status of a Pod that has terminated. */
-export function sayLastWords(state: KubeletState, context: Context, { uid, pod }: Worker): void {
-  tellOverdue(state, context, pod)
-  const said = state.pods.said.get(uid)?.status ?? pod.status
-  say(state, context, uid, endedStatus(said, pod))
+export function setTerminalStatus(state: KubeletState, context: Context, { uid, pod }: Worker): void {
+  checkActiveDeadline(state, context, pod)
+  const cached = state.pods.statuses.get(uid)?.status ?? pod.status
+  setStatus(state, context, uid, terminalStatus(cached, pod))
 }
 
 /** Sets the status of a Pod that admission rejected: Failed, with no conditions or container statuses. */
-export function sayRefused(
+export function setRejectedStatus(
   state: KubeletState,
   context: Context,
   { uid, pod }: Worker,
@@ -93,7 +100,7 @@ export function sayRefused(
 ): void {
   const { qosClass } = pod.status
   const startTime = formatTime(instantAt(context.epochMicros as Instant, context.now))
-  say(state, context, uid, {
+  setStatus(state, context, uid, {
     ...(pod.metadata.generation === undefined ? {} : { observedGeneration: pod.metadata.generation }),
     phase: "Failed",
     reason,
@@ -103,23 +110,23 @@ export function sayRefused(
   })
 }
 
-function say({ pods }: KubeletState, context: Context, uid: string, status: PodStatus): void {
-  const had = pods.said.get(uid)
-  if (had && equalJson(had.status as unknown as Json, status as unknown as Json)) return
-  if (context.strict && had) checkStatusChange(uid, had.status, status, podIn(context.disk, uid))
-  const said: Said = { written: undefined, writtenRevision: "", ...had, status: deepFreeze(status) }
-  pods.said.set(uid, Object.freeze(said))
+function setStatus({ pods }: KubeletState, context: Context, uid: string, status: PodStatus): void {
+  const previous = pods.statuses.get(uid)
+  if (previous && equalJson(previous.status as unknown as Json, status as unknown as Json)) return
+  if (context.strict && previous) checkStatusChange(uid, previous.status, status, podIn(context.disk, uid))
+  const cached: StatusRecord = { written: undefined, writtenRevision: "", ...previous, status: deepFreeze(status) }
+  pods.statuses.set(uid, Object.freeze(cached))
   queue(pods, context, uid)
 }
 
 /** Queues the Pod for the status writer, which also deletes its object if that is due. */
-export const writeSoon = ({ pods }: KubeletState, context: Context, uid: string): void => queue(pods, context, uid)
+export const queueWrite = ({ pods }: KubeletState, context: Context, uid: string): void => queue(pods, context, uid)
 
 /**
  * Queues the Pod for the next periodic sync. A Pod that had already terminated when deleted is normally removed by the
  * API server before then.
  */
-export const writeAtTurn = ({ pods }: KubeletState, context: Context, uid: string): void =>
+export const queuePeriodicWrite = ({ pods }: KubeletState, context: Context, uid: string): void =>
   queue(pods, context, uid, nextOnGrid(pods.workOrigin, statusPeriod, context.now))
 
 function queue(
@@ -138,7 +145,7 @@ const isUnwritten = ({ unwritten }: KubeletState["pods"], uid: string): boolean 
   unwritten.values().some((each) => each.uid === uid)
 
 /** Writes the queued statuses one Pod at a time, each with the cause that queued it. */
-export function writeTurn(state: KubeletState, context: Context): void {
+export function writeNextStatus(state: KubeletState, context: Context): void {
   const { pods } = state
   if (pods.writing !== "") return
   for (let first = pods.unwritten.first(); first; first = pods.unwritten.first()) {
@@ -154,7 +161,7 @@ export function writeTurn(state: KubeletState, context: Context): void {
 /** Patches the Pod's status. Returns false if the API server's is already up to date. */
 function writeStatus(state: KubeletState, context: Context, worker: Worker): boolean {
   const patch = statusPatch(state, worker)
-  const pod = servedPod(state.pods, worker)
+  const pod = apiPodOf(state.pods, worker)
   if (!patch || !pod) return false
   const body = { metadata: { uid: pod.metadata.uid ?? "" }, ...patch } as JsonObject
   send(state, context, worker, "status", {
@@ -168,14 +175,17 @@ function writeStatus(state: KubeletState, context: Context, worker: Worker): boo
 
 /** The patch from the API server's status to the last generated one; undefined if they match. */
 function statusPatch({ pods }: KubeletState, worker: Worker): JsonObject | undefined {
-  const said = pods.said.get(worker.uid)
-  const pod = servedPod(pods, worker)
-  if (!said || !pod) return undefined
-  const served = said.written ?? pod.status
+  const cached = pods.statuses.get(worker.uid)
+  const pod = apiPodOf(pods, worker)
+  if (!cached || !pod) return undefined
+  const apiStatus = cached.written ?? pod.status
   const mayRun = worker.stage === "sync" || worker.stage === "ending"
-  const merged = { ...others(served), ...withForeignConditions(writtenStatus(said.status, served, mayRun), served) }
-  if (equalJson(served as unknown as Json, merged as unknown as Json)) return undefined
-  const patch = diffStrategic({ status: served }, { status: merged }, patchSchemaOf(definitionOf(podKind.schema)))
+  const merged = {
+    ...others(apiStatus),
+    ...withForeignConditions(writtenStatus(cached.status, apiStatus, mayRun), apiStatus),
+  }
+  if (equalJson(apiStatus as unknown as Json, merged as unknown as Json)) return undefined
+  const patch = diffStrategic({ status: apiStatus }, { status: merged }, patchSchemaOf(definitionOf(podKind.schema)))
   return Object.keys(patch).length === 0 ? undefined : (patch as JsonObject)
 }
 
@@ -199,19 +209,19 @@ const ownFields: readonly string[] = [
   "nominatedNodeName",
 ]
 
-const others = (served: PodStatus): object =>
-  Object.fromEntries(Object.entries(served).filter(([field]) => !ownFields.includes(field)))
+const others = (apiStatus: PodStatus): object =>
+  Object.fromEntries(Object.entries(apiStatus).filter(([field]) => !ownFields.includes(field)))
 
 /** Keeps the conditions that other components own as the API server has them. */
-function withForeignConditions(status: PodStatus, served: PodStatus): PodStatus {
+function withForeignConditions(status: PodStatus, apiStatus: PodStatus): PodStatus {
   // An eviction's condition is written together with the final phase.
   const own = (status.conditions ?? []).filter(
-    ({ type, reason }) => isOwnCondition(type) || (reason === byKubelet && isEnded(status.phase)),
+    ({ type, reason }) => isOwnCondition(type) || (reason === terminationByKubelet && isTerminalPhase(status.phase)),
   )
   const isForeign = (type: string): boolean => !isOwnCondition(type) && !own.some((each) => each.type === type)
-  const conditions = [...(served.conditions ?? []).filter(({ type }) => isForeign(type)), ...own]
-  const { conditions: _said, ...others } = status
-  return conditions.length > 0 || served.conditions ? { ...others, conditions } : others
+  const conditions = [...(apiStatus.conditions ?? []).filter(({ type }) => isForeign(type)), ...own]
+  const { conditions: _conditions, ...others } = status
+  return conditions.length > 0 || apiStatus.conditions ? { ...others, conditions } : others
 }
 
 /** Deletes the object of a terminating Pod once it is fully cleaned up. Returns false if that is not due. */
@@ -229,35 +239,40 @@ function send(
   context: Context,
   { uid }: Worker,
   podWrite: WriteTag["podWrite"],
-  request: Parameters<typeof ask>[4],
+  request: Parameters<typeof sendRequest>[4],
 ): void {
   state.pods.writing = uid
   const tag: WriteTag = Object.freeze({ podWrite, uid })
-  ask(context, state.net, state.client, state.asker, request, tag)
+  sendRequest(context, state.net, state.client, state.requester, request, tag)
 }
 
 /**
  * Handles the response to a write. It is dropped if the Pod is gone or was replaced, and retried after any other
  * failure.
  */
-export function hearWrite(state: KubeletState, context: Context, heard: Heard, { uid, podWrite }: WriteTag): void {
+export function onWriteResponse(
+  state: KubeletState,
+  context: Context,
+  event: ApiReply,
+  { uid, podWrite }: WriteTag,
+): void {
   const { pods } = state
   pods.writing = ""
-  const body = okBody(heard)
-  const said = pods.said.get(uid)
+  const body = okBody(event)
+  const cached = pods.statuses.get(uid)
   if (isObject(body)) {
-    if (podWrite === "status" && said) pods.said.set(uid, Object.freeze({ ...said, ...writtenBy(body) }))
+    if (podWrite === "status" && cached) pods.statuses.set(uid, Object.freeze({ ...cached, ...writtenBy(body) }))
     const worker = pods.workers.get(uid)
     if (podWrite === "status" && worker && removeObject(state, context, worker)) return
     // A delayed patch may be applied to a different status than it was computed from, leaving a mix of both.
     if (worker) reconcileLater(state, context, worker)
-  } else if (heard.type !== "answer" || ![404, 409, 422].includes(heard.response.status))
-    writeAtTurn(state, context, uid)
+  } else if (event.type !== "answer" || ![404, 409, 422].includes(event.response.status))
+    queuePeriodicWrite(state, context, uid)
   if (pods.unwritten.size > 0 && context.armed("pods/write") === undefined)
     context.timer("pods/write", (context.now + readMicros) as Micros, { type: "pods/write" })
 }
 
-function writtenBy(body: JsonObject): Pick<Said, "written" | "writtenRevision"> {
+function writtenBy(body: JsonObject): Pick<StatusRecord, "written" | "writtenRevision"> {
   const object = body as unknown as Pod
   return { written: object.status, writtenRevision: object.metadata.resourceVersion ?? "" }
 }
@@ -267,12 +282,12 @@ function writtenBy(body: JsonObject): Pick<Said, "written" | "writtenRevision"> 
  * another client changed the status (as the node lifecycle controller does for an unreachable node), the next periodic
  * sync restores it.
  */
-export function seenByWatch(state: KubeletState, context: Context, worker: Worker, revision: string): void {
+export function onPodWatchEvent(state: KubeletState, context: Context, worker: Worker, revision: string): void {
   const { pods } = state
-  const said = pods.said.get(worker.uid)
-  if (!said || Number(revision) < Number(said.writtenRevision)) return
-  if (said.written) pods.said.set(worker.uid, Object.freeze({ ...said, written: undefined }))
-  if (said.writtenRevision !== revision) reconcileLater(state, context, worker)
+  const cached = pods.statuses.get(worker.uid)
+  if (!cached || Number(revision) < Number(cached.writtenRevision)) return
+  if (cached.written) pods.statuses.set(worker.uid, Object.freeze({ ...cached, written: undefined }))
+  if (cached.writtenRevision !== revision) reconcileLater(state, context, worker)
 }
 
 function reconcileLater(state: KubeletState, context: Context, worker: Worker): void {
@@ -283,18 +298,18 @@ function reconcileLater(state: KubeletState, context: Context, worker: Worker): 
 }
 
 /** The periodic sync: queues every Pod whose status in the API server differs from the generated one. */
-export function reconcileTurn(state: KubeletState, context: Context): void {
+export function reconcileStatuses(state: KubeletState, context: Context): void {
   for (const worker of state.pods.workers.values())
     if (!worker.deleted && statusPatch(state, worker)) queue(state.pods, context, worker.uid)
 }
 
 /** Rewrites the status after the API object was recreated, since the new object has none of the earlier writes. */
-export function serveAnew({ pods }: KubeletState, context: Context, uid: string): void {
-  const said = pods.said.get(uid)
-  if (said?.written) pods.said.set(uid, Object.freeze({ ...said, written: undefined }))
+export function rewriteStatus({ pods }: KubeletState, context: Context, uid: string): void {
+  const cached = pods.statuses.get(uid)
+  if (cached?.written) pods.statuses.set(uid, Object.freeze({ ...cached, written: undefined }))
   queue(pods, context, uid)
 }
 
 export function forgetStatus({ pods }: KubeletState, uid: string): void {
-  pods.said.delete(uid)
+  pods.statuses.delete(uid)
 }

@@ -3,7 +3,7 @@ import { refusal, success, type Result } from "../../base/result.ts"
 import type { Context, Disk } from "../../sim/types.ts"
 import type { Environment } from "../environment/environment.ts"
 import { expand } from "../environment/expansion.ts"
-import { fileSystem, normal } from "../../containers/files/filesystem.ts"
+import { fileSystem, normalizePath } from "../../containers/files/filesystem.ts"
 import type { Mount } from "../../containers/files/mounts.ts"
 import { isTree, type Files } from "../../containers/files/tree.ts"
 import { imageVolumeFiles, imageVolumesOf } from "./image-volumes.ts"
@@ -24,18 +24,18 @@ export function containerMounts(
   const { metadata, spec } = pod
   const { disk } = context
   const mounts: Mount[] = []
-  for (const asked of container.volumeMounts ?? []) {
-    const volume = spec.volumes?.find(({ name }) => name === asked.name)
-    const subPath = subPathOf(asked, env)
+  for (const volumeMount of container.volumeMounts ?? []) {
+    const volume = spec.volumes?.find(({ name }) => name === volumeMount.name)
+    const subPath = subPathOf(volumeMount, env)
     if (!subPath.ok) return subPath
     if (!volume) continue
     if (imageVolumesOf(context, pod).includes(volume)) {
       const all = imageVolumeFiles(context, volume)
       const files = subPath.value === "" ? all : partOf(all, subPath.value)
-      mounts.push({ type: "files", path: normal(asked.mountPath), readOnly: true, onDisk: true, files })
+      mounts.push({ type: "files", path: normalizePath(volumeMount.mountPath), readOnly: true, onDisk: true, files })
       continue
     }
-    const mount = mountOf(metadata.uid ?? "", volume, asked, subPath.value, disk)
+    const mount = mountOf(metadata.uid ?? "", volume, volumeMount, subPath.value, disk)
     const fsGroup = spec.securityContext?.fsGroup
     if (mount.type === "disk" && subPath.value !== "") makeSubPath(writingThrough(context), mount.from, subPath.value)
     mounts.push(mount.type === "disk" || fsGroup === undefined ? mount : { ...mount, fsGroup })
@@ -62,7 +62,7 @@ function subPathOf({ subPath = "", subPathExpr }: VolumeMount, env: Environment)
 function makeSubPath(disk: Disk, path: string, subPath: string): void {
   const files = fileSystem({ disk, mounts: [], layer: "", image: {} })
   if (files.read(path) !== undefined || files.makeDirectory(path) !== undefined) return
-  const ownership = storedOwnership(disk, path.slice(0, -normal(subPath).length))
+  const ownership = storedOwnership(disk, path.slice(0, -normalizePath(subPath).length))
   if (ownership) storeOwnership(disk, path, ownership)
 }
 
@@ -73,15 +73,16 @@ function mountOf(
   subPath: string,
   disk: Disk,
 ): Mount {
-  const path = normal(mountPath)
-  if (volume.hostPath) return { type: "disk", path, readOnly, from: below(normal(volume.hostPath.path), subPath) }
+  const path = normalizePath(mountPath)
+  if (volume.hostPath)
+    return { type: "disk", path, readOnly, from: below(normalizePath(volume.hostPath.path), subPath) }
   const link = linkAt(disk, directoryOf(uid, volume))
   if (link)
     return {
       type: "disk",
       path,
       readOnly: readOnly || link.readOnly === true || volume.persistentVolumeClaim?.readOnly === true,
-      from: below(normal(link.path), subPath),
+      from: below(normalizePath(link.path), subPath),
     }
   const from = treeOf(uid, volume)
   const tree = disk.read(from)
@@ -98,10 +99,10 @@ function mountOf(
 }
 
 const below = (directory: string, subPath: string): string =>
-  subPath === "" ? (directory === "/" ? "" : directory) : normal(`${directory}/${subPath}`)
+  subPath === "" ? (directory === "/" ? "" : directory) : normalizePath(`${directory}/${subPath}`)
 
 function partOf(files: Files, subPath: string): Files {
-  const part = normal(subPath).slice(1)
+  const part = normalizePath(subPath).slice(1)
   const file = files[part]
   if (file) return { "": file }
   return Object.fromEntries(

@@ -3,7 +3,7 @@ import type { Container, Pod, Volume } from "../../api/kinds/core/pod/types.ts"
 import { bytesIn } from "../../base/base64.ts"
 import { fileTextOf } from "../../base/binary-text.ts"
 import { success, refusal, type Result } from "../../base/result.ts"
-import { fieldOf, resourceOf, type ResourceReference, type Surroundings } from "../environment/downward-api.ts"
+import { fieldOf, resourceOf, type ResourceReference, type DownwardApiContext } from "../environment/downward-api.ts"
 import type { Files } from "../../containers/files/tree.ts"
 import { everyContainer } from "../kuberuntime/restart-policy.ts"
 import type { SourcePlural } from "./references.ts"
@@ -11,7 +11,7 @@ import type { SourcePlural } from "./references.ts"
 /** The inputs from which a volume's files are generated. */
 export interface Sources {
   readonly pod: Pod
-  readonly surroundings: Surroundings
+  readonly surroundings: DownwardApiContext
   /** Looks up a ConfigMap, Secret or claim in the Pod's namespace, or a PersistentVolume. */
   readonly object: (plural: SourcePlural, name: string) => Result<ApiObject | undefined>
   /** The service account's token for a source of a projected volume. */
@@ -24,7 +24,7 @@ export type TokenSource = NonNullable<Source["serviceAccountToken"]>
 type Items = NonNullable<Volume["configMap"]>["items"]
 type DownwardItems = NonNullable<Volume["downwardAPI"]>["items"]
 
-const usualMode = 0o644
+const defaultFileMode = 0o644
 
 /**
  * The files of a configMap, secret, downwardAPI or projected volume; undefined for other types. Upstream: the plugins
@@ -55,7 +55,7 @@ function fromObject(
   name: string,
   items: Items,
   optional = false,
-  mode = usualMode,
+  mode = defaultFileMode,
 ): Result<Files> {
   const found = object(plural, name)
   if (!found.ok) return found
@@ -94,14 +94,18 @@ export function dataOf(object: ApiObject): Readonly<Record<string, string>> {
   return kind === "Secret" ? decoded(data) : { ...data, ...decoded(binaryData) }
 }
 
-function downward({ pod, surroundings }: Sources, items: DownwardItems = [], mode = usualMode): Result<Files> {
+function downward(
+  { pod, surroundings: downwardApi }: Sources,
+  items: DownwardItems = [],
+  mode = defaultFileMode,
+): Result<Files> {
   const files: Record<string, Files[string]> = {}
   for (const { path, fieldRef, resourceFieldRef, mode: own } of items) {
     const container = everyContainer(pod.spec).find(({ name }) => name === resourceFieldRef?.containerName)
     const text = fieldRef
-      ? fieldOf(pod, fieldRef.fieldPath, surroundings)
+      ? fieldOf(pod, fieldRef.fieldPath, downwardApi)
       : resourceFieldRef
-        ? resourceIn(container, resourceFieldRef, surroundings)
+        ? resourceIn(container, resourceFieldRef, downwardApi)
         : success("")
     if (!text.ok) return text
     files[path] = { text: text.value, mode: own ?? mode }
@@ -112,14 +116,14 @@ function downward({ pod, surroundings }: Sources, items: DownwardItems = [], mod
 function resourceIn(
   container: Container | undefined,
   reference: ResourceReference,
-  surroundings: Surroundings,
+  downwardApi: DownwardApiContext,
 ): Result<string> {
   return container
-    ? resourceOf(container, reference, surroundings)
+    ? resourceOf(container, reference, downwardApi)
     : refusal(`container ${reference.containerName ?? ""} not found`)
 }
 
-function project(sources: Sources, { sources: list, defaultMode: mode = usualMode }: Projected): Result<Files> {
+function project(sources: Sources, { sources: list, defaultMode: mode = defaultFileMode }: Projected): Result<Files> {
   let files: Files = {}
   const problems: string[] = []
   for (const source of list ?? []) {

@@ -6,14 +6,14 @@ import type { Volume } from "../../api/rules/volume-matching.ts"
 import type { Json } from "../../base/json.ts"
 import { prefixEnd } from "../../base/table.ts"
 import { plus, seconds } from "../../base/time.ts"
-import { ask, type Heard } from "../../client/api-client.ts"
+import { sendRequest, type ApiReply } from "../../client/api-client.ts"
 import { involving } from "../../client/event-correlation.ts"
 import { pluginRegistry, registrationOf, socketOf, type CsiAnswer, type CsiCall } from "../../containers/csi.ts"
 import { remoteMounts, unmountRemote } from "../../containers/files/remote-volumes.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import { okBody, recordEvent, type KubeletState } from "../kubelet-state.ts"
-import { lookSoon } from "../node-status/status-loop.ts"
-import { wakeAtSync } from "../pleg/pleg.ts"
+import { scheduleStatusCheck } from "../node-status/status-loop.ts"
+import { syncAtResync } from "../pleg/pleg.ts"
 import { callPlugin, callTagPrefix, driverAt, reconcileSoon, stagingPathOf } from "./csi-volumes.ts"
 import { objectOf } from "./objects.ts"
 import { directoryOf, linkAt } from "./pod-volumes.ts"
@@ -33,13 +33,13 @@ export function onVolumesBody(state: KubeletState, context: Context, body: Body)
   return true
 }
 
-export function onVolumesHeard(state: KubeletState, context: Context, heard: Heard): boolean {
-  const tag = heard.tag as Tag | undefined
+export function onVolumesApiEvent(state: KubeletState, context: Context, event: ApiReply): boolean {
+  const tag = event.tag as Tag | undefined
   if (!tag?.volumes) return false
-  const isWritten = okBody(heard) !== undefined
+  const isWritten = okBody(event) !== undefined
   if (tag.volumes === "resized") {
     const worker = state.pods.workers.get(tag.uid)
-    if (!isWritten && worker) wakeAtSync(state, context, worker)
+    if (!isWritten && worker) syncAtResync(state, context, worker)
   } else if (!isWritten) {
     state.volumes.reportedDrivers = undefined
     retryLater(context)
@@ -48,7 +48,7 @@ export function onVolumesHeard(state: KubeletState, context: Context, heard: Hea
 }
 
 const retryLater = (context: Context): void =>
-  context.round("volumes/retry", plus(context.now, retryPeriod), { type: "volumes/reconcile" })
+  context.backgroundTimer("volumes/retry", plus(context.now, retryPeriod), { type: "volumes/reconcile" })
 
 function reconcile(state: KubeletState, context: Context): void {
   const { disk, boots } = context
@@ -59,7 +59,7 @@ function reconcile(state: KubeletState, context: Context): void {
     else if (!state.volumes.calls.has(path) && !isNeeded(state, context, path) && disk.read(registrationOf(csi.driver)))
       callPlugin(state, context, "csi/NodeUnstageVolume", csi)
   }
-  lookSoon(state, context)
+  scheduleStatusCheck(state, context)
 }
 
 /** After a restart, the kubelet learns from the Pods' directories which volumes they have mounted. */
@@ -72,7 +72,7 @@ function isNeeded({ volumes, pods }: KubeletState, { disk }: Context, path: stri
 
 /** Keeps the node's CSINode object in step with the plugins that are registered. */
 function reportDrivers(state: KubeletState, context: Context): void {
-  const { volumes, net, client, asker } = state
+  const { volumes, net, client, requester } = state
   const prefix = `${pluginRegistry}/`
   const drivers = Array.from(context.disk.entries(prefix, prefixEnd(prefix)), ([, entry]) => entry).filter(
     (entry): entry is { name: string } => typeof entry === "object" && entry !== null && "nodeID" in entry,
@@ -81,7 +81,7 @@ function reportDrivers(state: KubeletState, context: Context): void {
   if (!state.status.readiness.csiNode || names === volumes.reportedDrivers) return
   volumes.reportedDrivers = names
   const request = mergePatch(`/apis/storage.k8s.io/v1/csinodes/${context.hostName}`, { spec: { drivers } })
-  ask(context, net, client, asker, request, Object.freeze({ volumes: "drivers" } satisfies Tag))
+  sendRequest(context, net, client, requester, request, Object.freeze({ volumes: "drivers" } satisfies Tag))
 }
 
 const mergePatch = (path: string, body: object) =>
@@ -119,7 +119,7 @@ function finishExpansion(state: KubeletState, context: Context, path: string, er
   if (error !== undefined || !claim.ok || !claim.value || storage === undefined) {
     const message = `MountVolume.NodeExpandVolume failed for volume ${goQuote(use.volume)} : ${error}`
     if (error !== undefined) report(worker.pod, "Warning", "VolumeResizeFailed", message)
-    return wakeAtSync(state, context, worker)
+    return syncAtResync(state, context, worker)
   }
   const message = `MountVolume.NodeExpandVolume succeeded for volume ${goQuote(use.volume)} ${context.hostName}`
   for (const object of [worker.pod, claim.value]) report(object, "Normal", "FileSystemResizeSuccessful", message)
@@ -128,5 +128,5 @@ function finishExpansion(state: KubeletState, context: Context, path: string, er
     status: { capacity: { storage }, conditions: null, allocatedResourceStatuses: null },
   })
   const tag: Tag = { volumes: "resized", uid: use.uid }
-  ask(context, state.net, state.client, state.asker, request, Object.freeze(tag))
+  sendRequest(context, state.net, state.client, state.requester, request, Object.freeze(tag))
 }

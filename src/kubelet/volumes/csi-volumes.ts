@@ -16,7 +16,7 @@ import type { Claim, Volume } from "../../api/rules/volume-matching.ts"
 import { minutes, plus } from "../../base/time.ts"
 import { registrationOf, socketOf, type CsiCall } from "../../containers/csi.ts"
 import { isLive, remoteMountAt, remoteMounts, stagingRoot } from "../../containers/files/remote-volumes.ts"
-import { askLocally } from "../../net/local.ts"
+import { requestLocally } from "../../net/local.ts"
 import type { Context } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import { explain } from "../pod-workers/evidence.ts"
@@ -103,8 +103,8 @@ export function callPlugin({ volumes }: KubeletState, context: Context, type: Cs
   const call: CsiCall = { type, binding: socketOf(driver), from: context.self, tag, driver, volumeHandle, stagingPath }
   const late = { type: "csi/answer", tag, error: "rpc error: code = DeadlineExceeded desc = context deadline exceeded" }
   volumes.calls.set(stagingPath, Object.freeze(call))
-  context.round(tag, plus(context.now, callTimeout), late)
-  askLocally(context, call)
+  context.backgroundTimer(tag, plus(context.now, callTimeout), late)
+  requestLocally(context, call)
 }
 
 /** Whether the kubelet changes the group of the volume's files to the Pod's fsGroup. */
@@ -115,11 +115,11 @@ export function appliesFsGroup({ driver, volume, csi }: CsiMount): boolean {
 
 /** For the Node's status: the attachable volumes that are mounted, or that a Pod waits to mount. */
 export function volumesInUse({ volumes }: KubeletState, { disk, boots }: Context): readonly string[] {
-  const wanted = volumes.uses.values().flatMap(({ csi, attaches }) => (attaches ? [uniqueVolumeName(csi)] : []))
+  const desired = volumes.uses.values().flatMap(({ csi, attaches }) => (attaches ? [uniqueVolumeName(csi)] : []))
   const mounted = remoteMounts(disk)
     .filter(([path, { boot }]) => boot === boots && driverAt(path) === diskDriver)
     .map(([, { volume }]) => uniqueVolumeName({ driver: diskDriver, volumeHandle: volume }))
-  return [...new Set([...wanted, ...mounted])].toSorted((a, b) => (a < b ? -1 : 1))
+  return [...new Set([...desired, ...mounted])].toSorted((a, b) => (a < b ? -1 : 1))
 }
 
 /** Releases the volumes of a Pod whose containers have stopped. */

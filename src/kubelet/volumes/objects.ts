@@ -3,14 +3,14 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { ephemeralClaimName, type Claim, type Volume } from "../../api/rules/volume-matching.ts"
 import { refusal, success, type Result } from "../../base/result.ts"
 import { seconds, type Micros } from "../../base/time.ts"
-import type { Heard } from "../../client/api-client.ts"
-import { follow, hearInformer, informer, unfollow } from "../../client/informer.ts"
+import type { ApiReply } from "../../client/api-client.ts"
+import { startInformer, onInformerInput, informer, stopInformer } from "../../client/informer.ts"
 import { nothing, type Body, type Context, type EventId } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import { referencesOf, type SourcePlural } from "./references.ts"
 
 /** How long a Pod waits for the watches of its referenced objects to sync. */
-const patience = seconds(1)
+const syncTimeout = seconds(1)
 
 /**
  * The keys of the objects that the Pod references, including the volumes bound to its claims once known:
@@ -23,14 +23,14 @@ function keysOf({ pods, volumes }: Pick<KubeletState, "pods" | "volumes">, pod: 
     ...ephemeral.map(({ name }) => `persistentvolumeclaims/${ephemeralClaimName(pod, name)}`),
   ].map((reference) => reference.replace("/", `/${pod.metadata.namespace ?? ""}/`))
   const watched = (key: string): ApiObject | undefined => pods.objects.informers[key]?.cache.values()[0]
-  const behind = own.filter(isClaim).flatMap((key) => {
+  const bound = own.filter(isClaim).flatMap((key) => {
     const name = (watched(key) as Claim | undefined)?.spec?.volumeName
     if (!name) return []
     const volumeKey = `persistentvolumes//${name}`
     const driver = volumes.isEnabled && (watched(volumeKey) as Volume | undefined)?.spec?.csi?.driver
     return driver ? [volumeKey, `csidrivers//${driver}`] : [volumeKey]
   })
-  return behind.length === 0 ? own : [...own, ...behind]
+  return bound.length === 0 ? own : [...own, ...bound]
 }
 
 const isClaim = (key: string): boolean => key.startsWith("persistentvolumeclaims/")
@@ -51,10 +51,10 @@ export function registerPod(state: KubeletState, context: Context, pod: Pod): vo
         ...(namespace === "" ? {} : { namespace }),
         fieldSelector: `metadata.name=${name}`,
       },
-      state.asker,
+      state.requester,
     )
     informers[key] = own
-    follow(context, state.net, state.client, own)
+    startInformer(context, state.net, state.client, own)
   }
 }
 
@@ -73,7 +73,7 @@ export function unregisterPod(state: KubeletState, context: Context, pod: Pod): 
   for (const key of keys) {
     const own = informers[key]
     if (!own || needed.has(key)) continue
-    unfollow(context, state.net, state.client, own)
+    stopInformer(context, state.net, state.client, own)
     delete informers[key]
   }
 }
@@ -85,20 +85,20 @@ export function objectOf(
   plural: SourcePlural,
   name: string,
 ): Result<ApiObject | undefined> {
-  const place = plural === "persistentvolumes" || plural === "csidrivers" ? "" : namespace
-  const own = pods.objects.informers[`${plural}/${place}/${name}`]
-  if (own?.synced) return success(own.cache.get(place === "" ? name : `${place}/${name}`))
+  const scope = plural === "persistentvolumes" || plural === "csidrivers" ? "" : namespace
+  const own = pods.objects.informers[`${plural}/${scope}/${name}`]
+  if (own?.synced) return success(own.cache.get(scope === "" ? name : `${scope}/${name}`))
   return refusal(`failed to sync ${plural.slice(0, -1)} cache: timed out waiting for the condition`)
 }
 
 /** Whether the watches of all the Pod's referenced objects have synced. */
-export const knowsObjects = (state: KubeletState, pod: Pod): boolean =>
+export const areObjectsSynced = (state: KubeletState, pod: Pod): boolean =>
   keysOf(state, pod).every((key) => state.pods.objects.informers[key]?.synced)
 
 /** Suspends a sync until its Pod's watches have synced, or for one second. Returns true if it need not wait. */
 export function waitForObjects(state: KubeletState, context: Context, flow: number, pod: Pod): boolean {
-  if (knowsObjects(state, pod)) return true
-  context.timer(`objects/${flow}`, (context.now + patience) as Micros, { type: "flow/wake", flow } as Body)
+  if (areObjectsSynced(state, pod)) return true
+  context.timer(`objects/${flow}`, (context.now + syncTimeout) as Micros, { type: "flow/wake", flow } as Body)
   const { waiting } = state.pods.objects
   for (const other of waiting.keys()) if (!isWaiting(context, other)) waiting.delete(other)
   waiting.set(flow, context.cause)
@@ -122,27 +122,27 @@ export function stopWaiting({ pods }: KubeletState, context: Context, flow: numb
  * Handles a message or timer for one of these watches. Returns whether the watch has just synced or the object changed;
  * undefined for any other event.
  */
-export function hearObjects(
+export function onObjectWatchEvent(
   state: KubeletState,
   context: Context,
-  what: Heard | Body,
+  event: ApiReply | Body,
 ): { readonly key: string; readonly first: boolean; readonly changed: boolean } | undefined {
   const key =
-    "tag" in what
-      ? ((what as Heard).tag as { readonly informer?: string } | undefined)?.informer
-      : (what as Body & { readonly informer?: string }).informer
+    "tag" in event
+      ? ((event as ApiReply).tag as { readonly informer?: string } | undefined)?.informer
+      : (event as Body & { readonly informer?: string }).informer
   const own = key === undefined ? undefined : state.pods.objects.informers[key]
   if (key === undefined || !own)
     return key !== undefined && /^(configmaps|secrets|persistentvolumes|persistentvolumeclaims|csidrivers)\//.test(key)
       ? { key, first: false, changed: false }
       : undefined
-  const known = own.synced
-  const changes = hearInformer(context, state.net, state.client, own, what)
+  const wasSynced = own.synced
+  const changes = onInformerInput(context, state.net, state.client, own, event)
   // The claim names its volume and the volume names its driver, so each may need another watch.
   if (key.startsWith("persistentvolume") && changes.length > 0)
     for (const worker of state.pods.workers.values())
       if (keysOf(state, worker.pod).includes(key)) registerPod(state, context, worker.pod)
-  return { key, first: !known && own.synced, changed: known && changes.length > 0 }
+  return { key, first: !wasSynced && own.synced, changed: wasSynced && changes.length > 0 }
 }
 
 /** The node's Pods that reference an object. */

@@ -3,8 +3,8 @@ import { claimNameOf, type Claim, type Volume as PersistentVolume } from "../../
 import { deepFreeze } from "../../base/freeze.ts"
 import { equalJson, type Json } from "../../base/json.ts"
 import type { Disk, Context } from "../../sim/types.ts"
-import type { Surroundings } from "../environment/downward-api.ts"
-import { fileSystem, normal, removeBelow } from "../../containers/files/filesystem.ts"
+import type { DownwardApiContext } from "../environment/downward-api.ts"
+import { fileSystem, normalizePath, removeBelow } from "../../containers/files/filesystem.ts"
 import { volumeDirectory, volumesOf } from "../../containers/files/disk-layout.ts"
 import { isTree, type Files, type Tree } from "../../containers/files/tree.ts"
 import type { KubeletState } from "../kubelet-state.ts"
@@ -31,13 +31,13 @@ export function sourcesFor(state: KubeletState, { disk }: Context, pod: Pod): So
   const { namespace = "" } = pod.metadata
   return {
     pod,
-    surroundings: surroundingsOf(state, disk, pod),
+    surroundings: downwardApiContextOf(state, disk, pod),
     object: (plural, name) => objectOf(state, namespace, plural, name),
     token: (source) => tokenOf(state, pod, source),
   }
 }
 
-function surroundingsOf({ config }: KubeletState, disk: Disk, pod: Pod): Surroundings {
+function downwardApiContextOf({ config }: KubeletState, disk: Disk, pod: Pod): DownwardApiContext {
   const { cpu, memory, ephemeralStorage } = config.size
   return {
     hostAddress: config.address,
@@ -162,7 +162,7 @@ function mountClaim(
 function publish(context: Context, key: string, link: Link, fsGroup: number | undefined): undefined {
   if (linkAt(context.disk, key)?.path === link.path) return
   context.disk.write(key, Object.freeze(link))
-  if (fsGroup !== undefined) applyFsGroup(writingThrough(context), normal(link.path), fsGroup)
+  if (fsGroup !== undefined) applyFsGroup(writingThrough(context), normalizePath(link.path), fsGroup)
 }
 
 /** Replaces all files atomically, and writes nothing if they are unchanged. */
@@ -209,19 +209,19 @@ const nodeFiles = (disk: Disk): ReturnType<typeof fileSystem> => fileSystem({ di
 function checkHostPath(disk: Disk, { path, type = "" }: NonNullable<Volume["hostPath"]>): string | undefined {
   const files = nodeFiles(disk)
   const isFile = files.read(path) !== undefined
-  const isThere = isFile || files.isDirectory(path)
+  const exists = isFile || files.isDirectory(path)
   const wrong = (what: string): string => `hostPath type check failed: ${path} is not a ${what}`
   switch (type) {
     case "":
-      if (!isThere) files.makeDirectory(path)
+      if (!exists) files.makeDirectory(path)
       return undefined
     case "DirectoryOrCreate":
-      if (!isThere) files.makeDirectory(path)
+      if (!exists) files.makeDirectory(path)
       return isFile ? wrong("directory") : undefined
     case "Directory":
       return files.isDirectory(path) ? undefined : wrong("directory")
     case "FileOrCreate":
-      if (!isThere) files.write(path, "")
+      if (!exists) files.write(path, "")
       return files.isDirectory(path) ? wrong("file") : undefined
     case "File":
       return isFile ? undefined : wrong("file")

@@ -2,7 +2,7 @@ import { isObject } from "../../base/json.ts"
 import { refusal, success, type Result } from "../../base/result.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { ask, type Heard } from "../../client/api-client.ts"
+import { sendRequest, type ApiReply } from "../../client/api-client.ts"
 import type { Context } from "../../sim/types.ts"
 import { okBody, type KubeletState } from "../kubelet-state.ts"
 import type { TokenSource } from "./contents.ts"
@@ -13,13 +13,15 @@ interface TokenTag {
   readonly lifeSeconds: number
 }
 
-const usualSeconds = 3_600
+const defaultExpirationSeconds = 3_600
 const renewMax = seconds(86_400)
 
 export const isTokenTag = (tag: unknown): tag is TokenTag => typeof tag === "object" && tag !== null && "token" in tag
 
-const keyOf = ({ metadata }: Pod, { audience = "", expirationSeconds = usualSeconds }: TokenSource): string =>
-  `${metadata.uid ?? ""}/${audience}/${expirationSeconds}`
+const keyOf = (
+  { metadata }: Pod,
+  { audience = "", expirationSeconds = defaultExpirationSeconds }: TokenSource,
+): string => `${metadata.uid ?? ""}/${audience}/${expirationSeconds}`
 
 const sourcesOf = ({ spec }: Pod): readonly TokenSource[] =>
   (spec.volumes ?? []).flatMap(({ projected }) =>
@@ -48,7 +50,7 @@ export function fetchTokens(state: KubeletState, context: Context, flow: number,
     for (const each of sourcesOf(pod)) state.pods.tokenErrors.delete(keyOf(pod, each))
     return false
   }
-  const { audience, expirationSeconds = usualSeconds } = source
+  const { audience, expirationSeconds = defaultExpirationSeconds } = source
   const { name, namespace = "", uid = "" } = pod.metadata
   const body = {
     apiVersion: "authentication.k8s.io/v1",
@@ -62,11 +64,11 @@ export function fetchTokens(state: KubeletState, context: Context, flow: number,
     status: { token: "", expirationTimestamp: null },
   }
   const tag: TokenTag = Object.freeze({ token: keyOf(pod, source), flow, lifeSeconds: expirationSeconds })
-  ask(
+  sendRequest(
     context,
     state.net,
     state.client,
-    state.asker,
+    state.requester,
     {
       method: "POST",
       path: `/api/v1/namespaces/${namespace}/serviceaccounts/${pod.spec.serviceAccountName ?? "default"}/token`,
@@ -78,13 +80,13 @@ export function fetchTokens(state: KubeletState, context: Context, flow: number,
 }
 
 /** Handles the response to a TokenRequest, and returns the flow that waits for it. */
-export function hearToken(
+export function onTokenResponse(
   { pods }: KubeletState,
   context: Context,
-  heard: Heard,
+  event: ApiReply,
   { token, flow, lifeSeconds }: TokenTag,
 ): number {
-  const body = okBody(heard)
+  const body = okBody(event)
   const status = isObject(body) && isObject(body["status"]) ? body["status"] : undefined
   if (typeof status?.["token"] === "string")
     pods.tokens.set(
@@ -94,13 +96,13 @@ export function hearToken(
         renewAt: (context.now + Math.min(renewMax, seconds(lifeSeconds * 0.8))) as Micros,
       }),
     )
-  else pods.tokenErrors.set(token, whyNot(heard))
+  else pods.tokenErrors.set(token, errorMessageOf(event))
   return flow
 }
 
-function whyNot(heard: Heard): string {
-  if (heard.type === "failed") return heard.error.message
-  const message = heard.type === "answer" && isObject(heard.response.body) ? heard.response.body["message"] : undefined
+function errorMessageOf(event: ApiReply): string {
+  if (event.type === "failed") return event.error.message
+  const message = event.type === "answer" && isObject(event.response.body) ? event.response.body["message"] : undefined
   return typeof message === "string" ? message : "the server has not answered"
 }
 

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest"
 import type { Pod, PodStatus } from "../../api/kinds/core/pod/types.ts"
 import type { Host } from "../../sim/host.ts"
-import { PodStory } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-story.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { containerLog } from "../../containers/log-lines.ts"
 
 /** A node that is ready, on which every pull takes half a second. */
-function node(): PodStory {
+function node(): PodTranscript {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays: { pull: "500ms" } })
-  script.play("run 12s")
-  return new PodStory(script)
+  script.execute("run 12s")
+  return new PodTranscript(script)
 }
 
 const base = "/api/v1/namespaces/default"
@@ -22,22 +22,22 @@ const shell = (script: string, fields: object = {}): object => ({
   command: ["sh", "-c", script],
   ...fields,
 })
-const statusOf = ({ script }: PodStory, name: string): PodStatus =>
+const statusOf = ({ script }: PodTranscript, name: string): PodStatus =>
   (script.object(`pods/default/${name}`)?.["status"] ?? {}) as PodStatus
 
-const nodeOf = ({ script }: PodStory): Host | undefined =>
+const nodeOf = ({ script }: PodTranscript): Host | undefined =>
   script.world.kernels[0]?.hosts.find(({ spec }) => spec.name === "node-1")
 
-function logOf(story: PodStory, name: string, container = "main", previous = false): readonly string[] {
+function logOf(story: PodTranscript, name: string, container = "main", previous = false): readonly string[] {
   const { uid = "" } = (story.script.object(`pods/default/${name}`) as unknown as Pod | undefined)?.metadata ?? {}
   const host = nodeOf(story)
   return (host && containerLog(host, { uid }, container, 0, previous)) ?? []
 }
 
-const told = (lines: string, words: RegExp): string =>
+const linesMatching = (lines: string, pattern: RegExp): string =>
   lines
     .split("\n")
-    .filter((line) => words.test(line))
+    .filter((line) => pattern.test(line))
     .join("\n")
 
 describe("a volume", () => {
@@ -52,7 +52,7 @@ describe("a volume", () => {
         { ...shell("sleep 3; cat /pod-data/index.html", mount), name: "reader" },
       ],
     }
-    story.play(`${pod("two", spec)}\nrun 10s`)
+    story.execute(`${pod("two", spec)}\nrun 10s`)
     expect(logOf(story, "two", "reader")).toEqual(["hello"])
     const host = nodeOf(story)
     expect([...(host?.disk.view.keys("/var/lib/kubelet/pods/", "/var/lib/kubelet/pods0") ?? [])]).toEqual([])
@@ -68,16 +68,18 @@ describe("a volume", () => {
         }),
       ],
     }
-    const waiting = story.play(`${pod("needs", spec)}\nrun 5s`)
-    expect(told(waiting, /FailedMount/)).toMatchInlineSnapshot(`
+    const waiting = story.execute(`${pod("needs", spec)}\nrun 5s`)
+    expect(linesMatching(waiting, /FailedMount/)).toMatchInlineSnapshot(`
       "  12.05  needs FailedMount: MountVolume.SetUp failed for volume "config" : configmap "settings" not found
         12.55  needs FailedMount x2: MountVolume.SetUp failed for volume "config" : configmap "settings" not found
         13.55  needs FailedMount x3: MountVolume.SetUp failed for volume "config" : configmap "settings" not found
         15.55  needs FailedMount x4: MountVolume.SetUp failed for volume "config" : configmap "settings" not found"
     `)
     expect(statusOf(story, "needs").containerStatuses?.[0]?.state).toEqual({ waiting: { reason: "ContainerCreating" } })
-    const later = story.play(`${post("ConfigMap", "settings", { data: { colour: "blue" } })}\nrun 10s`)
-    expect(told(later, /FailedMount|Started/)).toMatchInlineSnapshot(`"  20.60  needs/main Started: Container started"`)
+    const later = story.execute(`${post("ConfigMap", "settings", { data: { colour: "blue" } })}\nrun 10s`)
+    expect(linesMatching(later, /FailedMount|Started/)).toMatchInlineSnapshot(
+      `"  20.60  needs/main Started: Container started"`,
+    )
     expect(logOf(story, "needs")).toEqual(["blue"])
   })
 
@@ -90,8 +92,8 @@ describe("a volume", () => {
       ],
       containers: [shell("sleep 600")],
     }
-    const lines = story.play(`${pod("needs", spec)}\nrun 130s`)
-    expect(told(lines, /Unable/).slice(9)).toBe(
+    const lines = story.execute(`${pod("needs", spec)}\nrun 130s`)
+    expect(linesMatching(lines, /Unable/).slice(9)).toBe(
       "needs FailedMount: Unable to attach or mount volumes: unmounted volumes=[config key], unattached volumes=[], failed to process volumes=[]: context deadline exceeded",
     )
   })
@@ -108,11 +110,11 @@ describe("a volume", () => {
       volumes: [{ name: "config", configMap: { name: "settings" } }],
       containers: [shell("while true; do cat /whole/colour /part; sleep 10; done", mounts)],
     }
-    story.play(
+    story.execute(
       `${post("ConfigMap", "settings", { data: { colour: "blue " } })}\n${pod("reader", spec)}\nrun 20s\nPATCH ${base}/configmaps/settings {"data":{"colour":"red "}}\nrun 15s`,
     )
     expect(logOf(story, "reader").join("")).toMatch(/^(blue blue )+$/)
-    story.play("run 100s")
+    story.execute("run 100s")
     expect(logOf(story, "reader").join("")).toMatch(/^(blue blue )+(red blue )+$/)
   })
 
@@ -123,10 +125,10 @@ describe("a volume", () => {
       volumes: [{ name: "host", hostPath: { path, type } }],
       containers: [shell("echo kept >> /data/file", { volumeMounts: [{ name: "host", mountPath: "/data" }] })],
     })
-    const lines = story.play(
+    const lines = story.execute(
       `${pod("refused", of("Directory", "/nowhere"))}\nrun 2s\n${pod("writes", of("DirectoryOrCreate", "/data"))}\nrun 5s\n${pod("again", of("Directory", "/data"))}\nrun 5s`,
     )
-    expect(told(lines, /refused FailedMount: /).slice(9)).toBe(
+    expect(linesMatching(lines, /refused FailedMount: /).slice(9)).toBe(
       'refused FailedMount: MountVolume.SetUp failed for volume "host" : hostPath type check failed: /nowhere is not a directory',
     )
     const host = nodeOf(story)
@@ -152,7 +154,7 @@ describe("a volume", () => {
         }),
       ],
     }
-    const lines = story.play(
+    const lines = story.execute(
       `${post("ConfigMap", "settings", { data: { a: "x" } })}\nPOST ${base}/pods ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "stranger", labels: { zone: "a" } }, spec: { nodeName: "node-1", ...spec } })}\nrun 6s`,
     )
     expect(logOf(story, "stranger")).toEqual([
@@ -161,7 +163,7 @@ describe("a volume", () => {
       'topology.kubernetes.io/zone="zone-a"',
       'zone="a"b',
     ])
-    expect(told(lines, /NotSimulated/).slice(9)).toBe(
+    expect(linesMatching(lines, /NotSimulated/).slice(9)).toBe(
       "stranger NotSimulated: volume claim (csi): not simulated; the containers see an empty directory",
     )
   })
@@ -183,7 +185,7 @@ describe("a container's environment", () => {
     ]
     const made = `${post("ConfigMap", "settings", { data: { colour: "blue", size: "9" } })}\n${post("Secret", "secret", { stringData: { key: "s3" } })}`
     const service = `POST ${base}/services ${JSON.stringify({ apiVersion: "v1", kind: "Service", metadata: { name: "web" }, spec: { clusterIP: "10.96.0.50", ports: [{ port: 80 }] } })}`
-    story.play(
+    story.execute(
       `${made}\n${service}\nrun 1s\n${pod("told", { restartPolicy: "Never", containers: [shell("echo $ALL", { env, envFrom: [{ prefix: "IN_", configMapRef: { name: "settings" } }], resources: { limits: { memory: "64Mi" } } })] })}\nrun 5s`,
     )
     expect(logOf(story, "told")).toEqual(["blue s3 node-1 64 9 $(ABSENT) 10.96.0.50:80"])
@@ -192,8 +194,8 @@ describe("a container's environment", () => {
   it("blocks container creation until a missing ConfigMap and key exist", () => {
     const story = node()
     const env = [{ name: "COLOUR", valueFrom: { configMapKeyRef: { name: "settings", key: "colour" } } }]
-    const lines = story.play(`${pod("needs", { containers: [shell("sleep 600", { env })] })}\nrun 5s`)
-    expect(told(lines, /Error/).replaceAll(/^ *[\d.]+ */gm, "")).toMatchInlineSnapshot(`
+    const lines = story.execute(`${pod("needs", { containers: [shell("sleep 600", { env })] })}\nrun 5s`)
+    expect(linesMatching(lines, /Error/).replaceAll(/^ *[\d.]+ */gm, "")).toMatchInlineSnapshot(`
       "needs/main Failed: Error: configmap "settings" not found
       needs: ip 10.244.0.2, main CreateContainerConfigError
       needs/main Failed x2: Error: configmap "settings" not found"
@@ -201,14 +203,14 @@ describe("a container's environment", () => {
     expect(statusOf(story, "needs").containerStatuses?.[0]?.state).toEqual({
       waiting: { reason: "CreateContainerConfigError", message: 'configmap "settings" not found' },
     })
-    story.play(`${post("ConfigMap", "settings", { data: { size: "1" } })}\nrun 32s`)
+    story.execute(`${post("ConfigMap", "settings", { data: { size: "1" } })}\nrun 32s`)
     expect(statusOf(story, "needs").containerStatuses?.[0]?.state).toEqual({
       waiting: {
         reason: "CreateContainerConfigError",
         message: "couldn't find key colour in ConfigMap default/settings",
       },
     })
-    story.play(`PATCH ${base}/configmaps/settings {"data":{"colour":"red"}}\nrun 32s`)
+    story.execute(`PATCH ${base}/configmaps/settings {"data":{"colour":"red"}}\nrun 32s`)
     expect(statusOf(story, "needs").phase).toBe("Running")
   })
 })
@@ -216,7 +218,7 @@ describe("a container's environment", () => {
 describe("a container's log", () => {
   it("has the output of the current and of the previous instance", () => {
     const story = node()
-    story.play(`${pod("crash", { containers: [shell("echo begins; sleep 4; echo ends; exit 1")] })}\nrun 8s`)
+    story.execute(`${pod("crash", { containers: [shell("echo begins; sleep 4; echo ends; exit 1")] })}\nrun 8s`)
     expect([logOf(story, "crash"), logOf(story, "crash", "main", true)]).toEqual([["begins"], ["begins", "ends"]])
   })
 })

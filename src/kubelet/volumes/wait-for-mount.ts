@@ -1,37 +1,37 @@
 import type { Pod, Volume } from "../../api/kinds/core/pod/types.ts"
 import { millis, seconds, type Micros } from "../../base/time.ts"
-import { ask, sleep, type Turn } from "../pod-workers/sync-requests.ts"
+import { request, sleep, type SyncFlow } from "../pod-workers/sync-requests.ts"
 import type { SyncFailure } from "../pod-workers/resync.ts"
 import { typeOfVolume, type Mounted } from "./pod-volumes.ts"
 
 /** The kubelet polls for a Pod's volumes every 300 ms, for just over two minutes. */
-const lookMicros = millis(300)
-const patience = seconds(123)
+const pollMicros = millis(300)
+const mountTimeout = seconds(123)
 /** A failed mount is retried after 500 ms. The delay doubles up to about two minutes. */
 const retryFirst = millis(500)
 const retryMax = seconds(122)
 
 /** Mounts all of a Pod's volumes before it starts, and updates them on later syncs. Upstream: WaitForAttachAndMount. */
-export function* mountVolumes(pod: Pod, isNew: boolean): Turn<SyncFailure | undefined> {
+export function* mountVolumes(pod: Pod, isNew: boolean): SyncFlow<SyncFailure | undefined> {
   const { volumes = [] } = pod.spec
   if (volumes.length === 0) return undefined
-  if (isNew) yield* tellStrangers()
-  const began = yield* ask<Micros>({ type: "now" })
+  if (isNew) yield* warnOfUnsimulatedVolumes()
+  const startedAt = yield* request<Micros>({ type: "now" })
   for (let wait: number = retryFirst; ;) {
     const failures = yield* tryAll()
-    const now = yield* ask<Micros>({ type: "now" })
+    const now = yield* request<Micros>({ type: "now" })
     if (failures.length === 0) {
       // The kubelet notices the mounts at its next poll.
-      if (isNew || now > began) yield* sleep((lookMicros - ((now - began) % lookMicros)) as Micros)
+      if (isNew || now > startedAt) yield* sleep((pollMicros - ((now - startedAt) % pollMicros)) as Micros)
       return undefined
     }
     const messages = failures.flatMap(({ message }) => message ?? [])
-    for (const message of messages) yield* ask({ type: "event", kind: "Warning", reason: "FailedMount", message })
-    const left = began + patience - now
+    for (const message of messages) yield* request({ type: "event", kind: "Warning", reason: "FailedMount", message })
+    const left = startedAt + mountTimeout - now
     if (messages.length === 0) {
       // The kubelet records no Event while it waits for an attach, even when the wait times out.
       if (left <= 0) return { type: "error" }
-      yield* ask({ type: "await mount", micros: left as Micros })
+      yield* request({ type: "await mount", micros: left as Micros })
       continue
     }
     yield* sleep(Math.max(1, Math.min(wait, left)) as Micros)
@@ -40,29 +40,29 @@ export function* mountVolumes(pod: Pod, isNew: boolean): Turn<SyncFailure | unde
   }
 }
 
-function* tryAll(): Turn<Mounted["failures"]> {
-  yield* ask({ type: "objects" })
+function* tryAll(): SyncFlow<Mounted["failures"]> {
+  yield* request({ type: "objects" })
   let fetched = true
-  while (fetched) fetched = yield* ask<boolean>({ type: "token" })
-  const { failures } = yield* ask<Mounted>({ type: "mount" })
+  while (fetched) fetched = yield* request<boolean>({ type: "token" })
+  const { failures } = yield* request<Mounted>({ type: "mount" })
   return failures
 }
 
-function* giveUp(volumes: readonly string[]): Turn<SyncFailure> {
+function* giveUp(volumes: readonly string[]): SyncFlow<SyncFailure> {
   const message = `Unable to attach or mount volumes: unmounted volumes=[${volumes.toSorted((a, b) => (a < b ? -1 : 1)).join(" ")}], unattached volumes=[], failed to process volumes=[]: context deadline exceeded`
-  yield* ask({ type: "event", kind: "Warning", reason: "FailedMount", message })
+  yield* request({ type: "event", kind: "Warning", reason: "FailedMount", message })
   return { type: "error" }
 }
 
 /** Records one warning for the volumes whose types are not simulated. */
-function* tellStrangers(): Turn<void> {
-  const volumes = yield* ask<readonly Volume[]>({ type: "unsimulated volumes" })
-  const strangers = volumes.map((volume) => `volume ${volume.name} (${typeOfVolume(volume)})`)
-  if (strangers.length > 0)
-    yield* ask({
+function* warnOfUnsimulatedVolumes(): SyncFlow<void> {
+  const volumes = yield* request<readonly Volume[]>({ type: "unsimulated volumes" })
+  const descriptions = volumes.map((volume) => `volume ${volume.name} (${typeOfVolume(volume)})`)
+  if (descriptions.length > 0)
+    yield* request({
       type: "event",
       kind: "Warning",
       reason: "NotSimulated",
-      message: `${strangers.join(", ")}: not simulated; the containers see an empty directory`,
+      message: `${descriptions.join(", ")}: not simulated; the containers see an empty directory`,
     })
 }

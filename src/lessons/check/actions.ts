@@ -1,7 +1,7 @@
 import { parseDuration } from "../../base/duration.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
-import { readPlay } from "../../scenarios/script/play.ts"
+import { readScenario } from "../../scenarios/script/play.ts"
 import type { Files, Problem } from "../contract.ts"
 
 /** One line of a file that scripts a learner: solve.txt, wrong-too-many.txt. */
@@ -24,7 +24,7 @@ export type Action = { readonly line: number; readonly text: string } & (
   | { readonly type: "expect"; readonly message: string }
 )
 
-type Read = (rest: string, files: Files) => object | { readonly error: string }
+type ActionParser = (rest: string, files: Files) => object | { readonly error: string }
 
 const needs = (what: string): { readonly error: string } => ({ error: `needs ${what}` })
 
@@ -35,7 +35,7 @@ function targetOf(word: string): JsonObject {
 }
 
 /** The parser of each keyword that a line may begin with. */
-const words: Readonly<Record<string, Read>> = {
+const parsers: Readonly<Record<string, ActionParser>> = {
   $: (command) => (command === "" ? needs("a command") : { type: "command", command }),
   apply: (file, files) =>
     Object.hasOwn(files, file)
@@ -61,14 +61,14 @@ const words: Readonly<Record<string, Read>> = {
   fault(rest) {
     const [kind = "", target = ""] = rest.split(/\s+/)
     const fault = { kind, target: targetOf(target) }
-    const read = readPlay({ timeline: [{ name: "fault", at: "0s", fault }] })
+    const read = readScenario({ timeline: [{ name: "fault", at: "0s", fault }] })
     return "play" in read
       ? { type: "fault", fault }
       : { error: read.problems.map(({ path, message }) => `its ${path.split(".").at(-1)} ${message}`).join("; ") }
   },
   "expect-message": (message) => (message === "" ? needs("the expected feedback") : { type: "expect", message }),
   ...Object.fromEntries(
-    ["crash", "restart", "hang", "resume", "kill", "stop", "start"].map((action): [string, Read] => [
+    ["crash", "restart", "hang", "resume", "kill", "stop", "start"].map((action): [string, ActionParser] => [
       action,
       (part) => {
         const [host = "", process = ""] = part.split("/")
@@ -93,9 +93,9 @@ export function readActions(
     if (text === "" || text.startsWith("#")) return []
     const [, word = "", rest = ""] = /^(\S+)\s*(.*)$/.exec(text) ?? []
     if (/^[\w-]+\$$/.test(word)) return [{ line: i + 1, text, type: "command", command: rest, host: word.slice(0, -1) }]
-    const read = Object.hasOwn(words, word)
-      ? words[word]?.(rest.trim(), files)
-      : { error: `unknown action ${word}; expected one of ${Object.keys(words).join(", ")}` }
+    const read = Object.hasOwn(parsers, word)
+      ? parsers[word]?.(rest.trim(), files)
+      : { error: `unknown action ${word}; expected one of ${Object.keys(parsers).join(", ")}` }
     if (read && !("error" in read)) return [{ line: i + 1, text, ...read } as Action]
     problems.push({ file, line: i + 1, field: "", message: String(read?.error) })
     return []

@@ -1,6 +1,6 @@
 import type { JsonObject } from "../../base/json.ts"
 import { minutes } from "../../base/time.ts"
-import { boot, type Stage } from "../../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../../cluster/stage.ts"
 import { readTopology } from "../../cluster/topology.ts"
 import type { Files, Lesson, Problem } from "../contract.ts"
 import { readActions, type Action } from "./actions.ts"
@@ -53,16 +53,16 @@ export function* runAttempts(
 }
 
 /** Applies the lesson's manifests in a copy of the cluster, with randomness drawn from the seed. */
-function setUp(booted: Stage, script: JsonObject, seed: number): Stage {
+function setUp(booted: HeadlessCluster, script: JsonObject, seed: number): HeadlessCluster {
   const stage = booted.fork()
-  stage.tell({ type: "play/start", script, seed })
-  if (!stage.runUntil(() => stage.play?.status !== "setting", setupTimeout))
+  stage.sendToRunner({ type: "play/start", script, seed })
+  if (!stage.runUntil(() => stage.scenarioRun?.status !== "setting", setupTimeout))
     throw new CheckFailure("the cluster is not set up after five minutes")
-  if (stage.play?.status === "broken") throw new CheckFailure(stage.play.why)
+  if (stage.scenarioRun?.status === "broken") throw new CheckFailure(stage.scenarioRun.why)
   return stage
 }
 
-function run(lesson: Lesson, stage: Stage, attempt: Attempt, observer: Observer): string {
+function run(lesson: Lesson, stage: HeadlessCluster, attempt: Attempt, observer: Observer): string {
   observer.log?.(`--- ${attempt.file || "doing nothing"}`)
   const learner = new Learner(lesson, stage, attempt.actions, observer)
   for (const action of attempt.actions) learner.do(action)

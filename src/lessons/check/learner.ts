@@ -3,12 +3,21 @@ import { formatDuration } from "../../base/duration.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Problem } from "../../base/shape/shape.ts"
 import { minutes, seconds, type Micros } from "../../base/time.ts"
-import type { CommandOptions, Stage } from "../../cluster/stage.ts"
-import { byHandPrefix } from "../../scenarios/trouble.ts"
-import type { CueView, PlayView } from "../../scenarios/view.ts"
+import type { CommandOptions, HeadlessCluster } from "../../cluster/stage.ts"
+import { manualStepPrefix } from "../../scenarios/trouble.ts"
+import type { StepView, ScenarioRunView } from "../../scenarios/view.ts"
 import type { Lesson } from "../contract.ts"
 import { filledIn } from "../expressions.ts"
-import { begin, guess, leave, told, waiting, type Effect, type Walk, type Walked } from "../walk.ts"
+import {
+  begin,
+  guess,
+  finishStep,
+  withValues,
+  waiting,
+  type Effect,
+  type LessonState,
+  type Transition,
+} from "../walk.ts"
 import type { Action } from "./actions.ts"
 import { isInCluster } from "./highlights.ts"
 import { shownCommands } from "./shown-code.ts"
@@ -37,14 +46,14 @@ export class Learner {
   readonly #lesson: Lesson
   readonly #observer: Observer
   readonly #answers: ReadonlyMap<string, string>
-  readonly #marks = new Map<string, Stage>()
+  readonly #marks = new Map<string, HeadlessCluster>()
   /** Whether each name that the lesson has highlighted was ever in the cluster. */
   readonly #highlights = new Map<string, boolean>()
-  #stage: Stage
-  #walk: Walk = { open: 0, past: {}, guesses: {}, values: {} }
+  #stage: HeadlessCluster
+  #walk: LessonState = { open: 0, past: {}, guesses: {}, values: {} }
 
   /** Answers among the `actions` are given when the lesson asks for them. */
-  constructor(lesson: Lesson, stage: Stage, actions: readonly Action[], observer: Observer) {
+  constructor(lesson: Lesson, stage: HeadlessCluster, actions: readonly Action[], observer: Observer) {
     this.#lesson = lesson
     this.#observer = observer
     this.#answers = new Map(actions.flatMap((action) => (action.type === "answer" ? [[action.id, action.choice]] : [])))
@@ -53,7 +62,7 @@ export class Learner {
   }
 
   /** The cluster of the current branch. */
-  get stage(): Stage {
+  get stage(): HeadlessCluster {
     return this.#stage
   }
 
@@ -118,7 +127,7 @@ export class Learner {
       }
       case "machine": {
         const { host, process } = action
-        return this.#stage.handle(
+        return this.#stage.sendToHost(
           host,
           process === "" ? { type: `host/${action.action}` } : { type: `process/${action.action}`, process },
         )
@@ -159,10 +168,10 @@ export class Learner {
   }
 
   #startFault(fault: JsonObject): string {
-    const manual = (): readonly CueView[] =>
-      this.#stage.play?.cues.filter(({ name }) => name.startsWith(byHandPrefix)) ?? []
+    const manual = (): readonly StepView[] =>
+      this.#stage.scenarioRun?.cues.filter(({ name }) => name.startsWith(manualStepPrefix)) ?? []
     const before = manual().length
-    this.#stage.tell({ type: "play/fault", fault })
+    this.#stage.sendToRunner({ type: "play/fault", fault })
     this.#stage.runUntil(() => manual().length > before, seconds(1))
     return manual()[before]?.problem ?? "the fault does not start"
   }
@@ -180,7 +189,7 @@ export class Learner {
     if (step?.type === "check") this.#observer.log?.(`goal ${step.goal} passed`)
     const answer = step?.type === "predict" ? this.#answers.get(step.id) : undefined
     if (answer !== undefined) this.#advance(guess(this.#lesson, this.#walk, position, answer))
-    else this.#advance(leave(this.#lesson, this.#walk, position, step?.type === "predict" ? "skipped" : "done"))
+    else this.#advance(finishStep(this.#lesson, this.#walk, position, step?.type === "predict" ? "skipped" : "done"))
   }
 
   /** Runs until the current goal is decided, and returns whether it passed. */
@@ -191,7 +200,7 @@ export class Learner {
 
   #runUntil(expression: string): boolean {
     return this.#stage.runUntil(() => {
-      const result = this.#stage.ask(expression)
+      const result = this.#stage.evaluate(expression)
       return "value" in result && result.value === true
     }, runTimeout)
   }
@@ -200,10 +209,10 @@ export class Learner {
     return waiting(this.#lesson, this.#walk)
   }
 
-  get #goal(): PlayView["goals"][number] | undefined {
+  get #goal(): ScenarioRunView["goals"][number] | undefined {
     const step = this.#lesson.steps[this.#position ?? -1]
     if (step?.type !== "check") return undefined
-    const goal = this.#stage.play?.goals.find(({ name }) => name === step.goal)
+    const goal = this.#stage.scenarioRun?.goals.find(({ name }) => name === step.goal)
     if (!goal) throw new CheckFailure(`goal ${step.goal} is not being checked`)
     return goal
   }
@@ -212,7 +221,7 @@ export class Learner {
     return new Map(Object.entries(this.#walk.values[position] ?? {}))
   }
 
-  #advance([walk, effects]: Walked): void {
+  #advance([walk, effects]: Transition): void {
     this.#walk = walk
     for (const effect of effects) this.#apply(effect)
     const spotlights = this.#lesson.steps
@@ -223,18 +232,19 @@ export class Learner {
   }
 
   #apply(effect: Effect): void {
-    if (effect.type === "answer") return this.#stage.tell({ type: "play/answer", id: effect.id, answer: effect.guess })
+    if (effect.type === "answer")
+      return this.#stage.sendToRunner({ type: "play/answer", id: effect.id, answer: effect.guess })
     if (effect.type === "mark") {
-      this.#stage.tell({ type: "play/mark", name: effect.id })
+      this.#stage.sendToRunner({ type: "play/mark", name: effect.id })
       return void this.#marks.set(effect.id, this.#stage.fork())
     }
     const values = effect.expressions.map((expression) => {
-      const result = this.#stage.ask(expression)
+      const result = this.#stage.evaluate(expression)
       if ("error" in result)
         throw new CheckFailure(`{{ ${expression} }} has no value when it is shown: ${result.error}`)
       this.#observer.log?.(`{{ ${expression} }} = ${result.text}`)
       return [expression, result.text] as const
     })
-    this.#walk = told(this.#walk, effect.step, Object.fromEntries(values))
+    this.#walk = withValues(this.#walk, effect.step, Object.fromEntries(values))
   }
 }

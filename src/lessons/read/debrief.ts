@@ -1,10 +1,10 @@
 import type { Block } from "../contract.ts"
-import { readMarkdown, whyNotRead } from "./markdown.ts"
+import { readMarkdown, findParseProblem } from "./markdown.ts"
 import { blocksOf } from "./words.ts"
 
 /** Reads a scenario's Markdown debrief. A block that lessons do not support, such as HTML, is kept as plain text. */
 export function readDebrief(text: string): readonly Block[] {
-  if (whyNotRead(text)) return [{ type: "paragraph", words: [text] }]
+  if (findParseProblem(text)) return [{ type: "paragraph", words: [text] }]
   const source = readMarkdown(text, {}, { hasValues: false })
   return source.root.children.flatMap((node): readonly Block[] => {
     const problems: string[] = []

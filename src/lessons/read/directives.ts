@@ -1,9 +1,9 @@
 import { diagramViews, type Block, type Prediction, type Step, type Template } from "../contract.ts"
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
-import { blocksOf, lineOf, wordsOf, type Complain } from "./words.ts"
+import { blocksOf, lineOf, inlinesOf, type ReportProblem } from "./words.ts"
 
 /** A step with its starting line in the file. */
-export type Placed = Step & { readonly line: number }
+export type LocatedStep = Step & { readonly line: number }
 
 /** A hint that is not yet attached to its check. */
 export interface Hint {
@@ -17,26 +17,26 @@ export interface Hint {
 type Directive = NodeOf<"containerDirective" | "leafDirective">
 
 /** The context for reading one directive. */
-interface Reading {
+interface DirectiveContext {
   readonly children: readonly Node[]
   readonly blocks: readonly Block[]
   /** An attribute's value, or "" if it is absent. A missing required attribute has already been reported. */
   readonly text: (name: string) => string
   readonly template: (name: string) => Template
-  readonly complain: Complain
+  readonly report: ReportProblem
   readonly line: number
   readonly source: Markdown
 }
 
-interface Shape {
+interface DirectiveSpec {
   /** The required attributes (`needs`) and the optional ones (`takes`). */
   readonly needs: readonly string[]
   readonly takes: readonly string[]
-  readonly read: (reading: Reading) => Step | Omit<Hint, "line">
+  readonly read: (reading: DirectiveContext) => Step | Omit<Hint, "line">
 }
 
 /** All directives, by name. */
-const shapes: Readonly<Record<string, Shape>> = {
+const directives: Readonly<Record<string, DirectiveSpec>> = {
   mark: { needs: ["id"], takes: [], read: ({ text, blocks }) => ({ type: "mark", id: text("id"), blocks }) },
   predict: { needs: ["id"], takes: ["answer", "measure", "unit"], read: readPrediction },
   run: { needs: ["until"], takes: ["speed", "id"], read: readRun },
@@ -52,15 +52,14 @@ const shapes: Readonly<Record<string, Shape>> = {
 }
 
 /** The steps and hints of a document, in order. Markdown between directives becomes text steps. */
-export function stepsIn(source: Markdown, complain: Complain): readonly (Placed | Hint)[] {
-  return source.root.children.flatMap((node): readonly (Placed | Hint)[] => {
-    if (node.type === "containerDirective" || node.type === "leafDirective")
-      return readDirective(node, source, complain)
+export function stepsIn(source: Markdown, report: ReportProblem): readonly (LocatedStep | Hint)[] {
+  return source.root.children.flatMap((node): readonly (LocatedStep | Hint)[] => {
+    if (node.type === "containerDirective" || node.type === "leafDirective") return readDirective(node, source, report)
     if (isBroken(node)) {
-      complain(lineOf(node), "invalid directive; check that its quotes and braces are closed")
+      report(lineOf(node), "invalid directive; check that its quotes and braces are closed")
       return []
     }
-    const blocks = blocksOf([node], source, complain)
+    const blocks = blocksOf([node], source, report)
     return blocks.length === 0 ? [] : [{ type: "words", blocks, line: lineOf(node) }]
   })
 }
@@ -68,36 +67,36 @@ export function stepsIn(source: Markdown, complain: Complain): readonly (Placed 
 const isBroken = (node: Node): boolean =>
   node.type === "paragraph" && node.children[0]?.type === "text" && /^::+\w*/.test(node.children[0].value)
 
-function readDirective(node: Directive, source: Markdown, complain: Complain): readonly (Placed | Hint)[] {
+function readDirective(node: Directive, source: Markdown, report: ReportProblem): readonly (LocatedStep | Hint)[] {
   const line = lineOf(node)
-  const shape = Object.hasOwn(shapes, node.name) ? shapes[node.name] : undefined
-  if (!shape) {
-    complain(line, `there is no directive ${node.name}; there are ${Object.keys(shapes).join(", ")}`)
+  const spec = Object.hasOwn(directives, node.name) ? directives[node.name] : undefined
+  if (!spec) {
+    report(line, `there is no directive ${node.name}; there are ${Object.keys(directives).join(", ")}`)
     return []
   }
-  const { needs, read } = shape
-  const takes = node.name === "hint" ? shape.takes : [...shape.takes, "view"]
+  const { needs, read } = spec
+  const takes = node.name === "hint" ? spec.takes : [...spec.takes, "view"]
   const attributes = new Map(Object.entries(node.attributes ?? {}).map(([name, value]) => [name, value ?? ""]))
   for (const name of attributes.keys())
     if (!needs.includes(name) && !takes.includes(name))
-      complain(line, `is unknown; ${node.name} takes ${[...needs, ...takes].join(", ") || "nothing"}`, name)
-  for (const name of needs) if (!attributes.get(name)) complain(line, "is missing", name)
+      report(line, `is unknown; ${node.name} takes ${[...needs, ...takes].join(", ") || "nothing"}`, name)
+  for (const name of needs) if (!attributes.get(name)) report(line, "is missing", name)
   const text = (name: string): string =>
     templateOf(attributes.get(name) ?? "", source)
       .map((part) => (typeof part === "string" ? part : part.value))
       .join("")
   const template = (name: string): Template => templateOf(attributes.get(name) ?? "", source)
   const children: readonly Node[] = node.children
-  const blocks = node.name === "predict" ? [] : blocksOf(children, source, complain)
+  const blocks = node.name === "predict" ? [] : blocksOf(children, source, report)
   const view = diagramViews.find((id) => id === text("view"))
-  if (attributes.has("view") && !view) complain(line, `must be one of ${diagramViews.join(", ")}`, "view")
-  return [{ ...read({ children, blocks, text, template, complain, line, source }), ...(view && { view }), line }]
+  if (attributes.has("view") && !view) report(line, `must be one of ${diagramViews.join(", ")}`, "view")
+  return [{ ...read({ children, blocks, text, template, report, line, source }), ...(view && { view }), line }]
 }
 
 /** A spotlight may have a button: `asks="Delete me" line="kubectl delete pod web-1"`, or `asks="Why am I here?"`. */
-function readSpotlight({ text, template, blocks, complain, line }: Reading): Step {
+function readSpotlight({ text, template, blocks, report, line }: DirectiveContext): Step {
   const words = text("asks")
-  if (words === "" && text("line") !== "") complain(line, "needs a button label in asks", "line")
+  if (words === "" && text("line") !== "") report(line, "needs a button label in asks", "line")
   return {
     type: "spotlight",
     on: template("on"),
@@ -108,39 +107,39 @@ function readSpotlight({ text, template, blocks, complain, line }: Reading): Ste
 
 const speeds = { usual: 10, max: 1_000 } as const
 
-function readRun({ text, blocks, complain, line }: Reading): Step {
+function readRun({ text, blocks, report, line }: DirectiveContext): Step {
   const speed = text("speed") === "" ? speeds.usual : Number(text("speed"))
   if (!(speed > 0 && speed <= speeds.max))
-    complain(line, `must be a number up to ${speeds.max} (times real time)`, "speed")
+    report(line, `must be a number up to ${speeds.max} (times real time)`, "speed")
   return { type: "run", ...(text("id") === "" ? {} : { id: text("id") }), until: text("until"), speed, blocks }
 }
 
 /** Reads the question and its list of choices, each in the form `- a: Its Pods are deleted`. */
-function readPrediction({ children, text, complain, line, source }: Reading): Prediction {
+function readPrediction({ children, text, report, line, source }: DirectiveContext): Prediction {
   const choices = children
     .flatMap((node) => (node.type === "list" ? node.children : []))
-    .map((item) => readChoice(item, source, complain))
+    .map((item) => readChoice(item, source, report))
   const [answer, measure, unit] = [text("answer"), text("measure"), text("unit")]
-  if ((answer === "") === (measure === "")) complain(line, "a prediction needs either an answer or a measure")
+  if ((answer === "") === (measure === "")) report(line, "a prediction needs either an answer or a measure")
   if (choices.length === 0 && (measure === "" || unit === ""))
-    complain(line, "a prediction without choices needs a measure and a unit")
+    report(line, "a prediction without choices needs a measure and a unit")
   if (choices.length > 0 && answer !== "" && !choices.some(({ id }) => id === answer))
-    complain(line, `${answer} is not one of the choices`, "answer")
+    report(line, `${answer} is not one of the choices`, "answer")
   const blocks = blocksOf(
     children.filter(({ type }) => type !== "list"),
     source,
-    complain,
+    report,
   )
   return { type: "predict", id: text("id"), blocks, choices, unit, truth: measure === "" ? answer : { value: measure } }
 }
 
-function readChoice(item: NodeOf<"listItem">, source: Markdown, complain: Complain): Prediction["choices"][number] {
+function readChoice(item: NodeOf<"listItem">, source: Markdown, report: ReportProblem): Prediction["choices"][number] {
   const [paragraph] = item.children
-  const [first, ...rest] = paragraph?.type === "paragraph" ? wordsOf(paragraph.children, source, complain) : []
+  const [first, ...rest] = paragraph?.type === "paragraph" ? inlinesOf(paragraph.children, source, report) : []
   const [, id = "", begin = ""] = /^([\w-]+):\s*(.*)$/s.exec(typeof first === "string" ? first : "") ?? []
-  if (id === "") complain(lineOf(item), "a choice must start with its id and a colon: - a: Its Pods are deleted")
+  if (id === "") report(lineOf(item), "a choice must start with its id and a colon: - a: Its Pods are deleted")
   const feedback = item.children.flatMap((node) =>
-    node.type === "blockquote" ? blocksOf(node.children, source, complain) : [],
+    node.type === "blockquote" ? blocksOf(node.children, source, report) : [],
   )
   return { id, words: begin === "" ? rest : [begin, ...rest], ...(feedback.length > 0 && { feedback }) }
 }

@@ -1,5 +1,5 @@
 import { optional, record } from "../../base/shape/record.ts"
-import { duration, oneOf, text, whole } from "../../base/shape/scalars.ts"
+import { duration, oneOf, text, integerShape } from "../../base/shape/scalars.ts"
 import { described, dictionary, list, type Shape, type Shaped } from "../../base/shape/shape.ts"
 import { topologyShape } from "../../cluster/topology.ts"
 import { diagramViews } from "../contract.ts"
@@ -9,7 +9,7 @@ const name = text({
   pattern: /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/,
   like: "a name of lower case letters, digits and hyphens",
 })
-const words = text({ max: 400 })
+const feedbackText = text({ max: 400 })
 const expression = (description: string): Shape<string> => described(`${description}, in CEL`, text({ max: 2_000 }))
 
 const goal = record({
@@ -20,11 +20,11 @@ const goal = record({
     described("The mark or scenario step at which checking starts; by default, the start of the lesson", name),
   ),
   stable: optional(described("How long the condition must hold", duration)),
-  unless: optional(list(record({ when: expression("When to show this feedback"), say: words }), { max: 20 })),
+  unless: optional(list(record({ when: expression("When to show this feedback"), say: feedbackText }), { max: 20 })),
 })
 
 /** The schema of a lesson.md's front matter. */
-export const head = record({
+export const frontMatterShape = record({
   id: described("The lesson's id; links and saved progress refer to it", name),
   title: text({ max: 100 }),
   summary: optional(described("One sentence for the course page", text({ max: 200 }))),
@@ -33,7 +33,7 @@ export const head = record({
   ),
   view: optional(described("The diagram view that the lesson starts with", oneOf(...diagramViews))),
   needs: optional(described("Lessons that should come before", list(name, { max: 10 }))),
-  minutes: described("The estimated duration", whole(1, 120)),
+  minutes: described("The estimated duration", integerShape(1, 120)),
   cluster: optional(described("The cluster's topology: {nodes: 3, zones: 3}", topologyShape)),
   scenario: optional(
     described("A scenario file in the same folder that runs during the lesson", oneOf("scenario.yaml")),
@@ -53,11 +53,11 @@ export const head = record({
   ),
   goal: optional(goal),
   goals: optional(list(goal, { max: 10 })),
-  hints: optional(described("Hints for the last goal, revealed one at a time", list(words, { max: 10 }))),
+  hints: optional(described("Hints for the last goal, revealed one at a time", list(feedbackText, { max: 10 }))),
   recap: optional(described("Predictions that come up for review after 1, 3, 7 and 21 days", list(name, { max: 5 }))),
 })
 
-export type Head = Shaped<typeof head>
+export type FrontMatter = Shaped<typeof frontMatterShape>
 
-export const goalsOf = ({ goal: one, goals = [] }: Head): readonly Shaped<typeof goal>[] =>
+export const goalsOf = ({ goal: one, goals = [] }: FrontMatter): readonly Shaped<typeof goal>[] =>
   one ? [one, ...goals] : goals

@@ -19,7 +19,7 @@ const held = new RegExp(`${before}(\\d+)${after}`)
 const limits = { depth: /^(?:[ \t]*(?:>|[-+*]|\d{1,9}[.)])){7}/, emphasisMax: 100 } as const
 
 /** Finds the first line that exceeds a limit or opens a directive inside another one; undefined if there is none. */
-export function whyNotRead(text: string): { readonly line: number; readonly message: string } | undefined {
+export function findParseProblem(text: string): { readonly line: number; readonly message: string } | undefined {
   let [opened, emphasis] = [0, 0]
   for (const [i, content] of text.split("\n").entries()) {
     const line = i + 1

@@ -1,38 +1,38 @@
 import { unreachable } from "../../base/assert.ts"
 import type { Block, Lesson } from "../contract.ts"
-import { wordsIn } from "../expressions.ts"
-import type { Hint, Placed } from "./directives.ts"
+import { inlinesIn } from "../expressions.ts"
+import type { Hint, LocatedStep } from "./directives.ts"
 import { goalsOf } from "./head.ts"
-import type { HeadRead } from "./parts.ts"
-import type { Complain } from "./words.ts"
+import type { ParsedFrontMatter } from "./parts.ts"
+import type { ReportProblem } from "./words.ts"
 
 /** The step types that every lesson must contain. */
-const musts: readonly Placed["type"][] = ["predict", "run", "explain", "check", "debrief"]
+const requiredSteps: readonly LocatedStep["type"][] = ["predict", "run", "explain", "check", "debrief"]
 
 /**
  * Checks the steps' references and that every required step type is present. Returns the steps in order, with the hints
  * attached to their checks.
  */
-export function inOrder(
-  found: readonly (Placed | Hint)[],
-  { head, lineOf }: HeadRead,
-  complain: Complain,
+export function assembleSteps(
+  found: readonly (LocatedStep | Hint)[],
+  { head, lineOf }: ParsedFrontMatter,
+  report: ReportProblem,
 ): Lesson["steps"] {
   const steps = found.filter((step) => step.type !== "hint")
   const goals = goalsOf(head)
-  for (const type of musts)
-    if (!steps.some((step) => step.type === type)) complain(1, `a lesson needs at least one :::${type}`)
-  const inHead = (field: string, message: string): void => complain(lineOf(field), message, field)
+  for (const type of requiredSteps)
+    if (!steps.some((step) => step.type === type)) report(1, `a lesson needs at least one :::${type}`)
+  const reportInFrontMatter = (field: string, message: string): void => report(lineOf(field), message, field)
   for (const { id } of goals)
     if (!steps.some((step) => step.type === "check" && step.goal === id))
-      inHead(head.goal?.id === id ? "goal" : "goals", `no :::check asks for ${id}`)
+      reportInFrontMatter(head.goal?.id === id ? "goal" : "goals", `no :::check asks for ${id}`)
   for (const id of head.recap ?? [])
     if (!steps.some((step) => step.type === "predict" && step.id === id))
-      inHead("recap", `${id} is not a prediction of this lesson`)
+      reportInFrontMatter("recap", `${id} is not a prediction of this lesson`)
   for (const step of found)
     if (step.type === "hint" && step.for !== "" && !goals.some(({ id }) => id === step.for))
-      complain(step.line, `${step.for} is not a goal in the front matter`, "for")
-  steps.forEach((step, i) => checkStep(step, steps.slice(0, i), steps.slice(i + 1), goals, complain))
+      report(step.line, `${step.for} is not a goal in the front matter`, "for")
+  steps.forEach((step, i) => checkStep(step, steps.slice(0, i), steps.slice(i + 1), goals, report))
   const lastHints = (head.hints ?? []).map((hint): readonly Block[] => [{ type: "paragraph", words: [hint] }])
   return steps.map(({ line, ...step }) =>
     step.type === "check"
@@ -45,7 +45,7 @@ export function inOrder(
 }
 
 /** The hints that name the goal, and those that follow its check and name no goal. */
-function hintsAfter(line: number, goal: string, found: readonly (Placed | Hint)[]): readonly (readonly Block[])[] {
+function hintsAfter(line: number, goal: string, found: readonly (LocatedStep | Hint)[]): readonly (readonly Block[])[] {
   const next = found.find((step) => step.type === "check" && step.line > line)?.line ?? Infinity
   return found.flatMap((step) =>
     step.type === "hint" && (step.for === goal || (step.for === "" && step.line > line && step.line < next))
@@ -55,24 +55,24 @@ function hintsAfter(line: number, goal: string, found: readonly (Placed | Hint)[
 }
 
 function checkStep(
-  step: Placed,
-  before: readonly Placed[],
-  after: readonly Placed[],
+  step: LocatedStep,
+  before: readonly LocatedStep[],
+  after: readonly LocatedStep[],
   goals: ReturnType<typeof goalsOf>,
-  complain: Complain,
+  report: ReportProblem,
 ): void {
-  const say = (message: string, field = ""): void => complain(step.line, message, field)
+  const reportOnStep = (message: string, field = ""): void => report(step.line, message, field)
   const marks = before.flatMap((each) => (each.type === "mark" ? [each.id] : []))
-  for (const word of wordsIn(step.blocks))
+  for (const word of inlinesIn(step.blocks))
     if (typeof word === "object" && "to" in word && word.to.startsWith("#") && !marks.includes(word.to.slice(1)))
-      say(`no mark ${word.to.slice(1)} comes before this link to it`)
+      reportOnStep(`no mark ${word.to.slice(1)} comes before this link to it`)
   switch (step.type) {
     case "mark":
     case "predict":
       if (before.some((each) => (each.type === "mark" || each.type === "predict") && each.id === step.id))
-        say(`${step.id} is already in use`, "id")
+        reportOnStep(`${step.id} is already in use`, "id")
       if (step.type === "predict" && !after.some((each) => each.type === "explain" && each.for === step.id))
-        say("no :::explain follows for this prediction")
+        reportOnStep("no :::explain follows for this prediction")
       return
     case "explain":
       if (
@@ -81,10 +81,11 @@ function checkStep(
             (each.type === "predict" && each.id === step.for) || (each.type === "check" && each.goal === step.for),
         )
       )
-        say(`no prediction or check ${step.for} comes before its explanation`, "for")
+        reportOnStep(`no prediction or check ${step.for} comes before its explanation`, "for")
       return
     case "check":
-      if (!goals.some(({ id }) => id === step.goal)) say(`${step.goal} is not a goal in the front matter`, "goal")
+      if (!goals.some(({ id }) => id === step.goal))
+        reportOnStep(`${step.goal} is not a goal in the front matter`, "goal")
       return
     case "words":
     case "run":

@@ -3,7 +3,7 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import { withFiles } from "../../scenarios/script/files.ts"
 import type { Files } from "../contract.ts"
 import { readMarkdown, type Node } from "./markdown.ts"
-import { frontMatterOf, partsOf } from "./parts.ts"
+import { frontMatterOf, splitLesson } from "./parts.ts"
 import { imagePathOf } from "./words.ts"
 
 /** The first document of a YAML text, or an empty mapping. */
@@ -25,7 +25,7 @@ export function lessonReferences(folder: Files): readonly string[] {
     if (/^start\/[^/]+\.ya?ml$/.test(name)) return [name]
     if (!/^lesson(\.[\w-]+)?\.md$/.test(name)) return []
     const { scenario, start = [] } = frontMatterOf(text)?.head ?? {}
-    const body = partsOf(text, () => undefined)?.body ?? ""
+    const body = splitLesson(text, () => undefined)?.body ?? ""
     return [
       name,
       ...start.map((manifest) => `start/${manifest}`),

@@ -1,15 +1,15 @@
-import { placesIn } from "../../api/yaml-places.ts"
+import { positionsIn } from "../../api/yaml-places.ts"
 import { readDocuments } from "../../api/yaml.ts"
 import { formatDuration } from "../../base/duration.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import type { Problem as FieldProblem } from "../../base/shape/shape.ts"
 import { scenarioShape } from "../../cluster/scenario-file.ts"
 import { withFiles } from "../../scenarios/script/files.ts"
-import { readPlay, type Play } from "../../scenarios/script/play.ts"
+import { readScenario, type Scenario } from "../../scenarios/script/play.ts"
 import { unquotedTemplate } from "../../scenarios/script/unquoted-template.ts"
 import type { Files, Problem, Step } from "../contract.ts"
-import { goalsOf, type Head } from "./head.ts"
-import type { HeadRead } from "./parts.ts"
+import { goalsOf, type FrontMatter } from "./head.ts"
+import type { ParsedFrontMatter } from "./parts.ts"
 
 const scenarioFile = "scenario.yaml"
 
@@ -22,11 +22,11 @@ type Problems = { readonly problems: readonly Problem[] }
 export function readScript(
   files: Files,
   file: string,
-  { head, lineOf }: HeadRead,
+  { head, lineOf }: ParsedFrontMatter,
   steps: readonly Step[],
-): { readonly script: JsonObject; readonly play: Play } | Problems {
+): { readonly script: JsonObject; readonly play: Scenario } | Problems {
   const spec = head.scenario === undefined ? {} : readSpec(files)
-  if (isWrong(spec)) return spec
+  if (hasProblems(spec)) return spec
   const goals = goalsOf(head)
   const { cluster: _, seed: __, goals: more = [], manifests = [], ...rest } = spec
   const start = Object.keys(files)
@@ -43,9 +43,9 @@ export function readScript(
     title: head.title,
     marks: steps.flatMap((step) => (step.type === "mark" ? [step.id] : [])),
     manifests: [...(manifests as readonly Json[]), ...start.map((name) => ({ name, text: files[name] ?? "" }))],
-    goals: [...goals.map(goalText), ...(more as readonly Json[])],
+    goals: [...goals.map(scriptGoalOf), ...(more as readonly Json[])],
   }
-  const read = readPlay(script)
+  const read = readScenario(script)
   if ("play" in read) return { script, play: read.play }
   return { problems: read.problems.map((problem) => locate(problem, files, file, { head, lineOf })) }
 }
@@ -55,48 +55,48 @@ export function locate(
   { path, message }: FieldProblem,
   files: Files,
   file: string,
-  { head, lineOf }: HeadRead,
+  { head, lineOf }: ParsedFrontMatter,
 ): Problem {
-  const field = fieldOfHead(head, path)
+  const field = frontMatterFieldOf(head, path)
   return field === undefined
     ? inScenario(files, { path: `spec.${path}`, message })
     : { file, line: lineOf(field), field, message }
 }
 
-const isWrong = (spec: JsonObject | Problems): spec is Problems => "problems" in spec
+const hasProblems = (spec: JsonObject | Problems): spec is Problems => "problems" in spec
 
 /** Reads the `spec` of the lesson's scenario file, which has the same schema as any scenario. */
 function readSpec(files: Files): JsonObject | Problems {
   const {
     documents: [document],
-    problem = document?.twice,
+    problem = document?.duplicate,
   } = readDocuments(files[scenarioFile] ?? "")
   if (problem) {
     const { line, message } = unquotedTemplate(files[scenarioFile] ?? "") ?? problem
     return { problems: [{ file: scenarioFile, line, field: "", message }] }
   }
   const value = document?.value ?? null
-  const misshapen = scenarioShape.problems(value, "")
-  if (misshapen.length > 0) return { problems: misshapen.map((each) => inScenario(files, each)) }
+  const schemaProblems = scenarioShape.problems(value, "")
+  if (schemaProblems.length > 0) return { problems: schemaProblems.map((each) => inScenario(files, each)) }
   return withFiles((value as { readonly spec: JsonObject }).spec, (name) => files[name])
 }
 
 const inScenario = (files: Files, { path, message }: FieldProblem): Problem => ({
   file: scenarioFile,
-  line: placesIn(files[scenarioFile] ?? "")(path).line,
+  line: positionsIn(files[scenarioFile] ?? "")(path).line,
   field: path,
   message,
 })
 
 /** Maps a path in the script to a front matter field; undefined if the path belongs to the scenario file. */
-function fieldOfHead(head: Head, path: string): string | undefined {
+function frontMatterFieldOf(head: FrontMatter, path: string): string | undefined {
   const [, index = "", field = ""] = /^goals\[(\d+)\](.*)$/.exec(path) ?? []
   if (index === "" || Number(index) >= goalsOf(head).length) return undefined
   return `${head.goal ? (index === "0" ? "goal" : `goals[${Number(index) - 1}]`) : `goals[${index}]`}${field}`
 }
 
 /** Converts a front matter goal to the script's format. */
-const goalText = ({ id, within, stable, ...rest }: ReturnType<typeof goalsOf>[number]): JsonObject =>
+const scriptGoalOf = ({ id, within, stable, ...rest }: ReturnType<typeof goalsOf>[number]): JsonObject =>
   ({
     name: id,
     ...rest,

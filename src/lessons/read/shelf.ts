@@ -1,4 +1,4 @@
-import { placesIn } from "../../api/yaml-places.ts"
+import { positionsIn } from "../../api/yaml-places.ts"
 import { readDocuments } from "../../api/yaml.ts"
 import { listAt, nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import { record } from "../../base/shape/record.ts"
@@ -15,7 +15,7 @@ const index = list(record({ title: text({ max: 100 }), lessons: list(text({ max:
  * Finds the lessons and drills in a directory and bundles each with the files that it refers to. An invalid one is
  * listed too, so that opening it shows its errors.
  */
-export function readShelf(files: Files): Library {
+export function readLibrary(files: Files): Library {
   const bundles = new Map<string, Files>()
   const missing = new Set<string>()
   const problems: Problem[] = []
@@ -82,8 +82,8 @@ function tracksIn(files: Files, problems: Problem[]): Shaped<typeof index> {
   const value = documents[0]?.value ?? []
   if (problem) problems.push({ file, line: problem.line, field: "", message: problem.message })
   for (const { path, message } of index.problems(value, ""))
-    problems.push({ file, line: placesIn(source)(path).line, field: path, message })
-  return problems.length > 0 ? [] : index.take(value)
+    problems.push({ file, line: positionsIn(source)(path).line, field: path, message })
+  return problems.length > 0 ? [] : index.parse(value)
 }
 
 function isDrill(files: Files, path: string): boolean {

@@ -1,10 +1,10 @@
-import { diagramViews, views, type Block, type CodeBlock, type Word } from "../contract.ts"
+import { diagramViews, views, type Block, type CodeBlock, type Inline } from "../contract.ts"
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
 
 /**
  * Reports a problem on a line of the file. Returns undefined, so that a caller can report and return in one statement.
  */
-export type Complain = (line: number, message: string, field?: string) => undefined
+export type ReportProblem = (line: number, message: string, field?: string) => undefined
 
 /** The maximum nesting depth of lists, quotes and inline formatting. */
 const depthMax = 6
@@ -15,23 +15,23 @@ export const imagePathOf = (url: string): string => url.replace(/^\.\//, "").rep
 export const lineOf = ({ position }: Pick<Node, "position">): number => position?.start.line ?? 1
 
 /** Converts Markdown nodes to lesson blocks. Unsupported nodes are reported and left out. */
-export function blocksOf(nodes: readonly Node[], source: Markdown, complain: Complain, depth = 0): readonly Block[] {
+export function blocksOf(nodes: readonly Node[], source: Markdown, report: ReportProblem, depth = 0): readonly Block[] {
   return nodes.flatMap((node): readonly Block[] => {
-    if (depth > depthMax) return no(complain, node, `lists and quotes can be nested at most ${depthMax} deep`)
+    if (depth > depthMax) return reject(report, node, `lists and quotes can be nested at most ${depthMax} deep`)
     switch (node.type) {
       case "paragraph":
       case "heading":
-        return [{ type: node.type, words: wordsOf(node.children, source, complain) }]
+        return [{ type: node.type, words: inlinesOf(node.children, source, report) }]
       case "list":
         return [
           {
             type: "list",
             ordered: node.ordered ?? false,
-            items: node.children.map(({ children }) => blocksOf(children, source, complain, depth + 1)),
+            items: node.children.map(({ children }) => blocksOf(children, source, report, depth + 1)),
           },
         ]
       case "blockquote":
-        return [{ type: "quote", blocks: blocksOf(node.children, source, complain, depth + 1) }]
+        return [{ type: "quote", blocks: blocksOf(node.children, source, report, depth + 1) }]
       case "code":
         return [
           {
@@ -45,24 +45,24 @@ export function blocksOf(nodes: readonly Node[], source: Markdown, complain: Com
         return [
           {
             type: "table",
-            rows: node.children.map((row) => row.children.map((cell) => wordsOf(cell.children, source, complain))),
+            rows: node.children.map((row) => row.children.map((cell) => inlinesOf(cell.children, source, report))),
           },
         ]
       default:
-        return no(complain, node, whyNot(node.type))
+        return reject(report, node, unsupportedMessage(node.type))
     }
   })
 }
 
 /** Converts inline Markdown nodes. */
-export function wordsOf(
+export function inlinesOf(
   nodes: NodeOf<"paragraph">["children"],
   source: Markdown,
-  complain: Complain,
+  report: ReportProblem,
   depth = 0,
-): readonly Word[] {
-  return nodes.flatMap((node): readonly Word[] => {
-    if (depth > depthMax) return no(complain, node, `inline formatting can be nested at most ${depthMax} deep`)
+): readonly Inline[] {
+  return nodes.flatMap((node): readonly Inline[] => {
+    if (depth > depthMax) return reject(report, node, `inline formatting can be nested at most ${depthMax} deep`)
     switch (node.type) {
       case "text":
         return templateOf(node.value, source)
@@ -72,26 +72,26 @@ export function wordsOf(
         return [{ type: "code", text: templateOf(node.value, source) }]
       case "strong":
       case "emphasis":
-        return [{ type: node.type, words: wordsOf(node.children, source, complain, depth + 1) }]
+        return [{ type: node.type, words: inlinesOf(node.children, source, report, depth + 1) }]
       case "image": {
         const path = imagePathOf(node.url)
         const data = Object.hasOwn(source.files, path) ? source.files[path] : undefined
         if (data?.startsWith("data:image/")) return [{ type: "image", source: data, alt: node.alt ?? "" }]
-        return no(
-          complain,
+        return reject(
+          report,
           node,
           `image ${path.slice(0, 60)} not found; an image must be a file in the lesson's folder`,
         )
       }
       case "link":
         if (!/^(https:\/\/|(#|glossary:)[\w-]+$)/.test(node.url) && !pageLinks.includes(node.url))
-          complain(
+          report(
             lineOf(node),
             `invalid link ${node.url.slice(0, 60)}; expected https://…, #MARK, glossary:TERM or one of ${pageLinks.join(", ")}`,
           )
-        return [{ type: "link", to: node.url, words: wordsOf(node.children, source, complain, depth + 1) }]
+        return [{ type: "link", to: node.url, words: inlinesOf(node.children, source, report, depth + 1) }]
       default:
-        return no(complain, node, whyNot(node.type))
+        return reject(report, node, unsupportedMessage(node.type))
     }
   })
 }
@@ -106,8 +106,8 @@ function codeOptions(meta: string): Pick<CodeBlock, "host" | "file" | "expects">
   return { ...(host && { host }), ...(file && { file }), ...(expects && { expects }) }
 }
 
-function no(complain: Complain, node: Node, message: string): [] {
-  complain(lineOf(node), message)
+function reject(report: ReportProblem, node: Node, message: string): [] {
+  report(lineOf(node), message)
   return []
 }
 
@@ -119,4 +119,4 @@ const reasons: Readonly<Record<string, string>> = {
   containerDirective: "a directive cannot be inside another directive or a list",
 }
 
-const whyNot = (type: string): string => reasons[type] ?? `lessons do not support ${type}`
+const unsupportedMessage = (type: string): string => reasons[type] ?? `lessons do not support ${type}`

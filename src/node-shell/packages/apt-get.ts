@@ -2,7 +2,7 @@ import { availableMinors, compareReleases, type Release } from "../../base/relea
 import { millis, seconds } from "../../base/time.ts"
 import { packageNames, repositoryOf, sourcesFolder, type PackageName } from "../../config/packages.ts"
 import { runtimePackages, type RuntimePackage } from "../../config/runtimes.ts"
-import { complain, print, readFile, readFolder } from "../../terminal/asks.ts"
+import { printError, print, readFile, readFolder } from "../../terminal/asks.ts"
 import type { ProgramArgs } from "../../terminal/machine.ts"
 import type { NetworkRun } from "../../terminal/network/asks.ts"
 import { prompt } from "../node-program.ts"
@@ -36,7 +36,7 @@ export function* aptGet({ argv }: ProgramArgs, node: NodeFacts): NetworkRun<numb
 }
 
 function* fail(message: string): NetworkRun<number> {
-  yield* complain(`E: ${message}\n`)
+  yield* printError(`E: ${message}\n`)
   return aptFailed
 }
 

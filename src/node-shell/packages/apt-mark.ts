@@ -1,5 +1,5 @@
 import { packageNames } from "../../config/packages.ts"
-import { complain, print } from "../../terminal/asks.ts"
+import { printError, print } from "../../terminal/asks.ts"
 import type { ProgramArgs } from "../../terminal/machine.ts"
 import type { NetworkRun } from "../../terminal/network/asks.ts"
 import { onNode, type NodeFacts } from "../operations.ts"
@@ -13,7 +13,7 @@ export function* aptMark({ argv: [verb, ...names] }: ProgramArgs, { packages }: 
   }
   const problem = problemOf(verb, names)
   if (problem !== undefined) {
-    yield* complain(`E: ${problem}\n`)
+    yield* printError(`E: ${problem}\n`)
     return aptFailed
   }
   const held = verb === "hold"

@@ -2,7 +2,7 @@
 import { compareReleases } from "../../base/release.ts"
 import { packageNames, repositoryOf, type PackageName } from "../../config/packages.ts"
 import { matches } from "../../shell/patterns.ts"
-import { complain, print } from "../../terminal/asks.ts"
+import { printError, print } from "../../terminal/asks.ts"
 import type { ProgramArgs } from "../../terminal/machine.ts"
 import type { NetworkRun } from "../../terminal/network/asks.ts"
 import type { NodeFacts } from "../operations.ts"
@@ -22,7 +22,7 @@ export function* aptCache({ argv: [verb, ...names] }: ProgramArgs, node: NodeFac
   const other = names.find((name) => !isPackage(name))
   if (!describe || names.length === 0 || other !== undefined) {
     const usage = "this operation is not simulated; use madison PACKAGE or policy PACKAGE"
-    yield* complain(`E: ${describe && other !== undefined ? otherPackage(other) : usage}\n`)
+    yield* printError(`E: ${describe && other !== undefined ? otherPackage(other) : usage}\n`)
     return aptFailed
   }
   for (const name of names.filter(isPackage)) yield* print(describe(name, node))
@@ -70,12 +70,12 @@ const dpkgHeader = `Desired=Unknown/Install/Remove/Purge/Hold
 /** `dpkg -l [PATTERN...]` */
 export function* dpkg({ argv: [option, ...patterns] }: ProgramArgs, { packages }: NodeFacts): NetworkRun<number> {
   if (option !== "-l" && option !== "--list") {
-    yield* complain("dpkg: only -l is simulated\n")
+    yield* printError("dpkg: only -l is simulated\n")
     return 2
   }
   const other = patterns.find((pattern) => !packageNames.some((name) => matches(pattern, name)))
   if (other !== undefined) {
-    yield* complain(`dpkg: ${otherPackage(other)}\n`)
+    yield* printError(`dpkg: ${otherPackage(other)}\n`)
     return 1
   }
   const rows = packageNames

@@ -3,11 +3,11 @@ import type { Micros } from "../../base/time.ts"
 import type { TrafficInput } from "../../traffic/flows.ts"
 
 /** The cluster capabilities that a failure impact measurement tests. */
-export const abilities = ["reads", "writes", "scheduling", "healing", "traffic", "names"] as const
-export type Ability = (typeof abilities)[number]
+export const capabilities = ["reads", "writes", "scheduling", "healing", "traffic", "names"] as const
+export type Capability = (typeof capabilities)[number]
 
 /** The message catalogue key of a finding, such as "reads/answered". */
-export type Word =
+export type FindingKey =
   | `reads/${"answered" | "failed" | "silent"}`
   | `writes/${"made" | "failed" | "silent"}`
   | `scheduling/${"placed" | "waits" | "unfit" | "unasked"}`
@@ -18,14 +18,14 @@ export type Word =
 /** Whether a capability works, and what was observed. It is "unknown" if there was nothing to test it with. */
 export interface Finding {
   readonly works: "yes" | "partly" | "no" | "unknown"
-  readonly say: Word
+  readonly say: FindingKey
   readonly about: JsonObject
 }
 
-export type Findings = Readonly<Record<Ability, Finding>>
+export type Findings = Readonly<Record<Capability, Finding>>
 
 /** An action on a machine or on one of its processes. */
-export type MachineDeed =
+export type MachineAction =
   | { readonly type: "host/crash" | "host/restart"; readonly host: string }
   | {
       readonly type: "process/stop" | "process/start" | "process/hang" | "process/resume"
@@ -34,19 +34,19 @@ export type MachineDeed =
     }
 
 /** An input that a measurement gives to the world: a command on the laptop, user traffic, or a machine action. */
-export type Deed =
+export type Action =
   | { readonly type: "line"; readonly run: string; readonly line: string; readonly stdin?: string }
   | TrafficInput
-  | MachineDeed
+  | MachineAction
 
 /** Performs the actions, then runs the simulation for `micros`. */
 export interface Step {
-  readonly deeds: readonly Deed[]
+  readonly actions: readonly Action[]
   readonly micros: Micros
 }
 
 /** Reads the state of the world after a step. */
-export interface Sight {
+export interface MeasurementReader {
   /** `key` has the form "pods/default/web". */
   object(key: string): JsonObject | undefined
   list(plural: string, namespace?: string): readonly JsonObject[]
@@ -60,4 +60,4 @@ export interface Sight {
  * A measurement yields steps and reads the world only through the reader that each step returns. The owner of the world
  * drives it.
  */
-export type Measuring<T> = Generator<Step, T, Sight>
+export type Measurement<T> = Generator<Step, T, MeasurementReader>

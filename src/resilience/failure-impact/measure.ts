@@ -1,11 +1,11 @@
 import type { JsonObject } from "../../base/json.ts"
 import { listAt, textAt } from "../../base/json-path.ts"
 import { seconds } from "../../base/time.ts"
-import type { Deed, Finding, Findings, Measuring, Sight, Word } from "./contract.ts"
-import { ownName, textOf } from "./workload.ts"
+import type { Action, Finding, Findings, Measurement, MeasurementReader, FindingKey } from "./contract.ts"
+import { workloadName, textOf } from "./workload.ts"
 
 /** How long to wait for a response, and for the replacement of a deleted Pod. */
-const patienceSeconds = 10
+const timeoutSeconds = 10
 const healingSeconds = 25
 /** Requests per second that simulated users send to a Service. */
 const rate = 10
@@ -19,22 +19,22 @@ const names: readonly string[] = [
   ...Array.from({ length: 7 }, (_, i) => `10-96-0-${i + 2}.default.pod.cluster.local:443`),
 ]
 
-const runOf = (what: string): string => `${ownName}/${what}`
+const runOf = (what: string): string => `${workloadName}/${what}`
 
 /** Tolerates every taint: the test is whether a Pod gets scheduled, not where. */
 const pod = {
   apiVersion: "v1",
   kind: "Pod",
-  metadata: { name: ownName },
+  metadata: { name: workloadName },
   spec: {
     tolerations: [{ operator: "Exists" }],
     containers: [{ name: "pause", image: "registry.k8s.io/pause:3.10.1" }],
   },
 }
 
-const flow = (id: string, target: string, perSecond = rate): Deed => ({
+const flow = (id: string, target: string, perSecond = rate): Action => ({
   type: "traffic/start",
-  id: `${ownName}-${id}`,
+  id: `${workloadName}-${id}`,
   target,
   rate: perSecond,
   path: "/",
@@ -48,73 +48,74 @@ const flow = (id: string, target: string, perSecond = rate): Deed => ({
  * `address`, a Service with Pods, and to names that have not been looked up recently. Finally it deletes a Pod and
  * waits for the replacement.
  */
-export function* measure(address: string | undefined): Measuring<Findings> {
-  const lines: readonly Deed[] = [
+export function* measure(address: string | undefined): Measurement<Findings> {
+  const lines: readonly Action[] = [
     { type: "line", run: runOf("reads"), line: "kubectl get nodes" },
-    { type: "line", run: runOf("writes"), line: `kubectl create configmap ${ownName}` },
+    { type: "line", run: runOf("writes"), line: `kubectl create configmap ${workloadName}` },
     { type: "line", run: runOf("scheduling"), line: "kubectl apply -f -", stdin: textOf([pod]) },
   ]
-  let sight = yield {
-    deeds: [
+  let reader = yield {
+    actions: [
       ...lines,
       ...names.map((name, i) => flow(`name-${i}`, name, 1)),
       ...(address === undefined ? [] : [flow("traffic", address)]),
     ],
     micros: seconds(1),
   }
-  for (let waited = 1; waited < patienceSeconds && !isSettled(sight, address !== undefined); waited++)
-    sight = yield { deeds: [], micros: seconds(1) }
+  for (let waited = 1; waited < timeoutSeconds && !isSettled(reader, address !== undefined); waited++)
+    reader = yield { actions: [], micros: seconds(1) }
   const found = {
-    reads: lineFinding(sight, "reads"),
-    writes: lineFinding(sight, "writes"),
-    scheduling: scheduled(sight),
-    traffic: served(sight),
-    names: named(sight),
+    reads: lineFinding(reader, "reads"),
+    writes: lineFinding(reader, "writes"),
+    scheduling: schedulingFinding(reader),
+    traffic: trafficFinding(reader),
+    names: dnsFinding(reader),
   }
-  return { ...found, healing: yield* heal(sight, found.writes.works === "yes") }
+  return { ...found, healing: yield* measureHealing(reader, found.writes.works === "yes") }
 }
 
-function isSettled(sight: Sight, hasDoor: boolean): boolean {
+function isSettled(reader: MeasurementReader, hasService: boolean): boolean {
   const enough = (id: string, least: number): boolean => {
-    const { answered = 0, failed = 0 } = sight.flow(`${ownName}-${id}`) ?? {}
+    const { answered = 0, failed = 0 } = reader.flow(`${workloadName}-${id}`) ?? {}
     return answered + failed >= least
   }
   return (
-    ["reads", "writes", "scheduling"].every((run) => sight.line(runOf(run))) &&
-    nodeOf(sight) !== "" &&
+    ["reads", "writes", "scheduling"].every((run) => reader.line(runOf(run))) &&
+    nodeOf(reader) !== "" &&
     names.every((_, i) => enough(`name-${i}`, 1)) &&
-    (!hasDoor || enough("traffic", requestsMin))
+    (!hasService || enough("traffic", requestsMin))
   )
 }
 
-const yes = (say: Word, about: JsonObject = {}): Finding => ({ works: "yes", say, about })
-const partly = (say: Word, about: JsonObject): Finding => ({ works: "partly", say, about })
-const no = (say: Word, about: JsonObject = {}): Finding => ({ works: "no", say, about })
-const unknown = (say: Word): Finding => ({ works: "unknown", say, about: {} })
+const yes = (key: FindingKey, params: JsonObject = {}): Finding => ({ works: "yes", say: key, about: params })
+const partly = (key: FindingKey, params: JsonObject): Finding => ({ works: "partly", say: key, about: params })
+const no = (key: FindingKey, params: JsonObject = {}): Finding => ({ works: "no", say: key, about: params })
+const unknown = (key: FindingKey): Finding => ({ works: "unknown", say: key, about: {} })
 
-function lineFinding(sight: Sight, what: "reads" | "writes"): Finding {
-  const said = sight.line(runOf(what))
-  if (!said) return no(`${what}/silent`, { seconds: patienceSeconds })
-  if (said.exit !== 0) return no(`${what}/failed`, { text: said.text.trim().split("\n").at(-1) ?? "" })
+function lineFinding(reader: MeasurementReader, what: "reads" | "writes"): Finding {
+  const result = reader.line(runOf(what))
+  if (!result) return no(`${what}/silent`, { seconds: timeoutSeconds })
+  if (result.exit !== 0) return no(`${what}/failed`, { text: result.text.trim().split("\n").at(-1) ?? "" })
   return yes(what === "reads" ? "reads/answered" : "writes/made")
 }
 
-const nodeOf = (sight: Sight): string => textAt(sight.object(`pods/default/${ownName}`), "spec", "nodeName")
+const nodeOf = (reader: MeasurementReader): string =>
+  textAt(reader.object(`pods/default/${workloadName}`), "spec", "nodeName")
 
-function scheduled(sight: Sight): Finding {
-  const made = sight.object(`pods/default/${ownName}`)
-  if (!made) return no("scheduling/unasked")
-  if (nodeOf(sight) !== "") return yes("scheduling/placed", { node: nodeOf(sight) })
-  const refused = listAt(made, "status", "conditions").find(
+function schedulingFinding(reader: MeasurementReader): Finding {
+  const created = reader.object(`pods/default/${workloadName}`)
+  if (!created) return no("scheduling/unasked")
+  if (nodeOf(reader) !== "") return yes("scheduling/placed", { node: nodeOf(reader) })
+  const unschedulable = listAt(created, "status", "conditions").find(
     (condition) => condition["type"] === "PodScheduled" && condition["status"] === "False",
   )
-  return refused
-    ? partly("scheduling/unfit", { text: textAt(refused, "message") })
-    : no("scheduling/waits", { seconds: patienceSeconds })
+  return unschedulable
+    ? partly("scheduling/unfit", { text: textAt(unschedulable, "message") })
+    : no("scheduling/waits", { seconds: timeoutSeconds })
 }
 
-function served(sight: Sight): Finding {
-  const { answered = 0, failed = 0 } = sight.flow(`${ownName}-traffic`) ?? {}
+function trafficFinding(reader: MeasurementReader): Finding {
+  const { answered = 0, failed = 0 } = reader.flow(`${workloadName}-traffic`) ?? {}
   const count = answered + failed
   if (count === 0) return unknown("traffic/nothing")
   if (failed === 0) return yes("traffic/answered", { count })
@@ -122,46 +123,46 @@ function served(sight: Sight): Finding {
 }
 
 /** Checks only whether the names resolved. The outcome of the requests is irrelevant. */
-function named(sight: Sight): Finding {
-  const asked = names
-    .flatMap((_, i) => sight.flow(`${ownName}-name-${i}`) ?? [])
+function dnsFinding(reader: MeasurementReader): Finding {
+  const queried = names
+    .flatMap((_, i) => reader.flow(`${workloadName}-name-${i}`) ?? [])
     .filter(({ answered, failed }) => answered + failed > 0)
-  const count = asked.length
-  const failed = asked.filter(({ unnamed }) => unnamed > 0).length
+  const count = queried.length
+  const failed = queried.filter(({ unnamed }) => unnamed > 0).length
   if (count === 0) return unknown("names/nothing")
   if (failed === 0) return yes("names/found", { count })
   return failed === count ? no("names/lost", { count }) : partly("names/share", { failed, count })
 }
 
 /** Deletes a Pod of a ReplicaSet and waits for its replacement. */
-function* heal(before: Sight, writes: boolean): Measuring<Finding> {
+function* measureHealing(before: MeasurementReader, writes: boolean): Measurement<Finding> {
   if (!writes) return no("healing/unasked")
   const victim = victimOf(before)
   if (!victim) return unknown("healing/nothing")
   const { name, namespace, owner } = victim
   const known = new Set(before.list("pods", namespace).map(uidOf))
-  let sight = yield {
-    deeds: [{ type: "line", run: runOf("healing"), line: `kubectl delete pod ${name} -n ${namespace} --wait=false` }],
+  let reader = yield {
+    actions: [{ type: "line", run: runOf("healing"), line: `kubectl delete pod ${name} -n ${namespace} --wait=false` }],
     micros: seconds(1),
   }
-  const others = (): readonly JsonObject[] =>
-    sight.list("pods", namespace).filter((each) => ownerOf(each) === owner && !known.has(uidOf(each)))
+  const replacements = (): readonly JsonObject[] =>
+    reader.list("pods", namespace).filter((each) => ownerOf(each) === owner && !known.has(uidOf(each)))
   for (let waited = 1; waited < healingSeconds; waited++) {
-    if (others().some(isReady)) return yes("healing/replaced", { name, seconds: waited })
-    sight = yield { deeds: [], micros: seconds(1) }
+    if (replacements().some(isReady)) return yes("healing/replaced", { name, seconds: waited })
+    reader = yield { actions: [], micros: seconds(1) }
   }
-  return no(others().length > 0 ? "healing/unready" : "healing/missing", { name, seconds: healingSeconds })
+  return no(replacements().length > 0 ? "healing/unready" : "healing/missing", { name, seconds: healingSeconds })
 }
 
 /**
  * Picks a ready Pod of a ReplicaSet. Prefers the measurement's own Pods, then the learner's, then those in kube-system.
  */
 function victimOf(
-  sight: Sight,
+  reader: MeasurementReader,
 ): { readonly name: string; readonly namespace: string; readonly owner: string } | undefined {
-  const candidates = sight.list("pods").filter((each) => ownerOf(each) !== "" && isReady(each))
+  const candidates = reader.list("pods").filter((each) => ownerOf(each) !== "" && isReady(each))
   const rankOf = (each: JsonObject): number =>
-    textAt(each, "metadata", "name").startsWith(`${ownName}-`)
+    textAt(each, "metadata", "name").startsWith(`${workloadName}-`)
       ? 0
       : textAt(each, "metadata", "namespace") === "kube-system"
         ? 2

@@ -1,6 +1,6 @@
 import { seconds, type Micros } from "../../base/time.ts"
 import type { Component as PlanePart } from "../../config/kubeadm/settings.ts"
-import type { MachineDeed } from "./contract.ts"
+import type { MachineAction } from "./contract.ts"
 
 /** The state of a machine and its processes. */
 interface Machine {
@@ -11,64 +11,70 @@ interface Machine {
 }
 
 /** The outage of one component or node, with the actions that cause it and those that end it. */
-export interface Part {
+export interface Outage {
   readonly name: string
   /** The machine that the component runs on; empty if there are several. */
   readonly host: string
   readonly how: "stopped" | "hung" | "down"
   /** How long the outage lasts before the measurement: either briefly, or until the cluster has detected it. */
   readonly micros: Micros
-  readonly ends: readonly MachineDeed[]
-  readonly mends: readonly MachineDeed[]
+  readonly failActions: readonly MachineAction[]
+  readonly recoverActions: readonly MachineAction[]
 }
 
-const soon = seconds(3)
+const shortOutage = seconds(3)
 /** By then an unresponsive node is NotReady and receives no more traffic. */
-const noticed = seconds(75)
+const detectedOutage = seconds(75)
 
-const planeParts: readonly PlanePart[] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
+const controlPlaneComponents: readonly PlanePart[] = [
+  "etcd",
+  "kube-apiserver",
+  "kube-controller-manager",
+  "kube-scheduler",
+]
 
 /**
  * The outages to test one at a time: each component of the first control plane node, a worker's components, that worker
  * itself, and DNS.
  */
-export function partsOf(machines: readonly Machine[]): readonly Part[] {
+export function outagesOf(machines: readonly Machine[]): readonly Outage[] {
   const plane = machines.find(({ role }) => role === "control-plane")
   const node = machines.find(({ role, condition }) => role === "worker" && condition === "up")
   const runs = (machine: Machine | undefined, name: string): machine is Machine =>
     machine?.processes.some((each) => each.name === name && each.condition === "running") ?? false
-  const stopped = (machine: Machine | undefined, names: readonly string[], micros: Micros): readonly Part[] =>
-    names.flatMap((name) => (runs(machine, name) ? [partOf(name, "stopped", [machine.name], micros)] : []))
+  const stopped = (machine: Machine | undefined, names: readonly string[], micros: Micros): readonly Outage[] =>
+    names.flatMap((name) => (runs(machine, name) ? [outageOf(name, "stopped", [machine.name], micros)] : []))
   const dns = machines.flatMap((machine) => (runs(machine, "coredns") ? [machine.name] : []))
   return [
-    ...stopped(plane, planeParts, soon),
-    ...stopped(node, ["kubelet", "containerd"], noticed),
-    ...(runs(node, "kube-proxy") ? [partOf("kube-proxy", "hung", [node.name], noticed)] : []),
+    ...stopped(plane, controlPlaneComponents, shortOutage),
+    ...stopped(node, ["kubelet", "containerd"], detectedOutage),
+    ...(runs(node, "kube-proxy") ? [outageOf("kube-proxy", "hung", [node.name], detectedOutage)] : []),
     ...(node
-      ? [soon, noticed].map((micros): Part => ({
+      ? [shortOutage, detectedOutage].map((micros): Outage => ({
           name: node.name,
           host: "",
           how: "down",
           micros,
-          ends: [{ type: "host/crash", host: node.name }],
-          mends: [{ type: "host/restart", host: node.name }],
+          failActions: [{ type: "host/crash", host: node.name }],
+          recoverActions: [{ type: "host/restart", host: node.name }],
         }))
       : []),
-    ...(dns.length > 0 ? [partOf("coredns", "hung", dns, soon)] : []),
+    ...(dns.length > 0 ? [outageOf("coredns", "hung", dns, shortOutage)] : []),
   ]
 }
 
 /** A process that the kubelet would restart cannot be stopped, so it is frozen instead. */
-function partOf(process: string, how: "stopped" | "hung", hosts: readonly string[], micros: Micros): Part {
-  const [end, mend] =
+function outageOf(process: string, how: "stopped" | "hung", hosts: readonly string[], micros: Micros): Outage {
+  const [fail, recover] =
     how === "stopped" ? (["process/stop", "process/start"] as const) : (["process/hang", "process/resume"] as const)
-  const on = (type: typeof end | typeof mend): readonly MachineDeed[] => hosts.map((host) => ({ type, host, process }))
+  const on = (type: typeof fail | typeof recover): readonly MachineAction[] =>
+    hosts.map((host) => ({ type, host, process }))
   return {
     name: process,
     host: hosts.length === 1 ? (hosts[0] ?? "") : "",
     how,
     micros,
-    ends: on(end),
-    mends: on(mend),
+    failActions: on(fail),
+    recoverActions: on(recover),
   }
 }

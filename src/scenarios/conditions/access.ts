@@ -19,9 +19,9 @@ import { asText, type Vocabulary } from "../../cel/compile.ts"
 import { listOf } from "../../cel/types.ts"
 import { NoValue } from "../../cel/values.ts"
 import { etcdDown, kindOf } from "./objects.ts"
-import type { Scene } from "./scene.ts"
+import type { EvalContext } from "./scene.ts"
 
-function policyIn({ sight: { store } }: Scene): Policy {
+function policyIn({ reader: { store } }: EvalContext): Policy {
   if (!store) throw new NoValue(etcdDown)
   const list = (name: string) => {
     const kind = kindOf(store, name)
@@ -68,12 +68,12 @@ function addedPermissions(policy: Policy, user: Identity, namespace: string): re
   return [...new Set(rulesOf(added).flatMap(breakDown).map(permissionText))].sort()
 }
 
-export const accessFunctions: Vocabulary<Scene>["functions"] = {
+export const accessFunctions: Vocabulary<EvalContext>["functions"] = {
   can: {
     takes: ["string", "string", "string", "string"],
     optional: 1,
     gives: "bool",
-    run(scene, user = "", verb = "", target = "", namespace = "default") {
+    run(evalContext, user = "", verb = "", target = "", namespace = "default") {
       const [, resource = "", apiGroup = "", subresource = ""] =
         /^([^./]*)\.?([^/]*)\/?(.*)$/.exec(asText(target)) ?? []
       const action = resourceAction({
@@ -83,14 +83,15 @@ export const accessFunctions: Vocabulary<Scene>["functions"] = {
         subresource,
         namespace: asText(namespace),
       })
-      return findGrant(policyIn(scene), userNamed(asText(user)), action) !== undefined
+      return findGrant(policyIn(evalContext), userNamed(asText(user)), action) !== undefined
     },
   },
   permissions: {
     takes: ["string", "string"],
     optional: 1,
     gives: listOf("string"),
-    run: (scene, name = "", namespace = "default") => permissionsIn(policyIn(scene))(asText(namespace))(asText(name)),
+    run: (evalContext, name = "", namespace = "default") =>
+      permissionsIn(policyIn(evalContext))(asText(namespace))(asText(name)),
   },
   selects: {
     takes: ["dyn", "dyn"],

@@ -1,5 +1,5 @@
 import { instant, parseInstant } from "../../base/instant.ts"
-import { defining } from "../../api/custom-resources/definition-lifecycle.ts"
+import { crdLifecycle } from "../../api/custom-resources/definition-lifecycle.ts"
 import { parseLabelSelector } from "../../api/label-parser.ts"
 import { matches } from "../../api/selectors.ts"
 import type { Kind } from "../../api/kind.ts"
@@ -14,7 +14,7 @@ import { listAt, numberAt, text, textAt } from "../../base/json-path.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import { derived } from "../../base/memo.ts"
 import { NoValue } from "../../cel/values.ts"
-import type { StoreSight } from "./sight.ts"
+import type { EtcdReader } from "./sight.ts"
 
 /** The shorthand fields that conditions can read on an object, besides the full `object`. */
 interface Facts {
@@ -42,10 +42,10 @@ export const kinds = {
 /** The error of an expression that reads objects while etcd is down. */
 export const etcdDown = "objects cannot be read while etcd is down"
 
-const registryWith = derived((definition: ApiObject) => defining.extend(builtinRegistry, [definition]))
+const registryWith = derived((definition: ApiObject) => crdLifecycle.extend(builtinRegistry, [definition]))
 
 /** A built-in or custom kind, by any name that kubectl accepts: "Deployment", "deploy", "deployments.apps". */
-export function kindOf(store: StoreSight, name: string): Kind | NoValue {
+export function kindOf(store: EtcdReader, name: string): Kind | NoValue {
   const lower = name.toLowerCase()
   const kind =
     builtinRegistry.byName(lower) ??
@@ -189,13 +189,13 @@ export const endpointsType: RecordType = {
 export function endpointsOf(slices: readonly ApiObject[], service: string): { readonly [field: string]: Json } {
   const own = slices.filter(({ metadata }) => metadata.labels?.["kubernetes.io/service-name"] === service)
   const endpoints = own.flatMap((slice) => listAt(slice as unknown as JsonObject, "endpoints"))
-  const are = (name: string, otherwise: boolean): readonly JsonObject[] =>
+  const withCondition = (name: string, otherwise: boolean): readonly JsonObject[] =>
     endpoints.filter(({ conditions }) => ((conditions as JsonObject | undefined)?.[name] ?? otherwise) === true)
-  const ready = are("ready", true)
+  const ready = withCondition("ready", true)
   return {
     ready: ready.length,
-    serving: are("serving", true).length,
-    terminating: are("terminating", false).length,
+    serving: withCondition("serving", true).length,
+    terminating: withCondition("terminating", false).length,
     addresses: ready.flatMap(({ addresses }) =>
       Array.isArray(addresses) ? (addresses as readonly string[]).slice(0, 1) : [],
     ),

@@ -7,7 +7,7 @@ import { asText, type Vocabulary, type VocabularyFunction } from "../../cel/comp
 import { NoValue } from "../../cel/values.ts"
 import type { AgentTask, ContainerRef } from "../agent-protocol.ts"
 import { etcdDown, kinds, podFacts, selected } from "./objects.ts"
-import type { Scene } from "./scene.ts"
+import type { EvalContext } from "./scene.ts"
 
 /** The error of an expression that waits for the first result of a sample. */
 export const samplePending = "the file, log or probe has not been read yet"
@@ -18,11 +18,11 @@ interface Source {
 }
 
 /** Resolves "laptop", "node/NAME", or a Pod's name or selector with an optional ":CONTAINER". */
-function sourceOf(scene: Scene, source: string, namespace: string): Source {
+function sourceOf(evalContext: EvalContext, source: string, namespace: string): Source {
   if (source === "laptop") return { machine: source }
   if (source.startsWith("node/")) return { machine: source.slice("node/".length) }
   const [reference = "", container] = source.replace(/^pod\//, "").split(":")
-  const pod = podOf(scene, reference, namespace)
+  const pod = podOf(evalContext, reference, namespace)
   const machine = textAt(pod, "spec", "nodeName")
   if (machine === "") throw new NoValue(`Pod ${textAt(pod, "metadata", "name")} is not scheduled`)
   const uid = textAt(pod, "metadata", "annotations", mirrorAnnotation) || textAt(pod, "metadata", "uid")
@@ -30,7 +30,7 @@ function sourceOf(scene: Scene, source: string, namespace: string): Source {
 }
 
 /** Among several matches it prefers a Pod that is ready and not terminating, as `kubectl exec deployment/NAME` does. */
-function podOf({ sight: { store } }: Scene, reference: string, namespace: string): JsonObject {
+function podOf({ reader: { store } }: EvalContext, reference: string, namespace: string): JsonObject {
   if (!store) throw new NoValue(etcdDown)
   const all = store.objects(kinds.pods, namespace)
   const matching = /[=(!]/.test(reference)
@@ -44,14 +44,14 @@ function podOf({ sight: { store } }: Scene, reference: string, namespace: string
   return pod
 }
 
-function read(scene: Scene, machine: string, task: AgentTask): Json {
-  const result = scene.sample(machine, task) ?? { error: samplePending }
+function read(evalContext: EvalContext, machine: string, task: AgentTask): Json {
+  const result = evalContext.sample(machine, task) ?? { error: samplePending }
   if ("error" in result) throw new NoValue(result.error)
   return result.value
 }
 
 function probe(
-  scene: Scene,
+  evalContext: EvalContext,
   { machine, ...from }: Source,
   url: string,
   defaultPath: string,
@@ -59,7 +59,7 @@ function probe(
 ): JsonObject {
   const [, host, port = "80", path = defaultPath] = /^(?:http:\/\/)?([\w.-]+)(?::(\d{1,5}))?(\/.*)?$/.exec(url) ?? []
   if (host === undefined) throw new NoValue(`cannot probe ${url}: use HOST:PORT or an http:// URL`)
-  return read(scene, machine, {
+  return read(evalContext, machine, {
     type: "probe",
     ...from,
     host,
@@ -70,46 +70,46 @@ function probe(
 }
 
 const withStrings =
-  (run: (scene: Scene, ...taken: readonly string[]) => Json): VocabularyFunction<Scene>["run"] =>
-  (scene, ...taken) =>
-    run(scene, ...taken.map(asText))
+  (run: (evalContext: EvalContext, ...taken: readonly string[]) => Json): VocabularyFunction<EvalContext>["run"] =>
+  (evalContext, ...taken) =>
+    run(evalContext, ...taken.map(asText))
 
 /** Their results change without a write to etcd. */
-export const sampledFunctions: Vocabulary<Scene>["functions"] = {
+export const sampledFunctions: Vocabulary<EvalContext>["functions"] = {
   file: {
     takes: ["string", "string", "string"],
     optional: 1,
     gives: { name: "file", fields: { exists: "bool", text: "string" } },
-    run: withStrings((scene, source = "", path = "", namespace = "default") => {
-      const { machine, ...from } = sourceOf(scene, source, namespace)
-      return read(scene, machine, { type: "file", ...from, path })
+    run: withStrings((evalContext, source = "", path = "", namespace = "default") => {
+      const { machine, ...from } = sourceOf(evalContext, source, namespace)
+      return read(evalContext, machine, { type: "file", ...from, path })
     }),
   },
   logs: {
     takes: ["string", "string"],
     optional: 1,
     gives: "string",
-    run: withStrings((scene, source = "", namespace = "default") => {
-      const { machine, container } = sourceOf(scene, source, namespace)
+    run: withStrings((evalContext, source = "", namespace = "default") => {
+      const { machine, container } = sourceOf(evalContext, source, namespace)
       if (!container) throw new NoValue(`logs() takes a Pod, not ${source}`)
-      return read(scene, machine, { type: "logs", container })
+      return read(evalContext, machine, { type: "logs", container })
     }),
   },
   http: {
     takes: ["string", "string", "string", "string"],
     optional: 2,
     gives: { name: "response", fields: { ok: "bool", status: "int", body: "string", error: "string" } },
-    run: withStrings((scene, source = "", url = "", namespace = "default", hostHeader = "") =>
-      probe(scene, sourceOf(scene, source, namespace), url, "/", hostHeader),
+    run: withStrings((evalContext, source = "", url = "", namespace = "default", hostHeader = "") =>
+      probe(evalContext, sourceOf(evalContext, source, namespace), url, "/", hostHeader),
     ),
   },
   reaches: {
     takes: ["string", "string", "string"],
     optional: 1,
     gives: "bool",
-    run: withStrings((scene, source = "", url = "", namespace = "default") => {
+    run: withStrings((evalContext, source = "", url = "", namespace = "default") => {
       const defaultPath = url.startsWith("http://") ? "/" : ""
-      return probe(scene, sourceOf(scene, source, namespace), url, defaultPath)["ok"] === true
+      return probe(evalContext, sourceOf(evalContext, source, namespace), url, defaultPath)["ok"] === true
     }),
   },
 }

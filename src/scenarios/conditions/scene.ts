@@ -1,17 +1,17 @@
 import type { Json } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
 import type { AgentResult, AgentTask } from "../agent-protocol.ts"
-import type { Sight } from "./sight.ts"
+import type { ClusterReader } from "./sight.ts"
 
 /** Everything that a condition can read: the cluster, and the state of the scenario run. */
-export interface Scene {
-  readonly sight: Sight
+export interface EvalContext {
+  readonly reader: ClusterReader
   /** When the scenario's clock started. */
   readonly startedAt: Micros
   /** The time of a mark or a timeline step. */
-  readonly momentOf: (name: string) => Micros | undefined
+  readonly timeOf: (name: string) => Micros | undefined
   readonly answerTo: (id: string) => string | undefined
-  readonly traffic: (flow: string) => TrafficSight | undefined
+  readonly traffic: (flow: string) => TrafficStats | undefined
   /** Called with a description of each selector, and whether it matched anything. */
   readonly onSelect?: (sought: string, found: boolean) => void
   /** The latest result of a task on a machine; undefined while the first one is pending. */
@@ -21,10 +21,10 @@ export interface Scene {
 }
 
 /** The request counts of a traffic flow since it began, or since the last mark. */
-export interface TrafficSight {
+export interface TrafficStats {
   readonly sent: number
   readonly succeeded: number
   readonly failed: number
   /** The response latency at a percentile given in thousandths; 0 without responses. */
-  readonly within: (permille: number) => Micros
+  readonly latencyAt: (permille: number) => Micros
 }

@@ -5,26 +5,26 @@ import type { FlowState } from "../../traffic/memory.ts"
 import type { AgentResult, ReadTask } from "../agent-protocol.ts"
 
 /** A global, read-only view of the cluster, which no simulated component has. `cluster/` implements it. */
-export interface Sight {
+export interface ClusterReader {
   readonly now: Micros
   readonly epochMicros: number
   /** Undefined while no etcd member is running with its log replayed. The cluster's objects cannot be read then. */
-  readonly store: StoreSight | undefined
+  readonly store: EtcdReader | undefined
   /** The request counts of user traffic, by flow; undefined while the users' machine is down. */
-  readonly traffic: Readonly<Record<string, Counted>> | undefined
+  readonly traffic: Readonly<Record<string, FlowCounters>> | undefined
   /** Reads a machine at once. Only observers outside the simulation can, and only within their shard. */
   readonly read?: (machine: string, task: ReadTask) => AgentResult | undefined
 }
 
-export type Counted = Pick<FlowState, "sent" | "answered" | "failed" | "latencies">
+export type FlowCounters = Pick<FlowState, "sent" | "answered" | "failed" | "latencies">
 
-export interface StoreSight {
+export interface EtcdReader {
   /** Increases with every write. */
   readonly revision: number
   /** The etcd key prefix of a kind or of one of its namespaces, or the key of one object. */
-  placeOf(kind: Kind, namespace?: string, name?: string): string
+  keyOf(kind: Kind, namespace?: string, name?: string): string
   /** Whether anything under these key prefixes was written after the revision `after`. */
-  hasNews(after: number, places: readonly string[]): boolean
+  hasChangesSince(after: number, prefixes: readonly string[]): boolean
   readonly term: number
   /** The leader's name; "" while there is none. */
   readonly leader: string

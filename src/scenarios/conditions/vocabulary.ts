@@ -25,8 +25,8 @@ import {
 } from "./objects.ts"
 import { accessFunctions } from "./access.ts"
 import { sampledFunctions } from "./sampled.ts"
-import type { Scene } from "./scene.ts"
-import type { StoreSight } from "./sight.ts"
+import type { EvalContext } from "./scene.ts"
+import type { EtcdReader } from "./sight.ts"
 
 /** The cluster's timing constants, as variables. Lesson texts read their values from here. */
 const settings: Readonly<Record<string, Micros>> = {
@@ -47,12 +47,12 @@ const etcdType: RecordType = {
 }
 
 /** Wraps a function that reads etcd. It has no value while etcd is down. */
-const stored =
+const fromEtcd =
   (
-    ask: (store: StoreSight, now: number, ...taken: readonly string[]) => Json | NoValue,
-  ): VocabularyFunction<Scene>["run"] =>
-  ({ sight: { store, now, epochMicros } }, ...taken) =>
-    store ? ask(store, epochMicros + now, ...taken.map(asText)) : new NoValue(etcdDown)
+    read: (store: EtcdReader, now: number, ...args: readonly string[]) => Json | NoValue,
+  ): VocabularyFunction<EvalContext>["run"] =>
+  ({ reader: { store, now, epochMicros } }, ...args) =>
+    store ? read(store, epochMicros + now, ...args.map(asText)) : new NoValue(etcdDown)
 
 const json = (object: ApiObject): JsonObject => object as unknown as JsonObject
 
@@ -61,7 +61,7 @@ const scopeOf = (namespace: string): string | undefined => (namespace === "*" ? 
 
 /** The objects of a kind that match a selector. */
 function select(
-  { sight: { store }, onSelect }: Scene,
+  { reader: { store }, onSelect }: EvalContext,
   kindName: string,
   selector: string,
   namespace: string,
@@ -79,8 +79,8 @@ function select(
   return objects
 }
 
-const found = (
-  store: StoreSight,
+const findObject = (
+  store: EtcdReader,
   name: string,
   object: string,
   namespace = "default",
@@ -89,7 +89,7 @@ const found = (
   return kind instanceof NoValue ? kind : store.object(kind, object, namespace)
 }
 
-const functions: Vocabulary<Scene>["functions"] = {
+const functions: Vocabulary<EvalContext>["functions"] = {
   ...sampledFunctions,
   amount: {
     takes: ["string"],
@@ -104,20 +104,20 @@ const functions: Vocabulary<Scene>["functions"] = {
     takes: ["string", "string", "string"],
     optional: 2,
     gives: listOf("dyn"),
-    run: (scene, kind = "", selector = "", namespace = "default") =>
-      select(scene, asText(kind), asText(selector), asText(namespace)).map((object) => withZeros(object)),
+    run: (evalContext, kind = "", selector = "", namespace = "default") =>
+      select(evalContext, asText(kind), asText(selector), asText(namespace)).map((object) => withZeros(object)),
   },
   pods: {
     takes: ["string", "string"],
     optional: 2,
     gives: listOf(podFacts.type),
-    run: (scene, selector = "", namespace = "default") =>
-      select(scene, "pods", asText(selector), asText(namespace)).map((pod) => podFacts.of(json(pod), 0)),
+    run: (evalContext, selector = "", namespace = "default") =>
+      select(evalContext, "pods", asText(selector), asText(namespace)).map((pod) => podFacts.of(json(pod), 0)),
   },
   nodes: {
     takes: [],
     gives: listOf(nodeFacts.type),
-    run: stored((store, now) =>
+    run: fromEtcd((store, now) =>
       store
         .objects(kinds.nodes)
         .filter(isWorker)
@@ -127,7 +127,7 @@ const functions: Vocabulary<Scene>["functions"] = {
   node: {
     takes: ["string"],
     gives: nodeFacts.type,
-    run: stored((store, now, name = "") => {
+    run: fromEtcd((store, now, name = "") => {
       const node = store.object(kinds.nodes, name, "")
       return node ? nodeFacts.of(json(node), now) : new NoValue(`there is no node ${name}`)
     }),
@@ -136,8 +136,8 @@ const functions: Vocabulary<Scene>["functions"] = {
     takes: ["string", "string", "string"],
     optional: 1,
     gives: "dyn",
-    run: stored((store, _, kind = "", name = "", namespace) => {
-      const object = found(store, kind, name, namespace)
+    run: fromEtcd((store, _, kind = "", name = "", namespace) => {
+      const object = findObject(store, kind, name, namespace)
       return object === undefined
         ? new NoValue(`there is no ${kind} ${name}`)
         : object instanceof NoValue
@@ -149,8 +149,8 @@ const functions: Vocabulary<Scene>["functions"] = {
     takes: ["string", "string", "string"],
     optional: 1,
     gives: "bool",
-    run: stored((store, _, kind = "", name = "", namespace) => {
-      const object = found(store, kind, name, namespace)
+    run: fromEtcd((store, _, kind = "", name = "", namespace) => {
+      const object = findObject(store, kind, name, namespace)
       return object instanceof NoValue ? object : object !== undefined
     }),
   },
@@ -158,7 +158,7 @@ const functions: Vocabulary<Scene>["functions"] = {
     takes: ["string", "string"],
     optional: 1,
     gives: endpointsType,
-    run: ({ sight: { store }, onSelect }, name = "", scope = "default") => {
+    run: ({ reader: { store }, onSelect }, name = "", scope = "default") => {
       if (!store) return new NoValue(etcdDown)
       const [service, namespace] = [asText(name), asText(scope)]
       onSelect?.(
@@ -171,7 +171,7 @@ const functions: Vocabulary<Scene>["functions"] = {
   lease: {
     takes: ["string"],
     gives: leaseFacts.type,
-    run: stored((store, now, node = "") => {
+    run: fromEtcd((store, now, node = "") => {
       const lease = store.object(kinds.leases, node, "kube-node-lease")
       return lease ? leaseFacts.of(json(lease), now) : new NoValue(`there is no Lease for node ${node}`)
     }),
@@ -179,7 +179,7 @@ const functions: Vocabulary<Scene>["functions"] = {
   etcd: {
     takes: [],
     gives: etcdType,
-    run: ({ sight: { store } }) => ({
+    run: ({ reader: { store } }) => ({
       members: store?.members ?? 0,
       healthy: store?.healthy ?? 0,
       leader: store?.leader ?? "",
@@ -190,7 +190,7 @@ const functions: Vocabulary<Scene>["functions"] = {
   events: {
     takes: ["string"],
     gives: listOf(eventFacts.type),
-    run: stored((store, now, reason = "") =>
+    run: fromEtcd((store, now, reason = "") =>
       store
         .objects(kinds.events)
         .map((event) => eventFacts.of(json(event), now))
@@ -204,7 +204,7 @@ const functions: Vocabulary<Scene>["functions"] = {
       const name = asText(flowName)
       const flow = traffic(name)
       if (!flow) return new NoValue(`no traffic named ${name} has started`)
-      const { sent, succeeded, failed, within } = flow
+      const { sent, succeeded, failed, latencyAt } = flow
       const success = succeeded + failed === 0 ? 1 : succeeded / (succeeded + failed)
       // Getters, so that percentiles are computed only when they are read.
       return {
@@ -213,10 +213,10 @@ const functions: Vocabulary<Scene>["functions"] = {
         failed,
         success,
         get p50() {
-          return within(500)
+          return latencyAt(500)
         },
         get p99() {
-          return within(990)
+          return latencyAt(990)
         },
       }
     },
@@ -225,9 +225,9 @@ const functions: Vocabulary<Scene>["functions"] = {
   since: {
     takes: ["dyn"],
     gives: "duration",
-    run: ({ sight: { now }, startedAt, momentOf }, mark = "") => {
-      const moment = typeof mark === "number" ? startedAt + mark : momentOf(asText(mark))
-      return moment === undefined ? new NoValue(`step or mark ${asText(mark)} has not been reached`) : now - moment
+    run: ({ reader: { now }, startedAt, timeOf }, mark = "") => {
+      const time = typeof mark === "number" ? startedAt + mark : timeOf(asText(mark))
+      return time === undefined ? new NoValue(`step or mark ${asText(mark)} has not been reached`) : now - time
     },
   },
 }
@@ -240,7 +240,10 @@ const isWorker = ({ metadata }: ApiObject): boolean =>
  * The variables and functions that a scenario's expressions can use. They include its parameters and its marks, whose
  * value is their time since the start.
  */
-export const vocabularyOf = (params: Readonly<Record<string, Type>>, marks: readonly string[]): Vocabulary<Scene> => ({
+export const vocabularyOf = (
+  params: Readonly<Record<string, Type>>,
+  marks: readonly string[],
+): Vocabulary<EvalContext> => ({
   variables: {
     ...Object.fromEntries(marks.map((name) => [name, "duration" as const])),
     ...params,
@@ -252,11 +255,11 @@ export const vocabularyOf = (params: Readonly<Record<string, Type>>, marks: read
 
 /** Looks up a variable's value in an evaluation context. */
 export const valueIn =
-  ({ sight: { now }, startedAt, momentOf, params }: Scene) =>
+  ({ reader: { now }, startedAt, timeOf, params }: EvalContext) =>
   (name: string): Json | undefined => {
     if (name === "elapsed") return now - startedAt
     if (Object.hasOwn(settings, name)) return settings[name]
     if (Object.hasOwn(params, name)) return params[name]
-    const moment = momentOf(name)
-    return moment === undefined ? undefined : moment - startedAt
+    const time = timeOf(name)
+    return time === undefined ? undefined : time - startedAt
   }

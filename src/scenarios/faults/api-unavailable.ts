@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Stops every API server. Running workloads continue, but nothing can read or change the cluster's state. */
@@ -7,7 +7,7 @@ export const apiUnavailable: MachineFault = {
   roles: ["control-plane"],
   everywhere: true,
   unit: "kube-apiserver",
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "process/stop", process: "kube-apiserver" }),
   end: ({ machines }) => toHosts(machines, { type: "process/start", process: "kube-apiserver" }),
 }

@@ -1,7 +1,7 @@
 import type { Shaped } from "../../base/shape/shape.ts"
-import { rule, unrule } from "./deeds.ts"
+import { addRule, removeRule } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
-import { everybody, oneWaySettings } from "./links.ts"
+import { allHosts, oneWaySettings } from "./links.ts"
 
 /** Drops packets in one direction only: either those that the machines send, or those that they receive. */
 export const asymmetricPartition: MachineFault<Shaped<typeof oneWaySettings>> = {
@@ -9,7 +9,7 @@ export const asymmetricPartition: MachineFault<Shaped<typeof oneWaySettings>> = 
   roles: ["worker", "control-plane", "etcd"],
   silences: true,
   settings: oneWaySettings,
-  begin: (stage, { to = everybody, loses = "sent" }) =>
-    rule(stage, to, { oneWay: true, effect: { type: "partition" } }, loses),
-  end: unrule,
+  begin: (scope, { to = allHosts, loses = "sent" }) =>
+    addRule(scope, to, { oneWay: true, effect: { type: "partition" } }, loses),
+  end: removeRule,
 }

@@ -4,7 +4,7 @@ import { list, type Shaped } from "../../base/shape/shape.ts"
 import { actorId } from "../../sim/types.ts"
 import { certificateNames, type CertificateChange } from "../agent-protocol.ts"
 import { toHosts } from "./deeds.ts"
-import type { Deed, MachineFault, Stage } from "./fault.ts"
+import type { FaultInput, MachineFault, FaultScope } from "./fault.ts"
 
 const settings = record({
   certificates: optional(list(oneOf(...certificateNames), { min: 1, max: certificateNames.length })),
@@ -21,11 +21,11 @@ export const certificatesExpired: MachineFault<Shaped<typeof settings>> = {
   unit: "kubelet",
   needsFiles: true,
   settings,
-  begin: (stage, { certificates = certificateNames }) => reissue(stage, certificates, true),
-  end: (stage, { certificates = certificateNames }) => reissue(stage, certificates, false),
+  begin: (scope, { certificates = certificateNames }) => reissue(scope, certificates, true),
+  end: (scope, { certificates = certificateNames }) => reissue(scope, certificates, false),
 }
 
-function reissue({ machines }: Stage, names: CertificateChange["names"], expired: boolean): readonly Deed[] {
+function reissue({ machines }: FaultScope, names: CertificateChange["names"], expired: boolean): readonly FaultInput[] {
   const body: CertificateChange = { type: "agent/certificates", by: "fault", names, expired }
   return [
     ...machines.map(({ id }) => ({ to: actorId(id, 0), body })),

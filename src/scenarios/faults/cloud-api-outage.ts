@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** The cloud API refuses connections. Instances and load balancers keep working, but none can be looked up, created or changed. */
@@ -7,7 +7,7 @@ export const cloudApiOutage: MachineFault = {
   roles: ["cloud"],
   everywhere: true,
   needsCloud: true,
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "process/stop", process: "cloud-api" }),
   end: ({ machines }) => toHosts(machines, { type: "process/start", process: "cloud-api" }),
 }

@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 const process = "cloud-controller-manager"
@@ -10,7 +10,7 @@ export const cloudControllerManagerDown: MachineFault = {
   everywhere: true,
   needsCloud: true,
   unit: process,
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "process/stop", process }),
   end: ({ machines }) => toHosts(machines, { type: "process/start", process }),
 }

@@ -19,5 +19,5 @@ export const containerKill: ContainerFault<Shaped<typeof settings>> = {
       ? undefined
       : `has no container ${container}`,
   selects: ({ name }, { container }) => container === undefined || name === container,
-  strike: (process) => toProcess(process, "process/kill"),
+  inject: (process) => toProcess(process, "process/kill"),
 }

@@ -3,7 +3,7 @@ import { seconds } from "../../base/time.ts"
 import type { Load } from "../../containers/resources/cgroups.ts"
 import type { LoadFault } from "../../containers/resources/monitor.ts"
 import { actorId } from "../../sim/types.ts"
-import type { ContainerFault, Deed, Process } from "./fault.ts"
+import type { ContainerFault, FaultInput, Process } from "./fault.ts"
 import { containersOf } from "./pods.ts"
 
 /** A fault that adds a load to the control groups of its target containers. */
@@ -12,7 +12,7 @@ export function containerLoad<W extends { readonly container?: string }>(
   settings: Shape<W>,
   loadOf: (settings: W) => Load,
 ): ContainerFault<W> {
-  const setLoad = ({ host, name: process }: Process, load?: Load): Deed => {
+  const setLoad = ({ host, name: process }: Process, load?: Load): FaultInput => {
     const body: LoadFault = { type: "resources/load", process, name, ...(load ? { load } : {}) }
     return { to: actorId(host, 0), body }
   }
@@ -26,7 +26,7 @@ export function containerLoad<W extends { readonly container?: string }>(
         ? undefined
         : `has no container ${container}`,
     selects: (each, { container }) => container === undefined || each["name"] === container,
-    strike: (process, given) => setLoad(process, loadOf(given)),
+    inject: (process, given) => setLoad(process, loadOf(given)),
     release: (process) => setLoad(process),
   }
 }

@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Stops the controller manager. No Pod is replaced, no node's health is evaluated, and no endpoint changes. */
@@ -7,7 +7,7 @@ export const controllerManagerDown: MachineFault = {
   roles: ["control-plane"],
   everywhere: true,
   unit: "kube-controller-manager",
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "process/stop", process: "kube-controller-manager" }),
   end: ({ machines }) => toHosts(machines, { type: "process/start", process: "kube-controller-manager" }),
 }

@@ -1,15 +1,15 @@
 import { seconds } from "../../base/time.ts"
-import { plain, toProcess } from "./deeds.ts"
+import { noSettings, toProcess } from "./deeds.ts"
 import type { ContainerFault } from "./fault.ts"
 
 const frozen = (program: string): ContainerFault => ({
   hits: "pods",
-  part: { namespace: "kube-system", selector: `app=${program}` },
+  component: { namespace: "kube-system", selector: `app=${program}` },
   everywhere: true,
   needsCloud: true,
-  settings: plain,
+  settings: noSettings,
   afterMicros: seconds(0),
-  strike: ({ host }) => toProcess({ host, name: program }, "process/hang"),
+  inject: ({ host }) => toProcess({ host, name: program }, "process/hang"),
   release: ({ host }) => toProcess({ host, name: program }, "process/resume"),
 })
 

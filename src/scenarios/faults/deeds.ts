@@ -3,21 +3,21 @@ import { seconds } from "../../base/time.ts"
 import { actorId, type ActorId, type Body } from "../../sim/types.ts"
 import type { Rule } from "../../net/places.ts"
 import type { HostInput } from "../../sim/inputs.ts"
-import type { Deed, Machine, Process, Stage } from "./fault.ts"
+import type { FaultInput, Machine, Process, FaultScope } from "./fault.ts"
 
 /** The settings schema of a fault that has no settings. */
-export const plain = record({})
+export const noSettings = record({})
 
 /** By this time after power-on, the DaemonSet Pods of a node are running again. */
 export const addonStartup = seconds(30)
 
-export const toHosts = (machines: readonly Machine[], body: HostInput): readonly Deed[] =>
+export const toHosts = (machines: readonly Machine[], body: HostInput): readonly FaultInput[] =>
   machines.map(({ id }) => ({ to: actorId(id, 0), body }))
 
 export const toProcess = (
   { host, name }: Process,
   type: Extract<HostInput, { readonly process: string }>["type"],
-): Deed => ({ to: actorId(host, 0), body: { type, process: name } as HostInput })
+): FaultInput => ({ to: actorId(host, 0), body: { type, process: name } as HostInput })
 
 const fabric = 0 as ActorId
 
@@ -25,23 +25,23 @@ const fabric = 0 as ActorId
  * Adds a network rule between the target machines and `others`. `direction` selects the packets that the targets send
  * or those that they receive.
  */
-export function rule(
-  { id, machines }: Stage,
+export function addRule(
+  { id, machines }: FaultScope,
   others: readonly string[],
   rest: Pick<Rule, "effect" | "oneWay">,
-  way: "sent" | "received" = "sent",
-): readonly Deed[] {
+  direction: "sent" | "received" = "sent",
+): readonly FaultInput[] {
   const names = machines.map(({ spec }) => spec.name)
-  const ends = way === "sent" ? { from: names, to: others } : { from: others, to: names }
+  const ends = direction === "sent" ? { from: names, to: others } : { from: others, to: names }
   return [{ to: fabric, body: { type: "net/rule", rule: { id, ...ends, ...rest } } as Body }]
 }
 
 /** Adds or replaces a rule on the packets between two sets of Pod IPs. */
-export const podRule = (between: Omit<Rule, "pods">): Deed => ({
+export const podRule = (between: Omit<Rule, "pods">): FaultInput => ({
   to: fabric,
   body: { type: "net/rule", rule: { ...between, pods: true } } as Body,
 })
 
-export const unrule = ({ id }: Pick<Stage, "id">): readonly Deed[] => [
+export const removeRule = ({ id }: Pick<FaultScope, "id">): readonly FaultInput[] => [
   { to: fabric, body: { type: "net/unrule", id } as Body },
 ]

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../base/json.ts"
 import { minutes, seconds } from "../../base/time.ts"
-import { readScenario, warningText } from "../../cluster/scenario-file.ts"
-import { boot, type Stage } from "../../cluster/stage.ts"
+import { readScenarioFile, warningText } from "../../cluster/scenario-file.ts"
+import { boot, type HeadlessCluster } from "../../cluster/stage.ts"
 import { faultLab, outcomeOf, runScript } from "../../testing/fault-lab.ts"
 
 const lab = faultLab({ controlPlanes: 3, etcd: 3 })
@@ -70,10 +70,10 @@ test("a partition follows a replaced Pod, and drops pings too", () => {
     { at: "0s", fault: { kind: "PodPartition", target: web, with: { peers: "app=near" } } },
     { at: "1s", every: "5s", times: 2, fault: { kind: "PodKill", target: web } },
   ]
-  const stage = runScript(lab, steps, { expect: `elapsed > duration('15s') && ${onlyFar}`, within: "40s" })
-  expect(stage.play?.status).toBe("passed")
+  const scope = runScript(lab, steps, { expect: `elapsed > duration('15s') && ${onlyFar}`, within: "40s" })
+  expect(scope.scenarioRun?.status).toBe("passed")
   const ping = (pod: string): string =>
-    stage.enter(
+    scope.enter(
       `kubectl exec ${pod} -c b -- ping -c 1 $(kubectl get pod -l app=web -o jsonpath='{.items[0].status.podIP}')`,
     )
   expect([ping("far"), ping("near")]).toEqual(["", expect.stringContaining("exit 1")])
@@ -95,54 +95,54 @@ describe("overlapping faults", () => {
       { at: "2s", fault: { ...short, duration: "3s" } },
     ]
     expect(
-      runScript(lab, steps, { expect: `elapsed > duration('45s') && ${symptom}`, within: "50s", stable: "3s" }).play
-        ?.status,
+      runScript(lab, steps, { expect: `elapsed > duration('45s') && ${symptom}`, within: "50s", stable: "3s" })
+        .scenarioRun?.status,
     ).toBe("passed")
   })
 
   test("writes are slow until the last SlowDisk ends", () => {
     const steps = ["2s", "20s"].map((duration) => ({ at: "0s", fault: { kind: "SlowDisk", duration } }))
-    const stage = runScript(lab, steps, { expect: "elapsed > duration('8s')" })
+    const scope = runScript(lab, steps, { expect: "elapsed > duration('8s')" })
     const timeToWrite = (name: string): number => {
-      const start = stage.now
-      expect(stage.enter(`kubectl create configmap ${name}`)).toBe("")
-      return stage.now - start
+      const start = scope.now
+      expect(scope.enter(`kubectl create configmap ${name}`)).toBe("")
+      return scope.now - start
     }
     expect(timeToWrite("slow")).toBeGreaterThan(500_000)
-    stage.run(seconds(20))
+    scope.run(seconds(20))
     expect(timeToWrite("fast")).toBeLessThan(300_000)
   })
 })
 
 test("EtcdFull refuses writes until etcd is compacted, defragmented and its alarm disarmed", () => {
-  const stage = runScript(lab, [{ at: "0s", fault: { kind: "EtcdFull" } }], { expect: "elapsed > duration('4s')" })
+  const scope = runScript(lab, [{ at: "0s", fault: { kind: "EtcdFull" } }], { expect: "elapsed > duration('4s')" })
   const pki = "/etc/kubernetes/pki/etcd"
   const etcdctl = (words: string): string =>
-    stage.enter(
+    scope.enter(
       `ssh control-plane-1 etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key ${words}`,
     )
-  const write = (): string => stage.enter("kubectl create configmap proof")
+  const write = (): string => scope.enter("kubectl create configmap proof")
   expect(write()).toContain("database space exceeded")
   expect(etcdctl("endpoint health")).toContain("NOSPACE")
-  const { value: revision } = stage.ask("etcd().revision") as { readonly value: number }
+  const { value: revision } = scope.evaluate("etcd().revision") as { readonly value: number }
   expect([etcdctl(`compaction ${revision}`), etcdctl("alarm disarm")]).toEqual(["", ""])
   expect(write()).toContain("database space exceeded")
   expect([etcdctl("defrag --cluster"), etcdctl("alarm disarm"), write()]).toEqual(["", "", ""])
 })
 
-function start(file: string): { readonly stage: Stage; readonly source: string } {
+function start(file: string): { readonly stage: HeadlessCluster; readonly source: string } {
   const source = readFileSync(new URL(`../fixtures/${file}`, import.meta.url), "utf8")
-  const read = readScenario(source, () => undefined)
+  const read = readScenarioFile(source, () => undefined)
   if ("problems" in read) throw new Error(JSON.stringify(read.problems))
-  const stage = boot(read.scenario.topology)
-  stage.tell({ type: "play/start", script: read.scenario.script, seed: 1 })
-  return { stage, source }
+  const scope = boot(read.scenario.topology)
+  scope.sendToRunner({ type: "play/start", script: read.scenario.script, seed: 1 })
+  return { stage: scope, source }
 }
 
 test("CrashLoop restarts CoreDNS", () => {
-  const { stage } = start("coredns-crash.yaml")
-  stage.runUntil(() => stage.isOver, minutes(3))
-  expect(stage.play?.status).toBe("passed")
+  const { stage: scope } = start("coredns-crash.yaml")
+  scope.runUntil(() => scope.hasEnded, minutes(3))
+  expect(scope.scenarioRun?.status).toBe("passed")
 })
 
 test.each([
@@ -150,12 +150,12 @@ test.each([
   [65, 2, []],
 ])("with its faults ended by hand after %i s, a stable goal passes in minute %i", (after, minute, warnings) => {
   const file = "self-heal.yaml"
-  const { stage, source } = start(file)
-  stage.runUntil(() => stage.play?.cues.length === 2, minutes(2))
-  const opened = stage.now
-  stage.run(seconds(after))
-  for (const cue of ["c", "d"]) stage.tell({ type: "play/recover", cue })
-  stage.runUntil(() => stage.isOver, minutes(11))
-  expect([stage.play?.status, Math.floor((stage.now - opened) / minutes(1))]).toEqual(["passed", minute])
-  expect(stage.warnings.map((warning) => warningText(warning, { file, source }))).toEqual(warnings)
+  const { stage: scope, source } = start(file)
+  scope.runUntil(() => scope.scenarioRun?.cues.length === 2, minutes(2))
+  const opened = scope.now
+  scope.run(seconds(after))
+  for (const step of ["c", "d"]) scope.sendToRunner({ type: "play/recover", cue: step })
+  scope.runUntil(() => scope.hasEnded, minutes(11))
+  expect([scope.scenarioRun?.status, Math.floor((scope.now - opened) / minutes(1))]).toEqual(["passed", minute])
+  expect(scope.warnings.map((warning) => warningText(warning, { file, source }))).toEqual(warnings)
 })

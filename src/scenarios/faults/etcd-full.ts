@@ -1,4 +1,4 @@
-import { plain } from "./deeds.ts"
+import { noSettings } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** A client overwrites one key until the old revisions fill etcd's quota. The next write raises the NOSPACE alarm. */
@@ -9,7 +9,7 @@ export const etcdFull: MachineFault = {
   unit: "etcd",
   once: true,
   needsFiles: true,
-  settings: plain,
+  settings: noSettings,
   task: { type: "fill-etcd" },
   needs: () => 1,
   begin: () => [],

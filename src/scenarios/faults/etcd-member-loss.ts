@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Stops an etcd member, by default the leader. It keeps its data and catches up when it returns. */
@@ -7,7 +7,7 @@ export const etcdMemberLoss: MachineFault = {
   roles: ["control-plane", "etcd"],
   everywhere: true,
   unit: "etcd",
-  settings: plain,
+  settings: noSettings,
   needs: () => 1,
   begin: ({ machines }) => toHosts(machines, { type: "process/stop", process: "etcd" }),
   end: ({ machines }) => toHosts(machines, { type: "process/start", process: "etcd" }),

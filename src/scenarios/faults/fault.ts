@@ -6,7 +6,7 @@ import type { ActorId, Body, HostId, HostSpec } from "../../sim/types.ts"
 import type { AgentTask } from "../agent-protocol.ts"
 
 /** An input that the scenario runner sends to an actor. */
-export interface Deed {
+export interface FaultInput {
   readonly to: ActorId
   readonly body: Body
 }
@@ -24,7 +24,7 @@ export interface Process {
 }
 
 /** The resolved targets of an active fault, and its ID. */
-export interface Stage {
+export interface FaultScope {
   /** Unique among active faults. The IDs of its network rules begin with it. */
   readonly id: string
   readonly machines: readonly Machine[]
@@ -72,8 +72,8 @@ export interface MachineFault<W = unknown> extends Common<W> {
   readonly task?: AgentTask
   /** The fewest machines that it must hit out of `total`. Without a target it hits that many, the etcd leader first. */
   needs?(total: number): number
-  begin(stage: Stage, settings: W): readonly Deed[]
-  end(stage: Stage, settings: W): readonly Deed[]
+  begin(scope: FaultScope, settings: W): readonly FaultInput[]
+  end(scope: FaultScope, settings: W): readonly FaultInput[]
 }
 
 /** A fault whose target selects Pods. */
@@ -86,7 +86,7 @@ interface OnPods<W> extends Common<W> {
   /** Likewise, why it acts without the effect that its name promises. */
   caveat?(pod: JsonObject): string | undefined
   /** Restricts the fault to the Pods of a system component. The target then only selects their machines. */
-  readonly part?: { readonly namespace: string; readonly selector: string }
+  readonly component?: { readonly namespace: string; readonly selector: string }
 }
 
 /** Changes the packets between the target Pods and their peers, following both as they are replaced. */
@@ -105,7 +105,7 @@ export interface ContainerFault<W = unknown> extends OnPods<W> {
   selects?(container: JsonObject, settings: W): boolean
   /** The delay after a container starts before the fault is injected into it. */
   readonly afterMicros: Micros
-  strike(process: Process, settings: W): Deed
+  inject(process: Process, settings: W): FaultInput
   /** Undoes the fault for a process that still exists. */
-  release?(process: Process, settings: W): Deed
+  release?(process: Process, settings: W): FaultInput
 }

@@ -2,10 +2,10 @@ import { expect, test } from "vitest"
 import type { JsonObject } from "../../base/json.ts"
 import { shop } from "../../testing/play-script.ts"
 import { defaultTopology } from "../../cluster/topology.ts"
-import { Theatre } from "../../cluster/theatre.ts"
+import { BatchRunner } from "../../cluster/theatre.ts"
 import type { FaultKind } from "./index.ts"
 
-const theatre = new Theatre(defaultTopology)
+const runner = new BatchRunner(defaultTopology)
 
 const late = `apiVersion: apps/v1
 kind: Deployment
@@ -15,11 +15,11 @@ spec:
   template: {metadata: {labels: {app: late}}, spec: {containers: [{name: late, image: httpd}]}}
 `
 
-const one: JsonObject = { target: { names: ["node-2"] } }
-const silent = "node('node-2').ready == 'Unknown'"
-const heard = "node('node-2').ready == 'True'"
+const oneNode: JsonObject = { target: { names: ["node-2"] } }
+const nodeUnknown = "node('node-2').ready == 'Unknown'"
+const nodeReady = "node('node-2').ready == 'True'"
 
-interface Story {
+interface FaultCase {
   readonly kind: FaultKind
   readonly fault?: JsonObject
   /** An action to perform during the fault. */
@@ -28,26 +28,26 @@ interface Story {
   readonly after: string
 }
 
-const stories: readonly Story[] = [
-  { kind: "NodeCrash", fault: one, during: `${silent} && traffic('users').failed > 0`, after: heard },
-  { kind: "KernelHang", fault: one, during: silent, after: heard },
+const cases: readonly FaultCase[] = [
+  { kind: "NodeCrash", fault: oneNode, during: `${nodeUnknown} && traffic('users').failed > 0`, after: nodeReady },
+  { kind: "KernelHang", fault: oneNode, during: nodeUnknown, after: nodeReady },
   // The node's Pods keep serving, because only the kubelet is down.
-  { kind: "KubeletDown", fault: one, during: `${silent} && traffic('users').failed == 0`, after: heard },
+  { kind: "KubeletDown", fault: oneNode, during: `${nodeUnknown} && traffic('users').failed == 0`, after: nodeReady },
   {
     kind: "RuntimeDown",
-    fault: one,
+    fault: oneNode,
     during: "node('node-2').ready == 'False' && traffic('users').failed == 0",
-    after: heard,
+    after: nodeReady,
   },
-  { kind: "Partition", fault: one, during: silent, after: heard },
-  { kind: "AsymmetricPartition", fault: one, during: silent, after: heard },
+  { kind: "Partition", fault: oneNode, during: nodeUnknown, after: nodeReady },
+  { kind: "AsymmetricPartition", fault: oneNode, during: nodeUnknown, after: nodeReady },
   {
     kind: "Latency",
     fault: { target: { names: ["node-1", "node-2", "node-3"] }, with: { delay: "300ms" } },
     during: "traffic('users').p99 > duration('300ms') && traffic('users').failed == 0",
-    after: heard,
+    after: nodeReady,
   },
-  { kind: "ZoneOutage", fault: { target: { zones: ["zone-b"] } }, during: silent, after: heard },
+  { kind: "ZoneOutage", fault: { target: { zones: ["zone-b"] } }, during: nodeUnknown, after: nodeReady },
   {
     kind: "APIUnavailable",
     during: "lease('node-2').age > duration('30s') && traffic('users').failed == 0",
@@ -109,7 +109,7 @@ const stories: readonly Story[] = [
   },
 ]
 
-test.each(stories)("$kind shows its symptom and recovers", ({ kind, fault = {}, meanwhile, during, after }) => {
+test.each(cases)("$kind shows its symptom and recovers", ({ kind, fault = {}, meanwhile, during, after }) => {
   const script = {
     manifests: [{ name: "shop.yaml", text: shop }],
     traffic: [{ name: "users", to: "svc/web", rps: 10 }],
@@ -128,11 +128,11 @@ test.each(stories)("$kind shows its symptom and recovers", ({ kind, fault = {}, 
       },
     ],
   }
-  const { status, why, goals, cues } = theatre.play(script, 1).play
+  const { status, why, goals, cues: steps } = runner.run(script, 1).scenarioRun
   expect({
     status,
     why,
     goals: goals.map(({ name, state }) => `${name} ${state}`),
-    problems: cues.map(({ problem }) => problem).join(""),
+    problems: steps.map(({ problem }) => problem).join(""),
   }).toEqual({ status: "passed", why: "", goals: ["during passed", "after passed"], problems: "" })
 })

@@ -1,6 +1,6 @@
 import { actorId, type Body } from "../../sim/types.ts"
-import { plain } from "./deeds.ts"
-import type { Deed, MachineFault, Stage } from "./fault.ts"
+import { noSettings } from "./deeds.ts"
+import type { FaultInput, MachineFault, FaultScope } from "./fault.ts"
 
 /**
  * Removes images from the registry. Nodes that have them cached can still start them; other nodes get a not-found
@@ -10,11 +10,14 @@ export const imagePullError: MachineFault = {
   hits: "machines",
   roles: ["registry"],
   images: true,
-  settings: plain,
-  begin: (stage) => withhold(stage, "registry/withhold"),
-  end: (stage) => withhold(stage, "registry/restore"),
+  settings: noSettings,
+  begin: (scope) => withhold(scope, "registry/withhold"),
+  end: (scope) => withhold(scope, "registry/restore"),
 }
 
 /** Sends the registry's only process one message per image, because another fault may still withhold some of them. */
-const withhold = ({ machines, names }: Stage, type: "registry/withhold" | "registry/restore"): readonly Deed[] =>
+const withhold = (
+  { machines, names }: FaultScope,
+  type: "registry/withhold" | "registry/restore",
+): readonly FaultInput[] =>
   machines.flatMap(({ id }) => names.map((name) => ({ to: actorId(id, 1), body: { type, images: [name] } as Body })))

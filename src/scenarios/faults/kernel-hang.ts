@@ -1,5 +1,5 @@
 import { millis } from "../../base/time.ts"
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Freezes a machine's kernel. Nothing on it responds or exits, and afterwards it resumes where it stopped. */
@@ -8,7 +8,7 @@ export const kernelHang: MachineFault = {
   roles: ["worker", "control-plane", "etcd"],
   silences: true,
   reinjectAfter: millis(1),
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "host/hang" }),
   end: ({ machines }) => toHosts(machines, { type: "host/resume" }),
 }

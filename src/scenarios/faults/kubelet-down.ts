@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Stops a node's kubelet. Its containers keep running, but their status is not reported and they are not changed. */
@@ -7,7 +7,7 @@ export const kubeletDown: MachineFault = {
   roles: ["worker", "control-plane"],
   silences: true,
   unit: "kubelet",
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "process/stop", process: "kubelet" }),
   end: ({ machines }) => toHosts(machines, { type: "process/start", process: "kubelet" }),
 }

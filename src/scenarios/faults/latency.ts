@@ -2,18 +2,18 @@ import { optional, record } from "../../base/shape/record.ts"
 import { duration } from "../../base/shape/scalars.ts"
 import type { Shaped } from "../../base/shape/shape.ts"
 import { millis, type Micros } from "../../base/time.ts"
-import { rule, unrule } from "./deeds.ts"
+import { addRule, removeRule } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
-import { everybody, others } from "./links.ts"
+import { allHosts, peers } from "./links.ts"
 
-const settings = record({ to: others, delay: optional(duration), jitter: optional(duration) })
+const settings = record({ to: peers, delay: optional(duration), jitter: optional(duration) })
 
 /** Delays every message on the machines' links by `delay` (200 ms by default), plus up to `jitter`. */
 export const latency: MachineFault<Shaped<typeof settings>> = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd"],
   settings,
-  begin: (stage, { to = everybody, delay = millis(200), jitter = 0 as Micros }) =>
-    rule(stage, to, { effect: { type: "latency", extraMicros: delay, jitterMicros: jitter } }),
-  end: unrule,
+  begin: (scope, { to = allHosts, delay = millis(200), jitter = 0 as Micros }) =>
+    addRule(scope, to, { effect: { type: "latency", extraMicros: delay, jitterMicros: jitter } }),
+  end: removeRule,
 }

@@ -3,15 +3,15 @@ import { oneOf, text } from "../../base/shape/scalars.ts"
 import { described, list } from "../../base/shape/shape.ts"
 
 /** The other end of the affected links: machines or zones. Defaults to all. */
-export const others = optional(
+export const peers = optional(
   described("The machines or zones at the other end. Default: all", list(text({ max: 100 }), { min: 1, max: 100 })),
 )
 
-export const linkSettings = record({ to: others })
+export const linkSettings = record({ to: peers })
 
 export const oneWaySettings = record({
-  to: others,
+  to: peers,
   loses: optional(described("Which packets of the target are dropped. Default: sent", oneOf("sent", "received"))),
 })
 
-export const everybody: readonly string[] = ["*"]
+export const allHosts: readonly string[] = ["*"]

@@ -1,6 +1,6 @@
 import type { JsonObject } from "../../base/json.ts"
 import { seconds } from "../../base/time.ts"
-import { plain, toProcess } from "./deeds.ts"
+import { noSettings, toProcess } from "./deeds.ts"
 import type { ContainerFault } from "./fault.ts"
 import { containersOf, hasProbe } from "./pods.ts"
 
@@ -11,10 +11,10 @@ const detectsDeadlock = (container: JsonObject): boolean =>
 /** The process deadlocks. Its probes time out, and the kubelet restarts it when the grace period has run out. */
 export const livenessFail: ContainerFault = {
   hits: "pods",
-  settings: plain,
+  settings: noSettings,
   afterMicros: seconds(1),
   cannot: (pod) => (containersOf(pod).some(detectsDeadlock) ? undefined : "has no HTTP, gRPC or exec liveness probe"),
   selects: detectsDeadlock,
-  strike: (process) => toProcess(process, "process/hang"),
+  inject: (process) => toProcess(process, "process/hang"),
   release: (process) => toProcess(process, "process/resume"),
 }

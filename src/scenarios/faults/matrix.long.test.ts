@@ -33,7 +33,7 @@ describe.each<[selector: string, namespace: string, unable: readonly FaultKind[]
   ["component=etcd", "kube-system", ["PodKill", ...network]],
 ])("on Pods with %s", (selector, namespace, unable) => {
   const pods = `pods('${selector}', '${namespace}')`
-  const uids = lab.ask(`${pods}.map(p, p.object.metadata.uid)`)
+  const uids = lab.evaluate(`${pods}.map(p, p.object.metadata.uid)`)
   const restarted = `${pods}.all(p, p.restarts > 0)`
   const ready = `${pods}.all(p, p.ready)`
   const isolated = `!reaches('${selector}', pods('app=near')[0].ip, '${namespace}')`
@@ -98,8 +98,8 @@ describe.each<[string, JsonObject]>([
 })
 
 test.each(faultKinds)("%s reports a selector that matches nothing", (kind) => {
-  const stage = runScript(lab, [{ at: "0s", fault: { kind, target: { selector: "no=such" } } }], { expect: "true" })
-  expect(stage.warnings[0]?.message).toMatch(/matches nothing|ignores target.selector/)
+  const scope = runScript(lab, [{ at: "0s", fault: { kind, target: { selector: "no=such" } } }], { expect: "true" })
+  expect(scope.warnings[0]?.message).toMatch(/matches nothing|ignores target.selector/)
 })
 
 test("only faults with a fixed target are left to faults.test.ts", () => {

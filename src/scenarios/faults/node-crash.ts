@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Powers a machine off. When the fault ends the machine is powered on, unless it is already running. */
@@ -6,7 +6,7 @@ export const nodeCrash: MachineFault = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd"],
   silences: true,
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "host/crash" }),
   end: ({ machines }) => toHosts(machines, { type: "host/start" }),
 }

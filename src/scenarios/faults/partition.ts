@@ -1,7 +1,7 @@
 import type { Shaped } from "../../base/shape/shape.ts"
-import { rule, unrule } from "./deeds.ts"
+import { addRule, removeRule } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
-import { everybody, linkSettings } from "./links.ts"
+import { allHosts, linkSettings } from "./links.ts"
 
 /** Drops all packets to and from the machines. They keep running, and the other machines appear down to them. */
 export const partition: MachineFault<Shaped<typeof linkSettings>> = {
@@ -9,6 +9,6 @@ export const partition: MachineFault<Shaped<typeof linkSettings>> = {
   roles: ["worker", "control-plane", "etcd"],
   silences: true,
   settings: linkSettings,
-  begin: (stage, { to = everybody }) => rule(stage, to, { effect: { type: "partition" } }),
-  end: unrule,
+  begin: (scope, { to = allHosts }) => addRule(scope, to, { effect: { type: "partition" } }),
+  end: removeRule,
 }

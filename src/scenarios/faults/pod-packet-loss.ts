@@ -1,10 +1,10 @@
 import { optional, record } from "../../base/shape/record.ts"
-import { whole } from "../../base/shape/scalars.ts"
+import { integerShape } from "../../base/shape/scalars.ts"
 import type { Shaped } from "../../base/shape/shape.ts"
 import type { PodNetworkFault } from "./fault.ts"
 import { peerFields, sharesNodeNetwork } from "./pods.ts"
 
-const settings = record({ ...peerFields, loss: optional(whole(1, 100)) })
+const settings = record({ ...peerFields, loss: optional(integerShape(1, 100)) })
 
 /** Drops a percentage of the packets between Pods. TCP retransmits them; UDP does not. */
 export const podPacketLoss: PodNetworkFault<Shaped<typeof settings>> = {

@@ -1,5 +1,5 @@
 import { seconds } from "../../base/time.ts"
-import { plain, toProcess } from "./deeds.ts"
+import { noSettings, toProcess } from "./deeds.ts"
 import type { ContainerFault } from "./fault.ts"
 import { containersOf, hasProbe } from "./pods.ts"
 
@@ -8,12 +8,12 @@ import { containersOf, hasProbe } from "./pods.ts"
  */
 export const readinessFail: ContainerFault = {
   hits: "pods",
-  settings: plain,
+  settings: noSettings,
   afterMicros: seconds(0),
   caveat: (pod) =>
     containersOf(pod).some((container) => hasProbe(container, "readinessProbe", "httpGet"))
       ? undefined
       : "has no HTTP readiness probe, so it may stay Ready",
-  strike: (process) => toProcess(process, "process/fail"),
+  inject: (process) => toProcess(process, "process/fail"),
   release: (process) => toProcess(process, "process/mend"),
 }

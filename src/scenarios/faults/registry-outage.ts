@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** The registry refuses connections. Nodes can start only the images that they have cached. */
@@ -6,7 +6,7 @@ export const registryOutage: MachineFault = {
   hits: "machines",
   roles: ["registry"],
   everywhere: true,
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "process/stop", process: "registry" }),
   end: ({ machines }) => toHosts(machines, { type: "process/start", process: "registry" }),
 }

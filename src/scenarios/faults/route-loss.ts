@@ -1,4 +1,4 @@
-import { addonStartup, plain, toHosts } from "./deeds.ts"
+import { addonStartup, noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** A node loses its routes to other nodes' Pods. kindnet would restore them within 10 s, so it is frozen too. */
@@ -7,7 +7,7 @@ export const routeLoss: MachineFault = {
   roles: ["worker", "control-plane"],
   addon: "kindnet-cni",
   reinjectAfter: addonStartup,
-  settings: plain,
+  settings: noSettings,
   task: { type: "delete-routes" },
   begin: ({ machines }) => toHosts(machines, { type: "process/hang", process: "kindnetd" }),
   end: ({ machines }) => toHosts(machines, { type: "process/resume", process: "kindnetd" }),

@@ -1,10 +1,10 @@
 import { runtimes } from "../../config/runtimes.ts"
 import { kubeletRuntime } from "../../containers/runtime/records.ts"
-import { plain, toHosts } from "./deeds.ts"
-import type { Deed, Machine, MachineFault } from "./fault.ts"
+import { noSettings, toHosts } from "./deeds.ts"
+import type { FaultInput, Machine, MachineFault } from "./fault.ts"
 
 /** Acts on the CRI server that each machine was provisioned with. */
-const toRuntimes = (machines: readonly Machine[], type: "process/stop" | "process/start"): readonly Deed[] =>
+const toRuntimes = (machines: readonly Machine[], type: "process/stop" | "process/start"): readonly FaultInput[] =>
   machines.flatMap((machine) => {
     const runtime = kubeletRuntime({ read: (key) => machine.spec.disk?.[key] })
     return toHosts([machine], { type, process: runtimes[runtime].units[0] })
@@ -15,7 +15,7 @@ export const runtimeDown: MachineFault = {
   hits: "machines",
   roles: ["worker", "control-plane"],
   unit: "kubelet",
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toRuntimes(machines, "process/stop"),
   end: ({ machines }) => toRuntimes(machines, "process/start"),
 }

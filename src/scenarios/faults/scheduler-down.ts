@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Stops the scheduler, so that no Pod is bound to a node. */
@@ -7,7 +7,7 @@ export const schedulerDown: MachineFault = {
   roles: ["control-plane"],
   everywhere: true,
   unit: "kube-scheduler",
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "process/stop", process: "kube-scheduler" }),
   end: ({ machines }) => toHosts(machines, { type: "process/start", process: "kube-scheduler" }),
 }

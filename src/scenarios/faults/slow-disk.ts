@@ -4,7 +4,7 @@ import type { Shaped } from "../../base/shape/shape.ts"
 import { millis } from "../../base/time.ts"
 import type { DiskDelay } from "../../sim/disk.ts"
 import { actorId } from "../../sim/types.ts"
-import type { Deed, MachineFault, Stage } from "./fault.ts"
+import type { FaultInput, MachineFault, FaultScope } from "./fault.ts"
 
 const settings = record({ delay: optional(duration) })
 
@@ -15,11 +15,11 @@ export const slowDisk: MachineFault<Shaped<typeof settings>> = {
   everywhere: true,
   unit: "etcd",
   settings,
-  begin: (stage, { delay = millis(500) }) => delaySyncs(stage, delay),
-  end: (stage) => delaySyncs(stage, 0),
+  begin: (scope, { delay = millis(500) }) => delaySyncs(scope, delay),
+  end: (scope) => delaySyncs(scope, 0),
 }
 
-function delaySyncs({ id, machines }: Stage, micros: number): readonly Deed[] {
+function delaySyncs({ id, machines }: FaultScope, micros: number): readonly FaultInput[] {
   const body: DiskDelay = { type: "disk/delay", id, micros }
   return machines.map((machine) => ({ to: actorId(machine.id, 0), body }))
 }

@@ -1,5 +1,5 @@
 import type { ActorId, Body } from "../../sim/types.ts"
-import { plain } from "./deeds.ts"
+import { noSettings } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 const fabric = 0 as ActorId
@@ -10,7 +10,7 @@ export const spotReclaim: MachineFault = {
   roles: ["worker"],
   once: true,
   needsCloud: true,
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) =>
     machines.map(({ spec }) => ({ to: fabric, body: { type: "topology/remove-node", node: spec.name } as Body })),
   end: () => [],

@@ -1,4 +1,4 @@
-import { addonStartup, plain, toHosts } from "./deeds.ts"
+import { addonStartup, noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /**
@@ -12,7 +12,7 @@ export const staleProxyRules: MachineFault = {
   everywhere: true,
   addon: "kube-proxy",
   reinjectAfter: addonStartup,
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "process/hang", process: "kube-proxy" }),
   end: ({ machines }) => toHosts(machines, { type: "process/resume", process: "kube-proxy" }),
 }

@@ -1,4 +1,4 @@
-import { plain, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./deeds.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Powers off all machines in a zone at once, including control plane machines. */
@@ -6,7 +6,7 @@ export const zoneOutage: MachineFault = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd", "load-balancer"],
   silences: true,
-  settings: plain,
+  settings: noSettings,
   begin: ({ machines }) => toHosts(machines, { type: "host/crash" }),
   end: ({ machines }) => toHosts(machines, { type: "host/start" }),
 }

@@ -2,11 +2,11 @@ import type { JsonObject } from "../../base/json.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { TrafficInput } from "../../traffic/flows.ts"
 import { faults, type FaultKind } from "../faults/index.ts"
-import type { DeedText, FaultText, Manifest, TargetText, UsersText } from "./fields.ts"
-import type { Reader, Words } from "./reader.ts"
+import type { ActionSpec, FaultSpec, Manifest, TargetSpec, TrafficSpec } from "./fields.ts"
+import type { ScriptReader, TextTemplate } from "./reader.ts"
 
 /** The action of a timeline step. */
-export type Act =
+export type Action =
   | {
       readonly type: "fault"
       readonly kind: FaultKind
@@ -18,36 +18,45 @@ export type Act =
   /** A command for the laptop, or for `node`. It runs in the named shell, or else in a new one. */
   | {
       readonly type: "line"
-      readonly line: Words
+      readonly line: TextTemplate
       readonly stdin?: string
       readonly shell?: string
-      readonly node?: Words | undefined
+      readonly node?: TextTemplate | undefined
     }
   | { readonly type: "traffic"; readonly input: TrafficInput }
-  | { readonly type: "say"; readonly words: Words }
-  | { readonly type: "focus"; readonly on: readonly Words[] }
+  | { readonly type: "say"; readonly words: TextTemplate }
+  | { readonly type: "focus"; readonly on: readonly TextTemplate[] }
   | { readonly type: "pause" }
 
-export type FaultAct = Extract<Act, { readonly type: "fault" }>
+export type FaultAction = Extract<Action, { readonly type: "fault" }>
 
 /** Whether the action affects the cluster, as opposed to only the UI. */
-export const touchesCluster = ({ type }: Act): boolean =>
+export const touchesCluster = ({ type }: Action): boolean =>
   type === "fault" || type === "apply" || type === "line" || type === "traffic"
 
 /** Selects among the machines or Pods that a fault can affect. */
-export interface Target extends Omit<TargetText, "names"> {
-  readonly names?: readonly Words[]
+export interface Target extends Omit<TargetSpec, "names"> {
+  readonly names?: readonly TextTemplate[]
 }
 
 /** Whether a target has any criteria. */
-export const isGiven = ({ names, selector, zones, count, percent }: Target | TargetText = {}): boolean =>
+export const isGiven = ({ names, selector, zones, count, percent }: Target | TargetSpec = {}): boolean =>
   [names, selector, zones, count, percent].some((field) => field !== undefined)
 
-export function readAct(reader: Reader, fault: FaultText | undefined, deed: DeedText | undefined, path: string): Act {
-  return fault ? readFault(reader, fault, `${path}.fault`) : readDeed(reader, deed ?? {}, `${path}.do`)
+export function readAction(
+  reader: ScriptReader,
+  fault: FaultSpec | undefined,
+  action: ActionSpec | undefined,
+  path: string,
+): Action {
+  return fault ? readFault(reader, fault, `${path}.fault`) : readDoAction(reader, action ?? {}, `${path}.do`)
 }
 
-function readFault(reader: Reader, { kind, target, with: given = {}, duration }: FaultText, path: string): Act {
+function readFault(
+  reader: ScriptReader,
+  { kind, target, with: given = {}, duration }: FaultSpec,
+  path: string,
+): Action {
   const fault = faults[kind]
   const problems = fault.settings.problems(given, `${path}.with`)
   reader.problems.push(...problems)
@@ -62,19 +71,19 @@ function readFault(reader: Reader, { kind, target, with: given = {}, duration }:
     type: "fault",
     kind,
     duration,
-    settings: problems.length > 0 ? undefined : fault.settings.take(given),
+    settings: problems.length > 0 ? undefined : fault.settings.parse(given),
     target: {
       ...rest,
-      ...(names ? { names: names.map((name, i) => reader.words(name, `${path}.target.names[${i}]`)) } : {}),
+      ...(names ? { names: names.map((name, i) => reader.template(name, `${path}.target.names[${i}]`)) } : {}),
     },
   }
 }
 
-function readDeed(
-  reader: Reader,
-  { apply, patch, delete: gone, kubectl, run, traffic, say, focus }: DeedText,
+function readDoAction(
+  reader: ScriptReader,
+  { apply, patch, delete: deleted, kubectl, run, traffic, say, focus }: ActionSpec,
   path: string,
-): Act {
+): Action {
   if (apply) return { type: "apply", manifest: reader.manifest(apply, `${path}.apply`) }
   if (patch)
     return line(
@@ -82,23 +91,23 @@ function readDeed(
       `patch ${patch.object}${inNamespace(patch.namespace)} --type=merge -p '${quotedForShell(patch.with)}'`,
       `${path}.patch`,
     )
-  if (gone !== undefined)
+  if (deleted !== undefined)
     return line(
       reader,
-      typeof gone === "string"
-        ? `delete ${gone} --wait=false`
-        : `delete ${gone.object}${inNamespace(gone.namespace)} --wait=false`,
+      typeof deleted === "string"
+        ? `delete ${deleted} --wait=false`
+        : `delete ${deleted.object}${inNamespace(deleted.namespace)} --wait=false`,
       `${path}.delete`,
     )
   if (kubectl !== undefined) return line(reader, kubectl, `${path}.kubectl`)
   // The command is not a template: braces in it belong to the shell.
   if (run) {
-    const node = run.node === undefined ? undefined : reader.words(run.node, `${path}.run.node`)
+    const node = run.node === undefined ? undefined : reader.template(run.node, `${path}.run.node`)
     return { ...run, type: "line", line: { text: () => run.line, uses: new Set() }, shell: run.shell ?? "", node }
   }
   if (traffic) return { type: "traffic", input: inputOf(traffic) }
-  if (say !== undefined) return { type: "say", words: reader.words(say, `${path}.say`) }
-  if (focus) return { type: "focus", on: focus.map((each, i) => reader.words(each, `${path}.focus[${i}]`)) }
+  if (say !== undefined) return { type: "say", words: reader.template(say, `${path}.say`) }
+  if (focus) return { type: "focus", on: focus.map((each, i) => reader.template(each, `${path}.focus[${i}]`)) }
   return { type: "pause" }
 }
 
@@ -110,8 +119,8 @@ export function inputOf({
   path = "/",
   from = "inside",
   keepAlive = false,
-  timeout = patience,
-}: UsersText): TrafficInput {
+  timeout = defaultTimeout,
+}: TrafficSpec): TrafficInput {
   if (to !== undefined)
     return {
       type: "traffic/start",
@@ -126,11 +135,11 @@ export function inputOf({
   return rate === 0 ? { type: "traffic/stop", id } : { type: "traffic/rate", id, rate }
 }
 
-const patience = seconds(2)
+const defaultTimeout = seconds(2)
 
-const line = (reader: Reader, words: string, path: string): Act => ({
+const line = (reader: ScriptReader, args: string, path: string): Action => ({
   type: "line",
-  line: reader.words(`kubectl ${words}`, path),
+  line: reader.template(`kubectl ${args}`, path),
 })
 
 const inNamespace = (namespace: string | undefined): string => (namespace === undefined ? "" : ` -n ${namespace}`)

@@ -2,8 +2,17 @@ import { yamlCharactersMax } from "../../api/yaml-limits.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import { isObject, whyNotJson } from "../../base/json.ts"
 import { optional, record } from "../../base/shape/record.ts"
-import { duration, oneOf, text, truth, whole } from "../../base/shape/scalars.ts"
-import { described, dictionary, either, list, made, scalar, type Shape, type Shaped } from "../../base/shape/shape.ts"
+import { duration, oneOf, text, booleanShape, integerShape } from "../../base/shape/scalars.ts"
+import {
+  described,
+  dictionary,
+  either,
+  list,
+  mapShape,
+  scalar,
+  type Shape,
+  type Shaped,
+} from "../../base/shape/shape.ts"
 import { examShape } from "../exam.ts"
 import { faultKinds } from "../faults/index.ts"
 
@@ -14,12 +23,12 @@ const name = text({
 })
 const param = /^[a-z][A-Za-z0-9]{0,39}$/
 const expression = described("A CEL expression, such as pods('app=web').size() >= 3", text({ max: 2_000 }))
-const words = text({ max: 2_000 })
+const prose = text({ max: 2_000 })
 const json: Shape<Json> = {
   schema: {},
   problems: (value, path) =>
     whyNotJson(value, path, 20) === undefined ? [] : [{ path, message: "is nested too deeply" }],
-  take: (value) => value,
+  parse: (value) => value,
 }
 const mapping = scalar<JsonObject>(
   { type: "object" },
@@ -39,7 +48,7 @@ const fileName = text({
   like: "the name of a YAML file in the scenario's folder",
 })
 const manifest: Shape<Manifest> = either(
-  made(fileName, (file): Manifest => ({ name: file })),
+  mapShape(fileName, (file): Manifest => ({ name: file })),
   record({ name: fileName, text: text({ max: yamlCharactersMax }) }),
 )
 
@@ -54,7 +63,7 @@ const object = described(
 const namespace = optional(name)
 
 /** A shell command. All commands of a scenario share one shell, unless they name another. */
-export interface Typed {
+export interface ShellCommand {
   readonly line: string
   /** The command's complete standard input. */
   readonly stdin?: string
@@ -63,8 +72,8 @@ export interface Typed {
 }
 
 const source = text({ max: yamlCharactersMax })
-const typed: Shape<Typed> = either(
-  made(source, (line): Typed => ({ line })),
+const shellCommand: Shape<ShellCommand> = either(
+  mapShape(source, (line): ShellCommand => ({ line })),
   record({
     line: source,
     stdin: optional(source),
@@ -77,27 +86,27 @@ const service = described("A Service: svc/web, or its name", text({ max: 300 }))
 const path = text({ max: 200 })
 
 /** With `to`, starts a traffic flow. Without it, changes the rate of the named flow; a rate of 0 stops it. */
-const users = record({
+const trafficSpec = record({
   name,
   to: optional(service),
-  rps: whole(0, 20_000),
+  rps: integerShape(0, 20_000),
   path: optional(path),
   from: optional(oneOf("inside", "outside")),
-  keepAlive: optional(truth),
+  keepAlive: optional(booleanShape),
   timeout: optional(duration),
 })
 
-const deed = record(
+const action = record(
   {
     apply: optional(manifest),
     patch: optional(record({ object, namespace, with: mapping })),
     delete: optional(either(object, record({ object, namespace }))),
-    kubectl: optional(described("The arguments of a kubectl command", words)),
-    run: optional(described("A shell command, run on the laptop or on a node", typed)),
-    traffic: optional(described("Start, change or stop a stream of requests", users)),
-    say: optional(words),
+    kubectl: optional(described("The arguments of a kubectl command", prose)),
+    run: optional(described("A shell command, run on the laptop or on a node", shellCommand)),
+    traffic: optional(described("Start, change or stop a stream of requests", trafficSpec)),
+    say: optional(prose),
     focus: optional(list(text({ max: 300 }), { max: 20 })),
-    pause: optional(truth),
+    pause: optional(booleanShape),
   },
   { one: ["apply", "patch", "delete", "kubectl", "run", "traffic", "say", "focus", "pause"] },
 )
@@ -107,8 +116,8 @@ const target = record({
   selector: optional(described("A label selector, such as app=web", text({ max: 500 }))),
   namespace,
   zones: optional(list(name, { min: 1, max: 26 })),
-  count: optional(whole(1, 1_000)),
-  percent: optional(whole(1, 100)),
+  count: optional(integerShape(1, 1_000)),
+  percent: optional(integerShape(1, 100)),
 })
 
 const fault = record({
@@ -118,23 +127,23 @@ const fault = record({
   duration: optional(duration),
 })
 
-const cue = record(
+const step = record(
   {
     name,
     at: optional(duration),
     after: optional(name),
     when: optional(expression),
     every: optional(described("Repeat the step at this interval, at least 1s", duration)),
-    times: optional(described("With `every`: how many times the step runs in all", whole(1, 10_000))),
+    times: optional(described("With `every`: how many times the step runs in all", integerShape(1, 10_000))),
     fault: optional(fault),
-    do: optional(deed),
+    do: optional(action),
     reveal: optional(oneOf("Always", "OnGoal", "Never")),
   },
   { one: ["at", "after", "when"] },
   { one: ["fault", "do"] },
 )
 
-const reason = record({ when: expression, say: words })
+const reason = record({ when: expression, say: prose })
 
 const goal = record({
   name,
@@ -143,36 +152,43 @@ const goal = record({
   within: optional(described("The deadline in simulated time, counted from `since` or from the start", duration)),
   since: optional(described("The step or mark at which the goal opens", name)),
   stable: optional(described("How long the expression must stay true", duration)),
-  points: optional(whole(0, 1_000)),
+  points: optional(integerShape(0, 1_000)),
   unless: optional(list(reason, { max: 20 })),
 })
 
-const hint = record({ goal: optional(name), after: optional(duration), cost: optional(whole(0, 1_000)), text: words })
+const hint = record({
+  goal: optional(name),
+  after: optional(duration),
+  cost: optional(integerShape(0, 1_000)),
+  text: prose,
+})
 
 const check = record({
-  text: described("What is checked, in words. Shown after grading", words),
+  text: described("What is checked, in words. Shown after grading", prose),
   expect: expression,
-  points: optional(whole(0, 1_000)),
+  points: optional(integerShape(0, 1_000)),
 })
 
 const task = record({
   name,
   title: text({ max: 200 }),
   domain: optional(described("The subject area. The result adds up the points of each", text({ max: 200 }))),
-  text: described('Each line is a paragraph, or a list item if it starts with "- ". Backticks mark code', words),
+  text: described('Each line is a paragraph, or a list item if it starts with "- ". Backticks mark code', prose),
   checks: list(check, { min: 1, max: 6 }),
-  explanation: optional(described("Shown above the solution", words)),
-  solution: optional(described("The commands of a model solution", list(typed, { max: 20 }))),
+  explanation: optional(described("Shown above the solution", prose)),
+  solution: optional(described("The commands of a model solution", list(shellCommand, { max: 20 }))),
 })
 
 /** The schema of a solution file: timeline steps that run together with the scenario's own. */
-export const solutionShape = record({ timeline: list(cue, { min: 1, max: 100 }) })
+export const solutionShape = record({ timeline: list(step, { min: 1, max: 100 }) })
 
 /** The fields of a script: a scenario's `spec` without its cluster and seed. */
 export const scriptFields = {
   title: optional(text({ max: 200 })),
   description: optional(text({ max: 5_000 })),
-  minutes: optional(described("Estimated time to solve it, in minutes. With tasks, the time limit", whole(1, 600))),
+  minutes: optional(
+    described("Estimated time to solve it, in minutes. With tasks, the time limit", integerShape(1, 600)),
+  ),
   debrief: optional(
     described("Markdown shown at the end: the cause, useful commands, a link to a report", text({ max: 10_000 })),
   ),
@@ -185,13 +201,17 @@ export const scriptFields = {
     }),
   ),
   manifests: optional(list(manifest, { max: 50 })),
-  traffic: optional(list(record({ name, to: service, rps: whole(1, 1_000), path: optional(path) }), { max: 10 })),
-  timeline: optional(list(cue, { max: 100 })),
+  traffic: optional(
+    list(record({ name, to: service, rps: integerShape(1, 1_000), path: optional(path) }), { max: 10 }),
+  ),
+  timeline: optional(list(step, { max: 100 })),
   goals: optional(list(goal, { max: 50 })),
   tasks: optional(
     described("Numbered tasks that are graded at the end, instead of goals", list(task, { min: 1, max: 30 })),
   ),
-  passPercent: optional(described("With tasks: the share of the points needed to pass. Default 100", whole(1, 100))),
+  passPercent: optional(
+    described("With tasks: the share of the points needed to pass. Default 100", integerShape(1, 100)),
+  ),
   hints: optional(list(hint, { max: 50 })),
   openWhen: optional(described("The learner sees the scenario as being prepared until this is true", expression)),
   stopWhen: optional(list(record({ when: expression, verdict: oneOf("Passed", "Failed") }), { max: 20 })),
@@ -201,9 +221,9 @@ export const scriptFields = {
 export const script = record({ ...scriptFields, lesson: optional(name) })
 
 export type Script = Shaped<typeof script>
-export type CueText = Shaped<typeof cue>
-export type GoalText = Shaped<typeof goal>
-export type FaultText = Shaped<typeof fault>
-export type TargetText = Shaped<typeof target>
-export type DeedText = Shaped<typeof deed>
-export type UsersText = Shaped<typeof users>
+export type StepSpec = Shaped<typeof step>
+export type GoalSpec = Shaped<typeof goal>
+export type FaultSpec = Shaped<typeof fault>
+export type TargetSpec = Shaped<typeof target>
+export type ActionSpec = Shaped<typeof action>
+export type TrafficSpec = Shaped<typeof trafficSpec>

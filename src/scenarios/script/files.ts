@@ -5,21 +5,23 @@ export type Files = (name: string) => string | undefined
 
 /** Inlines the files that a script references. A missing file stays a name. */
 export function withFiles(script: JsonObject, files: Files): JsonObject {
-  const put = (manifest: Json): Json => {
+  const inline = (manifest: Json): Json => {
     const text = typeof manifest === "string" ? files(manifest) : undefined
     return typeof manifest === "string" && text !== undefined ? { name: manifest, text } : manifest
   }
   const { manifests, timeline } = script
   return {
     ...script,
-    ...(Array.isArray(manifests) ? { manifests: (manifests as readonly Json[]).map(put) } : {}),
-    ...(Array.isArray(timeline) ? { timeline: (timeline as readonly Json[]).map((cue) => withDeed(cue, put)) } : {}),
+    ...(Array.isArray(manifests) ? { manifests: (manifests as readonly Json[]).map(inline) } : {}),
+    ...(Array.isArray(timeline)
+      ? { timeline: (timeline as readonly Json[]).map((step) => withInlinedApply(step, inline)) }
+      : {}),
   }
 }
 
-function withDeed(cue: Json, put: (manifest: Json) => Json): Json {
-  const deed = isObject(cue) ? cue["do"] : undefined
-  return isObject(cue) && isObject(deed) && deed["apply"] !== undefined
-    ? { ...cue, do: { ...deed, apply: put(deed["apply"]) } }
-    : cue
+function withInlinedApply(step: Json, inline: (manifest: Json) => Json): Json {
+  const action = isObject(step) ? step["do"] : undefined
+  return isObject(step) && isObject(action) && action["apply"] !== undefined
+    ? { ...step, do: { ...action, apply: inline(action["apply"]) } }
+    : step
 }

@@ -1,5 +1,5 @@
 import type { Micros } from "../../base/time.ts"
-import type { Condition, Words } from "./reader.ts"
+import type { Condition, TextTemplate } from "./reader.ts"
 
 export interface Goal {
   readonly name: string
@@ -12,5 +12,5 @@ export interface Goal {
   readonly since: string | undefined
   readonly stable: Micros
   readonly points: number
-  readonly unless: readonly { readonly when: Condition; readonly say: Words }[]
+  readonly unless: readonly { readonly when: Condition; readonly say: TextTemplate }[]
 }

@@ -4,15 +4,15 @@ import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { derived } from "../../base/memo.ts"
 import { fieldAt, type Problem } from "../../base/shape/shape.ts"
 import { seconds, type Micros } from "../../base/time.ts"
-import type { Scene } from "../conditions/scene.ts"
-import { readAct, type Act } from "./acts.ts"
-import { script as scriptShape, type CueText, type GoalText, type Manifest, type Script } from "./fields.ts"
+import type { EvalContext } from "../conditions/scene.ts"
+import { readAction, type Action } from "./acts.ts"
+import { script as scriptShape, type StepSpec, type GoalSpec, type Manifest, type Script } from "./fields.ts"
 import type { Goal } from "./goal.ts"
-import { Reader, type Condition } from "./reader.ts"
+import { ScriptReader, type Condition } from "./reader.ts"
 import { readTaskList, type TaskList } from "./tasks.ts"
 
 /** A parsed scenario script, ready to run. All its expressions are compiled and valid. */
-export interface Play {
+export interface Scenario {
   readonly title: string
   readonly description: string
   readonly debrief: string
@@ -20,7 +20,7 @@ export interface Play {
   readonly params: readonly Param[]
   readonly manifests: readonly Required<Manifest>[]
   readonly traffic: NonNullable<Script["traffic"]>
-  readonly cues: readonly Cue[]
+  readonly steps: readonly TimelineStep[]
   readonly goals: readonly Goal[]
   /** If there is one, `goals` holds its checks. */
   readonly taskList: TaskList | undefined
@@ -29,7 +29,7 @@ export interface Play {
   readonly openWhen: Condition | undefined
   readonly stops: readonly { readonly when: Condition; readonly verdict: "Passed" | "Failed" }[]
   /** The variables and functions available to its expressions. */
-  readonly vocabulary: Vocabulary<Scene>
+  readonly vocabulary: Vocabulary<EvalContext>
   /** The CEL cost limit for one condition. All conditions are evaluated ten times a second. */
   readonly fuel: number
 }
@@ -40,11 +40,11 @@ export type Param = { readonly name: string; readonly type: Type } & (
   | { readonly pick: Condition }
 )
 
-export interface Cue {
+export interface TimelineStep {
   readonly name: string
-  readonly moment: { readonly at: Micros } | { readonly after: string } | { readonly when: Condition }
+  readonly trigger: { readonly at: Micros } | { readonly after: string } | { readonly when: Condition }
   readonly repeat: { readonly every: Micros; readonly times: number | undefined } | undefined
-  readonly act: Act
+  readonly action: Action
   readonly reveal: "Always" | "OnGoal" | "Never"
 }
 
@@ -55,25 +55,25 @@ export interface Hint {
   readonly text: string
 }
 
-type Read = { readonly play: Play } | { readonly problems: readonly Problem[] }
+type ParseResult = { readonly play: Scenario } | { readonly problems: readonly Problem[] }
 
 /** A frozen script is parsed only once. */
-const readFrozen = derived<JsonObject, Read>(readAnew)
+const readFrozen = derived<JsonObject, ParseResult>(parse)
 
 /** Parses a script, or returns all its problems with their field paths. */
-export function readPlay(script: Json): Read {
-  return isObject(script) && Object.isFrozen(script) ? readFrozen(script) : readAnew(script)
+export function readScenario(script: Json): ParseResult {
+  return isObject(script) && Object.isFrozen(script) ? readFrozen(script) : parse(script)
 }
 
-function readAnew(value: Json): Read {
+function parse(value: Json): ParseResult {
   const problems = scriptShape.problems(value, "")
   if (problems.length > 0) return { problems }
-  const reader = new Reader()
-  const play = playOf(reader, scriptShape.take(value))
-  return reader.problems.length > 0 ? { problems: reader.problems } : { play }
+  const reader = new ScriptReader()
+  const scenario = scenarioOf(reader, scriptShape.parse(value))
+  return reader.problems.length > 0 ? { problems: reader.problems } : { play: scenario }
 }
 
-function playOf(reader: Reader, text: Script): Play {
+function scenarioOf(reader: ScriptReader, text: Script): Scenario {
   const {
     title = "",
     description = "",
@@ -87,7 +87,7 @@ function playOf(reader: Reader, text: Script): Play {
     stopWhen = [],
     tasks = [],
   } = text
-  const moments = [...marks, ...timeline.map(({ name }) => name)]
+  const markAndStepNames = [...marks, ...timeline.map(({ name }) => name)]
   unique(reader, "marks", marks)
   for (const [field, parts] of Object.entries({ timeline, goals, traffic, tasks }))
     unique(
@@ -95,10 +95,10 @@ function playOf(reader: Reader, text: Script): Play {
       field,
       parts.map(({ name }) => name),
     )
-  const params = readParams(reader, text, moments)
+  const params = readParams(reader, text, markAndStepNames)
   const taskList = readTaskList(reader, text)
   if (taskList && text.openWhen !== undefined) reader.problem("openWhen", "cannot be used with tasks")
-  const play = {
+  const scenario = {
     title,
     description,
     debrief,
@@ -106,10 +106,10 @@ function playOf(reader: Reader, text: Script): Play {
     params,
     traffic,
     manifests: manifests.map((each, i) => reader.manifest(each, `manifests[${i}]`)),
-    cues: timeline.map((cue, i) => readCue(reader, cue, timeline.slice(0, i), `timeline[${i}]`)),
+    steps: timeline.map((step, i) => readStep(reader, step, timeline.slice(0, i), `timeline[${i}]`)),
     goals:
       taskList?.tasks.flatMap(({ checks }) => checks.map(({ goal }) => goal)) ??
-      goals.map((goal, i) => readGoal(reader, goal, moments, `goals[${i}]`)),
+      goals.map((goal, i) => readGoal(reader, goal, markAndStepNames, `goals[${i}]`)),
     taskList,
     hints: hints.map(({ goal, after = 0 as Micros, cost = 0, text: words }, i) => {
       if (goal !== undefined && !goals.some(({ name }) => name === goal))
@@ -120,16 +120,16 @@ function playOf(reader: Reader, text: Script): Play {
     openWhen: text.openWhen === undefined ? undefined : reader.condition(text.openWhen, "openWhen"),
     stops: stopWhen.map(({ when, verdict }, i) => ({ when: reader.condition(when, `stopWhen[${i}].when`), verdict })),
   }
-  const turnFuel = taskList ? gradingFuelMax : turnFuelMax
-  return { ...play, fuel: Math.min(fuelMax, turnFuel / Math.max(1, reader.conditions)) }
+  const tickFuel = taskList ? gradingFuelMax : tickFuelMax
+  return { ...scenario, fuel: Math.min(fuelMax, tickFuel / Math.max(1, reader.conditions)) }
 }
 
 /** The total CEL cost limit for one tick of the scenario runner. */
-const turnFuelMax = 1_000_000
+const tickFuelMax = 1_000_000
 /** The checks of tasks run for a few seconds only, so they may cost more. */
 const gradingFuelMax = 4_000_000
 
-function unique(reader: Reader, field: string, names: readonly string[]): void {
+function unique(reader: ScriptReader, field: string, names: readonly string[]): void {
   names.forEach((name, i) => {
     if (names.indexOf(name) !== i)
       reader.problem(field === "marks" ? `${field}[${i}]` : `${field}[${i}].name`, `duplicate name ${name}`)
@@ -137,38 +137,42 @@ function unique(reader: Reader, field: string, names: readonly string[]): void {
 }
 
 /** Each parameter may refer to the earlier ones. */
-function readParams(reader: Reader, { params = {} }: Script, moments: readonly string[]): readonly Param[] {
+function readParams(
+  reader: ScriptReader,
+  { params = {} }: Script,
+  markAndStepNames: readonly string[],
+): readonly Param[] {
   const types: Record<string, Type> = {}
-  reader.know(types, moments)
+  reader.declare(types, markAndStepNames)
   return Object.entries(params).map(([name, { pick, value = null }]): Param => {
     const picked =
       pick === undefined ? undefined : reader.expression(pick, `${fieldAt("params", name)}.pick`, { list: "dyn" })
     const type = picked ? (isList(picked.type) ? picked.type.list : "dyn") : typeOf(value)
     types[name] = type
-    reader.know(types, moments)
+    reader.declare(types, markAndStepNames)
     return picked ? { name, type, pick: picked } : { name, type, value }
   })
 }
 
-function readCue(
-  reader: Reader,
-  { name, at, after, when, every, times, reveal = "Always", fault, do: deed }: CueText,
-  before: readonly CueText[],
+function readStep(
+  reader: ScriptReader,
+  { name, at, after, when, every, times, reveal = "Always", fault, do: action }: StepSpec,
+  before: readonly StepSpec[],
   path: string,
-): Cue {
-  if (after !== undefined && !before.some((cue) => cue.name === after))
+): TimelineStep {
+  if (after !== undefined && !before.some((step) => step.name === after))
     reader.problem(`${path}.after`, `there is no earlier step named ${after}`)
-  const moment =
+  const trigger =
     at !== undefined ? { at } : after !== undefined ? { after } : { when: reader.condition(when ?? "", `${path}.when`) }
   if (every !== undefined && every < seconds(1)) reader.problem(`${path}.every`, "must be at least 1s")
   if (every === undefined && times !== undefined) reader.problem(`${path}.times`, "requires every")
   const repeat = every === undefined ? undefined : { every, times }
-  return { name, moment, reveal, repeat, act: readAct(reader, fault, deed, path) }
+  return { name, trigger, reveal, repeat, action: readAction(reader, fault, action, path) }
 }
 
-function readGoal(reader: Reader, goal: GoalText, moments: readonly string[], path: string): Goal {
+function readGoal(reader: ScriptReader, goal: GoalSpec, markAndStepNames: readonly string[], path: string): Goal {
   const { name, mode = "Eventually", expect, within, since, stable = 0 as Micros, points = 1, unless = [] } = goal
-  if (since !== undefined && !moments.includes(since))
+  if (since !== undefined && !markAndStepNames.includes(since))
     reader.problem(`${path}.since`, `there is no step or mark named ${since}`)
   return {
     name,
@@ -181,7 +185,7 @@ function readGoal(reader: Reader, goal: GoalText, moments: readonly string[], pa
     expect: reader.condition(expect, `${path}.expect`),
     unless: unless.map(({ when, say }, i) => ({
       when: reader.condition(when, `${path}.unless[${i}].when`),
-      say: reader.words(say, `${path}.unless[${i}].say`),
+      say: reader.template(say, `${path}.unless[${i}].say`),
     })),
   }
 }

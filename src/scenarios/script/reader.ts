@@ -3,24 +3,24 @@ import { ExpressionError } from "../../cel/syntax.ts"
 import { template, type Template } from "../../cel/template.ts"
 import { fits, type Type } from "../../cel/types.ts"
 import type { Problem } from "../../base/shape/shape.ts"
-import type { Scene } from "../conditions/scene.ts"
+import type { EvalContext } from "../conditions/scene.ts"
 import { vocabularyOf } from "../conditions/vocabulary.ts"
 import type { Manifest } from "./fields.ts"
 
 /** An expression, with the path of its field in the script. */
-export type Condition = Expression<Scene> & { readonly path: string }
-export type Words = Template<Scene>
+export type Condition = Expression<EvalContext> & { readonly path: string }
+export type TextTemplate = Template<EvalContext>
 
 /** Validates the parts of a script that its schema cannot, and collects the problems. */
-export class Reader {
+export class ScriptReader {
   readonly problems: Problem[] = []
   /** The number of conditions read so far. */
   conditions = 0
   vocabulary = vocabularyOf({}, [])
 
   /** Declares the names that later expressions may use. */
-  know(params: Readonly<Record<string, Type>>, moments: readonly string[]): void {
-    this.vocabulary = vocabularyOf(params, moments)
+  declare(params: Readonly<Record<string, Type>>, marks: readonly string[]): void {
+    this.vocabulary = vocabularyOf(params, marks)
   }
 
   problem(path: string, message: string): void {
@@ -33,19 +33,19 @@ export class Reader {
     return this.expression(text, path, "bool")
   }
 
-  expression(text: string, path: string, wanted: Type): Condition {
+  expression(text: string, path: string, expected: Type): Condition {
     const read = compile(text, this.vocabulary)
-    if (!(read instanceof ExpressionError) && fits(read.type, wanted, true)) return { ...read, path }
+    if (!(read instanceof ExpressionError) && fits(read.type, expected, true)) return { ...read, path }
     this.problem(
       path,
       read instanceof ExpressionError
         ? read.message
-        : `must evaluate to ${wanted === "bool" ? "true or false" : "a list"}`,
+        : `must evaluate to ${expected === "bool" ? "true or false" : "a list"}`,
     )
-    return { path, type: wanted, uses: new Set(), run: () => ({ value: false }), text: () => "", evidence: () => "" }
+    return { path, type: expected, uses: new Set(), run: () => ({ value: false }), text: () => "", evidence: () => "" }
   }
 
-  words(text: string, path: string): Words {
+  template(text: string, path: string): TextTemplate {
     const read = template(text, this.vocabulary)
     if (!(read instanceof ExpressionError)) return read
     this.problem(path, read.message)

@@ -1,7 +1,7 @@
 import { minutes, type Micros } from "../../base/time.ts"
-import type { Script, Typed } from "./fields.ts"
+import type { Script, ShellCommand } from "./fields.ts"
 import type { Goal } from "./goal.ts"
-import type { Reader } from "./reader.ts"
+import type { ScriptReader } from "./reader.ts"
 
 /** A numbered task of a timed scenario. */
 export interface Task {
@@ -11,7 +11,7 @@ export interface Task {
   readonly text: string
   readonly checks: readonly { readonly text: string; readonly goal: Goal }[]
   readonly explanation: string
-  readonly solution: readonly Typed[]
+  readonly solution: readonly ShellCommand[]
 }
 
 /** The tasks of a timed scenario, and the rules for them. */
@@ -22,7 +22,7 @@ export interface TaskList {
 }
 
 /** Each check becomes an `AtEnd` goal named TASK-NUMBER. Undefined for a scenario without tasks. */
-export function readTaskList(reader: Reader, script: Script): TaskList | undefined {
+export function readTaskList(reader: ScriptReader, script: Script): TaskList | undefined {
   if (!script.tasks) {
     if (script.passPercent !== undefined) reader.problem("passPercent", "requires tasks")
     return undefined

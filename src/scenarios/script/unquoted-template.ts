@@ -1,5 +1,5 @@
 import { readDocuments, type YamlProblem } from "../../api/yaml.ts"
-import { placeAt } from "../../api/yaml-places.ts"
+import { positionAt } from "../../api/yaml-places.ts"
 
 /** If a text is invalid YAML only because of an unquoted `{{ expression }}`, says where the first one is. */
 export function unquotedTemplate(source: string): YamlProblem | undefined {
@@ -20,7 +20,7 @@ export function unquotedTemplate(source: string): YamlProblem | undefined {
   const culprit = found[good]
   return (
     culprit && {
-      ...placeAt(source, culprit.index),
+      ...positionAt(source, culprit.index),
       message: `put quotes around the value that contains ${culprit[0]}: YAML reads an unquoted { as a mapping`,
     }
   )

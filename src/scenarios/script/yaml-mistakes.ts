@@ -1,4 +1,4 @@
-import { placeAt } from "../../api/yaml-places.ts"
+import { positionAt } from "../../api/yaml-places.ts"
 import { readDocuments, type YamlProblem } from "../../api/yaml.ts"
 
 /** YAML errors caused by copying from a web page or a chat. The parser's own messages do not name these causes. */
@@ -24,7 +24,7 @@ export function copyingMistake(source: string): YamlProblem | undefined {
     if (index < 0) continue
     const remaining = readDocuments(source.replace(pattern, repair)).problem
     if (remaining?.line !== problem.line || remaining.message !== problem.message)
-      return { ...placeAt(source, index), message }
+      return { ...positionAt(source, index), message }
   }
   return undefined
 }

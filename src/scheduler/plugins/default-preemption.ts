@@ -2,13 +2,13 @@ import { parseInstant } from "../../base/instant.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { DisruptionBudget } from "../../api/rules/disruption-budgets.ts"
 import { priorityOf } from "../attempt.ts"
-import { plugin, reject, type FailedTry, type Plugin, type PostFiltered, type Rejection } from "../framework.ts"
+import { plugin, reject, type FailedAttempt, type Plugin, type PostFilterResult, type Rejection } from "../framework.ts"
 import { fitMessage } from "../messages.ts"
 import type { NodeInfo, PodInfo } from "../node-info.ts"
-import { spared } from "./spared.ts"
+import { podsViolatingPdbs } from "./spared.ts"
 
 const name = "DefaultPreemption"
-const nobody = reject(name, "UnschedulableAndUnresolvable", "No preemption victims found for incoming pod")
+const noVictims = reject(name, "UnschedulableAndUnresolvable", "No preemption victims found for incoming pod")
 const unhelpful = reject(name, "UnschedulableAndUnresolvable", "Preemption is not helpful for scheduling")
 
 /** A node on which the Pod would fit after preemption, with the victims sorted by importance. */
@@ -32,7 +32,7 @@ export function defaultPreemption(args: PreemptionArgs = {}): Plugin {
   return plugin({ name, postFilter: (failed) => preempt(failed, args) })
 }
 
-function preempt(failed: FailedTry, args: PreemptionArgs): PostFiltered {
+function preempt(failed: FailedAttempt, args: PreemptionArgs): PostFilterResult {
   const why = whyNotEligible(failed)
   if (why !== undefined) return { type: "no", why: `preemption: ${why}`, giveUp: false }
   const { candidates, rejections } = findCandidates(failed, args)
@@ -51,14 +51,14 @@ export function whyNotEligible({
   pod,
   snapshot,
   rejectionOf,
-}: Pick<FailedTry, "pod" | "snapshot" | "rejectionOf">): string | undefined {
+}: Pick<FailedAttempt, "pod" | "snapshot" | "rejectionOf">): string | undefined {
   if (pod.spec.preemptionPolicy === "Never") return "not eligible due to preemptionPolicy=Never."
   const nominated = pod.status?.nominatedNodeName
   if (!nominated || rejectionOf(nominated).code === "UnschedulableAndUnresolvable") return undefined
-  const going = snapshot
+  const isVictimTerminating = snapshot
     .node(nominated)
     ?.pods.some((other) => priorityOf(other.pod) < priorityOf(pod) && isPreempted(other.pod))
-  return going ? "not eligible due to a terminating pod on the nominated node." : undefined
+  return isVictimTerminating ? "not eligible due to a terminating pod on the nominated node." : undefined
 }
 
 const isPreempted = ({ metadata, status }: Pod): boolean =>
@@ -70,7 +70,7 @@ const isPreempted = ({ metadata, status }: Pod): boolean =>
 
 /** Searches from a random offset until there are enough candidates. Also returns why other nodes were rejected. */
 export function findCandidates(
-  failed: FailedTry,
+  failed: FailedAttempt,
   { minCandidateNodesPercentage = 10, minCandidateNodesAbsolute = 100 }: PreemptionArgs,
 ): { readonly candidates: readonly Candidate[]; readonly rejections: ReadonlyMap<string, Rejection> } {
   const possible = failed.snapshot.nodes.filter((node) => failed.rejectionOf(node.name).code === "Unschedulable")
@@ -102,33 +102,33 @@ export function findCandidates(
  * possible: first those protected by a disruption budget, and in each group the most important first.
  */
 function victimsOn(
-  failed: FailedTry,
+  failed: FailedAttempt,
   node: NodeInfo,
   budgets: readonly DisruptionBudget[],
 ): Omit<Candidate, "node"> | Rejection {
   const possible = node.pods.filter(({ pod }) => priorityOf(pod) < priorityOf(failed.pod))
-  if (possible.length === 0) return nobody
-  const thought = failed.begin(node)
-  for (const pod of possible) thought.remove(pod)
-  const rejection = thought.rejection()
+  if (possible.length === 0) return noVictims
+  const dryRun = failed.dryRun(node)
+  for (const pod of possible) dryRun.remove(pod)
+  const rejection = dryRun.rejection()
   if (rejection) return rejection
   const inOrder = possible.toSorted((a, b) => byImportance(a.pod, b.pod))
-  const protectedPods = spared(
+  const protectedPods = podsViolatingPdbs(
     inOrder.map(({ pod }) => pod),
     budgets,
   )
-  const leaving = (isProtected: boolean): readonly Pod[] =>
+  const victimsAmong = (isProtected: boolean): readonly Pod[] =>
     inOrder
-      .filter((info) => protectedPods.has(info.pod) === isProtected && !staysAfterAll(thought, info))
+      .filter((info) => protectedPods.has(info.pod) === isProtected && !reprieve(dryRun, info))
       .map(({ pod }) => pod)
-  const violating = leaving(true)
-  return { victims: [...violating, ...leaving(false)].toSorted(byImportance), violations: violating.length }
+  const violating = victimsAmong(true)
+  return { victims: [...violating, ...victimsAmong(false)].toSorted(byImportance), violations: violating.length }
 }
 
-function staysAfterAll(thought: ReturnType<FailedTry["begin"]>, pod: PodInfo): boolean {
-  thought.add(pod)
-  if (!thought.rejection()) return true
-  thought.remove(pod)
+function reprieve(dryRun: ReturnType<FailedAttempt["dryRun"]>, pod: PodInfo): boolean {
+  dryRun.add(pod)
+  if (!dryRun.rejection()) return true
+  dryRun.remove(pod)
   return false
 }
 

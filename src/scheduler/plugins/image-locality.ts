@@ -3,8 +3,8 @@ import { plugin, scoreMax } from "../framework.ts"
 
 const mebibyte = 1024 * 1024
 /** Image sizes are clamped to this range. The maximum is per container. */
-const least = 23 * mebibyte
-const mostPerContainer = 1_000 * mebibyte
+const minThreshold = 23 * mebibyte
+const maxContainerThreshold = 1_000 * mebibyte
 
 /**
  * Prefers nodes that already have the Pod's images. An image is weighted by its size and by the share of nodes that
@@ -20,8 +20,10 @@ export const imageLocality = plugin<undefined, readonly string[]>({
       const size = images[name]
       if (size !== undefined) sum += Math.trunc(size * (snapshot.nodesWithImage(name) / all))
     }
-    const most = mostPerContainer * names.length
-    return Math.trunc((scoreMax * (Math.min(Math.max(sum, least), most) - least)) / (most - least))
+    const maxThreshold = maxContainerThreshold * names.length
+    return Math.trunc(
+      (scoreMax * (Math.min(Math.max(sum, minThreshold), maxThreshold) - minThreshold)) / (maxThreshold - minThreshold),
+    )
   },
 })
 

@@ -1,26 +1,38 @@
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { plugin, reject, scoreMax, type Plugin, type Rejection, type Snapshot } from "../framework.ts"
-import { allMean, means, namespacesIn, particularOn, termsOf, type Namespaces, type PodTerm } from "../pod-terms.ts"
+import {
+  allTermsMatch,
+  termMatches,
+  namespacesIn,
+  podsWithAffinity,
+  termsOf,
+  type Namespaces,
+  type PodTerm,
+} from "../pod-terms.ts"
 
 const name = "InterPodAffinity"
-const lonely = reject(name, "UnschedulableAndUnresolvable", "node(s) didn't match pod affinity rules")
-const crowded = reject(name, "Unschedulable", "node(s) didn't match pod anti-affinity rules")
-const unwelcome = reject(name, "Unschedulable", "node(s) didn't satisfy existing pods anti-affinity rules")
+const affinityUnmet = reject(name, "UnschedulableAndUnresolvable", "node(s) didn't match pod affinity rules")
+const antiAffinityUnmet = reject(name, "Unschedulable", "node(s) didn't match pod anti-affinity rules")
+const existingAntiAffinityUnmet = reject(
+  name,
+  "Unschedulable",
+  "node(s) didn't satisfy existing pods anti-affinity rules",
+)
 
 /** The number of Pods that match a term, by topology domain, such as "zone=a". */
 type Domains = ReadonlyMap<string, number>
 
 /** The PreFilter state: where the Pods that affect the incoming Pod are running. */
-export interface Company {
+export interface AffinityState {
   readonly namespaces: Namespaces
   /**
    * Existing Pods whose anti-affinity matches the incoming Pod, Pods that match all its affinity terms, and Pods that
    * match its anti-affinity.
    */
-  readonly guarded: Domains
-  readonly friends: Domains
-  readonly foes: Domains
+  readonly existingAntiAffinityCounts: Domains
+  readonly affinityCounts: Domains
+  readonly antiAffinityCounts: Domains
 }
 
 interface AffinityArgs {
@@ -38,22 +50,22 @@ export const interPodAffinity = ({
   hardPodAffinityWeight = 1,
   ignorePreferredTermsOfExistingPods = false,
 }: AffinityArgs = {}): Plugin =>
-  plugin<Company, Domains>({
+  plugin<AffinityState, Domains>({
     name,
     preFilter(pod, snapshot) {
-      const state = companyOf(pod, snapshot)
-      const { near, apart } = termsOf(pod)
-      return state.guarded.size === 0 && near.length === 0 && apart.length === 0
+      const state = affinityStateOf(pod, snapshot)
+      const { affinity, antiAffinity } = termsOf(pod)
+      return state.existingAntiAffinityCounts.size === 0 && affinity.length === 0 && antiAffinity.length === 0
         ? { type: "skip" }
         : { type: "go", state }
     },
-    filter: (pod, { node }, company) => (node ? whyNot(pod, node, company) : lonely),
-    changeState: (company, pod, { pod: other }, node, by) => counted(company, pod, [[other, node]], by),
+    filter: (pod, { node }, state) => (node ? filterNode(pod, node, state) : affinityUnmet),
+    changeState: (state, pod, { pod: other }, node, by) => withCounts(state, pod, [[other, node]], by),
     preScore(pod, _, snapshot) {
-      const { ratherNear, ratherApart } = termsOf(pod)
-      const asks = ratherNear.length + ratherApart.length > 0
-      if (ignorePreferredTermsOfExistingPods && !asks) return "skip"
-      const state = weigh(pod, snapshot, asks, hardPodAffinityWeight)
+      const { preferredAffinity, preferredAntiAffinity } = termsOf(pod)
+      const hasTerms = preferredAffinity.length + preferredAntiAffinity.length > 0
+      if (ignorePreferredTermsOfExistingPods && !hasTerms) return "skip"
+      const state = scoreDomains(pod, snapshot, hasTerms, hardPodAffinityWeight)
       return state.size > 0 ? { state } : "skip"
     },
     score: (_, { node }, domains) =>
@@ -61,23 +73,28 @@ export const interPodAffinity = ({
         (sum, [key, value]) => sum + (domains.get(`${key}=${value}`) ?? 0),
         0,
       ),
-    normalise: stretch,
+    normalise: normalizeMinMax,
     wokenBy: [
-      { on: "pods", actions: ["add", "pod labels", "delete"], helps: podMatters },
-      { on: "nodes", actions: ["add", "node labels", "taints"], helps: nodeMatters },
+      { on: "pods", actions: ["add", "pod labels", "delete"], helps: isSchedulableAfterPodChange },
+      { on: "nodes", actions: ["add", "node labels", "taints"], helps: isSchedulableAfterNodeChange },
     ],
   })
 
-function companyOf(pod: Pod, snapshot: Snapshot): Company {
-  const { near, apart } = termsOf(pod)
-  const asks = near.length + apart.length > 0
+function affinityStateOf(pod: Pod, snapshot: Snapshot): AffinityState {
+  const { affinity, antiAffinity } = termsOf(pod)
+  const hasTerms = affinity.length + antiAffinity.length > 0
   const others = snapshot.nodes.flatMap((info) =>
     info.node
-      ? (asks ? info.pods : particularOn(info)).map(({ pod: other }) => [other, info.node as Node] as const)
+      ? (hasTerms ? info.pods : podsWithAffinity(info)).map(({ pod: other }) => [other, info.node as Node] as const)
       : [],
   )
-  return counted(
-    { namespaces: namespacesIn(snapshot), guarded: new Map(), friends: new Map(), foes: new Map() },
+  return withCounts(
+    {
+      namespaces: namespacesIn(snapshot),
+      existingAntiAffinityCounts: new Map(),
+      affinityCounts: new Map(),
+      antiAffinityCounts: new Map(),
+    },
     pod,
     others,
     1,
@@ -85,20 +102,25 @@ function companyOf(pod: Pod, snapshot: Snapshot): Company {
 }
 
 /** Updates the counts for Pods added to (1) or removed from (−1) nodes. */
-function counted(
-  { namespaces, ...before }: Company,
+function withCounts(
+  { namespaces, ...before }: AffinityState,
   pod: Pod,
   others: readonly (readonly [Pod, Node])[],
   by: 1 | -1,
-): Company {
-  const [guarded, friends, foes] = [new Map(before.guarded), new Map(before.friends), new Map(before.foes)]
-  const { near, apart } = termsOf(pod)
+): AffinityState {
+  const [existingAntiAffinityCounts, affinityCounts, antiAffinityCounts] = [
+    new Map(before.existingAntiAffinityCounts),
+    new Map(before.affinityCounts),
+    new Map(before.antiAffinityCounts),
+  ]
+  const { affinity, antiAffinity } = termsOf(pod)
   for (const [other, node] of others) {
-    for (const term of termsOf(other).apart) if (means(term, pod, namespaces)) count(guarded, node, term, by)
-    if (allMean(near, other, namespaces)) for (const term of near) count(friends, node, term, by)
-    for (const term of apart) if (means(term, other, namespaces)) count(foes, node, term, by)
+    for (const term of termsOf(other).antiAffinity)
+      if (termMatches(term, pod, namespaces)) count(existingAntiAffinityCounts, node, term, by)
+    if (allTermsMatch(affinity, other, namespaces)) for (const term of affinity) count(affinityCounts, node, term, by)
+    for (const term of antiAffinity) if (termMatches(term, other, namespaces)) count(antiAffinityCounts, node, term, by)
   }
-  return { namespaces, guarded, friends, foes }
+  return { namespaces, existingAntiAffinityCounts, affinityCounts, antiAffinityCounts }
 }
 
 const domainOf = ({ metadata }: Node, { topologyKey }: PodTerm): string | undefined => {
@@ -114,17 +136,21 @@ function count(domains: Map<string, number>, node: Node, term: PodTerm, by: numb
   else domains.set(domain, next)
 }
 
-function whyNot(pod: Pod, node: Node, { namespaces, guarded, friends, foes }: Company): Rejection | undefined {
-  const { near, apart } = termsOf(pod)
+function filterNode(
+  pod: Pod,
+  node: Node,
+  { namespaces, existingAntiAffinityCounts, affinityCounts, antiAffinityCounts }: AffinityState,
+): Rejection | undefined {
+  const { affinity, antiAffinity } = termsOf(pod)
   const has = (domains: Domains, term: PodTerm): boolean => domains.has(domainOf(node, term) ?? "")
-  if (near.some((term) => domainOf(node, term) === undefined)) return lonely
+  if (affinity.some((term) => domainOf(node, term) === undefined)) return affinityUnmet
   // The first of a group of Pods with affinity to each other has no match yet, and may go anywhere.
-  const isFirst = friends.size === 0 && allMean(near, pod, namespaces)
-  if (!isFirst && near.some((term) => !has(friends, term))) return lonely
-  if (apart.some((term) => has(foes, term))) return crowded
-  return guarded.size > 0 &&
-    Object.entries(node.metadata.labels ?? {}).some(([key, value]) => guarded.has(`${key}=${value}`))
-    ? unwelcome
+  const isFirst = affinityCounts.size === 0 && allTermsMatch(affinity, pod, namespaces)
+  if (!isFirst && affinity.some((term) => !has(affinityCounts, term))) return affinityUnmet
+  if (antiAffinity.some((term) => has(antiAffinityCounts, term))) return antiAffinityUnmet
+  return existingAntiAffinityCounts.size > 0 &&
+    Object.entries(node.metadata.labels ?? {}).some(([key, value]) => existingAntiAffinityCounts.has(`${key}=${value}`))
+    ? existingAntiAffinityUnmet
     : undefined
 }
 
@@ -132,61 +158,69 @@ function whyNot(pod: Pod, node: Node, { namespaces, guarded, friends, foes }: Co
  * Scores each domain by the Pod's preferred terms and by the terms of existing Pods that match it. Upstream:
  * processExistingPod.
  */
-function weigh(pod: Pod, snapshot: Snapshot, asks: boolean, hardWeight: number): Domains {
+function scoreDomains(pod: Pod, snapshot: Snapshot, hasTerms: boolean, hardWeight: number): Domains {
   const domains = new Map<string, number>()
   const namespaces = namespacesIn(snapshot)
-  const { ratherNear, ratherApart } = termsOf(pod)
+  const { preferredAffinity, preferredAntiAffinity } = termsOf(pod)
   const add = (terms: readonly PodTerm[], of: Pod, node: Node, weight: (term: PodTerm) => number): void => {
     for (const term of terms) {
-      const domain = means(term, of, namespaces) ? domainOf(node, term) : undefined
+      const domain = termMatches(term, of, namespaces) ? domainOf(node, term) : undefined
       if (domain !== undefined) domains.set(domain, (domains.get(domain) ?? 0) + weight(term))
     }
   }
   for (const info of snapshot.nodes) {
     const { node } = info
     if (!node) continue
-    for (const { pod: other } of asks ? info.pods : particularOn(info)) {
-      add(ratherNear, other, node, ({ weight }) => weight)
-      add(ratherApart, other, node, ({ weight }) => -weight)
-      const theirs = termsOf(other)
-      if (hardWeight > 0) add(theirs.near, pod, node, () => hardWeight)
-      add(theirs.ratherNear, pod, node, ({ weight }) => weight)
-      add(theirs.ratherApart, pod, node, ({ weight }) => -weight)
+    for (const { pod: other } of hasTerms ? info.pods : podsWithAffinity(info)) {
+      add(preferredAffinity, other, node, ({ weight }) => weight)
+      add(preferredAntiAffinity, other, node, ({ weight }) => -weight)
+      const otherTerms = termsOf(other)
+      if (hardWeight > 0) add(otherTerms.affinity, pod, node, () => hardWeight)
+      add(otherTerms.preferredAffinity, pod, node, ({ weight }) => weight)
+      add(otherTerms.preferredAntiAffinity, pod, node, ({ weight }) => -weight)
     }
   }
   return domains
 }
 
 /** Scales scores linearly from the lowest, which may be negative, to the highest. */
-function stretch(scores: readonly number[]): readonly number[] {
+function normalizeMinMax(scores: readonly number[]): readonly number[] {
   const [least, most] = [Math.min(...scores), Math.max(...scores)]
   return scores.map((score) => (most === least ? 0 : Math.trunc(scoreMax * ((score - least) / (most - least)))))
 }
 
 /** Whether an added, updated or deleted Pod now satisfies this Pod's affinity, or no longer conflicts with it. */
-function podMatters(pod: Pod, before: Pod | undefined, after: Pod | undefined, snapshot: Snapshot): boolean {
+function isSchedulableAfterPodChange(
+  pod: Pod,
+  before: Pod | undefined,
+  after: Pod | undefined,
+  snapshot: Snapshot,
+): boolean {
   const { uid } = pod.metadata
   if (uid !== undefined && uid !== "" && (before?.metadata.uid === uid || after?.metadata.uid === uid)) return true
   const other = after ?? before
   if (!other?.spec.nodeName && !other?.status?.nominatedNodeName) return false
   const namespaces = namespacesIn(snapshot)
-  const { near, apart } = termsOf(pod)
-  const meant = (terms: readonly PodTerm[], other: Pod | undefined): boolean =>
-    other !== undefined && allMean(terms, other, namespaces)
-  if (after && !meant(near, before) && meant(near, after)) return true
+  const { affinity, antiAffinity } = termsOf(pod)
+  const isMatch = (terms: readonly PodTerm[], other: Pod | undefined): boolean =>
+    other !== undefined && allTermsMatch(terms, other, namespaces)
+  if (after && !isMatch(affinity, before) && isMatch(affinity, after)) return true
   if (!before) return false
-  return (meant(apart, before) && !meant(apart, after)) || (!after && allMean(termsOf(before).apart, pod, namespaces))
+  return (
+    (isMatch(antiAffinity, before) && !isMatch(antiAffinity, after)) ||
+    (!after && allTermsMatch(termsOf(before).antiAffinity, pod, namespaces))
+  )
 }
 
 /** Whether a node's labels create a new topology domain, or move the node out of one. */
-function nodeMatters(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
-  const { near, apart } = termsOf(pod)
+function isSchedulableAfterNodeChange(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
+  const { affinity, antiAffinity } = termsOf(pod)
   const differs = ({ topologyKey }: PodTerm): boolean =>
     before?.metadata.labels?.[topologyKey] !== after?.metadata.labels?.[topologyKey]
   const has = (node: Node | undefined, { topologyKey }: PodTerm): boolean =>
     node?.metadata.labels?.[topologyKey] !== undefined
   return (
-    near.some((term) => has(after, term) && differs(term)) ||
-    apart.some((term) => !before || (has(before, term) && differs(term)))
+    affinity.some((term) => has(after, term) && differs(term)) ||
+    antiAffinity.some((term) => !before || (has(before, term) && differs(term)))
   )
 }

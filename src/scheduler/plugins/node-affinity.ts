@@ -4,14 +4,14 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import {
   compilePreferences,
   compileTerms,
-  demandOf,
+  requiredNodeAffinityOf,
   matchesAny,
-  meetsDemand,
+  matchesNodeAffinity,
   preferenceScore,
-  type NodeDemand,
+  type RequiredNodeAffinity,
   type Preference,
 } from "../../api/rules/node-affinity.ts"
-import { inProportion, plugin, reject, type Plugin } from "../framework.ts"
+import { defaultNormalizeScore, plugin, reject, type Plugin } from "../framework.ts"
 
 const name = "NodeAffinity"
 const unmet = reject(name, "UnschedulableAndUnresolvable", "node(s) didn't match Pod's node affinity/selector")
@@ -26,9 +26,9 @@ export function nodeAffinity({ addedAffinity }: { readonly addedAffinity?: INode
   const required = addedAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   const added = required && compileTerms(required.nodeSelectorTerms ?? [])
   const preferredByAll = compilePreferences(addedAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [])
-  const suits = (demand: NodeDemand, node: Node | undefined): boolean =>
-    node !== undefined && (!added || matchesAny(added, node)) && meetsDemand(demand, node)
-  return plugin<NodeDemand, readonly Preference[]>({
+  const suits = (demand: RequiredNodeAffinity, node: Node | undefined): boolean =>
+    node !== undefined && (!added || matchesAny(added, node)) && matchesNodeAffinity(demand, node)
+  return plugin<RequiredNodeAffinity, readonly Preference[]>({
     name,
     preFilter(pod) {
       const { nodeSelector, affinity } = pod.spec
@@ -36,11 +36,11 @@ export function nodeAffinity({ addedAffinity }: { readonly addedAffinity?: INode
       if (!terms && !nodeSelector && !added) return { type: "skip" }
       const nodes = namedNodes(terms ?? [])
       if (nodes?.length === 0) return { type: "reject", rejection: conflict }
-      return { type: "go", state: demandOf(pod), ...(nodes ? { nodes } : {}) }
+      return { type: "go", state: requiredNodeAffinityOf(pod), ...(nodes ? { nodes } : {}) }
     },
     filter(_pod, { node }, demand) {
       if (added && node && !matchesAny(added, node)) return unmetAdded
-      return node && meetsDemand(demand, node) ? undefined : unmet
+      return node && matchesNodeAffinity(demand, node) ? undefined : unmet
     },
     preScore({ spec }) {
       const own = compilePreferences(spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [])
@@ -48,13 +48,13 @@ export function nodeAffinity({ addedAffinity }: { readonly addedAffinity?: INode
       return preferences.length > 0 ? { state: preferences } : "skip"
     },
     score: (_pod, { node }, preferences) => (node ? preferenceScore(preferences, node) : 0),
-    normalise: (scores) => inProportion(scores, false),
+    normalise: (scores) => defaultNormalizeScore(scores, false),
     wokenBy: [
       {
         on: "nodes",
         actions: ["add", "node labels"],
         helps: (pod: Pod, before, after) => {
-          const demand = demandOf(pod)
+          const demand = requiredNodeAffinityOf(pod)
           return suits(demand, after) && !suits(demand, before)
         },
       },

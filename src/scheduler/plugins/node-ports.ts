@@ -13,7 +13,7 @@ export const nodePorts = plugin<readonly HostPort[]>({
     const { ports } = podInfo(pod)
     return ports.length > 0 ? { type: "go", state: ports } : { type: "skip" }
   },
-  filter: (_pod, node, wanted) => (collide(wanted, node.ports) ? rejection : undefined),
+  filter: (_pod, node, requested) => (collide(requested, node.ports) ? rejection : undefined),
   wokenBy: [
     {
       on: "pods",
@@ -25,5 +25,5 @@ export const nodePorts = plugin<readonly HostPort[]>({
   ],
 })
 
-const collide = (wanted: readonly HostPort[], taken: readonly HostPort[]): boolean =>
-  taken.length > 0 && wanted.some((port) => taken.some((other) => portsConflict(port, other)))
+const collide = (requested: readonly HostPort[], taken: readonly HostPort[]): boolean =>
+  taken.length > 0 && requested.some((port) => taken.some((other) => portsConflict(port, other)))

@@ -1,6 +1,6 @@
 import { plugin, scoreMax, type Plugin } from "../framework.ts"
 import { podInfo } from "../node-info.ts"
-import { allocationOf, balance, defaultStrategy, requestsFor, type WeighedResource } from "../resource-scores.ts"
+import { allocationOf, balance, defaultStrategy, requestsFor, type WeightedResource } from "../resource-scores.ts"
 
 /**
  * Prefers nodes whose resource usage the Pod would make more balanced. The score, from 50 to 100, reflects the change
@@ -8,7 +8,7 @@ import { allocationOf, balance, defaultStrategy, requestsFor, type WeighedResour
  */
 export function balancedAllocation({
   resources = defaultStrategy.resources,
-}: { readonly resources?: readonly WeighedResource[] } = {}): Plugin {
+}: { readonly resources?: readonly WeightedResource[] } = {}): Plugin {
   return plugin<undefined, readonly number[]>({
     name: "NodeResourcesBalancedAllocation",
     preScore(pod) {

@@ -37,7 +37,11 @@ export function nodeResourcesFit({
     preScore: (pod) => ({ state: requestsFor(podInfo(pod).weights, scoringStrategy.resources) }),
     score: (_pod, node, requests) => scorer(allocationOf(node, requests, scoringStrategy.resources, node.weights)),
     wokenBy: [
-      { on: "pods", actions: ["delete", "scaled down"], helps: (pod, before, after) => freesRoom(pod, before, after) },
+      {
+        on: "pods",
+        actions: ["delete", "scaled down"],
+        helps: (pod, before, after) => freesResources(pod, before, after),
+      },
       {
         on: "nodes",
         actions: ["add", "allocatable"],
@@ -54,36 +58,36 @@ const rejections = new Map<string, Rejection>()
 function shortage(requests: Amounts, { allocatable, requested, pods }: NodeInfo): Rejection | undefined {
   const reasons: string[] = []
   if (pods.length + 1 > (allocatable["pods"] ?? 0)) reasons.push("Too many pods")
-  let hopeless = false
+  let unresolvable = false
   for (const resource of inOrder(requests)) {
-    const wanted = requests[resource] as number
-    if (wanted === 0 || resource === "pods") continue
-    const most = allocatable[resource] ?? 0
-    if (wanted <= most - (requested[resource] ?? 0)) continue
+    const amount = requests[resource] as number
+    if (amount === 0 || resource === "pods") continue
+    const capacity = allocatable[resource] ?? 0
+    if (amount <= capacity - (requested[resource] ?? 0)) continue
     reasons.push(`Insufficient ${resource}`)
     // The Pod would not fit even if the node were empty.
-    hopeless ||= wanted > most
+    unresolvable ||= amount > capacity
   }
   if (reasons.length === 0) return undefined
-  const key = `${hopeless ? "!" : ""}${reasons.join("|")}`
+  const key = `${unresolvable ? "!" : ""}${reasons.join("|")}`
   let rejection = rejections.get(key)
   if (!rejection)
     rejections.set(
       key,
-      (rejection = reject(name, hopeless ? "UnschedulableAndUnresolvable" : "Unschedulable", ...reasons)),
+      (rejection = reject(name, unresolvable ? "UnschedulableAndUnresolvable" : "Unschedulable", ...reasons)),
     )
   return rejection
 }
 
-const first = ["cpu", "memory", "ephemeral-storage"]
+const standardResources = ["cpu", "memory", "ephemeral-storage"]
 
 const inOrder = (requests: Amounts): readonly string[] => {
   const names = Object.keys(requests)
   return names.length < 2
     ? names
     : [
-        ...first.filter((resource) => resource in requests),
-        ...names.filter((resource) => !first.includes(resource)).sort(),
+        ...standardResources.filter((resource) => resource in requests),
+        ...names.filter((resource) => !standardResources.includes(resource)).sort(),
       ]
 }
 
@@ -92,26 +96,27 @@ export function fitsAlone(pod: Pod, { status }: Node): boolean {
   const allocatable = amountsOf(status?.allocatable)
   if ((allocatable["pods"] ?? 0) < 1) return false
   return Object.entries(podInfo(pod).requests).every(
-    ([resource, wanted]) => resource === "pods" || wanted === 0 || wanted <= (allocatable[resource] ?? 0),
+    ([resource, amount]) => resource === "pods" || amount === 0 || amount <= (allocatable[resource] ?? 0),
   )
 }
 
 /** Whether the node has more of any resource that the Pod requests, or a higher Pod limit. */
 function hasGrown(pod: Pod, before: Node, after: Node): boolean {
-  const [had, has] = [amountsOf(before.status?.allocatable), amountsOf(after.status?.allocatable)]
-  const more = (resource: string): boolean => (has[resource] ?? 0) > (had[resource] ?? 0)
+  const [oldAmounts, newAmounts] = [amountsOf(before.status?.allocatable), amountsOf(after.status?.allocatable)]
+  const more = (resource: string): boolean => (newAmounts[resource] ?? 0) > (oldAmounts[resource] ?? 0)
   return (
-    more("pods") || Object.entries(podInfo(pod).requests).some(([resource, wanted]) => wanted > 0 && more(resource))
+    more("pods") || Object.entries(podInfo(pod).requests).some(([resource, amount]) => amount > 0 && more(resource))
   )
 }
 
-function freesRoom(pod: Pod, before: Pod | undefined, after: Pod | undefined): boolean {
+function freesResources(pod: Pod, before: Pod | undefined, after: Pod | undefined): boolean {
   if (!after) return Boolean(before?.spec.nodeName || before?.status?.nominatedNodeName)
   if (!before || (!after.spec.nodeName && after.metadata.uid !== pod.metadata.uid)) return false
-  const [had, has] = [podRequests(before, { allocated: true }), podRequests(after, { allocated: true })]
+  const [oldAmounts, newAmounts] = [podRequests(before, { allocated: true }), podRequests(after, { allocated: true })]
   const counted = (resource: string): boolean =>
-    first.includes(resource) || isExtendedResource(resource) || isHugePages(resource)
+    standardResources.includes(resource) || isExtendedResource(resource) || isHugePages(resource)
   return Object.entries(podRequests(pod, { allocated: true })).some(
-    ([resource, wanted]) => wanted > 0 && counted(resource) && (had[resource] ?? 0) > (has[resource] ?? 0),
+    ([resource, amount]) =>
+      amount > 0 && counted(resource) && (oldAmounts[resource] ?? 0) > (newAmounts[resource] ?? 0),
   )
 }

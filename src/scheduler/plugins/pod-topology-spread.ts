@@ -2,7 +2,7 @@ import { naturalLog } from "../../base/logarithm.ts"
 import { equalJson, type Json } from "../../base/json.ts"
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { demandOf } from "../../api/rules/node-affinity.ts"
+import { requiredNodeAffinityOf } from "../../api/rules/node-affinity.ts"
 import { matches } from "../../api/selectors.ts"
 import { plugin, reject, scoreMax, type Plugin, type Snapshot } from "../framework.ts"
 import type { NodeInfo } from "../node-info.ts"
@@ -57,29 +57,31 @@ export function podTopologySpread(defaults: SpreadDefaults = builtInDefaults): P
     name,
     preFilter(pod, snapshot) {
       const constraints = hard(pod, snapshot)
-      return constraints.length > 0 ? { type: "go", state: measure(pod, constraints, snapshot) } : { type: "skip" }
+      return constraints.length > 0
+        ? { type: "go", state: preFilterState(pod, constraints, snapshot) }
+        : { type: "skip" }
     },
-    filter: (pod, { node }, spread) => (node ? whyNot(pod, node, spread) : unlabelled),
+    filter: (pod, { node }, spread) => (node ? filterNode(pod, node, spread) : unlabelled),
     changeState: changed,
     preScore(pod, nodes, snapshot) {
       const constraints = constraintsOf(pod, "ScheduleAnyway", defaults, snapshot)
       const strict = (pod.spec.topologySpreadConstraints ?? []).length > 0 || !defaults.builtIn
       return constraints.length > 0 && snapshot.nodes.length > 0
-        ? { state: weigh(pod, constraints, nodes, snapshot, strict) }
+        ? { state: preScoreState(pod, constraints, nodes, snapshot, strict) }
         : "skip"
     },
     score: scoreOf,
-    normalise: turnAround,
+    normalise: invertScores,
     wokenBy: [
       {
         on: "pods",
         actions: ["add", "pod labels", "delete", "tolerations"],
-        helps: (pod, before, after, snapshot) => podMatters(pod, before, after, hard(pod, snapshot)),
+        helps: (pod, before, after, snapshot) => isSchedulableAfterPodChange(pod, before, after, hard(pod, snapshot)),
       },
       {
         on: "nodes",
         actions: ["add", "delete", "node labels", "taints"],
-        helps: (pod, before, after, snapshot) => nodeMatters(before, after, hard(pod, snapshot)),
+        helps: (pod, before, after, snapshot) => isSchedulableAfterNodeChange(before, after, hard(pod, snapshot)),
       },
     ],
   })
@@ -88,9 +90,9 @@ export function podTopologySpread(defaults: SpreadDefaults = builtInDefaults): P
 const leastOf = (domains: ReadonlyMap<string, number>, { minDomains }: Constraint): number =>
   domains.size < minDomains ? 0 : Math.min(...domains.values())
 
-function measure(pod: Pod, constraints: readonly Constraint[], { nodes }: Snapshot): Spread {
+function preFilterState(pod: Pod, constraints: readonly Constraint[], { nodes }: Snapshot): Spread {
   const namespace = pod.metadata.namespace ?? ""
-  const demand = demandOf(pod)
+  const demand = requiredNodeAffinityOf(pod)
   const keys = constraints.map((constraint) => countKey(constraint, namespace))
   const domains = constraints.map(() => new Map<string, number>())
   for (const info of nodes) {
@@ -110,7 +112,7 @@ function measure(pod: Pod, constraints: readonly Constraint[], { nodes }: Snapsh
   }
 }
 
-function whyNot(pod: Pod, node: Node, { constraints, domains, least }: Spread): typeof skewed | undefined {
+function filterNode(pod: Pod, node: Node, { constraints, domains, least }: Spread): typeof skewed | undefined {
   for (const [i, { topologyKey, selector, maxSkew }] of constraints.entries()) {
     const value = node.metadata.labels?.[topologyKey]
     if (value === undefined) return unlabelled
@@ -124,7 +126,7 @@ const changed: NonNullable<Plugin<Spread>["changeState"]> = (spread, pod, { pod:
   const { constraints } = spread
   if (other.metadata.namespace !== pod.metadata.namespace || !hasAllKeys(node.metadata.labels, constraints))
     return spread
-  const demand = demandOf(pod)
+  const demand = requiredNodeAffinityOf(pod)
   const domains = constraints.map((constraint, i) => {
     const before = spread.domains[i] as ReadonlyMap<string, number>
     if (!matches(constraint.selector, other.metadata.labels) || !counts(constraint, pod, node, demand)) return before
@@ -138,7 +140,7 @@ const changed: NonNullable<Plugin<Spread>["changeState"]> = (spread, pod, { pod:
   }
 }
 
-function weigh(
+function preScoreState(
   pod: Pod,
   constraints: readonly Constraint[],
   candidates: readonly NodeInfo[],
@@ -162,7 +164,7 @@ function weigh(
           : candidates.filter((info) => !ignored.has(info.name)).map((info) => [valueOf(info, constraint), 0] as const),
       ),
   )
-  const demand = demandOf(pod)
+  const demand = requiredNodeAffinityOf(pod)
   const keys = constraints.map((constraint) => countKey(constraint, namespace))
   for (const [i, constraint] of constraints.entries()) {
     const own = domains[i] as Map<string, number>
@@ -204,7 +206,7 @@ const scoreOf: NonNullable<Plugin<Spread, SpreadScores>["score"]> = (
 }
 
 /** Inverts the scores, so that the node with the fewest matching Pods scores highest. */
-const turnAround: NonNullable<Plugin<Spread, SpreadScores>["normalise"]> = (scores, nodes, { ignored }) => {
+const invertScores: NonNullable<Plugin<Spread, SpreadScores>["normalise"]> = (scores, nodes, { ignored }) => {
   const taken = scores.filter((_, i) => !ignored.has((nodes[i] as NodeInfo).name))
   const most = Math.max(0, ...taken)
   const least = Math.min(...taken)
@@ -217,7 +219,7 @@ const turnAround: NonNullable<Plugin<Spread, SpreadScores>["normalise"]> = (scor
   )
 }
 
-function podMatters(
+function isSchedulableAfterPodChange(
   pod: Pod,
   before: Pod | undefined,
   after: Pod | undefined,
@@ -242,15 +244,20 @@ function podMatters(
   return other !== undefined && constraints.some((constraint) => matching(other, constraint))
 }
 
-function nodeMatters(before: Node | undefined, after: Node | undefined, constraints: readonly Constraint[]): boolean {
-  const whole = (node: Node | undefined): boolean => node !== undefined && hasAllKeys(node.metadata.labels, constraints)
-  if (!before || !after) return whole(after ?? before)
-  if (whole(before) !== whole(after)) return true
+function isSchedulableAfterNodeChange(
+  before: Node | undefined,
+  after: Node | undefined,
+  constraints: readonly Constraint[],
+): boolean {
+  const hasKeys = (node: Node | undefined): boolean =>
+    node !== undefined && hasAllKeys(node.metadata.labels, constraints)
+  if (!before || !after) return hasKeys(after ?? before)
+  if (hasKeys(before) !== hasKeys(after)) return true
   const moved = constraints.some(
     ({ topologyKey }) => before.metadata.labels?.[topologyKey] !== after.metadata.labels?.[topologyKey],
   )
   return (
-    whole(after) &&
+    hasKeys(after) &&
     (moved || !equalJson((before.spec?.taints ?? []) as unknown as Json, (after.spec?.taints ?? []) as unknown as Json))
   )
 }

@@ -5,7 +5,7 @@ import { counts, type DisruptionBudget } from "../../api/rules/disruption-budget
  * The Pods whose eviction, in this order, would violate a disruption budget. Here an empty selector matches nothing.
  * Upstream: filterPodsWithPDBViolation.
  */
-export function spared(pods: readonly Pod[], budgets: readonly DisruptionBudget[]): ReadonlySet<Pod> {
+export function podsViolatingPdbs(pods: readonly Pod[], budgets: readonly DisruptionBudget[]): ReadonlySet<Pod> {
   const left = new Map(budgets.filter(selects).map((budget) => [budget, budget.status?.disruptionsAllowed ?? 0]))
   const found = new Set<Pod>()
   for (const pod of pods) {

@@ -1,7 +1,7 @@
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { repelling, tolerates, untoleratedTaint } from "../../api/rules/tolerations.ts"
-import { inProportion, plugin, reject, type Plugin } from "../framework.ts"
+import { schedulingEffects, tolerates, untoleratedTaint } from "../../api/rules/tolerations.ts"
+import { defaultNormalizeScore, plugin, reject, type Plugin } from "../framework.ts"
 
 const name = "TaintToleration"
 const rejection = reject(name, "UnschedulableAndUnresolvable", "node(s) had untolerated taint(s)")
@@ -13,7 +13,7 @@ const rejection = reject(name, "UnschedulableAndUnresolvable", "node(s) had unto
  */
 export function taintToleration({ comparing = false }: { readonly comparing?: boolean } = {}): Plugin {
   const repels = (pod: Pod, node: Node | undefined): boolean =>
-    untoleratedTaint(node?.spec?.taints ?? [], pod.spec.tolerations ?? [], repelling, comparing) !== undefined
+    untoleratedTaint(node?.spec?.taints ?? [], pod.spec.tolerations ?? [], schedulingEffects, comparing) !== undefined
   return plugin<undefined, readonly NonNullable<Pod["spec"]["tolerations"]>[number][]>({
     name,
     filter: (pod, { node }) => (repels(pod, node) ? rejection : undefined),
@@ -26,7 +26,7 @@ export function taintToleration({ comparing = false }: { readonly comparing?: bo
           taint.effect === "PreferNoSchedule" &&
           !tolerations.some((toleration) => tolerates(toleration, taint, comparing)),
       ).length,
-    normalise: (scores) => inProportion(scores, true),
+    normalise: (scores) => defaultNormalizeScore(scores, true),
     wokenBy: [
       {
         on: "nodes",

@@ -7,7 +7,7 @@ import {
   allowsTopology,
   claimNameOf,
   noProvisioner,
-  promisedTo,
+  withClaimRef,
   volumeFor,
   waitsForConsumer,
   type Claim,
@@ -20,8 +20,12 @@ import { claimNamed, classOf, volumeOf } from "./pod-claims.ts"
 
 const name = "VolumeBinding"
 const unbound = reject(name, "UnschedulableAndUnresolvable", "pod has unbound immediate PersistentVolumeClaims")
-const elsewhere = reject(name, "UnschedulableAndUnresolvable", "node(s) didn't match PersistentVolume's node affinity")
-const nothingThere = reject(
+const nodeConflict = reject(
+  name,
+  "UnschedulableAndUnresolvable",
+  "node(s) didn't match PersistentVolume's node affinity",
+)
+const bindConflict = reject(
   name,
   "UnschedulableAndUnresolvable",
   "node(s) didn't find available persistent volumes to bind",
@@ -36,7 +40,7 @@ const volumes = { group: "", version: "v1", plural: "persistentvolumes", namespa
 const claims = { ...volumes, plural: "persistentvolumeclaims", namespaced: true }
 
 /** A Pod's bound volumes and its claims that wait for a node, or why the Pod cannot be scheduled yet. */
-interface Wanted {
+interface PodVolumes {
   /** Undefined stands for a volume that does not exist. */
   readonly bound: readonly (Volume | undefined)[]
   readonly waiting: readonly Claim[]
@@ -47,30 +51,32 @@ interface Wanted {
  * Schedules a Pod where its bound volumes are accessible. Claims of a WaitForFirstConsumer class get a volume for the
  * chosen node before the Pod is bound.
  */
-export const volumeBinding = plugin<Wanted & { readonly snapshot: Snapshot }>({
+export const volumeBinding = plugin<PodVolumes & { readonly snapshot: Snapshot }>({
   name,
   preFilter(pod, snapshot) {
-    const wanted = wantedBy(pod, snapshot)
-    if (wanted.why) return { type: "reject", rejection: wanted.why }
-    return wanted.bound.length + wanted.waiting.length === 0
+    const podVolumes = podVolumesOf(pod, snapshot)
+    if (podVolumes.why) return { type: "reject", rejection: podVolumes.why }
+    return podVolumes.bound.length + podVolumes.waiting.length === 0
       ? { type: "skip" }
-      : { type: "go", state: { ...wanted, snapshot } }
+      : { type: "go", state: { ...podVolumes, snapshot } }
   },
   filter(_pod, { node }, { bound, waiting, snapshot }) {
     if (bound.includes(undefined)) return volumeMissing
-    if (!node || !bound.every((volume) => volume && isOn(volume, node))) return elsewhere
+    if (!node || !bound.every((volume) => volume && isOn(volume, node))) return nodeConflict
     return choose(waiting, node, snapshot).every(({ claim, volume }) => volume || canProvision(claim, node, snapshot))
       ? undefined
-      : nothingThere
+      : bindConflict
   },
   preBind(pod, name, snapshot) {
     const node = snapshot.node(name)?.node
     return node
-      ? choose(wantedBy(pod, snapshot).waiting, node, snapshot).map(({ claim, volume }) => promise(claim, volume, name))
+      ? choose(podVolumesOf(pod, snapshot).waiting, node, snapshot).map(({ claim, volume }) =>
+          bindingWrite(claim, volume, name),
+        )
       : []
   },
   isPrepared(pod, snapshot) {
-    const { waiting, why } = wantedBy(pod, snapshot)
+    const { waiting, why } = podVolumesOf(pod, snapshot)
     // A claim has its volume's name for a moment before it is Bound.
     return waiting.length === 0 && (snapshot.firstRelease || why !== unbound)
   },
@@ -81,7 +87,7 @@ export const volumeBinding = plugin<Wanted & { readonly snapshot: Snapshot }>({
   ],
 })
 
-function wantedBy(pod: Pod, snapshot: Snapshot): Wanted {
+function podVolumesOf(pod: Pod, snapshot: Snapshot): PodVolumes {
   const bound: (Volume | undefined)[] = []
   const waiting: Claim[] = []
   for (const source of pod.spec.volumes ?? []) {
@@ -128,7 +134,7 @@ function preBindError(pod: Pod, nodeName: string, snapshot: Snapshot): string | 
   if (snapshot.firstRelease) return undefined
   const node = snapshot.node(nodeName)?.node
   if (!node) return `failed to get node "${nodeName}": node "${nodeName}" not found`
-  const { bound, waiting } = wantedBy(pod, snapshot)
+  const { bound, waiting } = podVolumesOf(pod, snapshot)
   const misplaced = bound.find((volume) => volume && !isOn(volume, node))
   if (misplaced)
     return `pv "${misplaced.metadata.name}" node affinity doesn't match node "${nodeName}": no matching NodeSelectorTerms`
@@ -161,12 +167,12 @@ function choose(
 /**
  * Reserves the volume for the claim. If there is none, annotates the claim with the selected node for the provisioner.
  */
-function promise(claim: Claim, volume: Volume | undefined, node: string): Write {
+function bindingWrite(claim: Claim, volume: Volume | undefined, node: string): Write {
   if (volume)
     return {
       method: "PUT",
       path: objectPath(volumes, "", volume.metadata.name),
-      body: promisedTo(volume, claim) as unknown as Json,
+      body: withClaimRef(volume, claim) as unknown as Json,
     }
   const annotations = { ...claim.metadata.annotations, [selectedNodeAnnotation]: node }
   return {

@@ -1,21 +1,21 @@
 import { unreachable } from "../../base/assert.ts"
 import type { Json } from "../../base/json.ts"
-import { Journal } from "../../bridge/history/event-feed.ts"
-import { Annals } from "../../bridge/history/event-log.ts"
-import { listen } from "../../bridge/history/write-listener.ts"
+import { EventFeed } from "../../bridge/history/event-feed.ts"
+import { EventLog } from "../../bridge/history/event-log.ts"
+import { recordWrites } from "../../bridge/history/write-listener.ts"
 import { LocalShard } from "../../bridge/shards/shard.ts"
-import { View } from "../../bridge/views/cluster-view.ts"
+import { ClusterObserver } from "../../bridge/views/cluster-view.ts"
 import type { GatewayInput } from "../../cluster/gateway.ts"
 import type { Topology } from "../../cluster/topology.ts"
 import type { Input } from "../../sim/recording.ts"
 import { eventId, outside, type ActorId, type Body } from "../../sim/types.ts"
-import type { Ask } from "../../why/asks.ts"
-import type { Question, Story } from "../../why/contract.ts"
+import type { HistoryRequest } from "../../why/asks.ts"
+import type { Question, Explanation } from "../../why/contract.ts"
 import type { Ledger } from "../../why/ledger.ts"
 import { lineOfInput } from "../../why/lines/inputs.ts"
-import { seenIn } from "../../why/not/seen.ts"
-import { waitsOf } from "../../why/not/waits.ts"
-import { storyOf } from "../../why/story.ts"
+import { clusterSnapshot } from "../../why/not/seen.ts"
+import { blockersOf } from "../../why/not/waits.ts"
+import { explain } from "../../why/story.ts"
 import type { LiveCluster, Observer } from "../live-cluster.ts"
 
 /** The API servers' audit logs are short, so they are read at least this often. */
@@ -34,8 +34,8 @@ export class ObservedCluster implements Observer {
   readonly cluster: LiveCluster
   readonly topology: Topology
   readonly shard: LocalShard
-  readonly journal = new Journal(new Annals())
-  readonly view: View
+  readonly journal = new EventFeed(new EventLog())
+  readonly view: ClusterObserver
   /** The page's actions on machines and traffic. */
   readonly actions: Input[] = []
   eventsHandled = 0
@@ -50,8 +50,8 @@ export class ObservedCluster implements Observer {
     this.cluster = cluster
     this.topology = topology
     this.shard = new LocalShard(cluster.kernel)
-    this.#ledger = listen(this.shard).ledger
-    this.view = new View(this.shard, this.journal)
+    this.#ledger = recordWrites(this.shard).ledger
+    this.view = new ClusterObserver(this.shard, this.journal)
     cluster.observer = this
   }
 
@@ -73,7 +73,7 @@ export class ObservedCluster implements Observer {
   look(): void {
     this.#eventsAtLook = this.eventsHandled
     this.shard.afterRun()
-    this.view.look([], true)
+    this.view.poll([], true)
   }
 
   /** Applies an action of the page. */
@@ -90,15 +90,15 @@ export class ObservedCluster implements Observer {
   }
 
   /** Answers "Why?" from the causes that are still in memory. */
-  explain(question: Question): Story | undefined {
+  explain(question: Question): Explanation | undefined {
     this.look()
-    const telling = storyOf(question, { nameOf: this.#hostName, epochMicros: this.cluster.kernel.setup.epochMicros })
+    const telling = explain(question, { nameOf: this.#hostName, epochMicros: this.cluster.kernel.setup.epochMicros })
     let step = telling.next()
     while (!step.done) step = telling.next(this.#answer(step.value))
     return step.value
   }
 
-  #answer(ask: Ask): unknown {
+  #answer(ask: HistoryRequest): unknown {
     switch (ask.type) {
       case "trace":
         return this.shard.trace(ask.event, ask.at)
@@ -109,7 +109,7 @@ export class ObservedCluster implements Observer {
       case "changes":
         return this.#ledger.byKey(ask.key)
       case "waits":
-        return waitsOf(ask.key, seenIn(this.cluster.kernel, this.shard.machines()))
+        return blockersOf(ask.key, clusterSnapshot(this.cluster.kernel, this.shard.machines()))
       case "play":
         return undefined
       case "inputs":

@@ -2,7 +2,7 @@ import { get } from "node:http"
 import { afterAll, beforeAll, expect, it } from "vitest"
 import { WebSocket } from "ws"
 import { closeCodes, socketPath } from "../../protocol/live.ts"
-import type { Answer, Frame, Order } from "../../protocol/protocol.ts"
+import type { WorkerResponse, Frame, WorkerRequest } from "../../protocol/protocol.ts"
 import { Serving, until } from "../fixtures/serving.ts"
 import { PageServer } from "./page-server.ts"
 
@@ -26,14 +26,14 @@ afterAll(async () => {
 
 /** The page's end of the WebSocket. */
 class Page {
-  readonly answers: Answer[] = []
+  readonly answers: WorkerResponse[] = []
   readonly socket: WebSocket
   /** The close code, or why the handshake failed. */
   readonly closed: Promise<number | string>
 
   constructor(query = url.hash.slice(1), headers: Record<string, string> = { origin: url.origin }) {
     this.socket = new WebSocket(`ws://${url.host}${socketPath}?${query}`, { headers })
-    this.socket.on("message", (data) => this.answers.push(JSON.parse(String(data)) as Answer))
+    this.socket.on("message", (data) => this.answers.push(JSON.parse(String(data)) as WorkerResponse))
     this.closed = new Promise((resolve) => {
       this.socket.on("close", resolve)
       this.socket.on("error", ({ message }) => resolve(message))
@@ -47,11 +47,11 @@ class Page {
   }
 
   get frames(): readonly Frame[] {
-    return this.answers.filter((answer) => answer.type === "frame")
+    return this.answers.filter((response) => response.type === "frame")
   }
 
-  send(order: Order): void {
-    this.socket.send(JSON.stringify(order))
+  send(request: WorkerRequest): void {
+    this.socket.send(JSON.stringify(request))
   }
 
   /** Requests frames until a response contains the text. */
@@ -100,7 +100,7 @@ it("sends nothing without the token, and keeps the page that has it", async () =
 it("shows and explains what an API client did, also to a page that takes over later", async () => {
   const first = await Page.open()
   const body = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx" }] } }
-  await serving.ask(`${pods}?fieldManager=test`, { method: "POST", body, headers: { "user-agent": "Helm/4.0" } })
+  await serving.request(`${pods}?fieldManager=test`, { method: "POST", body, headers: { "user-agent": "Helm/4.0" } })
   await first.sees('"pod/scheduled","about":{"name":"web"')
   const second = await Page.open()
   expect(await first.closed).toBe(closeCodes.replaced)
@@ -110,13 +110,13 @@ it("shows and explains what an API client did, also to a page that takes over la
   await second.sees(JSON.stringify(request.say))
   second.send({ type: "why", id: 1, question: { type: "object", key: "pods/default/web" } })
   await second.sees('"explained"')
-  const story = second.answers.find((answer) => answer.type === "explained")?.story
+  const story = second.answers.find((response) => response.type === "explained")?.explanation
   expect(story?.chains[0]?.sentences.at(-1)).toMatchObject(request)
 })
 
 it("logs a client's writes, also in a namespace named events, but not those to Events and Leases", async () => {
   const page = await Page.open()
-  const create = (path: string, name: string) => serving.ask(path, { method: "POST", body: { metadata: { name } } })
+  const create = (path: string, name: string) => serving.request(path, { method: "POST", body: { metadata: { name } } })
   const namespace = "/api/v1/namespaces/events"
   const routine = [`${namespace}/events`, "/apis/coordination.k8s.io/v1/namespaces/events/leases"]
   await create("/api/v1/namespaces", "events")
@@ -129,10 +129,10 @@ it("runs the page's commands and actions in the cluster that API clients see", a
   const page = await Page.open()
   page.send({ type: "run", run: "a", line: "kubectl create namespace shop", follow: true })
   await page.sees("namespace/shop created")
-  expect((await serving.ask("/api/v1/namespaces/shop")).status).toBe(200)
+  expect((await serving.request("/api/v1/namespaces/shop")).status).toBe(200)
   page.send({ type: "act", action: { type: "topology/add-node", zone: "zone-a" } })
   await page.sees('"nodes/node-2"')
-  expect((await serving.ask("/api/v1/nodes/node-2")).status).toBe(200)
+  expect((await serving.request("/api/v1/nodes/node-2")).status).toBe(200)
 })
 
 it("interrupts a running command and a background job when their page leaves", async () => {
@@ -143,7 +143,7 @@ it("interrupts a running command and a background job when their page leaves", a
   await Page.open()
   const { now } = serving.cluster
   await until("the end of the sleep", () => serving.cluster.now > now + 22e6)
-  expect((await serving.ask("/api/v1/namespaces/late")).status).toBe(404)
+  expect((await serving.request("/api/v1/namespaces/late")).status).toBe(404)
 })
 
 it("refuses to pause, or to crash the laptop", async () => {
@@ -152,7 +152,7 @@ it("refuses to pause, or to crash the laptop", async () => {
   page.send({ type: "act", action: { type: "host/crash", host: "laptop" } })
   await page.sees("live/off")
   await page.sees("live/laptop")
-  expect((await serving.ask("/readyz")).status).toBe(200)
+  expect((await serving.request("/readyz")).status).toBe(200)
 })
 
 it.each([
@@ -166,5 +166,5 @@ it.each([
   page.socket.send(message)
   expect(await page.closed).toBe(closeCodes.failed)
   expect(problems.at(-1)).toContain(problem)
-  expect((await serving.ask("/readyz")).status).toBe(200)
+  expect((await serving.request("/readyz")).status).toBe(200)
 })

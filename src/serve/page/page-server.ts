@@ -9,7 +9,7 @@ import type { LiveCluster } from "../live-cluster.ts"
 import { isSameToken, randomToken } from "../token.ts"
 import { ObservedCluster } from "./observed-cluster.ts"
 import { PageSession } from "./page-session.ts"
-import { readOrder } from "./read-order.ts"
+import { readRequest } from "./read-order.ts"
 
 /** More than the largest manifest that the page may send. */
 const messageBytesMax = 8 * 1024 * 1024
@@ -98,11 +98,11 @@ export class PageServer {
   /** The newest page takes over, so a reload never waits for the old connection to time out. */
   #connect(socket: WebSocket, observed: ObservedCluster): void {
     this.#disconnect(closeCodes.replaced)
-    const session = new PageSession(observed, (answer) => socket.send(JSON.stringify(answer)))
+    const session = new PageSession(observed, (response) => socket.send(JSON.stringify(response)))
     const isCurrent = (): boolean => this.#page?.socket === socket
     const receive = async (text: string): Promise<void> => {
       try {
-        if (isCurrent()) await session.order(readOrder(text))
+        if (isCurrent()) await session.order(readRequest(text))
       } catch (error) {
         this.#report(`disconnected the page after an error: ${String(error)}`)
         if (isCurrent()) this.#disconnect(closeCodes.failed)

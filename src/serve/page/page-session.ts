@@ -1,6 +1,6 @@
 import { because } from "../../base/reason.ts"
 import type { Micros } from "../../base/time.ts"
-import type { Answer, Order, TerminalOrder } from "../../protocol/protocol.ts"
+import type { WorkerResponse, WorkerRequest, TerminalRequest } from "../../protocol/protocol.ts"
 import type { RefusalReason } from "../../protocol/refusal.ts"
 import { DiagramFeed } from "../../bridge/views/diagram-feed.ts"
 import { FileFeed } from "../../bridge/views/file-feed.ts"
@@ -9,8 +9,8 @@ import { inputOf } from "../../bridge/worker/actions.ts"
 import { checkText } from "../../bridge/worker/check-manifest.ts"
 import { completeAt } from "../../bridge/worker/completion.ts"
 import { peekAt } from "../../bridge/worker/read-only-command.ts"
-import { nextAfter, refusalAnswers } from "../../bridge/worker/refusals.ts"
-import { inputOfOrder } from "../../bridge/worker/terminal-input.ts"
+import { nextStepFor, refusalResponses } from "../../bridge/worker/refusals.ts"
+import { inputOfRequest } from "../../bridge/worker/terminal-input.ts"
 import { Outbox } from "../../bridge/worker/terminal-output.ts"
 import { engineId } from "../../cluster/engine-id.ts"
 import { laptopOf, terminalAt } from "../../cluster/hosts.ts"
@@ -24,22 +24,22 @@ import type { ObservedCluster } from "./observed-cluster.ts"
  */
 export class PageSession {
   readonly #observed: ObservedCluster
-  readonly #answer: (answer: Answer) => void
+  readonly #answer: (response: WorkerResponse) => void
   readonly #diagram: DiagramFeed
   readonly #files = new FileFeed()
   readonly #outbox = new Outbox()
 
   /** The previous session must be closed: frames carry changes, which only one page can take. */
-  constructor(observed: ObservedCluster, answer: (answer: Answer) => void) {
+  constructor(observed: ObservedCluster, response: (response: WorkerResponse) => void) {
     const { shard, view, topology, cluster } = observed
     this.#observed = observed
-    this.#answer = answer
+    this.#answer = response
     this.#diagram = new DiagramFeed({ local: shard }, view.objects, () => Promise.resolve())
     observed.onOutputs = (outputs) => this.#outbox.add(outputs)
     shard.resendAll()
     view.resendAll()
     const { epochMicros } = cluster.kernel.setup
-    answer({ type: "booted", seed: topology.seed, epochMicros, engine: engineId, kinds: kindFacts() })
+    response({ type: "booted", seed: topology.seed, epochMicros, engine: engineId, kinds: kindFacts() })
   }
 
   /** Interrupts the page's commands and the laptop's background jobs. The next page has new shells, which cannot list them. */
@@ -56,72 +56,76 @@ export class PageSession {
       if (state?.jobs.has(number)) interrupt(laptop, run)
   }
 
-  async order(order: Order): Promise<void> {
+  async order(request: WorkerRequest): Promise<void> {
     const { cluster, topology } = this.#observed
     const { kernel } = cluster
-    switch (order.type) {
+    switch (request.type) {
       case "frame":
-        return this.#frame(order)
+        return this.#frame(request)
       case "act":
-        return this.#act(order)
+        return this.#act(request)
       case "run":
       case "type":
       case "interrupt":
       case "eof":
       case "edited":
       case "downloaded":
-        return this.#enter(order)
+        return this.#enter(request)
       case "complete": {
-        const terminal = terminalAt(order.host, kernel.hosts, topology)
-        return this.#answer({ type: "completed", id: order.id, ...completeAt(kernel, terminal, order) })
+        const terminal = terminalAt(request.host, kernel.hosts, topology)
+        return this.#answer({ type: "completed", id: request.id, ...completeAt(kernel, terminal, request) })
       }
       case "check": {
         const { registry } = resourcesIn(kernel)
-        return this.#answer({ type: "checked", id: order.id, ...checkText(order.text, order.files, registry) })
+        return this.#answer({ type: "checked", id: request.id, ...checkText(request.text, request.files, registry) })
       }
       case "peek":
-        return this.#answer({ type: "peeked", id: order.id, ...peekAt(kernel, order.line) })
+        return this.#answer({ type: "peeked", id: request.id, ...peekAt(kernel, request.line) })
       case "why":
-        return this.#answer({ type: "explained", id: order.id, story: this.#observed.explain(order.question) })
+        return this.#answer({
+          type: "explained",
+          id: request.id,
+          explanation: this.#observed.explain(request.question),
+        })
       default:
-        return this.#refuse(because("live/off"), order)
+        return this.#refuse(because("live/off"), request)
     }
   }
 
-  #act(order: Extract<Order, { type: "act" }>): void {
+  #act(request: Extract<WorkerRequest, { type: "act" }>): void {
     const { cluster, actions, topology } = this.#observed
-    const input = inputOf(order.action, cluster.kernel.hosts, actions)
-    if ("refused" in input) return this.#refuse(input.refused, order, nextAfter(order))
+    const input = inputOf(request.action, cluster.kernel.hosts, actions)
+    if ("refused" in input) return this.#refuse(input.refused, request, nextStepFor(request))
     // API requests enter the simulation through a process on the laptop. Without it they would never be answered.
-    if (hostOf(input.to) === laptopOf(topology)) return this.#refuse(because("live/laptop"), order)
+    if (hostOf(input.to) === laptopOf(topology)) return this.#refuse(because("live/laptop"), request)
     this.#observed.act(input.to, input.body)
   }
 
-  #enter(order: TerminalOrder): void {
+  #enter(request: TerminalRequest): void {
     const { cluster, topology } = this.#observed
-    const isLine = order.type === "run"
+    const isLine = request.type === "run"
     const terminal = isLine
-      ? terminalAt(order.host, cluster.kernel.hosts, topology)
-      : this.#outbox.terminalOf(order.run)
+      ? terminalAt(request.host, cluster.kernel.hosts, topology)
+      : this.#outbox.terminalOf(request.run)
     if (terminal === undefined)
-      return isLine ? this.#refuse(because("console/none", { host: order.host ?? "" }), order) : undefined
-    const input = inputOfOrder(order)
-    if ("refused" in input) return this.#refuse(input.refused, order)
-    if (isLine) this.#outbox.expect(order.run, terminal, cluster.now)
+      return isLine ? this.#refuse(because("console/none", { host: request.host ?? "" }), request) : undefined
+    const input = inputOfRequest(request)
+    if ("refused" in input) return this.#refuse(input.refused, request)
+    if (isLine) this.#outbox.expect(request.run, terminal, cluster.now)
     this.#observed.enter(terminal, input)
   }
 
-  #refuse(why: RefusalReason, order: Order, next: ReturnType<typeof nextAfter> = {}): void {
-    for (const answer of refusalAnswers({ why, ...next }, order)) this.#answer(answer)
+  #refuse(why: RefusalReason, request: WorkerRequest, next: ReturnType<typeof nextStepFor> = {}): void {
+    for (const response of refusalResponses({ why, ...next }, request)) this.#answer(response)
   }
 
-  async #frame({ watch, diagram }: Extract<Order, { type: "frame" }>): Promise<void> {
+  async #frame({ watch, diagram }: Extract<WorkerRequest, { type: "frame" }>): Promise<void> {
     const { cluster, topology, shard, view, journal, eventsHandled } = this.#observed
     // An idle cluster's clock moves only from event to event, but the page's clock must run smoothly.
     cluster.wake()
     this.#observed.look()
     const views = diagram && (await this.#diagram.take(diagram, performance.now(), true))
-    const { hosts, gone, hops, logs, traffic } = shard.look(view.logsOf(watch))
+    const { hosts, gone, hops, logs, traffic } = shard.takeUpdates(view.logsOf(watch))
     const outputs = this.#outbox.take()
     if (outputs.length > 0) this.#answer({ type: "output", outputs })
     const changed = view.takeChanged(watch)
@@ -132,12 +136,12 @@ export class PageSession {
       end: cluster.now,
       playing: true,
       skipping: false,
-      reached: cluster.speed,
+      actualSpeed: cluster.speed,
       following: { on: false, factor: 0, until: 0 as Micros },
       eventsHandled,
       branch: 0,
       timeline: undefined,
-      play: undefined,
+      scenarioRun: undefined,
       hosts,
       ...changed,
       gone: [...changed.gone, ...view.goneHosts(hosts, gone)],

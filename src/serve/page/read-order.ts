@@ -1,12 +1,12 @@
 import { isObject, type Json } from "../../base/json.ts"
 import { optional, record } from "../../base/shape/record.ts"
-import { oneOf, truth, whole } from "../../base/shape/scalars.ts"
+import { oneOf, booleanShape, integerShape } from "../../base/shape/scalars.ts"
 import { either, scalar, type Shape } from "../../base/shape/shape.ts"
-import type { Action, Order, TerminalOrder } from "../../protocol/protocol.ts"
+import type { Action, WorkerRequest, TerminalRequest } from "../../protocol/protocol.ts"
 
 const string = scalar({}, (value) => (typeof value === "string" ? value : undefined), "a string")
 const none = scalar({}, (value) => (value === null ? true : undefined), "null")
-const count = whole(0, Number.MAX_SAFE_INTEGER)
+const count = integerShape(0, Number.MAX_SAFE_INTEGER)
 
 const onHost = record({ type: string, host: string })
 const onProcess = record({ type: string, host: string, process: string })
@@ -41,11 +41,11 @@ const actions: Readonly<Record<Action["type"], Shape<unknown>>> = {
     path: string,
     timeoutMillis: count,
     from: oneOf("inside", "outside"),
-    keepAlive: truth,
+    keepAlive: booleanShape,
   }),
 }
 
-const terminalOrders: Readonly<Record<TerminalOrder["type"], Shape<unknown>>> = {
+const terminalOrders: Readonly<Record<TerminalRequest["type"], Shape<unknown>>> = {
   run: record({
     type: string,
     run: string,
@@ -53,7 +53,7 @@ const terminalOrders: Readonly<Record<TerminalOrder["type"], Shape<unknown>>> = 
     stdin: optional(string),
     shell: optional(string),
     host: optional(string),
-    follow: truth,
+    follow: booleanShape,
   }),
   type: record({ type: string, run: string, text: string }),
   interrupt: key,
@@ -66,12 +66,12 @@ const terminalOrders: Readonly<Record<TerminalOrder["type"], Shape<unknown>>> = 
  * Parses a message from the page, or throws. Requests that change the cluster are fully validated, because a malformed
  * input would stop it for every client. The others only read.
  */
-export function readOrder(text: string): Order {
-  const order = JSON.parse(text) as Json
-  const type = typeOf(order)
-  if (type === "act" && isObject(order)) check(actions, order["action"] ?? null)
-  else if (Object.hasOwn(terminalOrders, type)) check(terminalOrders, order)
-  return order as unknown as Order
+export function readRequest(text: string): WorkerRequest {
+  const request = JSON.parse(text) as Json
+  const type = typeOf(request)
+  if (type === "act" && isObject(request)) check(actions, request["action"] ?? null)
+  else if (Object.hasOwn(terminalOrders, type)) check(terminalOrders, request)
+  return request as unknown as WorkerRequest
 }
 
 function typeOf(value: Json): string {

@@ -13,14 +13,14 @@ const written = readFileSync(new URL("objects.txt", import.meta.url), "utf8")
   .split("\n")
   .map((line) => line.split("\t") as [string, string])
 
-interface Told {
+interface TypeMeta {
   readonly apiVersion: string
   readonly kind: string
 }
 
 /** Decodes JSON text as the API server does. */
 function read(text: string | undefined): unknown {
-  const { apiVersion, kind } = JSON.parse(text ?? "null") as Told
+  const { apiVersion, kind } = JSON.parse(text ?? "null") as TypeMeta
   const decoded = decodeObject(
     kind === "DeleteOptions" ? "meta/v1/DeleteOptions" : `${apiVersion}/${kind}`,
     JSON.parse(text ?? "null") as Json,
@@ -28,7 +28,7 @@ function read(text: string | undefined): unknown {
   return decoded.ok ? decoded.value : decoded.error
 }
 
-test.each(written.map(([bytes, json]) => [(JSON.parse(json) as Told).kind, bytes, json]))(
+test.each(written.map(([bytes, json]) => [(JSON.parse(json) as TypeMeta).kind, bytes, json]))(
   "a %s decodes to the same object as its JSON",
   (_, bytes, json) => {
     expect(read(jsonOfProtobuf(Buffer.from(bytes, "base64")))).toEqual(read(json))

@@ -25,14 +25,14 @@ export function jsonOfProtobuf(body: Buffer): string | undefined {
   if (!body.subarray(0, prefix.length).equals(prefix)) return undefined
   try {
     const [type, raw] = firstThree(body.subarray(prefix.length))
-    const [apiVersion, kind] = firstThree(pieceOf(type)).map(textOf)
+    const [apiVersion, kind] = firstThree(bytesOf(type)).map(textOf)
     // Options carry the apiVersion of their target group, but all groups share one type.
     const message = [`${apiVersion}/${kind}`, `meta/v1/${kind}`].find((each) => fieldNames(each) !== undefined)
     if (message === undefined) return undefined
     return JSON.stringify({
       kind,
       apiVersion,
-      ...readMessage(pieceOf(raw), message, definitionOf(message), emptyDraft(), 0),
+      ...readMessage(bytesOf(raw), message, definitionOf(message), emptyDraft(), 0),
     })
   } catch (error) {
     if (error instanceof MalformedMessage || error instanceof SyntaxError) return undefined
@@ -48,7 +48,7 @@ function readMessage(bytes: Uint8Array, message: string, definition: Definition,
     const name = names?.get(number)
     if (name === undefined) continue
     const type = definition.fields.get(name)?.type
-    if (name.startsWith(">")) readMessage(pieceOf(value), name.slice(1), definition, draft, depth + 1)
+    if (name.startsWith(">")) readMessage(bytesOf(value), name.slice(1), definition, draft, depth + 1)
     else if (type)
       draft[name] =
         message === schemaOfSchemas && type.is === "any" && choices[name]
@@ -69,7 +69,7 @@ const choices: Readonly<Record<string, readonly FieldType[]>> = {
 
 function readChoice(value: WireValue, types: readonly FieldType[], depth: number): Json {
   let chosen: Json | undefined
-  for (const field of fieldsIn(pieceOf(value))) {
+  for (const field of fieldsIn(bytesOf(value))) {
     const type = types[field.number - 1]
     if (type) chosen = readField(field.value, type, type.is === "list" ? chosen : undefined, depth)
   }
@@ -86,7 +86,7 @@ function readField(value: WireValue, type: FieldType, before: Json | undefined, 
   }
   if (type.is !== "map") return readValue(value, type, depth)
   const entries = (before ?? emptyDraft()) as Draft
-  const [key, entry] = firstThree(pieceOf(value))
+  const [key, entry] = firstThree(bytesOf(value))
   entries[textOf(key)] = entry === undefined ? null : readValue(entry, type.of, depth)
   return entries
 }
@@ -95,11 +95,11 @@ function readValue(value: WireValue, type: FieldType, depth: number): Json {
   switch (type.is) {
     case "ref": {
       const definition = definitionAt(type.number)
-      return readMessage(pieceOf(value), definition.id, definition, emptyDraft(), depth + 1)
+      return readMessage(bytesOf(value), definition.id, definition, emptyDraft(), depth + 1)
     }
     case "list":
       // A list inside a map is a message with a single repeated field.
-      return Array.from(fieldsIn(pieceOf(value)), (item) => readValue(item.value, type.of, depth))
+      return Array.from(fieldsIn(bytesOf(value)), (item) => readValue(item.value, type.of, depth))
     case "map":
       throw new MalformedMessage("no map lies in a list or a map")
     case "bool":
@@ -108,18 +108,18 @@ function readValue(value: WireValue, type: FieldType, depth: number): Json {
     case "int64":
       return numberOf(value)
     case "double":
-      return Buffer.from(pieceOf(value)).readDoubleLE()
+      return Buffer.from(bytesOf(value)).readDoubleLE()
     case "string":
       return textOf(value)
     case "bytes":
-      return Buffer.from(pieceOf(value)).toString("base64")
+      return Buffer.from(bytesOf(value)).toString("base64")
     default:
-      return readMade(pieceOf(value), type.is)
+      return readSpecialType(bytesOf(value), type.is)
   }
 }
 
 /** Decodes the types that have a custom JSON form. */
-function readMade(bytes: Uint8Array, type: "quantity" | "intOrString" | "time" | "microTime" | "any"): Json {
+function readSpecialType(bytes: Uint8Array, type: "quantity" | "intOrString" | "time" | "microTime" | "any"): Json {
   const [first, second, third] = firstThree(bytes)
   switch (type) {
     case "quantity":
@@ -144,12 +144,12 @@ function firstThree(bytes: Uint8Array): readonly [WireValue | undefined, WireVal
   return [values[0], values[1], values[2]]
 }
 
-function pieceOf(value: WireValue | undefined): Uint8Array {
+function bytesOf(value: WireValue | undefined): Uint8Array {
   if (typeof value === "bigint") throw new MalformedMessage("a number stands for bytes")
   return value ?? new Uint8Array()
 }
 
-const textOf = (value: WireValue | undefined): string => Buffer.from(pieceOf(value)).toString("utf8")
+const textOf = (value: WireValue | undefined): string => Buffer.from(bytesOf(value)).toString("utf8")
 
 function numberOf(value: WireValue | undefined): number {
   if (value instanceof Uint8Array) throw new MalformedMessage("bytes stand for a number")

@@ -124,9 +124,9 @@ const flag = (number: number, value: Json | undefined): Buffer =>
 const empty = Buffer.alloc(0)
 
 /** Encodes a length-delimited field: its tag, its length and the bytes. */
-function sub(number: number, pieces: Pieces): Buffer {
-  const length = pieces.reduce((sum, piece) => sum + piece.length, 0)
-  return Buffer.concat([varint(number * 8 + 2), varint(length), ...pieces])
+function sub(number: number, chunks: Pieces): Buffer {
+  const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
+  return Buffer.concat([varint(number * 8 + 2), varint(length), ...chunks])
 }
 
 function varint(value: number): Buffer {

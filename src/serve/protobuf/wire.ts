@@ -72,8 +72,8 @@ class WireReader {
   piece(length: number): Uint8Array {
     const end = this.#at + length
     if (length < 0 || end > this.#bytes.length) throw new MalformedMessage("it breaks off")
-    const piece = this.#bytes.subarray(this.#at, end)
+    const chunk = this.#bytes.subarray(this.#at, end)
     this.#at = end
-    return piece
+    return chunk
   }
 }

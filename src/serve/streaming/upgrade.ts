@@ -74,7 +74,7 @@ export function serveUpgrade(
   const sent = carrier.duplex
     ? { ...apiRequest, method: "POST" as const, headers: { ...headers, upgrade: streamProtocol } }
     : { ...apiRequest, headers }
-  const id = cluster.ask(sent, hear)
+  const id = cluster.request(sent, hear)
   socket.on("close", () => cluster.cancel(id))
 }
 

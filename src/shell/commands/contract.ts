@@ -9,7 +9,7 @@ export interface FileSystem extends ShellFiles {
 }
 
 /** A command's environment. Relative paths resolve against its working directory. */
-export interface Surroundings {
+export interface CommandContext {
   readonly files: FileSystem
   readonly directory: string
   /** All of standard input. Reading it makes the command wait for the input's end and start again, so read it before any effect. */
@@ -26,8 +26,8 @@ export interface Surroundings {
  * A command's result. It exits with a code, sleeps first, prints and later continues as another command, or runs a
  * script.
  */
-export type Done =
-  | Ended
+export type CommandResult =
+  | CommandExit
   | { readonly type: "sleep"; readonly micros: Micros }
   | { readonly type: "later"; readonly micros: Micros; readonly output: string; readonly argv: readonly string[] }
   | {
@@ -42,18 +42,19 @@ export type Done =
       readonly limitMicros?: Micros
     }
 
-export interface Ended {
+export interface CommandExit {
   readonly type: "done"
   readonly code: number
   readonly output: string
   readonly errors: string
 }
 
-export type Command = (args: readonly string[], around: Surroundings) => Done
+export type Command = (args: readonly string[], ctx: CommandContext) => CommandResult
 
-export const done = (code: number, output = "", errors = ""): Ended => ({ type: "done", code, output, errors })
+export const done = (code: number, output = "", errors = ""): CommandExit => ({ type: "done", code, output, errors })
 
-export const failed = (command: string, words: string, code = 1): Ended => done(code, "", `${command}: ${words}\n`)
+export const failed = (command: string, message: string, code = 1): CommandExit =>
+  done(code, "", `${command}: ${message}\n`)
 
 /** Splits arguments into option letters and operands. `--` ends the options. */
 export function optionsOf(args: readonly string[]): { readonly flags: string; readonly rest: readonly string[] } {
@@ -94,7 +95,7 @@ export function valuesOf(
 }
 
 /** The error for an unreadable file, in BusyBox's or GNU's wording. */
-export const noFile = (command: string, file: string, { dialect, files }: Surroundings): string =>
+export const noFile = (command: string, file: string, { dialect, files }: CommandContext): string =>
   files.isDirectory(file)
     ? `${command}: ${dialect === "sh" ? "read error" : file}: Is a directory\n`
     : dialect === "sh"

@@ -1,5 +1,5 @@
-import { failed, valuesOf, type Ended } from "./contract.ts"
-import { eachLine, withoutEnd, type FilterCommand } from "./filter.ts"
+import { failed, valuesOf, type CommandExit } from "./contract.ts"
+import { eachLine, withoutNewline, type FilterCommand } from "./filter.ts"
 
 /** `cut`: selects fields or characters of each line, by lists such as "1", "1,3", "2-" and "-3". */
 export const cut: FilterCommand = (args, { dialect }) => {
@@ -20,16 +20,16 @@ export const cut: FilterCommand = (args, { dialect }) => {
     )
   const problem = whyInvalid(list, values["f"] === undefined ? "byte/character positions" : "fields", values["d"])
   if (problem !== undefined) return failed("cut", `${problem}\nTry 'cut --help' for more information.`)
-  const isWanted = (place: number): boolean =>
+  const isSelected = (position: number): boolean =>
     ranges.some(
       (range) =>
-        place >= Number(range?.[1] || 1) &&
-        place <= (range?.[2] === "" ? Number(range[1]) : Number(range?.[3] || Number.POSITIVE_INFINITY)),
+        position >= Number(range?.[1] || 1) &&
+        position <= (range?.[2] === "" ? Number(range[1]) : Number(range?.[3] || Number.POSITIVE_INFINITY)),
     )
-  const chosen = (parts: readonly string[]): readonly string[] => parts.filter((_, i) => isWanted(i + 1))
+  const chosen = (parts: readonly string[]): readonly string[] => parts.filter((_, i) => isSelected(i + 1))
   const delimiter = values["d"] ?? "\t"
   const own = eachLine((raw) => {
-    const line = withoutEnd(raw)
+    const line = withoutNewline(raw)
     if (values["f"] === undefined) return `${chosen(Array.from(line)).join("")}\n`
     if (!line.includes(delimiter)) return flags.includes("s") ? "" : `${line}\n`
     return `${chosen(line.split(delimiter)).join(delimiter)}\n`
@@ -100,7 +100,7 @@ function charactersOf(set: string): readonly string[] | string {
  * `tr`: translates characters (repeating the last of the second set as needed), deletes them (-d) or squeezes them
  * (-s).
  */
-export const tr: FilterCommand = (args): ReturnType<FilterCommand> | Ended => {
+export const tr: FilterCommand = (args): ReturnType<FilterCommand> | CommandExit => {
   const { flags, rest } = valuesOf(args, "")
   const [first, second] = rest
   if (first === undefined || (second === undefined && !/[ds]/.test(flags)))
@@ -116,16 +116,16 @@ export const tr: FilterCommand = (args): ReturnType<FilterCommand> | Ended => {
   if (typeof order === "string") return failed("tr", order)
   if (typeof to === "string") return failed("tr", to)
   const from = new Set(order)
-  const isMeant = (c: string): boolean => from.has(c) !== /[cC]/.test(flags)
-  const become = (c: string): string =>
-    flags.includes("d") || second === undefined || !isMeant(c)
+  const isInSet = (c: string): boolean => from.has(c) !== /[cC]/.test(flags)
+  const translate = (c: string): string =>
+    flags.includes("d") || second === undefined || !isInSet(c)
       ? c
       : (to[/[cC]/.test(flags) ? to.length - 1 : Math.min(order.lastIndexOf(c), to.length - 1)] ?? c)
   const squeezed = new Set(flags.includes("s") ? (second === undefined || second === "" ? order : to) : [])
   const own = eachLine((line) => {
     const mapped = Array.from(line)
-      .filter((c) => !(flags.includes("d") && isMeant(c)))
-      .map(become)
+      .filter((c) => !(flags.includes("d") && isInSet(c)))
+      .map(translate)
     return mapped.filter((c, i) => !(squeezed.has(c) && mapped[i - 1] === c)).join("")
   })
   return { filter: own, files: [] }

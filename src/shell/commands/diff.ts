@@ -1,5 +1,5 @@
 import { diffArrays } from "diff"
-import { done, failed, noFile, type Command, type Surroundings } from "./contract.ts"
+import { done, failed, noFile, type Command, type CommandContext } from "./contract.ts"
 import { linesOf } from "./filter.ts"
 import { withOptions, type OptionSpec } from "./options.ts"
 import { readOperand } from "./paths.ts"
@@ -31,14 +31,14 @@ interface Change {
 type Lines = readonly string[]
 
 /** `diff` of two files. BusyBox prints only the unified format. */
-export const diff: Command = withOptions("diff", spec, ({ has, value, rest }, around: Surroundings) => {
+export const diff: Command = withOptions("diff", spec, ({ has, value, rest }, ctx: CommandContext) => {
   const [first, second] = rest
   if (first === undefined || second === undefined || rest.length > 2) return failed("diff", "two files are required", 2)
-  if (rest.some((path) => around.files.isDirectory(path)))
+  if (rest.some((path) => ctx.files.isDirectory(path)))
     return failed("diff", "comparing directories is not simulated", 2)
-  const [old, now] = rest.map((path) => readOperand(path, around))
+  const [old, now] = rest.map((path) => readOperand(path, ctx))
   if (old === undefined || now === undefined)
-    return done(2, "", noFile("diff", old === undefined ? first : second, around))
+    return done(2, "", noFile("diff", old === undefined ? first : second, ctx))
   if (hasLargeFile(old + now)) return failed("diff", unknownContents, 2)
   const [a, b] = [linesOf(old), linesOf(now)]
   const key = (line: string): string => {
@@ -49,7 +49,7 @@ export const diff: Command = withOptions("diff", spec, ({ has, value, rest }, ar
   if (changes?.length === 0) return done(0, has("s") ? `Files ${first} and ${second} are identical\n` : "")
   if (has("q")) return done(1, `Files ${first} and ${second} differ\n`)
   if (!changes) return failed("diff", `more than ${editsMax} changed lines are not simulated`, 2)
-  if (!has("u") && !has("U") && around.dialect === "bash")
+  if (!has("u") && !has("U") && ctx.dialect === "bash")
     return done(1, changes.map((change) => normal(change, a, b)).join(""))
   return done(1, `--- ${first}\n+++ ${second}\n${unified(changes, a, b, Math.abs(Number(value("U") ?? 3)) || 0)}`)
 })

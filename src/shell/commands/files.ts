@@ -1,6 +1,6 @@
 import { whyUnreadable } from "../permissions.ts"
-import { absolute, tidy } from "../state.ts"
-import { done, failed, type Command, type Ended, type Surroundings } from "./contract.ts"
+import { absolute, normalizePath } from "../state.ts"
+import { done, failed, type Command, type CommandExit, type CommandContext } from "./contract.ts"
 import { ls } from "./ls.ts"
 import { withOptions, type Options } from "./options.ts"
 import { ownershipCommands } from "./ownership.ts"
@@ -9,10 +9,10 @@ import { baseName, errnoText, exists, joinPath, makeDirectories } from "./paths.
 const notFound = "No such file or directory"
 
 /** BusyBox's wording or that of GNU coreutils. */
-const worded = ({ dialect }: Surroundings, busybox: string, gnu: string): string => (dialect === "sh" ? busybox : gnu)
-const cannot = (around: Surroundings): string => worded(around, "can't", "cannot")
+const worded = ({ dialect }: CommandContext, busybox: string, gnu: string): string => (dialect === "sh" ? busybox : gnu)
+const cannot = (ctx: CommandContext): string => worded(ctx, "can't", "cannot")
 
-const usageError = (command: string, message: string): Ended =>
+const usageError = (command: string, message: string): CommandExit =>
   failed(command, `${message}\nTry '${command} --help' for more information.`)
 
 /**
@@ -24,7 +24,7 @@ function forEach(
   { rest, has }: Pick<Options, "rest" | "has">,
   act: (path: string) => string | undefined,
   verbose = (path: string): string => path,
-): Ended {
+): CommandExit {
   if (rest.length === 0) return usageError(command, "missing operand")
   let [output, errors] = ["", ""]
   for (const path of rest) {
@@ -35,25 +35,25 @@ function forEach(
   return done(errors === "" ? 0 : 1, output, errors)
 }
 
-const touch: Command = withOptions("touch", { flags: "c" }, (options, around: Surroundings) =>
+const touch: Command = withOptions("touch", { flags: "c" }, (options, ctx: CommandContext) =>
   forEach("touch", options, (path) => {
-    const { files } = around
+    const { files } = ctx
     if (files.isDirectory(path) || (options.has("c") && !exists(files, path))) return undefined
     const text = files.read(path)
     const problem = text === undefined && exists(files, path) ? "Permission denied" : files.write(path, text ?? "")
-    return problem && `${worded(around, path, `cannot touch '${path}'`)}: ${errnoText(problem)}`
+    return problem && `${worded(ctx, path, `cannot touch '${path}'`)}: ${errnoText(problem)}`
   }),
 )
 
 const rm: Command = withOptions(
   "rm",
   { flags: "rRfv", long: { recursive: "r", force: "f", verbose: "v" } },
-  (options, around: Surroundings) => {
-    const { files } = around
+  (options, ctx: CommandContext) => {
+    const { files } = ctx
     const remove = (path: string): string | undefined => {
       const isRefused = files.isDirectory(path) && !options.has("r") && !options.has("R")
       const problem = isRefused ? "Is a directory" : files.remove(path)
-      return problem && `${cannot(around)} remove '${path}': ${problem}`
+      return problem && `${cannot(ctx)} remove '${path}': ${problem}`
     }
     const rest = options.has("f") ? options.rest.filter((path) => exists(files, path)) : options.rest
     if (options.has("f") && rest.length === 0) return done(0)
@@ -61,24 +61,24 @@ const rm: Command = withOptions(
   },
 )
 
-const rmdir: Command = withOptions("rmdir", {}, (options, around: Surroundings) =>
+const rmdir: Command = withOptions("rmdir", {}, (options, ctx: CommandContext) =>
   forEach("rmdir", options, (path) => {
-    const { files } = around
+    const { files } = ctx
     const notDirectory = exists(files, path) ? "Not a directory" : notFound
     const problem = !files.isDirectory(path)
       ? notDirectory
       : files.list(path).length > 0
         ? "Directory not empty"
         : files.remove(path)
-    return problem && `${worded(around, "", "failed to remove ")}'${path}': ${problem}`
+    return problem && `${worded(ctx, "", "failed to remove ")}'${path}': ${problem}`
   }),
 )
 
 const mkdir: Command = withOptions(
   "mkdir",
   { flags: "pv", valued: "m", long: { parents: "p", verbose: "v", mode: "m" } },
-  (options, around: Surroundings) => {
-    const { files } = around
+  (options, ctx: CommandContext) => {
+    const { files } = ctx
     const mode = options.value("m")
     if (mode !== undefined && !/^[0-7]{1,4}$/.test(mode)) return failed("mkdir", "only octal modes are simulated")
     const make = (path: string): string | undefined => {
@@ -89,7 +89,7 @@ const mkdir: Command = withOptions(
       )
       const problem = isBelowFile ? "Not a directory" : options.has("p") ? makeDirectories(files, path) : alone()
       if (problem === undefined && mode !== undefined) files.permissions?.setMode(path, Number.parseInt(mode, 8))
-      return problem && `${cannot(around)} create directory ${worded(around, `'${path}'`, `‘${path}’`)}: ${problem}`
+      return problem && `${cannot(ctx)} create directory ${worded(ctx, `'${path}'`, `‘${path}’`)}: ${problem}`
     }
     return forEach("mkdir", options, make, (path) => `mkdir: created directory '${path}'`)
   },
@@ -103,8 +103,8 @@ const transfer = (command: "cp" | "mv"): Command =>
       flags: command === "cp" ? "rRafipnvL" : "finv",
       long: { recursive: "r", force: "f", verbose: "v", "no-clobber": "n" },
     },
-    (options, around: Surroundings) => {
-      const { files, directory } = around
+    (options, ctx: CommandContext) => {
+      const { files, directory } = ctx
       const { has } = options
       const [sources, destination] = [options.rest.slice(0, -1), options.rest.at(-1)]
       if (destination === undefined) return usageError(command, "missing file operand")
@@ -116,19 +116,19 @@ const transfer = (command: "cp" | "mv"): Command =>
       const preserves = command === "mv" || has("p") || has("a")
       const move = (source: string): string | undefined => {
         const target = targetOf(source)
-        const [from = "", to = ""] = [source, target].map((path) => tidy(absolute(directory, path)))
-        if (!exists(files, source)) return `${cannot(around)} stat '${source}': ${notFound}`
+        const [from = "", to = ""] = [source, target].map((path) => normalizePath(absolute(directory, path)))
+        if (!exists(files, source)) return `${cannot(ctx)} stat '${source}': ${notFound}`
         if (from === to) return `'${source}' and '${target}' are the same file`
         if (to.startsWith(joinPath(from, "")))
           return `cannot ${command === "cp" ? "copy" : "move"} '${source}' into itself, '${target}'`
         if (files.isDirectory(source) && command === "cp" && !["r", "R", "a"].some(has))
-          return `${worded(around, "", "-r not specified; ")}omitting directory '${source}'`
+          return `${worded(ctx, "", "-r not specified; ")}omitting directory '${source}'`
         if (has("n") && exists(files, target)) return undefined
         if (has("i") && exists(files, target))
           return `'${target}' exists, and asking before overwriting is not simulated: omit -i to overwrite it`
-        const problem = copy(around, source, target, preserves)
-        const kept = problem === undefined && command === "mv" ? files.remove(source) : undefined
-        return problem ?? (kept && `${cannot(around)} remove '${source}': ${kept}`)
+        const problem = copy(ctx, source, target, preserves)
+        const removeError = problem === undefined && command === "mv" ? files.remove(source) : undefined
+        return problem ?? (removeError && `${cannot(ctx)} remove '${source}': ${removeError}`)
       }
       const verbose = (source: string): string =>
         `${command === "mv" ? "renamed " : ""}'${source}' -> '${targetOf(source)}'`
@@ -136,22 +136,22 @@ const transfer = (command: "cp" | "mv"): Command =>
     },
   )
 
-function copy(around: Surroundings, from: string, to: string, preserves: boolean): string | undefined {
-  const { files } = around
+function copy(ctx: CommandContext, from: string, to: string, preserves: boolean): string | undefined {
+  const { files } = ctx
   if (files.isDirectory(from)) {
     const problem = files.isDirectory(to) ? undefined : files.makeDirectory(to)
-    if (problem !== undefined) return `${cannot(around)} create directory '${to}': ${errnoText(problem)}`
+    if (problem !== undefined) return `${cannot(ctx)} create directory '${to}': ${errnoText(problem)}`
     return files
       .list(from)
-      .map((name) => copy(around, joinPath(from, name), joinPath(to, name), preserves))
+      .map((name) => copy(ctx, joinPath(from, name), joinPath(to, name), preserves))
       .find(Boolean)
   }
   const text = files.read(from)
-  if (text === undefined) return `${cannot(around)} open '${from}': ${whyUnreadable(files, from)}`
+  if (text === undefined) return `${cannot(ctx)} open '${from}': ${whyUnreadable(files, from)}`
   const isNew = !exists(files, to)
   const problem = to.endsWith("/") ? "Not a directory" : files.write(to, text)
   if (problem !== undefined)
-    return `${worded(around, "can't create", "cannot create regular file")} '${to}': ${errnoText(problem)}`
+    return `${worded(ctx, "can't create", "cannot create regular file")} '${to}': ${errnoText(problem)}`
   const status = files.permissions?.stat(from)
   if (status && (isNew || preserves)) files.permissions?.setMode(to, preserves ? status.mode : status.mode & 0o755)
   if (status && preserves) files.permissions?.setOwner(to, status.uid, status.gid)
@@ -163,7 +163,7 @@ const nameLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456
 const mktemp: Command = withOptions(
   "mktemp",
   { flags: "d", long: { directory: "d" } },
-  ({ has, rest }, { files, now }: Surroundings) => {
+  ({ has, rest }, { files, now }: CommandContext) => {
     const [template = "/tmp/tmp.XXXXXXXXXX"] = rest
     if (!template.includes("XXX")) return failed("mktemp", `too few X's in template ‘${template}’`)
     // The letters come from the simulated clock, so that a replay gives the same name.
@@ -176,10 +176,10 @@ const mktemp: Command = withOptions(
   },
 )
 
-const realpath: Command = withOptions("realpath", {}, ({ rest }, { directory }: Surroundings) =>
+const realpath: Command = withOptions("realpath", {}, ({ rest }, { directory }: CommandContext) =>
   rest.length === 0
     ? usageError("realpath", "missing operand")
-    : done(0, rest.map((path) => `${tidy(absolute(directory, path))}\n`).join("")),
+    : done(0, rest.map((path) => `${normalizePath(absolute(directory, path))}\n`).join("")),
 )
 
 export const fileCommands: Readonly<Record<string, Command>> = {

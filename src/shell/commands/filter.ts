@@ -1,4 +1,4 @@
-import { noFile, type Command, type Ended, type Surroundings } from "./contract.ts"
+import { noFile, type Command, type CommandExit, type CommandContext } from "./contract.ts"
 import { readOperand } from "./paths.ts"
 import { hasLargeFile, unknownContents } from "../large-files.ts"
 
@@ -14,7 +14,7 @@ export interface Filter<S> {
 }
 
 /** A filter and its input files. With no files it reads standard input. */
-export interface Reading {
+export interface FilterSetup {
   readonly filter: Filter<unknown>
   readonly files: readonly string[]
   /**
@@ -26,11 +26,11 @@ export interface Reading {
   /** The summary printed after several files. */
   readonly total?: (outputs: readonly string[]) => string
   /** The exit code if a file cannot be read. */
-  readonly unread?: number
+  readonly unreadableCode?: number
 }
 
 /** Parses a filter's arguments. Returns the filter, or a usage error. */
-export type FilterCommand = (args: readonly string[], around: Pick<Surroundings, "dialect">) => Reading | Ended
+export type FilterCommand = (args: readonly string[], ctx: Pick<CommandContext, "dialect">) => FilterSetup | CommandExit
 
 /** The state of a filter that has encountered a large file. It prints nothing more, and fails at the end. */
 const refused = "\0large file"
@@ -70,12 +70,12 @@ export const allLines = (of: (lines: readonly string[]) => string): Filter<unkno
 /** Splits text into lines, keeping their newlines. */
 export const linesOf = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 
-export const withoutEnd = (line: string): string => (line.endsWith("\n") ? line.slice(0, -1) : line)
+export const withoutNewline = (line: string): string => (line.endsWith("\n") ? line.slice(0, -1) : line)
 
 export const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("")
 
 /** The maximum output of a filter for one chunk of input, in characters. Beyond that it exits, as on a write error. */
-const saidMax = 10_000_000
+const outputMax = 10_000_000
 
 /** Feeds more input to a filter. Returns its output and new state, and its exit code if it has stopped reading. */
 export function feed(
@@ -84,17 +84,17 @@ export function feed(
   text: string,
 ): { readonly state: unknown; readonly output: string; readonly over: number | undefined } {
   let state = before
-  const said: string[] = []
-  let room = saidMax
+  const results: string[] = []
+  let room = outputMax
   for (const each of linesOf(text)) {
     const next = line(state, each)
     state = next.state
     room -= next.output.length
-    if (room < 0) return { state, output: said.join(""), over: 1 }
-    said.push(next.output)
-    if (next.over !== undefined) return { state, output: said.join(""), over: next.over }
+    if (room < 0) return { state, output: results.join(""), over: 1 }
+    results.push(next.output)
+    if (next.over !== undefined) return { state, output: results.join(""), over: next.over }
   }
-  return { state, output: said.join(""), over: undefined }
+  return { state, output: results.join(""), over: undefined }
 }
 
 /** Runs a filter on a complete input. */
@@ -106,29 +106,30 @@ function filtered(own: Filter<unknown>, text: string): ReturnType<Filter<unknown
 }
 
 /** Turns a filter into a command that reads all its input at once. */
-export const atOnce =
+export const commandOfFilter =
   (name: string, read: FilterCommand): Command =>
-  (args, around) => {
-    const reading = read(args, around)
-    if ("type" in reading) return reading
-    const { filter: own, files, each, always = false, total, unread = 1 } = reading
-    const texts = files.map((file) => readOperand(file, around))
+  (args, ctx) => {
+    const setup = read(args, ctx)
+    if ("type" in setup) return setup
+    const { filter: own, files, each, always = false, total, unreadableCode = 1 } = setup
+    const texts = files.map((file) => readOperand(file, ctx))
     const errors = files
       .filter((_, i) => texts[i] === undefined)
-      .map((file) => noFile(name, file, around))
+      .map((file) => noFile(name, file, ctx))
       .join("")
-    const there = texts.filter((text) => text !== undefined)
+    const readable = texts.filter((text) => text !== undefined)
     const separate = each && files.length > (always ? 0 : 1)
-    const parts = files.length === 0 ? [around.input] : separate ? there : there.length > 0 ? [there.join("")] : []
-    const said = parts.map((part) => filtered(own, part))
+    const parts =
+      files.length === 0 ? [ctx.input] : separate ? readable : readable.length > 0 ? [readable.join("")] : []
+    const results = parts.map((part) => filtered(own, part))
     const names = files.filter((_, i) => texts[i] !== undefined)
-    const outputs = said.map(({ output }, i) => (separate ? each(output, names[i] ?? "", i) : output))
-    const code = errors === "" ? Math.min(...said.map((part) => part.code)) : unread
-    const complaints = said.map((part) => part.errors ?? "").join("")
+    const outputs = results.map(({ output }, i) => (separate ? each(output, names[i] ?? "", i) : output))
+    const code = errors === "" ? Math.min(...results.map((part) => part.code)) : unreadableCode
+    const filterErrors = results.map((part) => part.errors ?? "").join("")
     return {
       type: "done",
       code,
-      output: outputs.join("") + (files.length > 1 && total ? total(said.map(({ output }) => output)) : ""),
-      errors: errors + complaints,
+      output: outputs.join("") + (files.length > 1 && total ? total(results.map(({ output }) => output)) : ""),
+      errors: errors + filterErrors,
     }
   }

@@ -1,9 +1,9 @@
 import { RE2JS } from "re2js"
 import { done, failed, type Command } from "./contract.ts"
-import { atOnce, filter, linesOf, withoutEnd, type FilterCommand } from "./filter.ts"
+import { commandOfFilter, filter, linesOf, withoutNewline, type FilterCommand } from "./filter.ts"
 import { parseOptions, type OptionSpec } from "./options.ts"
 import { walk } from "./paths.ts"
-import { compiled, expressionOf, refersBack } from "./patterns.ts"
+import { compiled, compilePosixRegex, backreferenceError } from "./patterns.ts"
 
 interface State {
   readonly number: number
@@ -11,7 +11,7 @@ interface State {
   /** The lines held as leading context for the next match, and the number of trailing context lines still to print. */
   readonly before: readonly string[]
   readonly after: number
-  readonly lastSaid: number
+  readonly lastPrinted: number
 }
 
 const contextMax = 1_000
@@ -63,7 +63,7 @@ export const grep: FilterCommand = (args, { dialect }) => {
     )
   const expression = expressionFor(pattern, flags)
   if (!expression) return failed("grep", dialect === "sh" ? `bad regex '${pattern}'` : "Invalid regular expression", 2)
-  if (expression === refersBack) return failed("grep", expression, 2)
+  if (expression === backreferenceError) return failed("grep", expression, 2)
   const wrong = ["A", "B", "C", "m"].find((letter) => !/^\d{1,9}$/.test(value(letter) ?? "0"))
   if (wrong !== undefined)
     return failed("grep", wrong === "m" ? "invalid max count" : `${value(wrong)}: invalid context length argument`, 2)
@@ -71,7 +71,7 @@ export const grep: FilterCommand = (args, { dialect }) => {
   const number = (letter: string): number => Math.min(contextMax, Number(value(letter) ?? value("C") ?? 0))
   const limit = Number(value("m") ?? Number.POSITIVE_INFINITY)
   const [back, ahead] = has("o") || has("c") || has("q") ? [0, 0] : [number("B"), number("A")]
-  const say = (line: string, at: number, isMatch: boolean): string => {
+  const formatLine = (line: string, at: number, isMatch: boolean): string => {
     const lead = has("n") ? `${at}${isMatch ? ":" : "-"}` : ""
     if (has("o") && !has("v"))
       return [...expression.matchAll(line)]
@@ -82,19 +82,22 @@ export const grep: FilterCommand = (args, { dialect }) => {
     return `${lead}${line}\n`
   }
   const own = filter<State>(
-    { number: 0, found: 0, before: [], after: 0, lastSaid: 0 },
+    { number: 0, found: 0, before: [], after: 0, lastPrinted: 0 },
     (state, raw) => {
-      const line = withoutEnd(raw)
+      const line = withoutNewline(raw)
       const at = state.number + 1
       // After the last match that -m allows, only its trailing context is left, even if that matches too.
       if (state.found >= limit) {
-        const output = state.after > 0 ? say(line, at, false) : ""
+        const output = state.after > 0 ? formatLine(line, at, false) : ""
         if (state.after > 1) return { state: { ...state, number: at, after: state.after - 1 }, output }
         return { state, output: has("c") ? `${state.found}\n` : output, over: state.found > 0 ? 0 : 1 }
       }
       if (expression.test(line) === has("v")) {
         if (state.after > 0)
-          return { state: { ...state, number: at, after: state.after - 1, lastSaid: at }, output: say(line, at, false) }
+          return {
+            state: { ...state, number: at, after: state.after - 1, lastPrinted: at },
+            output: formatLine(line, at, false),
+          }
         return {
           state: { ...state, number: at, before: back > 0 ? [...state.before, line].slice(-back) : [] },
           output: "",
@@ -104,11 +107,11 @@ export const grep: FilterCommand = (args, { dialect }) => {
       if (has("q")) return { state, output: "", over: 0 }
       if (has("l")) return { state, output: `${standardInput}\n`, over: 0 }
       const first = at - state.before.length
-      const gap = (back > 0 || ahead > 0) && state.lastSaid > 0 && first > state.lastSaid + 1 ? "--\n" : ""
+      const gap = (back > 0 || ahead > 0) && state.lastPrinted > 0 && first > state.lastPrinted + 1 ? "--\n" : ""
       const output = has("c")
         ? ""
-        : gap + state.before.map((each, i) => say(each, first + i, false)).join("") + say(line, at, true)
-      const next = { number: at, found, before: [], after: ahead, lastSaid: at }
+        : gap + state.before.map((each, i) => formatLine(each, first + i, false)).join("") + formatLine(line, at, true)
+      const next = { number: at, found, before: [], after: ahead, lastPrinted: at }
       return found >= limit && ahead === 0
         ? { state: next, output: output + (has("c") ? `${found}\n` : ""), over: 0 }
         : { state: next, output }
@@ -124,16 +127,16 @@ export const grep: FilterCommand = (args, { dialect }) => {
           .join("")
   }
   const paths = files.length === 0 && (has("r") || has("R")) ? currentDirectory : files
-  return { filter: own, files: paths, unread: 2, each, always: has("H") || has("l") }
+  return { filter: own, files: paths, unreadableCode: 2, each, always: has("H") || has("l") }
 }
 
 /** With -r, directories expand to the files below them. */
-export const grepCommand: Command = (args, around) => {
+export const grepCommand: Command = (args, ctx) => {
   const options = parseOptions("grep", args, spec)
-  const reading = grep(args, around)
+  const reading = grep(args, ctx)
   if ("type" in options) return options
   if ("type" in reading) return reading
-  const { files } = around
+  const { files } = ctx
   const isRecursive = options.has("r") || options.has("R")
   const isDefault = reading.files === currentDirectory
   const below = (root: string): readonly string[] =>
@@ -141,18 +144,18 @@ export const grepCommand: Command = (args, around) => {
   const paths = isRecursive ? reading.files.flatMap(below) : reading.files
   if (isRecursive && paths.length === 0) return done(1)
   const always = reading.always || (isRecursive && reading.files.some((path) => files.isDirectory(path)))
-  const result = atOnce("grep", () => ({ ...reading, files: paths, always }))([], around)
+  const result = commandOfFilter("grep", () => ({ ...reading, files: paths, always }))([], ctx)
   return result.type === "done" && options.has("s") ? { ...result, errors: "" } : result
 }
 
-function expressionFor(pattern: string, flags: string): ReturnType<typeof expressionOf> {
+function expressionFor(pattern: string, flags: string): ReturnType<typeof compilePosixRegex> {
   // -w requires non-word characters on both sides. Group 1 is the word, for -o.
-  const around = (source: string): string =>
+  const ctx = (source: string): string =>
     flags.includes("x") ? `^(?:${source})$` : flags.includes("w") ? String.raw`(?<!\w)(${source})(?:\W|$)` : source
   const ignoresCase = flags.includes("i")
   return flags.includes("F")
     ? compiled(
-        around(
+        ctx(
           pattern
             .split("\n")
             .map((each) => RE2JS.quote(each))
@@ -160,5 +163,5 @@ function expressionFor(pattern: string, flags: string): ReturnType<typeof expres
         ),
         RE2JS.LOOKBEHINDS | (ignoresCase ? RE2JS.CASE_INSENSITIVE : 0),
       )
-    : expressionOf(pattern, flags.includes("E"), ignoresCase, around)
+    : compilePosixRegex(pattern, flags.includes("E"), ignoresCase, ctx)
 }

@@ -1,12 +1,12 @@
 import { never, seconds } from "../../base/time.ts"
 import { failed, type Command } from "./contract.ts"
-import { allLines, atOnce, filter, type FilterCommand, type Reading } from "./filter.ts"
+import { allLines, commandOfFilter, filter, type FilterCommand, type FilterSetup } from "./filter.ts"
 import { parseOptions, type Options, type OptionSpec } from "./options.ts"
 
-const headline = (output: string, file: string, place: number): string =>
-  `${place > 0 ? "\n" : ""}==> ${file} <==\n${output}`
+const headline = (output: string, file: string, index: number): string =>
+  `${index > 0 ? "\n" : ""}==> ${file} <==\n${output}`
 
-const titles = (has: Options["has"]): Pick<Reading, "each"> => ({ each: has("q") ? (output) => output : headline })
+const titles = (has: Options["has"]): Pick<FilterSetup, "each"> => ({ each: has("q") ? (output) => output : headline })
 
 const headSpec: OptionSpec = { flags: "q", valued: "nc", numeric: "n", long: { lines: "n", bytes: "c", quiet: "q" } }
 const tailSpec: OptionSpec = { ...headSpec, flags: "qfF", long: { ...headSpec.long, follow: "f" } }
@@ -16,15 +16,15 @@ export const head: FilterCommand = (args, { dialect }) => {
   const options = parseOptions("head", args, headSpec)
   if ("type" in options) return options
   const { has, value, rest } = options
-  const wanted = value("c") ?? value("n") ?? "10"
-  if (!/^-?\d+$/.test(wanted))
+  const countText = value("c") ?? value("n") ?? "10"
+  if (!/^-?\d+$/.test(countText))
     return failed(
       "head",
       dialect === "sh"
-        ? `invalid number '${wanted}'`
-        : `invalid number of ${!has("c") ? "lines" : "bytes"}: ‘${wanted}’`,
+        ? `invalid number '${countText}'`
+        : `invalid number of ${!has("c") ? "lines" : "bytes"}: ‘${countText}’`,
     )
-  const count = Number(wanted)
+  const count = Number(countText)
   if (count < 0)
     return {
       filter: allLines((lines) => (has("c") ? lines.join("").slice(0, count) : lines.slice(0, count).join(""))),
@@ -46,16 +46,16 @@ export const tail: FilterCommand = (args, { dialect }) => {
   const options = parseOptions("tail", args, tailSpec)
   if ("type" in options) return options
   const { has, value, rest } = options
-  const wanted = value("c") ?? value("n") ?? "10"
-  if (!/^[-+]?\d+$/.test(wanted))
+  const countText = value("c") ?? value("n") ?? "10"
+  if (!/^[-+]?\d+$/.test(countText))
     return failed(
       "tail",
       dialect === "sh"
-        ? `invalid number '${wanted}'`
-        : `invalid number of ${!has("c") ? "lines" : "bytes"}: ‘${wanted}’`,
+        ? `invalid number '${countText}'`
+        : `invalid number of ${!has("c") ? "lines" : "bytes"}: ‘${countText}’`,
     )
-  const count = Math.abs(Number(wanted))
-  const fromStart = wanted.startsWith("+")
+  const count = Math.abs(Number(countText))
+  const fromStart = countText.startsWith("+")
   const skip = Math.max(0, count - 1)
   if (has("c"))
     return {
@@ -80,15 +80,15 @@ export const tail: FilterCommand = (args, { dialect }) => {
 }
 
 /** With -f or -F, it polls the file once a second and prints what was appended. */
-export const tailCommand: Command = (args, around) => {
+export const tailCommand: Command = (args, ctx) => {
   const options = parseOptions("tail", args, tailSpec)
-  const printed = atOnce("tail", tail)(args, around)
+  const printed = commandOfFilter("tail", tail)(args, ctx)
   if ("type" in options || printed.type !== "done" || !(options.has("f") || options.has("F"))) return printed
   const [file, ...others] = options.rest
   if (file === undefined) return printed
   if (others.length > 0) return failed("tail", "following several files is not simulated")
   if (file === "/dev/null") return { type: "sleep", micros: never }
-  const text = around.files.read(file)
+  const text = ctx.files.read(file)
   if (text === undefined && !options.has("F")) return printed
   const argv = ["tail", "-F", "-c", `+${(text?.length ?? 0) + 1}`, file]
   return { type: "later", micros: seconds(1), output: printed.output, argv }

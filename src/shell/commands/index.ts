@@ -2,11 +2,11 @@
 import { awk } from "./awk/awk.ts"
 import { base64 } from "./base64.ts"
 import { date, printenv, sleep } from "./clock.ts"
-import { done, failed, type Command, type Ended } from "./contract.ts"
+import { done, failed, type Command, type CommandExit } from "./contract.ts"
 import { cut, tr } from "./cut-tr.ts"
 import { diff } from "./diff.ts"
 import { fileCommands } from "./files.ts"
-import { atOnce, type FilterCommand } from "./filter.ts"
+import { commandOfFilter, type FilterCommand } from "./filter.ts"
 import { find } from "./find.ts"
 import { grep, grepCommand } from "./grep.ts"
 import { head, tail, tailCommand } from "./head-tail.ts"
@@ -22,17 +22,17 @@ import { column, envsubst, textCommands } from "./text.ts"
 import { cat, rev, tac, wc } from "./wc.ts"
 import { basename, dirname, echo, expr, printf, seq } from "./words.ts"
 
-export { feed, type Reading } from "./filter.ts"
+export { feed, type FilterSetup } from "./filter.ts"
 
 /** Rejects options that `spec` does not list, and passes the others to the command separately, in their short form. */
-const checked = <Around, Result>(
+const checked = <Ctx, Result>(
   name: string,
   spec: OptionSpec,
-  command: (args: readonly string[], around: Around) => Result,
-): ((args: readonly string[], around: Around) => Result | Ended) =>
-  withOptions(name, spec, ({ given, rest }, around: Around) => {
+  command: (args: readonly string[], ctx: Ctx) => Result,
+): ((args: readonly string[], ctx: Ctx) => Result | CommandExit) =>
+  withOptions(name, spec, ({ given, rest }, ctx: Ctx) => {
     const options = given.flatMap(([letter, value]) => (value === undefined ? [`-${letter}`] : [`-${letter}`, value]))
-    return command([...options, ...(rest.some((word) => /^-./.test(word)) ? ["--"] : []), ...rest], around)
+    return command([...options, ...(rest.some((word) => /^-./.test(word)) ? ["--"] : []), ...rest], ctx)
   })
 
 const sortNames = {
@@ -75,8 +75,8 @@ export const filters: Readonly<Record<string, FilterCommand>> = {
   ),
   uniq: checked("uniq", { flags: "cdui", long: { count: "c", repeated: "d", unique: "u", "ignore-case": "i" } }, uniq),
   wc: checked("wc", { flags: "lwcm", long: { lines: "l", words: "w", bytes: "c", chars: "m" } }, wc),
-  egrep: (args, around) => grep(["-E", ...args], around),
-  fgrep: (args, around) => grep(["-F", ...args], around),
+  egrep: (args, ctx) => grep(["-E", ...args], ctx),
+  fgrep: (args, ctx) => grep(["-F", ...args], ctx),
   // The terminal scrolls, so a pager prints everything, as it does into a pipe.
   less: checked("less", {}, cat),
   more: checked("more", {}, cat),
@@ -84,7 +84,7 @@ export const filters: Readonly<Record<string, FilterCommand>> = {
 
 /** The BusyBox commands, which every machine and every image with a shell has. */
 export const commonCommands: Readonly<Record<string, Command>> = {
-  ...Object.fromEntries(Object.entries(filters).map(([name, read]) => [name, atOnce(name, read)])),
+  ...Object.fromEntries(Object.entries(filters).map(([name, read]) => [name, commandOfFilter(name, read)])),
   ...fileCommands,
   ...textCommands,
   grep: grepCommand,
@@ -109,7 +109,7 @@ export const commonCommands: Readonly<Record<string, Command>> = {
   timeout,
   xargs,
   yes,
-  "[": (args, around) => (args.at(-1) === "]" ? test(args.slice(0, -1), around) : failed("[", "missing `]'", 2)),
+  "[": (args, ctx) => (args.at(-1) === "]" ? test(args.slice(0, -1), ctx) : failed("[", "missing `]'", 2)),
   sh: shell("sh"),
   ash: shell("ash"),
   bash: shell("bash"),

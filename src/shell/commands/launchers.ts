@@ -4,12 +4,12 @@ import { quoted } from "../quote.ts"
 import { readSetOptions } from "../set.ts"
 import { without } from "../variables.ts"
 import { durationSeconds } from "./clock.ts"
-import { done, failed, type Command, type Done, type Surroundings } from "./contract.ts"
+import { done, failed, type Command, type CommandResult, type CommandContext } from "./contract.ts"
 import { withOptions, type OptionSpec } from "./options.ts"
 
-type Script = Extract<Done, { readonly type: "script" }>
+type Script = Extract<CommandResult, { readonly type: "script" }>
 
-export const launch = (text: string, { dialect }: Surroundings): Script => ({
+export const launch = (text: string, { dialect }: CommandContext): Script => ({
   type: "script",
   text,
   parameters: [dialect],
@@ -18,7 +18,7 @@ export const launch = (text: string, { dialect }: Surroundings): Script => ({
 /** `sh` and `bash`: a script from -c, a file or standard input. There are no profiles for -l to read. */
 export const shell =
   (name: string): Command =>
-  (args, around) => {
+  (args, ctx) => {
     const parsed = readSetOptions(
       args.filter((arg) => arg !== "--login"),
       [],
@@ -27,16 +27,16 @@ export const shell =
     if (typeof parsed === "string") return failed(name, `the option ${parsed} is not simulated`, 2)
     const { options, others, rest = [] } = parsed
     const [first, ...parameters] = rest
-    const script = { type: "script", options, dialect: name === "bash" ? "bash" : around.dialect } as const
+    const script = { type: "script", options, dialect: name === "bash" ? "bash" : ctx.dialect } as const
     if (others.includes("c"))
       return first === undefined
         ? failed(name, "-c: option requires an argument", 2)
         : { ...script, text: first, parameters: parameters.length > 0 ? parameters : [name] }
     if (first === undefined || first === "-" || others.includes("s"))
-      return { ...script, text: around.input, parameters: [name, ...(first === "-" ? parameters : rest)] }
-    const text = around.files.read(first)
+      return { ...script, text: ctx.input, parameters: [name, ...(first === "-" ? parameters : rest)] }
+    const text = ctx.files.read(first)
     if (text !== undefined) return { ...script, text, parameters: rest }
-    return around.dialect === "sh"
+    return ctx.dialect === "sh"
       ? failed("sh", `can't open '${first}': No such file or directory`, 2)
       : failed("bash", `${first}: No such file or directory`, 127)
   }
@@ -44,11 +44,11 @@ export const shell =
 export const env: Command = withOptions(
   "env",
   { flags: "i", valued: "u", leading: true },
-  ({ has, values, rest }, around: Surroundings) => {
+  ({ has, values, rest }, ctx: CommandContext) => {
     const end = rest.findIndex((word) => !word.includes("="))
     const assigned = (end < 0 ? rest : rest.slice(0, end)).map((word) => word.split(/=(.*)/s, 2) as [string, string])
-    const variables = { ...(has("i") ? {} : without(around.env, values("u"))), ...Object.fromEntries(assigned) }
-    if (end >= 0) return { ...launch(quoted(rest.slice(end)), around), variables }
+    const variables = { ...(has("i") ? {} : without(ctx.env, values("u"))), ...Object.fromEntries(assigned) }
+    if (end >= 0) return { ...launch(quoted(rest.slice(end)), ctx), variables }
     return done(
       0,
       Object.entries(variables)
@@ -61,20 +61,20 @@ export const env: Command = withOptions(
 export const timeout: Command = withOptions(
   "timeout",
   { leading: true },
-  ({ rest: [duration = "", ...argv] }, around: Surroundings) => {
+  ({ rest: [duration = "", ...argv] }, ctx: CommandContext) => {
     const limit = durationSeconds(duration)
     if (limit === undefined || argv.length === 0) return failed("timeout", "a duration and a command are required", 125)
-    return { ...launch(quoted(argv), around), ...(limit > 0 && limit < 1e9 ? { limitMicros: seconds(limit) } : {}) }
+    return { ...launch(quoted(argv), ctx), ...(limit > 0 && limit < 1e9 ? { limitMicros: seconds(limit) } : {}) }
   },
 )
 
 /** No simulated terminal sends SIGHUP, so the command just runs. */
-export const nohup: Command = withOptions("nohup", { leading: true }, ({ rest }, around: Surroundings) =>
-  rest.length === 0 ? failed("nohup", "missing operand", 125) : launch(quoted(rest), around),
+export const nohup: Command = withOptions("nohup", { leading: true }, ({ rest }, ctx: CommandContext) =>
+  rest.length === 0 ? failed("nohup", "missing operand", 125) : launch(quoted(rest), ctx),
 )
 
-export const yes: Command = (args, around) =>
-  launch(`while :; do printf '%s\\n' ${quoted([args.join(" ") || "y"])}; done`, around)
+export const yes: Command = (args, ctx) =>
+  launch(`while :; do printf '%s\\n' ${quoted([args.join(" ") || "y"])}; done`, ctx)
 
 const xargsSpec: OptionSpec = {
   flags: "0rt",
@@ -93,8 +93,8 @@ function inGroups<T>(items: readonly T[], size: number): readonly (readonly T[])
   return Array.from({ length: Math.ceil(items.length / size) }, (_, i) => items.slice(i * size, (i + 1) * size))
 }
 
-export const xargs: Command = withOptions("xargs", xargsSpec, ({ has, value, rest }, around: Surroundings) => {
-  const { input } = around
+export const xargs: Command = withOptions("xargs", xargsSpec, ({ has, value, rest }, ctx: CommandContext) => {
+  const { input } = ctx
   const [mark, count] = [value("I"), value("n") ?? value("L")]
   if (count !== undefined && !/^[1-9]\d*$/.test(count)) return failed("xargs", `invalid number "${count}"`)
   const delimiter = has("0") ? "\0" : value("d")?.replace("\\n", "\n").replace("\\t", "\t")
@@ -122,5 +122,5 @@ export const xargs: Command = withOptions("xargs", xargsSpec, ({ has, value, res
   const steps = calls.map(
     (call) => `${has("t") ? `echo ${quoted([call])} >&2; ` : ""}${call} </dev/null || set -- 123\n`,
   )
-  return launch(`set -- 0\n${steps.join("")}exit $1`, around)
+  return launch(`set -- 0\n${steps.join("")}exit $1`, ctx)
 })

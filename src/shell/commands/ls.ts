@@ -1,5 +1,5 @@
 import { formatMode, nameOf, statusOf, type FileStatus } from "../permissions.ts"
-import { done, type Command, type Surroundings } from "./contract.ts"
+import { done, type Command, type CommandContext } from "./contract.ts"
 import { withOptions, type Options, type OptionSpec } from "./options.ts"
 import { joinPath } from "./paths.ts"
 import { formatTime, type Instant } from "../../base/instant.ts"
@@ -18,8 +18,8 @@ interface Entry extends FileStatus {
 
 const blockBytes = 4_096
 
-export const ls: Command = withOptions("ls", spec, (options, around: Surroundings) => {
-  const { files, dialect } = around
+export const ls: Command = withOptions("ls", spec, (options, ctx: CommandContext) => {
+  const { files, dialect } = ctx
   const { has } = options
   const entryOf = (name: string, path: string): readonly Entry[] => {
     const status = statusOf(files, path)
@@ -52,19 +52,19 @@ export const ls: Command = withOptions("ls", spec, (options, around: Surrounding
     const title = operands.length > 1 || has("R") ? `${path}:\n` : ""
     const total = has("l") || has("n") ? `total ${has("h") ? humanSize(usedBytes) : usedBytes / 1_024}\n` : ""
     const below = has("R") ? entries.filter(({ isDirectory, name }) => isDirectory && names.includes(name)) : []
-    return [title + total + lines(entries, options, around), ...below.flatMap((entry) => listing(entry.path))]
+    return [title + total + lines(entries, options, ctx), ...below.flatMap((entry) => listing(entry.path))]
   }
   const entries = sorted(operands.flatMap((path) => entryOf(path, path)))
   const opened = entries.filter(({ isDirectory }) => isDirectory && !has("d"))
   const plain = entries.filter((entry) => !opened.includes(entry))
   const blocks = [
-    ...(plain.length > 0 ? [lines(plain, options, around)] : []),
+    ...(plain.length > 0 ? [lines(plain, options, ctx)] : []),
     ...opened.flatMap(({ path }) => listing(path)),
   ]
   return done(errors.length === 0 ? 0 : dialect === "sh" ? 1 : 2, blocks.join("\n"), errors.join(""))
 })
 
-function lines(entries: readonly Entry[], { has }: Options, { files, dialect }: Surroundings): string {
+function lines(entries: readonly Entry[], { has }: Options, { files, dialect }: CommandContext): string {
   const nameText = ({ name, isDirectory, mode }: Entry): string =>
     name + (isDirectory ? (has("F") || has("p") ? "/" : "") : has("F") && mode & 0o111 ? "*" : "")
   if (!has("l") && !has("n")) return entries.map((entry) => `${nameText(entry)}\n`).join("")

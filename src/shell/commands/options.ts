@@ -1,4 +1,4 @@
-import { failed, type Ended } from "./contract.ts"
+import { failed, type CommandExit } from "./contract.ts"
 
 /** The options that a command implements. Any other is refused, never ignored. */
 export interface OptionSpec {
@@ -25,11 +25,11 @@ export interface Options {
 }
 
 /** Parses a command line as getopt_long does. */
-export function parseOptions(command: string, args: readonly string[], spec: OptionSpec): Options | Ended {
+export function parseOptions(command: string, args: readonly string[], spec: OptionSpec): Options | CommandExit {
   const { flags = "", valued = "", long = {}, numeric, leading } = spec
   const given: (readonly [string, string | undefined])[] = []
   const rest: string[] = []
-  const unsupported = (option: string): Ended => failed(command, `the option ${option} is not simulated`, 2)
+  const unsupported = (option: string): CommandExit => failed(command, `the option ${option} is not simulated`, 2)
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] as string
     const isOperand = !/^-./s.test(arg)
@@ -68,8 +68,8 @@ export function parseOptions(command: string, args: readonly string[], spec: Opt
 
 /** A command that is given its parsed options. */
 export const withOptions =
-  <Around, Result>(command: string, spec: OptionSpec, run: (options: Options, around: Around) => Result) =>
-  (args: readonly string[], around: Around): Result | Ended => {
+  <Ctx, Result>(command: string, spec: OptionSpec, run: (options: Options, ctx: Ctx) => Result) =>
+  (args: readonly string[], ctx: Ctx): Result | CommandExit => {
     const options = parseOptions(command, args, spec)
-    return "type" in options ? options : run(options, around)
+    return "type" in options ? options : run(options, ctx)
   }

@@ -1,11 +1,11 @@
 import { accountsOf, formatMode, idOf, nameOf, rootUser, statusOf, type FileStatus } from "../permissions.ts"
-import { done, failed, optionsOf, valuesOf, type Command, type Done, type Surroundings } from "./contract.ts"
+import { done, failed, optionsOf, valuesOf, type Command, type CommandResult, type CommandContext } from "./contract.ts"
 
-type Files = Surroundings["files"]
+type Files = CommandContext["files"]
 
 const notFound = "No such file or directory"
 
-function refuseFlags(command: string, flags: string, known: string): Done | undefined {
+function refuseFlags(command: string, flags: string, known: string): CommandResult | undefined {
   const other = Array.from(flags).find((flag) => !known.includes(flag))
   return other === undefined ? undefined : failed(command, `option -${other} is not simulated`)
 }
@@ -21,9 +21,9 @@ function changeEach(
   { command, what }: { readonly command: string; readonly what: string },
   paths: readonly string[],
   flags: string,
-  { files, dialect }: Surroundings,
+  { files, dialect }: CommandContext,
   change: (path: string, status: FileStatus) => string | undefined,
-): Done {
+): CommandResult {
   const errors = paths
     .flatMap((path) => walk(files, path, flags.includes("R")))
     .flatMap((path) => {
@@ -61,8 +61,8 @@ function applyMode(text: string, { mode: before, isDirectory }: FileStatus): num
   return mode
 }
 
-const chmod: Command = (args, around) => {
-  const { permissions } = around.files
+const chmod: Command = (args, ctx) => {
+  const { permissions } = ctx.files
   if (!permissions) return done(0)
   // "-x" is a mode, not an option.
   const isOption = (arg: string): boolean => arg.startsWith("-") && !symbolicClause.test(arg)
@@ -70,10 +70,10 @@ const chmod: Command = (args, around) => {
   const [mode, ...paths] = args.filter((arg) => !isOption(arg))
   if (mode === undefined || paths.length === 0) return failed("chmod", "missing operand")
   if (!octalMode.test(mode) && !mode.split(",").every((clause) => symbolicClause.test(clause)))
-    return failed("chmod", around.dialect === "sh" ? `invalid mode '${mode}'` : `invalid mode: '${mode}'`)
+    return failed("chmod", ctx.dialect === "sh" ? `invalid mode '${mode}'` : `invalid mode: '${mode}'`)
   return (
     refuseFlags("chmod", flags, "Rf") ??
-    changeEach({ command: "chmod", what: "permissions" }, paths, flags, around, (path, status) =>
+    changeEach({ command: "chmod", what: "permissions" }, paths, flags, ctx, (path, status) =>
       permissions.setMode(path, applyMode(mode, status)),
     )
   )
@@ -81,8 +81,8 @@ const chmod: Command = (args, around) => {
 
 const changeOwner =
   (command: "chown" | "chgrp"): Command =>
-  (args, around) => {
-    const { files, dialect } = around
+  (args, ctx) => {
+    const { files, dialect } = ctx
     const { permissions } = files
     if (!permissions) return done(0)
     const { flags, rest } = optionsOf(args)
@@ -93,13 +93,13 @@ const changeOwner =
     // "user:" means the user's primary group.
     const primary = group === "" ? accountsOf(files, "passwd").find(({ id }) => id === uid)?.gid : undefined
     const gid = group ? idOf(files, "group", group) : primary
-    const unknown = (what: string, name: string): Done =>
+    const unknown = (what: string, name: string): CommandResult =>
       failed(command, dialect === "sh" ? `unknown ${what} ${name}` : `invalid ${what}: '${owner}'`)
     if (user !== "" && uid === undefined) return unknown("user", user)
     if (group && gid === undefined) return unknown("group", group)
     return (
       refuseFlags(command, flags, "Rfh") ??
-      changeEach({ command, what: command === "chown" ? "ownership" : "group" }, paths, flags, around, (path) =>
+      changeEach({ command, what: command === "chown" ? "ownership" : "group" }, paths, flags, ctx, (path) =>
         permissions.setOwner(path, uid, gid),
       )
     )
@@ -194,5 +194,5 @@ const whoami: Command = (_args, { files, dialect }) => {
 export const identityCommands: Readonly<Record<string, Command>> = {
   id,
   whoami,
-  groups: (args, around) => id(["-Gn", ...args], around),
+  groups: (args, ctx) => id(["-Gn", ...args], ctx),
 }

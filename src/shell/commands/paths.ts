@@ -1,4 +1,4 @@
-import type { FileSystem, Surroundings } from "./contract.ts"
+import type { FileSystem, CommandContext } from "./contract.ts"
 
 export const baseName = (path: string): string => path.replace(/\/+$/, "").replace(/^.*\//, "")
 
@@ -33,5 +33,5 @@ export const errnoText = (problem: string): string =>
   problem === "nonexistent directory" ? "No such file or directory" : problem
 
 /** The text of an operand: a file, or standard input for "-". */
-export const readOperand = (path: string, around: Surroundings): string | undefined =>
-  path === "-" || path === "/dev/stdin" ? around.input : path === "/dev/null" ? "" : around.files.read(path)
+export const readOperand = (path: string, ctx: CommandContext): string | undefined =>
+  path === "-" || path === "/dev/stdin" ? ctx.input : path === "/dev/null" ? "" : ctx.files.read(path)

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
-import { expressionOf, refersBack } from "./patterns.ts"
+import { compilePosixRegex, backreferenceError } from "./patterns.ts"
 
 const finds = (pattern: string, text: string, extended = true): string | undefined => {
-  const expression = expressionOf(pattern, extended, false)
+  const expression = compilePosixRegex(pattern, extended, false)
   return typeof expression === "object" ? (expression.exec(text)?.[0] as string | undefined) : expression
 }
 
@@ -31,6 +31,6 @@ test("treats extended operators as literals in basic expressions", () => {
 })
 
 test("rejects backreferences", () => {
-  expect(expressionOf(String.raw`(a)\1`, true, false)).toBe(refersBack)
+  expect(compilePosixRegex(String.raw`(a)\1`, true, false)).toBe(backreferenceError)
   expect(finds(String.raw`a\\1`, String.raw`a\1`)).toBe(String.raw`a\1`)
 })

@@ -13,21 +13,21 @@ const classes: Readonly<Record<string, string>> = {
 }
 
 /** The error for a backreference. RE2 does not support them, because it guarantees linear-time matching. */
-export const refersBack = "backreferences in patterns are not simulated"
+export const backreferenceError = "backreferences in patterns are not simulated"
 
 /**
  * Compiles POSIX basic or extended regular expressions, one per line. Returns undefined if they are invalid, or an
  * error for a backreference. `wrap` adds source around the pattern.
  */
-export function expressionOf(
+export function compilePosixRegex(
   pattern: string,
   extended: boolean,
   ignoresCase: boolean,
-  around = (source: string): string => source,
-): RE2JS | typeof refersBack | undefined {
-  if (/(^|[^\\])(\\\\)*\\[1-9]/.test(pattern)) return refersBack
+  wrap = (source: string): string => source,
+): RE2JS | typeof backreferenceError | undefined {
+  if (/(^|[^\\])(\\\\)*\\[1-9]/.test(pattern)) return backreferenceError
   return compiled(
-    around(
+    wrap(
       pattern
         .split("\n")
         .map((each) => sourceOf(each, extended))

@@ -1,7 +1,7 @@
 import type { RE2JS } from "re2js"
-import { done, failed, type Command, type Ended } from "./contract.ts"
-import { atOnce, filter, withoutEnd, type FilterCommand } from "./filter.ts"
-import { expressionOf, refersBack } from "./patterns.ts"
+import { done, failed, type Command, type CommandExit } from "./contract.ts"
+import { commandOfFilter, filter, withoutNewline, type FilterCommand } from "./filter.ts"
+import { compilePosixRegex, backreferenceError } from "./patterns.ts"
 
 type Address =
   | { readonly type: "line"; readonly number: number }
@@ -65,9 +65,9 @@ const withHeld = <T extends { readonly state: State }>(next: T, held: string): T
 })
 
 /** With -i, each file is rewritten in place. */
-export const sedCommand: Command = (args, around) => {
+export const sedCommand: Command = (args, ctx) => {
   const inPlace = args.some((arg) => /^-[nEr]*i/.test(arg) || arg === "--in-place")
-  if (!inPlace) return atOnce("sed", sed)(args, around)
+  if (!inPlace) return commandOfFilter("sed", sed)(args, ctx)
   if (args.some((arg) => /^-[nEr]*i./.test(arg))) return failed("sed", "-i with a backup suffix is not simulated")
   const plain = args.flatMap((arg) =>
     arg === "--in-place" || arg === "-i" ? [] : [arg.replace(/^(-[nEr]*)i.*/, "$1")],
@@ -76,9 +76,9 @@ export const sedCommand: Command = (args, around) => {
   if ("type" in read) return read
   const without = plain.filter((arg) => !read.files.includes(arg))
   for (const file of read.files) {
-    const did = atOnce("sed", sed)([...without, file], around) as Ended
-    if (did.code !== 0) return failed("sed", `can't read ${file}: No such file or directory`, 2)
-    const problem = around.files.write(file, did.output)
+    const result = commandOfFilter("sed", sed)([...without, file], ctx) as CommandExit
+    if (result.code !== 0) return failed("sed", `can't read ${file}: No such file or directory`, 2)
+    const problem = ctx.files.write(file, result.output)
     if (problem !== undefined) return failed("sed", `couldn't open file ${file}: ${problem}`, 4)
   }
   return done(0)
@@ -86,7 +86,7 @@ export const sedCommand: Command = (args, around) => {
 
 function argumentsOf(
   args: readonly string[],
-): { readonly edits: readonly Edit[]; readonly quiet: boolean; readonly files: readonly string[] } | Ended {
+): { readonly edits: readonly Edit[]; readonly quiet: boolean; readonly files: readonly string[] } | CommandExit {
   const scripts: string[] = []
   const rest: string[] = []
   let [quiet, extended] = [false, false]
@@ -121,7 +121,7 @@ function parse(script: string, extended: boolean): readonly Edit[] | string {
     const from = one === undefined ? undefined : addressOf(one, extended)
     const to = two === undefined ? undefined : addressOf(two, extended)
     if (from === null || to === null) return "unterminated address regex"
-    if (from === refersBack || to === refersBack) return refersBack
+    if (from === backreferenceError || to === backreferenceError) return backreferenceError
     const act = actOf(rest, extended)
     if (typeof act === "string") return act
     edits.push({ from, to, negated: no === "!", act: act.act })
@@ -130,11 +130,11 @@ function parse(script: string, extended: boolean): readonly Edit[] | string {
   return edits
 }
 
-function addressOf(text: string, extended: boolean): Address | typeof refersBack | null {
+function addressOf(text: string, extended: boolean): Address | typeof backreferenceError | null {
   if (text === "$") return { type: "last" }
   if (!text.startsWith("/")) return { type: "line", number: Number(text) }
-  const expression = expressionOf(text.replace(/^\/|\/I?$/g, ""), extended, text.endsWith("I"))
-  if (expression === refersBack) return expression
+  const expression = compilePosixRegex(text.replace(/^\/|\/I?$/g, ""), extended, text.endsWith("I"))
+  if (expression === backreferenceError) return expression
   return expression ? { type: "like", expression } : null
 }
 
@@ -158,9 +158,9 @@ function actOf(text: string, extended: boolean): { readonly act: Edit["act"]; re
   if (!parts) return `unterminated \`${letter}' command`
   if (letter === "y") return { act: { type: "y", from: parts.first, to: parts.second }, rest: parts.rest }
   const flags = /^[gpIi\d]*/.exec(parts.rest)?.[0] ?? ""
-  const expression = expressionOf(parts.first, extended, /i/i.test(flags))
+  const expression = compilePosixRegex(parts.first, extended, /i/i.test(flags))
   if (!expression) return "Invalid preceding regular expression"
-  if (expression === refersBack) return expression
+  if (expression === backreferenceError) return expression
   if (!/^\s*(;|\n|$)/.test(parts.rest.slice(flags.length))) return "unknown option to `s'"
   return {
     act: {
@@ -206,11 +206,11 @@ function apply(
 ): { readonly state: State; readonly output: string; readonly over?: number } {
   const number = state.number + 1
   const open = [...state.open]
-  let line = withoutEnd(raw)
+  let line = withoutNewline(raw)
   const end = raw.slice(line.length)
   let [output, after, gone, over] = ["", "", false, false]
   for (const [i, edit] of edits.entries()) {
-    if (isMeant(edit, i, open, number, line, isLast) === edit.negated) continue
+    if (matchesAddress(edit, i, open, number, line, isLast) === edit.negated) continue
     const { act } = edit
     if (act.type === "s") {
       const changed = substituted(line, act)
@@ -233,8 +233,8 @@ function apply(
     }
     if (over) break
   }
-  const said = output + (gone || quiet ? "" : line + end) + after
-  return { state: { number, open, held: null }, output: said, ...(over ? { over: 0 } : {}) }
+  const printed = output + (gone || quiet ? "" : line + end) + after
+  return { state: { number, open, held: null }, output: printed, ...(over ? { over: 0 } : {}) }
 }
 
 /**
@@ -264,7 +264,7 @@ const filled = (into: string, found: RegExpMatchArray): string =>
     whole === "&" ? found[0] : c === "n" ? "\n" : c === "t" ? "\t" : /\d/.test(c) ? (found[Number(c)] ?? "") : c,
   )
 
-function isMeant(
+function matchesAddress(
   { from, to }: Edit,
   place: number,
   open: boolean[],

@@ -1,5 +1,5 @@
 import { valuesOf } from "./contract.ts"
-import { allLines, filter, joined, withoutEnd, type FilterCommand } from "./filter.ts"
+import { allLines, filter, joined, withoutNewline, type FilterCommand } from "./filter.ts"
 
 const byCodeUnits = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
@@ -14,7 +14,7 @@ export const sort: FilterCommand = (args) => {
   const lastResort: Compare = (a, b) =>
     compare(a, b) || (/[su]/.test(flags) ? 0 : byCodeUnits(a, b) * (flags.includes("r") ? -1 : 1))
   const own = allLines((lines) => {
-    const all = lines.map(withoutEnd).toSorted(lastResort)
+    const all = lines.map(withoutNewline).toSorted(lastResort)
     return joined(
       flags.includes("u") ? all.filter((line, i) => i === 0 || compare(all[i - 1] as string, line) !== 0) : all,
     )
@@ -24,13 +24,13 @@ export const sort: FilterCommand = (args) => {
 
 /** The comparator for sort flags: n numeric, h with units, V versions, f ignoring case, r reversed. */
 function ordered(letters: string): Compare {
-  const turn = letters.includes("r") ? -1 : 1
-  if (letters.includes("h")) return (a, b) => turn * (withUnit(a) - withUnit(b))
+  const direction = letters.includes("r") ? -1 : 1
+  if (letters.includes("h")) return (a, b) => direction * (withUnit(a) - withUnit(b))
   if (letters.includes("n") || letters.includes("g"))
-    return (a, b) => turn * ((Number.parseFloat(a) || 0) - (Number.parseFloat(b) || 0))
-  if (letters.includes("V")) return (a, b) => turn * byVersion(a, b)
-  if (letters.includes("f")) return (a, b) => turn * byCodeUnits(a.toUpperCase(), b.toUpperCase())
-  return (a, b) => turn * byCodeUnits(a, b)
+    return (a, b) => direction * ((Number.parseFloat(a) || 0) - (Number.parseFloat(b) || 0))
+  if (letters.includes("V")) return (a, b) => direction * byVersion(a, b)
+  if (letters.includes("f")) return (a, b) => direction * byCodeUnits(a.toUpperCase(), b.toUpperCase())
+  return (a, b) => direction * byCodeUnits(a, b)
 }
 
 const units: Readonly<Record<string, number>> = {
@@ -78,19 +78,19 @@ interface Run {
 export const uniq: FilterCommand = (args) => {
   const { flags, rest } = valuesOf(args, "")
   const same = (a: string, b: string): boolean => (flags.includes("i") ? a.toLowerCase() === b.toLowerCase() : a === b)
-  const said = ({ line, count }: Run): string => {
+  const formatRun = ({ line, count }: Run): string => {
     if (line === null || (flags.includes("d") && count < 2) || (flags.includes("u") && count > 1)) return ""
     return flags.includes("c") ? `${String(count).padStart(7)} ${line}\n` : `${line}\n`
   }
   const own = filter<Run>(
     { line: null, count: 0 },
     (run, raw) => {
-      const line = withoutEnd(raw)
+      const line = withoutNewline(raw)
       return run.line !== null && same(run.line, line)
         ? { state: { ...run, count: run.count + 1 }, output: "" }
-        : { state: { line, count: 1 }, output: said(run) }
+        : { state: { line, count: 1 }, output: formatRun(run) }
     },
-    (run) => ({ output: said(run), code: 0 }),
+    (run) => ({ output: formatRun(run), code: 0 }),
   )
   return { filter: own, files: rest }
 }

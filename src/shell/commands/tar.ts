@@ -1,6 +1,6 @@
 import { statusOf, whyUnreadable } from "../permissions.ts"
 import { readTar, writeTar, type TarEntry } from "../tar-format.ts"
-import { done, failed, type Command, type Ended, type Surroundings } from "./contract.ts"
+import { done, failed, type Command, type CommandExit, type CommandContext } from "./contract.ts"
 import { parseOptions, type Options, type OptionSpec } from "./options.ts"
 import { errnoText, exists, joinPath, makeDirectories, readOperand, walk } from "./paths.ts"
 
@@ -25,16 +25,16 @@ const spec: OptionSpec = {
 /** Files hold only text, so -z marks an archive instead of compressing it. */
 const gzipMark = "[gzip compression is not simulated]\n"
 
-export const tar: Command = (args, around) => {
+export const tar: Command = (args, ctx) => {
   const options = parseOptions("tar", withDashes(args), spec)
   if ("type" in options) return options
   const modes = ["c", "x", "t"].filter(options.has)
   if (modes.length !== 1) return failed("tar", "You must specify one of the '-ctx' options", 2)
   const base = options.value("C")
-  if (base !== undefined && !around.files.isDirectory(base))
+  if (base !== undefined && !ctx.files.isDirectory(base))
     return failed("tar", `${base}: Cannot open: No such file or directory`, 2)
   const placeOf = (name: string): string => (base === undefined || name.startsWith("/") ? name : joinPath(base, name))
-  return (options.has("c") ? create : extract)(options, placeOf, around)
+  return (options.has("c") ? create : extract)(options, placeOf, ctx)
 }
 
 /** In `tar czf FILE`, the letters come first and their values follow in the same order. */
@@ -46,13 +46,18 @@ function withDashes([first = "-", ...args]: readonly string[]): readonly string[
   ]
 }
 
-function finished(output: string, notes: string, problems: readonly string[], { dialect }: Surroundings): Ended {
+function finished(
+  output: string,
+  notes: string,
+  problems: readonly string[],
+  { dialect }: CommandContext,
+): CommandExit {
   const errors = problems.map((problem) => `tar: ${problem}\n`).join("")
   return done(problems.length === 0 ? 0 : dialect === "sh" ? 1 : 2, output, notes + errors)
 }
 
-function create({ rest, has, value }: Options, placeOf: (name: string) => string, around: Surroundings): Ended {
-  const { files } = around
+function create({ rest, has, value }: Options, placeOf: (name: string) => string, ctx: CommandContext): CommandExit {
+  const { files } = ctx
   if (rest.length === 0) return failed("tar", "Cowardly refusing to create an empty archive", 2)
   const problems: string[] = []
   const entries = rest.flatMap((operand) =>
@@ -62,32 +67,28 @@ function create({ rest, has, value }: Options, placeOf: (name: string) => string
       const text = status?.isDirectory ? "" : files.read(path)
       if (status && text !== undefined)
         return [{ name: status.isDirectory ? joinPath(name, "") : name, mode: status.mode, text }]
-      problems.push(`${path}: ${around.dialect === "sh" ? "" : "Cannot stat: "}${whyUnreadable(files, path)}`)
+      problems.push(`${path}: ${ctx.dialect === "sh" ? "" : "Cannot stat: "}${whyUnreadable(files, path)}`)
       return []
     }),
   )
-  const archive = (has("z") ? gzipMark : "") + writeTar(entries, Math.floor(around.now / 1_000_000))
+  const archive = (has("z") ? gzipMark : "") + writeTar(entries, Math.floor(ctx.now / 1_000_000))
   const names = has("v") ? entries.map(({ name }) => `${name}\n`).join("") : ""
   const isAbsolute = rest.some((path) => path.startsWith("/"))
   const busyboxNote = "tar: removing leading '/' from member names\n"
-  const note = !isAbsolute
-    ? ""
-    : around.dialect === "sh"
-      ? busyboxNote
-      : "tar: Removing leading `/' from member names\n"
+  const note = !isAbsolute ? "" : ctx.dialect === "sh" ? busyboxNote : "tar: Removing leading `/' from member names\n"
   const file = value("f") ?? "-"
-  if (file === "-") return finished(archive, note + names, problems, around)
+  if (file === "-") return finished(archive, note + names, problems, ctx)
   const problem = files.write(file, archive)
-  return finished(names, note, problem ? [`${file}: Cannot open: ${errnoText(problem)}`] : problems, around)
+  return finished(names, note, problem ? [`${file}: Cannot open: ${errnoText(problem)}`] : problems, ctx)
 }
 
-function extract({ rest, has, value }: Options, placeOf: (name: string) => string, around: Surroundings): Ended {
-  const { files } = around
+function extract({ rest, has, value }: Options, placeOf: (name: string) => string, ctx: CommandContext): CommandExit {
+  const { files } = ctx
   const file = value("f") ?? "-"
-  const archive = readOperand(file, around)
-  if (archive === undefined) return finished("", "", [`${file}: Cannot open: ${whyUnreadable(files, file)}`], around)
+  const archive = readOperand(file, ctx)
+  if (archive === undefined) return finished("", "", [`${file}: Cannot open: ${whyUnreadable(files, file)}`], ctx)
   const entries = readTar(archive.startsWith(gzipMark) ? archive.slice(gzipMark.length) : archive)
-  if (!entries) return finished("", "", ["This does not look like a tar archive"], around)
+  if (!entries) return finished("", "", ["This does not look like a tar archive"], ctx)
   const isPart = (name: string, member: string): boolean => name === member || name.startsWith(joinPath(member, ""))
   const problems = rest
     .filter((member) => !entries.some(({ name }) => isPart(name, member)))
@@ -111,5 +112,5 @@ function extract({ rest, has, value }: Options, placeOf: (name: string) => strin
     if (problem !== undefined) problems.push(`${name}: Cannot open: ${errnoText(problem)}`)
     else if (isNew) files.permissions?.setMode(path, has("no-same-permissions") ? mode & 0o755 : mode)
   }
-  return finished(output, "", problems, around)
+  return finished(output, "", problems, ctx)
 }

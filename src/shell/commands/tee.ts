@@ -1,4 +1,4 @@
-import { done, type Command, type Ended, type FileSystem } from "./contract.ts"
+import { done, type Command, type CommandExit, type FileSystem } from "./contract.ts"
 import { parseOptions } from "./options.ts"
 import { errnoText } from "./paths.ts"
 
@@ -7,7 +7,7 @@ export interface Tee {
   readonly append: boolean
 }
 
-export function parseTee(args: readonly string[]): Tee | Ended {
+export function parseTee(args: readonly string[]): Tee | CommandExit {
   const options = parseOptions("tee", args, { flags: "a", long: { append: "a" } })
   return "type" in options
     ? options
@@ -31,10 +31,10 @@ export function writeCopies(
 }
 
 /** `tee` for input that is already complete. */
-export const tee: Command = (args, around) => {
+export const tee: Command = (args, ctx) => {
   const parsed = parseTee(args)
   if ("type" in parsed) return parsed
-  const { input } = around
-  const { errors, failed } = writeCopies(parsed, input, around.files)
+  const { input } = ctx
+  const { errors, failed } = writeCopies(parsed, input, ctx.files)
   return done(failed ? 1 : 0, input, errors)
 }

@@ -41,19 +41,19 @@ const accesses: Readonly<Record<string, Access>> = { "-r": "read", "-w": "write"
 
 function unary(operator: string, word: string, files: FileSystem): boolean {
   if (operator === "-n" || operator === "-z") return (word === "") === (operator === "-z")
-  const isThere = word !== "" && exists(files, word)
+  const isPresent = word !== "" && exists(files, word)
   switch (operator) {
     case "-e":
-      return isThere
+      return isPresent
     case "-f":
     case "-d":
-      return isThere && files.isDirectory(word) === (operator === "-d")
+      return isPresent && files.isDirectory(word) === (operator === "-d")
     case "-s":
-      return isThere && files.read(word) !== ""
+      return isPresent && files.read(word) !== ""
     case "-r":
     case "-w":
     case "-x":
-      return isThere && (files.permissions?.allows(word, accesses[operator] as Access) ?? true)
+      return isPresent && (files.permissions?.allows(word, accesses[operator] as Access) ?? true)
     default:
       throw new TestError(
         /^-[a-zA-Z]$/.test(operator) ? `${operator} is not simulated` : `${operator}: unary operator expected`,

@@ -3,8 +3,8 @@ import { md5, sha1 } from "@noble/hashes/legacy.js"
 import { sha256 } from "@noble/hashes/sha2.js"
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js"
 import { own } from "../variables.ts"
-import { done, failed, noFile, type Command, type Ended, type Surroundings } from "./contract.ts"
-import { joined, linesOf, withoutEnd } from "./filter.ts"
+import { done, failed, noFile, type Command, type CommandExit, type CommandContext } from "./contract.ts"
+import { joined, linesOf, withoutNewline } from "./filter.ts"
 import { withOptions, type Options, type OptionSpec } from "./options.ts"
 import { readOperand } from "./paths.ts"
 import { hasLargeFile, unknownContents } from "../large-files.ts"
@@ -18,15 +18,15 @@ interface Input {
 const ofInputs = (
   name: string,
   spec: OptionSpec,
-  run: (inputs: readonly Input[], options: Options) => string | Ended,
+  run: (inputs: readonly Input[], options: Options) => string | CommandExit,
 ): Command =>
-  withOptions(name, spec, (options, around: Surroundings) => {
+  withOptions(name, spec, (options, ctx: CommandContext) => {
     const inputs = (options.rest.length > 0 ? options.rest : ["-"]).map((path) => ({
       path,
-      text: readOperand(path, around),
+      text: readOperand(path, ctx),
     }))
     if (inputs.some(({ text = "" }) => hasLargeFile(text))) return failed(name, unknownContents)
-    const errors = inputs.filter(({ text }) => text === undefined).map(({ path }) => noFile(name, path, around))
+    const errors = inputs.filter(({ text }) => text === undefined).map(({ path }) => noFile(name, path, ctx))
     const result = run(
       inputs.filter((input): input is Input => input.text !== undefined),
       options,
@@ -34,7 +34,7 @@ const ofInputs = (
     return typeof result === "string" ? done(errors.length > 0 ? 1 : 0, result, errors.join("")) : result
   })
 
-const linesIn = ({ text }: Input): readonly string[] => linesOf(text).map(withoutEnd)
+const linesIn = ({ text }: Input): readonly string[] => linesOf(text).map(withoutNewline)
 
 const checksum = (name: string, hash: (bytes: Uint8Array) => Uint8Array): Command =>
   ofInputs(name, {}, (inputs) =>
@@ -96,12 +96,12 @@ export const column = ofInputs(
 const reference = /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g
 
 /** With an operand, only the variables that it names are replaced. */
-export const envsubst: Command = withOptions("envsubst", {}, ({ rest: [only] }, around: Surroundings) => {
+export const envsubst: Command = withOptions("envsubst", {}, ({ rest: [only] }, ctx: CommandContext) => {
   const names =
     only === undefined ? undefined : Array.from(only.matchAll(reference), ([, braced, plain]) => braced ?? plain)
   let size = 0
-  const output = around.input.replace(reference, (whole, braced: string | undefined, plain: string) => {
-    const value = names?.includes(braced ?? plain) === false ? whole : (own(around.env, braced ?? plain) ?? "")
+  const output = ctx.input.replace(reference, (whole, braced: string | undefined, plain: string) => {
+    const value = names?.includes(braced ?? plain) === false ? whole : (own(ctx.env, braced ?? plain) ?? "")
     return (size += value.length) > tableMax ? "" : value
   })
   return size > tableMax ? failed("envsubst", "output this large is not simulated", 2) : done(0, output)

@@ -7,9 +7,9 @@ import {
   filter,
   passThrough,
   uncheckedFilter,
-  withoutEnd,
+  withoutNewline,
   type FilterCommand,
-  type Reading,
+  type FilterSetup,
 } from "./filter.ts"
 import { withOptions } from "./options.ts"
 
@@ -21,19 +21,19 @@ const omittedBytes = (line: string): number => sizeOfText(line) - line.length
 /** `wc`: counts lines, words and characters. */
 export const wc: FilterCommand = (args, { dialect }) => {
   const { flags, rest } = valuesOf(args, "")
-  const asked = ["l", "w", "c"].map(
+  const selected = ["l", "w", "c"].map(
     (flag) => flags === "" || flags.includes(flag) || (flag === "c" && flags.includes("m")),
   )
   // GNU wc pads its columns to the width that it can predict.
   const width =
-    dialect === "bash" && asked.filter(Boolean).length > 1 && rest.length === 0
+    dialect === "bash" && selected.filter(Boolean).length > 1 && rest.length === 0
       ? 7
       : dialect === "bash" && rest.length > 1
         ? 2
         : 0
-  const say = (counts: Counts): string =>
+  const formatCounts = (counts: Counts): string =>
     counts
-      .filter((_, i) => asked[i])
+      .filter((_, i) => selected[i])
       .map((count) => String(count).padStart(width))
       .join(" ")
   // Only the size of a large file is known.
@@ -47,9 +47,9 @@ export const wc: FilterCommand = (args, { dialect }) => {
       ],
       output: "",
     }),
-    (counts) => ({ output: `${say(counts)}\n`, code: 0 }),
+    (counts) => ({ output: `${formatCounts(counts)}\n`, code: 0 }),
   )
-  const named = (output: string, file: string): string => `${withoutEnd(output)} ${file}\n`
+  const named = (output: string, file: string): string => `${withoutNewline(output)} ${file}\n`
   const sum = (outputs: readonly string[]): string => {
     const rows = outputs.map((output) => output.trim().split(/\s+/).map(Number))
     return `${(rows[0] ?? []).map((_, i) => String(rows.reduce((all, row) => all + (row[i] ?? 0), 0)).padStart(width)).join(" ")} total\n`
@@ -61,7 +61,7 @@ export const wc: FilterCommand = (args, { dialect }) => {
 export const cat: FilterCommand = withOptions(
   "cat",
   { flags: "nbAET", long: { number: "n" } },
-  ({ has, given, rest }): Reading => {
+  ({ has, given, rest }): FilterSetup => {
     if (given.length === 0) return { filter: passThrough, files: rest }
     const own = filter(1, (number, raw) => {
       const tabbed = has("A") || has("T") ? raw.replaceAll("\t", "^I") : raw
@@ -78,6 +78,6 @@ export const cat: FilterCommand = withOptions(
 /** `tac` reverses the order of lines, and `rev` reverses each line. */
 export const tac: FilterCommand = (args) => ({ filter: allLines((lines) => lines.toReversed().join("")), files: args })
 export const rev: FilterCommand = (args) => ({
-  filter: eachLine((line) => `${Array.from(withoutEnd(line)).toReversed().join("")}\n`),
+  filter: eachLine((line) => `${Array.from(withoutNewline(line)).toReversed().join("")}\n`),
   files: args,
 })

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest"
-import type { Surroundings } from "./contract.ts"
+import type { CommandContext } from "./contract.ts"
 import { commonCommands } from "./index.ts"
 
 const run = (name: string, args: readonly string[], input = ""): unknown =>
-  commonCommands[name]?.(args, { input, dialect: "sh" } as Surroundings)
+  commonCommands[name]?.(args, { input, dialect: "sh" } as CommandContext)
 
 it("printf pads to a width, and reuses its format", () => {
   expect(run("printf", ["%-3s|%03d\\n", "a", "7", "b", "8"])).toEqual({
@@ -20,10 +20,10 @@ it.each([
   [["-I"], "2026-01-01"],
   [["-u", "-Iseconds"], "2026-01-01T12:00:00+00:00"],
   [["-R"], "Thu, 01 Jan 2026 12:00:00 +0000"],
-])("date %j prints the time", (args, said) => {
+])("date %j prints the time", (args, expected) => {
   expect(
-    commonCommands["date"]?.(args, { now: 1_767_268_800_000_000, time: "2026-01-01T12:00:00Z" } as Surroundings),
-  ).toMatchObject({ code: 0, output: `${said}\n` })
+    commonCommands["date"]?.(args, { now: 1_767_268_800_000_000, time: "2026-01-01T12:00:00Z" } as CommandContext),
+  ).toMatchObject({ code: 0, output: `${expected}\n` })
 })
 
 it("date rejects -d as not simulated", () => {

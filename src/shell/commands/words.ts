@@ -1,4 +1,4 @@
-import { done, failed, type Command, type Ended } from "./contract.ts"
+import { done, failed, type Command, type CommandExit } from "./contract.ts"
 import { joined } from "./filter.ts"
 import { parseOptions } from "./options.ts"
 
@@ -30,7 +30,7 @@ export const echo: Command = (args) => {
 }
 
 /** The `echo` of dash: it always expands escapes, and its only option is -n. */
-export const dashEcho = (args: readonly string[]): Ended =>
+export const dashEcho = (args: readonly string[]): CommandExit =>
   done(0, args[0] === "-n" ? unescape(args.slice(1).join(" ")) : `${unescape(args.join(" "))}\n`)
 
 const conversion = /%(-?)(0?)(\d*)(?:\.(\d+))?([sdiqbxXofeEgGcu%])/g

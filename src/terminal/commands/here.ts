@@ -1,17 +1,17 @@
 import { formatTime, instantAt, type Instant } from "../../base/instant.ts"
 import { withDescriptors, type ShellState } from "../../shell/index.ts"
-import type { Here, Terminal } from "../machine.ts"
+import type { TerminalCommandContext, Terminal } from "../machine.ts"
 
 /** Thrown when a command reads its input before that is complete. The command is run again once it is. */
 export class InputNeeded extends Error {}
 
 /** Builds the context for a command that a shell runs. */
-export const surroundings = (
+export const commandContext = (
   { state, context, machine }: Terminal,
   shell: ShellState,
   variables: ShellState["variables"],
   input: string | undefined,
-): Here => ({
+): TerminalCommandContext => ({
   files: withDescriptors(machine.files(context, shell.directory), shell),
   directory: shell.directory,
   get input() {

@@ -7,7 +7,7 @@ import { jobCommands } from "../job-control.ts"
 import { scp } from "../network/ssh.ts"
 import { sudo } from "./sudo.ts"
 import { builtinNames } from "../../shell/index.ts"
-import type { Here, Machine, TerminalCommand, TerminalDone } from "../machine.ts"
+import type { TerminalCommandContext, Machine, TerminalCommand, TerminalCommandResult } from "../machine.ts"
 import { helpWith, history } from "./help.ts"
 import { lookups } from "./lookup.ts"
 import { openssl, opensslReadsInput } from "./openssl.ts"
@@ -26,7 +26,7 @@ const complete: TerminalCommand = (args) =>
     : failed("complete", "custom completions are not simulated: Tab completion is built in")
 
 /** The commands that every machine's terminal has, besides the common shell commands. */
-const usual: Readonly<Record<string, TerminalCommand>> = {
+const terminalCommands: Readonly<Record<string, TerminalCommand>> = {
   ...lookups,
   ...installedCommands,
   vi: edit,
@@ -53,7 +53,7 @@ const usual: Readonly<Record<string, TerminalCommand>> = {
 }
 
 /** Commands of bash or a regular Linux system that are not simulated, with their error messages. */
-const nowhere: Readonly<Record<string, string>> = {
+const unsimulatedCommands: Readonly<Record<string, string>> = {
   "!!": "not simulated: press the Up arrow key",
   bg: "not simulated: end the command with & to run it in the background",
   ...Object.fromEntries(
@@ -69,7 +69,7 @@ export const programNames = ({ commands, programs }: Machine): readonly string[]
     ...new Set([
       ...builtinNames,
       ...jobCommands,
-      ...[commonCommands, usual, commands, programs].flatMap((all) => Object.keys(all)),
+      ...[commonCommands, terminalCommands, commands, programs].flatMap((all) => Object.keys(all)),
     ]),
   ]
     .filter((name) => /^[a-z]/.test(name))
@@ -85,21 +85,24 @@ export const withoutSystemPath = ([name = "", ...args]: readonly string[]): read
 ]
 
 /** Runs a command. Returns undefined if there is no such command. */
-export function runCommand([name = "", ...args]: readonly string[], here: Here): TerminalDone | undefined {
+export function runCommand(
+  [name = "", ...args]: readonly string[],
+  ctx: TerminalCommandContext,
+): TerminalCommandResult | undefined {
   const command: TerminalCommand | undefined =
-    ownIn(here.machine.commands, name) ?? ownIn(usual, name) ?? ownIn(commonCommands, name)
-  if (command) return command(args, here)
-  const why = ownIn(here.machine.absent, name) ?? ownIn(nowhere, name)
+    ownIn(ctx.machine.commands, name) ?? ownIn(terminalCommands, name) ?? ownIn(commonCommands, name)
+  if (command) return command(args, ctx)
+  const why = ownIn(ctx.machine.absent, name) ?? ownIn(unsimulatedCommands, name)
   if (why !== undefined) return done(127, "", `bash: ${name}: ${why}\n`)
-  const installed = here.files.read(`/usr/local/bin/${name}`)
+  const installed = ctx.files.read(`/usr/local/bin/${name}`)
   if (!name.includes("/"))
     return installed === undefined ? undefined : { type: "script", text: installed, parameters: [name, ...args] }
-  const text = here.files.read(name)
+  const text = ctx.files.read(name)
   if (text === undefined)
     return done(
-      here.files.isDirectory(name) ? 126 : 127,
+      ctx.files.isDirectory(name) ? 126 : 127,
       "",
-      `bash: ${name}: ${here.files.isDirectory(name) ? "Is a directory" : "No such file or directory"}\n`,
+      `bash: ${name}: ${ctx.files.isDirectory(name) ? "Is a directory" : "No such file or directory"}\n`,
     )
   return { type: "script", text, parameters: [name, ...args] }
 }

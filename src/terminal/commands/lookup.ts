@@ -1,12 +1,22 @@
 import { commonCommands, installedCommands } from "../../shell/commands/index.ts"
-import { done, type Done } from "../../shell/commands/contract.ts"
+import { done, type CommandResult } from "../../shell/commands/contract.ts"
 import { builtinNames } from "../../shell/index.ts"
-import type { Here, TerminalCommand } from "../machine.ts"
+import type { TerminalCommandContext, TerminalCommand } from "../machine.ts"
 import { quoted } from "../../shell/quote.ts"
 
 /** Shell builtins that are implemented as commands here, and so are not in `builtinNames`. */
-const inside: readonly string[] = ["type", "command", "history", "help"]
-const builtin: readonly string[] = [...builtinNames, ...inside, "echo", "printf", "test", "[", "true", "false", ":"]
+const extraBuiltins: readonly string[] = ["type", "command", "history", "help"]
+const builtin: readonly string[] = [
+  ...builtinNames,
+  ...extraBuiltins,
+  "echo",
+  "printf",
+  "test",
+  "[",
+  "true",
+  "false",
+  ":",
+]
 const keywords: readonly string[] = [
   "if",
   "for",
@@ -22,18 +32,18 @@ const keywords: readonly string[] = [
 ]
 
 /** Whether an executable of that name exists. */
-const isProgram = (name: string, { machine, context }: Here): boolean =>
-  !inside.includes(name) &&
+const isProgram = (name: string, { machine, context }: TerminalCommandContext): boolean =>
+  !extraBuiltins.includes(name) &&
   !machine.isUninstalled?.(name, context) &&
   [commonCommands, installedCommands, machine.commands, machine.programs].some((all) => Object.hasOwn(all, name))
 
-function whatIs(name: string, here: Here): string | undefined {
-  const { shell } = here
+function whatIs(name: string, ctx: TerminalCommandContext): string | undefined {
+  const { shell } = ctx
   if (Object.hasOwn(shell.aliases, name)) return `${name} is aliased to \`${shell.aliases[name]}'`
   if (Object.hasOwn(shell.functions, name)) return `${name} is a function`
   if (keywords.includes(name)) return `${name} is a shell keyword`
   if (builtin.includes(name)) return `${name} is a shell builtin`
-  return isProgram(name, here) ? `/usr/bin/${name}` : undefined
+  return isProgram(name, ctx) ? `/usr/bin/${name}` : undefined
 }
 
 const type: TerminalCommand = (names, here) => {
@@ -50,16 +60,16 @@ const type: TerminalCommand = (names, here) => {
   )
 }
 
-function named(names: readonly string[], here: Here): Done {
+function named(names: readonly string[], ctx: TerminalCommandContext): CommandResult {
   const found = names.flatMap((name) => {
-    const what = whatIs(name, here)
+    const what = whatIs(name, ctx)
     return what === undefined
       ? []
       : [
           what.startsWith("/")
             ? what
-            : Object.hasOwn(here.shell.aliases, name)
-              ? `alias ${name}='${here.shell.aliases[name]}'`
+            : Object.hasOwn(ctx.shell.aliases, name)
+              ? `alias ${name}='${ctx.shell.aliases[name]}'`
               : name,
         ]
   })

@@ -16,7 +16,7 @@ import {
 import { codesOf } from "../../api/x509/der.ts"
 import { formatTime, instant, type Instant } from "../../base/instant.ts"
 import { done } from "../../shell/commands/contract.ts"
-import type { Here, TerminalCommand } from "../machine.ts"
+import type { TerminalCommandContext, TerminalCommand } from "../machine.ts"
 
 class OpensslError extends Error {}
 
@@ -27,7 +27,7 @@ interface Subcommand {
   readonly valued: readonly string[]
   readonly switches: readonly string[]
   /** Returns the command's output. */
-  readonly run: (options: Options, here: Here, operand: string | undefined) => string
+  readonly run: (options: Options, ctx: TerminalCommandContext, operand: string | undefined) => string
 }
 
 const displays = ["subject", "issuer", "dates", "startdate", "enddate", "serial", "text"]
@@ -73,26 +73,26 @@ export const openssl: TerminalCommand = ([name = "", ...args], here) => {
   }
 }
 
-const randomSeed = ({ context }: Here): string =>
+const randomSeed = ({ context }: TerminalCommandContext): string =>
   `${context.draw("openssl", 2 ** 32)}/${context.draw("openssl", 2 ** 32)}`
 
 const keyBits = { min: 512, usual: 2_048, max: 16_384 }
 
-function newKey(here: Here, size: string | undefined): string {
+function newKey(ctx: TerminalCommandContext, size: string | undefined): string {
   const bits = Number(size ?? keyBits.usual)
   if (!Number.isInteger(bits) || bits < keyBits.min || bits > keyBits.max)
     throw new OpensslError(`openssl: the key size must be a number from ${keyBits.min} to ${keyBits.max}`)
-  return generateKey(randomSeed(here), bits)
+  return generateKey(randomSeed(ctx), bits)
 }
 
-function genpkey(options: Options, here: Here): string {
+function genpkey(options: Options, ctx: TerminalCommandContext): string {
   if (options.get("algorithm")?.toUpperCase() !== "RSA")
     throw new OpensslError("genpkey: only -algorithm RSA is simulated")
-  return emit(options, here, newKey(here, options.get("pkeyopt")?.replace("rsa_keygen_bits:", "")))
+  return emit(options, ctx, newKey(ctx, options.get("pkeyopt")?.replace("rsa_keygen_bits:", "")))
 }
 
 /** Writes to the file that an option names; without that option, returns the text for standard output. */
-function emit(options: Options, { files }: Here, text: string, option = "out"): string {
+function emit(options: Options, { files }: TerminalCommandContext, text: string, option = "out"): string {
   const path = options.get(option)
   if (path === undefined) return text
   const problem = files.write(path, text)
@@ -100,8 +100,13 @@ function emit(options: Options, { files }: Here, text: string, option = "out"): 
   return ""
 }
 
-function load<T>(here: Here, path: string | undefined, what: string, decode: (pem: string) => T | undefined): T {
-  const text = path === undefined ? here.input : here.files.read(path)
+function load<T>(
+  ctx: TerminalCommandContext,
+  path: string | undefined,
+  what: string,
+  decode: (pem: string) => T | undefined,
+): T {
+  const text = path === undefined ? ctx.input : ctx.files.read(path)
   if (text === undefined)
     throw new OpensslError(`Could not open file or uri for loading ${what} from ${path}: No such file or directory`)
   const value = decode(text)
@@ -128,34 +133,34 @@ function parseSubject(text: string | undefined): Name {
   })
 }
 
-function req(options: Options, here: Here): string {
+function req(options: Options, ctx: TerminalCommandContext): string {
   if (!["new", "newkey", "x509"].some((option) => options.has(option))) {
-    const { subject, pem } = load(here, options.get("in"), "X509 request", withPem(decodeRequest))
+    const { subject, pem } = load(ctx, options.get("in"), "X509 request", withPem(decodeRequest))
     const name = nameText(subject)
     const text = options.has("text") ? `Certificate Request:\n    Data:\n        Subject: ${name}\n${omitted}` : ""
     return emit(
       options,
-      here,
+      ctx,
       text + (options.has("subject") ? `subject=${name}\n` : "") + (options.has("noout") ? "" : pem),
     )
   }
   const subject = parseSubject(options.get("subj"))
   if (options.has("addext") && !options.has("x509"))
     throw new OpensslError("req: -addext is not simulated for certificate requests, only with -x509")
-  const key = options.has("key") ? undefined : requestKey(options, here)
+  const key = options.has("key") ? undefined : requestKey(options, ctx)
   const publicKey =
-    key === undefined ? load(here, options.get("key"), "private key", publicKeyOf) : (publicKeyOf(key) ?? "")
+    key === undefined ? load(ctx, options.get("key"), "private key", publicKeyOf) : (publicKeyOf(key) ?? "")
   const request = { subject, publicKey }
-  const pem = options.has("x509") ? sign(options, here, request, request) : encodeRequest(request)
-  return (key === undefined ? "" : emit(options, here, key, "keyout")) + emit(options, here, pem)
+  const pem = options.has("x509") ? sign(options, ctx, request, request) : encodeRequest(request)
+  return (key === undefined ? "" : emit(options, ctx, key, "keyout")) + emit(options, ctx, pem)
 }
 
-function requestKey(options: Options, here: Here): string {
+function requestKey(options: Options, ctx: TerminalCommandContext): string {
   const [algorithm, bits] = (options.get("newkey") ?? "rsa").split(":")
   if (algorithm !== "rsa") throw new OpensslError("req: only RSA keys are simulated: use -newkey rsa:2048")
   if (!options.has("nodes") && !options.has("noenc"))
     throw new OpensslError("req: encrypted keys are not simulated: add -noenc")
-  return newKey(here, bits)
+  return newKey(ctx, bits)
 }
 
 const withPem =
@@ -169,12 +174,17 @@ const days = { usual: 30, max: 36_500 }
 const dayMicros = 24 * 3_600 * 1_000_000
 const serialBytes = 16
 
-function sign(options: Options, here: Here, request: CertificateRequest, signer: CertificateRequest): string {
+function sign(
+  options: Options,
+  ctx: TerminalCommandContext,
+  request: CertificateRequest,
+  signer: CertificateRequest,
+): string {
   const lifetime = Number(options.get("days") ?? days.usual)
   if (!Number.isInteger(lifetime) || lifetime < 1 || lifetime > days.max)
     throw new OpensslError(`openssl: -days must be a number from 1 to ${days.max}`)
-  const validity = { notBefore: instant(here.now), notAfter: instant(here.now + lifetime * dayMicros) }
-  const serial = digest(randomSeed(here)).slice(0, serialBytes)
+  const validity = { notBefore: instant(ctx.now), notAfter: instant(ctx.now + lifetime * dayMicros) }
+  const serial = digest(randomSeed(ctx)).slice(0, serialBytes)
   const extensions = { usages: [], altNames: altNamesIn(options.get("addext")) }
   return encodeCertificate({ ...request, ...validity, ...extensions, serial, issuer: signer.subject }, signer.publicKey)
 }
@@ -188,21 +198,21 @@ function altNamesIn(extension: string | undefined): readonly string[] {
   return names.map((each) => each.replace(/^\w+:/, ""))
 }
 
-function x509(options: Options, here: Here): string {
+function x509(options: Options, ctx: TerminalCommandContext): string {
   if (options.has("req")) {
-    const request = load(here, options.get("in"), "X509 request", decodeRequest)
+    const request = load(ctx, options.get("in"), "X509 request", decodeRequest)
     const keyPath = options.get("signkey") ?? options.get("CAkey")
     if (keyPath === undefined) throw new OpensslError("x509: -req needs -signkey, or -CA and -CAkey")
-    const { subject } = options.has("CA") ? load(here, options.get("CA"), "CA certificate", decodeCertificate) : request
+    const { subject } = options.has("CA") ? load(ctx, options.get("CA"), "CA certificate", decodeCertificate) : request
     return emit(
       options,
-      here,
-      sign(options, here, request, { subject, publicKey: load(here, keyPath, "private key", publicKeyOf) }),
+      ctx,
+      sign(options, ctx, request, { subject, publicKey: load(ctx, keyPath, "private key", publicKeyOf) }),
     )
   }
-  const certificate = load(here, options.get("in"), "certificate", withPem(decodeCertificate))
+  const certificate = load(ctx, options.get("in"), "certificate", withPem(decodeCertificate))
   const shown = [...options.keys()].map((option) => display(certificate, option)).join("")
-  return emit(options, here, shown + (options.has("noout") ? "" : certificate.pem))
+  return emit(options, ctx, shown + (options.has("noout") ? "" : certificate.pem))
 }
 
 const nameText = (name: Name): string => name.map(([attribute, value]) => `${attribute}=${value}`).join(", ")

@@ -1,4 +1,4 @@
-import { done, type Command, type Surroundings } from "../../shell/commands/contract.ts"
+import { done, type Command, type CommandContext } from "../../shell/commands/contract.ts"
 import { launch } from "../../shell/commands/launchers.ts"
 import { withOptions } from "../../shell/commands/options.ts"
 import { quoted } from "../../shell/index.ts"
@@ -7,7 +7,7 @@ import { quoted } from "../../shell/index.ts"
 export const sudo: Command = withOptions(
   "sudo",
   { flags: "isEn", leading: true },
-  ({ has, rest }, around: Surroundings) => {
+  ({ has, rest }, around: CommandContext) => {
     const user = around.env["USER"] ?? ""
     const wantsShell = rest.length === 0 ? has("i") || has("s") : /^(su( -| root| - root)?|bash)$/.test(rest.join(" "))
     if (wantsShell)

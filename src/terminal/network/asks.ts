@@ -6,31 +6,31 @@ import {
   hasRecords,
   inHosts,
   parseResolvConf,
-  patienceSeconds,
-  type Answer,
-  type Question,
+  timeoutSeconds,
+  type DnsResponse,
+  type DnsQuery,
   type RecordType,
 } from "../../net/resolver.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { TlsHello, TlsReply, WebRequest, WebResponse } from "../../net/web.ts"
 import type { Flow } from "../../sim/flows.ts"
-import { readFile, type Ask } from "../asks.ts"
-import type { RpcAsk } from "../rpc.ts"
+import { readFile, type Effect } from "../asks.ts"
+import type { RpcEffect } from "../rpc.ts"
 
 /** The payload of an exchange: a connection attempt, an HTTP request or a DNS query. */
-export type Words =
+export type ExchangePayload =
   | TlsHello
   | WebRequest
-  | { readonly type: "container/request"; readonly protocol: "dns"; readonly message: Question }
+  | { readonly type: "container/request"; readonly protocol: "dns"; readonly message: DnsQuery }
 
 /** The network effects that programs can yield, besides kubectl's requests. */
-export type NetworkAsk =
-  | RpcAsk
+export type NetworkEffect =
+  | RpcEffect
   | {
       readonly type: "exchange"
       readonly address: string
       readonly port: number
-      readonly words: Words
+      readonly words: ExchangePayload
       readonly withinMicros: Micros
     }
   /** Sends a ping. The result is "refused" if the host replied, "rejected" if a rule blocked it, or "late". */
@@ -51,11 +51,11 @@ export type NetworkAsk =
   | { readonly type: "activate ssh"; readonly address: string }
 
 /** The result of an exchange. */
-export type Exchanged =
+export type ExchangeResult =
   | ({ readonly type: string } & Partial<Omit<WebResponse, "type">> & Pick<TlsReply, "tls">)
   | { readonly error: NetError }
 
-export type NetworkRun<T> = Flow<Ask | NetworkAsk, T>
+export type NetworkRun<T> = Flow<Effect | NetworkEffect, T>
 
 /**
  * The result of a DNS lookup, with the server and name queried. If no name in the search list exists, this is the last
@@ -64,7 +64,7 @@ export type NetworkRun<T> = Flow<Ask | NetworkAsk, T>
 export interface Resolved {
   readonly server: string
   readonly name: string
-  readonly answer: Answer | "refused" | "rejected" | "late"
+  readonly answer: DnsResponse | "refused" | "rejected" | "late"
 }
 
 const text = (file: unknown): string => (typeof file === "string" ? file : "")
@@ -72,23 +72,23 @@ const text = (file: unknown): string => (typeof file === "string" ? file : "")
 /** Resolves a name according to the machine's /etc/resolv.conf, or with the given server. */
 export function* resolve(
   host: string,
-  asked?: string,
+  onlyServer?: string,
   limit?: Micros,
   record: RecordType = "A",
   overTcp = false,
 ): NetworkRun<Resolved> {
   const deadline = limit === undefined ? Infinity : ((yield { type: "now" }) as Micros) + limit
   const config = parseResolvConf(text(yield* readFile("/etc/resolv.conf")))
-  const servers = asked === undefined ? config.servers : [asked]
+  const servers = onlyServer === undefined ? config.servers : [onlyServer]
   let last: Resolved = { server: servers[0] ?? "127.0.0.1", name: host, answer: "refused" }
   for (const name of candidatesOf(host, config)) {
     for (let tries = 0; tries < attempts * servers.length; tries++) {
       const server = servers[tries % servers.length] as string
       const left = limit === undefined ? Infinity : deadline - ((yield { type: "now" }) as Micros)
       if (left <= 0) return last
-      const withinMicros = Math.min(left, seconds(patienceSeconds)) as Micros
+      const withinMicros = Math.min(left, seconds(timeoutSeconds)) as Micros
       const answer = overTcp
-        ? yield* askOverTcp(server, { id: 0, name, type: record }, withinMicros)
+        ? yield* queryOverTcp(server, { id: 0, name, type: record }, withinMicros)
         : ((yield { type: "question", server, name, record, withinMicros }) as Resolved["answer"])
       last = { server, name, answer }
       if (typeof answer === "object") break
@@ -99,10 +99,10 @@ export function* resolve(
   return last
 }
 
-function* askOverTcp(address: string, message: Question, withinMicros: Micros): NetworkRun<Resolved["answer"]> {
-  const words: Words = { type: "container/request", protocol: "dns", message }
+function* queryOverTcp(address: string, message: DnsQuery, withinMicros: Micros): NetworkRun<Resolved["answer"]> {
+  const words: ExchangePayload = { type: "container/request", protocol: "dns", message }
   const got = (yield { type: "exchange", address, port: 53, words, withinMicros }) as
-    | { readonly message?: Answer }
+    | { readonly message?: DnsResponse }
     | "late"
   return got === "late" ? got : (got.message ?? "refused")
 }

@@ -5,7 +5,7 @@ import type { Json } from "../../base/json.ts"
 import { minutes, seconds, type Micros } from "../../base/time.ts"
 import { statusLine } from "../../net/web.ts"
 import { parseOptions, type Options, type OptionSpec } from "../../shell/commands/options.ts"
-import { complain, nextOf, print, readFile, type FileProblem, type Run } from "../asks.ts"
+import { printError, nextOf, print, readFile, type FileProblem, type Run } from "../asks.ts"
 import type { CallProgram, ProgramArgs } from "../machine.ts"
 import type { NetworkRun } from "./asks.ts"
 import {
@@ -93,7 +93,7 @@ export const curl: CallProgram = { run, readsAll: (args) => args.some((arg) => a
 function* run({ argv, stdin }: ProgramArgs): NetworkRun<number> {
   const options = parseOptions("curl", argv, spec)
   if ("type" in options) {
-    yield* complain(options.errors)
+    yield* printError(options.errors)
     return options.code
   }
   const { has, value, values } = options
@@ -101,7 +101,7 @@ function* run({ argv, stdin }: ProgramArgs): NetworkRun<number> {
   const format = value("w") ?? ""
   const unknown = [...format.matchAll(variable)].find(([, name]) => !variables.some((each) => each === name))
   if (urls.length === 0 || unknown) {
-    yield* complain(
+    yield* printError(
       unknown ? `curl: the --write-out variable ${unknown[0]} is not simulated\n` : "curl: (2) no URL specified\n",
     )
     return 2
@@ -115,7 +115,7 @@ function* run({ argv, stdin }: ProgramArgs): NetworkRun<number> {
       code = 0
     } catch (error) {
       if (!(error instanceof CurlError)) throw error
-      if (!has("s") || has("S")) yield* complain(`curl: (${error.code}) ${error.message}\n`)
+      if (!has("s") || has("S")) yield* printError(`curl: (${error.code}) ${error.message}\n`)
       code = error.code
     }
     if (format !== "") yield* print(writeOut(format, progress.response, ((yield { type: "now" }) as Micros) - start))
@@ -141,7 +141,7 @@ function* fetchOne(
     const { url } = wanted
     const pinned = options.values("resolve").find((entry) => entry.startsWith(`${url.host}:${url.port}:`))
     const outcome = yield* transfer({ ...wanted, address: pinned?.split(":")[2] })
-    if (has("v")) yield* complain(trace(wanted, outcome))
+    if (has("v")) yield* printError(trace(wanted, outcome))
     if (outcome.type === "failure")
       throw errorOf(outcome, url, Math.floor((((yield { type: "now" }) as Micros) - start) / 1_000))
     progress.response = outcome

@@ -1,11 +1,11 @@
 import { formatTime } from "../../base/instant.ts"
 import { dateText } from "../../shell/commands/clock.ts"
-import type { Answer, RecordType } from "../../net/resolver.ts"
-import { complain, instantNow, print } from "../asks.ts"
+import type { DnsResponse, RecordType } from "../../net/resolver.ts"
+import { printError, instantNow, print } from "../asks.ts"
 import type { ProgramArgs } from "../machine.ts"
 import { resolve, type NetworkRun } from "./asks.ts"
 
-interface Asked {
+interface DigOptions {
   readonly host: string
   readonly server: string | undefined
   readonly record: RecordType
@@ -17,12 +17,12 @@ const known: readonly string[] = ["short", "search", "noall", "answer", "nocmd",
 
 /** Looks up a name's addresses or, with -x, an address's name. The output follows BIND's dig. */
 export function* dig({ argv }: ProgramArgs): NetworkRun<number> {
-  const asked = read(argv)
-  if (typeof asked === "string") {
-    yield* complain(`dig: ${asked}\n`)
+  const options = read(argv)
+  if (typeof options === "string") {
+    yield* printError(`dig: ${options}\n`)
     return 1
   }
-  const { host, server, plus, record } = asked
+  const { host, server, plus, record } = options
   const before = yield* instantNow()
   const found = yield* resolve(
     plus.has("search") || host.endsWith(".") || /^[\d.]+$/.test(host) ? host : `${host}.`,
@@ -58,7 +58,7 @@ export function* dig({ argv }: ProgramArgs): NetworkRun<number> {
   return 0
 }
 
-function read(argv: readonly string[]): Asked | string {
+function read(argv: readonly string[]): DigOptions | string {
   const plus = new Set<string>()
   const names: string[] = []
   let server: string | undefined
@@ -83,7 +83,7 @@ function read(argv: readonly string[]): Asked | string {
 /** The name, type and value of each record in a response. */
 function recordsOf(
   name: string,
-  { leads = [], services = [], addresses }: Answer,
+  { leads = [], services = [], addresses }: DnsResponse,
 ): readonly (readonly [name: string, type: string, value: string])[] {
   const chain = [name, ...leads].map((each) => `${each}.`)
   const type = name.endsWith(".arpa") ? "PTR" : "CNAME"

@@ -7,8 +7,8 @@ import { isPublicName } from "../../net/resolver.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { WebRequest } from "../../net/web.ts"
 import { byteLength } from "../../shell/tar-format.ts"
-import { complain, instantNow, readFile, type Endpoint, type Outcome, type Request } from "../asks.ts"
-import { addressOf, type Exchanged, type NetworkRun, type Words } from "./asks.ts"
+import { printError, instantNow, readFile, type Endpoint, type Outcome, type Request } from "../asks.ts"
+import { addressOf, type ExchangeResult, type NetworkRun, type ExchangePayload } from "./asks.ts"
 
 export interface Url {
   readonly scheme: string
@@ -123,10 +123,10 @@ function* afterHandshake(wanted: Transfer, address: string): NetworkRun<Response
 function* exchanged(
   { url, limit }: Transfer,
   address: string,
-  words: Words,
-): NetworkRun<Exclude<Exchanged, { readonly error: NetError }> | Failure> {
+  words: ExchangePayload,
+): NetworkRun<Exclude<ExchangeResult, { readonly error: NetError }> | Failure> {
   const withinMicros = limit ?? connectTimeout
-  const got = (yield { type: "exchange", address, port: url.port, words, withinMicros }) as Exchanged | "late"
+  const got = (yield { type: "exchange", address, port: url.port, words, withinMicros }) as ExchangeResult | "late"
   if (got === "late") return { type: "failure", address, why: limit === undefined ? "timeout" : "timed out" }
   return "error" in got ? { type: "failure", address, why: got.error.code } : got
 }
@@ -136,7 +136,7 @@ function* download({ url, method }: Transfer): NetworkRun<Response | undefined> 
   if (!isPublicName(url.host)) return undefined
   const body = method === "GET" && url.scheme === "https" ? yield* readFile(urlText(url)) : undefined
   if (typeof body === "string") return { type: "response", address: "", status: 200, headers: {}, body, streams: false }
-  yield* complain(`Note: the internet is not simulated, so ${url.host} has no address here.\n`)
+  yield* printError(`Note: the internet is not simulated, so ${url.host} has no address here.\n`)
   return undefined
 }
 

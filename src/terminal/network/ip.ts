@@ -3,7 +3,7 @@ import { changeRoutes } from "../../net/by-hand.ts"
 import { blockOf, numberOf } from "../../net/netfilter.ts"
 import { networkOf, ownAddress, routeFor } from "../../net/host-network.ts"
 import type { Route } from "../../net/places.ts"
-import { done, type Done } from "../../shell/commands/contract.ts"
+import { done, type CommandResult } from "../../shell/commands/contract.ts"
 import type { Context } from "../../sim/types.ts"
 import type { TerminalCommand } from "../machine.ts"
 
@@ -32,7 +32,7 @@ export const ip: TerminalCommand = (args, { context }) => {
 }
 
 const isShow = (verb: string): boolean => ["show", "list", "ls", "s", "sh"].includes(verb)
-const onlyShown = (object: string, verb: string): Done =>
+const onlyShown = (object: string, verb: string): CommandResult =>
   done(255, "", `ip ${object}: "${verb}" is not simulated: addresses and devices are read-only\n`)
 
 interface Device {
@@ -104,7 +104,7 @@ function devicesOf(context: Context): readonly Device[] {
 /** The bridge has the first address of the node's Pod CIDR. */
 const bridgeAddress = (block: string): string => block.replace(/\d+\/(\d+)$/, "1/$1")
 
-function devices(context: Context, words: readonly string[], brief: boolean, withAddresses: boolean): Done {
+function devices(context: Context, words: readonly string[], brief: boolean, withAddresses: boolean): CommandResult {
   const name = words.filter((word) => word !== "dev")[0]
   const all = devicesOf(context)
     .map((device, i) => ({ ...device, number: i + 1 }))
@@ -146,7 +146,7 @@ const routeText = ({ to, via, device }: Route): string =>
     ? `${to} dev ${device} proto kernel scope link src ${bridgeAddress(to).replace(/\/.*$/, "")} `
     : `${to} via ${via} dev ${device} `
 
-function route(context: Context, verb: string, words: readonly string[]): Done {
+function route(context: Context, verb: string, words: readonly string[]): CommandResult {
   const routes = networkOf(context).routes.values()
   if (isShow(verb)) {
     const all = [...ownRoutes(context), ...routes.map((each) => ({ to: each.to, text: routeText(each) }))]
@@ -159,7 +159,7 @@ function route(context: Context, verb: string, words: readonly string[]): Done {
         .join(""),
     )
   }
-  if (verb === "get") return got(context, words[0] ?? "")
+  if (verb === "get") return routeGet(context, words[0] ?? "")
   const [to = "", ...rest] = words
   if (ownRoutes(context).some((own) => own.to === to))
     return done(
@@ -169,9 +169,9 @@ function route(context: Context, verb: string, words: readonly string[]): Done {
     )
   const block = parseCidr(to.includes("/") ? to : `${to}/32`)
   if (block?.family !== 4) return done(1, "", `Error: any valid prefix is expected rather than "${to}".\n`)
-  const there = routes.some((each) => each.to === to)
+  const exists = routes.some((each) => each.to === to)
   if (verb === "del" || verb === "delete") {
-    if (!there) return done(2, "", "RTNETLINK answers: No such process\n")
+    if (!exists) return done(2, "", "RTNETLINK answers: No such process\n")
     changeRoutes(
       context,
       routes.filter((each) => each.to !== to),
@@ -183,7 +183,7 @@ function route(context: Context, verb: string, words: readonly string[]): Done {
   const via = rest[rest.indexOf("via") + 1]
   if (!rest.includes("via") || via === undefined || numberOf(via) === undefined)
     return done(255, "", "ip route: only routes with a gateway are simulated: add via ADDRESS\n")
-  if (there && verb === "add") return done(2, "", "RTNETLINK answers: File exists\n")
+  if (exists && verb === "add") return done(2, "", "RTNETLINK answers: File exists\n")
   changeRoutes(context, [...routes.filter((each) => each.to !== to), { to, via, device: uplink }])
   return done(0)
 }
@@ -191,7 +191,7 @@ function route(context: Context, verb: string, words: readonly string[]): Done {
 const startOf = (to: string): number => blockOf(to)?.from ?? -1
 
 /** `ip route get`: the route that an address would take. */
-function got(context: Context, address: string): Done {
+function routeGet(context: Context, address: string): CommandResult {
   if (numberOf(address) === undefined)
     return done(1, "", `Error: any valid prefix is expected rather than "${address}".\n`)
   const own = ownAddress(context)

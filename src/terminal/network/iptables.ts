@@ -1,9 +1,9 @@
 import { changeTables } from "../../net/by-hand.ts"
 import { networkOf } from "../../net/host-network.ts"
 import type { Chains, Rule, Tables } from "../../net/netfilter.ts"
-import { done, type Done } from "../../shell/commands/contract.ts"
+import { done, type CommandResult } from "../../shell/commands/contract.ts"
 import { dateText } from "../../shell/commands/clock.ts"
-import type { Here, TerminalCommand } from "../machine.ts"
+import type { TerminalCommandContext, TerminalCommand } from "../machine.ts"
 import { BadRule, readRule } from "./iptables-rule.ts"
 import {
   builtin,
@@ -19,7 +19,7 @@ import {
 } from "./iptables-text.ts"
 
 const help = "Try `iptables -h' or 'iptables --help' for more information.\n"
-const refuse = (message: string, code = 2): Done =>
+const refuse = (message: string, code = 2): CommandResult =>
   done(code, "", `iptables ${version}: ${message}\n${code === 2 ? help : ""}`)
 const noChain = done(1, "", "iptables: No chain/target/match by that name.\n")
 const badRule = done(1, "", "iptables: Bad rule (does a matching rule exist in that chain?).\n")
@@ -62,7 +62,7 @@ export const iptables: TerminalCommand = (args, here) => {
   }
 }
 
-const isThere = (tables: Tables, table: TableName, chain: string): boolean =>
+const chainExists = (tables: Tables, table: TableName, chain: string): boolean =>
   builtin[table].includes(chain) || Object.hasOwn(chainsIn(tables, table), chain)
 const allChains = (tables: Tables, table: TableName): readonly string[] => [
   ...builtin[table],
@@ -73,19 +73,19 @@ function listed(
   tables: Tables,
   table: TableName,
   chain: string | undefined,
-  look: Parameters<typeof chainRows>[3],
-): Done {
-  if (chain !== undefined && !isThere(tables, table, chain)) return noChain
+  format: Parameters<typeof chainRows>[3],
+): CommandResult {
+  if (chain !== undefined && !chainExists(tables, table, chain)) return noChain
   return done(
     0,
     (chain === undefined ? allChains(tables, table) : [chain])
-      .map((name) => chainRows(tables, table, name, look))
+      .map((name) => chainRows(tables, table, name, format))
       .join("\n"),
   )
 }
 
-function specified(tables: Tables, table: TableName, chain: string | undefined): Done {
-  if (chain !== undefined && !isThere(tables, table, chain)) return noChain
+function specified(tables: Tables, table: TableName, chain: string | undefined): CommandResult {
+  if (chain !== undefined && !chainExists(tables, table, chain)) return noChain
   const names = chain === undefined ? allChains(tables, table) : [chain]
   const heads = names.map((name) =>
     builtin[table].includes(name) ? `-P ${name} ${policyOf(tables, table, name)}\n` : `-N ${name}\n`,
@@ -103,19 +103,19 @@ interface Change {
   readonly rest: readonly string[]
 }
 
-function changed({ context }: Here, { table, command, chain, rest }: Change): Done {
+function changed({ context }: TerminalCommandContext, { table, command, chain, rest }: Change): CommandResult {
   const { tables } = networkOf(context)
   const chains = chainsIn(tables, table)
-  const put = (next: Chains): Done => {
+  const put = (next: Chains): CommandResult => {
     changeTables(context, { ...tables, [table]: next })
     return done(0)
   }
   const rules = chains[chain ?? ""] ?? []
-  const known = chain !== undefined && isThere(tables, table, chain)
-  const read = (words: readonly string[]): Rule => readRule(words, (name) => isThere(tables, table, name))
+  const known = chain !== undefined && chainExists(tables, table, chain)
+  const read = (words: readonly string[]): Rule => readRule(words, (name) => chainExists(tables, table, name))
   const placeOf = (words: readonly string[]): number => {
-    const wanted = ruleText(read(words))
-    return rules.findIndex((rule) => ruleText(rule) === wanted)
+    const text = ruleText(read(words))
+    return rules.findIndex((rule) => ruleText(rule) === text)
   }
   const [first = ""] = rest
   const number = /^\d+$/.test(first) ? Number(first) : undefined
@@ -170,7 +170,12 @@ function changed({ context }: Here, { table, command, chain, rest }: Change): Do
 }
 
 /** Deletes chains. If any of them has rules or is the target of a jump, none is deleted. */
-function removed(chains: Chains, table: TableName, chain: string | undefined, put: (next: Chains) => Done): Done {
+function removed(
+  chains: Chains,
+  table: TableName,
+  chain: string | undefined,
+  put: (next: Chains) => CommandResult,
+): CommandResult {
   const names = chain === undefined ? ownChains(chains, table) : [chain]
   if (chain !== undefined && (!Object.hasOwn(chains, chain) || builtin[table].includes(chain))) return noChain
   const left = Object.fromEntries(Object.entries(chains).filter(([name]) => !names.includes(name)))
@@ -187,10 +192,10 @@ function removed(chains: Chains, table: TableName, chain: string | undefined, pu
 }
 
 function policy(
-  context: Here["context"],
+  context: TerminalCommandContext["context"],
   tables: Tables,
   { table, chain = "", to }: { readonly table: TableName; readonly chain: string | undefined; readonly to: string },
-): Done {
+): CommandResult {
   if (!builtin[table].includes(chain)) return done(1, "", "iptables: Bad built-in chain name.\n")
   if (!["ACCEPT", "DROP"].includes(to))
     return done(1, "", "iptables: Bad policy name. Run `dmesg' for more information.\n")

@@ -1,7 +1,7 @@
 import { seconds } from "../../base/time.ts"
-import { complain } from "../asks.ts"
+import { printError } from "../asks.ts"
 import type { ProgramArgs } from "../machine.ts"
-import { addressOf, type Exchanged, type NetworkRun } from "./asks.ts"
+import { addressOf, type ExchangeResult, type NetworkRun } from "./asks.ts"
 
 /** Port names from /etc/services. */
 const services: Readonly<Record<string, string>> = { 53: "domain", 80: "http", 443: "https", 8080: "http-alt" }
@@ -21,27 +21,27 @@ export function* nc({ argv }: ProgramArgs): NetworkRun<number> {
   const [host, port] = rest
   const other = letters.replaceAll(/[zvn]/g, "")
   if (other !== "" || !letters.includes("z"))
-    return yield* says(
+    return yield* exitWith(
       1,
       other === ""
         ? "nc: only -z (check whether a port is open) is simulated\n"
         : `nc: the option -${other} is not simulated\n`,
     )
-  if (host === undefined || port === undefined) return yield* says(1, "nc: missing port number\n")
-  if (!/^\d+$/.test(port) || !/^\d+$/.test(wait)) return yield* says(1, `nc: port number invalid: ${port}\n`)
+  if (host === undefined || port === undefined) return yield* exitWith(1, "nc: missing port number\n")
+  if (!/^\d+$/.test(port) || !/^\d+$/.test(wait)) return yield* exitWith(1, `nc: port number invalid: ${port}\n`)
   const address = yield* addressOf(host)
   if (address === undefined)
-    return yield* says(1, `nc: getaddrinfo for host "${host}" port ${port}: Name or service not known\n`)
+    return yield* exitWith(1, `nc: getaddrinfo for host "${host}" port ${port}: Name or service not known\n`)
   const got = (yield {
     type: "exchange",
     address,
     port: Number(port),
     words: { type: "container/connect" },
     withinMicros: seconds(Number(wait)),
-  }) as Exchanged | "late"
+  }) as ExchangeResult | "late"
   const verbose = letters.includes("v")
   if (got !== "late" && !("error" in got))
-    return yield* says(
+    return yield* exitWith(
       0,
       verbose ? `Connection to ${host} ${port} port [tcp/${services[port] ?? "*"}] succeeded!\n` : "",
     )
@@ -49,10 +49,10 @@ export function* nc({ argv }: ProgramArgs): NetworkRun<number> {
     got === "late"
       ? "timed out: Operation now in progress"
       : `failed: ${got.error.code === "unreachable" ? "No route to host" : "Connection refused"}`
-  return yield* says(1, verbose ? `nc: connect to ${host} port ${port} (tcp) ${why}\n` : "")
+  return yield* exitWith(1, verbose ? `nc: connect to ${host} port ${port} (tcp) ${why}\n` : "")
 }
 
-function* says(code: number, text: string): NetworkRun<number> {
-  yield* complain(text)
+function* exitWith(code: number, text: string): NetworkRun<number> {
+  yield* printError(text)
   return code
 }

@@ -1,5 +1,5 @@
 import { isPublicName } from "../../net/resolver.ts"
-import { complain, print } from "../asks.ts"
+import { printError, print } from "../asks.ts"
 import type { ProgramArgs } from "../machine.ts"
 import { resolve, type NetworkRun } from "./asks.ts"
 
@@ -8,21 +8,21 @@ export function* nslookup({ argv }: ProgramArgs): NetworkRun<number> {
   const [host, server] = argv
   const flag = argv.find((word) => word.startsWith("-"))
   if (flag !== undefined || host === undefined || argv.length > 2) {
-    yield* complain(
+    yield* printError(
       flag === undefined
         ? "nslookup: only nslookup NAME [SERVER] is simulated\n"
         : `nslookup: the option ${flag} is not simulated\n`,
     )
     return 1
   }
-  const { server: asked, name, answer } = yield* resolve(host, server)
+  const { server: queried, name, answer } = yield* resolve(host, server)
   if (typeof answer === "string") {
     yield* print(
-      `${`;; communications error to ${asked}#53: ${answer === "late" ? "timed out" : "connection refused"}\n`.repeat(3)};; no servers could be reached\n\n`,
+      `${`;; communications error to ${queried}#53: ${answer === "late" ? "timed out" : "connection refused"}\n`.repeat(3)};; no servers could be reached\n\n`,
     )
     return 1
   }
-  const head = `Server:\t\t${asked}\nAddress:\t${asked}#53\n\n`
+  const head = `Server:\t\t${queried}\nAddress:\t${queried}#53\n\n`
   const { leads = [] } = answer
   const chain = leads
     .map((each, i) =>
@@ -35,9 +35,9 @@ export function* nslookup({ argv }: ProgramArgs): NetworkRun<number> {
     )
   else
     yield* print(
-      `${answer.code === "SERVFAIL" ? `;; Got SERVFAIL reply from ${asked}\n` : ""}${head}** server can't find ${host}: ${answer.code === "NOERROR" ? "No answer" : answer.code}\n\n`,
+      `${answer.code === "SERVFAIL" ? `;; Got SERVFAIL reply from ${queried}\n` : ""}${head}** server can't find ${host}: ${answer.code === "NOERROR" ? "No answer" : answer.code}\n\n`,
     )
   if (answer.code === "SERVFAIL" && isPublicName(host))
-    yield* complain(`Note: most of the internet is not simulated, so ${host} has no address here.\n`)
+    yield* printError(`Note: most of the internet is not simulated, so ${host} has no address here.\n`)
   return answer.addresses.length + leads.length > 0 ? 0 : 1
 }

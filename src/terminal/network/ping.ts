@@ -1,5 +1,5 @@
 import { seconds, type Micros } from "../../base/time.ts"
-import { complain, print } from "../asks.ts"
+import { printError, print } from "../asks.ts"
 import type { ProgramArgs } from "../machine.ts"
 import { addressOf, type NetworkRun } from "./asks.ts"
 
@@ -21,15 +21,15 @@ export function* ping({ argv }: ProgramArgs): NetworkRun<number> {
   const address = yield* addressOf(host)
   if (address === undefined) return yield* fails(2, `ping: ${host}: Name or service not known\n`)
   yield* print(`PING ${host} (${address}) 56(84) bytes of data.\n`)
-  const begun = (yield { type: "now" }) as Micros
+  const startedAt = (yield { type: "now" }) as Micros
   const times: number[] = []
-  let asked = begun
+  let sentAt = startedAt
   for (let sequence = 1; sequence <= count; sequence++) {
     if (sequence > 1)
-      yield { type: "sleep", micros: Math.max(1, asked + seconds(1) - ((yield { type: "now" }) as Micros)) as Micros }
-    asked = (yield { type: "now" }) as Micros
+      yield { type: "sleep", micros: Math.max(1, sentAt + seconds(1) - ((yield { type: "now" }) as Micros)) as Micros }
+    sentAt = (yield { type: "now" }) as Micros
     const got = (yield { type: "echo", address, withinMicros: seconds(wait) }) as string
-    const micros = ((yield { type: "now" }) as Micros) - asked
+    const micros = ((yield { type: "now" }) as Micros) - sentAt
     if (got === "rejected") yield* print(`From ${address} icmp_seq=${sequence} Destination Port Unreachable\n`)
     if (got !== "refused") continue
     times.push(micros / 1_000)
@@ -39,7 +39,7 @@ export function* ping({ argv }: ProgramArgs): NetworkRun<number> {
   }
   const lost = Math.round(((count - times.length) / count) * 100)
   yield* print(
-    `\n--- ${host} ping statistics ---\n${count} packets transmitted, ${times.length} received, ${lost}% packet loss, time ${Math.round((asked - begun) / 1_000)}ms\n${statistics(times)}`,
+    `\n--- ${host} ping statistics ---\n${count} packets transmitted, ${times.length} received, ${lost}% packet loss, time ${Math.round((sentAt - startedAt) / 1_000)}ms\n${statistics(times)}`,
   )
   return times.length > 0 ? 0 : 1
 }
@@ -52,6 +52,6 @@ function statistics(times: readonly number[]): string {
 }
 
 function* fails(code: number, text: string): NetworkRun<number> {
-  yield* complain(text)
+  yield* printError(text)
   return code
 }

@@ -5,7 +5,7 @@ import { launch } from "../../shell/commands/launchers.ts"
 import { parseOptions, withOptions } from "../../shell/commands/options.ts"
 import { baseName, joinPath } from "../../shell/commands/paths.ts"
 import { quoted } from "../../shell/index.ts"
-import { complain, nextOf, print, week, type Outcome, type Request } from "../asks.ts"
+import { printError, nextOf, print, week, type Outcome, type Request } from "../asks.ts"
 import type { CallProgram, ProgramArgs } from "../machine.ts"
 import { addressOf, type NetworkRun } from "./asks.ts"
 
@@ -59,12 +59,12 @@ function* run({ argv, interactive }: ProgramArgs): NetworkRun<number> {
     if (items === "over") return yield* fail(`Connection to ${host} closed by remote host.`)
     for (const item of items) {
       if (item.type === "failed") return yield* fail(item.message)
-      if (item.type === "out") yield* (item.stderr ? complain : print)(item.text)
+      if (item.type === "out") yield* (item.stderr ? printError : print)(item.text)
       else if (item.type === "edit") {
         const edited: SshEdited = { type: "edited", text: (yield item) as string | null }
         yield { type: "send", item: edited }
       } else {
-        if (tty && !options.has("q")) yield* complain(`Connection to ${host} closed.\n`)
+        if (tty && !options.has("q")) yield* printError(`Connection to ${host} closed.\n`)
         return item.code
       }
     }
@@ -72,7 +72,7 @@ function* run({ argv, interactive }: ProgramArgs): NetworkRun<number> {
 }
 
 function* fail(message: string): NetworkRun<number> {
-  yield* complain(`${message}\n`)
+  yield* printError(`${message}\n`)
   return sshFailed
 }
 

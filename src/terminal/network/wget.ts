@@ -1,7 +1,7 @@
 import { seconds } from "../../base/time.ts"
 import { statusLine } from "../../net/web.ts"
 import { parseOptions, type OptionSpec } from "../../shell/commands/options.ts"
-import { complain, print, type FileProblem } from "../asks.ts"
+import { printError, print, type FileProblem } from "../asks.ts"
 import type { CallProgram } from "../machine.ts"
 import type { NetworkRun } from "./asks.ts"
 import {
@@ -107,7 +107,7 @@ function* wget(argv: readonly string[], flavour: Flavour): NetworkRun<number> {
   const first = parseUrl(text)
   if (!first || !/^https?$/.test(first.scheme)) return yield* fail(1, `wget: not an http or ftp url: ${text}`)
 
-  const log = (line: string): NetworkRun<void> => complain(has("q") ? "" : line)
+  const log = (line: string): NetworkRun<void> => printError(has("q") ? "" : line)
   const report = ([code, message]: readonly [number, string]): NetworkRun<number> =>
     fail(code, has("q") && flavour.hidesErrors ? "" : message)
   const [body, timeout] = [value("post-data"), Number(value("T"))]
@@ -131,7 +131,7 @@ function* wget(argv: readonly string[], flavour: Flavour): NetworkRun<number> {
       return code
     }
     const fields = Object.entries(outcome.headers).map(([name, field]) => `  ${capitalised(name)}: ${field}\n`)
-    if (has("S")) yield* complain(`  HTTP/1.1 ${statusLine(outcome.status)}\n${fields.join("")}`)
+    if (has("S")) yield* printError(`  HTTP/1.1 ${statusLine(outcome.status)}\n${fields.join("")}`)
     const next = redirectOf(url, outcome)
     if (next) url = next
     else if (outcome.status >= 400) return yield* report(flavour.httpError(outcome.status))
@@ -159,6 +159,6 @@ function* wget(argv: readonly string[], flavour: Flavour): NetworkRun<number> {
 }
 
 function* fail(code: number, message: string): NetworkRun<number> {
-  yield* complain(message && `${message}\n`)
+  yield* printError(message && `${message}\n`)
   return code
 }

@@ -1,26 +1,26 @@
 import { describe, expect, test } from "vitest"
 import { seconds } from "../../base/time.ts"
-import { absenceOf, compare } from "./compare.ts"
+import { exclusionOf, compare } from "./compare.ts"
 import { fieldsChanged } from "./fields.ts"
 import { alignSiblings, netEffects } from "./load.ts"
-import type { Row, Story } from "./row.ts"
-import type { Scenario } from "./scenario.ts"
+import type { Row, Trace } from "./row.ts"
+import type { TraceScenario } from "./scenario.ts"
 
-const scenario: Scenario = {
+const scenario: TraceScenario = {
   name: "made up",
   startsAt: seconds(0),
-  acts: [{ mark: "pulled", host: "node-1", input: { type: "host/crash" } }],
+  actions: [{ mark: "pulled", host: "node-1", input: { type: "host/crash" } }],
   omitted: {},
   until: { mark: "end", nth: 1 },
   rows: () => true,
-  rhythms: [{ rows: ({ resource }) => resource === "leases", millisMin: 10_000, millisMax: 10_400 }],
+  periodicRows: [{ rows: ({ resource }) => resource === "leases", millisMin: 10_000, millisMax: 10_400 }],
   ranges: [{ rows: ({ object }) => object === "open", since: "pulled", secondsMin: 40, secondsMax: 55 }],
   absent: [
     { name: "status.colour", why: "nobody has seen it" },
     { rows: ({ object }) => object === "ghost", why: "nobody believes in it" },
   ],
-  burdens: [],
-  excuses: [],
+  stalls: [],
+  deviations: [],
 }
 
 const row = (t: number, object: string, more: Partial<Row> = {}): Row => ({
@@ -42,7 +42,7 @@ const marks = [
   { t: 20_000, text: "pulled" },
   { t: 90_000, text: "end" },
 ]
-const recorded: Story = {
+const recorded: Trace = {
   marks,
   rows: [
     beat(3_000),
@@ -60,7 +60,7 @@ const problems = (rows: readonly Row[]): readonly string[] =>
     ({ row: { object }, problem }) => `${object}: ${problem.replaceAll(/\s+/g, " ")}`,
   )
 const ours = recorded.rows.slice(0, -1)
-const but = (index: number, change: Partial<Row>): readonly Row[] =>
+const withChange = (index: number, change: Partial<Row>): readonly Row[] =>
   ours.map((each, i) => (i === index ? { ...each, ...change } : each))
 
 describe("comparing two traces", () => {
@@ -75,30 +75,36 @@ describe("comparing two traces", () => {
       { marks, rows: [...recorded.rows, row(67_000, "ghost")] },
       { marks, rows: [...ours, row(21_000, "ghost", { fields: ["spec.sheet"] })] },
     )
-    expect([rows, disagreements, uncounted.map((each) => `${each.object}: ${absenceOf(each, scenario)?.why}`)]).toEqual(
-      [6, [], ["paint: nobody has seen it", "ghost: nobody believes in it"]],
-    )
+    expect([
+      rows,
+      disagreements,
+      uncounted.map((each) => `${each.object}: ${exclusionOf(each, scenario)?.why}`),
+    ]).toEqual([6, [], ["paint: nobody has seen it", "ghost: nobody believes in it"]])
   })
 
   test("reports a row that is late, early, missing, extra or from another client", () => {
-    expect(problems(but(4, { t: 20_400 }))).toEqual([])
-    expect(problems(but(4, { t: 20_600 }))).toEqual([`a: 600 ms after "pulled", not 50 to 550`])
+    expect(problems(withChange(4, { t: 20_400 }))).toEqual([])
+    expect(problems(withChange(4, { t: 20_600 }))).toEqual([`a: 600 ms after "pulled", not 50 to 550`])
     expect(problems(ours.toSpliced(4, 1))).toEqual(["a: missing here"])
     expect(problems([...ours, row(70_000, "c")])).toEqual(["c: only here"])
-    expect(problems(but(4, { who: "kubectl" }))).toEqual(["a: here it is: 20300.0 kubectl patch nodes a spec.colour"])
-    expect(problems(but(4, { fields: ["spec.size"] }))).toEqual([
+    expect(problems(withChange(4, { who: "kubectl" }))).toEqual([
+      "a: here it is: 20300.0 kubectl patch nodes a spec.colour",
+    ])
+    expect(problems(withChange(4, { fields: ["spec.size"] }))).toEqual([
       "a: here it is: 20300.0 kubelet:node-1 patch nodes a spec.size (also spec.size, not spec.colour)",
     ])
   })
 
   test("checks the order of rows that were recorded at least 100 ms apart", () => {
-    expect(problems(but(3, { t: 20_090 }))).toEqual([])
-    expect(problems(but(4, { t: 20_140 }))).toEqual(["a: comes before: 20150.0 kubelet:node-1 patch nodes b spec.size"])
+    expect(problems(withChange(3, { t: 20_090 }))).toEqual([])
+    expect(problems(withChange(4, { t: 20_140 }))).toEqual([
+      "a: comes before: 20150.0 kubelet:node-1 patch nodes b spec.size",
+    ])
   })
 
   test("accepts a nondeterministic time within its range", () => {
-    expect(problems(but(5, { t: 74_900 }))).toEqual([])
-    expect(problems(but(5, { t: 59_900 }))).toEqual([`open: 39900 ms after "pulled", not 40000 to 55000`])
+    expect(problems(withChange(5, { t: 74_900 }))).toEqual([])
+    expect(problems(withChange(5, { t: 59_900 }))).toEqual([`open: 39900 ms after "pulled", not 40000 to 55000`])
   })
 
   test("allows periodic rows any phase, but checks their interval and when they stop", () => {
@@ -107,12 +113,12 @@ describe("comparing two traces", () => {
       Array.from({ length: 2 }, () => `node-1: 0 times here, 2 times there, before "pulled"`),
     )
     expect(problems([...ours, beat(30_000)])).toEqual([`node-1: 1 times here, 0 times there, before "end"`])
-    expect(problems(but(0, { gap: 12_000 }))).toEqual(["node-1: only here"])
+    expect(problems(withChange(0, { gap: 12_000 }))).toEqual(["node-1: only here"])
   })
 })
 
 describe("on a busy machine", () => {
-  const account = (t: number, ...fields: readonly string[]): Row =>
+  const statusWrite = (t: number, ...fields: readonly string[]): Row =>
     row(t, "shop/web", {
       who: "kcm:replicaset-controller",
       verb: "update",
@@ -122,16 +128,16 @@ describe("on a busy machine", () => {
     })
 
   test("merges a controller's consecutive status writes into their net effect, and keeps later ones separate", () => {
-    const told = netEffects(
+    const merged = netEffects(
       [
-        account(0, "+status.ready"),
-        account(900, "status.ready", "+status.failed"),
-        account(1_800, "-status.failed"),
-        account(9_000, "-status.ready"),
+        statusWrite(0, "+status.ready"),
+        statusWrite(900, "status.ready", "+status.failed"),
+        statusWrite(1_800, "-status.failed"),
+        statusWrite(9_000, "-status.ready"),
       ],
       1_000,
     )
-    expect(told.map(({ t, fields }) => [t, fields])).toEqual([
+    expect(merged.map(({ t, fields }) => [t, fields])).toEqual([
       [1_800, ["+status.ready"]],
       [9_000, ["-status.ready"]],
     ])
@@ -140,16 +146,16 @@ describe("on a busy machine", () => {
   test("counts a Pod as removed when the scheduler marks it, not only when it is deleted", () => {
     const pod = (t: number, name: string, more: Partial<Row>): Row =>
       row(t, `shop/${name}`, { resource: "pods", fields: [], ...more })
-    const made = ["web-#1", "web-#2"].map((name, i) =>
+    const created = ["web-#1", "web-#2"].map((name, i) =>
       pod(i, name, { who: "kcm:replicaset-controller", verb: "create" }),
     )
-    const given = (name: string): Row[] => [
+    const preempted = (name: string): Row[] => [
       pod(500, name, { who: "scheduler", subresource: "status", fields: ["+status.conditions[DisruptionTarget]"] }),
       pod(600, name, { who: "scheduler", verb: "delete" }),
     ]
     const aligned = alignSiblings(
-      { marks: [], rows: [...made, ...given("web-#2")] },
-      { marks: [], rows: [...made, ...given("web-#1")] },
+      { marks: [], rows: [...created, ...preempted("web-#2")] },
+      { marks: [], rows: [...created, ...preempted("web-#1")] },
     )
     expect(aligned.rows.slice(2).map(({ object, verb }) => `${verb} ${object}`)).toEqual([
       "patch shop/web-#2",
@@ -160,17 +166,17 @@ describe("on a busy machine", () => {
   test("matches Pods of one owner by their creation and deletion times, not by their numbers", () => {
     const pod = (t: number, name: string, verb: string): Row =>
       row(t, `shop/${name}`, { who: "kcm:replicaset-controller", verb, resource: "pods", fields: [] })
-    const story = (...rows: readonly Row[]): Story => ({
+    const trace = (...rows: readonly Row[]): Trace => ({
       marks: [
         { t: 0, text: "begun" },
         { t: 5_000, text: "$ kubectl get pods" },
       ],
       rows,
     })
-    const theirs = story(pod(10, "web-#1", "create"), pod(20, "web-#2", "create"), pod(6_000, "web-#2", "delete"))
+    const recorded = trace(pod(10, "web-#1", "create"), pod(20, "web-#2", "create"), pod(6_000, "web-#2", "delete"))
     const aligned = alignSiblings(
-      theirs,
-      story(pod(10, "web-#1", "create"), pod(20, "web-#2", "create"), pod(4_000, "web-#1", "delete")),
+      recorded,
+      trace(pod(10, "web-#1", "create"), pod(20, "web-#2", "create"), pod(4_000, "web-#1", "delete")),
     )
     expect(aligned.rows.map(({ object, verb }) => `${verb} ${object}`)).toEqual([
       "create shop/web-#1",

@@ -1,13 +1,13 @@
 import { alignSiblings, netEffects } from "./load.ts"
 import { pair, type Pair } from "./pair.ts"
-import { lineOf, type Mark, type Row, type Story } from "./row.ts"
-import type { Absent, Range, Rhythm, Scenario } from "./scenario.ts"
+import { lineOf, type Mark, type Row, type Trace } from "./row.ts"
+import type { NotSimulated, Range, PeriodicRows, TraceScenario } from "./scenario.ts"
 
 /** Rows that were recorded at least this far apart must have the same order in the simulation. */
 const orderMillis = 100
 /** The tolerance for a delay: in milliseconds, or as a fraction of the recorded delay. */
 const slackMillis = 250
-const slackPart = 0.05
+const slackFraction = 0.05
 
 export interface Disagreement {
   /** The recorded row, or the simulated one if the recording has none. */
@@ -24,33 +24,39 @@ export interface Comparison {
 }
 
 /** Compares a simulated trace with a recorded one. Both have the same marks. */
-export function compare(scenario: Scenario, recorded: Story, played: Story): Comparison {
+export function compare(scenario: TraceScenario, recorded: Trace, simulatedTrace: Trace): Comparison {
   const { loadMillis } = scenario
-  const ours = loadMillis === undefined ? played : alignSiblings(recorded, played)
-  const end = (story: Story): number => story.marks.at(-1)?.t ?? 0
+  const ours = loadMillis === undefined ? simulatedTrace : alignSiblings(recorded, simulatedTrace)
+  const end = (trace: Trace): number => trace.marks.at(-1)?.t ?? 0
   const settled = (rows: readonly Row[]): readonly Row[] =>
     loadMillis === undefined ? rows : netEffects(rows, loadMillis)
-  const counted = (story: Story): readonly Row[] =>
-    settled(story.rows)
-      .filter((row) => row.t <= end(story) && scenario.rows(row))
-      .map((row) => withoutAbsent(scenario.faceless?.(row) ?? row, scenario))
+  const counted = (trace: Trace): readonly Row[] =>
+    settled(trace.rows)
+      .filter((row) => row.t <= end(trace) && scenario.rows(row))
+      .map((row) => withoutAbsent(scenario.normalize?.(row) ?? row, scenario))
   const all = counted(recorded)
-  const uncounted = all.filter((row) => absenceOf(row, scenario))
+  const uncounted = all.filter((row) => exclusionOf(row, scenario))
   const sides = {
     recorded: all.filter((row) => !uncounted.includes(row)),
-    ours: counted(ours).filter((row) => !isPassedOver(row, scenario)),
+    ours: counted(ours).filter((row) => !isIgnored(row, scenario)),
   }
-  const beats = scenario.rhythms.flatMap((rhythm) => compareRhythm(rhythm, scenario, sides, { recorded, ours }))
-  const isBeat = (row: Row): boolean => scenario.rhythms.some((rhythm) => keepsRhythm(rhythm, row))
+  const periodic = scenario.periodicRows.flatMap((pattern) =>
+    comparePeriodic(pattern, scenario, sides, { recorded, ours }),
+  )
+  const isPeriodic = (row: Row): boolean => scenario.periodicRows.some((pattern) => matchesPeriod(pattern, row))
   const single = {
-    recorded: sides.recorded.filter((row) => !isBeat(row)),
-    ours: sides.ours.filter((row) => !isBeat(row)),
+    recorded: sides.recorded.filter((row) => !isPeriodic(row)),
+    ours: sides.ours.filter((row) => !isPeriodic(row)),
   }
   const pairs = pairsOf(single.recorded, single.ours)
-  const both = pairs.flatMap(({ theirs, own, same }) => (theirs && own && same ? [{ theirs, own }] : []))
-  const late = both.flatMap(({ theirs, own }) => judgeDelay(theirs, own, scenario, recorded.marks, ours.marks))
-  const disagreements = [...beats, ...pairs.flatMap(judgePair), ...late, ...judgeOrder(both, scenario)]
-  const extra = pairs.filter(({ theirs }) => !theirs).length
+  const both = pairs.flatMap(({ recorded, simulated, same }) =>
+    recorded && simulated && same ? [{ recorded, simulated }] : [],
+  )
+  const late = both.flatMap(({ recorded: recordedItem, simulated }) =>
+    checkDelay(recordedItem, simulated, scenario, recorded.marks, ours.marks),
+  )
+  const disagreements = [...periodic, ...pairs.flatMap(checkPair), ...late, ...checkOrder(both, scenario)]
+  const extra = pairs.filter(({ recorded }) => !recorded).length
   return {
     rows: sides.recorded.length + extra,
     disagreements: firstOfEach(disagreements).toSorted((a, b) => a.row.t - b.row.t),
@@ -59,88 +65,89 @@ export function compare(scenario: Scenario, recorded: Story, played: Story): Com
 }
 
 /** Removes the fields that are not simulated, unless no others would remain. */
-function withoutAbsent(row: Row, scenario: Scenario): Row {
+function withoutAbsent(row: Row, scenario: TraceScenario): Row {
   const fields = row.fields.filter((field) => !isAbsent(field, scenario))
   return fields.length === 0 ? row : { ...row, fields }
 }
 
-const isCalled = (field: string, each: Absent): boolean =>
+const matchesField = (field: string, each: NotSimulated): boolean =>
   "name" in each && field.replace(/^[+-]/, "").startsWith(each.name)
-const isAbsent = (field: string, { absent }: Scenario): boolean => absent.some((each) => isCalled(field, each))
-const isPassedOver = (row: Row, { absent }: Scenario): boolean =>
+const isAbsent = (field: string, { absent }: TraceScenario): boolean => absent.some((each) => matchesField(field, each))
+const isIgnored = (row: Row, { absent }: TraceScenario): boolean =>
   absent.some((each) => "rows" in each && each.rows(row))
 
 /** The reason why a row is not counted, if any. */
-export const absenceOf = (row: Row, { absent }: Scenario): Absent | undefined =>
-  absent.find((each) => ("rows" in each ? each.rows(row) : row.fields.some((field) => isCalled(field, each))))
+export const exclusionOf = (row: Row, { absent }: TraceScenario): NotSimulated | undefined =>
+  absent.find((each) => ("rows" in each ? each.rows(row) : row.fields.some((field) => matchesField(field, each))))
 
 /** The key that rows are grouped by. It includes the text, because Events about one object may come in any order. */
-const placeOf = ({ resource, object, text }: Row): string => `${resource} ${object} ${text}`
+const groupKeyOf = ({ resource, object, text }: Row): string => `${resource} ${object} ${text}`
 
 /** The content that must match, in the same sequence, within each group. */
 const contentOf = ({ who, verb, subresource, fields, text }: Row): string =>
   JSON.stringify([who, verb, subresource, fields, text])
 
 function pairsOf(recorded: readonly Row[], ours: readonly Row[]): readonly Pair<Row>[] {
-  const places = [...new Set([...recorded, ...ours].map(placeOf))]
-  const at = (rows: readonly Row[], place: string): readonly Row[] => rows.filter((row) => placeOf(row) === place)
-  return places.flatMap((place) => pair(at(recorded, place), at(ours, place), contentOf))
+  const groupKeys = [...new Set([...recorded, ...ours].map(groupKeyOf))]
+  const rowsIn = (rows: readonly Row[], groupKey: string): readonly Row[] =>
+    rows.filter((row) => groupKeyOf(row) === groupKey)
+  return groupKeys.flatMap((groupKey) => pair(rowsIn(recorded, groupKey), rowsIn(ours, groupKey), contentOf))
 }
 
-function judgePair({ theirs, own, same }: Pair<Row>): readonly Disagreement[] {
+function checkPair({ recorded, simulated, same }: Pair<Row>): readonly Disagreement[] {
   if (same) return []
-  if (theirs && own) return [{ row: theirs, problem: `here ${differenceOf(theirs, own)}` }]
-  const row = theirs ?? own
-  return row ? [{ row, problem: theirs ? "missing here" : "only here" }] : []
+  if (recorded && simulated) return [{ row: recorded, problem: `here ${differenceOf(recorded, simulated)}` }]
+  const row = recorded ?? simulated
+  return row ? [{ row, problem: recorded ? "missing here" : "only here" }] : []
 }
 
-function differenceOf(theirs: Row, own: Row): string {
-  const more = own.fields.filter((field) => !theirs.fields.includes(field))
-  const fewer = theirs.fields.filter((field) => !own.fields.includes(field))
+function differenceOf(recorded: Row, simulated: Row): string {
+  const more = simulated.fields.filter((field) => !recorded.fields.includes(field))
+  const fewer = recorded.fields.filter((field) => !simulated.fields.includes(field))
   const fields = [...more.map((field) => `also ${field}`), ...fewer.map((field) => `not ${field}`)].join(", ")
-  return `it is: ${lineOf(own).trim()}${fields && ` (${fields})`}`
+  return `it is: ${lineOf(simulated).trim()}${fields && ` (${fields})`}`
 }
 
-function judgeDelay(
-  theirs: Row,
-  own: Row,
-  { ranges, loadMillis }: Scenario,
-  theirMarks: readonly Mark[],
+function checkDelay(
+  recorded: Row,
+  simulated: Row,
+  { ranges, loadMillis }: TraceScenario,
+  recordedMarks: readonly Mark[],
   ourMarks: readonly Mark[],
 ): readonly Disagreement[] {
-  const range = ranges.find(({ rows }) => rows(theirs))
-  const since = theirMarks.findLastIndex((mark) => mark.t <= theirs.t && (!range || mark.text === range.since))
-  const delay = theirs.t - (theirMarks[since]?.t ?? 0)
-  const ourDelay = own.t - (ourMarks[since]?.t ?? 0)
+  const range = ranges.find(({ rows }) => rows(recorded))
+  const since = recordedMarks.findLastIndex((mark) => mark.t <= recorded.t && (!range || mark.text === range.since))
+  const delay = recorded.t - (recordedMarks[since]?.t ?? 0)
+  const ourDelay = simulated.t - (ourMarks[since]?.t ?? 0)
   const [min, max] = boundsOf(delay, range, loadMillis)
   if (ourDelay >= min && ourDelay <= max) return []
   return [
     {
-      row: theirs,
-      problem: `${ourDelay.toFixed(0)} ms after "${theirMarks[since]?.text ?? "the beginning"}", not ${min.toFixed(0)} to ${max.toFixed(0)}`,
+      row: recorded,
+      problem: `${ourDelay.toFixed(0)} ms after "${recordedMarks[since]?.text ?? "the beginning"}", not ${min.toFixed(0)} to ${max.toFixed(0)}`,
     },
   ]
 }
 
 function boundsOf(delay: number, range: Range | undefined, loadMillis = 0): readonly [min: number, max: number] {
   if (range) return [range.secondsMin * 1_000, range.secondsMax * 1_000]
-  const slack = Math.max(slackMillis, loadMillis, delay * slackPart)
+  const slack = Math.max(slackMillis, loadMillis, delay * slackFraction)
   return [delay - slack, delay + slack]
 }
 
 /** Rows that are well apart in the recording must have the same order in the simulation. */
-function judgeOrder(
-  both: readonly { readonly theirs: Row; readonly own: Row }[],
-  { loadMillis = 0 }: Scenario,
+function checkOrder(
+  both: readonly { readonly recorded: Row; readonly simulated: Row }[],
+  { loadMillis = 0 }: TraceScenario,
 ): readonly Disagreement[] {
-  return both.flatMap(({ theirs, own }) => {
+  return both.flatMap(({ recorded, simulated }) => {
     const overtaken = both.find(
       (earlier) =>
-        theirs.t - earlier.theirs.t >= Math.max(orderMillis, loadMillis) &&
-        own.t <= earlier.own.t &&
-        !areStrangers(earlier.theirs, theirs),
+        recorded.t - earlier.recorded.t >= Math.max(orderMillis, loadMillis) &&
+        simulated.t <= earlier.simulated.t &&
+        !areIndependent(earlier.recorded, recorded),
     )
-    return overtaken ? [{ row: theirs, problem: `comes before: ${lineOf(overtaken.own).trim()}` }] : []
+    return overtaken ? [{ row: recorded, problem: `comes before: ${lineOf(overtaken.simulated).trim()}` }] : []
   })
 }
 
@@ -148,9 +155,9 @@ function judgeOrder(
  * Kubelets of different nodes run independently. They cannot be distinguished once node names are removed from the
  * rows.
  */
-const areStrangers = (a: Row, b: Row): boolean => a.who === "kubelet" && b.who === "kubelet" && a.object !== b.object
+const areIndependent = (a: Row, b: Row): boolean => a.who === "kubelet" && b.who === "kubelet" && a.object !== b.object
 
-function keepsRhythm({ rows, millisMin, millisMax }: Rhythm, row: Row): boolean {
+function matchesPeriod({ rows, millisMin, millisMax }: PeriodicRows, row: Row): boolean {
   return rows(row) && row.gap !== undefined && row.gap >= millisMin && row.gap <= millisMax + slackMillis
 }
 
@@ -158,35 +165,39 @@ function keepsRhythm({ rows, millisMin, millisMax }: Rhythm, row: Row): boolean 
  * Checks periodic rows. Between two actions, each object's count may differ by one, because the phase is arbitrary. If
  * the recording has none for longer than the period, the simulation must have none either.
  */
-function compareRhythm(
-  rhythm: Rhythm,
-  { acts }: Scenario,
+function comparePeriodic(
+  pattern: PeriodicRows,
+  { actions }: TraceScenario,
   sides: { readonly recorded: readonly Row[]; readonly ours: readonly Row[] },
-  stories: { readonly recorded: Story; readonly ours: Story },
+  traces: { readonly recorded: Trace; readonly ours: Trace },
 ): readonly Disagreement[] {
-  const isCut = (mark: Mark): boolean => acts.some((act) => "input" in act && act.mark === mark.text)
+  const isCut = (mark: Mark): boolean => actions.some((action) => "input" in action && action.mark === mark.text)
   const cuts = [
     -1,
-    ...stories.recorded.marks.flatMap((mark, i) => (isCut(mark) ? [i] : [])),
-    stories.recorded.marks.length - 1,
+    ...traces.recorded.marks.flatMap((mark, i) => (isCut(mark) ? [i] : [])),
+    traces.recorded.marks.length - 1,
   ]
-  const beats = {
-    recorded: sides.recorded.filter((row) => keepsRhythm(rhythm, row)),
-    ours: sides.ours.filter((row) => keepsRhythm(rhythm, row)),
+  const periodic = {
+    recorded: sides.recorded.filter((row) => matchesPeriod(pattern, row)),
+    ours: sides.ours.filter((row) => matchesPeriod(pattern, row)),
   }
-  const places = [...new Set([...beats.recorded, ...beats.ours].map(placeOf))]
+  const groupKeys = [...new Set([...periodic.recorded, ...periodic.ours].map(groupKeyOf))]
   return cuts.slice(1).flatMap((cut, i) =>
-    places.flatMap((place) => {
-      const [theirs, own] = [within(beats.recorded, stories.recorded.marks), within(beats.ours, stories.ours.marks)]
-      const span = (stories.recorded.marks[cut]?.t ?? 0) - (stories.recorded.marks[cuts[i] ?? -1]?.t ?? 0)
-      const most = theirs.length === 0 && span > rhythm.millisMax ? 0 : theirs.length + 1
-      if (own.length >= theirs.length - 1 && own.length <= most) return []
-      const problem = `${own.length} times here, ${theirs.length} times there, before "${stories.recorded.marks[cut]?.text}"`
-      return (theirs.length > 0 ? theirs : own).map((row) => ({ row, problem }))
+    groupKeys.flatMap((groupKey) => {
+      const [recorded, simulated] = [
+        within(periodic.recorded, traces.recorded.marks),
+        within(periodic.ours, traces.ours.marks),
+      ]
+      const span = (traces.recorded.marks[cut]?.t ?? 0) - (traces.recorded.marks[cuts[i] ?? -1]?.t ?? 0)
+      const most = recorded.length === 0 && span > pattern.millisMax ? 0 : recorded.length + 1
+      if (simulated.length >= recorded.length - 1 && simulated.length <= most) return []
+      const problem = `${simulated.length} times here, ${recorded.length} times there, before "${traces.recorded.marks[cut]?.text}"`
+      return (recorded.length > 0 ? recorded : simulated).map((row) => ({ row, problem }))
 
       function within(rows: readonly Row[], marks: readonly Mark[]): readonly Row[] {
         return rows.filter(
-          (row) => placeOf(row) === place && row.t > (marks[cuts[i] ?? -1]?.t ?? -1) && row.t <= (marks[cut]?.t ?? 0),
+          (row) =>
+            groupKeyOf(row) === groupKey && row.t > (marks[cuts[i] ?? -1]?.t ?? -1) && row.t <= (marks[cut]?.t ?? 0),
         )
       }
     }),

@@ -6,10 +6,10 @@ import { assert } from "../../base/assert.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import type { HttpRequest } from "../../net/http.ts"
 import type { Names } from "./names.ts"
-import type { Told } from "./row.ts"
+import type { ObservedWrite } from "./row.ts"
 
 /** A recorded kubectl write, to be replayed in the simulation. Generated names are masked. */
-export interface Deed {
+export interface ReplayedWrite {
   /** Milliseconds since the beginning. */
   readonly t: number
   readonly method: HttpRequest["method"]
@@ -40,7 +40,7 @@ const methods: Readonly<Record<string, HttpRequest["method"]>> = {
 }
 
 /** Reconstructs the request behind a recorded write, from the applied manifest or else from the change that it made. */
-export function deedOf(
+export function replayedWriteOf(
   {
     t,
     verb,
@@ -58,10 +58,10 @@ export function deedOf(
     readonly rv?: number | readonly number[]
     readonly body?: JsonObject
   },
-  { after }: Told,
+  { after }: ObservedWrite,
   patches: ReadonlyMap<number, JsonObject>,
   names: Names,
-): Deed {
+): ReplayedWrite {
   const [resource = "", subresource = ""] = full.split("/")
   const [namespace = "", name = ""] = object.includes("/") ? object.split("/") : ["", object]
   const method = methods[verb] ?? "POST"
@@ -99,7 +99,7 @@ function manifestOf(object: JsonObject): JsonObject {
     const given = manifest["metadata"] as JsonObject
     return {
       ...manifest,
-      ...addressed(manifest, object),
+      ...withRecordedAddress(manifest, object),
       metadata: { ...given, annotations: { ...(given["annotations"] as JsonObject), [lastApplied]: applied } },
     }
   }
@@ -116,7 +116,7 @@ function manifestOf(object: JsonObject): JsonObject {
 }
 
 /** A Service's address is allocated at random, so request the recorded one. */
-function addressed({ kind, spec }: JsonObject, object: JsonObject): JsonObject {
+function withRecordedAddress({ kind, spec }: JsonObject, object: JsonObject): JsonObject {
   const { clusterIP, clusterIPs, ipFamilies } = (object["spec"] ?? {}) as JsonObject
   return kind === "Service" && clusterIP !== undefined && clusterIPs !== undefined && ipFamilies !== undefined
     ? { spec: { ...(spec as JsonObject), clusterIP, clusterIPs, ipFamilies } }
@@ -129,14 +129,14 @@ function withoutStatus({ status: _status, metadata, ...rest }: JsonObject): Json
 }
 
 /** The request body, with the simulation's generated names. */
-export const bodyOf = ({ body }: Deed, names: Names): Json | undefined =>
+export const bodyOf = ({ body }: ReplayedWrite, names: Names): Json | undefined =>
   body && renamed(body, (text) => names.nameOf(text))
 
 const renamed = (body: Json, rename: (text: string) => string): Json => JSON.parse(rename(JSON.stringify(body))) as Json
 
 /** The request path, with the simulation's generated names. */
 export function pathOf(
-  { resource, subresource, namespace, name, query }: Deed,
+  { resource, subresource, namespace, name, query }: ReplayedWrite,
   names: Names,
   defined: readonly Served[],
 ): string {
@@ -153,13 +153,13 @@ export function pathOf(
 type Served = Pick<Kind, "group" | "version" | "plural" | "namespaced">
 
 /** The resources that the CustomResourceDefinitions among the writes define. */
-export function definedBy(deeds: readonly Deed[]): readonly Served[] {
-  const made = deeds.flatMap(({ resource, method, body }) =>
+export function definedBy(replayedWrites: readonly ReplayedWrite[]): readonly Served[] {
+  const specs = replayedWrites.flatMap(({ resource, method, body }) =>
     resource === "customresourcedefinitions" && method === "POST" && isObject(body)
       ? [body["spec"] as unknown as Defined["spec"]]
       : [],
   )
-  return made.map(({ group, scope, names, versions }) => ({
+  return specs.map(({ group, scope, names, versions }) => ({
     group,
     version: versions[0]?.name ?? "",
     plural: names.plural,

@@ -33,15 +33,15 @@ function compare(path: string, before: Json | undefined, after: Json | undefined
   if (equalJson(before ?? null, after ?? null) || volatile.includes(path)) return
   if (isAbsent(before) || isAbsent(after)) {
     // An added or removed list is reported element by element.
-    const there = (isAbsent(before) ? after : before) as Json
-    const paths = Array.isArray(there)
-      ? Object.keys(partsOf(there) ?? { "": null }).map((key) => joined(path, key))
+    const present = (isAbsent(before) ? after : before) as Json
+    const paths = Array.isArray(present)
+      ? Object.keys(partsOf(present) ?? { "": null }).map((key) => joined(path, key))
       : [path]
     return void fields.push(...paths.map((each) => (isAbsent(before) ? "+" : "-") + each))
   }
   if (isWholeSecond(before) && isWholeSecond(after)) return
   if (isCondition(path, before) && isCondition(path, after)) {
-    if (!equalJson(said(before), said(after))) fields.push(conditionText(path, after))
+    if (!equalJson(conditionValue(before), conditionValue(after))) fields.push(conditionText(path, after))
     return
   }
   const a = partsOf(before)
@@ -85,6 +85,10 @@ function nameOf({ type, key, effect, name, ip, targetRef }: JsonObject): string 
 
 const isCondition = (path: string, value: Json): value is JsonObject =>
   /\.conditions\[[^\]]*\]$/.test(path) && isObject(value)
-const said = ({ status, reason, message }: JsonObject): Json => [status ?? null, reason ?? null, message ?? null]
+const conditionValue = ({ status, reason, message }: JsonObject): Json => [
+  status ?? null,
+  reason ?? null,
+  message ?? null,
+]
 const conditionText = (path: string, { status, reason }: JsonObject): string =>
   `${path}=${asText(status)}(${asText(reason)})`

@@ -19,20 +19,26 @@ const keyOf = (path: string): string => `recorder/${path}`
  * each node's disk: the kubelet receives the flag inputs, and containers `cat` the files in `/tmp`.
  */
 export function withFlags(programs: Readonly<Record<string, Program>>): Readonly<Record<string, Program>> {
-  const containers = ["web-server", "shell"].map((name) => [name, changed(programs[name] as Program, asked)] as const)
-  return { ...programs, ...Object.fromEntries(containers), kubelet: changed(programs["kubelet"] as Program, kept) }
+  const containers = ["web-server", "shell"].map(
+    (name) => [name, intercepted(programs[name] as Program, readFlag)] as const,
+  )
+  return {
+    ...programs,
+    ...Object.fromEntries(containers),
+    kubelet: intercepted(programs["kubelet"] as Program, storeFlag),
+  }
 }
 
 /** Wraps a program so that `intercept` can replace or drop its messages. */
-const changed = (program: Program, hear: (body: Body, context: Context) => Body | undefined): Program => ({
+const intercepted = (program: Program, intercept: (body: Body, context: Context) => Body | undefined): Program => ({
   ...program,
   handle(state, body, context) {
-    const heard = hear(body, context)
-    if (heard) program.handle(state, heard, context)
+    const forwarded = intercept(body, context)
+    if (forwarded) program.handle(state, forwarded, context)
   },
 })
 
-function kept(body: Body, { disk }: Context): Body | undefined {
+function storeFlag(body: Body, { disk }: Context): Body | undefined {
   if (body.type !== "recorder/flag") return body
   const { path, there } = body as Flag
   if (there) disk.write(keyOf(path), "")
@@ -41,8 +47,8 @@ function kept(body: Body, { disk }: Context): Body | undefined {
 }
 
 /** Makes `cat` succeed if the flag file exists. */
-function asked(body: Body, { disk }: Context): Body | undefined {
+function readFlag(body: Body, { disk }: Context): Body | undefined {
   const { argv } = body as Exec
-  const isThere = body.type === "container/exec" && argv[0] === "cat" && disk.read(keyOf(argv[1] ?? "")) !== undefined
-  return isThere ? ({ ...body, argv: ["true"] } as Body) : body
+  const exists = body.type === "container/exec" && argv[0] === "cat" && disk.read(keyOf(argv[1] ?? "")) !== undefined
+  return exists ? ({ ...body, argv: ["true"] } as Body) : body
 }

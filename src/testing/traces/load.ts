@@ -1,4 +1,4 @@
-import type { Mark, Row, Story } from "./row.ts"
+import type { Mark, Row, Trace } from "./row.ts"
 
 /**
  * Removes the effects of machine load from a trace: how many writes a controller's rapid updates of one object take,
@@ -8,25 +8,25 @@ import type { Mark, Row, Story } from "./row.ts"
  */
 export function netEffects(rows: readonly Row[], loadMillis: number): readonly Row[] {
   const open = new Map<string, Row>()
-  const kept: Row[] = []
+  const result: Row[] = []
   for (const row of rows) {
-    const isAccount = isAccountOf(row)
-    const place = `${row.who} ${row.resource} ${row.verb === "deletecollection" ? row.object.replace(/\/.*/, "") : row.object}`
-    const before = isAccount ? open.get(place) : undefined
+    const isMergeable = isMergeableWrite(row)
+    const key = `${row.who} ${row.resource} ${row.verb === "deletecollection" ? row.object.replace(/\/.*/, "") : row.object}`
+    const before = isMergeable ? open.get(key) : undefined
     if (before && row.t - before.t < 2 * loadMillis) {
-      kept.splice(kept.indexOf(before), 1)
+      result.splice(result.indexOf(before), 1)
       const merged = { ...row, fields: netFields(before.fields, row.fields) }
-      kept.push(merged)
-      open.set(place, merged)
+      result.push(merged)
+      open.set(key, merged)
     } else {
-      kept.push(row)
-      if (isAccount) open.set(place, row)
+      result.push(row)
+      if (isMergeable) open.set(key, row)
     }
   }
-  return kept
+  return result
 }
 
-function isAccountOf({ who, verb, resource, subresource, fields }: Row): boolean {
+function isMergeableWrite({ who, verb, resource, subresource, fields }: Row): boolean {
   const isUpdate = verb === "update" && (subresource === "status" || resource.startsWith("endpoint"))
   return (
     who.startsWith("kcm:") &&
@@ -41,9 +41,9 @@ function netFields(first: readonly string[], second: readonly string[]): readonl
   for (const field of second) {
     const path = pathOf(field)
     const before = fields.get(path)
-    const [came, goes] = [before?.startsWith("+") === true, field.startsWith("-")]
-    if (came && goes) fields.delete(path)
-    else if (came) fields.set(path, `+${field.replace(/^[+-]/, "")}`)
+    const [wasAdded, isRemoved] = [before?.startsWith("+") === true, field.startsWith("-")]
+    if (wasAdded && isRemoved) fields.delete(path)
+    else if (wasAdded) fields.set(path, `+${field.replace(/^[+-]/, "")}`)
     else fields.set(path, before?.startsWith("-") && field.startsWith("+") ? path : field)
   }
   // The subfields of an added field are not listed.
@@ -62,15 +62,15 @@ const generated = /[\w.-]*(?:hash#\d+)?[\w.-]*-#\d+/g
  * Each takes the number of the recorded Pod that was created between the same marks, in order, and from its deletion
  * on, that of the one that was deleted.
  */
-export function alignSiblings(recorded: Story, ours: Story): Story {
-  const [births, ends] = [
-    namesBetween(turnsIn(recorded, "create"), turnsIn(ours, "create")),
-    namesBetween(turnsIn(recorded, "delete"), turnsIn(ours, "delete")),
+export function alignSiblings(recorded: Trace, ours: Trace): Trace {
+  const [createdNames, deletedNames] = [
+    namesBetween(podEventsIn(recorded, "create"), podEventsIn(ours, "create")),
+    namesBetween(podEventsIn(recorded, "delete"), podEventsIn(ours, "delete")),
   ]
-  const endOf = new Map(turnsIn(ours, "delete").map(({ name, t }) => [name, t]))
+  const endOf = new Map(podEventsIn(ours, "delete").map(({ name, t }) => [name, t]))
   const renamed = (text: string, t: number): string =>
     text.replaceAll(generated, (name) =>
-      t >= (endOf.get(name) ?? Infinity) ? (ends.get(name) ?? name) : (births.get(name) ?? name),
+      t >= (endOf.get(name) ?? Infinity) ? (deletedNames.get(name) ?? name) : (createdNames.get(name) ?? name),
     )
   return {
     marks: ours.marks,
@@ -87,7 +87,7 @@ export function alignSiblings(recorded: Story, ours: Story): Story {
  * When a Pod was created or removed. It counts as removed once it is deleted, or marked as disrupted or not ready by
  * anything but its kubelet.
  */
-interface Turn {
+interface PodEvent {
   readonly name: string
   readonly t: number
   /** The number of actions before it. */
@@ -95,39 +95,40 @@ interface Turn {
 }
 
 /** Read-only commands do not count as actions. */
-const isDone = ({ text }: Mark): boolean => !/^\$ kubectl (-n \S+ )?(get|describe|rollout (status|history)) /.test(text)
+const isAction = ({ text }: Mark): boolean =>
+  !/^\$ kubectl (-n \S+ )?(get|describe|rollout (status|history)) /.test(text)
 
 /** Whether the Pod was marked by the scheduler for preemption, or because its node became unreachable. */
 const isMarked = ({ who, subresource, fields }: Row): boolean =>
   (who === "scheduler" && fields.some((field) => field.startsWith("+status.conditions[DisruptionTarget]"))) ||
   (who === "kcm:node-controller" && subresource === "status")
 
-function turnsIn({ rows, marks }: Story, verb: "create" | "delete"): readonly Turn[] {
-  const turns = new Map<string, Turn>()
+function podEventsIn({ rows, marks }: Trace, verb: "create" | "delete"): readonly PodEvent[] {
+  const events = new Map<string, PodEvent>()
   for (const row of rows) {
     const name = row.object.slice(row.object.indexOf("/") + 1)
     const isVerb =
       (row.subresource === "" && row.verb === verb && !row.who.startsWith("kubelet")) ||
       (verb === "delete" && isMarked(row))
-    const isTurn = row.resource === "pods" && isVerb && /#\d+$/.test(name)
-    if (isTurn && !turns.has(name))
-      turns.set(name, { name, t: row.t, mark: marks.filter((mark) => isDone(mark) && mark.t <= row.t).length })
+    const isPodEvent = row.resource === "pods" && isVerb && /#\d+$/.test(name)
+    if (isPodEvent && !events.has(name))
+      events.set(name, { name, t: row.t, mark: marks.filter((mark) => isAction(mark) && mark.t <= row.t).length })
   }
-  return [...turns.values()]
+  return [...events.values()]
 }
 
 /**
  * Maps simulated names to recorded ones: first those of the same owner between the same marks, then the rest of that
  * owner.
  */
-function namesBetween(theirs: readonly Turn[], own: readonly Turn[]): ReadonlyMap<string, string> {
+function namesBetween(recorded: readonly PodEvent[], simulated: readonly PodEvent[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>()
-  const free = [...theirs]
+  const free = [...recorded]
   for (const isSame of [true, false])
-    for (const { name, mark } of own) {
+    for (const { name, mark } of simulated) {
       const found = names.has(name)
         ? undefined
-        : free.find((each) => familyOf(each.name) === familyOf(name) && (!isSame || each.mark === mark))
+        : free.find((each) => prefixOf(each.name) === prefixOf(name) && (!isSame || each.mark === mark))
       if (!found) continue
       free.splice(free.indexOf(found), 1)
       names.set(name, found.name)
@@ -135,4 +136,4 @@ function namesBetween(theirs: readonly Turn[], own: readonly Turn[]): ReadonlyMa
   return names
 }
 
-const familyOf = (name: string): string => name.replace(/#\d+$/, "")
+const prefixOf = (name: string): string => name.replace(/#\d+$/, "")

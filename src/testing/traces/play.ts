@@ -11,31 +11,35 @@ import type { HostInput } from "../../sim/inputs.ts"
 import { actorId, type HostId } from "../../sim/types.ts"
 import { World } from "../../sim/world.ts"
 import { requestOf, scriptedClient } from "../apiserver.ts"
-import { bodyOf, definedBy, pathOf, type Deed } from "./deeds.ts"
+import { bodyOf, definedBy, pathOf, type ReplayedWrite } from "./deeds.ts"
 import { withFlags, type Flag } from "./flags.ts"
 import { Names } from "./names.ts"
-import { rowsOf, type Mark, type Story, type Told } from "./row.ts"
-import type { Act, Scenario, Stage } from "./scenario.ts"
+import { rowsOf, type Mark, type Trace, type ObservedWrite } from "./row.ts"
+import type { MarkAction, TraceScenario, ClusterSetup } from "./scenario.ts"
 
 /** The polling intervals while the world runs. The short one applies while a mark waits for a row. */
-const look = seconds(1)
-const closeLook = millis(20)
+const pollInterval = seconds(1)
+const shortPollInterval = millis(20)
 /** How long a mark waits for its row. */
-const patience = seconds(120)
+const rowTimeout = seconds(120)
 
 const verbs = ["create", "update", "patch", "delete", "deletecollection"]
 
 /** Runs a scenario in a simulated cluster, at the pace of `marks`, and returns the trace of its writes. */
-export function play(
-  { startsAt, acts, burdens, stage }: Scenario,
+export function simulate(
+  { startsAt, actions, stalls, setup: clusterSetup }: TraceScenario,
   marks: readonly Mark[],
-  deeds: readonly Deed[] = [],
-): Story {
+  replayedWrites: readonly ReplayedWrite[] = [],
+): Trace {
   const { setup } = openCluster(
-    { ...defaultTopology, controlPlane: "processes", ...(stage ? { delays: stage.delays, nodes: stage.nodes } : {}) },
+    {
+      ...defaultTopology,
+      controlPlane: "processes",
+      ...(clusterSetup ? { delays: clusterSetup.delays, nodes: clusterSetup.nodes } : {}),
+    },
     { epochMicros: 1_767_268_800_000_000, shards: 1 },
   )
-  const somebody = {
+  const clientHost = {
     name: "somebody",
     facts: { role: "users", zone: "zone-a", address: "10.0.8.40" },
     units: [{ name: "client", program: "client", config: {}, restartMicros: seconds(1) }],
@@ -45,60 +49,62 @@ export function play(
   }
   const world = new World({
     ...setup,
-    hosts: [...setup.hosts, somebody],
+    hosts: [...setup.hosts, clientHost],
     programs: { ...withFlags(setup.programs), client: scriptedClient },
   })
-  let asked = 0
-  if (stage) prepare(stage)
-  const tape = new Tape(world, startsAt)
-  const played: Mark[] = []
+  let requestCount = 0
+  if (clusterSetup) prepare(clusterSetup)
+  const recorder = new WriteRecorder(world, startsAt)
+  const reached: Mark[] = []
   let before: Mark = { t: 0, text: "" }
   const end = marks.at(-1)?.t ?? 0
-  const defined = definedBy(deeds)
-  const timeline = [...marks, ...deeds.filter(({ t }) => stage && t <= end)].toSorted((a, b) => a.t - b.t)
+  const defined = definedBy(replayedWrites)
+  const timeline = [...marks, ...replayedWrites.filter(({ t }) => clusterSetup && t <= end)].toSorted(
+    (a, b) => a.t - b.t,
+  )
   for (const mark of timeline) {
-    const last = played.at(-1)?.t ?? 0
+    const last = reached.at(-1)?.t ?? 0
     if (!("text" in mark)) {
       const t = last + mark.t - before.t
-      tape.runTo(t)
+      recorder.runTo(t)
       const names = new Names()
-      rowsOf(tape.told, names)
-      ask(mark.method, pathOf(mark, names, defined), bodyOf(mark, names), mark.type, tape.momentOf(t + 1))
+      rowsOf(recorder.writes, names)
+      sendRequest(mark.method, pathOf(mark, names, defined), bodyOf(mark, names), mark.type, recorder.timeOf(t + 1))
       continue
     }
-    const act = acts.find((each) => each.mark === mark.text)
-    const t = act && "row" in act ? tape.awaitRow(act, last) : last + mark.t - before.t
-    if (act && "input" in act) {
-      tape.runTo(t - 1)
-      if (act.loses !== undefined) lose(act, t)
-      give(act.host, act.input, t)
-    } else tape.runTo(t)
-    if (act && "flag" in act) raise(world, setup.hosts, act, tape.momentOf(t + 1))
-    for (const { host, process, fromMillis, toMillis } of burdens.filter(
-      ({ mark: text, nth }) => text === mark.text && (nth ?? ordinal(played, text)) === ordinal(played, text),
+    const action = actions.find((each) => each.mark === mark.text)
+    const t = action && "row" in action ? recorder.awaitRow(action, last) : last + mark.t - before.t
+    if (action && "input" in action) {
+      recorder.runTo(t - 1)
+      if (action.loses !== undefined) wipeHost(action, t)
+      sendToHost(action.host, action.input, t)
+    } else recorder.runTo(t)
+    if (action && "flag" in action) setFlag(world, setup.hosts, action, recorder.timeOf(t + 1))
+    for (const { host, process, fromMillis, toMillis } of stalls.filter(
+      ({ mark: text, nth }) => text === mark.text && (nth ?? ordinal(reached, text)) === ordinal(reached, text),
     )) {
-      give(host, { type: "process/hang", process }, t + fromMillis)
-      give(host, { type: "process/resume", process }, t + toMillis)
+      sendToHost(host, { type: "process/hang", process }, t + fromMillis)
+      sendToHost(host, { type: "process/resume", process }, t + toMillis)
     }
-    played.push({ t, text: mark.text })
+    reached.push({ t, text: mark.text })
     before = mark
   }
   // Let the requests that were sent before the end complete.
-  tape.runTo((played.at(-1)?.t ?? 0) + 1_000)
-  return { marks: played, rows: rowsOf(tape.told, new Names()) }
+  recorder.runTo((reached.at(-1)?.t ?? 0) + 1_000)
+  return { marks: reached, rows: rowsOf(recorder.writes, new Names()) }
 
-  function ask(
-    method: Deed["method"],
+  function sendRequest(
+    method: ReplayedWrite["method"],
     path: string,
     body: Json | undefined,
     type: string | undefined,
     at: Micros,
   ): void {
-    world.input(actorId((setup.hosts.length + 1) as HostId, 1), requestOf(++asked, method, path, body, type), at)
+    world.input(actorId((setup.hosts.length + 1) as HostId, 1), requestOf(++requestCount, method, path, body, type), at)
   }
 
   /** Creates the namespace and the unrelated Pods, and pre-pulls the images that the recorded nodes had. */
-  function prepare({ namespace, present, late, others }: Stage): void {
+  function prepare({ namespace, present, late, others }: ClusterSetup): void {
     const nodes = setup.hosts
       .filter(({ facts, name }) => facts.role === "worker" && !late.includes(name))
       .map(({ name }) => name)
@@ -114,7 +120,7 @@ export function play(
         .flatMap(([image = "", only = node]) => (only === node ? [image] : []))
       if (images.length === 0) continue
       const containers = images.map((image, i) => ({ name: `image-${i}`, image, command: ["sleep", "1"] }))
-      ask(
+      sendRequest(
         "POST",
         "/api/v1/namespaces/default/pods",
         {
@@ -126,7 +132,7 @@ export function play(
         undefined,
         (startsAt - seconds(35)) as Micros,
       )
-      ask(
+      sendRequest(
         "DELETE",
         `/api/v1/namespaces/default/pods/pull-${node}`,
         { gracePeriodSeconds: 0 },
@@ -136,7 +142,7 @@ export function play(
     }
     for (const [i, { node, cpu }] of others.entries()) {
       const containers = [{ name: "other", image: "registry.k8s.io/pause:3.10.1", resources: { requests: { cpu } } }]
-      ask(
+      sendRequest(
         "POST",
         "/api/v1/namespaces/default/pods",
         { apiVersion: "v1", kind: "Pod", metadata: { name: `other-${i}` }, spec: { nodeName: node, containers } },
@@ -145,7 +151,7 @@ export function play(
       )
     }
     if (namespace !== "")
-      ask(
+      sendRequest(
         "POST",
         "/api/v1/namespaces",
         { apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } },
@@ -155,30 +161,30 @@ export function play(
   }
 
   /** Deletes a host's files under a key prefix, and kills its child processes. */
-  function lose({ host: name, loses: below = "" }: Extract<Act, { input: HostInput }>, t: number): void {
+  function wipeHost({ host: name, loses: below = "" }: Extract<MarkAction, { input: HostInput }>, t: number): void {
     const host = world.kernels[0]?.hosts[setup.hosts.findIndex((each) => each.name === name)]
     for (const files of [host?.disk.view, host?.disk.durable, ...(host?.disk.syncing.values() ?? [])])
       for (const key of files?.keys(below, prefixEnd(below)) ?? []) files?.delete(key)
     for (const actor of host?.actors ?? [])
       if (actor?.parent !== undefined && actor.condition !== "ended")
-        give(name, { type: "process/kill", process: actor.name }, t)
+        sendToHost(name, { type: "process/kill", process: actor.name }, t)
   }
 
-  function give(name: string, input: HostInput, t: number): void {
+  function sendToHost(name: string, input: HostInput, t: number): void {
     const host = (setup.hosts.findIndex((each) => each.name === name) + 1) as HostId
-    world.input(actorId(host, 0), input, Math.max(tape.momentOf(t), world.now + 1) as Micros)
+    world.input(actorId(host, 0), input, Math.max(recorder.timeOf(t), world.now + 1) as Micros)
   }
 }
 
 /** The occurrence number of the next mark with this text. */
-const ordinal = (played: readonly Mark[], text: string): number =>
-  played.filter((each) => each.text === text).length + 1
+const ordinal = (reached: readonly Mark[], text: string): number =>
+  reached.filter((each) => each.text === text).length + 1
 
 /** Creates or removes a flag file on every node. */
-function raise(
+function setFlag(
   world: World,
   hosts: readonly { readonly facts: JsonObject }[],
-  { flag: path, there }: Extract<Act, { flag: string }>,
+  { flag: path, there }: Extract<MarkAction, { flag: string }>,
   at: Micros,
 ): void {
   const flag: Flag = { type: "recorder/flag", path, there }
@@ -187,10 +193,10 @@ function raise(
 }
 
 /** Records a world's API writes, from outside the simulation. */
-class Tape {
+class WriteRecorder {
   readonly #world: World
   readonly #zero: Micros
-  readonly #told: Told[] = []
+  readonly #writes: ObservedWrite[] = []
   #changes = new Map<number, ObjectChange>()
   #revision = 0
   #entries = 0
@@ -198,52 +204,52 @@ class Tape {
   constructor(world: World, zero: Micros) {
     this.#world = world
     this.#zero = zero
-    this.#runTo(zero, look)
+    this.#runTo(zero, pollInterval)
   }
 
-  get told(): readonly Told[] {
-    return this.#told.filter(({ t }) => t >= 0)
+  get writes(): readonly ObservedWrite[] {
+    return this.#writes.filter(({ t }) => t >= 0)
   }
 
   /** Converts milliseconds since the scenario's start to simulated time. */
-  momentOf(t: number): Micros {
+  timeOf(t: number): Micros {
     return (this.#zero + Math.round(t * 1_000)) as Micros
   }
 
   runTo(t: number): void {
-    this.#runTo(this.momentOf(t), look)
+    this.#runTo(this.timeOf(t), pollInterval)
   }
 
   /** Runs until a row after `after` matches the action. Returns its time. */
-  awaitRow(act: Extract<Act, { row: unknown }>, after: number): number {
-    const end = this.momentOf(after) + patience
+  awaitRow(action: Extract<MarkAction, { row: unknown }>, after: number): number {
+    const end = this.timeOf(after) + rowTimeout
     for (let seen = 0; ;) {
-      const row = rowsOf(this.#told.slice(seen), new Names()).find((each) => each.t > after && act.row(each))
+      const row = rowsOf(this.#writes.slice(seen), new Names()).find((each) => each.t > after && action.row(each))
       if (row) return row.t
-      seen = this.#told.length
+      seen = this.#writes.length
       assert(
         this.#world.now < end,
-        `within ${patience / 1e6} s after ${(after / 1000).toFixed(1)} s nothing came that means: ${act.mark}`,
+        `within ${rowTimeout / 1e6} s after ${(after / 1000).toFixed(1)} s nothing came that means: ${action.mark}`,
       )
-      this.#runTo((this.#world.now + closeLook) as Micros, closeLook)
+      this.#runTo((this.#world.now + shortPollInterval) as Micros, shortPollInterval)
     }
   }
 
   #runTo(until: Micros, period: Micros): void {
     while (this.#world.now < until) {
       this.#world.run(Math.min(until, this.#world.now + period) as Micros)
-      this.#take()
+      this.#collect()
     }
   }
 
-  #take(): void {
+  #collect(): void {
     const [kernel] = this.#world.kernels
     assert(kernel, "a world has a kernel")
     const { revision, changes } = changesAfter(kernel, this.#revision)
     this.#revision = revision
     for (const change of changes) this.#changes.set(change.revision, change)
     for (const entry of this.#newEntries(kernel))
-      if (verbs.includes(entry.verb)) this.#told.push(...this.#countsOf(entry), this.#toldOf(entry))
+      if (verbs.includes(entry.verb)) this.#writes.push(...this.#quotaWritesOf(entry), this.#writeOf(entry))
   }
 
   #newEntries(kernel: Kernel): readonly AuditEntry[] {
@@ -267,8 +273,8 @@ class Tape {
    * Here quota usage is updated as part of the request. A real server sends itself a separate request, so add a row for
    * that.
    */
-  #countsOf({ answeredAt, resource, revisions }: AuditEntry): readonly Told[] {
-    return revisions.flatMap((revision): readonly Told[] => {
+  #quotaWritesOf({ answeredAt, resource, revisions }: AuditEntry): readonly ObservedWrite[] {
+    return revisions.flatMap((revision): readonly ObservedWrite[] => {
       const change = this.#changes.get(revision)
       if (resource === "resourcequotas" || !change?.key.startsWith("resourcequotas/")) return []
       this.#changes.delete(revision)
@@ -290,22 +296,32 @@ class Tape {
     })
   }
 
-  #toldOf({ answeredAt, user, verb, resource, subresource, namespace, name, code, revisions: all }: AuditEntry): Told {
+  #writeOf({
+    answeredAt,
+    user,
+    verb,
+    resource,
+    subresource,
+    namespace,
+    name,
+    code,
+    revisions: all,
+  }: AuditEntry): ObservedWrite {
     const revisions = all.filter((revision) => this.#changes.has(revision))
     const [first, last] = [revisions[0], revisions.at(-1)].map((revision) =>
       revision === undefined ? undefined : this.#changes.get(revision),
     )
     const object = (last?.object ?? first?.before) as JsonObject | undefined
     const metadata = object?.["metadata"] as { readonly name?: string } | undefined
-    const called = [namespace, name || metadata?.name].filter(Boolean).join("/")
+    const objectName = [namespace, name || metadata?.name].filter(Boolean).join("/")
     for (const revision of revisions) this.#changes.delete(revision)
     return {
       t: (answeredAt - this.#zero) / 1_000,
-      who: whoIs(user),
+      who: clientNameOf(user),
       verb,
       resource,
       subresource,
-      object: called,
+      object: objectName,
       code,
       revision: revisions[0],
       before: first?.before,
@@ -314,12 +330,12 @@ class Tape {
   }
 }
 
-const people: Readonly<Record<string, string>> = {
+const clientNames: Readonly<Record<string, string>> = {
   "system:apiserver": "apiserver",
   "system:kube-scheduler": "scheduler",
   "system:kube-controller-manager": "kcm",
   "kubernetes-admin": "kubectl",
 }
 
-const whoIs = (user: string): string =>
-  people[user] ?? user.replace("system:serviceaccount:kube-system:", "kcm:").replace("system:node:", "kubelet:")
+const clientNameOf = (user: string): string =>
+  clientNames[user] ?? user.replace("system:serviceaccount:kube-system:", "kcm:").replace("system:node:", "kubelet:")

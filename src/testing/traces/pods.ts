@@ -1,20 +1,20 @@
 import { seconds } from "../../base/time.ts"
-import type { Absent, Act, Burden, Excuse, Range, Scenario, Stage } from "./scenario.ts"
-import { heldUp, own, workload } from "./workloads.ts"
+import type { NotSimulated, MarkAction, Stall, KnownDeviation, Range, TraceScenario, ClusterSetup } from "./scenario.ts"
+import { delayedKubelet, kubectlMark, workload } from "./workloads.ts"
 
 /**
  * The recorded cluster also ran other Pods. These fill node-2, so that the scenario's Pods go to the other nodes as
  * recorded.
  */
-const crowded: Stage["others"] = [{ node: "node-2", cpu: "2" }]
+const crowded: ClusterSetup["others"] = [{ node: "node-2", cpu: "2" }]
 /** Fills every node, so that the scenario's Pods must preempt as recorded. */
-const full: Stage["others"] = ["node-1", "node-2", "node-3"].map((node) => ({ node, cpu: "2" }))
+const full: ClusterSetup["others"] = ["node-1", "node-2", "node-3"].map((node) => ({ node, cpu: "2" }))
 
 /**
  * The recorded machine's runtime and control groups were fake, so the resource requests that they report are not
  * compared.
  */
-const pretended = (...pods: readonly string[]): readonly Absent[] => [
+const fakeRuntimeFields = (...pods: readonly string[]): readonly NotSimulated[] => [
   ...pods.map((pod) => ({
     name: `status.containerStatuses[${pod}].resources.requests.memory`,
     why: "the recorded runtime was pretended, and told of a request of memory of 0 for each container that asks for CPU",
@@ -34,9 +34,9 @@ const startOf = (count: number): string => `the container starts for time number
 function restarts(
   pod: string,
   starts: readonly (readonly [count: number, at: number, seconds: number])[],
-): { readonly acts: readonly Act[]; readonly ranges: readonly Range[] } {
+): { readonly actions: readonly MarkAction[]; readonly ranges: readonly Range[] } {
   return {
-    acts: starts.map(([count]) => ({
+    actions: starts.map(([count]) => ({
       mark: startOf(count),
       row: ({ object, text }) =>
         object.startsWith(`Pod/${pod}`) && text === `Normal x${count} [kubelet] Container created`,
@@ -50,11 +50,11 @@ function restarts(
   }
 }
 
-const tokens: Absent = {
+const tokens: NotSimulated = {
   rows: ({ subresource }) => subresource === "token",
   why: "a request for a token does not name its Pod, which may be one that is not simulated",
 }
-const unknown: readonly Absent[] = [
+const notSimulated: readonly NotSimulated[] = [
   {
     rows: ({ text }) => text.startsWith("Normal x2 [persistentvolume-controller]"),
     why: "the recorded volume binder repeated its event for an unchanged claim, and the simulated one does not",
@@ -67,7 +67,7 @@ const unknown: readonly Absent[] = [
 ]
 
 const spread = "case spread: node-1 and node-2 cordoned"
-const late: readonly Burden[] = [
+const spreadStalls: readonly Stall[] = [
   {
     mark: spread,
     host: "control-plane",
@@ -90,33 +90,33 @@ const late: readonly Burden[] = [
  * In the recording, a binding took longer than reporting an unschedulable Pod. The third Pod was tried before the
  * binding and requeued by it, so it had one more attempt than here.
  */
-const slowBinding: Excuse = {
+const slowBinding: KnownDeviation = {
   rows: ({ object, t }) =>
     object.startsWith("Pod/spread-2 FailedScheduling") || (t > 23_940 && t < 23_960 && /spread-[01]$/.test(object)),
   why: "the recorded binding of one Pod came after the attempt for the third, which it woke: one more event that says the same, and what counts from it",
 }
 
 /** One of these Pods is deleted 20 ms after it was bound. */
-const boundLate: Excuse = {
+const boundLate: KnownDeviation = {
   rows: ({ who, object, subresource }) =>
     who === "kubelet" && subresource === "status" && object.endsWith("/existing-2"),
   why: "whether its kubelet tells of a Pod before it is deleted is chance",
 }
 
 /** The real server sends itself a request to count an eviction. Ours counts it while it serves the eviction. */
-const countsItself: Excuse = {
+const evictionCount: KnownDeviation = {
   rows: ({ who, subresource, t }) => t > 25_000 && (who === "apiserver" || subresource === "eviction"),
   why: "the budget's count is written by the eviction's own request",
 }
 
 /** It depends on timing which of three preempting Pods is tried while its victim still exists. */
-const victimsApart: Excuse = {
+const victimsApart: KnownDeviation = {
   rows: ({ who, object, t }) => who === "scheduler" && /low-hash#1-#3/.test(object) && t > 850 && t < 890,
   why: "there the victims on three nodes went 20 ms apart, and one Pod was tried in between",
 }
 
 /** The back-off is reported again if the kubelet syncs before it is over. */
-const toldBefore: Range = {
+const repeatedBackOff: Range = {
   rows: ({ who, t }) => who.startsWith("kubelet") && Math.abs(t - 172_880) < 20,
   since: startOf(5),
   secondsMin: 1,
@@ -126,11 +126,11 @@ const toldBefore: Range = {
 /** A container that failed twice is backed off for ten seconds, and starts at the next kubelet sync. */
 const thirdTry: Range = {
   rows: ({ t }) => t > 15_000 && t < 18_000,
-  since: own("job-failure", "apply -f -"),
+  since: kubectlMark("job-failure", "apply -f -"),
   secondsMin: 13,
   secondsMax: 20,
 }
-const seesDeletion: Excuse = {
+const seesDeletion: KnownDeviation = {
   rows: ({ who, fields }) => who === "kubelet" && fields.join() === "status.observedGeneration",
   why: "whether a kubelet tells that its Pod is deleted before or after the Job controller has let that go is chance",
 }
@@ -144,39 +144,42 @@ const crashes = restarts("crash", [
 ])
 
 /** The scenarios about how the scheduler and the kubelet handle Pods. */
-export const pods: readonly Scenario[] = [
-  workload("pod-bare", { until: [own("pod-bare", "delete pod forced --grace-period=0 --force"), 1], others: crowded }),
+export const pods: readonly TraceScenario[] = [
+  workload("pod-bare", {
+    until: [kubectlMark("pod-bare", "delete pod forced --grace-period=0 --force"), 1],
+    others: crowded,
+  }),
   workload("unschedulable-texts", {
     present: [],
-    until: [own("unschedulable-texts", "delete pods,pvc --all --grace-period=0 --force --wait=false"), 21],
-    absent: unknown,
-    burdens: late,
-    excuses: [heldUp, slowBinding, boundLate],
+    until: [kubectlMark("unschedulable-texts", "delete pods,pvc --all --grace-period=0 --force --wait=false"), 21],
+    absent: notSimulated,
+    stalls: spreadStalls,
+    deviations: [delayedKubelet, slowBinding, boundLate],
   }),
   workload("pending-then-scheduled", {
-    until: [own("pending-then-scheduled", "get events"), 1],
-    absent: pretended("big-1"),
+    until: [kubectlMark("pending-then-scheduled", "get events"), 1],
+    absent: fakeRuntimeFields("big-1"),
   }),
   workload("preemption", {
-    until: [own("preemption", "get pdb -o yaml"), 1],
+    until: [kubectlMark("preemption", "get pdb -o yaml"), 1],
     others: full,
-    absent: pretended("low"),
-    excuses: [victimsApart],
+    absent: fakeRuntimeFields("low"),
+    deviations: [victimsApart],
   }),
   workload("drain", {
-    until: [own("drain", "get pdb"), 3],
+    until: [kubectlMark("drain", "get pdb"), 3],
     standIns: { "agent:1": "nginx:1.28" },
-    excuses: [countsItself],
+    deviations: [evictionCount],
   }),
   workload("crash-loop", {
-    until: [own("crash-loop", "get pods"), 1],
+    until: [kubectlMark("crash-loop", "get pods"), 1],
     present: ["nginx:1.27", "busybox:1.37"],
-    acts: crashes.acts,
-    ranges: [...crashes.ranges, toldBefore],
+    actions: crashes.acts,
+    ranges: [...crashes.ranges, repeatedBackOff],
   }),
-  workload("image-pull-backoff", { until: [own("image-pull-backoff", "get events"), 1] }),
+  workload("image-pull-backoff", { until: [kubectlMark("image-pull-backoff", "get events"), 1] }),
   workload("init-containers", {
-    until: [own("init-containers", "get pods"), 1],
+    until: [kubectlMark("init-containers", "get pods"), 1],
     others: [...crowded, { node: "node-3", cpu: "50m" }],
     present: ["nginx:1.27", "busybox:1.37 on node-1"],
     ...restarts("retry", [
@@ -186,7 +189,7 @@ export const pods: readonly Scenario[] = [
     ]),
   }),
   workload("sidecars", {
-    until: [own("sidecars", "describe pod limp"), 1],
+    until: [kubectlMark("sidecars", "describe pod limp"), 1],
     others: [...crowded, { node: "node-3", cpu: "50m" }],
     present: ["nginx:1.27", "busybox:1.37 on node-1"],
     standIns: { "envoy:1.34": "redis:7.4" },
@@ -198,11 +201,11 @@ export const pods: readonly Scenario[] = [
   }),
   {
     ...workload("job-failure", {
-      until: [own("job-failure", "get events"), 1],
+      until: [kubectlMark("job-failure", "get events"), 1],
       present: ["busybox:1.37"],
       others: crowded,
       ranges: [thirdTry],
-      excuses: [seesDeletion],
+      deviations: [seesDeletion],
     }),
     startsAt: seconds(59.9),
   },

@@ -2,9 +2,9 @@ import { applyMerge } from "../../api/patch/json-merge.ts"
 import { assert } from "../../base/assert.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { sharedText } from "../tables.ts"
-import { deedOf, type Deed } from "./deeds.ts"
+import { replayedWriteOf, type ReplayedWrite } from "./deeds.ts"
 import { Names } from "./names.ts"
-import { rowsOf, type Mark, type Story, type Told } from "./row.ts"
+import { rowsOf, type Mark, type Trace, type ObservedWrite } from "./row.ts"
 
 /** A line of NAME.jsonl: a mark, or one change to an object. */
 interface Line {
@@ -40,14 +40,14 @@ interface Change {
 }
 
 /** A recorded trace, and the kubectl writes in it. */
-export interface Recorded extends Story {
-  readonly deeds: readonly Deed[]
+export interface Recorded extends Trace {
+  readonly replayedWrites: readonly ReplayedWrite[]
 }
 
 /** Reads the recording of a real control plane for the named scenario. `standIns` replaces some of its images. */
 export function readRecording(name: string, standIns: Readonly<Record<string, string>> = {}): Recorded {
   const replaced = (file: string | undefined): string | undefined =>
-    Object.entries(standIns).reduce((said, [image, other]) => said?.replaceAll(image, other), file)
+    Object.entries(standIns).reduce((content, [image, other]) => content?.replaceAll(image, other), file)
   const text = replaced(sharedText(`traces/${name}.jsonl`))
   const audit = replaced(sharedText(`traces/${name}.writes.json`))
   assert(text !== undefined && audit !== undefined, `the recording ${name} is not on this machine`)
@@ -61,14 +61,14 @@ export function readRecording(name: string, standIns: Readonly<Record<string, st
   const writes = withOwnRevisions(JSON.parse(audit) as Write[])
   const names = new Names()
   const rows = rowsOf(
-    writes.map((write) => toldOf(write, changes)),
+    writes.map((write) => observedWriteOf(write, changes)),
     names,
   )
   const patches = new Map(lines.flatMap(({ rv, patch }) => (rv === undefined || !patch ? [] : [[rv, patch]])))
-  const deeds = writes
+  const replayedWrites = writes
     .filter(({ who }) => who === "kubectl")
-    .map((write) => deedOf(write, toldOf(write, changes), patches, names))
-  return { marks, rows, deeds }
+    .map((write) => replayedWriteOf(write, observedWriteOf(write, changes), patches, names))
+  return { marks, rows, replayedWrites }
 }
 
 /**
@@ -104,7 +104,10 @@ function changesOf(lines: readonly Line[]): ReadonlyMap<number, Change> {
   return changes
 }
 
-function toldOf({ t, took, who, verb, resource, object, code, rv }: Write, changes: ReadonlyMap<number, Change>): Told {
+function observedWriteOf(
+  { t, took, who, verb, resource, object, code, rv }: Write,
+  changes: ReadonlyMap<number, Change>,
+): ObservedWrite {
   const [plural = "", subresource = ""] = resource.split("/")
   const revisions = typeof rv === "number" ? [rv] : (rv ?? [])
   const [first] = revisions

@@ -26,13 +26,13 @@ export interface Mark {
 }
 
 /** The marks and writes of one run of a scenario. */
-export interface Story {
+export interface Trace {
   readonly marks: readonly Mark[]
   readonly rows: readonly Row[]
 }
 
 /** A write request, with the object before and after it. */
-export interface Told {
+export interface ObservedWrite {
   readonly t: number
   readonly who: string
   readonly verb: string
@@ -47,9 +47,9 @@ export interface Told {
 }
 
 /** Rows in the order of their revisions; conflicts are left out. */
-export function rowsOf(told: readonly Told[], names: Names): readonly Row[] {
+export function rowsOf(writes: readonly ObservedWrite[], names: Names): readonly Row[] {
   let revision = 0
-  const ordered = told
+  const ordered = writes
     .filter(({ code }) => code !== 409)
     .toSorted((a, b) => a.t - b.t)
     .map((each) => ({
@@ -61,7 +61,7 @@ export function rowsOf(told: readonly Told[], names: Names): readonly Row[] {
   return ordered.map(({ each }) => rowOf(each, names))
 }
 
-function rowOf({ t, who, verb, resource, subresource, object, code, before, after }: Told, names: Names): Row {
+function rowOf({ t, who, verb, resource, subresource, object, code, before, after }: ObservedWrite, names: Names): Row {
   names.learn(before)
   names.learn(after)
   const fields = code >= 400 ? [`(refused: ${code})`] : fieldsChanged(before, after).map((field) => names.mask(field))

@@ -4,7 +4,7 @@ import type { HostInput } from "../../sim/inputs.ts"
 import type { Row } from "./row.ts"
 
 /** Describes how to simulate one recorded scenario, and how to compare the result with the recording. */
-export interface Scenario {
+export interface TraceScenario {
   /** The recording's name. */
   readonly name: string
   /**
@@ -16,9 +16,9 @@ export interface Scenario {
    * The cluster setup for a workload scenario. If present, the recorded kubectl writes are replayed at their original
    * times.
    */
-  readonly stage?: Stage
+  readonly setup?: ClusterSetup
   /** The actions that the recording's marks map to. Marks that only read need none. */
-  readonly acts: readonly Act[]
+  readonly actions: readonly MarkAction[]
   /** The marks that have no action in the simulation, with the reason. */
   readonly omitted: Readonly<Record<string, string>>
   /** The mark at which the comparison ends: its text, and which occurrence of it. */
@@ -28,25 +28,28 @@ export interface Scenario {
   /** Set if the recording machine was so busy that shorter delays, and the order within them, are meaningless. */
   readonly loadMillis?: number
   /** Removes from a row the details that differ between any two runs. */
-  readonly faceless?: (row: Row) => Row
+  readonly normalize?: (row: Row) => Row
   /** Periodic rows, whose phase is arbitrary. */
-  readonly rhythms: readonly Rhythm[]
+  readonly periodicRows: readonly PeriodicRows[]
   /** Rows whose timing varies in a real cluster. All others must keep their delay since the last mark. */
   readonly ranges: readonly Range[]
   /**
    * The things that are not simulated, with reasons. Such fields are left out of a write that also changed others. A
    * write that changed no others is listed, but not counted.
    */
-  readonly absent: readonly Absent[]
+  readonly absent: readonly NotSimulated[]
   /** Process stalls that reproduce delays of the busy recording machine, so that races end as recorded. */
-  readonly burdens: readonly Burden[]
-  readonly excuses: readonly Excuse[]
+  readonly stalls: readonly Stall[]
+  readonly deviations: readonly KnownDeviation[]
 }
 
 /** Fields with this path prefix, or whole rows. Recorded rows are listed, and simulated ones are ignored. */
-export type Absent = { readonly why: string } & ({ readonly name: string } | { readonly rows: (row: Row) => boolean })
+export type NotSimulated = { readonly why: string } & (
+  | { readonly name: string }
+  | { readonly rows: (row: Row) => boolean }
+)
 
-export interface Stage {
+export interface ClusterSetup {
   /** A namespace to create before the scenario starts; "" for none. */
   readonly namespace: string
   /** Images that are already on every node, or on one: "busybox:1.37 on node-1". */
@@ -61,7 +64,7 @@ export interface Stage {
   readonly standIns: Readonly<Record<string, string>>
 }
 
-export type Act =
+export type MarkAction =
   /**
    * Sends an input to a host, at the recorded delay after the previous mark. With `loses`, the host first loses its
    * files under that prefix and its container processes.
@@ -72,7 +75,7 @@ export type Act =
   /** Creates or removes, on all nodes, a file that probes check. */
   | { readonly mark: string; readonly flag: string; readonly there: boolean }
 
-export interface Rhythm {
+export interface PeriodicRows {
   readonly rows: (row: Row) => boolean
   /** The interval between two rows. */
   readonly millisMin: number
@@ -88,7 +91,7 @@ export interface Range {
 }
 
 /** Freezes a process for a while. The times are in milliseconds after a mark. */
-export interface Burden {
+export interface Stall {
   readonly mark: string
   /** Which occurrence of the mark; all if absent. */
   readonly nth?: number
@@ -100,7 +103,7 @@ export interface Burden {
 }
 
 /** Rows that are allowed to disagree with the recording, and why. */
-export interface Excuse {
+export interface KnownDeviation {
   readonly rows: (row: Row) => boolean
   readonly why: string
 }

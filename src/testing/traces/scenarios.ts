@@ -1,23 +1,23 @@
 import { seconds } from "../../base/time.ts"
 import type { Row } from "./row.ts"
-import type { Absent, Act, Burden, Excuse, Range, Rhythm, Scenario } from "./scenario.ts"
-import { heldUp, own, workload } from "./workloads.ts"
+import type { NotSimulated, MarkAction, Stall, KnownDeviation, Range, PeriodicRows, TraceScenario } from "./scenario.ts"
+import { delayedKubelet, kubectlMark, workload } from "./workloads.ts"
 
 const writes = (row: Row, resource: string, subresource: string, object: string): boolean =>
   row.resource === resource && row.subresource === subresource && row.object === object
-const turns = (row: Row, node: string, condition: string): boolean =>
+const setsReady = (row: Row, node: string, condition: string): boolean =>
   writes(row, "nodes", "status", node) &&
   row.fields.some((field) => field.startsWith(`status.conditions[Ready]=${condition}(`))
 
 /** Selects the rows about Nodes: their objects, statuses, Leases and Events. */
-const ofNodes = ({ who, resource, object }: Row): boolean => {
+const isAboutNodes = ({ who, resource, object }: Row): boolean => {
   if (resource === "events") return object.startsWith("Node/")
   if (resource === "nodes") return who === "kcm:node-controller" || who === "kubectl" || who.startsWith("kubelet:")
   return resource === "leases" && who.startsWith("kubelet:")
 }
 
 /** A kubelet renews its Lease every 10 s, with up to 4 % jitter. */
-const heartbeats: Rhythm = {
+const heartbeats: PeriodicRows = {
   rows: ({ resource, verb }) => resource === "leases" && verb === "update",
   millisMin: 10_000 - 10,
   millisMax: 10_400,
@@ -27,23 +27,23 @@ const killed = "the kubelet of node-2 is killed (SIGKILL)"
 const unknown = "node-2 is Unknown"
 const starts = "the kubelet of node-2 starts"
 
-const kills: Act = { mark: killed, host: "node-2", input: { type: "process/stop", process: "kubelet" } }
+const kills: MarkAction = { mark: killed, host: "node-2", input: { type: "process/stop", process: "kubelet" } }
 /**
  * The recorded kubelet had fake containers, which died with it. Simulated containers outlive their kubelet, so they are
  * removed explicitly.
  */
-const startsAgain: Act = {
+const startsAgain: MarkAction = {
   mark: starts,
   host: "node-2",
   input: { type: "process/start", process: "kubelet" },
   loses: "runtime/",
 }
-const becomesUnknown: Act = { mark: unknown, row: (row) => turns(row, "node-2", "Unknown") }
-const becomesReady = (mark: string): Act => ({ mark, row: (row) => turns(row, "node-2", "True") })
+const becomesUnknown: MarkAction = { mark: unknown, row: (row) => setsReady(row, "node-2", "Unknown") }
+const becomesReady = (mark: string): MarkAction => ({ mark, row: (row) => setsReady(row, "node-2", "True") })
 
 /** The controller checks every 5 s, and marks the node 50 s after it last saw a renewal. */
 const unknownAfterKill: Range = {
-  rows: (row) => turns(row, "node-2", "Unknown"),
+  rows: (row) => setsReady(row, "node-2", "Unknown"),
   since: killed,
   secondsMin: 40,
   secondsMax: 55,
@@ -72,7 +72,7 @@ const collected: Range = {
   secondsMax: 61,
 }
 
-const absent: readonly Absent[] = [
+const absent: readonly NotSimulated[] = [
   { name: "status.images", why: "in the recorded cluster there were images of other scenarios, too" },
   {
     rows: ({ resource, subresource, fields }) =>
@@ -89,21 +89,21 @@ const absent: readonly Absent[] = [
  */
 function deadNode(
   name: string,
-  told: Parameters<typeof workload>[1],
-  more: Pick<Scenario, "startsAt" | "ranges">,
-): Scenario {
-  const scenario = workload(name, told)
+  options: Parameters<typeof workload>[1],
+  more: Pick<TraceScenario, "startsAt" | "ranges">,
+): TraceScenario {
+  const scenario = workload(name, options)
   return {
     ...scenario,
     ...more,
-    rows: (row) => ofNodes(row) || scenario.rows(row),
-    rhythms: [heartbeats],
-    excuses: [heldUp, ...scenario.excuses],
+    rows: (row) => isAboutNodes(row) || scenario.rows(row),
+    periodicRows: [heartbeats],
+    deviations: [delayedKubelet, ...scenario.deviations],
   }
 }
 
 /** A restarted kubelet requests tokens and stops its old Pods in no fixed order. */
-const cleansUp: Excuse = {
+const cleansUp: KnownDeviation = {
   rows: ({ subresource, object, who, t }) =>
     t > 100_300 &&
     t < 100_600 &&
@@ -111,16 +111,16 @@ const cleansUp: Excuse = {
   why: "whether a Pod that is ending still needs its token, and which Pod goes last, is chance",
 }
 
-export const nodeKilled: Scenario = deadNode(
+export const nodeKilled: TraceScenario = deadNode(
   "node-killed",
   {
-    until: [own("node-killed", "get events"), 1],
-    acts: [kills, becomesUnknown, startsAgain, becomesReady("node-2 is Ready")],
+    until: [kubectlMark("node-killed", "get events"), 1],
+    actions: [kills, becomesUnknown, startsAgain, becomesReady("node-2 is Ready")],
     others: ["node-1", "node-3"].map((node) => ({ node, cpu: "50m" })),
     present: ["nginx:1.27", "nginx:1.28"],
     standIns: { "agent:1": "nginx:1.28", "postgres:17": "nginx:1.29" },
     absent,
-    excuses: [cleansUp],
+    deviations: [cleansUp],
   },
   { startsAt: seconds(71.9), ranges: [unknownAfterKill, cleanAfterReady("node-2 is Ready"), podsAfterStart(99_087)] },
 )
@@ -129,7 +129,7 @@ export const nodeKilled: Scenario = deadNode(
  * The kubelet reports twice, 7 ms apart: not ready, then ready. In the recording, the controller handled the first
  * report after the second was written.
  */
-const lateController: Burden = {
+const lateController: Stall = {
   mark: starts,
   host: "control-plane",
   process: "kube-controller-manager",
@@ -138,15 +138,15 @@ const lateController: Burden = {
   why: "its first try to taint node-2 was refused: the node had been modified",
 }
 
-export const nodeBack: Scenario = deadNode(
+export const nodeBack: TraceScenario = deadNode(
   "node-back-and-deleted",
   {
     until: ["the end: what follows is clean-up", 1],
-    acts: [kills, becomesUnknown, startsAgain, becomesReady("node-2 is Ready again")],
+    actions: [kills, becomesUnknown, startsAgain, becomesReady("node-2 is Ready again")],
     others: ["node-2", "node-3"].map((node) => ({ node, cpu: "50m" })),
     present: [],
     absent,
-    burdens: [lateController],
+    stalls: [lateController],
   },
   {
     startsAt: seconds(71),

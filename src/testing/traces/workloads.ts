@@ -1,6 +1,6 @@
 import { seconds } from "../../base/time.ts"
 import type { Row } from "./row.ts"
-import type { Absent, Act, Burden, Excuse, Range, Scenario, Stage } from "./scenario.ts"
+import type { NotSimulated, MarkAction, Stall, KnownDeviation, Range, TraceScenario, ClusterSetup } from "./scenario.ts"
 
 /** The delays that the recording machine's runtime was configured with. */
 const delays = { sandbox: "200ms", pull: "500ms", start: "50ms", stop: "100ms" }
@@ -9,7 +9,7 @@ const delays = { sandbox: "200ms", pull: "500ms", start: "50ms", stop: "100ms" }
  * Removes details that cannot be compared: node names, because other namespaces also ran Pods; the registry's host and
  * image sizes, because there was no registry; and generated volume names.
  */
-function faceless(row: Row): Row {
+function normalize(row: Row): Row {
   const text = row.text
     .replaceAll(/\bnode-\d\b/g, "node")
     .replaceAll("docker.io/library/", "")
@@ -35,17 +35,17 @@ function faceless(row: Row): Row {
 const isTriggerTime = ({ resource, verb }: Row, field: string): boolean =>
   resource.startsWith("endpoint") && verb === "update" && /^[+-]?metadata\.annotations$/.test(field)
 
-interface Told {
+interface WorkloadOptions {
   readonly until: readonly [mark: string, nth: number]
   readonly present?: readonly string[]
-  readonly others?: Stage["others"]
-  readonly absent?: readonly Absent[]
-  readonly burdens?: readonly Burden[]
-  readonly excuses?: readonly Excuse[]
+  readonly others?: ClusterSetup["others"]
+  readonly absent?: readonly NotSimulated[]
+  readonly stalls?: readonly Stall[]
+  readonly deviations?: readonly KnownDeviation[]
   readonly rows?: (row: Row) => boolean
   readonly ranges?: readonly Range[]
   readonly late?: readonly string[]
-  readonly acts?: readonly Act[]
+  readonly actions?: readonly MarkAction[]
   /** Replacements for recorded images that do not exist. */
   readonly standIns?: Readonly<Record<string, string>>
   /** The namespaces, if they are not named after the scenario. The scenario's kubectl commands create them. */
@@ -56,7 +56,7 @@ interface Told {
  * Whether a kubelet still reports the status of a Pod that was deleted milliseconds earlier depends on timing, and has
  * no effect.
  */
-const isPosthumous = ({ who, resource, subresource, fields }: Row): boolean =>
+const isStatusOfDeletedPod = ({ who, resource, subresource, fields }: Row): boolean =>
   who.startsWith("kubelet") && resource === "pods" && subresource === "status" && fields.includes("(refused: 404)")
 
 /** A scenario in a namespace of its own. */
@@ -65,18 +65,18 @@ export function workload(
   {
     until: [mark, nth],
     present = ["nginx:1.27"],
-    excuses = [],
+    deviations = [],
     rows = () => true,
     ranges = [],
     namespaces = [name],
     standIns = {},
     late = [],
-    acts = [],
+    actions = [],
     others = [],
     absent = [],
-    burdens = [],
-  }: Told,
-): Scenario {
+    stalls = [],
+  }: WorkloadOptions,
+): TraceScenario {
   const isOwn = ({ object, resource }: Row): boolean =>
     resource === "events"
       ? !/^(Node|Lease|Pod\/other-\d)\b/.test(object)
@@ -84,7 +84,7 @@ export function workload(
   return {
     name,
     startsAt: seconds(60),
-    stage: {
+    setup: {
       namespace: namespaces.includes(name) ? name : "",
       present,
       others,
@@ -93,17 +93,17 @@ export function workload(
       late,
       standIns,
     },
-    faceless,
+    normalize,
     loadMillis: 1_000,
-    acts,
+    actions,
     omitted: {},
     until: { mark, nth },
-    rows: (row) => isOwn(row) && !isPosthumous(row) && rows(row),
-    rhythms: [],
+    rows: (row) => isOwn(row) && !isStatusOfDeletedPod(row) && rows(row),
+    periodicRows: [],
     ranges,
     absent,
-    burdens,
-    excuses,
+    stalls,
+    deviations,
   }
 }
 
@@ -118,53 +118,55 @@ const secondPull: Range = {
   secondsMax: 15.5,
 }
 
-export const own = (name: string, rest: string): string => `$ kubectl -n ${name} ${rest}`
+export const kubectlMark = (name: string, rest: string): string => `$ kubectl -n ${name} ${rest}`
 
 /** The recorded kubelet was delayed and reported two steps in one write. The simulated one reports each. */
-export const heldUp: Excuse = {
+export const delayedKubelet: KnownDeviation = {
   rows: ({ who, fields }) =>
     who === "kubelet" && fields.join() === "status.conditions[PodReadyToStartContainers]=True()",
   why: "the recorded kubelet came late and told two steps in one write",
 }
 
 /** An event recorder remembers an arbitrary ten of a set of similar events, so which ones it aggregates varies. */
-const similarEvents: Excuse = {
+const similarEvents: KnownDeviation = {
   rows: ({ who, resource, verb, t }) =>
     who === "kcm:deployment-controller" && resource === "events" && verb === "patch" && t > 16_000,
   why: "which of more than ten similar events is known again is chance upstream",
 }
 
-const maskedClaim: Excuse = {
+const maskedClaim: KnownDeviation = {
   rows: ({ text }) => text.includes("Create Claim data-db-"),
   why: "of a Pod that is made anew the recording masks the name, and with it that of its claim",
 }
 
 /** The gap between a Pod's end and its replacement. */
-const dip: Excuse = {
+const dip: KnownDeviation = {
   rows: ({ resource, subresource, fields }) =>
     resource === "daemonsets" && subresource === "status" && fields.includes("status.currentNumberScheduled"),
   why: "whether the count is told while a node is between two Pods is chance upstream; here it is told when the next one is seen",
 }
 
-const joins: Act = {
+const joins: MarkAction = {
   mark: "the kubelet of node-4 starts",
   host: "node-4",
   input: { type: "process/start", process: "kubelet" },
 }
 
 const flag = "/tmp/service-endpoints-ready"
-const flags: readonly Act[] = [["appears", true] as const, ["disappears", false] as const].map(([word, there]) => ({
-  mark: `the file that the probe looks for ${word}: service-endpoints-ready`,
-  flag,
-  there,
-}))
+const flags: readonly MarkAction[] = [["appears", true] as const, ["disappears", false] as const].map(
+  ([word, there]) => ({
+    mark: `the file that the probe looks for ${word}: service-endpoints-ready`,
+    flag,
+    there,
+  }),
+)
 
 /**
  * One recorded kubelet waited for a ConfigMap that arrived late, and reported nothing meanwhile. Here that is the
  * second Pod's kubelet.
  */
-const lateMount: Burden = {
-  mark: own("service-endpoints", "apply -f -"),
+const lateMount: Stall = {
+  mark: kubectlMark("service-endpoints", "apply -f -"),
   nth: 2,
   host: "node-2",
   process: "kubelet",
@@ -180,7 +182,7 @@ const lateToken: Range = {
   secondsMin: 0.4,
   secondsMax: 2,
 }
-const failedMount: Excuse = {
+const failedMount: KnownDeviation = {
   rows: ({ object }) => object.endsWith(" FailedMount"),
   why: "the recorded kubelet was told of a ConfigMap too late; here it is only late itself",
 }
@@ -191,7 +193,7 @@ const failedMount: Excuse = {
  */
 const rounds = (name: string, after: number, secondsMin: number): Range => ({
   rows: ({ t }) => t > after,
-  since: own(name, "apply -f -"),
+  since: kubectlMark(name, "apply -f -"),
   secondsMin,
   secondsMax: 17,
 })
@@ -200,8 +202,8 @@ const rounds = (name: string, after: number, secondsMin: number): Range => ({
  * The Job controller syncs a second after the first Pod update, which is the kubelet's report that the Pod has ended.
  * In the recording, that update came late.
  */
-const lateNews: Burden = {
-  mark: own("job-parallel", "apply -f -"),
+const latePodUpdate: Stall = {
+  mark: kubectlMark("job-parallel", "apply -f -"),
   host: "control-plane",
   process: "kube-apiserver",
   fromMillis: 2_780,
@@ -215,7 +217,7 @@ const lateNews: Burden = {
  */
 const isNoEndpoint = ({ resource }: Row): boolean => !resource.startsWith("endpoint")
 
-const cronJobs: readonly Excuse[] = [
+const cronJobs: readonly KnownDeviation[] = [
   {
     rows: ({ object }) => /JobAlreadyActive|SawCompletedJob/.test(object),
     why: "how many looks a Job's end costs is chance upstream, and each says the same again",
@@ -234,12 +236,12 @@ const cronJobs: readonly Excuse[] = [
 /** Each rejection doubles the retry delay, and the recording has one more than the simulation: 82 s instead of 41. */
 const nextTry: Range = {
   rows: ({ t }) => t > 85_000 && t < 86_000,
-  since: own("resource-quota", `patch quota quota -p '{"spec":{"hard":{"pods":"10"}}}'`),
+  since: kubectlMark("resource-quota", `patch quota quota -p '{"spec":{"hard":{"pods":"10"}}}'`),
   secondsMin: 25,
   secondsMax: 80,
 }
 
-const quotaExcuses: readonly Excuse[] = [
+const quotaExcuses: readonly KnownDeviation[] = [
   {
     rows: ({ who, t }) => who === "kcm:replicaset-controller" && t > 3_330 && t < 3_345,
     why: "how often a ReplicaSet is refused at first hangs on how much news of its Pods comes at one time",
@@ -249,7 +251,7 @@ const quotaExcuses: readonly Excuse[] = [
     why: "Pods are told in the order of their made-up names",
   },
 ]
-const givenNoMore: readonly Absent[] = [
+const endedContainerResources: readonly NotSimulated[] = [
   "status.containerStatuses[web].resources.requests.memory",
   "status.resources",
 ].map((name) => ({ name, why: "the recorded kubelet no longer says what a container was given once it has ended" }))
@@ -258,44 +260,50 @@ const givenNoMore: readonly Absent[] = [
 const isOfDefinitions = ({ who, verb, resource }: Row): boolean =>
   resource === "customresourcedefinitions" ||
   (resource === "widgets" && !(who === "apiserver" && verb === "deletecollection"))
-const triedTwice: Excuse = {
+const triedTwice: KnownDeviation = {
   rows: ({ who, fields }) => who === "apiserver" && fields.includes("(refused: 404)"),
   why: "the recorded server had not heard yet that the definition was gone",
 }
 
-export const workloads: readonly Scenario[] = [
-  workload("deployment-create", { until: [own("deployment-create", "get events"), 1], present: [] }),
-  workload("deployment-scale", { until: [own("deployment-scale", "get events"), 1] }),
+export const workloads: readonly TraceScenario[] = [
+  workload("deployment-create", { until: [kubectlMark("deployment-create", "get events"), 1], present: [] }),
+  workload("deployment-scale", { until: [kubectlMark("deployment-scale", "get events"), 1] }),
   workload("deployment-rolling", {
-    until: [own("deployment-rolling", "get events"), 1],
-    excuses: [heldUp, similarEvents],
+    until: [kubectlMark("deployment-rolling", "get events"), 1],
+    deviations: [delayedKubelet, similarEvents],
   }),
-  workload("deployment-bad-image", { until: [own("deployment-bad-image", "get events"), 1], ranges: [secondPull] }),
+  workload("deployment-bad-image", {
+    until: [kubectlMark("deployment-bad-image", "get events"), 1],
+    ranges: [secondPull],
+  }),
   workload("deployment-recreate", {
-    until: [own("deployment-recreate", "describe deploy web"), 1],
+    until: [kubectlMark("deployment-recreate", "describe deploy web"), 1],
     present: ["nginx:1.27", "nginx:1.28"],
   }),
-  workload("replicaset-adoption", { until: [own("replicaset-adoption", "get events"), 1] }),
-  workload("delete-propagation", { until: [own("delete-propagation", "get events"), 1], excuses: [heldUp] }),
+  workload("replicaset-adoption", { until: [kubectlMark("replicaset-adoption", "get events"), 1] }),
+  workload("delete-propagation", {
+    until: [kubectlMark("delete-propagation", "get events"), 1],
+    deviations: [delayedKubelet],
+  }),
   workload("namespace-new", {
-    until: [own("namespace-new-new", "get sa,secrets"), 1],
+    until: [kubectlMark("namespace-new-new", "get sa,secrets"), 1],
     namespaces: ["namespace-new-new"],
     rows: ({ who, resource }) => !(who === "kcm" && resource === "secrets"),
   }),
   workload("daemonset", {
-    until: [own("daemonset", "get pods -L controller-revision-hash"), 1],
+    until: [kubectlMark("daemonset", "get pods -L controller-revision-hash"), 1],
     late: ["node-4"],
-    acts: [joins],
-    excuses: [dip],
+    actions: [joins],
+    deviations: [dip],
     standIns: { "agent:1": "nginx:1.27", "agent:2": "nginx:1.28" },
   }),
   workload("service-endpoints", {
-    until: [own("service-endpoints", "delete svc web"), 1],
+    until: [kubectlMark("service-endpoints", "delete svc web"), 1],
     present: ["nginx:1.27", "busybox:1.37"],
-    acts: flags,
-    burdens: [lateMount],
+    actions: flags,
+    stalls: [lateMount],
     ranges: [lateToken],
-    excuses: [heldUp, failedMount],
+    deviations: [delayedKubelet, failedMount],
   }),
   workload("namespace-deletion", {
     until: ["the namespace is gone", 2],
@@ -303,59 +311,63 @@ export const workloads: readonly Scenario[] = [
     rows: ({ verb, resource }) => !(verb === "deletecollection" && resource === "leases"),
   }),
   workload("job-parallel", {
-    until: [own("job-parallel", "get events"), 1],
+    until: [kubectlMark("job-parallel", "get events"), 1],
     present: ["busybox:1.37"],
     others: ["node-1", "node-2"].map((node) => ({ node, cpu: "3" })),
     ranges: [rounds("job-parallel", 4_100, 2.6)],
-    burdens: [lateNews],
+    stalls: [latePodUpdate],
   }),
   workload("statefulset", {
-    until: [own("statefulset", "get events"), 1],
+    until: [kubectlMark("statefulset", "get events"), 1],
     present: [],
     rows: isNoEndpoint,
-    excuses: [heldUp],
+    deviations: [delayedKubelet],
     standIns: { "postgres:17": "nginx:1.27", "postgres:18": "nginx:1.28", "postgres:18.1": "nginx:1.29" },
   }),
   workload("statefulset-stuck", {
-    until: [own("statefulset-stuck", "get events"), 1],
+    until: [kubectlMark("statefulset-stuck", "get events"), 1],
     rows: (row) => isNoEndpoint(row) && !row.who.startsWith("kubelet"),
     standIns: { "postgres:17": "nginx:1.27" },
   }),
   {
-    ...workload("cronjob", { until: [own("cronjob", "get events"), 1], present: ["busybox:1.37"], excuses: cronJobs }),
+    ...workload("cronjob", {
+      until: [kubectlMark("cronjob", "get events"), 1],
+      present: ["busybox:1.37"],
+      deviations: cronJobs,
+    }),
     startsAt: seconds(83.9),
   },
   {
     ...workload("statefulset-storage", {
-      until: [own("statefulset-storage", "get events"), 1],
+      until: [kubectlMark("statefulset-storage", "get events"), 1],
       namespaces: ["statefulset-storage", "statefulset-storage-0", "statefulset-storage-1"],
       rows: isNoEndpoint,
       standIns: { "postgres:17": "nginx:1.27" },
-      excuses: [heldUp, maskedClaim],
+      deviations: [delayedKubelet, maskedClaim],
     }),
     startsAt: seconds(62.25),
   },
   {
     ...workload("storage", {
-      until: [own("storage", "get events"), 1],
+      until: [kubectlMark("storage", "get events"), 1],
       namespaces: ["storage", "storage-small", "storage-disk", "storage-local", "storage-now"],
     }),
     startsAt: seconds(65.4),
   },
   workload("resource-quota", {
-    until: [own("resource-quota", "get events"), 1],
+    until: [kubectlMark("resource-quota", "get events"), 1],
     ranges: [nextTry],
-    excuses: quotaExcuses,
-    absent: givenNoMore,
+    deviations: quotaExcuses,
+    absent: endedContainerResources,
   }),
-  workload("taints", { until: [own("taints", "get events"), 1] }),
+  workload("taints", { until: [kubectlMark("taints", "get events"), 1] }),
   {
     ...workload("crd", {
       until: ["$ kubectl delete crd gadgets.crd.example.com", 1],
       present: [],
-      excuses: [triedTwice],
+      deviations: [triedTwice],
     }),
     rows: isOfDefinitions,
   },
-  workload("hpa", { until: [own("hpa", "get events"), 1], absent: givenNoMore }),
+  workload("hpa", { until: [kubectlMark("hpa", "get events"), 1], absent: endedContainerResources }),
 ]

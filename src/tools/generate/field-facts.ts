@@ -7,7 +7,7 @@
  * By default, required fields and metadata, spec and status are `=`; lists, maps and optional strings and booleans are
  * `~`; and all others are `?`.
  */
-export const writing = `
+export const serializationRules = `
 admissionregistration.k8s.io/v1/MatchResources ?matchPolicy
 admissionregistration.k8s.io/v1/NamedRuleWithOperations ?scope
 meta/v1/ObjectMeta ~generation ?managedFields
@@ -192,7 +192,7 @@ v1/ServiceAccount ?automountServiceAccountToken
  * Lists that merge (`name:key`, or `name` for scalars), values that are replaced whole (`name!`), and unions with
  * retainKeys (`name^`).
  */
-export const merging = `
+export const mergeRules = `
 meta/v1/ObjectMeta finalizers ownerReferences:uid
 admissionregistration.k8s.io/v1/MutatingAdmissionPolicySpec matchConditions:name
 admissionregistration.k8s.io/v1/MutatingWebhook matchConditions:name

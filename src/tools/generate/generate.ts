@@ -9,7 +9,7 @@ import { generateEditorSchema } from "./editor-schema.ts"
 import { generateEngineId } from "./engine-id.ts"
 import { generateExamples } from "./examples.ts"
 import { generateOpenApiSchemas } from "./openapi-schemas.ts"
-import { merging, writing } from "./field-facts.ts"
+import { mergeRules, serializationRules } from "./field-facts.ts"
 import { modelsVersion, readModels } from "./models.ts"
 import type { Field, Type } from "./models.ts"
 
@@ -53,7 +53,7 @@ const table = (text: string): Map<string, string[]> =>
  * src/api/schema/definition.ts.
  */
 function definitionLines(models: Models): string[] {
-  const [exceptions, merges] = [table(writing), table(merging)]
+  const [exceptions, merges] = [table(serializationRules), table(mergeRules)]
   const numbers = new Map([...models.keys()].map((id, i) => [id, i.toString(36)]))
   return [...models].map(([id, fields]) => {
     const signs = new Map((exceptions.get(id) ?? []).map((entry) => [entry.slice(1), entry[0] as string]))

@@ -36,10 +36,10 @@ export function readModels(): Map<string, readonly Field[]> {
 
 /** Like `readModels`, for the list types and for other server responses such as Status. */
 export function listModels(): Map<string, readonly Field[]> {
-  const besides = ["Status", "WatchEvent", "APIGroup", "APIGroupList", "APIResourceList", "APIVersions"].map(
+  const responseTypes = ["Status", "WatchEvent", "APIGroup", "APIGroupList", "APIResourceList", "APIVersions"].map(
     (name) => `meta/v1/${name}`,
   )
-  return readFrom([...modelIds().filter((id) => id.endsWith("List")), ...besides])
+  return readFrom([...modelIds().filter((id) => id.endsWith("List")), ...responseTypes])
 }
 
 function readFrom(ids: readonly string[]): Map<string, readonly Field[]> {
@@ -161,7 +161,7 @@ function readDefinition(id: string): Field[] {
           {
             name: field,
             required: optional === "",
-            type: writtenOut[`${id}/${field}`] ?? typeOf(type, imports, formats.get(field)),
+            type: inlinedTypes[`${id}/${field}`] ?? typeOf(type, imports, formats.get(field)),
           },
         ]
       : []
@@ -176,7 +176,7 @@ function resolve(id: string, from: string): string {
 }
 
 // The package inlines this type, because it has no name for a claim without required fields.
-const writtenOut: Readonly<Record<string, Type>> = {
+const inlinedTypes: Readonly<Record<string, Type>> = {
   "apps/v1/StatefulSetSpec/volumeClaimTemplates": { list: { ref: "v1/PersistentVolumeClaim" } },
 }
 

@@ -4,7 +4,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { schemaName } from "../../api/openapi/names.ts"
-import { merging, writing } from "./field-facts.ts"
+import { mergeRules, serializationRules } from "./field-facts.ts"
 import { documentationOf, listModels, readModels } from "./models.ts"
 import type { Documentation, Field, Type } from "./models.ts"
 
@@ -21,7 +21,7 @@ export function generateOpenApiSchemas(stamp: string): void {
 
 function allSchemas(): Schema {
   const models = new Map([...readModels(), ...listModels()])
-  const [merges, signs] = [factsOf(merging), factsOf(writing)]
+  const [merges, signs] = [factsOf(mergeRules), factsOf(serializationRules)]
   const schemas = [...models].map(([id, fields]) => [
     schemaName(id),
     schemaOf(id, fields, merges.get(id) ?? [], signs.get(id) ?? []),

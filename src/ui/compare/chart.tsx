@@ -3,12 +3,12 @@ import uPlot from "uplot"
 import "uplot/dist/uPlot.min.css"
 import { micros } from "../../base/time.ts"
 import type { Compared } from "../../protocol/time.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import { sortOf } from "../timeline/marks.ts"
-import { stretchOf, together } from "./curves.ts"
+import { categoryOf } from "../timeline/marks.ts"
+import { timeRangeOf, alignCurves } from "./curves.ts"
 
 interface Props {
   readonly compared: Compared
@@ -16,7 +16,7 @@ interface Props {
 }
 
 /** The user's actions on each branch, which are marked below its curve. */
-type Deeds = readonly [readonly Line[], readonly Line[]]
+type BranchActions = readonly [readonly EventLogLine[], readonly EventLogLine[]]
 
 /** Plots the ready Pods of two branches on one time axis, with the fork point and the user's actions on each. */
 export function Chart({ compared, names }: Props) {
@@ -24,14 +24,14 @@ export function Chart({ compared, names }: Props) {
   const box = useRef<HTMLDivElement>(null)
   const plot = useRef<uPlot | undefined>(undefined)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  const deeds = useDeeds(compared)
+  const actions = useBranchActions(compared)
   const readout = useRef<HTMLParagraphElement>(null)
-  const latest = useRef({ compared, deeds, parting: t("comparison>fork"), title: t("comparison>ready") })
+  const latest = useRef({ compared, actions, forkLabel: t("comparison>fork"), title: t("comparison>ready") })
   const [firstName, secondName] = names
   useEffect(() => {
     const element = box.current
     if (!element) return undefined
-    const made = new uPlot(
+    const chart = new uPlot(
       optionsOf(
         element,
         epoch,
@@ -42,24 +42,24 @@ export function Chart({ compared, names }: Props) {
       dataOf(latest.current.compared),
       element,
     )
-    plot.current = made
+    plot.current = chart
     const observer = new ResizeObserver(() =>
-      made.setSize({ width: element.clientWidth, height: Math.max(64, element.clientHeight) }),
+      chart.setSize({ width: element.clientWidth, height: Math.max(64, element.clientHeight) }),
     )
     observer.observe(element)
     // A canvas does not follow CSS colours, so redraw it when the theme changes.
-    const themes = new MutationObserver(() => made.redraw(false))
+    const themes = new MutationObserver(() => chart.redraw(false))
     themes.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme"] })
     return () => {
       observer.disconnect()
       themes.disconnect()
-      made.destroy()
+      chart.destroy()
     }
   }, [epoch, firstName, secondName])
   useEffect(() => {
-    latest.current = { ...latest.current, compared, deeds }
+    latest.current = { ...latest.current, compared, actions }
     plot.current?.setData(dataOf(compared))
-  }, [compared, deeds])
+  }, [compared, actions])
   return (
     <div aria-hidden="true" className="relative mt-1 min-h-24 flex-1 @[720px]:min-h-0" data-testid="chart">
       <div ref={box} className="absolute inset-0 overflow-hidden" />
@@ -74,28 +74,28 @@ export function Chart({ compared, names }: Props) {
 }
 
 /** The user's actions on both branches, as far as the page has received them. */
-function useDeeds({ branches: [first, second] }: Compared): Deeds {
+function useBranchActions({ branches: [first, second] }: Compared): BranchActions {
   const marks = useWorld((state) => state.marks)
-  const elsewhere = useWorld((state) => state.marksElsewhere)
+  const elsewhere = useWorld((state) => state.marksByBranch)
   const shown = useWorld((state) => state.branch)
   return useMemo(() => {
-    const of = (branch: number): readonly Line[] =>
+    const of = (branch: number): readonly EventLogLine[] =>
       (branch === shown ? marks : (elsewhere.get(branch) ?? [])).filter(({ tone }) => tone === "learner")
     return [of(first), of(second)]
   }, [marks, elsewhere, shown, first, second])
 }
 
 function dataOf({ ready, ends }: Compared): uPlot.AlignedData {
-  const { at: moments, values } = together(ready, ends)
-  return [moments.map((moment) => moment / 1_000_000), [...values[0]], [...values[1]]]
+  const { at: times, values } = alignCurves(ready, ends)
+  return [times.map((time) => time / 1_000_000), [...values[0]], [...values[1]]]
 }
 
 const colour = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim()
 
 type Latest = () => {
   readonly compared: Compared
-  readonly deeds: Deeds
-  readonly parting: string
+  readonly actions: BranchActions
+  readonly forkLabel: string
   readonly title: string
 }
 
@@ -104,7 +104,7 @@ function optionsOf(
   epoch: number,
   names: readonly [string, string],
   latest: Latest,
-  tell: (text: string) => void,
+  setReadout: (text: string) => void,
 ): uPlot.Options {
   const stepped = uPlot.paths.stepped?.({ align: 1 })
   const font = '11px "Inter Variable", system-ui, sans-serif'
@@ -115,7 +115,7 @@ function optionsOf(
     ticks: { show: false },
   }
   const range = (): uPlot.Range.MinMax => {
-    const [from, until] = stretchOf(latest().compared)
+    const [from, until] = timeRangeOf(latest().compared)
     return [from / 1_000_000, until / 1_000_000]
   }
   const count = (_: uPlot, __: number, most: number): uPlot.Range.MinMax => [0, Math.max(1, most) * 1.4]
@@ -129,7 +129,7 @@ function optionsOf(
       {
         ...axis,
         size: 24,
-        values: (_, moments) => moments.map((moment) => clockText(epoch, micros(Math.round(moment * 1_000_000)))),
+        values: (_, times) => times.map((time) => clockText(epoch, micros(Math.round(time * 1_000_000)))),
         space: 76,
       },
       { ...axis, size: 30, space: 14, incrs: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000] },
@@ -153,8 +153,8 @@ function optionsOf(
       },
     ],
     hooks: {
-      draw: [(made) => drawMarks(made, latest())],
-      setCursor: [(made) => tell(readAt(made, epoch, names) || latest().title)],
+      draw: [(chart) => drawMarks(chart, latest())],
+      setCursor: [(chart) => setReadout(readAt(chart, epoch, names) || latest().title)],
     },
   }
 }
@@ -172,10 +172,10 @@ function readAt(plot: uPlot, epoch: number, names: readonly [string, string]): s
 }
 
 /** Draws the fork point, and each branch's actions below the curves: a diamond for a fault, a disc for a write. */
-function drawMarks(plot: uPlot, { compared: { forkedAt, ends }, deeds, parting }: ReturnType<Latest>): void {
+function drawMarks(plot: uPlot, { compared: { forkedAt, ends }, actions, forkLabel }: ReturnType<Latest>): void {
   const { ctx, bbox } = plot
   const ratio = devicePixelRatio
-  const x = (moment: number): number => Math.round(plot.valToPos(moment / 1_000_000, "x", true))
+  const x = (time: number): number => Math.round(plot.valToPos(time / 1_000_000, "x", true))
   ctx.save()
   ctx.beginPath()
   ctx.rect(bbox.left, bbox.top, bbox.width, bbox.height)
@@ -192,24 +192,24 @@ function drawMarks(plot: uPlot, { compared: { forkedAt, ends }, deeds, parting }
   ctx.textBaseline = "top"
   const early = x(forkedAt) < bbox.left + bbox.width / 2
   ctx.textAlign = early ? "left" : "right"
-  ctx.fillText(parting, x(forkedAt) + (early ? 4 : -4) * ratio, bbox.top + 2 * ratio)
-  deeds.forEach((lines, lane) => {
+  ctx.fillText(forkLabel, x(forkedAt) + (early ? 4 : -4) * ratio, bbox.top + 2 * ratio)
+  actions.forEach((lines, lane) => {
     const y = bbox.top + bbox.height - (6 + 11 * lane) * ratio
     for (const line of lines)
       if (line.at <= (ends[lane] ?? 0))
-        drawDeed(
+        drawAction(
           ctx,
           x(line.at),
           y,
           4 * ratio,
-          sortOf(line) === "write",
+          categoryOf(line) === "write",
           lane === 0 ? colour("accent") : colour("text"),
         )
   })
   ctx.restore()
 }
 
-function drawDeed(
+function drawAction(
   ctx: CanvasRenderingContext2D,
   x: number,
   y: number,

@@ -21,11 +21,11 @@ export function usePair(): {
 } {
   const branches = useWorld(({ timeline }) => timeline?.branches ?? noBranches)
   const shown = useWorld(({ branch }) => branch)
-  const wanted = useStore(chosen, ({ branch }) => branch)
+  const selectedId = useStore(chosen, ({ branch }) => branch)
   const first = branches.find(({ id }) => id === shown)
   const others = branches.filter(({ id }) => id !== shown)
   const second =
-    others.find(({ id }) => id === wanted) ??
+    others.find(({ id }) => id === selectedId) ??
     others.find(({ id }) => id === first?.parent) ??
     others.find(({ parent }) => parent === shown) ??
     others[0]

@@ -8,10 +8,10 @@ import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { Waiting } from "../widgets/waiting.tsx"
 import { Chart } from "./chart.tsx"
-import { TrafficCourses } from "./traffic-courses.tsx"
+import { TrafficComparison } from "./traffic-courses.tsx"
 import { compareWith, usePair } from "./chosen.ts"
-import { courseText } from "./course-text.ts"
-import { courseOf } from "./curves.ts"
+import { trendText } from "./course-text.ts"
+import { trendOf } from "./curves.ts"
 import { Differences } from "./differences.tsx"
 
 /**
@@ -23,7 +23,7 @@ export function Comparison() {
   const { first, others, second } = usePair()
   const compared = useCompared(second?.id)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  if (!first || !second) return <Alone />
+  if (!first || !second) return <SingleBranchHint />
   const names = [first.name, second.name] as const
   return (
     <div className="@container flex h-full flex-col" data-testid="comparison">
@@ -59,7 +59,7 @@ export function Comparison() {
 }
 
 /** Shown while there is only one branch. It offers to rewind, which is how another is created. */
-function Alone() {
+function SingleBranchHint() {
   const t = useText()
   return (
     <div className="max-w-[80ch] p-3 text-muted">
@@ -84,13 +84,13 @@ function Outcome({ compared, names }: { readonly compared: Compared; readonly na
           <span className="sr-only">{t("comparison>ready")}</span>
           {([0, 1] as const).map((i) => (
             <span key={i} className="flex items-center gap-2" data-testid={`course-${i}`}>
-              <LineSign dashed={i === 1} />
-              {courseText(t, names[i], courseOf(ready[i], forkedAt, ends[i]))}
+              <LineLegend dashed={i === 1} />
+              {trendText(t, names[i], trendOf(ready[i], forkedAt, ends[i]))}
             </span>
           ))}
         </figcaption>
         <Chart compared={compared} names={names} />
-        <TrafficCourses compared={compared} names={names} />
+        <TrafficComparison compared={compared} names={names} />
       </figure>
       <Differences compared={compared} names={names} />
     </section>
@@ -98,7 +98,7 @@ function Outcome({ compared, names }: { readonly compared: Compared; readonly na
 }
 
 /** The legend for a branch's curve. The first is solid and the second dashed, so that colour is not the only cue. */
-function LineSign({ dashed }: { readonly dashed: boolean }) {
+function LineLegend({ dashed }: { readonly dashed: boolean }) {
   return (
     <svg
       width="22"
@@ -120,28 +120,28 @@ function useCompared(branch: number | undefined): Compared | undefined {
   const [compared, setCompared] = useState<Compared>()
   useEffect(() => {
     if (branch === undefined) return undefined
-    let over = false
+    let cancelled = false
     let timer: ReturnType<typeof setTimeout> | undefined
-    let asked: string | undefined
-    const where = (): string => `${world.getState().branch} ${world.getState().now}`
-    const ask = async (): Promise<void> => {
+    let requestedPosition: string | undefined
+    const position = (): string => `${world.getState().branch} ${world.getState().now}`
+    const refresh = async (): Promise<void> => {
       timer = undefined
-      asked = where()
-      const answer = await compare(branch)
-      if (over) return
-      if (answer) setCompared(answer)
-      timer = setTimeout(look, gapMillis)
+      requestedPosition = position()
+      const response = await compare(branch)
+      if (cancelled) return
+      if (response) setCompared(response)
+      timer = setTimeout(poll, gapMillis)
     }
-    const look = (): void => {
+    const poll = (): void => {
       // Another cluster may have been opened, in which this branch ID is missing or means something else.
       const { branch: shown, timeline } = world.getState()
       if (shown === branch || !timeline?.branches.some(({ id }) => id === branch)) return
-      if (asked === where()) timer = setTimeout(look, gapMillis / 5)
-      else void ask()
+      if (requestedPosition === position()) timer = setTimeout(poll, gapMillis / 5)
+      else void refresh()
     }
-    look()
+    poll()
     return () => {
-      over = true
+      cancelled = true
       clearTimeout(timer)
     }
   }, [branch])

@@ -2,17 +2,17 @@ import { expect, test } from "vitest"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { Curve } from "../../protocol/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { sayText } from "../../messages/say.ts"
-import { courseText } from "./course-text.ts"
-import { courseOf, together, valueAt } from "./curves.ts"
+import { translateMessage } from "../../messages/say.ts"
+import { trendText } from "./course-text.ts"
+import { trendOf, alignCurves, valueAt } from "./curves.ts"
 
 openCatalogue()
 const curve = (...steps: readonly (readonly [second: number, value: number])[]): Curve => ({
   at: steps.map(([at]) => seconds(at)),
   values: steps.map(([, value]) => value),
 })
-const words = (of: Curve, since: Micros, until: Micros): string =>
-  courseText(sayText, "main", courseOf(of, since, until))
+const describeCurve = (of: Curve, since: Micros, until: Micros): string =>
+  trendText(translateMessage, "main", trendOf(of, since, until))
 
 test.each([
   [
@@ -31,12 +31,12 @@ test.each([
   ["more than before", curve([10, 3], [100, 5]), "main: 3 → 5 ready."],
   ["a dip before the fork", curve([10, 3], [20, 0], [50, 3]), "main: 3 ready Pods throughout."],
   ["nothing at first", curve(), "main: 0 ready Pods throughout."],
-])("describes a curve with %s", (_, of, said) => {
-  expect(words(of, seconds(60), seconds(500))).toBe(said)
+])("describes a curve with %s", (_, of, expected) => {
+  expect(describeCurve(of, seconds(60), seconds(500))).toBe(expected)
 })
 
 test("aligns two curves on shared times, holding each value until it changes or its curve ends", () => {
-  expect(together([curve([1, 1], [5, 2]), curve([3, 7], [9, 8])], [seconds(6), seconds(10)])).toEqual({
+  expect(alignCurves([curve([1, 1], [5, 2]), curve([3, 7], [9, 8])], [seconds(6), seconds(10)])).toEqual({
     at: [1, 3, 5, 6, 9, 10].map(seconds),
     values: [
       [1, 1, 2, 2, null, null],

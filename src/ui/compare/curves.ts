@@ -5,13 +5,13 @@ import type { Compared, Curve } from "../../protocol/time.ts"
 const before = 0.25
 
 /** The value of a curve at a time; undefined before its first point. */
-export function valueAt({ at, values }: Curve, moment: Micros): number | undefined {
-  const place = at.findLastIndex((each) => each <= moment)
-  return place < 0 ? undefined : values[place]
+export function valueAt({ at, values }: Curve, time: Micros): number | undefined {
+  const index = at.findLastIndex((each) => each <= time)
+  return index < 0 ? undefined : values[index]
 }
 
 /** Aligns two step curves on the same times, each up to its own end. */
-export function together(
+export function alignCurves(
   curves: readonly [Curve, Curve],
   ends: readonly [Micros, Micros],
 ): {
@@ -22,7 +22,7 @@ export function together(
     ...new Set([...curves.flatMap((curve, i) => curve.at.filter((each) => each <= (ends[i] ?? 0))), ...ends]),
   ].sort((a, b) => a - b)
   const held = (curve: Curve, end: Micros): readonly (number | null)[] =>
-    at.map((moment) => (moment > end ? null : (valueAt(curve, moment) ?? null)))
+    at.map((time) => (time > end ? null : (valueAt(curve, time) ?? null)))
   return { at, values: [held(curves[0], ends[0]), held(curves[1], ends[1])] }
 }
 
@@ -30,7 +30,7 @@ export function together(
  * The time range to plot: both outcomes and some time before the fork. Until the branches diverge, the whole history is
  * shown.
  */
-export function stretchOf({
+export function timeRangeOf({
   forkedAt,
   ends,
 }: Pick<Compared, "forkedAt" | "ends">): readonly [from: Micros, until: Micros] {
@@ -42,7 +42,7 @@ export function stretchOf({
 }
 
 /** How the number of ready Pods developed over a time range. */
-export type Course =
+export type Trend =
   | { readonly type: "steady"; readonly from: number }
   /**
    * It fell to `to` and stayed below its initial value for `micros`. `recovered` means that it is back at that value.
@@ -52,12 +52,12 @@ export type Course =
       readonly from: number
       readonly to: number
       readonly micros: Micros
-      readonly over: boolean
+      readonly recovered: boolean
     }
   | { readonly type: "rise"; readonly from: number; readonly to: number }
 
 /** The trend of a curve, relative to its value at the fork. */
-export function courseOf(curve: Curve, since: Micros, until: Micros): Course {
+export function trendOf(curve: Curve, since: Micros, until: Micros): Trend {
   const from = valueAt(curve, since) ?? 0
   const steps = curve.at.flatMap((at, i) => (at > since && at <= until ? [{ at, value: curve.values[i] ?? 0 }] : []))
   let lowest = from
@@ -69,6 +69,6 @@ export function courseOf(curve: Curve, since: Micros, until: Micros): Course {
     before = step
   }
   const last = steps.at(-1)?.value ?? from
-  if (lowest < from) return { type: "dip", from, to: lowest, micros: micros(low), over: last >= from }
+  if (lowest < from) return { type: "dip", from, to: lowest, micros: micros(low), recovered: last >= from }
   return last > from ? { type: "rise", from, to: last } : { type: "steady", from }
 }

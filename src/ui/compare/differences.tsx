@@ -1,6 +1,6 @@
 import { useState } from "react"
 import type { Compared, Difference } from "../../protocol/time.ts"
-import { choose } from "../state/settings.ts"
+import { setSelection } from "../state/settings.ts"
 import { useText } from "../text.ts"
 
 /** The most rows shown. The search finds the rest. */
@@ -72,7 +72,7 @@ function Row({
         type="button"
         title={t("comparison>open", { key })}
         className="flex w-full items-baseline gap-2 text-left hover:underline"
-        onClick={() => choose(key)}
+        onClick={() => setSelection(key)}
         data-testid="difference"
       >
         <span className="shrink-0 text-small text-muted">{kind}</span>

@@ -1,6 +1,6 @@
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 
 /** The branch comparison and its chart library, loaded on demand. */
-export const Compare = late(async () => (await import("./comparison.tsx")).Comparison, {
-  waiting: "comparison>waiting",
+export const Compare = lazyComponent(async () => (await import("./comparison.tsx")).Comparison, {
+  placeholder: "comparison>waiting",
 })

@@ -1,7 +1,7 @@
 import type { Compared } from "../../protocol/time.ts"
-import type { FlowCourse } from "../../protocol/traffic.ts"
+import type { TrafficSeries } from "../../protocol/traffic.ts"
 import { useText } from "../text.ts"
-import { stretchOf } from "./curves.ts"
+import { timeRangeOf } from "./curves.ts"
 
 interface Props {
   readonly compared: Compared
@@ -15,11 +15,11 @@ const height = 34
  * User traffic on both branches: totals as text, and failures per second on one time axis. Hidden if neither has
  * traffic.
  */
-export function TrafficCourses({ compared, names }: Props) {
+export function TrafficComparison({ compared, names }: Props) {
   const t = useText()
   const { traffic } = compared
   if (traffic.every((flows) => flows.length === 0)) return null
-  const [from, until] = stretchOf(compared)
+  const [from, until] = timeRangeOf(compared)
   const most = Math.max(1, ...traffic.flat().flatMap(({ failures }) => failures))
   return (
     <div className="mt-1 shrink-0" data-testid="compared-traffic">
@@ -60,12 +60,12 @@ export function TrafficCourses({ compared, names }: Props) {
 }
 
 /** The SVG path of failures per second over a time range. */
-function pathOf({ at, failures }: FlowCourse, from: number, until: number, most: number): string {
-  const points = at.flatMap((moment, i) =>
-    moment < from || moment > until
+function pathOf({ at, failures }: TrafficSeries, from: number, until: number, most: number): string {
+  const points = at.flatMap((time, i) =>
+    time < from || time > until
       ? []
       : [
-          `${(((moment - from) / Math.max(1, until - from)) * width).toFixed(1)} ${(height - 2 - ((failures[i] ?? 0) / most) * (height - 4)).toFixed(1)}`,
+          `${(((time - from) / Math.max(1, until - from)) * width).toFixed(1)} ${(height - 2 - ((failures[i] ?? 0) / most) * (height - 4)).toFixed(1)}`,
         ],
   )
   return points.length === 0 ? "" : `M${points.join("L")}`

@@ -2,11 +2,11 @@ import { Dices, Play, Timer, Zap } from "lucide-react"
 import { useEffect, useRef, useState, type ReactNode } from "react"
 import type { DrillTitle, LessonTitle } from "../../lessons/contract.ts"
 import type { Text } from "../../messages/say.ts"
-import { Act, Acts } from "../lesson/card.tsx"
-import { useLearnt } from "../lesson/progress.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
+import { useProgress } from "../lesson/progress.ts"
 import { RecapCard } from "../lesson/recap-card.tsx"
 import { openLesson } from "../lesson/teacher.ts"
-import { chooseDrill, direct, newSeed } from "../scenario/stage-manager.ts"
+import { chooseDrill, openInstructorTools, newSeed } from "../scenario/stage-manager.ts"
 import { useText } from "../text.ts"
 import { ExamCoverage } from "./exam-coverage.tsx"
 import { ImportForm } from "./import-form.tsx"
@@ -47,7 +47,7 @@ export function CoursePage() {
           className="rounded-card border border-failed p-2.5 text-small"
           data-testid="course-error"
         >
-          {error} {!catalog && <Act onClick={() => void loadLibrary()}>{t("course>retry")}</Act>}
+          {error} {!catalog && <StepButton onClick={() => void loadLibrary()}>{t("course>retry")}</StepButton>}
         </p>
       )}
       {!catalog && error === undefined && <p className="text-muted">{t("lesson>reading")}</p>}
@@ -55,10 +55,10 @@ export function CoursePage() {
         <>
           <Summary lessons={lessons} drills={drills.filter(isDrill)}>
             {!catalog.drills.every(isDrill) && (
-              <Act onClick={() => searchFor(t("course>practiceExamsQuery"))}>
+              <StepButton onClick={() => searchFor(t("course>practiceExamsQuery"))}>
                 <Timer size={13} aria-hidden="true" />
                 {t("course>practiceExams")}
-              </Act>
+              </StepButton>
             )}
           </Summary>
           <RecapCard />
@@ -82,9 +82,9 @@ export function CoursePage() {
             items={imported.flatMap<Item>(({ lesson, drill }) => lesson ?? drill ?? [])}
             query={query}
           >
-            <Act goes className="-ml-2" onClick={() => void removeImports()}>
+            <StepButton disappears className="-ml-2" onClick={() => void removeImports()}>
               {t("course>own>remove")}
-            </Act>
+            </StepButton>
           </Track>
           {catalog.courses.map((track) => (
             <Track key={track.title} title={track.title} items={track.lessons} query={query} />
@@ -102,12 +102,17 @@ export function CoursePage() {
           </Track>
           <ExamCoverage lessons={lessons} onSelect={searchFor} />
           <ImportForm />
-          <Acts>
-            <Act className="-ml-2" title={t("scenario>direct>hint")} onClick={() => void direct()} data-testid="direct">
+          <StepButtons>
+            <StepButton
+              className="-ml-2"
+              title={t("scenario>direct>hint")}
+              onClick={() => void openInstructorTools()}
+              data-testid="direct"
+            >
               <Zap size={13} aria-hidden="true" />
               {t("scenario>direct>open")}
-            </Act>
-          </Acts>
+            </StepButton>
+          </StepButtons>
           <ProgressTransfer />
         </>
       )}
@@ -131,7 +136,7 @@ function Summary({
   readonly children: ReactNode
 }) {
   const t = useText()
-  const { journeys, scenarios } = useLearnt((state) => state)
+  const { journeys, scenarios } = useProgress((state) => state)
   const left = remaining(lessons, journeys)
   const done = lessons.length - left.length
   const next = lessonToContinue(lessons, journeys)
@@ -152,21 +157,26 @@ function Summary({
           </div>
         </>
       )}
-      <Acts>
+      <StepButtons>
         {next && (
-          <Act primary className="text-left" onClick={() => void openLesson(next.folder)} data-testid="course-continue">
+          <StepButton
+            primary
+            className="text-left"
+            onClick={() => void openLesson(next.folder)}
+            data-testid="course-continue"
+          >
             <Play size={13} className="shrink-0" aria-hidden="true" />
             {t(journeys[next.id] ? "course>continue" : "course>start", { title: next.title })}
-          </Act>
+          </StepButton>
         )}
         {drills.length > 0 && (
-          <Act onClick={openRandomDrill} data-testid="random-drill">
+          <StepButton onClick={openRandomDrill} data-testid="random-drill">
             <Dices size={13} aria-hidden="true" />
             {t("course>randomDrill")}
-          </Act>
+          </StepButton>
         )}
         {children}
-      </Acts>
+      </StepButtons>
     </div>
   )
 }
@@ -181,7 +191,7 @@ interface TrackProps {
 
 function Track({ title, items, query, testId, children }: TrackProps) {
   const t = useText()
-  const { journeys, scenarios } = useLearnt((state) => state)
+  const { journeys, scenarios } = useProgress((state) => state)
   const done = items.filter((item) => ("id" in item ? journeys[item.id]?.doneAt : scenarios[item.name]?.passed)).length
   const shown = items.filter((item) => matches(item, query))
   if (shown.length === 0) return null

@@ -1,8 +1,8 @@
 import { CircleCheck } from "lucide-react"
 import type { LessonTitle } from "../../lessons/contract.ts"
 import { exams } from "../../messages/exams.ts"
-import { Act, Acts } from "../lesson/card.tsx"
-import { useLearnt } from "../lesson/progress.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
+import { useProgress } from "../lesson/progress.ts"
 import { useText } from "../text.ts"
 import { coverageOf } from "./overview.ts"
 
@@ -14,7 +14,7 @@ interface Props {
 /** Which exam competencies the lessons practise, and which of them the learner has completed. */
 export function ExamCoverage({ lessons, onSelect }: Props) {
   const t = useText()
-  const journeys = useLearnt((state) => state.journeys)
+  const journeys = useProgress((state) => state.journeys)
   if (!lessons.some(({ exam }) => exam?.length)) return null
   return (
     <section className="grid gap-1 text-small" data-testid="exam-coverage">
@@ -33,16 +33,16 @@ export function ExamCoverage({ lessons, onSelect }: Props) {
                 {t("course>exams>summary", { covered: covered.length, all: all.length, done })}
               </span>
             </summary>
-            <Acts>
+            <StepButtons>
               {covered.map(({ id, name, state }) => (
-                <Act key={id} className="border border-line" onClick={() => onSelect(id)}>
+                <StepButton key={id} className="border border-line" onClick={() => onSelect(id)}>
                   {state === "completed" && (
                     <CircleCheck size={13} className="text-accent" aria-label={t("lesson>done")} />
                   )}
                   {name}
-                </Act>
+                </StepButton>
               ))}
-            </Acts>
+            </StepButtons>
             {names !== "" && <p className="py-1.5 text-muted">{t("course>exams>uncovered", { names })}</p>}
           </details>
         )

@@ -1,6 +1,6 @@
 import { FileArchive, FolderOpen } from "lucide-react"
 import { useRef, useState, type ChangeEvent } from "react"
-import { Act, Acts } from "../lesson/card.tsx"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
 import { openLocal, openUrl } from "./import.ts"
@@ -29,8 +29,8 @@ export function ImportForm() {
   return (
     <section className="grid gap-1.5 text-small">
       <h3 className="font-semibold">{t("course>own>title")}</h3>
-      <Acts>
-        <Act
+      <StepButtons>
+        <StepButton
           className="-ml-2"
           title={t("scenario>openHint")}
           onClick={() => files.current?.click()}
@@ -38,12 +38,12 @@ export function ImportForm() {
         >
           <FileArchive size={13} aria-hidden="true" />
           {t("course>own>files")}
-        </Act>
-        <Act onClick={() => folder.current?.click()}>
+        </StepButton>
+        <StepButton onClick={() => folder.current?.click()}>
           <FolderOpen size={13} aria-hidden="true" />
           {t("course>own>folder")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
       <input
         ref={files}
         type="file"
@@ -80,7 +80,7 @@ export function ImportForm() {
             className="min-w-0 flex-1 rounded-card border border-line-strong bg-canvas px-2 py-1"
             data-testid="course-url"
           />
-          <Act type="submit">{t("course>own>open")}</Act>
+          <StepButton type="submit">{t("course>own>open")}</StepButton>
         </form>
       )}
       <p className="text-muted">{t("course>own>limits", statedLimits)}</p>

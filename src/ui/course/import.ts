@@ -1,8 +1,8 @@
 import { downloadBeside } from "../../protocol/embed-files.ts"
 import type { Files, Library } from "../../lessons/contract.ts"
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 import { listLessons } from "../engine/connection.ts"
-import { classroom, takeTurn } from "../lesson/classroom.ts"
+import { lessonStore, beginLoad } from "../lesson/classroom.ts"
 import { closeLesson, openLesson } from "../lesson/teacher.ts"
 import { chooseDrill, leave } from "../scenario/stage-manager.ts"
 import { showTab } from "../state/settings.ts"
@@ -23,21 +23,21 @@ export async function importUrl(
   options: Partial<Omit<Remote, "list">> = {},
 ): Promise<readonly Imported[]> {
   const { href, hash, protocol } = new URL(address, document.baseURI)
-  if (!/^https?:$/.test(protocol)) throw new Error(sayText("course>error>url", { url: address }))
+  if (!/^https?:$/.test(protocol)) throw new Error(translateMessage("course>error>url", { url: address }))
   const source = href.replace(/#.*/, "")
   const found = await readRemote(source, { list, download: (url) => downloadBeside(source, url), ...options })
   const added = await add(found, source)
   // A plain scenario file leaves nothing to choose, so its URL may have any fragment.
   if (options.isScenario && added.length === 1 && !/\.zip($|\?)/i.test(source)) return added
   const wanted = added.filter(({ url }) => hash === "" || url === href)
-  if (wanted.length === 0) throw new Error(sayText("course>error>unknown", { name: hash.slice(1) }))
+  if (wanted.length === 0) throw new Error(translateMessage("course>error>unknown", { name: hash.slice(1) }))
   return wanted
 }
 
 async function list(files: Files): Promise<Library> {
   await pageHasCluster()
   const listed = await listLessons(files)
-  if (!listed) throw new Error(sayText("course>error>empty"))
+  if (!listed) throw new Error(translateMessage("course>error>empty"))
   return listed.library
 }
 
@@ -45,18 +45,19 @@ async function add(found: Library, source?: string): Promise<readonly Imported[]
   const [problem] = found.problems
   if (problem) throw new Error(`${problem.file}:${problem.line}: ${problem.field} ${problem.message}`)
   const missingLessons = found.missing.filter((path) => path.endsWith("lesson.md"))
-  if (missingLessons.length > 0) throw new Error(sayText("course>error>missing", { files: missingLessons.join(", ") }))
+  if (missingLessons.length > 0)
+    throw new Error(translateMessage("course>error>missing", { files: missingLessons.join(", ") }))
   const added = await addImports(found, source)
-  if (added.length === 0) throw new Error(sayText("course>error>empty"))
+  if (added.length === 0) throw new Error(translateMessage("course>error>empty"))
   return added
 }
 
 /** A single lesson or drill opens at once. Several, or an error, appear on the course page. */
 async function open(load: () => Promise<readonly Imported[]>): Promise<void> {
-  const isWanted = takeTurn()
+  const isWanted = beginLoad()
   showTab("lesson")
   library.setState({ error: undefined })
-  classroom.setState({ lesson: undefined, preparing: true })
+  lessonStore.setState({ lesson: undefined, preparing: true })
   const [first, ...others] = (await load().catch(showError)) ?? []
   if (!isWanted()) return
   closeLesson()

@@ -6,7 +6,7 @@ import { bundlePath, catalogPath } from "../../lessons/content.ts"
 import type { Catalog, DrillTitle, Files, LessonTitle, Library } from "../../lessons/contract.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { loadSiteData } from "./site-data.ts"
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 
 /** A lesson or drill from a URL, a folder or a zip. */
 export interface Imported {
@@ -80,7 +80,7 @@ export const drillsIn = ({ catalog, imported }: LibraryState): readonly DrillTit
 export function reportIfUnknown(name: string): void {
   const state = library.getState()
   const isKnown = lessonsIn(state).some(({ id }) => id === name) || drillsIn(state).some((drill) => drill.name === name)
-  if (state.catalog && !isKnown) showError(sayText("course>error>unknown", { name }))
+  if (state.catalog && !isKnown) showError(translateMessage("course>error>unknown", { name }))
 }
 
 /** The import with this key, if there is one. */

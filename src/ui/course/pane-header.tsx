@@ -3,7 +3,7 @@ import { useState } from "react"
 import type { DrillTitle, LessonTitle } from "../../lessons/contract.ts"
 import { refuse } from "../engine/world.ts"
 import { useCompact } from "../layout/use-compact.ts"
-import { Act } from "../lesson/card.tsx"
+import { StepButton } from "../lesson/card.tsx"
 import { copyText } from "../platform/clipboard.ts"
 import { settings } from "../state/settings.ts"
 import { useText } from "../text.ts"
@@ -27,10 +27,10 @@ export function PaneHeader({ title, exit, item }: Props) {
   return (
     <div className="flex min-h-10 flex-wrap items-center gap-x-1 py-1 pr-1.5 pl-2 compact:min-h-8">
       {exit && (
-        <Act className="mr-auto" onClick={exit.run} data-testid="all-lessons">
+        <StepButton className="mr-auto" onClick={exit.run} data-testid="all-lessons">
           <ArrowLeft size={14} aria-hidden="true" />
           {exit.label}
-        </Act>
+        </StepButton>
       )}
       <h2
         className={`min-w-0 pl-2 text-[14px] leading-[19px] font-semibold wrap-anywhere compact:truncate ${titlePlace}`}
@@ -71,11 +71,11 @@ function CopyLink({ link }: { readonly link: string }) {
       () => refuse({ message: t("course>copyFailed", { link }) }),
     )
   return (
-    <Act onClick={copy} onBlur={() => setCopied(false)} data-testid="copy-course-link">
+    <StepButton onClick={copy} onBlur={() => setCopied(false)} data-testid="copy-course-link">
       <Icon size={13} aria-hidden="true" />
       <span className="compact:sr-only" aria-live="polite">
         {t(copied ? "course>linkCopied" : "course>copyLink")}
       </span>
-    </Act>
+    </StepButton>
   )
 }

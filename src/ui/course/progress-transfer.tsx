@@ -2,7 +2,7 @@ import { useRef, useState } from "react"
 import { readText } from "../../base/decode-text.ts"
 import { downloadText } from "../keep/download.ts"
 import { useText } from "../text.ts"
-import { Act, Acts } from "../lesson/card.tsx"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { exportProgress, importProgress } from "../lesson/progress-file.ts"
 import { unreadableProgress } from "../lesson/progress.ts"
 
@@ -16,24 +16,24 @@ export function ProgressTransfer() {
   return (
     <section className="grid gap-1 border-t border-line pt-3 text-small text-muted">
       <output>{said === "" ? t("lesson>keep>title") : said}</output>
-      <Acts>
-        <Act className="-ml-2" onClick={() => void exportProgress()} data-testid="progress-save">
+      <StepButtons>
+        <StepButton className="-ml-2" onClick={() => void exportProgress()} data-testid="progress-save">
           {t("lesson>keep>save")}
-        </Act>
-        <Act onClick={() => file.current?.click()} data-testid="progress-load">
+        </StepButton>
+        <StepButton onClick={() => file.current?.click()} data-testid="progress-load">
           {t("lesson>keep>load")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
       {unreadable.length > 0 && <p>{t("savedWork>unreadableProgress")}</p>}
       {unreadable.map((text) => (
-        <Act
+        <StepButton
           key={text}
           className="-ml-2 justify-self-start"
           onClick={() => downloadText("orrery-progress-original.json", text, "application/json")}
           data-testid="progress-original"
         >
           {t("savedWork>downloadProgress")}
-        </Act>
+        </StepButton>
       ))}
       <input
         ref={file}

@@ -1,14 +1,14 @@
 import { CircleCheck, CircleDashed, CircleDot, Siren, Timer } from "lucide-react"
 import type { DrillTitle, LessonTitle } from "../../lessons/contract.ts"
 import { useWorld } from "../engine/world.ts"
-import { useLearnt } from "../lesson/progress.ts"
+import { useProgress } from "../lesson/progress.ts"
 import { openLesson } from "../lesson/teacher.ts"
-import { playbook } from "../scenario/playbook.ts"
+import { scenarioStore } from "../scenario/playbook.ts"
 import { chooseDrill, newSeed } from "../scenario/stage-manager.ts"
 import { useText } from "../text.ts"
 import { importedAs, lessonsIn, useLibrary } from "./library.ts"
 import { remaining } from "./overview.ts"
-import { ShelfRow } from "./shelf-row.tsx"
+import { CatalogRow } from "./shelf-row.tsx"
 
 const Facts = ({ facts }: { readonly facts: readonly (string | false | undefined)[] }) => (
   <span className="block text-small text-muted">{facts.filter(Boolean).join(" · ")}</span>
@@ -21,7 +21,7 @@ export function LessonRow({
   readonly lesson: LessonTitle
 }) {
   const t = useText()
-  const journeys = useLearnt((state) => state.journeys)
+  const journeys = useProgress((state) => state.journeys)
   const isBegun = Object.hasOwn(journeys, id)
   const isDone = journeys[id]?.doneAt !== undefined
   const titles = remaining(lessonsIn(useLibrary()), journeys)
@@ -29,7 +29,7 @@ export function LessonRow({
     // Some titles contain commas.
     .join("; ")
   return (
-    <ShelfRow
+    <CatalogRow
       icon={isDone ? CircleCheck : isBegun ? CircleDot : CircleDashed}
       isKnown={isBegun}
       title={title}
@@ -44,7 +44,7 @@ export function LessonRow({
           !isDone && titles && t("lesson>needs", { titles }),
         ]}
       />
-    </ShelfRow>
+    </CatalogRow>
   )
 }
 
@@ -52,14 +52,16 @@ export function LessonRow({
 export function DrillRow({ drill }: { readonly drill: DrillTitle }) {
   const t = useText()
   const { name, path, title, minutes, tasks } = drill
-  const result = useLearnt(({ scenarios }) => scenarios[name])
-  const isRunning = useWorld(({ play }) => play?.title === title && !play.isOfLesson && play.endedAt === undefined)
+  const result = useProgress(({ scenarios }) => scenarios[name])
+  const isRunning = useWorld(
+    ({ scenarioRun }) => scenarioRun?.title === title && !scenarioRun.isOfLesson && scenarioRun.endedAt === undefined,
+  )
   const open = (): void => {
-    if (isRunning) playbook.setState({ left: "" })
+    if (isRunning) scenarioStore.setState({ leftClusterId: "" })
     else void chooseDrill(drill, importedAs(path) ? undefined : newSeed())
   }
   return (
-    <ShelfRow
+    <CatalogRow
       icon={result?.passed ? CircleCheck : tasks ? Timer : Siren}
       isKnown={result !== undefined}
       title={title}
@@ -74,6 +76,6 @@ export function DrillRow({ drill }: { readonly drill: DrillTitle }) {
         ]}
       />
       {isRunning && <span className="block text-small text-accent">{t("scenario>playing")}</span>}
-    </ShelfRow>
+    </CatalogRow>
   )
 }

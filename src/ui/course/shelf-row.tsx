@@ -9,7 +9,7 @@ interface Props extends ComponentProps<"button"> {
 }
 
 /** A row in a list of lessons or scenarios, with details below its title. */
-export const ShelfRow = ({ icon: Icon, isKnown = false, title, children, ...rest }: Props) => (
+export const CatalogRow = ({ icon: Icon, isKnown = false, title, children, ...rest }: Props) => (
   <li>
     <button
       type="button"

@@ -1,4 +1,4 @@
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 import { siteUrl } from "../state/site-url.ts"
 
 /** Loads a file of the site's course (see tools/site-course.ts). Unlike `fetch`, a script works in a sandboxed frame. */
@@ -12,6 +12,6 @@ export async function loadSiteData<T>(path: string): Promise<T> {
   })
   script.remove()
   const { json } = script.dataset
-  if (json === undefined) throw new Error(sayText("course>error>load", { file: path }))
+  if (json === undefined) throw new Error(translateMessage("course>error>load", { file: path }))
   return JSON.parse(json) as T
 }

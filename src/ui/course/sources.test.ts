@@ -2,7 +2,7 @@ import { zipSync } from "fflate"
 import { expect, test, vi } from "vitest"
 import { downloadBeside } from "../../protocol/embed-files.ts"
 import type { Files, Library } from "../../lessons/contract.ts"
-import { readShelf } from "../../lessons/read/shelf.ts"
+import { readLibrary } from "../../lessons/read/shelf.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { readLocal, readRemote, type Remote } from "./sources.ts"
 
@@ -21,7 +21,7 @@ function readFrom(served: Files, path: string): Promise<Library> {
   )
   return readRemote(base + path, {
     download: (url) => downloadBeside(base + path, url),
-    list: async (files) => readShelf(files),
+    list: async (files) => readLibrary(files),
   })
 }
 
@@ -77,7 +77,7 @@ test.each([
   [false, `${base}lesson.md`],
 ])("with isScenario %s, a URL that ends in a slash fetches %s", async (isScenario, url) => {
   const download = vi.fn<Remote["download"]>(async () => ({ error: "HTTP 404" }))
-  await expect(readRemote(base, { isScenario, download, list: async (files) => readShelf(files) })).rejects.toThrow(
+  await expect(readRemote(base, { isScenario, download, list: async (files) => readLibrary(files) })).rejects.toThrow(
     "404",
   )
   expect(download.mock.calls).toEqual([[url]])

@@ -4,7 +4,7 @@ import { decodeText } from "../../base/decode-text.ts"
 import { contentLimits, type Download } from "../../protocol/embed-files.ts"
 import { contentOf, isContentFile } from "../../lessons/content.ts"
 import type { Files, Library } from "../../lessons/contract.ts"
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 
 /** The limits as messages state them. */
 export const statedLimits = {
@@ -15,7 +15,7 @@ export const statedLimits = {
 
 class LimitError extends Error {
   constructor(file: string) {
-    super(sayText("course>error>limit", { file, ...statedLimits }))
+    super(translateMessage("course>error>limit", { file, ...statedLimits }))
   }
 }
 
@@ -53,7 +53,7 @@ function unzip(file: string, bytes: Uint8Array): Files {
     return filesOf(Object.entries(entries).map(([name, content]) => [pathInZip(name), content]))
   } catch (error) {
     if (error instanceof LimitError) throw error
-    throw new Error(sayText("course>error>zip", { file, reason: (error as Error).message }), { cause: error })
+    throw new Error(translateMessage("course>error>zip", { file, reason: (error as Error).message }), { cause: error })
   }
 }
 
@@ -84,7 +84,7 @@ export interface Remote {
 export async function readRemote(source: string, { download, list, isScenario }: Remote): Promise<Library> {
   const url = !isScenario && new URL(source).pathname.endsWith("/") ? new URL("lesson.md", source).href : source
   const main = unlessWebPage(await download(url))
-  if ("error" in main) throw new Error(sayText("course>error>fetch", { url, reason: main.error }))
+  if ("error" in main) throw new Error(translateMessage("course>error>fetch", { url, reason: main.error }))
   if (decodeText(main.bytes.subarray(0, 2)) === "PK") return list(unzip(url, main.bytes))
 
   const name = mainFileOf(url)
@@ -95,7 +95,7 @@ export async function readRemote(source: string, { download, list, isScenario }:
   for (;;) {
     const library = await list(Object.fromEntries(files))
     const unlisted = library.courses.flatMap(({ lessons }) => lessons).find(({ start }) => start === undefined)
-    if (unlisted) throw new Error(sayText("course>error>start", { id: unlisted.id }))
+    if (unlisted) throw new Error(translateMessage("course>error>start", { id: unlisted.id }))
     const paths = library.missing.filter((path) => isContentFile(path) && !requested.has(path))
     if (paths.length === 0) return library
     for (const path of paths) {
@@ -118,5 +118,5 @@ function mainFileOf(url: string): string {
 /** Many servers answer an unknown path with their home page and status 200. */
 const unlessWebPage = (file: Download): Download =>
   "bytes" in file && /^\s*<(!doctype )?html/i.test(decodeText(file.bytes.subarray(0, 200)))
-    ? { error: sayText("course>error>html") }
+    ? { error: translateMessage("course>error>html") }
     : file

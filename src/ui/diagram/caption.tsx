@@ -1,5 +1,5 @@
-import type { Line } from "../../protocol/protocol.ts"
-import { sayLine } from "../../messages/say.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
+import { formatLine } from "../../messages/say.ts"
 import { useSettings } from "../state/settings.ts"
 import { elapsedText } from "../time.ts"
 import { useCaption } from "./captions.ts"
@@ -55,8 +55,8 @@ export function CaptionStrip() {
   )
 }
 
-function Words({ line }: { readonly line: Line }) {
-  const { who, what } = sayLine(line)
+function Words({ line }: { readonly line: EventLogLine }) {
+  const { who, what } = formatLine(line)
   return (
     <>
       <span className="mr-2 font-mono text-tiny text-muted">{elapsedText(line.at)}</span>

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
 import { seconds } from "../../base/time.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import { nextCaptions, silent, type Captions } from "./captions.ts"
 
 let id = 0
-const line = (say: string, more: Partial<Line> = {}): Line => ({
+const line = (say: string, more: Partial<EventLogLine> = {}): EventLogLine => ({
   id: ++id,
   at: seconds(1),
   event: 0,
@@ -17,9 +17,9 @@ const line = (say: string, more: Partial<Line> = {}): Line => ({
 })
 
 /** What is shown every 100 ms while `frames` come, one each, and then nothing new for five seconds. */
-function shownDuring(frames: readonly (readonly Line[])[], following: boolean): readonly string[] {
+function shownDuring(frames: readonly (readonly EventLogLine[])[], following: boolean): readonly string[] {
   let captions: Captions = silent
-  const told: Line[] = []
+  const told: EventLogLine[] = []
   const shown: string[] = []
   for (let i = 0; i < frames.length + 50; i++) {
     told.push(...(frames[i] ?? []))

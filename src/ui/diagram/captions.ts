@@ -1,15 +1,15 @@
 import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import { onFrame } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
 
 /** What the caption says, and what it will say next. */
 export interface Captions {
-  readonly shown: Line | undefined
+  readonly shown: EventLogLine | undefined
   /** Since when, in milliseconds of the page. */
   readonly since: number
-  readonly waiting: readonly Line[]
+  readonly waiting: readonly EventLogLine[]
   /** The newest line that was looked at. */
   readonly heard: number
 }
@@ -25,14 +25,14 @@ const waitingMax = 4
 const steps: readonly string[] = ["replicaset/scaled", "pod/deleting", "pod/gone", "service/endpoints"]
 
 /** Part of a story that is followed: a step, or an image that a kubelet pulls, which takes longest. */
-const isStep = ({ say, about }: Line): boolean =>
+const isStep = ({ say, about }: EventLogLine): boolean =>
   steps.includes(say) || (say === "event/normal" && about["reason"] === "Pulling")
 
 /** Who set a goal says more of it than its name. */
-const isOfGoal = ({ say }: Line): boolean => say.startsWith("play/goal-")
+const isOfGoal = ({ say }: EventLogLine): boolean => say.startsWith("play/goal-")
 
 /** Of what runs in the cluster's own namespace: it comes and goes with its machines, which are spoken of themselves. */
-const isOwn = ({ subject }: Line): boolean => subject.split("/")[1] === "kube-system"
+const isOwn = ({ subject }: EventLogLine): boolean => subject.split("/")[1] === "kube-system"
 
 /**
  * The captions after these lines. While a story is followed they come one after the other, each long enough to be read, and of the same
@@ -40,7 +40,7 @@ const isOwn = ({ subject }: Line): boolean => subject.split("/")[1] === "kube-sy
  */
 export function nextCaptions(
   captions: Captions,
-  lines: readonly Line[],
+  lines: readonly EventLogLine[],
   following: boolean,
   wallMillis: number,
 ): Captions {
@@ -68,7 +68,7 @@ export function nextCaptions(
 const captions = createStore<Captions>()(() => silent)
 
 /** The line that the caption shows now. */
-export const useCaption = (): Line | undefined => useStore(captions, ({ shown }) => shown)
+export const useCaption = (): EventLogLine | undefined => useStore(captions, ({ shown }) => shown)
 
 /** Listens to the world. Gives how to end it. */
 export function keepCaptions(): () => void {

@@ -1,9 +1,9 @@
 import { useEffect, type ComponentType } from "react"
 import { usePair } from "../compare/chosen.ts"
 import { useWorld } from "../engine/world.ts"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { useText } from "../text.ts"
-import { LeftNodes } from "../topology/left-nodes.tsx"
+import { OrphanedNodes } from "../topology/left-nodes.tsx"
 import { Caption } from "./caption.tsx"
 import { keepCaptions } from "./captions.ts"
 import { ClusterView } from "./cluster/cluster-view.tsx"
@@ -15,18 +15,21 @@ import { ViewBoundary, ViewError } from "./view-boundary.tsx"
 import { useDiagramView } from "./view.ts"
 import type { DiagramView } from "../../lessons/contract.ts"
 
-const loading = { waiting: "views>loading" } as const
-const Menu = late(async () => (await import("./menu.tsx")).Menu)
-const Overview = late(async () => (await import("./overview/overview.tsx")).Overview, loading)
-const SideBySide = late(async () => (await import("../compare/side-by-side.tsx")).SideBySide, loading)
+const loading = { placeholder: "views>loading" } as const
+const Menu = lazyComponent(async () => (await import("./menu.tsx")).Menu)
+const Overview = lazyComponent(async () => (await import("./overview/overview.tsx")).Overview, loading)
+const SideBySide = lazyComponent(async () => (await import("../compare/side-by-side.tsx")).SideBySide, loading)
 
 const views: Readonly<Record<DiagramView, ComponentType>> = {
   cluster: ClusterView,
-  application: late(async () => (await import("./application/application-view.tsx")).ApplicationView, loading),
-  pod: late(async () => (await import("./pod/pod-view.tsx")).PodView, loading),
-  "control-plane": late(async () => (await import("./control-plane/control-plane-view.tsx")).ControlPlaneView, loading),
-  sequence: late(async () => (await import("./sequence/sequence-view.tsx")).SequenceView, loading),
-  network: late(async () => (await import("./network/network-view.tsx")).NetworkView, loading),
+  application: lazyComponent(async () => (await import("./application/application-view.tsx")).ApplicationView, loading),
+  pod: lazyComponent(async () => (await import("./pod/pod-view.tsx")).PodView, loading),
+  "control-plane": lazyComponent(
+    async () => (await import("./control-plane/control-plane-view.tsx")).ControlPlaneView,
+    loading,
+  ),
+  sequence: lazyComponent(async () => (await import("./sequence/sequence-view.tsx")).SequenceView, loading),
+  network: lazyComponent(async () => (await import("./network/network-view.tsx")).NetworkView, loading),
 }
 
 /** The toolbar, the selected view and the caption. */
@@ -63,7 +66,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
       >
         <ViewBoundary key={view}>
           {error ? <ViewError error={error} /> : isPair ? <SideBySide view={View} /> : <View />}
-          {view === "cluster" && <LeftNodes />}
+          {view === "cluster" && <OrphanedNodes />}
         </ViewBoundary>
       </div>
       <Caption />

@@ -5,11 +5,11 @@ import type { Text } from "../../messages/say.ts"
 const ofApiServers = "services/default/kubernetes"
 
 /** Where a Service leads, in words. */
-export function doorWords(t: Text, { key, endpoints = [], podless = [] }: ResourceView): string {
+export function doorWords(t: Text, { key, endpoints = [], nonPodAddresses = [] }: ResourceView): string {
   const { ready, all } = countBehind(endpoints)
   if (all > 0) return t("door>ready", { ready, all })
-  if (podless.length === 0) return t("door>nobody")
-  return t(key === ofApiServers ? "door>apiServer" : "door>podless", { address: podless.join(", ") })
+  if (nonPodAddresses.length === 0) return t("door>nobody")
+  return t(key === ofApiServers ? "door>apiServer" : "door>podless", { address: nonPodAddresses.join(", ") })
 }
 
 /** How many of the Pods behind a Service are ready. One that is to go counts no more: on a machine that is dead it may stay for good. */

@@ -2,7 +2,7 @@ import { ArrowUpFromLine, GraduationCap } from "lucide-react"
 import type { HostView } from "../../protocol/protocol.ts"
 import { applyFirstExample } from "../editor/load-example.ts"
 import { useWorld } from "../engine/world.ts"
-import { beGuided } from "../lesson/arrival.ts"
+import { openFirstLesson } from "../lesson/arrival.ts"
 import { TextWithCode } from "../scenario/text-with-code.tsx"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
@@ -39,7 +39,7 @@ export function Hint({ className }: { readonly className: string }) {
             type="button"
             className="inline-flex shrink-0 items-center gap-1.5 rounded-card border border-line px-2.5 py-1 text-small font-medium hover:bg-hover"
             aria-label={t("hint>guide")}
-            onClick={() => void beGuided()}
+            onClick={() => void openFirstLesson()}
             data-testid="hint-guide"
           >
             <GraduationCap size={14} aria-hidden="true" />

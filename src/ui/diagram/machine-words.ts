@@ -1,13 +1,13 @@
 import { Power, PowerOff, Snowflake, type LucideIcon } from "lucide-react"
 import type { HostView, NodeView } from "../../protocol/protocol.ts"
-import type { Message, Text } from "../../messages/say.ts"
+import type { MessageKey, Text } from "../../messages/say.ts"
 import { statusMessage } from "../widgets/shape.tsx"
 import { taintText } from "./taints.ts"
 
 interface Words {
   readonly icon: LucideIcon
-  readonly short: Message
-  readonly long: Message
+  readonly short: MessageKey
+  readonly long: MessageKey
 }
 
 /** How a machine really is, in a sign and in words. */

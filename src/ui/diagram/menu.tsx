@@ -4,12 +4,12 @@ import { unreachable } from "../../base/assert.ts"
 import type { HostView, ProcessView } from "../../protocol/protocol.ts"
 import { useWorld } from "../engine/world.ts"
 import { itemStyle, MenuItems } from "../palette/menu-items.tsx"
-import { actionsOfHost, actionsOfProcess, askWhatStops } from "../palette/of-machines.ts"
+import { actionsOfHost, actionsOfProcess, failureImpactAction } from "../palette/of-machines.ts"
 import { actionsOfNode, actionsOfObject } from "../palette/of-objects.ts"
 import { subjectOf } from "../state/selection.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
-import { useKeysGoOn } from "../widgets/menu.tsx"
+import { useFocusFirstItem } from "../widgets/menu.tsx"
 import { StatusShape } from "../widgets/shape.tsx"
 import { focus, stopElement, useFocus } from "./focus.ts"
 import { processCondition, processSign } from "./process-status.ts"
@@ -18,7 +18,7 @@ import { processCondition, processSign } from "./process-status.ts"
 export function Menu() {
   const t = useText()
   const menu = useFocus((state) => state.menu)
-  const onFocus = useKeysGoOn()
+  const onFocus = useFocusFirstItem()
   const close = (open: boolean): void => {
     if (open) return
     const back = menu?.askedFrom ?? stopElement(focus.getState().stop)
@@ -129,7 +129,7 @@ function OfProcess({ host: hostName, name }: { readonly host: string; readonly n
       {!isLive && (
         <>
           <Line />
-          <MenuItems actions={[askWhatStops(t, name)]} />
+          <MenuItems actions={[failureImpactAction(t, name)]} />
         </>
       )}
     </>

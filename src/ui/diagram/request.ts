@@ -49,7 +49,7 @@ export function useDiagramRequest(view: DiagramView | undefined, otherBranch: nu
 
 /** Marks the first paint with a node's heartbeat. Lazy loading and the start-up benchmark wait for it. */
 export function useFirstHeartbeatMark(): void {
-  const hasHeartbeat = useWorld(({ nodes }) => nodes.values().next().value?.heardAt !== undefined)
+  const hasHeartbeat = useWorld(({ nodes }) => nodes.values().next().value?.lastHeartbeatAt !== undefined)
   useEffect(() => {
     if (hasHeartbeat && performance.getEntriesByName("first-heartbeat").length === 0)
       requestAnimationFrame(() => performance.mark("first-heartbeat"))

@@ -19,7 +19,8 @@ export function useWish(): Lit["wish"] {
   )
   const isUnderWay = useCommands().some(({ line, finished }) => line === wish?.line && !finished)
   const isAsked = useSettings(
-    ({ asked }) => typeof asked === "object" && asked.question.type === "object" && asked.question.key === key,
+    ({ whyQuestion }) =>
+      typeof whyQuestion === "object" && whyQuestion.question.type === "object" && whyQuestion.question.key === key,
   )
   const isOpen = useFocus(({ menu }) => menu !== undefined)
   return (wish?.line === undefined ? isAsked || isOpen : isGranted || isUnderWay) ? undefined : wish

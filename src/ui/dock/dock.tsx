@@ -2,10 +2,10 @@ import * as Tabs from "@radix-ui/react-tabs"
 import { CircleCheck, X } from "lucide-react"
 import type { ComponentType } from "react"
 import { Editor } from "../editor/editor.tsx"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { Terminal } from "../terminal/terminal.tsx"
 import { useText } from "../text.ts"
-import { useClassroom } from "../lesson/classroom.ts"
+import { useLessonStore } from "../lesson/classroom.ts"
 import { LessonTab } from "../lesson/index.tsx"
 import { settings, useSettings, type Tab } from "../state/settings.ts"
 import { openTerminal } from "../terminal/tabs.ts"
@@ -15,9 +15,11 @@ import { EventLines } from "./event-lines.tsx"
 import { pageActions } from "../palette/of-page.ts"
 import { PageButton } from "../palette/page-button.tsx"
 
-const Panel = late(async () => (await import("../panel/panel.tsx")).Panel, { waiting: "late>coming" })
-const Explorer = late(async () => (await import("../explorer/explorer.tsx")).Explorer, { waiting: "late>coming" })
-const Outline = late(async () => (await import("./outline.tsx")).Outline, { waiting: "late>coming" })
+const Panel = lazyComponent(async () => (await import("../panel/panel.tsx")).Panel, { placeholder: "late>coming" })
+const Explorer = lazyComponent(async () => (await import("../explorer/explorer.tsx")).Explorer, {
+  placeholder: "late>coming",
+})
+const Outline = lazyComponent(async () => (await import("./outline.tsx")).Outline, { placeholder: "late>coming" })
 
 const contents: Readonly<Record<Tab, ComponentType>> = {
   lesson: LessonTab,
@@ -35,7 +37,7 @@ const contents: Readonly<Record<Tab, ComponentType>> = {
  * Scrolls a tab into view, since on a phone they do not all fit. `scrollIntoView` would also scroll the page around an
  * embed.
  */
-function comeIntoView(tab: HTMLElement | null): void {
+function scrollTabIntoView(tab: HTMLElement | null): void {
   const row = tab?.closest("[data-tabs]")
   if (!tab || !row) return
   // Scroll no farther than needed, and keep clear of the first tab, which may be sticky.
@@ -46,7 +48,7 @@ function comeIntoView(tab: HTMLElement | null): void {
 /** A tabbed container: beside the diagram, below it, or with all tabs on a small screen. */
 export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; readonly tabs: readonly Tab[] }) {
   const t = useText()
-  const hasNews = useClassroom((state) => state.hasNews)
+  const hasNews = useLessonStore((state) => state.hasUnseenGoal)
   const tab = useSettings((state) => state[as])
   return (
     <Tabs.Root
@@ -62,7 +64,7 @@ export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; re
           {tabs.map((each) => (
             <Tabs.Trigger
               key={each}
-              ref={each === tab ? comeIntoView : undefined}
+              ref={each === tab ? scrollTabIntoView : undefined}
               value={each}
               data-testid={`tab-${each}`}
               // Opening the terminal also focuses it.

@@ -1,11 +1,11 @@
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 
 /**
  * Whether the event log shows a line. The user's own actions always show, and so do leader elections: their Leases are
  * in kube-system, but the diagram always draws the control plane.
  */
 export function isShown(
-  { subject, tone }: Pick<Line, "subject" | "tone">,
+  { subject, tone }: Pick<EventLogLine, "subject" | "tone">,
   hiddenNamespaces: readonly string[],
 ): boolean {
   const [plural, namespace = "", name] = subject.split("/")

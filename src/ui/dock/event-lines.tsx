@@ -1,10 +1,10 @@
 import { ArrowDown } from "lucide-react"
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import { inHistory, linesMax, linesUpToNow, world } from "../engine/world.ts"
-import { lineText, sayLine } from "../../messages/say.ts"
+import { lineText, formatLine } from "../../messages/say.ts"
 import { useText } from "../text.ts"
-import { choose, settings, useSettings } from "../state/settings.ts"
+import { setSelection, settings, useSettings } from "../state/settings.ts"
 import { elapsedText } from "../time.ts"
 import { askLine } from "../why/ask.ts"
 import { WhyButton } from "../why/why-button.tsx"
@@ -14,7 +14,7 @@ import { isShown } from "./event-filter.ts"
 /** The event log, oldest first. It follows the newest line until the user scrolls away. */
 export function EventLines() {
   const t = useText()
-  const all = useSteadyLines()
+  const all = useThrottledLines()
   const hidden = useSettings((state) => state.hiddenNamespaces)
   const lines = useMemo(() => all.filter((line) => isShown(line, hidden)), [all, hidden])
   const box = useRef<HTMLElement>(null)
@@ -92,9 +92,9 @@ export function EventLines() {
  * The shortest interval between updates of the list. Faster would be unreadable, and its layout costs as much as a
  * whole frame.
  */
-const takesMillis = 250
+const throttleMillis = 250
 
-function useSteadyLines(): readonly Line[] {
+function useThrottledLines(): readonly EventLogLine[] {
   const [lines, setLines] = useState(() => linesUpToNow(world.getState()))
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
@@ -110,7 +110,7 @@ function useSteadyLines(): readonly Line[] {
         (state.lines !== before.lines || (state.now !== before.now && (inHistory(state) || inHistory(before)))) &&
         timer === undefined
       )
-        timer = setTimeout(take, Math.max(0, takenAt + takesMillis - performance.now()))
+        timer = setTimeout(take, Math.max(0, takenAt + throttleMillis - performance.now()))
     })
     return () => {
       clearTimeout(timer)
@@ -121,12 +121,12 @@ function useSteadyLines(): readonly Line[] {
 }
 
 /** Returns the array already shown if the lines are unchanged, to avoid a render. */
-const sameLines = (shown: readonly Line[], lines: readonly Line[]): readonly Line[] =>
+const sameLines = (shown: readonly EventLogLine[], lines: readonly EventLogLine[]): readonly EventLogLine[] =>
   shown.length === lines.length && shown[0] === lines[0] && shown.at(-1) === lines.at(-1) ? shown : lines
 
-const EventLine = memo(function EventLine({ line }: { readonly line: Line }) {
+const EventLine = memo(function EventLine({ line }: { readonly line: EventLogLine }) {
   const t = useText()
-  const { who, what } = sayLine(line)
+  const { who, what } = formatLine(line)
   return (
     <li
       className={`group flex gap-2.5 px-3 py-[3px] compact:px-2 ${line.interesting ? "" : "text-muted"}`}
@@ -161,15 +161,15 @@ const EventLine = memo(function EventLine({ line }: { readonly line: Line }) {
 
 /** Selects the diagram element that a line is about, if there is one. */
 function chooseSubject(subject: string): void {
-  const part = partOf(subject)
-  if (part !== undefined) choose(part)
+  const part = selectionIdOf(subject)
+  if (part !== undefined) setSelection(part)
 }
 
 /**
  * The selection ID for a line's subject: a Node's machine, the process that uses a leader Lease, or else the object
  * itself while it exists.
  */
-export function partOf(subject: string): string | undefined {
+export function selectionIdOf(subject: string): string | undefined {
   const { hosts, nodes, pods, resources } = world.getState()
   if (pods.has(subject) || resources.has(subject)) return subject
   const [kind, name = ""] = subject.split("/")

@@ -9,11 +9,11 @@ import { taintText } from "../diagram/taints.ts"
 import { act } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
-import { choose, useSettings } from "../state/settings.ts"
-import { LeftNodeItems } from "../topology/left-nodes.tsx"
-import { askRemoval } from "../topology/removal.ts"
+import { setSelection, useSettings } from "../state/settings.ts"
+import { OrphanedNodeItems } from "../topology/left-nodes.tsx"
+import { confirmRemoval } from "../topology/removal.ts"
 import { ageText } from "../time.ts"
-import { passingText, usePassing } from "../traffic/passing.ts"
+import { serviceRateText, useServiceRate } from "../traffic/passing.ts"
 import { StatusShape, statusMessage } from "../widgets/shape.tsx"
 
 /** A text alternative to the diagram: a tree of the same elements. */
@@ -53,7 +53,7 @@ export function Outline() {
             <PodItems room={host.name} />
           </li>
         ))}
-        <Waiting />
+        <PendingPods />
         {zones.map((zone) => (
           <li key={zone}>
             {zone === "" ? t("diagram>noZone") : zone}{" "}
@@ -67,11 +67,11 @@ export function Outline() {
             </ul>
           </li>
         ))}
-        <LeftNodeItems />
+        <OrphanedNodeItems />
         <Services />
       </ul>
       <div className="mt-1.5">
-        <Small text={t("topology>addZone")} press={() => act({ type: "topology/add-zone" })} />
+        <SmallButton text={t("topology>addZone")} press={() => act({ type: "topology/add-zone" })} />
       </div>
     </section>
   )
@@ -81,15 +81,18 @@ function ZoneButtons({ zone, removable }: { readonly zone: string; readonly remo
   const t = useText()
   return (
     <>
-      <Small text={t("topology>addNode", { zone })} press={() => act({ type: "topology/add-node", zone })} />
+      <SmallButton text={t("topology>addNode", { zone })} press={() => act({ type: "topology/add-node", zone })} />
       {removable && (
-        <Small text={t("topology>removeZone", { zone })} press={() => askRemoval({ type: "zone", name: zone })} />
+        <SmallButton
+          text={t("topology>removeZone", { zone })}
+          press={() => confirmRemoval({ type: "zone", name: zone })}
+        />
       )}
     </>
   )
 }
 
-function Small({ text, press }: { readonly text: string; readonly press: () => void }) {
+function SmallButton({ text, press }: { readonly text: string; readonly press: () => void }) {
   return (
     <button
       type="button"
@@ -105,8 +108,8 @@ function Machine({ host }: { readonly host: HostView }) {
   const t = useText()
   const node = useWorld(({ nodes }) => [...nodes.values()].find((each) => each.host === host.name))
   const age = useWorld(({ nodes, now }) => {
-    const heardAt = node && nodes.get(node.name)?.heardAt
-    return heardAt === undefined ? undefined : ageText(now - heardAt)
+    const lastHeartbeatAt = node && nodes.get(node.name)?.lastHeartbeatAt
+    return lastHeartbeatAt === undefined ? undefined : ageText(now - lastHeartbeatAt)
   })
   const words = [
     node ? t(statusMessage(node.status)) : t("diagram>notRegistered"),
@@ -159,7 +162,7 @@ function PodItem({ id }: { readonly id: string }) {
   )
 }
 
-function Waiting() {
+function PendingPods() {
   const t = useText()
   const waits = usePlacement(({ rooms }) => rooms.has(pendingRoom))
   return waits ? (
@@ -172,13 +175,13 @@ function Waiting() {
 
 function Services() {
   const t = useText()
-  const doors = usePlacement(useShallow((state) => state.doors.filter((key) => key !== undefined)))
-  if (doors.length === 0) return null
+  const services = usePlacement(useShallow((state) => state.doors.filter((key) => key !== undefined)))
+  if (services.length === 0) return null
   return (
     <li>
       {t("outline>services")}
       <ul className="mt-0.5 ml-4 grid gap-0.5">
-        {doors.slice(0, podsMax).map((key) => (
+        {services.slice(0, podsMax).map((key) => (
           <Service key={key} id={key} />
         ))}
       </ul>
@@ -189,13 +192,13 @@ function Services() {
 function Service({ id }: { readonly id: string }) {
   const t = useText()
   const service = useWorld(({ resources }) => resources.get(id))
-  const passing = usePassing(service)
+  const passing = useServiceRate(service)
   if (!service) return null
   return (
     <li>
       <Item
         id={id}
-        text={`${service.name}: ${[doorWords(t, service), ...(passing ? [passingText(t, passing)] : []), service.summary].join(", ")}`}
+        text={`${service.name}: ${[doorWords(t, service), ...(passing ? [serviceRateText(t, passing)] : []), service.summary].join(", ")}`}
       />
     </li>
   )
@@ -208,7 +211,7 @@ function Item({ id, text }: { readonly id: string; readonly text: string }) {
       type="button"
       aria-pressed={chosen}
       className={`rounded px-1 text-left hover:bg-hover ${chosen ? "font-semibold" : ""}`}
-      onClick={() => choose(id)}
+      onClick={() => setSelection(id)}
     >
       {text}
     </button>

@@ -1,7 +1,7 @@
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 
 /** A line's tone as a small shape: a diamond for the user's actions, a triangle for a warning, and otherwise a dot. */
-export function ToneMark({ tone }: { readonly tone: Line["tone"] }) {
+export function ToneMark({ tone }: { readonly tone: EventLogLine["tone"] }) {
   return (
     <svg
       width="10"

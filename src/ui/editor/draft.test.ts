@@ -1,25 +1,25 @@
 import { beforeEach, expect, test, vi } from "vitest"
-import type { Answer, Order } from "../../protocol/protocol.ts"
+import type { WorkerResponse, WorkerRequest } from "../../protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { SilentEngine } from "../fixtures/silent-engine.ts"
+import { FakeEngine } from "../fixtures/silent-engine.ts"
 import { storage } from "../state/storage.ts"
 import {
   applyDraft,
-  bringBack,
+  restorePreviousText,
   clearSample,
   draft,
-  isNothing,
+  hasNoObjects,
   isScenario,
   replaceDraft,
   showBuffer,
   watchDraft,
-  write,
+  setDraftText,
 } from "./draft.ts"
 
-const engine = new SilentEngine()
-const { orders } = engine
-const tell = (answer: Answer): void => engine.tell(answer)
+const engine = new FakeEngine()
+const { requests } = engine
+const respond = (response: WorkerResponse): void => engine.respond(response)
 let leave: () => void = () => undefined
 
 beforeEach(() => {
@@ -30,12 +30,12 @@ beforeEach(() => {
   connect(engine.handle)
   world.setState({ booted: {} as never })
   draft.setState({ ...draft.getInitialState(), text: "", scratch: "" })
-  orders.length = 0
+  requests.length = 0
   return () => vi.useRealTimers()
 })
 
-const lastOf = <T extends Order["type"]>(type: T): Extract<Order, { type: T }> =>
-  orders.findLast((order) => order.type === type) as Extract<Order, { type: T }>
+const lastOf = <T extends WorkerRequest["type"]>(type: T): Extract<WorkerRequest, { type: T }> =>
+  requests.findLast((request) => request.type === type) as Extract<WorkerRequest, { type: T }>
 const settle = (): Promise<void> => expect.poll(() => draft.getState().checked).toBeDefined()
 
 test("starting a drill clears the sample, also after a reload, but not the learner's own text", () => {
@@ -43,22 +43,22 @@ test("starting a drill clears the sample, also after a reload, but not the learn
   expect(draft.getState().text).toContain("nginx")
   clearSample()
   expect([draft.getState().text, storage.getItem("draft")]).toEqual(["", ""])
-  write("kind: Pod")
+  setDraftText("kind: Pod")
   clearSample()
   expect(draft.getState().text).toBe("kind: Pod")
 })
 
 test("validates the text when typing pauses, and ignores the result for an earlier text", async () => {
   const end = watchDraft()
-  write("kind: Po")
-  write("kind: Pod")
+  setDraftText("kind: Po")
+  setDraftText("kind: Pod")
   await vi.advanceTimersByTimeAsync(300)
-  const checks = orders.filter((order) => order.type === "check")
+  const checks = requests.filter((request) => request.type === "check")
   expect(checks.map(({ text }) => text)).toEqual(["kind: Pod"])
-  write("kind: Pods")
+  setDraftText("kind: Pods")
   await vi.advanceTimersByTimeAsync(300)
   const syntax = { line: 1, column: 1, message: "of the earlier text" }
-  tell({
+  respond({
     type: "checked",
     id: lastOf("check").id,
     documents: [
@@ -72,7 +72,7 @@ test("validates the text when typing pauses, and ignores the result for an earli
     ],
   })
   await settle()
-  tell({ type: "checked", id: checks[0]?.id ?? 0, syntax, documents: [] })
+  respond({ type: "checked", id: checks[0]?.id ?? 0, syntax, documents: [] })
   await vi.advanceTimersByTimeAsync(1)
   expect(draft.getState().marks.map(({ line, column, message }) => `${line}:${column} ${message}`)).toEqual([
     "1:7 no matches for kind",
@@ -82,43 +82,46 @@ test("validates the text when typing pauses, and ignores the result for an earli
 
 test("saves the text when the page closes, even in the middle of typing", () => {
   const end = watchDraft()
-  write("kind: Nam")
+  setDraftText("kind: Nam")
   leave()
   expect(storage.getItem("draft")).toBe("kind: Nam")
   end()
 })
 
 test("can restore the text that an example replaced, until the next edit", () => {
-  write("mine: 1")
+  setDraftText("mine: 1")
   replaceDraft("example: 1")
   expect(draft.getState()).toMatchObject({ text: "example: 1", before: "mine: 1" })
   replaceDraft("example: 2")
-  bringBack()
+  restorePreviousText()
   expect(draft.getState()).toMatchObject({ text: "mine: 1", before: undefined })
   replaceDraft("example: 1")
-  write("example: 12")
-  bringBack()
+  setDraftText("example: 12")
+  restorePreviousText()
   expect(draft.getState().text).toBe("example: 12")
 })
 
 test("Apply passes the text to kubectl, and marks the server's errors until the text changes", async () => {
-  write("kind: Pod\nspec: {}\n")
+  setDraftText("kind: Pod\nspec: {}\n")
   const applying = applyDraft()
   void applyDraft()
-  expect(orders.filter(({ type }) => type === "run")).toHaveLength(1)
+  expect(requests.filter(({ type }) => type === "run")).toHaveLength(1)
   const { run, line, stdin } = lastOf("run")
   expect([line, stdin]).toEqual(["kubectl apply -f -", "kind: Pod\nspec: {}\n"])
   const status = { message: "refused", details: { causes: [{ field: "spec", message: "Required value" }] } }
-  tell({
+  respond({
     type: "output",
     outputs: [
       { type: "terminal/document", run, index: 0, status },
       { type: "terminal/end", run, exit: 1 },
     ],
   })
-  const judged = { type: "checked", documents: [{ index: 0, line: 1, kind: "Pod", name: "", problems: [] }] } as const
+  const validated = {
+    type: "checked",
+    documents: [{ index: 0, line: 1, kind: "Pod", name: "", problems: [] }],
+  } as const
   await expect.poll(() => lastOf("check")).toBeDefined()
-  tell({ ...judged, id: lastOf("check").id })
+  respond({ ...validated, id: lastOf("check").id })
   await applying
   expect(draft.getState()).toMatchObject({
     applying: false,
@@ -126,9 +129,9 @@ test("Apply passes the text to kubectl, and marks the server's errors until the 
     marks: [{ line: 2, message: "spec: Required value" }],
   })
   const end = watchDraft()
-  write("kind: Pod\nspec: {a: 1}\n")
+  setDraftText("kind: Pod\nspec: {a: 1}\n")
   await vi.advanceTimersByTimeAsync(300)
-  tell({ ...judged, id: lastOf("check").id })
+  respond({ ...validated, id: lastOf("check").id })
   await settle()
   expect(draft.getState().marks).toEqual([])
   end()
@@ -151,35 +154,35 @@ test("recognizes a scenario despite a syntax error, but not one nested in a Conf
 
 test("does not apply a text that has only comments", async () => {
   const end = watchDraft()
-  write("---\n# later\n")
+  setDraftText("---\n# later\n")
   await vi.advanceTimersByTimeAsync(300)
-  tell({ type: "checked", id: lastOf("check").id, documents: [] })
+  respond({ type: "checked", id: lastOf("check").id, documents: [] })
   await settle()
-  expect(isNothing(draft.getState())).toBe(true)
+  expect(hasNoObjects(draft.getState())).toBe(true)
   await applyDraft()
-  expect(orders.some(({ type }) => type === "run")).toBe(false)
+  expect(requests.some(({ type }) => type === "run")).toBe(false)
   end()
 })
 
 test("defers Apply until the cluster has booted", async () => {
   world.setState({ booted: undefined })
-  write("kind: Pod")
+  setDraftText("kind: Pod")
   void applyDraft()
-  expect(orders.filter(({ type }) => type === "run")).toEqual([])
+  expect(requests.filter(({ type }) => type === "run")).toEqual([])
   world.setState({ booted: {} as never })
   await expect.poll(() => lastOf("run").stdin).toBe("kind: Pod")
 })
 
 test("the previous text survives Apply and editing a file", () => {
-  write("mine: 1")
+  setDraftText("mine: 1")
   replaceDraft("example: 1")
   void applyDraft()
   draft.setState({ tabs: [{ path: "a", text: "", base: "" }] })
   showBuffer("a")
-  write("file: 1")
-  bringBack()
+  setDraftText("file: 1")
+  restorePreviousText()
   showBuffer(undefined)
-  bringBack()
+  restorePreviousText()
   expect(draft.getState()).toMatchObject({ text: "mine: 1", tabs: [{ text: "file: 1" }] })
 })
 

@@ -4,10 +4,10 @@ import { deployOperatorCommand, isOperatorFile } from "../../base/operator-file.
 import type { Checked } from "../../protocol/protocol.ts"
 import { runLine } from "../state/command-log.ts"
 import { check } from "../engine/connection.ts"
-import type { Finished } from "../engine/runs.ts"
+import type { CommandResult } from "../engine/runs.ts"
 import { world, type World } from "../engine/world.ts"
 import { storage } from "../state/storage.ts"
-import type { TooMuch } from "./limits.ts"
+import type { LimitExceeded } from "./limits.ts"
 import { marksOf, type Mark, type Outcomes } from "./marks.ts"
 import sample from "../../../lessons/examples/web.yaml?raw"
 import { isEmbedded } from "../state/is-embedded.ts"
@@ -26,7 +26,7 @@ export interface Draft {
   readonly path: string | undefined
   /** The scratch text that an example or a loaded object replaced, until the scratch tab is edited. */
   readonly before: string | undefined
-  readonly refused: TooMuch | undefined
+  readonly refused: LimitExceeded | undefined
   /** The engine's validation result for the current text; undefined while it is pending. */
   readonly checked: Checked | undefined
   readonly marks: readonly Mark[]
@@ -34,7 +34,7 @@ export interface Draft {
   /** Set while a terminal command waits for this text. The user's previous text returns afterwards. */
   readonly task: Task | undefined
   /** The result of the last Apply, and the text that it used. Shown until dismissed. */
-  readonly applied: { readonly text: string; readonly finished: Finished } | undefined
+  readonly applied: { readonly text: string; readonly finished: CommandResult } | undefined
 }
 
 interface Task {
@@ -66,7 +66,7 @@ export const draft = createStore<Draft>()(() => ({
 export const useDraft = <T>(select: (state: Draft) => T): T => useStore(draft, select)
 
 /** Whether the text holds no object: it is empty, or nothing but comments and separators. */
-export const isNothing = ({ text, checked }: Pick<Draft, "text" | "checked">): boolean =>
+export const hasNoObjects = ({ text, checked }: Pick<Draft, "text" | "checked">): boolean =>
   text.trim() === "" || (checked !== undefined && !checked.syntax && checked.documents.length === 0)
 
 const scenarioLine = /^kind: *["']?Scenario/m
@@ -76,7 +76,7 @@ export const isScenario = ({ text, checked }: Pick<Draft, "text" | "checked">): 
   scenarioLine.test(text) || checked?.documents[0]?.kind === "Scenario"
 
 /** Sets the text. Every edit goes through here. */
-export function write(text: string): void {
+export function setDraftText(text: string): void {
   const { text: current, task, path, tabs } = draft.getState()
   if (text === current) return
   const buffer =
@@ -108,7 +108,7 @@ export function replaceDraft(text: string): void {
   // After several replacements in a row, the text worth restoring is still the user's own.
   const { text: current, before = current } = draft.getState()
   if (text === current) return
-  write(text)
+  setDraftText(text)
   draft.setState({ before: before.trim() === "" ? undefined : before, applied: undefined })
 }
 
@@ -125,9 +125,9 @@ export const restorableText = ({ before, path, task }: Draft): string | undefine
   path === undefined && !task ? before : undefined
 
 /** Restores the text that was replaced. */
-export function bringBack(): void {
+export function restorePreviousText(): void {
   const before = restorableText(draft.getState())
-  if (before !== undefined) write(before)
+  if (before !== undefined) setDraftText(before)
 }
 
 /**
@@ -136,15 +136,15 @@ export function bringBack(): void {
  */
 export async function applyDraft(): Promise<void> {
   const { text, applying, task, path } = draft.getState()
-  if (applying || task || isNothing(draft.getState())) return
+  if (applying || task || hasNoObjects(draft.getState())) return
   draft.setState({ applying: true, applied: undefined })
   const finished = await (path === undefined ? runLine(`${applyCommand} -`, text) : applyFile(path, text))
   draft.setState({ applying: false, applied: finished && { text, finished } })
   world.subscribe(forgetApplied)
-  await judge()
+  await validate()
 }
 
-async function applyFile(path: string, text: string): Promise<Finished | undefined> {
+async function applyFile(path: string, text: string): Promise<CommandResult | undefined> {
   const line = isOperatorFile(path) ? deployOperatorCommand(shellPath(path)) : `${applyCommand} ${shellPath(path)}`
   return (await writeFile(path, text)) ? runLine(line) : undefined
 }
@@ -165,17 +165,18 @@ function outcomes({ text, applied }: Draft): Outcomes {
 }
 
 /** Has the engine validate the text, and marks the problems. A result for outdated text is ignored. */
-async function judge(): Promise<void> {
+async function validate(): Promise<void> {
   const { text } = draft.getState()
   if (text.trim() === "" || !isManifest(draft.getState())) return draft.setState({ checked: undefined, marks: [] })
   const checked = await check(
     text,
-    scenarioLine.test(text) ? (await import("../scenario/besides.ts")).besides() : undefined,
+    scenarioLine.test(text) ? (await import("../scenario/besides.ts")).scenarioFiles() : undefined,
   )
   if (checked === undefined) return
-  const { findPlaces } = await import("./places.ts")
+  const { createFieldLocator } = await import("./places.ts")
   const state = draft.getState()
-  if (state.text === text) draft.setState({ checked, marks: marksOf(checked, outcomes(state), findPlaces(text)) })
+  if (state.text === text)
+    draft.setState({ checked, marks: marksOf(checked, outcomes(state), createFieldLocator(text)) })
 }
 
 /** Whether the editor holds a manifest, as opposed to a script or other text that it cannot validate. */
@@ -197,7 +198,7 @@ function save(): void {
   saved = state
 }
 
-const judgeAfterMillis = 250
+const validateAfterMillis = 250
 const saveAfterMillis = 500
 
 /**
@@ -208,7 +209,7 @@ export function watchDraft(): () => void {
   let timers: ReturnType<typeof setTimeout>[] = []
   const schedule = (): void => {
     timers.forEach(clearTimeout)
-    timers = [setTimeout(() => void judge(), judgeAfterMillis), setTimeout(save, saveAfterMillis)]
+    timers = [setTimeout(() => void validate(), validateAfterMillis), setTimeout(save, saveAfterMillis)]
   }
   const stops = [
     draft.subscribe((state, before) => {
@@ -220,7 +221,7 @@ export function watchDraft(): () => void {
     }),
   ]
   addEventListener("pagehide", save)
-  void judge()
+  void validate()
   return () => {
     timers.forEach(clearTimeout)
     removeEventListener("pagehide", save)

@@ -1,31 +1,31 @@
 import { ArrowUpFromLine, LoaderCircle, Maximize2, Minimize2, Play, Undo2 } from "lucide-react"
 import { useEffect, useRef, type ClipboardEvent, type DragEvent, type KeyboardEvent } from "react"
 import { useShownExam } from "../exam/shown-exam.ts"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { returnToLesson } from "../lesson/return.ts"
 import { TestButton } from "../resilience/test-button.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
 import { useCompact } from "../layout/use-compact.ts"
-import { WayOut } from "../widgets/way-out.tsx"
+import { FocusEscapeHint } from "../widgets/way-out.tsx"
 import {
   applyDraft,
-  bringBack,
+  restorePreviousText,
   draft,
-  isNothing,
+  hasNoObjects,
   isOperator,
   isScenario,
   restorableText,
   useDraft,
   watchDraft,
 } from "./draft.ts"
-import { tooMuch, type TooMuch } from "./limits.ts"
+import { checkLimits, type LimitExceeded } from "./limits.ts"
 import { PlainEditor } from "./plain-editor.tsx"
 import { Problems } from "./problems.tsx"
 import { Result } from "./result.tsx"
 import { TaskBar } from "./task-bar.tsx"
 import { saveTask } from "./task.ts"
-import { TooMuchStrip } from "./too-much.tsx"
+import { LimitNotice } from "./too-much.tsx"
 import { useLargeEditor } from "./use-large-editor.ts"
 import { settings, useSettings } from "../state/settings.ts"
 import { BarMenu } from "../widgets/bar-button.tsx"
@@ -35,13 +35,13 @@ import { FilePrompts } from "./files/file-prompts.tsx"
 import { FileTabs } from "./files/file-tabs.tsx"
 import { dropItems } from "./files/import.ts"
 
-const FileMenu = late(async () => (await import("./files/file-menu.tsx")).FileMenu)
-const ExamplesMenu = late(async () => (await import("./examples-menu.tsx")).ExamplesMenu)
+const FileMenu = lazyComponent(async () => (await import("./files/file-menu.tsx")).FileMenu)
+const ExamplesMenu = lazyComponent(async () => (await import("./examples-menu.tsx")).ExamplesMenu)
 
 /** The editor for writing, validating and applying YAML. */
 export function Editor() {
   const compact = useCompact()
-  const { Large, cursor, want } = useLargeEditor(compact)
+  const { Large, cursor, requestLoad } = useLargeEditor(compact)
   // Whether the last key was an Escape that closed no suggestion list. Tab then moves focus out of the editor.
   const leaving = useRef(false)
   useEffect(watchDraft, [])
@@ -50,7 +50,7 @@ export function Editor() {
     leaving.current =
       (event.key === "Escape" && !document.querySelector(".suggest-widget.visible")) ||
       (leaving.current && event.key === "Shift")
-    if ((event.ctrlKey || event.metaKey) && event.key === "Enter") handOver()
+    if ((event.ctrlKey || event.metaKey) && event.key === "Enter") submit()
     else if ((event.ctrlKey || event.metaKey) && event.key === "s") saveFile()
     else if (!leaves) return
     // Let the browser move focus to the next element.
@@ -62,8 +62,8 @@ export function Editor() {
     // React Flow captures the space bar unless an element has the `nokey` class, and Monaco's input is not a textarea.
     <div
       className="nokey group/field flex h-full flex-col"
-      onPointerEnter={want}
-      onFocusCapture={want}
+      onPointerEnter={requestLoad}
+      onFocusCapture={requestLoad}
       onPasteCapture={guardPaste}
       onDropCapture={guardDrop}
       onDragOver={(event) => event.preventDefault()}
@@ -74,7 +74,7 @@ export function Editor() {
       <FileTabs />
       <FilePrompts />
       <TaskBar />
-      <TooMuchStrip />
+      <LimitNotice />
       <div className="min-h-0 flex-1">{Large ? <Large cursor={cursor} /> : <PlainEditor />}</div>
       <Problems compact={compact} />
       <Result />
@@ -83,23 +83,23 @@ export function Editor() {
 }
 
 /** Returns the text to the command that waits for it, or else runs or applies it. */
-function handOver(): void {
+function submit(): void {
   if (draft.getState().task) saveTask()
-  else if (isScenario(draft.getState())) void import("../scenario/play-draft.ts").then(({ playDraft }) => playDraft())
+  else if (isScenario(draft.getState())) void import("../scenario/play-draft.ts").then(({ runDraft }) => runDraft())
   else void applyDraft()
 }
 
 function Toolbar() {
   const t = useText()
   const applying = useDraft((state) => state.applying)
-  const empty = useDraft(isNothing)
+  const empty = useDraft(hasNoObjects)
   const before = useDraft(restorableText)
   const task = useDraft((state) => state.task)
-  const played = useDraft(isScenario)
+  const isScenarioText = useDraft(isScenario)
   const applyHint = useDraft(({ path }) => (path === undefined ? "editor>applyHint" : "files>applyHint"))
   const operator = useDraft(isOperator)
   const isExam = useShownExam() !== undefined
-  const Sign = played ? Play : applying ? LoaderCircle : ArrowUpFromLine
+  const Icon = isScenarioText ? Play : applying ? LoaderCircle : ArrowUpFromLine
   return (
     <div className="flex h-10 shrink-0 items-center gap-0.5 border-b border-line px-2 compact:h-8">
       <BarMenu menu={FileMenu} disabled={task !== undefined} data-testid="file-menu">
@@ -114,25 +114,27 @@ function Toolbar() {
           title={t("editor>undo")}
           aria-label={t("editor>undo")}
           className="inline-flex size-7 items-center justify-center rounded-card text-muted hover:bg-hover hover:text-text"
-          onClick={bringBack}
+          onClick={restorePreviousText}
         >
           <Undo2 size={15} aria-hidden="true" />
         </button>
       )}
-      <WayOut />
+      <FocusEscapeHint />
       <MaximizeButton />
-      {!task && !played && !operator && !isEmbedded && !isExam && <TestButton disabled={empty} />}
+      {!task && !isScenarioText && !operator && !isEmbedded && !isExam && <TestButton disabled={empty} />}
       {!task && (
         <button
           type="button"
           disabled={applying || empty}
-          title={t(played ? "editor>playHint" : operator ? "editor>deployHint" : applyHint)}
-          data-testid={played ? "play-draft" : "apply"}
+          title={t(isScenarioText ? "editor>playHint" : operator ? "editor>deployHint" : applyHint)}
+          data-testid={isScenarioText ? "play-draft" : "apply"}
           className="inline-flex items-center gap-1.5 rounded-card bg-accent px-2.5 py-1 text-small font-medium text-on-accent hover:brightness-110 disabled:opacity-50"
-          onClick={handOver}
+          onClick={submit}
         >
-          <Sign size={14} aria-hidden="true" className={applying ? "animate-spin" : ""} />
-          {t(played ? "editor>play" : applying ? "editor>applying" : operator ? "editor>deploy" : "editor>apply")}
+          <Icon size={14} aria-hidden="true" className={applying ? "animate-spin" : ""} />
+          {t(
+            isScenarioText ? "editor>play" : applying ? "editor>applying" : operator ? "editor>deploy" : "editor>apply",
+          )}
         </button>
       )}
     </div>
@@ -156,18 +158,18 @@ function MaximizeButton() {
 
 /** Rejects a paste that would freeze the editor, before the editor receives it. */
 function guardPaste(event: ClipboardEvent): void {
-  if (refuse(tooMuch(event.clipboardData.getData("text/plain")))) stop(event)
+  if (refuse(checkLimits(event.clipboardData.getData("text/plain")))) stop(event)
 }
 
 /** Opens dropped files, which would otherwise make the browser leave the page. */
 function guardDrop(event: DragEvent): void {
   const file = event.dataTransfer.files[0]
-  if (!file) return refuse(tooMuch(event.dataTransfer.getData("text/plain"))) ? stop(event) : undefined
+  if (!file) return refuse(checkLimits(event.dataTransfer.getData("text/plain"))) ? stop(event) : undefined
   stop(event)
   void dropItems(event.dataTransfer.items)
 }
 
-function refuse(refused: TooMuch | undefined): boolean {
+function refuse(refused: LimitExceeded | undefined): boolean {
   draft.setState({ refused })
   return refused !== undefined
 }

@@ -3,12 +3,12 @@ import { expect, test } from "vitest"
 import { highlight } from "./highlight.ts"
 
 const short = { key: "k", text: "t", number: "n", word: "w", mark: "m", comment: "c" } as const
-const told = (text: string): string[] =>
+const tokenize = (text: string): string[] =>
   highlight(text).map((line) => line.map(({ type, text: piece }) => `${short[type]}<${piece}>`).join(""))
 
 test("distinguishes keys, values, punctuation and comments", () => {
   expect(
-    told(`# a web server
+    tokenize(`# a web server
 apiVersion: apps/v1
 replicas: 3 # three
 paused: false
@@ -34,7 +34,7 @@ url: http://a/#b`),
 
 test("treats a block scalar as text until it ends, whatever it contains", () => {
   expect(
-    told(`data:
+    tokenize(`data:
   page: |
     # not a comment
     key: value

@@ -1,5 +1,5 @@
 /** A part of a line, with the type that determines its colour. */
-export interface Piece {
+export interface Token {
   readonly type: "key" | "text" | "number" | "word" | "mark" | "comment"
   readonly text: string
 }
@@ -8,14 +8,14 @@ export interface Piece {
  * Splits YAML into tokens for highlighting: one list per line, which concatenates to that line. It accepts any text and
  * does not validate.
  */
-export function highlight(text: string): readonly (readonly Piece[])[] {
+export function highlight(text: string): readonly (readonly Token[])[] {
   let block: number | undefined
   return text.split("\n").map((line) => {
     const indent = line.length - line.trimStart().length
     if (block !== undefined && (line.trim() === "" || indent > block))
       return line === "" ? [] : [{ type: "text", text: line }]
     block = opensBlock(line)
-    return pieces(line)
+    return tokenizeLine(line)
   })
 }
 
@@ -34,12 +34,12 @@ const separator = /^(---|\.\.\.)(\s|$)/
 const lead = /^\s*(?:- +|-$)*/
 const keyed = /^("(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s#&*!|>'"{[\]},:-][^#{[]*?|-[^\s#][^#]*?)(:)(?=\s|$)/
 
-function pieces(line: string): Piece[] {
+function tokenizeLine(line: string): Token[] {
   if (separator.test(line)) return [{ type: "mark", text: line.slice(0, 3) }, ...rest(line.slice(3))]
   const start = lead.exec(line)?.[0] ?? ""
   const body = line.slice(start.length)
   const [whole = "", key = "", colon = ""] = keyed.exec(body) ?? []
-  const found: Piece[] = start === "" ? [] : [{ type: "mark", text: start }]
+  const found: Token[] = start === "" ? [] : [{ type: "mark", text: start }]
   if (whole !== "") found.push({ type: "key", text: key }, { type: "mark", text: colon })
   return [...found, ...rest(body.slice(whole.length))]
 }
@@ -47,10 +47,10 @@ function pieces(line: string): Piece[] {
 const value = /^(\s*)("(?:[^"\\]|\\.)*"?|'(?:[^']|'')*'?|.*?)(\s*)((?:(?<=\s)|^)#.*)?$/
 
 /** Tokenizes the text after a key: a value and an optional comment. */
-function rest(text: string): Piece[] {
+function rest(text: string): Token[] {
   if (text === "") return []
   const [, before = "", scalar = "", after = "", comment = ""] = value.exec(text) ?? ["", "", text]
-  const found: Piece[] = [
+  const found: Token[] = [
     { type: "mark", text: before },
     { type: typeOf(scalar), text: scalar },
     { type: "mark", text: after },
@@ -59,7 +59,7 @@ function rest(text: string): Piece[] {
   return found.filter((piece) => piece.text !== "")
 }
 
-function typeOf(scalar: string): Piece["type"] {
+function typeOf(scalar: string): Token["type"] {
   if (/^[-+]?(\d[\d_]*)?\.?\d+([eE][-+]?\d+)?$/.test(scalar)) return "number"
   if (/^(true|false|yes|no|on|off|null|~)$/i.test(scalar)) return "word"
   return /^([|>][-+\d]{0,2}|[&*!]\S*|[[\]{}, ]*)$/.test(scalar) ? "mark" : "text"

@@ -1,21 +1,21 @@
 import { expect, test } from "vitest"
-import { bytesMax, megabytes, tooMuch } from "./limits.ts"
+import { bytesMax, megabytes, checkLimits } from "./limits.ts"
 
 test("accepts a megabyte, but not one byte more", () => {
-  expect(tooMuch("a".repeat(bytesMax))).toBeUndefined()
-  expect(tooMuch("a".repeat(bytesMax + 1))).toEqual({ type: "bytes", bytes: bytesMax + 1 })
+  expect(checkLimits("a".repeat(bytesMax))).toBeUndefined()
+  expect(checkLimits("a".repeat(bytesMax + 1))).toEqual({ type: "bytes", bytes: bytesMax + 1 })
 })
 
 test("counts non-ASCII characters by their UTF-8 size", () => {
-  expect(tooMuch("€".repeat(bytesMax / 3))).toBeUndefined()
-  expect(tooMuch("€".repeat(bytesMax / 3 + 1))).toEqual({ type: "bytes", bytes: 1_000_002 })
+  expect(checkLimits("€".repeat(bytesMax / 3))).toBeUndefined()
+  expect(checkLimits("€".repeat(bytesMax / 3 + 1))).toEqual({ type: "bytes", bytes: 1_000_002 })
 })
 
 test("accepts 200 documents, but not 201", () => {
   const documents = (count: number): string => Array.from({ length: count }, (_, i) => `a: ${i}\n`).join("---\n")
-  expect(tooMuch(documents(200))).toBeUndefined()
-  expect(tooMuch(`---\n${documents(200)}`)).toBeUndefined()
-  expect(tooMuch(documents(201))).toEqual({ type: "documents", documents: 201 })
+  expect(checkLimits(documents(200))).toBeUndefined()
+  expect(checkLimits(`---\n${documents(200)}`)).toBeUndefined()
+  expect(checkLimits(documents(201))).toEqual({ type: "documents", documents: 201 })
 })
 
 test("formats sizes in megabytes", () => {

@@ -3,12 +3,12 @@ export const bytesMax = 1_000_000
 export const documentsMax = 200
 
 /** The limit that a text exceeds, with the size for the message. */
-export type TooMuch =
+export type LimitExceeded =
   | { readonly type: "bytes"; readonly bytes: number }
   | { readonly type: "documents"; readonly documents: number }
 
 /** Checks a pasted, dropped or loaded text against the limits, reading no more of it than necessary. */
-export function tooMuch(text: string): TooMuch | undefined {
+export function checkLimits(text: string): LimitExceeded | undefined {
   // A UTF-16 code unit takes one to three bytes, so encode the text only if its length does not decide.
   const bytes =
     text.length <= bytesMax && text.length * 3 > bytesMax ? new TextEncoder().encode(text).length : text.length

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import type { Checked } from "../../protocol/protocol.ts"
 import { marksOf } from "./marks.ts"
-import { findPlaces } from "./places.ts"
+import { createFieldLocator } from "./places.ts"
 
 const text = `apiVersion: v1
 kind: Pod
@@ -38,13 +38,13 @@ const checked: Checked = {
     },
   ],
 }
-const told = (...[judged, outcomes]: [Checked, Parameters<typeof marksOf>[1]]): string[] =>
-  marksOf(judged, outcomes, findPlaces(text)).map(
+const formatMarks = (...[validated, outcomes]: [Checked, Parameters<typeof marksOf>[1]]): string[] =>
+  marksOf(validated, outcomes, createFieldLocator(text)).map(
     ({ line, column, endColumn, severity, message }) => `${line}:${column}-${endColumn} ${severity} ${message}`,
   )
 
 test("marks the engine's problems on their lines, the most severe first", () => {
-  expect(told(checked, new Map())).toEqual([
+  expect(formatMarks(checked, new Map())).toEqual([
     "4:9-12 error metadata.name: Invalid value",
     "4:9-12 info metadata.name: a note",
     "6:3-13 error spec.containers: Required value",
@@ -64,7 +64,7 @@ test("marks the server's errors at the fields of their causes, without duplicate
     },
   }
   expect(
-    told(
+    formatMarks(
       {
         ...checked,
         documents: checked.documents.map((document) => ({ ...document, problems: document.problems.slice(0, 1) })),
@@ -83,13 +83,13 @@ test("marks the server's errors at the fields of their causes, without duplicate
 
 test("marks the whole document for an error without causes", () => {
   expect(
-    told(
+    formatMarks(
       { ...checked, documents: [{ index: 1, line: 8, kind: "", name: "", problems: [] }] },
       new Map([[1, { message: 'namespaces "x" not found' }]]),
     ),
   ).toEqual(['8:1-11 error namespaces "x" not found'])
   expect(
-    told(
+    formatMarks(
       { ...checked, documents: checked.documents.slice(1) },
       new Map([[1, { message: 'resource mapping not found: no matches for kind "Pods"' }]]),
     ),
@@ -98,7 +98,7 @@ test("marks the whole document for an error without causes", () => {
 
 test("marks a syntax error where parsing stopped", () => {
   expect(
-    told(
+    formatMarks(
       { type: "checked", id: 1, syntax: { line: 3, column: 5, message: "did not find expected key" }, documents: [] },
       new Map(),
     ),
@@ -108,7 +108,7 @@ test("marks a syntax error where parsing stopped", () => {
 test("marks a problem at its own position if it has one", () => {
   const twice = { path: "", at: { line: 5, column: 3 }, message: "line 5: twice", severity: "warning" as const }
   expect(
-    told(
+    formatMarks(
       { type: "checked", id: 1, documents: [{ index: 0, line: 1, kind: "Pod", name: "Web", problems: [twice] }] },
       new Map(),
     ),

@@ -1,9 +1,9 @@
 import { isObject, type JsonObject } from "../../base/json.ts"
 import type { Checked, CheckedProblem } from "../../protocol/protocol.ts"
-import type { Finder, Place } from "./places.ts"
+import type { FieldLocator, TextRange } from "./places.ts"
 
 /** A message attached to a range of the text. */
-export interface Mark extends Place {
+export interface Mark extends TextRange {
   readonly severity: CheckedProblem["severity"]
   readonly message: string
   /** For a "not simulated" note, its text without the field's path. */
@@ -20,13 +20,13 @@ const order = ["error", "warning", "info"] as const
  * Merges the engine's validation problems and the server's Apply errors into marks, without duplicates. `find` locates
  * fields in the same text.
  */
-export function marksOf(checked: Checked, outcomes: Outcomes, find: Finder): readonly Mark[] {
+export function marksOf(checked: Checked, outcomes: Outcomes, find: FieldLocator): readonly Mark[] {
   const { syntax, documents } = checked
-  const judged = documents.flatMap(({ line, problems }) =>
+  const validated = documents.flatMap(({ line, problems }) =>
     problems.map(({ path, at, message, severity }) => ({
       ...(at ? { ...at, endColumn: at.column + 1 } : find(line, path)),
       severity,
-      message: told(path, message),
+      message: withPath(path, message),
       ...(severity === "info" && { note: message }),
     })),
   )
@@ -49,7 +49,7 @@ export function marksOf(checked: Checked, outcomes: Outcomes, find: Finder): rea
       ]
     : []
   const seen = new Set<string>()
-  return [...unreadable, ...judged, ...refused]
+  return [...unreadable, ...validated, ...refused]
     .filter(({ line, message }) => seen.size < seen.add(`${line} ${message}`).size)
     .sort((a, b) => a.line - b.line || order.indexOf(a.severity) - order.indexOf(b.severity) || a.column - b.column)
 }
@@ -71,11 +71,11 @@ function refusals(
     return known.some(({ severity }) => severity === "error") ? [] : [{ path: "", message: textOf(status["message"]) }]
   return fields.map((cause) => ({
     path: textOf(cause["field"]),
-    message: told(textOf(cause["field"]), textOf(cause["message"])),
+    message: withPath(textOf(cause["field"]), textOf(cause["message"])),
   }))
 }
 
 /** Prefixes a message with its field, as Kubernetes does, unless it already names the field. */
-const told = (path: string, message: string): string => (message.includes(path) ? message : `${path}: ${message}`)
+const withPath = (path: string, message: string): string => (message.includes(path) ? message : `${path}: ${message}`)
 
 const textOf = (value: unknown): string => (typeof value === "string" ? value : "")

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { findPlaces } from "./places.ts"
+import { createFieldLocator } from "./places.ts"
 
 const text = `# a comment above
 apiVersion: apps/v1
@@ -29,7 +29,7 @@ const lines = text.split("\n")
 
 /** The line number and text that the mark for a path covers. */
 function marked(path: string, document = 1): string {
-  const { line, column, endColumn } = findPlaces(text)(document, path)
+  const { line, column, endColumn } = createFieldLocator(text)(document, path)
   return `${line}: ${lines[line - 1]?.slice(column - 1, endColumn - 1)}`
 }
 
@@ -64,6 +64,6 @@ test("finds a later document by its first line, and supports keys with dots", ()
 })
 
 test("returns a position even for invalid YAML", () => {
-  expect(findPlaces("\n  {{{")(1, "spec")).toMatchObject({ line: 2 })
-  expect(findPlaces("")(1, "spec")).toEqual({ line: 1, column: 1, endColumn: 2 })
+  expect(createFieldLocator("\n  {{{")(1, "spec")).toMatchObject({ line: 2 })
+  expect(createFieldLocator("")(1, "spec")).toEqual({ line: 1, column: 1, endColumn: 2 })
 })

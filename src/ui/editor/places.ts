@@ -3,23 +3,23 @@ import { normalizeYaml } from "../../base/yaml-normalize.ts"
 import { splitDocuments } from "../../base/yaml-split.ts"
 
 /** A range within one line. Lines and columns are 1-based, and `endColumn` is exclusive. */
-export interface Place {
+export interface TextRange {
   readonly line: number
   readonly column: number
   readonly endColumn: number
 }
 
 /** Locates a field of a document by its Kubernetes field path. `line` is the document's first line, after its `---`. */
-export type Finder = (line: number, path: string) => Place
+export type FieldLocator = (line: number, path: string) => TextRange
 
 /**
  * Locates the fields that messages refer to. Each document is parsed once, on first use. A missing field maps to its
  * nearest existing ancestor: "spec.selector: Required value" is marked at `spec`. This module is loaded only when there
  * is something to mark.
  */
-export function findPlaces(text: string): Finder {
+export function createFieldLocator(text: string): FieldLocator {
   const sources = new Map(splitDocuments(text).map((document) => [document.line, document.text]))
-  const documents = new Map<number, Finder>()
+  const documents = new Map<number, FieldLocator>()
   return (line, path) => {
     const find = documents.get(line) ?? findIn(sources.get(line) ?? "", line)
     documents.set(line, find)
@@ -27,7 +27,7 @@ export function findPlaces(text: string): Finder {
   }
 }
 
-function findIn(source: string, first: number): Finder {
+function findIn(source: string, first: number): FieldLocator {
   const own = source.split("\n")
   const { text, sourceOffset } = normalizeYaml(source)
   const starts = [0]
@@ -38,7 +38,7 @@ function findIn(source: string, first: number): Finder {
     uniqueKeys: false,
     logLevel: "silent",
   })
-  const placeAt = (from: number, to: number): Place => {
+  const placeAt = (from: number, to: number): TextRange => {
     const index = Math.max(
       0,
       starts.findLastIndex((start) => start <= from),

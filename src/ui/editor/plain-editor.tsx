@@ -1,11 +1,11 @@
 import { memo, useEffect, useRef } from "react"
 import { useText } from "../text.ts"
-import { draft, useDraft, write } from "./draft.ts"
-import { highlight, type Piece } from "./highlight.ts"
+import { draft, useDraft, setDraftText } from "./draft.ts"
+import { highlight, type Token } from "./highlight.ts"
 import type { Mark } from "./marks.ts"
 import { onReveal } from "./reveal.ts"
 
-const looks: Readonly<Record<Piece["type"], string>> = {
+const tokenClasses: Readonly<Record<Token["type"], string>> = {
   key: "text-accent",
   text: "",
   number: "font-medium",
@@ -55,7 +55,7 @@ export function PlainEditor() {
             wrap="off"
             data-testid="editor-field"
             className="absolute inset-0 size-full resize-none overflow-hidden bg-transparent py-2 pr-4 whitespace-pre text-transparent caret-text outline-none placeholder:text-muted focus-visible:outline-none"
-            onChange={(event) => write(event.currentTarget.value)}
+            onChange={(event) => setDraftText(event.currentTarget.value)}
           />
         </div>
       </div>
@@ -67,7 +67,7 @@ const Coloured = memo(function Coloured({ text }: { readonly text: string }) {
   return highlight(text).map((pieces, row) => (
     <code key={row} className="block min-h-[18px]">
       {pieces.map(({ type, text: piece }, i) => (
-        <span key={i} className={looks[type]}>
+        <span key={i} className={tokenClasses[type]}>
           {piece}
         </span>
       ))}
@@ -92,7 +92,7 @@ const Gutter = memo(function Gutter({ rows, marks }: { readonly rows: number; re
         const mark = first.get(i + 1)
         return (
           <div key={i} className="flex h-[18px] min-w-9 items-center justify-end gap-1">
-            {mark && <MarkSign severity={mark.severity} />}
+            {mark && <SeverityIcon severity={mark.severity} />}
             {i + 1}
           </div>
         )
@@ -102,7 +102,7 @@ const Gutter = memo(function Gutter({ rows, marks }: { readonly rows: number; re
 })
 
 /** The icon for a severity: a cross for an error, a triangle for a warning and a ring for a note. */
-export function MarkSign({ severity }: { readonly severity: Mark["severity"] }) {
+export function SeverityIcon({ severity }: { readonly severity: Mark["severity"] }) {
   return (
     <svg
       width="12"

@@ -2,7 +2,7 @@ import { Check } from "lucide-react"
 import { useRef } from "react"
 import { useText } from "../text.ts"
 import { isManifest, isScenario, useDraft } from "./draft.ts"
-import { MarkSign } from "./plain-editor.tsx"
+import { SeverityIcon } from "./plain-editor.tsx"
 import { reveal } from "./reveal.ts"
 import { groupMarks, type MarkGroup } from "./group-marks.ts"
 
@@ -53,7 +53,7 @@ function Problem({ group }: { readonly group: MarkGroup }) {
         data-severity={first.severity}
       >
         <span className="mt-0.5">
-          <MarkSign severity={first.severity} />
+          <SeverityIcon severity={first.severity} />
         </span>
         <span className="sr-only">{t(`editor>severity>${first.severity}`)}:</span>
         <span className="line-clamp-3 min-w-0 flex-1 break-words" title={message}>
@@ -73,7 +73,7 @@ function Summary() {
   const problems = useDraft(({ marks }) => marks.filter(({ severity }) => severity !== "info").length)
   const empty = useDraft(({ text }) => text.trim() === "")
   const objects = checked?.documents.length ?? 0
-  const played = useDraft(isScenario)
+  const isScenarioText = useDraft(isScenario)
   const fine = checked !== undefined && problems === 0 && objects > 0
   const words = empty
     ? t("editor>nothing")
@@ -82,7 +82,7 @@ function Summary() {
       : problems > 0
         ? t("editor>problems", { count: problems })
         : objects > 0
-          ? played
+          ? isScenarioText
             ? t("editor>playable")
             : t("editor>fine", { count: objects })
           : t("editor>nothing")

@@ -9,9 +9,9 @@ import { draft, useDraft } from "./draft.ts"
 export function Result() {
   const t = useText()
   const applied = useDraft((state) => state.applied)
-  const waits = useDraft((state) => state.applying)
-  const still = useWorld((state) => !state.playing && !state.skipping)
-  if (waits && still)
+  const isApplying = useDraft((state) => state.applying)
+  const isPaused = useWorld((state) => !state.playing && !state.skipping)
+  if (isApplying && isPaused)
     return (
       <Strip text={t("terminal>paused")}>
         <Press text={t("timeline>play")} press={togglePlaying} icon />

@@ -2,7 +2,7 @@ import { useRef } from "react"
 import { readText } from "../../base/decode-text.ts"
 import { useText } from "../text.ts"
 import { draft, useDraft } from "./draft.ts"
-import { giveUp, saveTask } from "./task.ts"
+import { cancelTask, saveTask } from "./task.ts"
 
 /** Shown while a terminal command waits for the text. It names the file and has the Save and Cancel buttons. */
 export function TaskBar() {
@@ -30,7 +30,7 @@ export function TaskBar() {
         type="button"
         title={t("terminal>task>cancelHint")}
         className="rounded-card border border-line bg-canvas px-2 py-0.5 hover:bg-surface"
-        onClick={giveUp}
+        onClick={cancelTask}
         data-testid="task-cancel"
       >
         {t("terminal>task>cancel")}

@@ -11,8 +11,8 @@ export function editText(
   name: string,
   text: string,
 ): { readonly text: Promise<string | null>; readonly close: () => void } {
-  let end: (answer: string | null) => void = () => {}
-  const answer = new Promise<string | null>((resolve) => (end = resolve))
+  let end: (result: string | null) => void = () => {}
+  const result = new Promise<string | null>((resolve) => (end = resolve))
   draft.getState().task?.done(null)
   const done = (edited: string | null): void => {
     if (draft.getState().task?.done !== done) return
@@ -22,13 +22,13 @@ export function editText(
   draft.setState({ ...noFeedback, task: { name, done }, text })
   showTab("editor")
   focusEditor()
-  return { text: answer, close: () => done(null) }
+  return { text: result, close: () => done(null) }
 }
 
 /** Returns the current text to the waiting command. */
 export const saveTask = (): void => finish(draft.getState().text)
 
-export const giveUp = (): void => finish(null)
+export const cancelTask = (): void => finish(null)
 
 function finish(text: string | null): void {
   draft.getState().task?.done(text)

@@ -3,7 +3,7 @@ import { draft, useDraft } from "./draft.ts"
 import { bytesMax, documentsMax, megabytes } from "./limits.ts"
 
 /** Reports that a text was rejected for its size, and that the current text is unchanged. */
-export function TooMuchStrip() {
+export function LimitNotice() {
   const t = useText()
   const refused = useDraft((state) => state.refused)
   if (!refused) return null

@@ -7,11 +7,11 @@ import type { MonacoEditor } from "./monaco/monaco-editor.tsx"
 type Large = typeof MonacoEditor
 
 /** After this long without input, the user is unlikely to notice a brief stall. */
-const restMillis = 4_000
+const idleMillis = 4_000
 const pauseMillis = 800
 
 /** Cached after the first load, so that reopening the editor is instant. */
-let kept: { readonly Large: Large; readonly cursor: undefined } | undefined
+let cached: { readonly Large: Large; readonly cursor: undefined } | undefined
 
 /**
  * Loads Monaco when the user first moves towards the editor, or once the cluster is running and the user is idle. It is
@@ -21,47 +21,49 @@ let kept: { readonly Large: Large; readonly cursor: undefined } | undefined
 export function useLargeEditor(compact: boolean): {
   readonly Large: Large | undefined
   readonly cursor: number | undefined
-  readonly want: () => void
+  readonly requestLoad: () => void
 } {
-  const [loaded, setLoaded] = useState<{ readonly Large: Large; readonly cursor: number | undefined } | undefined>(kept)
-  const [wanted, setWanted] = useState(false)
-  const beats = useWorld(({ lines }) => lines.length > 0)
+  const [loaded, setLoaded] = useState<{ readonly Large: Large; readonly cursor: number | undefined } | undefined>(
+    cached,
+  )
+  const [requested, setRequested] = useState(false)
+  const isClusterRunning = useWorld(({ lines }) => lines.length > 0)
   const following = useWorld((state) => state.following.on)
 
   useEffect(() => {
-    if (wanted || compact || !beats || following) return undefined
-    return atRest(() => whenIdle(() => setWanted(true)))
-  }, [wanted, compact, beats, following])
+    if (requested || compact || !isClusterRunning || following) return undefined
+    return whenUserIdle(() => whenIdle(() => setRequested(true)))
+  }, [requested, compact, isClusterRunning, following])
 
   useEffect(() => {
-    if (!wanted || compact || loaded) return undefined
+    if (!requested || compact || loaded) return undefined
     let open = true
     void import("./monaco/monaco-editor.tsx").then(async ({ MonacoEditor: Large }) => {
-      kept = { Large, cursor: undefined }
+      cached = { Large, cursor: undefined }
       await pauseInWriting()
       if (open) setLoaded({ Large, cursor: cursorOf(document.activeElement) })
     })
     return () => {
       open = false
     }
-  }, [wanted, compact, loaded])
+  }, [requested, compact, loaded])
 
-  return { Large: compact ? undefined : loaded?.Large, cursor: loaded?.cursor, want: () => setWanted(true) }
+  return { Large: compact ? undefined : loaded?.Large, cursor: loaded?.cursor, requestLoad: () => setRequested(true) }
 }
 
-const touches = ["pointermove", "pointerdown", "wheel", "keydown"] as const
+const inputEvents = ["pointermove", "pointerdown", "wheel", "keydown"] as const
 
 /** Calls back once the user has been idle for a while. Returns a function that cancels it. */
-function atRest(callback: () => void): () => void {
-  let timer = setTimeout(callback, restMillis)
+function whenUserIdle(callback: () => void): () => void {
+  let timer = setTimeout(callback, idleMillis)
   const touched = (): void => {
     clearTimeout(timer)
-    timer = setTimeout(callback, restMillis)
+    timer = setTimeout(callback, idleMillis)
   }
-  for (const touch of touches) addEventListener(touch, touched, { passive: true, capture: true })
+  for (const touch of inputEvents) addEventListener(touch, touched, { passive: true, capture: true })
   return () => {
     clearTimeout(timer)
-    for (const touch of touches) removeEventListener(touch, touched, { capture: true })
+    for (const touch of inputEvents) removeEventListener(touch, touched, { capture: true })
   }
 }
 

@@ -3,7 +3,7 @@ import { readAddress } from "./address.ts"
 
 test("reads the options from the frame's URL fragment", () => {
   const manifest = "kind: Pod\nmetadata: {name: a&b}"
-  const wanted = new URLSearchParams({
+  const options = new URLSearchParams({
     seed: "7",
     theme: "dark",
     lang: "de",
@@ -11,7 +11,7 @@ test("reads the options from the frame's URL fragment", () => {
     manifest,
     host: "https://docs.example",
   })
-  expect(readAddress(`#${wanted}`)).toEqual({
+  expect(readAddress(`#${options}`)).toEqual({
     seed: 7,
     theme: "dark",
     language: "de",
@@ -25,8 +25,8 @@ test("reads the options from the frame's URL fragment", () => {
 })
 
 test("uses defaults for missing or invalid options", () => {
-  const usual = readAddress("")
-  expect(usual).toMatchObject({
+  const defaults = readAddress("")
+  expect(defaults).toMatchObject({
     seed: 1,
     theme: "system",
     language: "en",
@@ -35,7 +35,7 @@ test("uses defaults for missing or invalid options", () => {
     host: undefined,
   })
   for (const seed of ["", "x", "-1", "1.5", "1e99", "Infinity"])
-    expect(readAddress(`#seed=${seed}&theme=__proto__&panes=constructor,<b>&link=&manifest=`)).toEqual(usual)
+    expect(readAddress(`#seed=${seed}&theme=__proto__&panes=constructor,<b>&link=&manifest=`)).toEqual(defaults)
 })
 
 test("allows hiding all panes below the diagram", () => {

@@ -7,7 +7,7 @@ import { themes, tabs, type Tab, type Theme } from "../state/settings.ts"
  * The host page's options for an embed. They are passed in the fragment of the frame's URL, which is never sent to a
  * server.
  */
-export interface Wanted {
+export interface EmbedOptions {
   readonly seed: number
   readonly theme: Theme
   readonly language: string
@@ -40,15 +40,15 @@ export interface Wanted {
   readonly host: string | undefined
 }
 
-const panesUsual: readonly Tab[] = ["events", "terminal", "editor", "details", "traffic"]
+const defaultPanes: readonly Tab[] = ["events", "terminal", "editor", "details", "traffic"]
 const seedMax = 2 ** 31 - 1
 
 /**
  * Parses the fragment of a frame's URL. Invalid values fall back to defaults, so that an embed always shows something.
  */
-export function readAddress(fragment: string): Wanted {
-  const said = new URLSearchParams(fragment.replace(/^#/, ""))
-  const text = (name: string): string | undefined => said.get(name) || undefined
+export function readAddress(fragment: string): EmbedOptions {
+  const params = new URLSearchParams(fragment.replace(/^#/, ""))
+  const text = (name: string): string | undefined => params.get(name) || undefined
   const seed = Number(text("seed") ?? 1)
   const profile = Number(text("profile"))
   const panes = (text("panes") ?? "").split(/[\s,]+/)
@@ -56,24 +56,24 @@ export function readAddress(fragment: string): Wanted {
   const known = tabs.filter((tab) => panes.includes(tab)).toSorted((a, b) => panes.indexOf(a) - panes.indexOf(b))
   return {
     seed: Number.isInteger(seed) && seed >= 0 && seed <= seedMax ? seed : 1,
-    theme: themes.find((theme) => theme === said.get("theme")) ?? "system",
+    theme: themes.find((theme) => theme === params.get("theme")) ?? "system",
     language: text("lang") ?? "en",
     manifest: text("manifest"),
     link: text("link"),
     recording: text("recording"),
-    loop: (said.has("loop") && (text("link") ?? text("recording")) !== undefined) || undefined,
+    loop: (params.has("loop") && (text("link") ?? text("recording")) !== undefined) || undefined,
     profile: Number.isInteger(profile) && profile >= 1 && profile <= latestProfile ? profile : undefined,
-    restore: said.has("restore") || undefined,
+    restore: params.has("restore") || undefined,
     lesson,
     scenario,
-    view: diagramViews.find((view) => view === said.get("view")),
+    view: diagramViews.find((view) => view === params.get("view")),
     source: text("source"),
     panes:
       known.length > 0 || panes.includes("none")
         ? known
         : lesson === undefined && scenario === undefined
-          ? panesUsual
-          : ["lesson", ...panesUsual],
+          ? defaultPanes
+          : ["lesson", ...defaultPanes],
     host: text("host"),
   }
 }

@@ -8,34 +8,34 @@ import { useText } from "../text.ts"
 import { Timeline } from "../timeline/timeline.tsx"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { Tips } from "../widgets/tips.tsx"
-import { Windows } from "../layout/dialogs.tsx"
+import { Dialogs } from "../layout/dialogs.tsx"
 
 interface Props {
   readonly panes: readonly Tab[]
   /** Restarts the embed. */
   readonly reset: () => void
   /** Opens the current state in a new tab; undefined if the frame is not allowed to. */
-  readonly leave: (() => void) | undefined
+  readonly openInNewTab: (() => void) | undefined
 }
 
 /** The embedded page: the diagram, the timeline, and the panes that its author chose. */
-export function EmbeddedApp({ panes, reset, leave }: Props) {
+export function EmbeddedApp({ panes, reset, openInNewTab }: Props) {
   // Also show a pane that the user opens, even if the author left it out.
   const sheet = useSettings((state) => state.sheet)
   const tabs = panes.length === 0 || panes.includes(sheet) ? panes : [...panes, sheet]
   return (
     <div data-layout="compact" className="flex h-full flex-col">
-      <Header reset={reset} leave={leave} />
+      <Header reset={reset} openInNewTab={openInNewTab} />
       <CompactMain tabs={tabs} />
       <Timeline />
-      <Windows />
+      <Dialogs />
       <Announcer />
       <Tips />
     </div>
   )
 }
 
-function Header({ reset, leave }: Omit<Props, "panes">) {
+function Header({ reset, openInNewTab }: Omit<Props, "panes">) {
   const t = useText()
   const ready = useWorld(({ booted }) => booted !== undefined)
   return (
@@ -51,12 +51,12 @@ function Header({ reset, leave }: Omit<Props, "panes">) {
           className="size-7"
           data-testid="reset"
         />
-        {leave && (
+        {openInNewTab && (
           <IconButton
             icon={ExternalLink}
             label={t("embedded>away")}
             disabled={!ready}
-            onClick={leave}
+            onClick={openInNewTab}
             className="size-7"
             data-testid="leave"
           />

@@ -1,58 +1,58 @@
 import { expect, test, vi } from "vitest"
-import type { EngineHandle, Order } from "../../protocol/protocol.ts"
+import type { EngineHandle, WorkerRequest } from "../../protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { heedAttention } from "./attention.ts"
+import { pauseWhileHidden } from "./attention.ts"
 
 test("pauses while the embed is out of sight, then resumes with the same speed and following", () => {
-  const orders: Order[] = []
-  let see: (entries: readonly { readonly isIntersecting: boolean }[]) => void = () => undefined
-  let turnPage = (): void => undefined
+  const requests: WorkerRequest[] = []
+  let onIntersect: (entries: readonly { readonly isIntersecting: boolean }[]) => void = () => undefined
+  let onVisibilityChange = (): void => undefined
   const document = {
     hidden: false,
     documentElement: {},
-    addEventListener: (_: string, listener: () => void) => void (turnPage = listener),
+    addEventListener: (_: string, listener: () => void) => void (onVisibilityChange = listener),
   }
   vi.stubGlobal("requestAnimationFrame", () => 0)
   vi.stubGlobal("document", document)
   vi.stubGlobal(
     "IntersectionObserver",
     class {
-      constructor(listener: typeof see) {
-        see = listener
+      constructor(listener: typeof onIntersect) {
+        onIntersect = listener
       }
       observe = (): void => undefined
     },
   )
   const engine: EngineHandle = {
-    order: (order) => void orders.push(order),
-    ask: () => undefined,
+    send: (request) => void requests.push(request),
+    requestFrame: () => undefined,
     listen: () => () => undefined,
     close: () => undefined,
   }
   connect(engine)
-  heedAttention()
-  const said = (): Order[] => orders.splice(0)
+  pauseWhileHidden()
+  const takeRequests = (): WorkerRequest[] => requests.splice(0)
 
   world.setState({ playing: true, speed: 5, following: { ...world.getState().following, on: true } })
-  expect(said()).toEqual([])
-  see([{ isIntersecting: false }])
-  expect(said()).toEqual([{ type: "pace", playing: false, speed: 5 }])
+  expect(takeRequests()).toEqual([])
+  onIntersect([{ isIntersecting: false }])
+  expect(takeRequests()).toEqual([{ type: "pace", playing: false, speed: 5 }])
   world.setState({ playing: false, following: { ...world.getState().following, on: false } })
-  see([{ isIntersecting: true }])
-  expect(said()).toEqual([
+  onIntersect([{ isIntersecting: true }])
+  expect(takeRequests()).toEqual([
     { type: "pace", playing: true, speed: 5 },
     { type: "follow", on: true },
   ])
 
   // A paused embed stays paused, and playback that starts in a hidden tab is paused.
   document.hidden = true
-  turnPage()
+  onVisibilityChange()
   document.hidden = false
-  turnPage()
-  expect(said()).toEqual([])
+  onVisibilityChange()
+  expect(takeRequests()).toEqual([])
   document.hidden = true
-  turnPage()
+  onVisibilityChange()
   world.setState({ playing: true })
-  expect(said()).toEqual([{ type: "pace", playing: false, speed: 5 }])
+  expect(takeRequests()).toEqual([{ type: "pace", playing: false, speed: 5 }])
 })

@@ -1,34 +1,37 @@
 import type { Download } from "../../protocol/embed-files.ts"
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 import { importUrl } from "../course/import.ts"
 import { library, showError } from "../course/library.ts"
-import { classroom } from "../lesson/classroom.ts"
+import { lessonStore } from "../lesson/classroom.ts"
 import { openLesson, openLessonNamed } from "../lesson/teacher.ts"
-import { playDrill, playNamed } from "../scenario/stage-manager.ts"
-import type { Wanted } from "./address.ts"
-import { askElement } from "./host.ts"
+import { runDrill, runNamed } from "../scenario/stage-manager.ts"
+import type { EmbedOptions } from "./address.ts"
+import { requestFromElement } from "./host.ts"
 
 /** Starts the lesson or scenario of an embed. Resolves to an error message if that fails. */
-export async function startContent(wanted: Wanted): Promise<string | undefined> {
-  const { lesson = "", scenario, source, host } = wanted
+export async function startContent(options: EmbedOptions): Promise<string | undefined> {
+  const { lesson = "", scenario, source, host } = options
   const isRemote = source !== undefined && host !== undefined && parent !== window
   const name = scenario ?? lesson
   let isStarted: boolean | undefined
   if (isRemote) isStarted = await startRemote(source, host, scenario !== undefined).catch(showError)
-  else isStarted = await (scenario === undefined ? openLessonNamed(lesson, true) : playNamed(scenario))
-  const [problem] = classroom.getState().problems
+  else isStarted = await (scenario === undefined ? openLessonNamed(lesson, true) : runNamed(scenario))
+  const [problem] = lessonStore.getState().problems
   if (problem) return `${problem.file}:${problem.line}: ${problem.message}`
   if (isStarted) return undefined
   const isInvalid = isRemote || name.includes("\n")
-  return library.getState().error ?? (isInvalid ? sayText("embedded>broken") : sayText("embedded>none", { name }))
+  return (
+    library.getState().error ??
+    (isInvalid ? translateMessage("embedded>broken") : translateMessage("embedded>none", { name }))
+  )
 }
 
 async function startRemote(source: string, host: string, isScenario: boolean): Promise<boolean> {
-  const download = (url: string): Promise<Download> => askElement(host, { type: "file", url })
+  const download = (url: string): Promise<Download> => requestFromElement(host, { type: "file", url })
   const imported = await importUrl(source, { isScenario, download })
   const first = imported.find(({ lesson, drill }) => (isScenario ? drill : lesson))
-  if (!first) throw new Error(sayText("course>error>empty"))
-  if (first.drill) return playDrill(first.drill)
+  if (!first) throw new Error(translateMessage("course>error>empty"))
+  if (first.drill) return runDrill(first.drill)
   await openLesson(first.key, true)
   return true
 }

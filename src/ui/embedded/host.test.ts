@@ -1,28 +1,28 @@
 import { expect, test } from "vitest"
 import type { ClusterOrder } from "../../protocol/embed.ts"
-import { orderFrom } from "./host.ts"
+import { commandFrom } from "./host.ts"
 
 const host = { window: {}, origin: "https://docs.example" }
 /** Parses a message after cloning it, as `postMessage` does. */
-const said = (data: unknown, from: Partial<{ source: unknown; origin: string }> = {}): ClusterOrder | undefined =>
-  orderFrom(
+const parse = (data: unknown, from: Partial<{ source: unknown; origin: string }> = {}): ClusterOrder | undefined =>
+  commandFrom(
     { source: host.window as Window, origin: host.origin, data: structuredClone(data), ...(from as object) },
     host,
   )
 
 test("accepts commands from the host page", () => {
-  for (const order of [
+  for (const command of [
     { type: "reset" },
     { type: "theme", theme: "dark" },
     { type: "seek", seconds: 61.5 },
     { type: "apply", manifest: "kind: Pod" },
   ])
-    expect(said({ orrery: 1, ...order })).toEqual(order)
+    expect(parse({ orrery: 1, ...command })).toEqual(command)
 })
 
 test("ignores messages from another window, origin or protocol version", () => {
-  const order = { orrery: 1, type: "reset" }
-  expect(said(order, { source: {} })).toBeUndefined()
+  const command = { orrery: 1, type: "reset" }
+  expect(parse(command, { source: {} })).toBeUndefined()
   for (const origin of [
     "null",
     "",
@@ -30,8 +30,8 @@ test("ignores messages from another window, origin or protocol version", () => {
     "http://docs.example",
     "https://docs.example:8443",
   ])
-    expect(said(order, { origin })).toBeUndefined()
-  for (const orrery of [undefined, 0, 2, "1", true]) expect(said({ ...order, orrery })).toBeUndefined()
+    expect(parse(command, { origin })).toBeUndefined()
+  for (const orrery of [undefined, 0, 2, "1", true]) expect(parse({ ...command, orrery })).toBeUndefined()
 })
 
 test("ignores any message that is not a valid command", () => {
@@ -46,7 +46,7 @@ test("ignores any message that is not a valid command", () => {
     { type: "reset" },
     { orrery: 1 },
   ])
-    expect(said(data)).toBeUndefined()
+    expect(parse(data)).toBeUndefined()
   const wrong = [
     { type: "constructor" },
     { type: "toString" },
@@ -59,16 +59,16 @@ test("ignores any message that is not a valid command", () => {
     { type: "seek", seconds: { valueOf: 5 } },
     { type: "apply", manifest: ["kind: Pod"] },
   ]
-  for (const order of wrong) expect(said({ orrery: 1, ...order })).toBeUndefined()
+  for (const command of wrong) expect(parse({ orrery: 1, ...command })).toBeUndefined()
 })
 
 test("copies only known fields from a message, and does not pollute prototypes", () => {
   const hostile: unknown = JSON.parse(
     '{"orrery":1,"type":"theme","theme":"dark","__proto__":{"polluted":true},"constructor":{"prototype":{"polluted":true}},"more":1}',
   )
-  const order = said(hostile)
-  expect(order).toEqual({ type: "theme", theme: "dark" })
-  expect(Object.keys(order ?? {})).toEqual(["type", "theme"])
+  const command = parse(hostile)
+  expect(command).toEqual({ type: "theme", theme: "dark" })
+  expect(Object.keys(command ?? {})).toEqual(["type", "theme"])
   expect(({} as { readonly polluted?: boolean }).polluted).toBeUndefined()
-  expect(said(JSON.parse('{"__proto__":{"orrery":1,"type":"reset"}}'))).toBeUndefined()
+  expect(parse(JSON.parse('{"__proto__":{"orrery":1,"type":"reset"}}'))).toBeUndefined()
 })

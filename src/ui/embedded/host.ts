@@ -1,32 +1,32 @@
 import type { ClusterNews, ClusterOrder, Enveloped } from "../../protocol/embed.ts"
 import type { FileRequest } from "../../protocol/embed-files.ts"
 import type { SnapshotMessage } from "../../protocol/embed-snapshot.ts"
-import { onNews } from "../state/announcements.ts"
-import { readOrder } from "./orders.ts"
+import { onHostEvent } from "../state/announcements.ts"
+import { readCommand } from "./orders.ts"
 
 /** The origin of a sandboxed page. It cannot be targeted by name, so such a host is identified only by its window. */
-const nameless = "null"
+const opaqueOrigin = "null"
 
-type Heard = Pick<MessageEvent<unknown>, "source" | "origin" | "data">
+type IncomingMessage = Pick<MessageEvent<unknown>, "source" | "origin" | "data">
 
 /** Parses a command from the host page. Undefined if the message has another sender or is not a known command. */
-export const orderFrom = (
-  { source, origin, data }: Heard,
+export const commandFrom = (
+  { source, origin, data }: IncomingMessage,
   host: { readonly window: unknown; readonly origin: string },
-): ClusterOrder | undefined => (source === host.window && origin === host.origin ? readOrder(data) : undefined)
+): ClusterOrder | undefined => (source === host.window && origin === host.origin ? readCommand(data) : undefined)
 
 /** Exchanges events and commands with the host page at `origin`, and with no other window. */
-export function converse(
+export function connectToHost(
   origin: string,
-  obey: (order: ClusterOrder) => void,
+  handleCommand: (command: ClusterOrder) => void,
   takeSnapshot: (reply: MessagePort) => void,
 ): void {
-  onNews((news) =>
-    parent.postMessage({ orrery: 1, ...news } satisfies Enveloped<ClusterNews>, origin === nameless ? "*" : origin),
+  onHostEvent((news) =>
+    parent.postMessage({ orrery: 1, ...news } satisfies Enveloped<ClusterNews>, origin === opaqueOrigin ? "*" : origin),
   )
   addEventListener("message", (event) => {
-    const order = orderFrom(event, { window: parent, origin })
-    if (order) obey(order)
+    const command = commandFrom(event, { window: parent, origin })
+    if (command) handleCommand(command)
     const { type } = Object(event.data) as Partial<SnapshotMessage>
     const isFromHost = event.source === parent && event.origin === origin
     if (isFromHost && type === "snapshot/take" && event.ports[0]) takeSnapshot(event.ports[0])
@@ -34,9 +34,9 @@ export function converse(
 }
 
 /** Sends a request to the element around this frame, and resolves to its reply. */
-export function askElement<Reply>(origin: string, request: FileRequest | SnapshotMessage): Promise<Reply> {
+export function requestFromElement<Reply>(origin: string, request: FileRequest | SnapshotMessage): Promise<Reply> {
   const { port1, port2 } = new MessageChannel()
-  parent.postMessage({ orrery: 1, ...request }, origin === nameless ? "*" : origin, [port2])
+  parent.postMessage({ orrery: 1, ...request }, origin === opaqueOrigin ? "*" : origin, [port2])
   return new Promise((resolve) => {
     port1.addEventListener("message", ({ data }: MessageEvent<Reply>) => {
       port1.close()

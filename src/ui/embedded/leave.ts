@@ -7,13 +7,13 @@ import { isSandboxed, visit } from "../state/visit.ts"
  * Returns a function that opens the current state in a new tab with the full page. Undefined in a sandbox, which cannot
  * open tabs.
  */
-export function leaving(engine: EngineHandle): (() => void) | undefined {
+export function createTabOpener(engine: EngineHandle): (() => void) | undefined {
   if (isSandboxed()) return undefined
-  engine.listen((answer) => {
-    if (answer.type === "refused" && answer.shared) return refuse({ message: whyRefused(answer.why) })
-    if (answer.type !== "shared") return
-    if (answer.link === undefined) return refuse({ message: answer.refused ?? "" })
-    visit(`./#${answer.link}`)
+  engine.listen((response) => {
+    if (response.type === "refused" && response.shared) return refuse({ message: whyRefused(response.why) })
+    if (response.type !== "shared") return
+    if (response.link === undefined) return refuse({ message: response.refused ?? "" })
+    visit(`./#${response.link}`)
   })
-  return () => engine.order({ type: "share", view: {} })
+  return () => engine.send({ type: "share", view: {} })
 }

@@ -8,7 +8,7 @@ const secondsMax = 86_400
 /**
  * Validates an untrusted message from the host page, copying only known fields. Undefined if it is not a known command.
  */
-export function readOrder(message: unknown): ClusterOrder | undefined {
+export function readCommand(message: unknown): ClusterOrder | undefined {
   if (!isObject(message) || message["orrery"] !== 1) return undefined
   const { type, theme, seconds, manifest } = message
   if (type === "reset") return { type }

@@ -2,7 +2,7 @@ import { Pause, Play } from "lucide-react"
 import { CaptionStrip } from "../diagram/caption.tsx"
 import { Diagram } from "../diagram/diagram.tsx"
 import { useWorld } from "../engine/world.ts"
-import { KeepNotice } from "../keep/notice.tsx"
+import { SavedClusterNotice } from "../keep/notice.tsx"
 import { Failure } from "../layout/failure.tsx"
 import { Clock } from "../layout/header.tsx"
 import { useText } from "../text.ts"
@@ -16,7 +16,7 @@ export function PlaybackApp() {
   const paused = usePlayback((state) => state.paused)
   return (
     <main data-layout="compact" className="flex h-full flex-col">
-      <KeepNotice />
+      <SavedClusterNotice />
       <div className="relative min-h-0 flex-1">
         {/* Acting on a card would branch the recording. */}
         <div inert className="size-full">

@@ -47,8 +47,8 @@ export function playInLoop(
   playback.setState({ paused })
   // Captions are hidden while the event log is the open tab.
   settings.setState({ sheet: "details" })
-  engine.listen((answer) => {
-    if (answer.type !== "opened") return
+  engine.listen((response) => {
+    if (response.type !== "opened") return
     void save().then((saved) => {
       playback.setState({ loop: saved && loopOf(saved), atEnd: true })
       resume()

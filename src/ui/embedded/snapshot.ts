@@ -6,9 +6,9 @@ import { save } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { settings, type Tab } from "../state/settings.ts"
 import type { Session as TerminalSession, SessionSnapshot } from "../terminal/session.ts"
-import { places } from "../terminal/tabs.ts"
-import type { Wanted } from "./address.ts"
-import { runsWhenSeen } from "./attention.ts"
+import { terminalTabs } from "../terminal/tabs.ts"
+import type { EmbedOptions } from "./address.ts"
+import { playsWhenVisible } from "./attention.ts"
 import { isPlaybackPaused } from "./playback.ts"
 
 /** What a frame leaves with its element when it is unloaded. Without `session`, the next frame starts afresh. */
@@ -37,20 +37,20 @@ export function markUsed(): void {
 }
 
 /** The frame's state, or undefined if unloading it now would lose work. */
-export async function takeSnapshot({ lesson, scenario, loop }: Wanted): Promise<Snapshot | undefined> {
+export async function takeSnapshot({ lesson, scenario, loop }: EmbedOptions): Promise<Snapshot | undefined> {
   if (loop) return { paused: isPlaybackPaused() }
   // The recording does not hold the reader's place in a lesson or scenario.
   if (lesson !== undefined || scenario !== undefined) return wasUsed ? undefined : {}
   const { failed, speed } = world.getState()
   const saved = failed ? undefined : await save()
   const { text, scratch, tabs, path, task } = draft.getState()
-  const hasOneShell = places.getState().places.filter(({ type }) => type !== "page").length === 1
+  const hasOneShell = terminalTabs.getState().tabs.filter(({ type }) => type !== "page").length === 1
   const terminal = hasOneShell ? (await firstShell())?.snapshot() : undefined
   if (!saved || !terminal || task) return undefined
   const { sheet, selection } = settings.getState()
   const editor = { text, scratch, tabs, path }
   const { view } = diagramView.getState()
-  return { session: { saved, playing: runsWhenSeen(), speed, editor, terminal, sheet, selection, view } }
+  return { session: { saved, playing: playsWhenVisible(), speed, editor, terminal, sheet, selection, view } }
 }
 
 /** Shows the panes as the reader left them. */
@@ -64,6 +64,6 @@ export async function restoreInterface({ editor, terminal, sheet, selection, vie
 
 async function firstShell(): Promise<TerminalSession | undefined> {
   const { sessionOf } = await import("../terminal/sessions.ts")
-  const [place] = places.getState().places
+  const [place] = terminalTabs.getState().tabs
   return place && sessionOf(place)
 }

@@ -1,15 +1,15 @@
 import { expect, test, vi } from "vitest"
-import type { Order } from "../../protocol/protocol.ts"
+import type { WorkerRequest } from "../../protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { SilentEngine } from "../fixtures/silent-engine.ts"
+import { FakeEngine } from "../fixtures/silent-engine.ts"
 import { draft } from "../editor/draft.ts"
 import { settings } from "../state/settings.ts"
 import { applyText } from "./world.ts"
 
 test("shows the editor with the error if a manifest is too large or is refused", async () => {
   vi.stubGlobal("requestAnimationFrame", () => 0)
-  const engine = new SilentEngine()
+  const engine = new FakeEngine()
   connect(engine.handle)
   world.setState({ booted: {} as never })
   for (const manifest of ["x".repeat(1_000_001), "---\n".repeat(1_000)]) {
@@ -19,28 +19,37 @@ test("shows the editor with the error if a manifest is too large or is refused",
     await expect.poll(() => settings.getState()).toMatchObject({ panel: "editor" })
     expect(draft.getState().refused).toBeDefined()
   }
-  expect(engine.orders.filter(({ type }) => type === "run")).toEqual([])
+  expect(engine.requests.filter(({ type }) => type === "run")).toEqual([])
   settings.setState({ sheet: "events", panel: "details" })
   applyText("kind: {")
-  const order = await vi.waitUntil(() => engine.orders.find((each) => each.type === "run"))
-  engine.tell({ type: "output", outputs: [{ type: "terminal/end", run: order.run, exit: 1 }] })
-  await expect.poll(() => engine.orders.at(-1)?.type).toBe("check")
-  engine.tell({ type: "checked", id: (engine.orders.at(-1) as Extract<Order, { type: "check" }>).id, documents: [] })
+  const request = await vi.waitUntil(() => engine.requests.find((each) => each.type === "run"))
+  engine.respond({ type: "output", outputs: [{ type: "terminal/end", run: request.run, exit: 1 }] })
+  await expect.poll(() => engine.requests.at(-1)?.type).toBe("check")
+  engine.respond({
+    type: "checked",
+    id: (engine.requests.at(-1) as Extract<WorkerRequest, { type: "check" }>).id,
+    documents: [],
+  })
   await expect.poll(() => settings.getState()).toMatchObject({ panel: "editor" })
 })
 
 test("applies manifests from the host page one at a time", async () => {
   vi.stubGlobal("requestAnimationFrame", () => 0)
-  const engine = new SilentEngine()
-  const { orders } = engine
+  const engine = new FakeEngine()
+  const { requests } = engine
   connect(engine.handle)
   world.setState({ booted: {} as never })
-  const runs = (): readonly Extract<Order, { type: "run" }>[] => orders.filter((order) => order.type === "run")
+  const runs = (): readonly Extract<WorkerRequest, { type: "run" }>[] =>
+    requests.filter((request) => request.type === "run")
   applyText("kind: Namespace")
   applyText("kind: ConfigMap")
   await expect.poll(() => runs()).toHaveLength(1)
-  engine.tell({ type: "output", outputs: [{ type: "terminal/end", run: runs()[0]?.run ?? "", exit: 0 }] })
-  await expect.poll(() => orders.at(-1)?.type).toBe("check")
-  engine.tell({ type: "checked", id: (orders.at(-1) as Extract<Order, { type: "check" }>).id, documents: [] })
+  engine.respond({ type: "output", outputs: [{ type: "terminal/end", run: runs()[0]?.run ?? "", exit: 0 }] })
+  await expect.poll(() => requests.at(-1)?.type).toBe("check")
+  engine.respond({
+    type: "checked",
+    id: (requests.at(-1) as Extract<WorkerRequest, { type: "check" }>).id,
+    documents: [],
+  })
   await expect.poll(() => runs().map(({ stdin }) => stdin)).toEqual(["kind: Namespace", "kind: ConfigMap"])
 })

@@ -1,76 +1,76 @@
 import type { Micros } from "../../base/time.ts"
-import type { Answer, EngineHandle } from "../../protocol/protocol.ts"
+import type { WorkerResponse, EngineHandle } from "../../protocol/protocol.ts"
 import type { Saved } from "../../protocol/time.ts"
 import { showView } from "../diagram/view.ts"
 import { applyDraft, draft, replaceDraft } from "../editor/draft.ts"
-import { tooMuch } from "../editor/limits.ts"
+import { checkLimits } from "../editor/limits.ts"
 import { follow, openSource, openWorld, pace, save } from "../engine/connection.ts"
 import { refuse, world, worldOpens, type World } from "../engine/world.ts"
-import { keeping } from "../keep/keeping.ts"
-import { saveInTime } from "../keep/save-in-time.ts"
-import { goOnFrom } from "../keep/start-again.ts"
-import { tell } from "../state/announcements.ts"
+import { savedClusters } from "../keep/keeping.ts"
+import { scheduleSaves } from "../keep/save-in-time.ts"
+import { restartFromSave } from "../keep/start-again.ts"
+import { emitHostEvent } from "../state/announcements.ts"
 import { showTab } from "../state/settings.ts"
 import { whyRefused } from "../text.ts"
-import type { Wanted } from "./address.ts"
+import type { EmbedOptions } from "./address.ts"
 import { restoreInterface, type Session } from "./snapshot.ts"
 
 /** Opens what the options specify, or the session of the previous frame. Returns the function that resets the embed. */
-export function openWanted(engine: EngineHandle, wanted: Wanted, session?: Session): () => void {
-  const { seed, manifest, link, recording, lesson, scenario } = wanted
+export function openFromOptions(engine: EngineHandle, options: EmbedOptions, session?: Session): () => void {
+  const { seed, manifest, link, recording, lesson, scenario } = options
   let restoring = session
   /** Whether a world has booted and is still fast-forwarding to its start. */
-  let coming = false
+  let isStarting = false
   let isNew = true
   /** The latest save, in memory only. An embed stores nothing, but resumes from this if its engine hangs. */
-  let good: Saved | undefined
+  let lastSave: Saved | undefined
   const begin = (): void => {
-    beginnings++
-    showView(wanted.view)
-    if (lesson !== undefined || scenario !== undefined) void openPlay(wanted)
+    resetCount++
+    showView(options.view)
+    if (lesson !== undefined || scenario !== undefined) void openContent(options)
     else if (link !== undefined) openSource({ type: "link", link })
     else if (recording !== undefined) openSource({ type: "file", text: recording })
-    else openEmpty(wanted)
+    else openEmpty(options)
   }
-  engine.listen((answer: Answer) => {
-    if (answer.type === "booted") {
-      coming = true
-      keeping.setState({ until: answer.until })
+  engine.listen((response: WorkerResponse) => {
+    if (response.type === "booted") {
+      isStarting = true
+      savedClusters.setState({ until: response.until })
       // A world that is resumed after a failure already has the manifest.
-      isNew = !restoring && (answer.until === undefined || (link ?? recording) !== undefined)
-      if (isNew) good = undefined
+      isNew = !restoring && (response.until === undefined || (link ?? recording) !== undefined)
+      if (isNew) lastSave = undefined
       // Pause, so that the manifest is applied at the same instant on every load and its Pods get the same names.
       if (manifest !== undefined && isNew) pace(false, 1)
     }
-    if (answer.type === "replaced") {
+    if (response.type === "replaced") {
       // If the engine hung during a replay, it might hang there again.
-      const { until } = keeping.getState()
-      keeping.setState({ until: undefined })
-      if (until !== undefined) return openEmpty(wanted)
-      return good ? goOnFrom(good) : begin()
+      const { until } = savedClusters.getState()
+      savedClusters.setState({ until: undefined })
+      if (until !== undefined) return openEmpty(options)
+      return lastSave ? restartFromSave(lastSave) : begin()
     }
-    if (answer.type === "failed") tell({ type: "failed", message: answer.message })
-    if (answer.type === "opened") {
-      keeping.setState({ until: undefined })
+    if (response.type === "failed") emitHostEvent({ type: "failed", message: response.message })
+    if (response.type === "opened") {
+      savedClusters.setState({ until: undefined })
       if (restoring) pace(restoring.playing, restoring.speed)
       restoring = undefined
     }
-    if (answer.type === "refused" && answer.unopened) {
-      keeping.setState({ notice: { say: "unreadable", values: { message: whyRefused(answer.why) } } })
-      doWithout(wanted, whyRefused(answer.why))
+    if (response.type === "refused" && response.unopened) {
+      savedClusters.setState({ notice: { say: "unreadable", values: { message: whyRefused(response.why) } } })
+      continueWithoutContent(options, whyRefused(response.why))
     }
   })
   world.subscribe((state) => {
-    if (!coming || !hasBegun(state)) return
-    coming = false
+    if (!isStarting || !hasBegun(state)) return
+    isStarting = false
     if (manifest !== undefined && isNew) applyText(manifest)
-    tell({ type: "ready", seed: state.booted?.seed ?? seed })
+    emitHostEvent({ type: "ready", seed: state.booted?.seed ?? seed })
   })
-  saveInTime(() => {
-    if (!world.getState().failed) void save().then((saved) => (good = saved ?? good))
+  scheduleSaves(() => {
+    if (!world.getState().failed) void save().then((saved) => (lastSave = saved ?? lastSave))
   })
   if (session) {
-    good = session.saved
+    lastSave = session.saved
     void restoreInterface(session)
     openSource({ type: "saved", saved: session.saved })
   } else begin()
@@ -80,47 +80,47 @@ export function openWanted(engine: EngineHandle, wanted: Wanted, session?: Sessi
 /**
  * Starts a lesson or scenario. If it cannot be opened, the embed still shows a cluster and the list of available ones.
  */
-async function openPlay(wanted: Wanted): Promise<void> {
+async function openContent(options: EmbedOptions): Promise<void> {
   showTab("lesson")
-  const message = await (await import("./content.ts")).startContent(wanted)
+  const message = await (await import("./content.ts")).startContent(options)
   if (message === undefined) return
-  doWithout(wanted, message)
+  continueWithoutContent(options, message)
   await worldOpens()
   // The errors of a scenario's text are already listed in its pane.
-  if (!wanted.scenario?.includes("\n")) refuse({ message })
+  if (!options.scenario?.includes("\n")) refuse({ message })
 }
 
 /**
  * Reports to the host page that the content could not be opened, and continues with the current cluster or an empty
  * one.
  */
-function doWithout(wanted: Wanted, message: string): void {
+function continueWithoutContent(options: EmbedOptions, message: string): void {
   const { booted } = world.getState()
-  tell({ type: "failed", message })
-  if (booted) tell({ type: "ready", seed: booted.seed })
-  else openEmpty(wanted)
+  emitHostEvent({ type: "failed", message })
+  if (booted) emitHostEvent({ type: "ready", seed: booted.seed })
+  else openEmpty(options)
 }
 
-const openEmpty = ({ seed, profile }: Wanted): void => openWorld(seed, profile === undefined ? {} : { profile })
+const openEmpty = ({ seed, profile }: EmbedOptions): void => openWorld(seed, profile === undefined ? {} : { profile })
 
 const hasBegun = ({ now, skipping }: World): boolean => now > 0 && !skipping
 
-let asked: Promise<unknown> = Promise.resolve()
-let beginnings = 0
+let queue: Promise<unknown> = Promise.resolve()
+let resetCount = 0
 
 /**
  * Queues a host page's command behind earlier ones, whether or not they succeed. It is dropped if the embed is reset
  * first.
  */
-export function inTurn(action: () => Promise<unknown>): void {
-  const meant = beginnings
-  asked = asked.catch(() => undefined).then(() => meant === beginnings && action())
+export function enqueue(action: () => Promise<unknown>): void {
+  const resetCountAtEnqueue = resetCount
+  queue = queue.catch(() => undefined).then(() => resetCountAtEnqueue === resetCount && action())
 }
 
 /** Seeks to a time, which may be in the future. */
-export function showMoment(engine: EngineHandle, at: Micros): void {
-  inTurn(() => {
-    engine.order({ type: "seek", at, beyond: true })
+export function seekTo(engine: EngineHandle, at: Micros): void {
+  enqueue(() => {
+    engine.send({ type: "seek", at, beyond: true })
     // Requests are handled in order, so this response means that the seek has started. Later actions wait until it
     // arrives.
     return save()
@@ -132,8 +132,8 @@ export function showMoment(engine: EngineHandle, at: Micros): void {
  * applied one at a time. If one has errors, the editor opens and shows them.
  */
 export function applyText(manifest: string): void {
-  inTurn(async () => {
-    const refused = tooMuch(manifest)
+  enqueue(async () => {
+    const refused = checkLimits(manifest)
     if (!refused) replaceDraft(manifest)
     const done = refused ? undefined : applyDraft()
     pace(true, 1)

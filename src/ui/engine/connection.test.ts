@@ -1,35 +1,35 @@
 import { beforeEach, expect, test, vi } from "vitest"
-import type { Answer, EngineHandle, Order } from "../../protocol/protocol.ts"
+import type { WorkerResponse, EngineHandle, WorkerRequest } from "../../protocol/protocol.ts"
 import type { Saved } from "../../protocol/time.ts"
 import { act, check, connect, follow, openWorld, peek, run, save, watch } from "./connection.ts"
 import { world } from "./world.ts"
 
-const orders: Order[] = []
-let tell: (answer: Answer) => void = () => undefined
-let picture: () => void = () => undefined
-const asked: (readonly string[])[] = []
+const requests: WorkerRequest[] = []
+let respond: (respondSaved: WorkerResponse) => void = () => undefined
+let runAnimationFrame: () => void = () => undefined
+const watchedKeys: (readonly string[])[] = []
 
 const engine: EngineHandle = {
-  order: (order) => void orders.push(order),
-  ask: (keys) => void asked.push(keys),
+  send: (request) => void requests.push(request),
+  requestFrame: (keys) => void watchedKeys.push(keys),
   listen(listener) {
-    tell = listener
+    respond = listener
     return () => undefined
   },
   close: () => undefined,
 }
 
-const booted: Answer = { type: "booted", seed: 4, epochMicros: 0, engine: "", kinds: [] }
+const booted: WorkerResponse = { type: "booted", seed: 4, epochMicros: 0, engine: "", kinds: [] }
 
 beforeEach(() => {
-  vi.stubGlobal("requestAnimationFrame", (callback: () => void) => void (picture = callback))
-  orders.length = 0
+  vi.stubGlobal("requestAnimationFrame", (callback: () => void) => void (runAnimationFrame = callback))
+  requests.length = 0
   connect(engine)
-  tell(booted)
+  respond(booted)
 })
 
-const lastOf = <T extends Order["type"]>(type: T): Extract<Order, { type: T }> =>
-  orders.findLast((order) => order.type === type) as Extract<Order, { type: T }>
+const lastOf = <T extends WorkerRequest["type"]>(type: T): Extract<WorkerRequest, { type: T }> =>
+  requests.findLast((request) => request.type === type) as Extract<WorkerRequest, { type: T }>
 
 test("routes each command's output to its caller while several run", async () => {
   const first = run("kubectl apply -f -", "kind: Pod")
@@ -38,7 +38,7 @@ test("routes each command's output to its caller while several run", async () =>
   const { run: other } = lastOf("run")
   expect(lastOf("run")).toMatchObject({ line: "kubectl delete pod web", follow: true })
   const document = { type: "terminal/document", run: name, index: 0, status: null } as const
-  tell({
+  respond({
     type: "output",
     outputs: [
       document,
@@ -46,7 +46,7 @@ test("routes each command's output to its caller while several run", async () =>
       { type: "terminal/out", run: name, stream: "stderr", text: "warn" },
     ],
   })
-  tell({
+  respond({
     type: "output",
     outputs: [
       { type: "terminal/out", run: other, stream: "stdout", text: "deleted\n" },
@@ -66,49 +66,49 @@ test("routes each command's output to its caller while several run", async () =>
 
 test("matches check and peek responses to their callers by ID", async () => {
   const checks = [check("a: 1"), check("a: 2")]
-  const [first, second] = orders.filter((order) => order.type === "check")
+  const [first, second] = requests.filter((request) => request.type === "check")
   const peeked = peek("kubectl describe pod web")
-  tell({ type: "peeked", id: lastOf("peek").id, text: "Name: web", exit: 0 })
-  tell({ type: "checked", id: second?.id ?? 0, documents: [] })
-  tell({ type: "checked", id: first?.id ?? 0, syntax: { line: 1, column: 2, message: "no" }, documents: [] })
+  respond({ type: "peeked", id: lastOf("peek").id, text: "Name: web", exit: 0 })
+  respond({ type: "checked", id: second?.id ?? 0, documents: [] })
+  respond({ type: "checked", id: first?.id ?? 0, syntax: { line: 1, column: 2, message: "no" }, documents: [] })
   expect((await Promise.all(checks)).map((checked) => checked?.syntax?.message)).toEqual(["no", undefined])
   expect((await peeked)?.text).toBe("Name: web")
 })
 
 test("opening another world resets the store and ends pending requests", async () => {
-  const asking = [run("kubectl get pods"), check(""), peek("kubectl get pods")]
+  const pending = [run("kubectl get pods"), check(""), peek("kubectl get pods")]
   world.setState({ eventsHandled: 5 })
   openWorld(9, { nodes: 5 })
   expect(lastOf("boot")).toEqual({ type: "boot", seed: 9, topology: { nodes: 5 } })
-  tell({ ...booted, seed: 9 })
-  expect(await Promise.all(asking)).toEqual([undefined, undefined, undefined])
+  respond({ ...booted, seed: 9 })
+  expect(await Promise.all(pending)).toEqual([undefined, undefined, undefined])
   expect(world.getState()).toMatchObject({ eventsHandled: 0, booted: { seed: 9 } })
 })
 
 test("resolves save requests even after another world has opened", async () => {
   const saving = [save(), save()]
-  const [first, second] = orders.filter((order) => order.type === "save")
-  tell({ ...booted, seed: 9 })
-  const answer = (order: typeof first, seed: number): void =>
-    tell({ type: "saved", id: order?.id ?? 0, saved: { seed } as Saved })
-  answer(second, 2)
-  answer(first, 1)
+  const [first, second] = requests.filter((request) => request.type === "save")
+  respond({ ...booted, seed: 9 })
+  const respondSaved = (request: typeof first, seed: number): void =>
+    respond({ type: "saved", id: request?.id ?? 0, saved: { seed } as Saved })
+  respondSaved(second, 2)
+  respondSaved(first, 1)
   expect((await Promise.all(saving)).map((saved) => saved?.seed)).toEqual([1, 2])
 })
 
 test("requests watched keys with each frame until they are unwatched", () => {
   const end = watch("pods/default/web", "logs/default/web/nginx")
-  picture()
-  expect(asked.at(-1)).toEqual(["pods/default/web", "logs/default/web/nginx"])
+  runAnimationFrame()
+  expect(watchedKeys.at(-1)).toEqual(["pods/default/web", "logs/default/web/nginx"])
   end()
-  picture()
-  expect(asked.at(-1)).toEqual([])
+  runAnimationFrame()
+  expect(watchedKeys.at(-1)).toEqual([])
 })
 
 test("follows a learner's action until following is turned off", () => {
   act({ type: "host/crash", host: "node-1" })
   follow(false)
-  expect(orders.slice(-2)).toEqual([
+  expect(requests.slice(-2)).toEqual([
     { type: "act", action: { type: "host/crash", host: "node-1" }, follow: true },
     { type: "follow", on: false },
   ])

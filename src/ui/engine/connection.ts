@@ -9,21 +9,37 @@ import type {
   ScenarioRead,
   ScenarioWritten,
 } from "../../protocol/lesson.ts"
-import type { Evaluated, PlayInput, Reached } from "../../protocol/scenario.ts"
-import type { Action, Answer, Checked, Completed, EngineHandle, Frame, Order, Peeked } from "../../protocol/protocol.ts"
+import type { Evaluated, ScenarioInput, Reached } from "../../protocol/scenario.ts"
+import type {
+  Action,
+  WorkerResponse,
+  Checked,
+  Completed,
+  EngineHandle,
+  Frame,
+  WorkerRequest,
+  Peeked,
+} from "../../protocol/protocol.ts"
 import type { ExamResult } from "../../protocol/grading.ts"
-import type { SurveyAnswer, SurveyOrder } from "../../protocol/survey.ts"
-import { headStart, type Compared, type Explained, type Run, type Saved, type Source } from "../../protocol/time.ts"
+import type { FailureImpactResponse, FailureImpactRequest } from "../../protocol/survey.ts"
+import {
+  headStart,
+  type Compared,
+  type Explained,
+  type FastForward,
+  type Saved,
+  type Source,
+} from "../../protocol/time.ts"
 import type { Files } from "../../lessons/contract.ts"
 import type { Question } from "../../why/contract.ts"
 import { subjectOf } from "../state/selection.ts"
 import { settings } from "../state/settings.ts"
 import { whyRefused } from "../text.ts"
 import { speedAway, traceSpeedMin } from "../timeline/speed.ts"
-import { Looks } from "./looks.ts"
+import { FrameScheduler } from "./looks.ts"
 import { ModelClock } from "./model-clock.ts"
 import { shownHops } from "./packet-sorts.ts"
-import { Questions, type Finished, type Hearing, type HowToRun } from "./runs.ts"
+import { PendingRequests, type CommandResult, type OutputListener, type RunOptions } from "./runs.ts"
 import { Traffic } from "./traffic.ts"
 import { merge, newWorld, onlyTimePassed, refuse, world, type World } from "./world.ts"
 import type { DiagramRequest } from "../../protocol/diagram.ts"
@@ -36,19 +52,19 @@ import { laptopFiles, updateFiles } from "./laptop-files.ts"
 export const traffic = new Traffic()
 export const clock = new ModelClock()
 
-const questions = new Questions()
+const pendingRequests = new PendingRequests()
 const frameListeners = new Set<() => void>()
 let handle: EngineHandle | undefined
 /** The keys that components watch, in addition to those of the selection. */
-const wishes = new Set<{ readonly keys: readonly string[] }>()
+const watches = new Set<{ readonly keys: readonly string[] }>()
 let watched: readonly string[] = []
 let diagram: DiagramRequest | undefined
-const looks = new Looks(() => {
+const frameScheduler = new FrameScheduler(() => {
   if (!world.getState().booted || world.getState().failed) return
-  watched = [...new Set([...watchedBy(settings.getState().selection), ...[...wishes].flatMap(({ keys }) => keys)])]
-  handle?.ask(watched, diagram)
+  watched = [...new Set([...watchedBy(settings.getState().selection), ...[...watches].flatMap(({ keys }) => keys)])]
+  handle?.requestFrame(watched, diagram)
 }, isBooting)
-settings.subscribe(() => looks.soon())
+settings.subscribe(() => frameScheduler.soon())
 
 /** Whether the cluster is fast-forwarding through its first minute. */
 function isBooting(): boolean {
@@ -60,26 +76,26 @@ function isBooting(): boolean {
  * Listens to the engine and starts requesting frames. Every request triggers a frame, so that its effect shows at once.
  */
 export function connect(engine: EngineHandle): void {
-  engine.listen(hear)
+  engine.listen(onMessage)
   handle = {
     ...engine,
-    order(order) {
-      engine.order(order)
-      looks.soon()
+    send(request) {
+      engine.send(request)
+      frameScheduler.soon()
     },
   }
-  looks.soon()
+  frameScheduler.soon()
 }
 
 /**
  * Replaces the open world with a new one. An invalid topology is refused, and the world stays. `start` is the initial
  * fast-forward.
  */
-export const openWorld = (seed: number, topology: JsonObject, start?: Run): void =>
-  handle?.order({ type: "boot", seed, topology, ...(start && { start }) })
+export const openWorld = (seed: number, topology: JsonObject, start?: FastForward): void =>
+  handle?.send({ type: "boot", seed, topology, ...(start && { start }) })
 
 /** Replaces the open world with a saved or shared one. */
-export const openSource = (from: Source): void => handle?.order({ type: "open", from })
+export const openSource = (from: Source): void => handle?.send({ type: "open", from })
 
 /** Calls the listener after each frame, once the stores are updated. */
 export function onFrame(listener: () => void): () => void {
@@ -89,7 +105,7 @@ export function onFrame(listener: () => void): () => void {
 
 export function pace(playing: boolean, speed: number): void {
   world.setState({ speed })
-  handle?.order({ type: "pace", playing, speed })
+  handle?.send({ type: "pace", playing, speed })
 }
 
 /** Toggles playback. It also stops a skip. */
@@ -99,155 +115,163 @@ export function togglePlaying(): void {
 }
 
 /** Changes the speed by this many steps of the scale; negative is slower. */
-export const accelerate = (places: number): void =>
-  pace(world.getState().playing, speedAway(world.getState().speed, places))
+export const accelerate = (steps: number): void =>
+  pace(world.getState().playing, speedAway(world.getState().speed, steps))
 
 /** Moves to another time on this or another branch, and pauses. */
 export const seek = (at: Micros, branch?: number): void =>
-  handle?.order({ type: "seek", at, ...(branch === undefined ? {} : { branch }) })
+  handle?.send({ type: "seek", at, ...(branch === undefined ? {} : { branch }) })
 
 /** Starts a branch at the current time, without the later inputs. */
-export const fork = (name?: string): void => handle?.order({ type: "fork", ...(name === undefined ? {} : { name }) })
+export const fork = (name?: string): void => handle?.send({ type: "fork", ...(name === undefined ? {} : { name }) })
 
-export const renameBranch = (branch: number, name: string): void => handle?.order({ type: "branch/name", branch, name })
+export const renameBranch = (branch: number, name: string): void => handle?.send({ type: "branch/name", branch, name })
 
-export const deleteBranch = (branch: number): void => handle?.order({ type: "branch/delete", branch })
+export const deleteBranch = (branch: number): void => handle?.send({ type: "branch/delete", branch })
 
 /** Compares the current branch with another at the current time. Undefined if the world closes first. */
 export const compare = async (branch: number): Promise<Compared | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "compare", id, branch }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "compare", id, branch }))
 
 /** Measures failure impact in a copy of the current state. Undefined if the world closes first. */
-export const survey = async (
-  of: SurveyOrder["of"],
-  more: Pick<SurveyOrder, "address" | "part"> = {},
-): Promise<SurveyAnswer | undefined> => handle && questions.ask(handle, (id) => ({ type: "survey", id, of, ...more }))
+export const measureFailureImpact = async (
+  of: FailureImpactRequest["of"],
+  more: Pick<FailureImpactRequest, "address" | "component"> = {},
+): Promise<FailureImpactResponse | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "survey", id, of, ...more }))
 
-export const step = (): void => handle?.order({ type: "step" })
+export const step = (): void => handle?.send({ type: "step" })
 
-export const skip = (to: "interesting" | "busy"): void => handle?.order({ type: "skip", to })
+export const skip = (to: "interesting" | "busy"): void => handle?.send({ type: "skip", to })
 
 /** Performs an action and follows its effects. Traffic is not followed, because it repeats for as long as it runs. */
 export const act = (action: Action): void =>
-  handle?.order({ type: "act", action, follow: !action.type.startsWith("traffic/") })
+  handle?.send({ type: "act", action, follow: !action.type.startsWith("traffic/") })
 
 /** Starts or stops following the last action hop by hop. */
-export const follow = (on: boolean): void => handle?.order({ type: "follow", on })
+export const follow = (on: boolean): void => handle?.send({ type: "follow", on })
 
 /** Runs a command on the laptop as the learner, recorded and followed. Undefined if the world closes first. */
 export const run = async (
   line: string,
   stdin?: string,
-  how: HowToRun = { follow: true },
-): Promise<Finished | undefined> =>
-  handle && questions.run(handle, line, { ...how, ...(stdin === undefined ? {} : { stdin }) })
+  options: RunOptions = { follow: true },
+): Promise<CommandResult | undefined> =>
+  handle && pendingRequests.run(handle, line, { ...options, ...(stdin === undefined ? {} : { stdin }) })
 
 /** Starts a shell command and streams its output to the listener. Returns the command's ID. */
-export const startLine = (line: string, how: HowToRun, hear: Hearing): string =>
-  handle ? questions.start(handle, line, how, hear) : ""
+export const startLine = (line: string, options: RunOptions, onMessage: OutputListener): string =>
+  handle ? pendingRequests.start(handle, line, options, onMessage) : ""
 
 /** A unique name for a shell. */
-export const newName = (): string => questions.name()
+export const newName = (): string => pendingRequests.name()
 
 /** Sends input to a running command: typed text, Ctrl-C, Ctrl-D, or the result of an edit or download. */
-export const tellLine = (
-  order: Extract<Order, { type: "type" | "interrupt" | "eof" | "edited" | "downloaded" }>,
-): void => handle?.order(order)
+export const sendToCommand = (
+  request: Extract<WorkerRequest, { type: "type" | "interrupt" | "eof" | "edited" | "downloaded" }>,
+): void => handle?.send(request)
 
 /** Requests completions at a position in a command line, without affecting the world. */
 export const complete = async (
-  order: Omit<Extract<Order, { type: "complete" }>, "type" | "id">,
-): Promise<Completed | undefined> => handle && questions.ask(handle, (id) => ({ type: "complete", id, ...order }))
+  request: Omit<Extract<WorkerRequest, { type: "complete" }>, "type" | "id">,
+): Promise<Completed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "complete", id, ...request }))
 
 /** Validates a manifest or scenario, without affecting the world. */
 export const check = async (text: string, files?: Files): Promise<Checked | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "check", id, text, ...(files && { files }) }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "check", id, text, ...(files && { files }) }))
 
 /** Returns what a read-only kubectl command would print now, without affecting the world. */
 export const peek = async (line: string): Promise<Peeked | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "peek", id, line }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "peek", id, line }))
 
 /** Evaluates expressions at the current time, without affecting the world. */
 export const evaluate = async (expressions: readonly string[]): Promise<Evaluated | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "evaluate", id, expressions }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "evaluate", id, expressions }))
 
 /** Runs until an expression is true, for `within` at most. Runs at `speed`, or else at full speed. */
 export const until = async (when: string, within: Micros, speed?: number): Promise<Reached | undefined> =>
   handle &&
-  questions.ask(handle, (id) => ({ type: "until", id, when, within, ...(speed === undefined ? {} : { speed }) }))
+  pendingRequests.request(handle, (id) => ({
+    type: "until",
+    id,
+    when,
+    within,
+    ...(speed === undefined ? {} : { speed }),
+  }))
 
 /** Sends an input to the scenario runner. */
-export const tellPlay = (input: PlayInput): void => handle?.order({ type: "play", input })
+export const sendToScenario = (input: ScenarioInput): void => handle?.send({ type: "play", input })
 
 /** Lists the lessons in these files. */
 export const listLessons = async (files: Files): Promise<Listed | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "lesson/list", id, files }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "lesson/list", id, files }))
 
 /** Parses a lesson from the files of its folder. */
 export const readLesson = async (files: Files, language: string): Promise<LessonRead | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "lesson/read", id, files, language }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "lesson/read", id, files, language }))
 
 /** Parses a scenario from its text and the files next to it. */
 export const readScenario = async (text: string, files: Files): Promise<ScenarioRead | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "scenario/read", id, text, files }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/read", id, text, files }))
 
 /** A drill's parsed debrief, and the commands in a recording. */
 export const readDebrief = async (markdown: string, saved: Saved): Promise<Debriefed | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "scenario/debrief", id, markdown, saved }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/debrief", id, markdown, saved }))
 
 /** Lists the faults that can be injected, with their settings. */
 export const listFaults = async (): Promise<FaultsListed | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "scenario/faults", id }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/faults", id }))
 
 /** The data needed to reopen this world in its current state. */
 export const save = async (): Promise<Saved | undefined> =>
-  handle && (await questions.ask(handle, (id) => ({ type: "save", id })))?.saved
+  handle && (await pendingRequests.request(handle, (id) => ({ type: "save", id })))?.saved
 
 /** The file that a student hands in; undefined outside an exam. */
 export const examResult = async (): Promise<ExamResult | undefined> =>
-  handle && (await questions.ask(handle, (id) => ({ type: "result", id })))?.result
+  handle && (await pendingRequests.request(handle, (id) => ({ type: "result", id })))?.result
 
 /** Exports a recording as a scenario. */
 export const writeScenario = async (saved: Saved, from: Micros | undefined): Promise<ScenarioWritten | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "scenario/write", id, saved, from }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/write", id, saved, from }))
 
 /** Explains what caused something and what it is waiting for. Undefined if the world closes first. */
 export const why = async (question: Question): Promise<Explained | undefined> =>
-  handle && questions.ask(handle, (id) => ({ type: "why", id, question }))
+  handle && pendingRequests.request(handle, (id) => ({ type: "why", id, question }))
 
 /**
  * Watches objects or container logs ("logs/default/web-5d7f-x2k/nginx") by key. Returns a function that stops watching.
  */
 export function watch(...keys: readonly string[]): () => void {
-  const wish = { keys }
-  wishes.add(wish)
-  looks.soon()
-  return () => void wishes.delete(wish)
+  const entry = { keys }
+  watches.add(entry)
+  frameScheduler.soon()
+  return () => void watches.delete(entry)
 }
 
 /** Sets what the engine computes for the diagram with each frame. */
 export function requestDiagram(request: DiagramRequest): void {
   diagram = request
-  looks.soon()
+  frameScheduler.soon()
 }
 
-function hear(answer: Answer): void {
-  switch (answer.type) {
+function onMessage(response: WorkerResponse): void {
+  switch (response.type) {
     case "booted":
-      world.setState(newWorld(answer))
+      world.setState(newWorld(response))
       traffic.clear()
       clock.clear()
       laptopFiles.setState(new Map(), true)
-      looks.soon()
-      return questions.abandon()
+      frameScheduler.soon()
+      return pendingRequests.abandon()
     case "arrived":
-      return looks.soon()
+      return frameScheduler.soon()
     case "frame":
-      return show(answer)
+      return applyFrame(response)
     case "output":
       // More output may be queued.
-      looks.soon()
-      return questions.hear(answer)
+      frameScheduler.soon()
+      return pendingRequests.receive(response)
     case "checked":
     case "peeked":
     case "completed":
@@ -264,23 +288,25 @@ function hear(answer: Answer): void {
     case "evaluated":
     case "result":
     case "saved":
-      return questions.hear(answer)
+      return pendingRequests.receive(response)
     case "failed":
-      questions.abandon()
-      return world.setState({ failed: answer, playing: false })
+      pendingRequests.abandon()
+      return world.setState({ failed: response, playing: false })
     case "replaced":
-      questions.abandonAll()
+      pendingRequests.abandonAll()
       return world.setState({ booted: undefined, playing: false, skipping: false })
     case "refused":
-      if (answer.id !== undefined) questions.refused(answer.id)
+      if (response.id !== undefined) pendingRequests.refused(response.id)
       // These refusals are reported by the code that made the request.
-      if (answer.unopened || answer.compared || answer.shared) return
-      if (answer.run !== undefined)
-        questions.hear({
+      if (response.unopened || response.compared || response.shared) return
+      if (response.run !== undefined)
+        pendingRequests.receive({
           type: "output",
-          outputs: [{ type: "terminal/out", run: answer.run, stream: "stderr", text: `${whyRefused(answer.why)}\n` }],
+          outputs: [
+            { type: "terminal/out", run: response.run, stream: "stderr", text: `${whyRefused(response.why)}\n` },
+          ],
         })
-      return refuse({ message: whyRefused(answer.why), ...(answer.next && { next: answer.next }) })
+      return refuse({ message: whyRefused(response.why), ...(response.next && { next: response.next }) })
     case "recorded":
     case "shared":
     case "opened":
@@ -288,13 +314,13 @@ function hear(answer: Answer): void {
   }
 }
 
-function show(frame: Frame): void {
+function applyFrame(frame: Frame): void {
   const wallMillis = performance.now()
   const running = frame.playing || frame.skipping
   clock.set(
     frame.now,
     running && !frame.skipping,
-    frame.reached,
+    frame.actualSpeed,
     wallMillis,
     frame.following.on ? frame.following.until : undefined,
   )
@@ -306,14 +332,14 @@ function show(frame: Frame): void {
   world.setState((state) => merge(state, frame, new Set(watched)))
   updateFiles(frame.files)
   for (const listener of frameListeners) listener()
-  if (moves(frame, before)) looks.soon()
+  if (needsNextFrame(frame, before)) frameScheduler.soon()
 }
 
 /**
  * Whether the next frame will differ by more than the time. A skip is too fast to watch, and finishes sooner with fewer
  * frames.
  */
-function moves({ playing, skipping, following }: Frame, before: World): boolean {
+function needsNextFrame({ playing, skipping, following }: Frame, before: World): boolean {
   if (skipping) return false
   const travels = playing && (following.on || traffic.flying.length > 0 || before.speed < traceSpeedMin)
   return travels || !onlyTimePassed(before, world.getState())

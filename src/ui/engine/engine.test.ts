@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { micros, seconds } from "../../base/time.ts"
-import type { Frame, Hop, HostView, Line } from "../../protocol/protocol.ts"
+import type { Frame, Hop, HostView, EventLogLine } from "../../protocol/protocol.ts"
 import { ModelClock } from "./model-clock.ts"
 import { traceMillis, Traffic } from "./traffic.ts"
 import { linesMax, linesUpToNow, merge, world } from "./world.ts"
@@ -14,19 +14,19 @@ const host: HostView = {
   cut: false,
   processes: [],
 }
-const still: Frame = {
+const emptyFrame: Frame = {
   type: "frame",
   now: seconds(1),
   playing: true,
   skipping: false,
-  reached: 1,
+  actualSpeed: 1,
   eventsHandled: 1,
   branch: 1,
   end: seconds(1),
-  retold: false,
+  resetLines: false,
   timeline: undefined,
   traffic: undefined,
-  play: undefined,
+  scenarioRun: undefined,
   hosts: [],
   nodes: [],
   pods: [],
@@ -37,7 +37,7 @@ const still: Frame = {
   gone: [],
   following: { on: false, factor: 0, until: micros(0) },
 }
-const line = (id: number, interesting: boolean): Line => ({
+const line = (id: number, interesting: boolean): EventLogLine => ({
   id,
   at: seconds(id),
   event: 0,
@@ -49,17 +49,17 @@ const line = (id: number, interesting: boolean): Line => ({
 })
 
 test("unchanged values keep their identity across frames, so nothing re-renders", () => {
-  const first = merge(world.getState(), { ...still, hosts: [host] }, new Set())
-  const second = merge(first, { ...still, now: seconds(2), hosts: [structuredClone(host)] }, new Set())
+  const first = merge(world.getState(), { ...emptyFrame, hosts: [host] }, new Set())
+  const second = merge(first, { ...emptyFrame, now: seconds(2), hosts: [structuredClone(host)] }, new Set())
   expect(second.hosts).toBe(first.hosts)
   expect(second.lines).toBe(first.lines)
-  const third = merge(second, { ...still, hosts: [{ ...host, condition: "down" }] }, new Set())
+  const third = merge(second, { ...emptyFrame, hosts: [{ ...host, condition: "down" }] }, new Set())
   expect(third.hosts.get("node-1")?.condition).toBe("down")
 })
 
 test("lines are bounded, the interesting ones are marks, and only watched objects are kept", () => {
   const frame = {
-    ...still,
+    ...emptyFrame,
     lines: Array.from({ length: linesMax + 10 }, (_, i) => line(i, i % 100 === 0)),
     objects: [
       { key: "nodes/a", object: {} },
@@ -70,7 +70,7 @@ test("lines are bounded, the interesting ones are marks, and only watched object
   expect(linesUpToNow(state).map(({ id }) => id)).toEqual(Array.from({ length: linesMax }, (_, i) => i + 10))
   expect(state.marks.map(({ id }) => id)).toEqual([0, 100, 200, 300, 400, 500])
   expect([...state.objects.keys()]).toEqual(["nodes/a"])
-  expect(merge(state, still, new Set()).objects.size).toBe(0)
+  expect(merge(state, emptyFrame, new Set()).objects.size).toBe(0)
 })
 
 test("a message is in flight until it arrives, then its trace is briefly highlighted", () => {

@@ -13,7 +13,7 @@ export function mergeFlows(flows: Flows, view: TrafficView | undefined): Flows {
   if (!view) return flows
   const merged = new Map([...flows].filter(([id]) => view.ids.includes(id)))
   for (const flow of view.flows) {
-    const known: readonly SpanView[] = flow.whole ? [] : (merged.get(flow.id)?.spans ?? [])
+    const known: readonly SpanView[] = flow.reset ? [] : (merged.get(flow.id)?.spans ?? [])
     merged.set(flow.id, { ...flow, spans: [...known, ...flow.spans].slice(-spansMax) })
   }
   return merged

@@ -1,45 +1,45 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
-import { Looks } from "./looks.ts"
+import { FrameScheduler } from "./looks.ts"
 
-let pictures: (() => void)[] = []
+let callbacks: (() => void)[] = []
 /** Runs the pending animation frame callbacks. */
-const picture = (): void => pictures.splice(0).forEach((each) => each())
+const runAnimationFrame = (): void => callbacks.splice(0).forEach((each) => each())
 
 beforeEach(() => {
   vi.useFakeTimers()
-  pictures = []
-  vi.stubGlobal("requestAnimationFrame", (callback: () => void) => void pictures.push(callback))
+  callbacks = []
+  vi.stubGlobal("requestAnimationFrame", (callback: () => void) => void callbacks.push(callback))
 })
 afterEach(() => {
   vi.useRealTimers()
 })
 
 test("polls once on the next animation frame, however often that is requested", () => {
-  const look = vi.fn()
-  const looks = new Looks(look, () => false)
-  looks.soon()
-  looks.soon()
-  picture()
-  expect(look).toHaveBeenCalledTimes(1)
+  const poll = vi.fn()
+  const scheduler = new FrameScheduler(poll, () => false)
+  scheduler.soon()
+  scheduler.soon()
+  runAnimationFrame()
+  expect(poll).toHaveBeenCalledTimes(1)
 })
 
 test("waits before requesting another animation frame while idle", () => {
-  const look = vi.fn()
-  new Looks(look, () => false).soon()
-  picture()
+  const poll = vi.fn()
+  new FrameScheduler(poll, () => false).soon()
+  runAnimationFrame()
   vi.advanceTimersByTime(90)
-  expect(pictures).toHaveLength(0)
+  expect(callbacks).toHaveLength(0)
   vi.advanceTimersByTime(20)
-  picture()
-  expect(look).toHaveBeenCalledTimes(2)
+  runAnimationFrame()
+  expect(poll).toHaveBeenCalledTimes(2)
 })
 
 test("polls a booting cluster less often, but immediately on request", () => {
-  const looks = new Looks(vi.fn(), () => true)
-  looks.soon()
-  picture()
+  const scheduler = new FrameScheduler(vi.fn(), () => true)
+  scheduler.soon()
+  runAnimationFrame()
   vi.advanceTimersByTime(500)
-  expect(pictures).toHaveLength(0)
-  looks.soon()
-  expect(pictures).toHaveLength(1)
+  expect(callbacks).toHaveLength(0)
+  scheduler.soon()
+  expect(callbacks).toHaveLength(1)
 })

@@ -2,34 +2,34 @@
  * The idle polling interval. The clock's last digit changes this often, and updates during a skip are unreadable if
  * they come faster.
  */
-const restMillis = 100
+const idleMillis = 100
 /** A new cluster's first minute takes about a second, and drawing each step of it would take longer than that. */
-const bootRestMillis = 600
+const bootIdleMillis = 600
 
 /**
  * Schedules frame requests: on the next animation frame while something changes, and otherwise after an idle interval.
  * An animation frame costs the browser work even if nothing has changed.
  */
-export class Looks {
-  readonly #look: () => void
+export class FrameScheduler {
+  readonly #poll: () => void
   readonly #isBooting: () => boolean
-  #waits = false
-  #rest: ReturnType<typeof setTimeout> | undefined
+  #isScheduled = false
+  #idleTimer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(look: () => void, isBooting: () => boolean) {
+  constructor(poll: () => void, isBooting: () => boolean) {
     this.#isBooting = isBooting
-    this.#look = look
+    this.#poll = poll
   }
 
   /** Requests a frame on the next animation frame. */
   soon(): void {
-    clearTimeout(this.#rest)
-    if (this.#waits) return
-    this.#waits = true
+    clearTimeout(this.#idleTimer)
+    if (this.#isScheduled) return
+    this.#isScheduled = true
     requestAnimationFrame(() => {
-      this.#waits = false
-      this.#rest = setTimeout(() => this.soon(), this.#isBooting() ? bootRestMillis : restMillis)
-      this.#look()
+      this.#isScheduled = false
+      this.#idleTimer = setTimeout(() => this.soon(), this.#isBooting() ? bootIdleMillis : idleMillis)
+      this.#poll()
     })
   }
 }

@@ -3,7 +3,7 @@ import { micros, seconds, type Micros } from "../../base/time.ts"
 /** Frames normally arrive with each animation frame. A longer gap is a stall, and the clock stops extrapolating. */
 const gapMillisMax = 100
 
-interface Beat {
+interface Sample {
   readonly now: Micros
   readonly running: boolean
   readonly pace: number
@@ -17,7 +17,7 @@ interface Beat {
  * pause, or goes backwards at a steady speed.
  */
 export class ModelClock {
-  #beat: Beat = { now: micros(0), running: false, pace: 0, wallMillis: 0, until: 0 }
+  #sample: Sample = { now: micros(0), running: false, pace: 0, wallMillis: 0, until: 0 }
   #shown = 0
 
   /**
@@ -27,18 +27,18 @@ export class ModelClock {
   set(now: Micros, running: boolean, pace: number, wallMillis: number, until = Infinity): void {
     // After a drop from a high speed, the last estimate can be many seconds ahead.
     const hasOvershot = this.#shown - now > Math.max(seconds(1), gapMillisMax * 1000 * pace)
-    if (!running || now < this.#beat.now || hasOvershot) this.#shown = now
-    this.#beat = { now, running, pace, wallMillis, until }
+    if (!running || now < this.#sample.now || hasOvershot) this.#shown = now
+    this.#sample = { now, running, pace, wallMillis, until }
   }
 
   /** Resets the clock for a new world. */
   clear(): void {
-    this.#beat = { now: micros(0), running: false, pace: 0, wallMillis: 0, until: 0 }
+    this.#sample = { now: micros(0), running: false, pace: 0, wallMillis: 0, until: 0 }
     this.#shown = 0
   }
 
   at(wallMillis: number): Micros {
-    const { now, running, pace, wallMillis: from, until } = this.#beat
+    const { now, running, pace, wallMillis: from, until } = this.#sample
     if (!running) return now
     const ahead = Math.min(gapMillisMax, Math.max(0, wallMillis - from)) * 1000 * pace
     this.#shown = Math.max(this.#shown, Math.min(until, Math.floor(now + ahead)))

@@ -42,19 +42,19 @@ const frame = (pods: readonly PodView[], resources: readonly ResourceView[] = []
 })
 
 test("objects are found by key, node, owner, plural and uid", () => {
-  const seen = mergeChanged(
+  const tables = mergeChanged(
     noObjects,
     frame(
       [pod("a", "node-1", "set"), pod("b", "", "set")],
       [resource("replicasets/default/web", "set", "web"), resource("deployments/default/web", "web")],
     ),
   )
-  expect(seen.podsOn.get("node-1")?.keys()).toEqual(["pods/default/a"])
-  expect(seen.podsOn.get("")?.keys()).toEqual(["pods/default/b"])
-  expect(seen.ownedBy.get("set")?.keys()).toEqual(["pods/default/a", "pods/default/b"])
-  expect(seen.ownedBy.get("web")?.keys()).toEqual(["replicasets/default/web"])
-  expect(seen.ofPlural.get("deployments")?.keys()).toEqual(["deployments/default/web"])
-  expect(seen.keyOf.get("set")).toBe("replicasets/default/web")
+  expect(tables.podsOn.get("node-1")?.keys()).toEqual(["pods/default/a"])
+  expect(tables.podsOn.get("")?.keys()).toEqual(["pods/default/b"])
+  expect(tables.ownedBy.get("set")?.keys()).toEqual(["pods/default/a", "pods/default/b"])
+  expect(tables.ownedBy.get("web")?.keys()).toEqual(["replicasets/default/web"])
+  expect(tables.ofPlural.get("deployments")?.keys()).toEqual(["deployments/default/web"])
+  expect(tables.keyOf.get("set")).toBe("replicasets/default/web")
 })
 
 test("a scheduled Pod moves to its node's index, and deleting it empties every index", () => {

@@ -7,7 +7,7 @@ import type { Frame, PodView, ResourceView } from "../../protocol/protocol.ts"
  * much as it changes. Untouched tables keep their identity, so a component that selects `podsOn.get("node-1")`
  * re-renders only for that node. Only {@link mergeChanged} modifies a table.
  */
-export interface ObjectsSeen {
+export interface ObjectTables {
   readonly pods: Table<string, PodView>
   readonly resources: Table<string, ResourceView>
   /** Pods by node; those without one under "". */
@@ -20,7 +20,7 @@ export interface ObjectsSeen {
   readonly keyOf: Table<string, string>
 }
 
-export const noObjects: ObjectsSeen = {
+export const noObjects: ObjectTables = {
   pods: new Table(),
   resources: new Table(),
   podsOn: new Table(),
@@ -30,12 +30,12 @@ export const noObjects: ObjectsSeen = {
 }
 
 /** Applies a frame's object changes. Returns the same value if there are none. */
-export function mergeChanged(seen: ObjectsSeen, frame: Pick<Frame, "pods" | "resources" | "gone">): ObjectsSeen {
-  const pods = frame.pods.filter((view) => !same(seen.pods.get(view.key), view))
-  const resources = frame.resources.filter((view) => !same(seen.resources.get(view.key), view))
-  const gone = frame.gone.filter((key) => seen.pods.has(key) || seen.resources.has(key))
-  if (pods.length + resources.length + gone.length === 0) return seen
-  const draft = new Draft(seen)
+export function mergeChanged(tables: ObjectTables, frame: Pick<Frame, "pods" | "resources" | "gone">): ObjectTables {
+  const pods = frame.pods.filter((view) => !same(tables.pods.get(view.key), view))
+  const resources = frame.resources.filter((view) => !same(tables.resources.get(view.key), view))
+  const gone = frame.gone.filter((key) => tables.pods.has(key) || tables.resources.has(key))
+  if (pods.length + resources.length + gone.length === 0) return tables
+  const draft = new Draft(tables)
   for (const key of gone) draft.remove(key)
   for (const pod of pods) draft.putPod(pod)
   for (const resource of resources) draft.putResource(resource)
@@ -48,18 +48,18 @@ const same = (a: PodView | ResourceView | undefined, b: PodView | ResourceView):
 
 /** A copy-on-write update: each table is cloned when it is first written to. */
 class Draft {
-  readonly #from: ObjectsSeen
-  readonly #tables: { -readonly [K in keyof ObjectsSeen]: ObjectsSeen[K] }
+  readonly #from: ObjectTables
+  readonly #tables: { -readonly [K in keyof ObjectTables]: ObjectTables[K] }
   /** The inner tables that this draft has already cloned. */
   readonly #own = new Set<unknown>()
 
-  constructor(from: ObjectsSeen) {
+  constructor(from: ObjectTables) {
     this.#from = from
     const { pods, resources, podsOn, ownedBy, ofPlural, keyOf } = from
     this.#tables = { pods, resources, podsOn, ownedBy, ofPlural, keyOf }
   }
 
-  done(): ObjectsSeen {
+  done(): ObjectTables {
     return this.#tables
   }
 
@@ -106,8 +106,8 @@ class Draft {
       this.#table("keyOf").delete(before.uid)
   }
 
-  #table<K extends keyof ObjectsSeen>(name: K): ObjectsSeen[K] {
-    if (this.#tables[name] === this.#from[name]) this.#tables[name] = this.#from[name].clone() as ObjectsSeen[K]
+  #table<K extends keyof ObjectTables>(name: K): ObjectTables[K] {
+    if (this.#tables[name] === this.#from[name]) this.#tables[name] = this.#from[name].clone() as ObjectTables[K]
     return this.#tables[name]
   }
 

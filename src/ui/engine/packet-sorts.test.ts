@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { micros } from "../../base/time.ts"
 import type { Hop } from "../../protocol/protocol.ts"
-import { shownHops, sortOfHop } from "./packet-sorts.ts"
+import { shownHops, categoryOfHop } from "./packet-sorts.ts"
 
 const hop = (kind: string, rest: Partial<Hop> = {}): Hop => ({
   id: 1,
@@ -27,7 +27,7 @@ it("classifies messages by category", () => {
       hop("visit"),
       hop("failure"),
       hop("watch"),
-    ].map(sortOfHop),
+    ].map(categoryOfHop),
   ).toEqual(["api", "heartbeats", "dns", "requests", "requests", "api"])
 })
 

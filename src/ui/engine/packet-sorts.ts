@@ -1,19 +1,19 @@
 import type { Hop } from "../../protocol/protocol.ts"
 
 /** The categories of messages. Probes stay on their node, so they are not network messages. */
-export type PacketSort = "api" | "heartbeats" | "dns" | "requests"
-export const packetSorts: readonly PacketSort[] = ["api", "heartbeats", "dns", "requests"]
+export type PacketCategory = "api" | "heartbeats" | "dns" | "requests"
+export const packetCategories: readonly PacketCategory[] = ["api", "heartbeats", "dns", "requests"]
 
-const sortOfKind: Readonly<Record<string, PacketSort>> = {
+const categoryOfKind: Readonly<Record<string, PacketCategory>> = {
   datagram: "dns",
   visit: "requests",
   answer: "requests",
   failure: "requests",
 }
 
-export const sortOfHop = ({ kind, heartbeat }: Pick<Hop, "kind" | "heartbeat">): PacketSort =>
-  heartbeat ? "heartbeats" : (sortOfKind[kind] ?? "api")
+export const categoryOfHop = ({ kind, heartbeat }: Pick<Hop, "kind" | "heartbeat">): PacketCategory =>
+  heartbeat ? "heartbeats" : (categoryOfKind[kind] ?? "api")
 
 /** Filters out hidden categories, except for messages that the user's action caused. */
-export const shownHops = (hops: readonly Hop[], hidden: readonly PacketSort[]): readonly Hop[] =>
-  hidden.length === 0 ? hops : hops.filter((hop) => hop.followed || !hidden.includes(sortOfHop(hop)))
+export const shownHops = (hops: readonly Hop[], hidden: readonly PacketCategory[]): readonly Hop[] =>
+  hidden.length === 0 ? hops : hops.filter((hop) => hop.followed || !hidden.includes(categoryOfHop(hop)))

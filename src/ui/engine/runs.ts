@@ -11,18 +11,18 @@ import type {
   Checked,
   Completed,
   EngineHandle,
-  Order,
+  WorkerRequest,
   Output,
   Peeked,
   TerminalOutput,
 } from "../../protocol/protocol.ts"
-import type { ResultAnswer } from "../../protocol/grading.ts"
-import type { SurveyAnswer } from "../../protocol/survey.ts"
-import type { Compared, Explained, SavedAnswer } from "../../protocol/time.ts"
+import type { ResultResponse } from "../../protocol/grading.ts"
+import type { FailureImpactResponse } from "../../protocol/survey.ts"
+import type { Compared, Explained, SaveResponse } from "../../protocol/time.ts"
 import { randomId } from "../platform/random-id.ts"
 
 /** The result of a command on the laptop. */
-export interface Finished {
+export interface CommandResult {
   readonly line: string
   readonly stdout: string
   readonly stderr: string
@@ -32,13 +32,13 @@ export interface Finished {
 }
 
 /** Receives a command's output and its end. Called with undefined if the world closes first. */
-export type Hearing = (output: TerminalOutput | undefined) => void
+export type OutputListener = (output: TerminalOutput | undefined) => void
 
 /** Options for running a command. `shell` and `host` name the session and the machine, by default the laptop. */
-export type HowToRun = Omit<Extract<Order, { type: "run" }>, "type" | "run" | "line">
+export type RunOptions = Omit<Extract<WorkerRequest, { type: "run" }>, "type" | "run" | "line">
 
 /** The most characters retained per output stream. */
-const keptMax = 1_000_000
+const outputMax = 1_000_000
 
 /** The response type of each request that has one. */
 interface Replies {
@@ -46,12 +46,12 @@ interface Replies {
   readonly peek: Peeked
   readonly complete: Completed
   readonly compare: Compared
-  readonly survey: SurveyAnswer
+  readonly survey: FailureImpactResponse
   readonly why: Explained
   readonly until: Reached
   readonly evaluate: Evaluated
-  readonly result: ResultAnswer
-  readonly save: SavedAnswer
+  readonly result: ResultResponse
+  readonly save: SaveResponse
   readonly "lesson/list": Listed
   readonly "lesson/read": LessonRead
   readonly "scenario/read": ScenarioRead
@@ -62,59 +62,60 @@ interface Replies {
 type Reply = Replies[keyof Replies]
 
 /** Tracks the page's pending requests to the engine by ID, and its running commands. */
-export class Questions {
+export class PendingRequests {
   #next = 1
   /** A prefix unique to this page load, so that replayed output of earlier loads matches no command here. */
-  readonly #load = randomId().slice(0, 8)
-  readonly #running = new Map<string, Hearing>()
-  readonly #asked = new Map<number, { readonly ofWorld: boolean; readonly end: (reply: Reply | undefined) => void }>()
+  readonly #pageLoadId = randomId().slice(0, 8)
+  readonly #running = new Map<string, OutputListener>()
+  readonly #pending = new Map<number, { readonly ofWorld: boolean; readonly end: (reply: Reply | undefined) => void }>()
 
   /** Starts a command and returns its ID. */
-  start(engine: EngineHandle, line: string, how: HowToRun, hear: Hearing): string {
-    const run = `${this.#load}-${this.#next++}`
-    this.#running.set(run, hear)
-    engine.order({ type: "run", run, line, ...how })
+  start(engine: EngineHandle, line: string, options: RunOptions, listener: OutputListener): string {
+    const run = `${this.#pageLoadId}-${this.#next++}`
+    this.#running.set(run, listener)
+    engine.send({ type: "run", run, line, ...options })
     return run
   }
 
   /** Runs a command and collects its output. Undefined if the world closes first. */
-  run(engine: EngineHandle, line: string, how: HowToRun): Promise<Finished | undefined> {
+  run(engine: EngineHandle, line: string, options: RunOptions): Promise<CommandResult | undefined> {
     return new Promise((end) => {
-      const said = { stdout: "", stderr: "" }
+      const streams = { stdout: "", stderr: "" }
       const documents: Extract<TerminalOutput, { type: "terminal/document" }>[] = []
-      this.start(engine, line, how, (output) => {
+      this.start(engine, line, options, (output) => {
         if (output === undefined) return end(undefined)
-        if (output.type === "terminal/out") said[output.stream] = (said[output.stream] + output.text).slice(-keptMax)
+        if (output.type === "terminal/out")
+          streams[output.stream] = (streams[output.stream] + output.text).slice(-outputMax)
         else if (output.type === "terminal/document") documents.push(output)
-        else if (output.type === "terminal/end") end({ line, ...said, documents, exit: output.exit })
+        else if (output.type === "terminal/end") end({ line, ...streams, documents, exit: output.exit })
       })
     })
   }
 
   /** A name that is unique across page loads. */
   name(): string {
-    return `${this.#load}-${this.#next++}`
+    return `${this.#pageLoadId}-${this.#next++}`
   }
 
   /** Sends a request that has one response. Resolves to undefined if it is refused or the world closes first. */
-  ask<O extends Extract<Order, { readonly type: keyof Replies }>>(
+  request<O extends Extract<WorkerRequest, { readonly type: keyof Replies }>>(
     engine: EngineHandle,
-    order: (id: number) => O,
+    createRequest: (id: number) => O,
   ): Promise<Replies[O["type"]] | undefined> {
     const id = this.#next++
     return new Promise((end) => {
-      const wanted = order(id)
-      this.#asked.set(id, {
-        ofWorld: !/^(save$|lesson\/|scenario\/)/.test(wanted.type),
+      const request = createRequest(id)
+      this.#pending.set(id, {
+        ofWorld: !/^(save$|lesson\/|scenario\/)/.test(request.type),
         end: end as (reply: Reply | undefined) => void,
       })
-      engine.order(wanted)
+      engine.send(request)
     })
   }
 
-  hear(answer: Output | Reply): void {
-    if (answer.type === "output") return answer.outputs.forEach((output) => this.#take(output))
-    this.#end(answer.id, answer)
+  receive(response: Output | Reply): void {
+    if (response.type === "output") return response.outputs.forEach((output) => this.#take(output))
+    this.#end(response.id, response)
   }
 
   /** Resolves a refused request with undefined. */
@@ -135,25 +136,26 @@ export class Questions {
     this.#abandon(() => true)
   }
 
-  #abandon(isLost: (question: { readonly ofWorld: boolean }) => boolean): void {
+  #abandon(isLost: (pending: { readonly ofWorld: boolean }) => boolean): void {
     const running = [...this.#running.values()]
-    const asked = [...this.#asked].filter(([, question]) => isLost(question))
+    const lost = [...this.#pending].filter(([, pending]) => isLost(pending))
     this.#running.clear()
-    for (const [id] of asked) this.#asked.delete(id)
-    for (const hear of running) hear(undefined)
-    for (const [, { end }] of asked) end(undefined)
+    for (const [id] of lost) this.#pending.delete(id)
+    for (const listener of running) listener(undefined)
+    for (const [, { end }] of lost) end(undefined)
   }
 
   #end(id: number, reply: Reply | undefined): void {
-    this.#asked.get(id)?.end(reply)
-    this.#asked.delete(id)
+    this.#pending.get(id)?.end(reply)
+    this.#pending.delete(id)
   }
 
   #take(output: TerminalOutput): void {
-    const hear = this.#running.get(output.run)
+    const listener = this.#running.get(output.run)
     if (output.type === "terminal/end") this.#running.delete(output.run)
     // Its background jobs may print more, but the command itself cannot end again.
-    if (output.type === "terminal/end" && output.jobs) this.#running.set(output.run, (later) => later && hear?.(later))
-    hear?.(output)
+    if (output.type === "terminal/end" && output.jobs)
+      this.#running.set(output.run, (later) => later && listener?.(later))
+    listener?.(output)
   }
 }

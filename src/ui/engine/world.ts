@@ -2,16 +2,16 @@ import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
 import { micros, type Micros } from "../../base/time.ts"
-import type { Booted, Failed, Frame, HostView, Line, NodeView } from "../../protocol/protocol.ts"
+import type { Booted, Failed, Frame, HostView, EventLogLine, NodeView } from "../../protocol/protocol.ts"
 import type { NextStep } from "../../protocol/refusal.ts"
-import type { PlayView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
 import type { TimelineView } from "../../protocol/time.ts"
 import { mergeFlows, noFlows, type Flows } from "./flows.ts"
-import { mergeChanged, noObjects, type ObjectsSeen } from "./objects.ts"
+import { mergeChanged, noObjects, type ObjectTables } from "./objects.ts"
 import { mergeDiagram, mergeOtherBranch, type Scene } from "./diagram.ts"
 
 /** The page's view of the world, merged from the changes in each frame. Only the engine derives facts from it. */
-export interface World extends ObjectsSeen {
+export interface World extends ObjectTables {
   readonly booted: Booted | undefined
   readonly failed: Failed | undefined
   readonly refused:
@@ -23,7 +23,7 @@ export interface World extends ObjectsSeen {
   readonly following: Frame["following"]
   /** The speed that the user selected. */
   readonly speed: number
-  readonly reached: number
+  readonly actualSpeed: number
   readonly eventsHandled: number
   /** The machines, by name. */
   readonly hosts: ReadonlyMap<string, HostView>
@@ -31,9 +31,9 @@ export interface World extends ObjectsSeen {
   /** The watched objects. A value is undefined if the object does not exist. */
   readonly objects: ReadonlyMap<string, JsonObject | undefined>
   /** The current branch's event lines, oldest first. After a rewind, some of them are in the future. */
-  readonly lines: readonly Line[]
+  readonly lines: readonly EventLogLine[]
   /** Lines that get a mark on the timeline; they are kept longer. */
-  readonly marks: readonly Line[]
+  readonly marks: readonly EventLogLine[]
   /** The current branch, and how far it has run. */
   readonly branch: number
   readonly end: Micros
@@ -45,10 +45,10 @@ export interface World extends ObjectsSeen {
   /** The branch that is shown beside the current one. */
   readonly otherBranch: Scene | undefined
   /** The scenario run, without what is hidden from the player. */
-  readonly play: PlayView | undefined
+  readonly scenarioRun: ScenarioRunView | undefined
   readonly exam: Frame["exam"]
   /** The marks of other branches, as of when the page last showed them. */
-  readonly marksElsewhere: ReadonlyMap<number, readonly Line[]>
+  readonly marksByBranch: ReadonlyMap<number, readonly EventLogLine[]>
 }
 
 /** The most event lines shown. Rewinding shows older ones. */
@@ -57,7 +57,7 @@ export const linesMax = 500
 const linesKept = 4_000
 const marksMax = 2_000
 
-const nothing: World = {
+const emptyWorld: World = {
   ...noObjects,
   booted: undefined,
   failed: undefined,
@@ -67,7 +67,7 @@ const nothing: World = {
   skipping: false,
   following: { on: false, factor: 0, until: micros(0) },
   speed: 1,
-  reached: 0,
+  actualSpeed: 0,
   eventsHandled: 0,
   hosts: new Map(),
   nodes: new Map(),
@@ -80,15 +80,15 @@ const nothing: World = {
   traffic: noFlows,
   diagram: {},
   otherBranch: undefined,
-  play: undefined,
+  scenarioRun: undefined,
   exam: undefined,
-  marksElsewhere: new Map(),
+  marksByBranch: new Map(),
 }
 
 /** The view of a world that has just been opened. */
-export const newWorld = (booted: Booted): World => ({ ...nothing, booted })
+export const newWorld = (booted: Booted): World => ({ ...emptyWorld, booted })
 
-export const world = createStore<World>()(() => nothing)
+export const world = createStore<World>()(() => emptyWorld)
 
 /** Shows that an action was refused, and why. */
 export const refuse = ({ message, next }: { readonly message: string; readonly next?: NextStep }): void =>
@@ -110,7 +110,7 @@ export const worldOpens = (): Promise<void> =>
 
 /** Applies a frame. Unchanged values keep their identity, so that React does not render them again. */
 export function merge(state: World, frame: Frame, watched: ReadonlySet<string>): World {
-  const told = frame.retold ? { lines: noLines, marks: noLines } : state
+  const existing = frame.resetLines ? { lines: noLines, marks: noLines } : state
   const left = state.branch !== frame.branch && state.marks.length > 0
   return {
     ...state,
@@ -119,14 +119,14 @@ export function merge(state: World, frame: Frame, watched: ReadonlySet<string>):
     playing: frame.playing,
     skipping: frame.skipping,
     following: sameFollowing(state.following, frame.following) ? state.following : frame.following,
-    reached: frame.reached,
+    actualSpeed: frame.actualSpeed,
     eventsHandled: frame.eventsHandled,
     hosts: mergeNamed(state.hosts, frame.hosts, goneOf(frame, "hosts/")),
     nodes: mergeNamed(state.nodes, frame.nodes, goneOf(frame, "nodes/")),
     objects: mergeObjects(state.objects, frame, watched),
-    lines: tellOn(told.lines, frame.lines, linesKept),
-    marks: tellOn(
-      told.marks,
+    lines: appendLines(existing.lines, frame.lines, linesKept),
+    marks: appendLines(
+      existing.marks,
       frame.lines.filter(({ interesting }) => interesting),
       marksMax,
     ),
@@ -136,25 +136,29 @@ export function merge(state: World, frame: Frame, watched: ReadonlySet<string>):
     traffic: mergeFlows(state.traffic, frame.traffic),
     diagram: mergeDiagram(state.diagram, frame.diagram),
     otherBranch: mergeOtherBranch(state.otherBranch, frame.otherBranch),
-    play: frame.play === undefined ? state.play : (frame.play ?? undefined),
+    scenarioRun: frame.scenarioRun === undefined ? state.scenarioRun : (frame.scenarioRun ?? undefined),
     exam: state.exam ?? frame.exam,
-    marksElsewhere: left ? new Map(state.marksElsewhere).set(state.branch, state.marks) : state.marksElsewhere,
+    marksByBranch: left ? new Map(state.marksByBranch).set(state.branch, state.marks) : state.marksByBranch,
   }
 }
 
-const passing: readonly string[] = ["now", "end", "reached", "eventsHandled"] satisfies readonly (keyof World)[]
+const timeFields: readonly string[] = ["now", "end", "actualSpeed", "eventsHandled"] satisfies readonly (keyof World)[]
 
 /** Whether a frame changed nothing but the time. */
 export const onlyTimePassed = (before: World, after: World): boolean =>
-  Object.entries(after).every(([key, value]) => passing.includes(key) || before[key as keyof World] === value)
+  Object.entries(after).every(([key, value]) => timeFields.includes(key) || before[key as keyof World] === value)
 
-const noLines: readonly Line[] = []
+const noLines: readonly EventLogLine[] = []
 
 /** Appends lines. Those that a scenario reveals late are sorted into place. */
-function tellOn(told: readonly Line[], fresh: readonly Line[], most: number): readonly Line[] {
-  if (fresh.length === 0) return told
-  const all = [...told, ...fresh].slice(-most)
-  const isLate = fresh.some(({ at }, i) => at < ((fresh[i - 1] ?? told.at(-1))?.at ?? 0))
+function appendLines(
+  existing: readonly EventLogLine[],
+  fresh: readonly EventLogLine[],
+  most: number,
+): readonly EventLogLine[] {
+  if (fresh.length === 0) return existing
+  const all = [...existing, ...fresh].slice(-most)
+  const isLate = fresh.some(({ at }, i) => at < ((fresh[i - 1] ?? existing.at(-1))?.at ?? 0))
   return isLate ? all.toSorted((a, b) => a.at - b.at) : all
 }
 
@@ -162,13 +166,13 @@ function tellOn(told: readonly Line[], fresh: readonly Line[], most: number): re
 export const inHistory = ({ now, end }: Pick<World, "now" | "end">): boolean => now < end
 
 /** The newest {@link linesMax} event lines up to the current time. */
-export function linesUpToNow({ lines, now, end }: Pick<World, "lines" | "now" | "end">): readonly Line[] {
+export function linesUpToNow({ lines, now, end }: Pick<World, "lines" | "now" | "end">): readonly EventLogLine[] {
   const upTo = now < end ? countUpTo(lines, now) : lines.length
   return upTo === lines.length && upTo <= linesMax ? lines : lines.slice(Math.max(0, upTo - linesMax), upTo)
 }
 
 /** The number of sorted lines at or before a time. */
-function countUpTo(lines: readonly Line[], at: Micros): number {
+function countUpTo(lines: readonly EventLogLine[], at: Micros): number {
   let low = 0
   let high = lines.length
   while (low < high) {
@@ -191,12 +195,12 @@ function mergeNamed<T extends HostView | NodeView>(
   changed: readonly T[],
   gone: readonly string[],
 ): ReadonlyMap<string, T> {
-  const news = changed.filter((view) => !same(all.get(view.name), view))
+  const updated = changed.filter((view) => !same(all.get(view.name), view))
   const lost = gone.filter((name) => all.has(name))
-  if (news.length === 0 && lost.length === 0) return all
+  if (updated.length === 0 && lost.length === 0) return all
   const merged = new Map(all)
   for (const name of lost) merged.delete(name)
-  for (const view of news) merged.set(view.name, view)
+  for (const view of updated) merged.set(view.name, view)
   return merged
 }
 
@@ -205,11 +209,11 @@ const same = (a: HostView | NodeView | undefined, b: HostView | NodeView): boole
   a !== undefined && equalJson(a as unknown as Json, b as unknown as Json)
 
 function mergeObjects(all: World["objects"], frame: Frame, watched: ReadonlySet<string>): World["objects"] {
-  const forgotten = [...all.keys()].filter((key) => !watched.has(key))
+  const unwatched = [...all.keys()].filter((key) => !watched.has(key))
   const changed = frame.objects.filter(({ key }) => watched.has(key))
-  if (forgotten.length === 0 && changed.length === 0) return all
+  if (unwatched.length === 0 && changed.length === 0) return all
   const merged = new Map(all)
-  for (const key of forgotten) merged.delete(key)
+  for (const key of unwatched) merged.delete(key)
   for (const { key, object } of changed) merged.set(key, object)
   return merged
 }

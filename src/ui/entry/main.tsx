@@ -1,6 +1,6 @@
 import { openEngine } from "../../bridge/worker/handle.ts"
 import { startWorker } from "../../bridge/worker/start-worker.ts"
-import { claim } from "../keep/claim.ts"
+import { claimCluster } from "../keep/claim.ts"
 import { isLive } from "../state/is-live.ts"
 import "../style.css"
 
@@ -8,6 +8,6 @@ if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLi
 else {
   // Start the worker and look up the saved cluster while the browser is still loading the page's code.
   const engine = openEngine(startWorker)
-  const claimed = claim()
+  const claimed = claimCluster()
   void import("./start.tsx").then(({ startPage }) => startPage(engine, claimed))
 }

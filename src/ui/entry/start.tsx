@@ -6,35 +6,35 @@ import { showView } from "../diagram/view.ts"
 import { connect } from "../engine/connection.ts"
 import { ExamGate } from "../exam/exam-gate.tsx"
 import { Grading } from "../grading/index.tsx"
-import { speak } from "../../messages/say.ts"
+import { setLanguage } from "../../messages/say.ts"
 import { startMessages } from "../text.ts"
-import { arrive, isNewcomer } from "../lesson/arrival.ts"
-import { claim } from "../keep/claim.ts"
-import { startKeeping } from "../keep/keeper.ts"
-import type { Kept } from "../keep/shelf.ts"
-import { keepOffline } from "../offline/register.ts"
+import { openInitialContent, isNewcomer } from "../lesson/arrival.ts"
+import { claimCluster } from "../keep/claim.ts"
+import { startAutosave } from "../keep/keeper.ts"
+import type { SavedCluster } from "../keep/shelf.ts"
+import { enableOffline } from "../offline/register.ts"
 import { listenForShortcuts } from "../shortcuts.ts"
-import { fetchLateParts } from "../late.tsx"
+import { prefetchComponents } from "../late.tsx"
 import { settings } from "../state/settings.ts"
-import { keepTheme } from "../state/theme.ts"
+import { syncTheme } from "../state/theme.ts"
 
 const defaultSeed = 1
 
 /** Renders the page at once, while the engine boots its world. */
-export function startPage(engine: EngineHandle, claimed: Promise<Kept | undefined> = claim()): void {
+export function startPage(engine: EngineHandle, claimed: Promise<SavedCluster | undefined> = claimCluster()): void {
   const root = document.getElementById("root")
   if (!root) throw new Error("index.html has no element with the id root")
   startMessages()
-  document.documentElement.lang = speak(navigator.language)
-  keepTheme()
+  document.documentElement.lang = setLanguage(navigator.language)
+  syncTheme()
   // In a shorter window the terminal would leave no room for the diagram.
   if (matchMedia("(min-height: 560px)").matches) settings.setState({ sheet: "terminal" })
   showView(new URLSearchParams(location.search).get("view"))
   listenForShortcuts()
   connect(engine)
   // The other parts of the page would compete for the CPU with the lesson that is starting.
-  void arrive(isNewcomer(), startKeeping(engine, defaultSeed, claimed)).finally(fetchLateParts)
-  keepOffline()
+  void openInitialContent(isNewcomer(), startAutosave(engine, defaultSeed, claimed)).finally(prefetchComponents)
+  enableOffline()
   createRoot(root).render(
     <StrictMode>
       <ExamGate>

@@ -1,8 +1,10 @@
 import type { ReactNode } from "react"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { useShownExam } from "./shown-exam.ts"
 
-const ExamLayout = late(async () => (await import("./exam-layout.tsx")).ExamLayout, { waiting: "late>coming" })
+const ExamLayout = lazyComponent(async () => (await import("./exam-layout.tsx")).ExamLayout, {
+  placeholder: "late>coming",
+})
 
 /** Replaces the sandbox during an exam without the diagram, in which most panes would have nothing to show. */
 export function ExamGate({ children }: { readonly children: ReactNode }): ReactNode {

@@ -5,12 +5,12 @@ import { EventLines } from "../dock/event-lines.tsx"
 import { Editor } from "../editor/editor.tsx"
 import { focusEditor } from "../editor/reveal.ts"
 import { useWorld } from "../engine/world.ts"
-import { useKeeping } from "../keep/keeping.ts"
-import { KeepNotice, OpeningProgress } from "../keep/notice.tsx"
-import { Windows } from "../layout/dialogs.tsx"
+import { useSavedClusters } from "../keep/keeping.ts"
+import { SavedClusterNotice, OpeningProgress } from "../keep/notice.tsx"
+import { Dialogs } from "../layout/dialogs.tsx"
 import { Failure, Refusal } from "../layout/failure.tsx"
 import { Clock, Title } from "../layout/header.tsx"
-import { Act } from "../lesson/card.tsx"
+import { StepButton } from "../lesson/card.tsx"
 import { showTab, useSettings } from "../state/settings.ts"
 import { openNodeShell } from "../terminal/tabs.ts"
 import { Terminal } from "../terminal/terminal.tsx"
@@ -23,9 +23,9 @@ import { ExamPane } from "./exam-pane.tsx"
 export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
   const t = useText()
   const isMaximized = useSettings(({ editorMaximized }) => editorMaximized)
-  const paneWidth = useWorld(({ play }) => (play?.taskList ? "md:w-80 xl:w-96" : "md:w-72"))
+  const paneWidth = useWorld(({ scenarioRun }) => (scenarioRun?.taskList ? "md:w-80 xl:w-96" : "md:w-72"))
   // A command typed during the replay would start a branch without the later work.
-  const isReplaying = useKeeping(({ until }) => until !== undefined)
+  const isReplaying = useSavedClusters(({ until }) => until !== undefined)
   const [isEditorPinned, setEditorPinned] = useState(false)
   // Commands such as vi and kubectl edit show the editor until they end.
   const showsEditor = useSettings(({ sheet }) => sheet === "editor") || isEditorPinned
@@ -42,7 +42,7 @@ export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
           <Clock />
         </div>
         <NodeShells />
-        <Act
+        <StepButton
           primary={showsEditor}
           aria-pressed={showsEditor}
           className="shrink-0 border border-line"
@@ -50,9 +50,9 @@ export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
         >
           <PenLine size={13} aria-hidden="true" />
           {t("dock>editor")}
-        </Act>
+        </StepButton>
       </header>
-      <KeepNotice />
+      <SavedClusterNotice />
       <main className="relative flex min-h-0 flex-1 max-md:flex-col">
         <div className={`shrink-0 border-line max-md:h-2/5 max-md:border-b md:border-r ${paneWidth}`}>
           <ExamPane exam={exam} />
@@ -84,7 +84,7 @@ export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
         <Failure />
       </main>
       {exam.allowed.includes("rewind") && <Timeline />}
-      <Windows />
+      <Dialogs />
       <Tips />
     </div>
   )
@@ -98,9 +98,9 @@ function NodeShells(): ReactNode {
     <nav aria-label={t("exam>shell")} className="ml-auto flex items-center gap-1 overflow-x-auto whitespace-nowrap">
       <span className="mr-1 text-small text-muted max-sm:hidden">{t("exam>shell")}</span>
       {nodes.map(({ name }) => (
-        <Act key={name} className="border border-line" onClick={() => openNodeShell(name)}>
+        <StepButton key={name} className="border border-line" onClick={() => openNodeShell(name)}>
           {name}
-        </Act>
+        </StepButton>
       ))}
     </nav>
   )

@@ -1,17 +1,17 @@
 import { Download, FastForward, Pause, Play } from "lucide-react"
 import { useEffect, useRef, useState, type ReactNode } from "react"
 import type { ExamView } from "../../protocol/grading.ts"
-import type { PlayView, TaskListView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView, TaskListView } from "../../protocol/scenario.ts"
 import { examResult, pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { downloadText } from "../keep/download.ts"
-import { begin, saved } from "../keep/keeper.ts"
-import { useKeeping } from "../keep/keeping.ts"
-import { Act, Acts } from "../lesson/card.tsx"
+import { createCluster, saved } from "../keep/keeper.ts"
+import { useSavedClusters } from "../keep/keeping.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { Goals } from "../scenario/goals.tsx"
 import { Instructor } from "../scenario/instructor.tsx"
 import { Causes, Hints } from "../scenario/play-pane.tsx"
-import { watchPlay } from "../scenario/stage-manager.ts"
+import { watchRun } from "../scenario/stage-manager.ts"
 import { TaskClock } from "../scenario/task-clock.tsx"
 import { TaskList } from "../scenario/task-list.tsx"
 import { TextWithCode } from "../scenario/text-with-code.tsx"
@@ -25,11 +25,11 @@ const fastSpeed = 10
 /** The task of an exam, its progress, and the download of the result. */
 export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
   const t = useText()
-  const run = useWorld(({ play }) => play)
-  const isLoading = useKeeping(({ until }) => until !== undefined)
+  const run = useWorld(({ scenarioRun }) => scenarioRun)
+  const isLoading = useSavedClusters(({ until }) => until !== undefined)
   const pane = useRef<HTMLElement>(null)
   const endedAt = run?.endedAt
-  useEffect(watchPlay, [])
+  useEffect(watchRun, [])
   // The result is at the top.
   useEffect(() => {
     if (endedAt !== undefined) pane.current?.scrollTo(0, 0)
@@ -57,8 +57,8 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
       )}
       {run && exam.allowed.includes("instructor") && (
         <>
-          <Causes play={run} />
-          <Instructor play={run} />
+          <Causes scenarioRun={run} />
+          <Instructor scenarioRun={run} />
         </>
       )}
       <Leave isOver={endedAt !== undefined} />
@@ -66,7 +66,7 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
   )
 }
 
-const leave = (): void => void saved().then(() => begin(1, {}))
+const leave = (): void => void saved().then(() => createCluster(1, {}))
 
 /** Asks first while the exam is running, and says how to come back. */
 function Leave({ isOver }: { readonly isOver: boolean }): ReactNode {
@@ -74,25 +74,25 @@ function Leave({ isOver }: { readonly isOver: boolean }): ReactNode {
   const [isConfirming, setConfirming] = useState(false)
   if (!isConfirming)
     return (
-      <Acts>
-        <Act goes className="-ml-2" onClick={isOver ? leave : () => setConfirming(true)}>
+      <StepButtons>
+        <StepButton disappears className="-ml-2" onClick={isOver ? leave : () => setConfirming(true)}>
           {t("exam>leave")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
     )
   return (
     <div ref={scrollIntoView} className="grid gap-2">
       <p role="alert" className="text-small">
         {t("exam>leaveHint")}
       </p>
-      <Acts>
-        <Act primary onClick={leave}>
+      <StepButtons>
+        <StepButton primary onClick={leave}>
           {t("exam>confirmLeave")}
-        </Act>
-        <Act goes onClick={() => setConfirming(false)}>
+        </StepButton>
+        <StepButton disappears onClick={() => setConfirming(false)}>
           {t("course>cancel")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
     </div>
   )
 }
@@ -101,7 +101,7 @@ function scrollIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "nearest" })
 }
 
-function Task({ run }: { readonly run: PlayView }): ReactNode {
+function Task({ run }: { readonly run: ScenarioRunView }): ReactNode {
   const isOver = run.status !== "playing"
   return (
     <>
@@ -110,14 +110,14 @@ function Task({ run }: { readonly run: PlayView }): ReactNode {
         <TextWithCode text={run.description} />
       </p>
       <Messages run={run} />
-      <Goals play={run} />
-      {!isOver && <Hints play={run} />}
+      <Goals scenarioRun={run} />
+      {!isOver && <Hints scenarioRun={run} />}
       {!isOver && <HandIn run={run} />}
     </>
   )
 }
 
-function TimedTasks({ run, list }: { readonly run: PlayView; readonly list: TaskListView }): ReactNode {
+function TimedTasks({ run, list }: { readonly run: ScenarioRunView; readonly list: TaskListView }): ReactNode {
   const t = useText()
   const isOver = run.status !== "playing"
   return (
@@ -136,7 +136,7 @@ function TimedTasks({ run, list }: { readonly run: PlayView; readonly list: Task
   )
 }
 
-const Messages = ({ run }: { readonly run: PlayView }): ReactNode => (
+const Messages = ({ run }: { readonly run: ScenarioRunView }): ReactNode => (
   <ul className="grid gap-2 empty:sr-only" aria-live="polite">
     {run.said.map(({ at, text }) => (
       <li key={`${at} ${text}`} className="border-l-2 border-accent pl-2.5">
@@ -146,7 +146,7 @@ const Messages = ({ run }: { readonly run: PlayView }): ReactNode => (
   </ul>
 )
 
-function ExamClock({ run }: { readonly run: PlayView }): ReactNode {
+function ExamClock({ run }: { readonly run: ScenarioRunView }): ReactNode {
   const { begunAt, startedAt = begunAt, endedAt = Infinity, taskList } = run
   const stoppedAt = Math.min(endedAt, taskList?.submittedAt ?? taskList?.deadline ?? Infinity)
   const t = useText()
@@ -162,21 +162,21 @@ function ExamClock({ run }: { readonly run: PlayView }): ReactNode {
         {t("scenario>since", { time })}
         {!playing && ` · ${t("exam>paused")}`}
       </p>
-      <Acts>
-        <Act primary={!playing} className="border border-line" onClick={() => pace(!playing, 1)}>
+      <StepButtons>
+        <StepButton primary={!playing} className="border border-line" onClick={() => pace(!playing, 1)}>
           <Icon size={13} aria-hidden="true" />
           {t(playing ? "exam>pause" : "exam>continue")}
-        </Act>
-        <Act primary={isFast} className="border border-line" onClick={() => pace(true, isFast ? 1 : fastSpeed)}>
+        </StepButton>
+        <StepButton primary={isFast} className="border border-line" onClick={() => pace(true, isFast ? 1 : fastSpeed)}>
           <FastForward size={13} aria-hidden="true" />
           {t(isFast ? "exam>normal" : "exam>fast")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
     </div>
   )
 }
 
-function HandIn({ run }: { readonly run: PlayView }): ReactNode {
+function HandIn({ run }: { readonly run: ScenarioRunView }): ReactNode {
   const t = useText()
   const { status, why, points, pointsMax, taskList } = run
   const isPractice = taskList?.tasks.some(({ review }) => review !== undefined) === true
@@ -190,12 +190,16 @@ function HandIn({ run }: { readonly run: PlayView }): ReactNode {
         </p>
       )}
       {taskList && status !== "broken" && <TaskScore run={run} list={taskList} />}
-      <Acts>
-        <Act primary={isOver && !isPractice} className="border border-line" onClick={() => void downloadResult()}>
+      <StepButtons>
+        <StepButton
+          primary={isOver && !isPractice}
+          className="border border-line"
+          onClick={() => void downloadResult()}
+        >
           <Download size={13} aria-hidden="true" />
           {t("exam>download")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
       <p className="text-small text-muted">
         {t(isPractice ? "exam>tasks>review" : isOver ? "exam>handIn" : "exam>early")}
       </p>

@@ -4,8 +4,8 @@ import { isObject, type Json } from "../../base/json.ts"
 import { minutes } from "../../base/time.ts"
 import { studentMax } from "../../protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
-import { Act, Acts } from "../lesson/card.tsx"
-import { playbook, type Scenario } from "../scenario/playbook.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
+import { scenarioStore, type Scenario } from "../scenario/playbook.ts"
 import { startExam } from "../scenario/stage-manager.ts"
 import { TextWithCode } from "../scenario/text-with-code.tsx"
 import { useText } from "../text.ts"
@@ -49,18 +49,18 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
           className="rounded-card border border-line-strong bg-canvas px-2 py-1.5 font-normal"
         />
       </label>
-      <Acts>
-        <Act primary type="submit">
+      <StepButtons>
+        <StepButton primary type="submit">
           {t("exam>start")}
-        </Act>
+        </StepButton>
         {current && (
-          <Act onClick={resume}>
+          <StepButton onClick={resume}>
             {current.student === t("exam>anonymous")
               ? t("exam>resumePractice")
               : t("exam>resume", { student: current.student })}
-          </Act>
+          </StepButton>
         )}
-      </Acts>
+      </StepButtons>
     </form>
   )
 }
@@ -70,7 +70,7 @@ const allowsSolutions = (exam: Json = null): boolean =>
 
 function resume(): void {
   removeExamLink()
-  playbook.setState({ chosen: undefined })
+  scenarioStore.setState({ chosen: undefined })
 }
 
 /** From now on a reload must continue the exam, not offer a new one. */

@@ -1,6 +1,6 @@
 import type { ExamView } from "../../protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
-import { usePlaybook, type Scenario } from "../scenario/playbook.ts"
+import { useScenarioStore, type Scenario } from "../scenario/playbook.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 
 /** Whether the scenario or the page's URL asks for exam mode. */
@@ -10,6 +10,6 @@ export const isExam = ({ script }: Scenario): boolean =>
 /** The open cluster's exam, unless a link has just opened the start page of another scenario. */
 export function useShownExam(): ExamView | undefined {
   const exam = useWorld((state) => state.exam)
-  const showsOther = usePlaybook(({ chosen, broken }) => chosen !== undefined || broken !== undefined)
+  const showsOther = useScenarioStore(({ chosen, broken }) => chosen !== undefined || broken !== undefined)
   return showsOther ? undefined : exam
 }

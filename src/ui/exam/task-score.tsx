@@ -1,9 +1,9 @@
 import type { ReactNode } from "react"
-import type { PlayView, TaskListView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView, TaskListView } from "../../protocol/scenario.ts"
 import { useText } from "../text.ts"
 
 /** The verdict of a timed exam, and the points in each domain. */
-export function TaskScore({ run, list }: { readonly run: PlayView; readonly list: TaskListView }): ReactNode {
+export function TaskScore({ run, list }: { readonly run: ScenarioRunView; readonly list: TaskListView }): ReactNode {
   const t = useText()
   const domains = [...new Set(list.tasks.map(({ domain }) => domain))].filter((domain) => domain !== "")
   const sum = (domain: string, field: "points" | "pointsMax"): number =>

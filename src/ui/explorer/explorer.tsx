@@ -7,7 +7,7 @@ import { settings, useSettings } from "../state/settings.ts"
 import { Press } from "../widgets/strip.tsx"
 import { KindGroup } from "./kind-group.tsx"
 import { NamespaceFilter } from "./namespace-filter.tsx"
-import { groupsOf, hasWork } from "./tree.ts"
+import { groupsOf, hasWorkloads } from "./tree.ts"
 
 /** All objects of the cluster by kind, each with the objects that it owns. */
 export function Explorer() {
@@ -23,7 +23,7 @@ export function Explorer() {
     () => groupsOf({ pods, resources, ownedBy, ofPlural, keyOf }, { hiddenNamespaces, search }),
     [pods, resources, ownedBy, ofPlural, keyOf, hiddenNamespaces, search],
   )
-  const working = hasWork({ pods, resources, ownedBy, ofPlural, keyOf }, hiddenNamespaces)
+  const working = hasWorkloads({ pods, resources, ownedBy, ofPlural, keyOf }, hiddenNamespaces)
   return (
     <div className="flex h-full flex-col" data-testid="explorer">
       <div className="flex h-10 shrink-0 items-center gap-1.5 border-b border-line px-2 compact:h-8">

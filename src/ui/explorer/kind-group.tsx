@@ -6,9 +6,9 @@ import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { MenuItems } from "../palette/menu-items.tsx"
 import { actionsOfObject } from "../palette/of-objects.ts"
-import { choose, useSettings } from "../state/settings.ts"
-import { lookSign } from "../widgets/look.tsx"
-import { kindOf, opensAtFirst } from "./tree.ts"
+import { setSelection, useSettings } from "../state/settings.ts"
+import { statusIcon } from "../widgets/look.tsx"
+import { kindOf, isExpandedByDefault } from "./tree.ts"
 
 /** The most objects in one list. The search finds the rest. */
 const listedMax = 100
@@ -24,7 +24,7 @@ interface Props {
 export function KindGroup({ kind, roots, searching }: Props) {
   const t = useText()
   const [toggled, setToggled] = useState<boolean>()
-  const open = searching || (toggled ?? opensAtFirst(kind))
+  const open = searching || (toggled ?? isExpandedByDefault(kind))
   return (
     <section>
       <h2>
@@ -73,7 +73,7 @@ const Row = memo(function Row({ view, depth, nested }: RowProps) {
   const owned = useWorld(({ ownedBy }) => (nested ? ownedBy.get(view.uid) : undefined))
   const [open, setOpen] = useState(true)
   const [menu, setMenu] = useState(false)
-  const keeps = owned !== undefined && owned.size > 0
+  const hasDependents = owned !== undefined && owned.size > 0
   const simulated = !("simulated" in view) || view.simulated
   return (
     <li>
@@ -81,7 +81,7 @@ const Row = memo(function Row({ view, depth, nested }: RowProps) {
         className={`group flex items-center hover:bg-hover ${chosen ? "bg-hover" : ""}`}
         style={{ paddingLeft: 8 + depth * 16 }}
       >
-        {keeps ? (
+        {hasDependents ? (
           <button
             type="button"
             tabIndex={-1}
@@ -103,20 +103,21 @@ const Row = memo(function Row({ view, depth, nested }: RowProps) {
           type="button"
           data-row=""
           aria-pressed={chosen}
-          aria-keyshortcuts={keeps ? "m ArrowRight ArrowLeft" : "m"}
+          aria-keyshortcuts={hasDependents ? "m ArrowRight ArrowLeft" : "m"}
           className={`flex min-w-0 flex-1 flex-wrap items-center gap-x-1.5 rounded py-0.5 text-left ${chosen ? "font-medium" : ""}`}
-          onClick={() => choose(view.key)}
+          onClick={() => setSelection(view.key)}
           onContextMenu={(event) => {
             event.preventDefault()
             setMenu(true)
           }}
           onKeyDown={(event) => {
             if (event.key === "m") setMenu(true)
-            if (keeps && ((event.key === "ArrowRight" && !open) || (event.key === "ArrowLeft" && open))) setOpen(!open)
+            if (hasDependents && ((event.key === "ArrowRight" && !open) || (event.key === "ArrowLeft" && open)))
+              setOpen(!open)
           }}
           data-testid={`row-${view.key}`}
         >
-          {lookSign(view.look, 12)}
+          {statusIcon(view.look, 12)}
           <span className="max-w-[calc(100%-18px)] wrap-anywhere">{view.name}</span>
           {depth > 0 && <span className="shrink-0 text-tiny text-muted">{kindOf(view)}</span>}
           {!simulated && (
@@ -131,7 +132,7 @@ const Row = memo(function Row({ view, depth, nested }: RowProps) {
         </button>
         <RowMenu view={view} open={menu} onOpen={setMenu} />
       </div>
-      {keeps && open && (
+      {hasDependents && open && (
         <ul>
           {[...owned.values()].slice(0, listedMax).map((each) => (
             <Row key={each.key} view={each} depth={depth + 1} nested />

@@ -1,11 +1,11 @@
 import { Boxes, ChevronDown } from "lucide-react"
 import { useWorld } from "../engine/world.ts"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { useText } from "../text.ts"
 import { useSettings } from "../state/settings.ts"
 import { MenuButton } from "../widgets/menu-button.tsx"
 
-const NamespacesMenu = late(async () => (await import("./namespaces-menu.tsx")).NamespacesMenu)
+const NamespacesMenu = lazyComponent(async () => (await import("./namespaces-menu.tsx")).NamespacesMenu)
 
 /** Selects the namespaces shown in the list and the diagram. */
 export function NamespaceFilter({ testId = "namespaces" }: { readonly testId?: string }) {

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from "vitest"
 import type { Micros } from "../../base/time.ts"
 import type { PodView, ResourceView } from "../../protocol/protocol.ts"
-import { mergeChanged, noObjects, type ObjectsSeen } from "../engine/objects.ts"
-import { groupsOf, hasWork } from "./tree.ts"
+import { mergeChanged, noObjects, type ObjectTables } from "../engine/objects.ts"
+import { groupsOf, hasWorkloads } from "./tree.ts"
 
 const pod = (name: string, owner = "", namespace = "default"): PodView => ({
   key: `pods/${namespace}/${name}`,
@@ -37,9 +37,9 @@ const resource = (kind: string, plural: string, name: string, owner = "", namesp
   simulated: true,
 })
 
-let seen: ObjectsSeen
+let tables: ObjectTables
 beforeEach(() => {
-  seen = mergeChanged(noObjects, {
+  tables = mergeChanged(noObjects, {
     pods: [pod("web-1-a", "ReplicaSet-web-1"), pod("bare"), pod("orphan", "gone"), pod("dns", "", "kube-system")],
     resources: [
       resource("Secret", "secrets", "mail"),
@@ -51,30 +51,30 @@ beforeEach(() => {
     gone: [],
   })
 })
-const told = (search = "", hiddenNamespaces: readonly string[] = ["kube-system"]): string[] =>
-  groupsOf(seen, { search, hiddenNamespaces }).map(
+const formatGroups = (search = "", hiddenNamespaces: readonly string[] = ["kube-system"]): string[] =>
+  groupsOf(tables, { search, hiddenNamespaces }).map(
     ({ kind, roots }) => `${kind}: ${roots.map(({ name }) => name).join(", ")}`,
   )
 
 test("lists workloads first, and owned objects at the top level only if their owner is gone", () => {
-  expect(told()).toEqual(["Deployment: web", "Pod: bare, orphan", "Secret: mail", "Endpoints: web", "Lease: a"])
+  expect(formatGroups()).toEqual(["Deployment: web", "Pod: bare, orphan", "Secret: mail", "Endpoints: web", "Lease: a"])
 })
 
 test("hidden namespaces are left out until they are shown", () => {
-  expect(told("", [])).toContain("Pod: bare, orphan, dns")
+  expect(formatGroups("", [])).toContain("Pod: bare, orphan, dns")
 })
 
 test("a search matches names, including those of owned objects", () => {
-  expect(told("web-1")).toEqual(["ReplicaSet: web-1", "Pod: web-1-a"])
-  expect(told("dns")).toEqual([])
+  expect(formatGroups("web-1")).toEqual(["ReplicaSet: web-1", "Pod: web-1-a"])
+  expect(formatGroups("dns")).toEqual([])
 })
 
 test("has workloads as soon as a Pod or workload is visible", () => {
-  expect(hasWork(seen, [])).toBe(true)
+  expect(hasWorkloads(tables, [])).toBe(true)
   const fresh = mergeChanged(noObjects, {
     pods: [pod("dns", "", "kube-system")],
     resources: [resource("Service", "services", "kubernetes")],
     gone: [],
   })
-  expect([hasWork(fresh, ["kube-system"]), hasWork(fresh, [])]).toEqual([false, true])
+  expect([hasWorkloads(fresh, ["kube-system"]), hasWorkloads(fresh, [])]).toEqual([false, true])
 })

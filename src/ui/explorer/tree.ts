@@ -7,9 +7,9 @@ export interface Group {
   readonly roots: readonly (PodView | ResourceView)[]
 }
 
-export type Seen = Pick<World, "pods" | "resources" | "ownedBy" | "ofPlural" | "keyOf">
+export type ExplorerTables = Pick<World, "pods" | "resources" | "ownedBy" | "ofPlural" | "keyOf">
 
-export interface Wanted {
+export interface Filter {
   readonly hiddenNamespaces: readonly string[]
   readonly search: string
 }
@@ -31,20 +31,20 @@ const first: readonly string[] = [
   "Secret",
   "PersistentVolumeClaim",
 ]
-const placeOf = (kind: string): number => (first.includes(kind) ? first.indexOf(kind) : first.length)
+const rankOf = (kind: string): number => (first.includes(kind) ? first.indexOf(kind) : first.length)
 
 /** Whether a kind starts expanded. The kinds that a learner needs first do. */
-export const opensAtFirst = (kind: string): boolean => first.includes(kind)
+export const isExpandedByDefault = (kind: string): boolean => first.includes(kind)
 
 /** Groups the objects by kind. During a search, every match is listed at the top level, even if it has an owner. */
-export function groupsOf(seen: Seen, { hiddenNamespaces, search }: Wanted): readonly Group[] {
+export function groupsOf(tables: ExplorerTables, { hiddenNamespaces, search }: Filter): readonly Group[] {
   const hidden = new Set(hiddenNamespaces)
-  const wanted = (view: PodView | ResourceView): boolean =>
+  const isListed = (view: PodView | ResourceView): boolean =>
     !hidden.has(view.namespace) &&
-    (search === "" ? view.owner === "" || !seen.keyOf.has(view.owner) : view.name.includes(search))
+    (search === "" ? view.owner === "" || !tables.keyOf.has(view.owner) : view.name.includes(search))
   const groups = new Map<string, (PodView | ResourceView)[]>()
-  for (const view of [...seen.resources.values(), ...seen.pods.values()]) {
-    if (!wanted(view)) continue
+  for (const view of [...tables.resources.values(), ...tables.pods.values()]) {
+    if (!isListed(view)) continue
     const kind = kindOf(view)
     const group = groups.get(kind)
     if (group) group.push(view)
@@ -52,17 +52,17 @@ export function groupsOf(seen: Seen, { hiddenNamespaces, search }: Wanted): read
   }
   return [...groups]
     .map(([kind, roots]) => ({ kind, roots }))
-    .sort((a, b) => placeOf(a.kind) - placeOf(b.kind) || (a.kind < b.kind ? -1 : 1))
+    .sort((a, b) => rankOf(a.kind) - rankOf(b.kind) || (a.kind < b.kind ? -1 : 1))
 }
 
 /** Whether the visible namespaces have any Pod or workload. Until they do, the explorer suggests a first step. */
-export function hasWork(seen: Seen, hiddenNamespaces: readonly string[]): boolean {
+export function hasWorkloads(tables: ExplorerTables, hiddenNamespaces: readonly string[]): boolean {
   const shown = (views: Iterable<PodView | ResourceView>): boolean =>
     [...views].some(({ namespace }) => !hiddenNamespaces.includes(namespace))
   return (
-    shown(seen.pods.values()) ||
+    shown(tables.pods.values()) ||
     ["deployments", "daemonsets", "replicasets", "statefulsets"].some((plural) =>
-      shown(seen.ofPlural.get(plural)?.values() ?? []),
+      shown(tables.ofPlural.get(plural)?.values() ?? []),
     )
   )
 }

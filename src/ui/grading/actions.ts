@@ -2,14 +2,14 @@ import { readText } from "../../base/decode-text.ts"
 import { gradeAll, type Grader } from "../../bridge/grading/sheet.ts"
 import type { Grade, GradedRun, Submission } from "../../protocol/grading.ts"
 import { startWorker } from "../../bridge/worker/start-worker.ts"
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 import type { DrillTitle } from "../../lessons/contract.ts"
 import { bundleOf, library } from "../course/library.ts"
 import type { Upload } from "../editor/files/import.ts"
 import { pace, readScenario } from "../engine/connection.ts"
 import { openText } from "../keep/keeper.ts"
 import { closeLesson } from "../lesson/teacher.ts"
-import { playbook } from "../scenario/playbook.ts"
+import { scenarioStore } from "../scenario/playbook.ts"
 import { showTab } from "../state/settings.ts"
 import { loadArchive } from "./archive.ts"
 import { grading, openGrading } from "./store.ts"
@@ -41,7 +41,11 @@ export function addFiles(uploads: Iterable<Upload> | AsyncIterable<Upload>): voi
       submissions: [...state.submissions.filter((old) => !results.some((each) => isSame(each, old))), ...results],
     }))
     if (scenarios.length <= 1) return loadScenario()
-    grading.setState({ scenario: undefined, scenarioFile: undefined, problems: [sayText("grading>manyScenarios")] })
+    grading.setState({
+      scenario: undefined,
+      scenarioFile: undefined,
+      problems: [translateMessage("grading>manyScenarios")],
+    })
   })
 }
 
@@ -61,18 +65,18 @@ export const clearSheet = (): void =>
 /** Opens a student's run in the sandbox. */
 export function openRun({ run, student, file }: GradedRun): void {
   closeLesson()
-  playbook.setState({ chosen: undefined, broken: undefined })
+  scenarioStore.setState({ chosen: undefined, broken: undefined })
   openText(JSON.stringify(run))
   showTab("lesson")
   grading.setState({ window: "minimized", viewing: student || file })
 }
 
 async function readFile({ name, file }: Upload): Promise<Submission> {
-  if (file.size > bytesMax) return { file: name, error: sayText("grading>tooLarge") }
+  if (file.size > bytesMax) return { file: name, error: translateMessage("grading>tooLarge") }
   try {
     return { file: name, text: await readText(file) }
   } catch {
-    return { file: name, error: sayText("grading>unreadable") }
+    return { file: name, error: translateMessage("grading>unreadable") }
   }
 }
 
@@ -116,7 +120,7 @@ async function regrade(): Promise<void> {
     onProgress: (done) => grading.setState({ done }),
   })
   const mayNeedArchive = failed && grades.some(({ status }) => status === "flagged")
-  grading.setState({ grades, done: undefined, problems: mayNeedArchive ? [sayText("grading>noArchive")] : [] })
+  grading.setState({ grades, done: undefined, problems: mayNeedArchive ? [translateMessage("grading>noArchive")] : [] })
 }
 
 function startGrader(): Grader {

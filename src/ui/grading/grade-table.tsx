@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import { goalCells, goalColumns, notesOf } from "../../bridge/grading/sheet.ts"
 import type { Grade } from "../../protocol/grading.ts"
-import { Act } from "../lesson/card.tsx"
+import { StepButton } from "../lesson/card.tsx"
 import { titleOf } from "../scenario/front.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
@@ -69,13 +69,13 @@ function Row({ grade, goals, scoreColumns }: RowProps): ReactNode {
       </td>
       <td>
         {run && (
-          <Act
+          <StepButton
             className="border border-line whitespace-nowrap"
             aria-label={t("grading>openOf", { name: run.student || run.file })}
             onClick={() => openRun(run)}
           >
             {t("grading>open")}
-          </Act>
+          </StepButton>
         )}
       </td>
     </tr>

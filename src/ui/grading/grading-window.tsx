@@ -4,7 +4,7 @@ import { sheetCsv, sheetJson } from "../../bridge/grading/sheet.ts"
 import { drillsIn, loadLibrary, useLibrary } from "../course/library.ts"
 import { droppedFiles } from "../editor/files/import.ts"
 import { downloadText } from "../keep/download.ts"
-import { Act, Acts } from "../lesson/card.tsx"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { titleIn } from "../scenario/playbook.ts"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
@@ -25,9 +25,9 @@ export function GradingWindow(): ReactNode {
     return (
       <div className="fixed bottom-14 left-3 z-40 grid max-w-72 gap-1.5 rounded-card border border-line bg-surface p-2 shadow-lg">
         <p className="truncate text-small">{t("grading>viewing", { name: viewing })}</p>
-        <Act primary onClick={openGrading}>
+        <StepButton primary onClick={openGrading}>
           {t("grading>back")}
-        </Act>
+        </StepButton>
       </div>
     )
   const total = submissions.length
@@ -54,29 +54,29 @@ export function GradingWindow(): ReactNode {
         </p>
       )}
       {grades.length > 0 && <GradeTable grades={grades} />}
-      <Acts>
+      <StepButtons>
         {scenario && grades.length > 0 && (
           <>
-            <Act
+            <StepButton
               primary
               onClick={() => downloadText(`${scenario.name}-grades.csv`, byteOrderMark + sheetCsv(grades), "text/csv")}
             >
               {t("grading>csv")}
-            </Act>
-            <Act
+            </StepButton>
+            <StepButton
               onClick={() =>
                 downloadText(`${scenario.name}-grades.json`, sheetJson(scenario.name, grades), "application/json")
               }
             >
               {t("grading>json")}
-            </Act>
+            </StepButton>
           </>
         )}
-        <Act className="ml-auto" onClick={clearSheet}>
+        <StepButton className="ml-auto" onClick={clearSheet}>
           {t("grading>clear")}
-        </Act>
-        <Act onClick={close}>{t("grading>close")}</Act>
-      </Acts>
+        </StepButton>
+        <StepButton onClick={close}>{t("grading>close")}</StepButton>
+      </StepButtons>
     </Window>
   )
 }
@@ -103,10 +103,10 @@ function Sources(): ReactNode {
   return (
     <div className="grid justify-items-center gap-2 rounded-lg border border-dashed border-line-strong p-4">
       <p>{t("grading>drop")}</p>
-      <Acts>
-        <Act className="border border-line" onClick={() => field.current?.click()}>
+      <StepButtons>
+        <StepButton className="border border-line" onClick={() => field.current?.click()}>
           {t("grading>choose")}
-        </Act>
+        </StepButton>
         <select
           aria-label={t("grading>builtIn")}
           className="h-7 w-44 rounded-card border border-line bg-surface px-1 text-small text-muted"
@@ -122,7 +122,7 @@ function Sources(): ReactNode {
             </option>
           ))}
         </select>
-      </Acts>
+      </StepButtons>
       <input
         ref={field}
         type="file"

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react"
 import { useStore } from "zustand"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { grading } from "./store.ts"
 
-const GradingWindow = late(async () => (await import("./grading-window.tsx")).GradingWindow, { heavy: true })
+const GradingWindow = lazyComponent(async () => (await import("./grading-window.tsx")).GradingWindow, { heavy: true })
 
 /** Loads the grade sheet when it is first opened. */
 export function Grading(): ReactNode {

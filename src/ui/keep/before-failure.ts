@@ -16,7 +16,10 @@ export function beforeFailure({
   if (!("version" in recording)) return undefined
   const inputs = listAt(recording, "inputs")
   const last = inputs.findLast((input) => numberAt(input, "at") <= now)
-  const deed = last ? numberAt(last, "at") : -Infinity
-  const good = Math.max(0, now - deed < nearMicros ? deed - 1 : now - nearMicros)
-  return { recording: { ...recording, inputs: inputs.filter((input) => numberAt(input, "at") <= good) }, now: good }
+  const lastInputAt = last ? numberAt(last, "at") : -Infinity
+  const safeTime = Math.max(0, now - lastInputAt < nearMicros ? lastInputAt - 1 : now - nearMicros)
+  return {
+    recording: { ...recording, inputs: inputs.filter((input) => numberAt(input, "at") <= safeTime) },
+    now: safeTime,
+  }
 }

@@ -6,12 +6,12 @@ import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { Menu, MenuHeading } from "../widgets/menu.tsx"
 import type { MenuProps } from "../widgets/menu-button.tsx"
-import { shelf } from "./claim.ts"
+import { clusterStore } from "./claim.ts"
 import { download } from "./download.ts"
 import { examTitle } from "./exam-title.ts"
-import { forget, goTo } from "./keeper.ts"
-import { useKeeping } from "./keeping.ts"
-import type { Backup, Kept } from "./shelf.ts"
+import { deleteCluster, switchToCluster } from "./keeper.ts"
+import { useSavedClusters } from "./keeping.ts"
+import type { Backup, SavedCluster } from "./shelf.ts"
 import { useWorld } from "../engine/world.ts"
 import { MenuItems } from "../palette/menu-items.tsx"
 import { menuAction, pageActions } from "../palette/of-page.ts"
@@ -21,9 +21,9 @@ const item =
 
 export function ClustersMenu(props: MenuProps) {
   const t = useText()
-  const kept = useKeeping((state) => state.kept)
+  const kept = useSavedClusters((state) => state.clusters)
   const seed = useWorld(({ booted }) => booted?.seed)
-  const here = useKeeping(({ id }) => id)
+  const here = useSavedClusters(({ id }) => id)
   return (
     <Menu {...props} className="w-[min(360px,calc(100vw-16px))]">
       <MenuItems
@@ -49,9 +49,9 @@ export function ClustersMenu(props: MenuProps) {
 
 function Backups() {
   const t = useText()
-  const kept = useKeeping((state) => state.kept)
+  const kept = useSavedClusters((state) => state.clusters)
   const [backups, setBackups] = useState<readonly Backup[]>([])
-  useEffect(() => void shelf.backups().then(setBackups), [kept])
+  useEffect(() => void clusterStore.backups().then(setBackups), [kept])
   if (backups.length === 0) return null
   return (
     <>
@@ -76,14 +76,14 @@ function Backups() {
 }
 
 /** The label of a saved cluster: its exam title or its seed and number of actions, and its simulated time. */
-export function clusterText(t: Text, { saved: { seed, branches, epochMicros, now } }: Kept): string {
+export function clusterText(t: Text, { saved: { seed, branches, epochMicros, now } }: SavedCluster): string {
   const inputs = branches.reduce((sum, branch) => sum + branch.inputs.length, 0)
   const time = clockText(epochMicros, now)
   const title = examTitle({ branches })
   return title === "" ? t("share>item", { seed, inputs, time }) : t("exam>saved", { title, time })
 }
 
-function Cluster({ kept, isHere }: { readonly kept: Kept; readonly isHere: boolean }) {
+function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHere: boolean }) {
   const t = useText()
   const { id } = kept
   const words = clusterText(t, kept)
@@ -92,7 +92,7 @@ function Cluster({ kept, isHere }: { readonly kept: Kept; readonly isHere: boole
       <Dropdown.Item
         disabled={isHere}
         className={`${item} min-w-0 flex-1`}
-        onSelect={() => void goTo(id)}
+        onSelect={() => void switchToCluster(id)}
         data-testid="kept"
       >
         <span className="truncate">{words}</span>
@@ -105,7 +105,7 @@ function Cluster({ kept, isHere }: { readonly kept: Kept; readonly isHere: boole
           title={t("share>forget")}
           onSelect={(event) => {
             event.preventDefault()
-            void forget(id)
+            void deleteCluster(id)
           }}
         >
           <Trash2 size={14} aria-hidden="true" className="text-muted" />

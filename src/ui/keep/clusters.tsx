@@ -1,12 +1,12 @@
 import { readText } from "../../base/decode-text.ts"
 import { useWorld } from "../engine/world.ts"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { useText } from "../text.ts"
 import { barButton, BarMenu } from "../widgets/bar-button.tsx"
 import { fileField } from "./choose-file.ts"
 import { openText, share } from "./keeper.ts"
 
-const ClustersMenu = late(async () => (await import("./clusters-menu.tsx")).ClustersMenu)
+const ClustersMenu = lazyComponent(async () => (await import("./clusters-menu.tsx")).ClustersMenu)
 
 /** The button that shares the current state. */
 export function ShareButton() {

@@ -1,7 +1,7 @@
 import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
 import type { Micros } from "../../base/time.ts"
-import type { Kept } from "./shelf.ts"
+import type { SavedCluster } from "./shelf.ts"
 
 /** A one-time notice about saving, opening or sharing. */
 export interface Notice {
@@ -22,10 +22,10 @@ export interface Notice {
   readonly back?: string
 }
 
-interface Keeping {
+interface SavedClustersState {
   /** The ID of the open cluster. */
   readonly id: string
-  readonly kept: readonly Kept[]
+  readonly clusters: readonly SavedCluster[]
   readonly notice: Notice | undefined
   /** The target time, while a saved world is being replayed. */
   readonly until: Micros | undefined
@@ -34,13 +34,13 @@ interface Keeping {
   readonly shareOpen: boolean
 }
 
-export const keeping = createStore<Keeping>()(() => ({
+export const savedClusters = createStore<SavedClustersState>()(() => ({
   id: "",
-  kept: [],
+  clusters: [],
   notice: undefined,
   until: undefined,
   shared: undefined,
   shareOpen: false,
 }))
 
-export const useKeeping = <T>(select: (state: Keeping) => T): T => useStore(keeping, select)
+export const useSavedClusters = <T>(select: (state: SavedClustersState) => T): T => useStore(savedClusters, select)

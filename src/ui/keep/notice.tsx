@@ -1,15 +1,15 @@
 import { X } from "lucide-react"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
-import { useLate } from "../use-late.ts"
+import { useDelayedFlag } from "../use-late.ts"
 import { clockText } from "../time.ts"
-import { goTo } from "./keeper.ts"
-import { keeping, useKeeping } from "./keeping.ts"
+import { switchToCluster } from "./keeper.ts"
+import { savedClusters, useSavedClusters } from "./keeping.ts"
 
 /** The notice about opening or saving a cluster. It stays until dismissed, so it has its own row above the diagram. */
-export function KeepNotice() {
+export function SavedClusterNotice() {
   const t = useText()
-  const notice = useKeeping((state) => state.notice)
+  const notice = useSavedClusters((state) => state.notice)
   if (!notice) return null
   const { say, values, back } = notice
   const words = t(`share>notice>${say}`, { ...values })
@@ -24,7 +24,7 @@ export function KeepNotice() {
         <button
           type="button"
           className="shrink-0 rounded px-2 py-1 font-medium text-accent hover:bg-hover"
-          onClick={() => void goTo(back)}
+          onClick={() => void switchToCluster(back)}
           data-testid="keep-back"
         >
           {t("share>notice>back")}
@@ -34,7 +34,7 @@ export function KeepNotice() {
         type="button"
         aria-label={t("share>notice>dismiss")}
         className="inline-flex size-6 shrink-0 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-        onClick={() => keeping.setState({ notice: undefined })}
+        onClick={() => savedClusters.setState({ notice: undefined })}
       >
         <X size={14} aria-hidden="true" />
       </button>
@@ -43,14 +43,14 @@ export function KeepNotice() {
 }
 
 /** Progress is shown only if a replay takes longer than this. */
-const patienceMillis = 500
+const delayMillis = 500
 
 export function OpeningProgress() {
   const t = useText()
-  const until = useKeeping((state) => state.until)
+  const until = useSavedClusters((state) => state.until)
   const now = useWorld((state) => state.now)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  const late = useLate(until !== undefined, patienceMillis)
+  const late = useDelayedFlag(until !== undefined, delayMillis)
   if (until === undefined || !late) return null
   return (
     <div className="floating appear mt-1.5 px-3 py-1.5" data-testid="opening">

@@ -5,7 +5,7 @@ const soonMillis = 400
 const oftenMillis = 15_000
 
 /** Calls `save` after actions and as time passes. Returns a function that schedules a save soon. */
-export function saveInTime(save: () => void): () => void {
+export function scheduleSaves(save: () => void): () => void {
   let timer: { readonly id: ReturnType<typeof setTimeout>; readonly at: number } | undefined
   /** Schedules a save within `millis`. Later calls never postpone it. */
   const within = (millis: number): void => {
@@ -19,7 +19,10 @@ export function saveInTime(save: () => void): () => void {
     timer = { id, at }
   }
   world.subscribe((state, before) => {
-    if (state.branch !== before.branch || (state.timeline !== before.timeline && deedsIn(state) !== deedsIn(before)))
+    if (
+      state.branch !== before.branch ||
+      (state.timeline !== before.timeline && inputFingerprint(state) !== inputFingerprint(before))
+    )
       within(soonMillis)
     else if (state.now !== before.now) within(oftenMillis)
   })
@@ -27,5 +30,5 @@ export function saveInTime(save: () => void): () => void {
 }
 
 /** A fingerprint of the branches and their input counts, to detect new actions. */
-const deedsIn = ({ timeline }: Pick<World, "timeline">): string =>
+const inputFingerprint = ({ timeline }: Pick<World, "timeline">): string =>
   (timeline?.branches ?? []).map(({ id, name, inputs }) => `${id} ${name} ${inputs}`).join()

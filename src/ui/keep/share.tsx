@@ -5,13 +5,13 @@ import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
 import { download } from "./download.ts"
 import { saved } from "./keeper.ts"
-import { keeping, useKeeping } from "./keeping.ts"
+import { savedClusters, useSavedClusters } from "./keeping.ts"
 import { copyText } from "../platform/clipboard.ts"
 
 /** The Share dialog: a link to the current time, or a file. */
 export function Share() {
   const t = useText()
-  const close = (): void => keeping.setState({ shareOpen: false })
+  const close = (): void => savedClusters.setState({ shareOpen: false })
   return (
     <Window
       title={t("share>title")}
@@ -41,7 +41,7 @@ export function Share() {
 
 function SharedLink() {
   const t = useText()
-  const shared = useKeeping((state) => state.shared)
+  const shared = useSavedClusters((state) => state.shared)
   const [copied, setCopied] = useState("")
   if (!shared) return <p className="mt-4 text-muted">{t("share>making")}</p>
   if (shared.link === undefined)
@@ -89,6 +89,6 @@ function SharedLink() {
 }
 
 async function saveFile(): Promise<void> {
-  const what = await saved()
-  if (what) download(`orrery-${what.seed}-${Math.floor(what.now / 1e6)}s.json`, what as unknown as Json)
+  const session = await saved()
+  if (session) download(`orrery-${session.seed}-${Math.floor(session.now / 1e6)}s.json`, session as unknown as Json)
 }

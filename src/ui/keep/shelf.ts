@@ -3,7 +3,7 @@ import { isObject, type Json } from "../../base/json.ts"
 import type { Saved } from "../../protocol/time.ts"
 
 /** A cluster saved in the browser. */
-export interface Kept {
+export interface SavedCluster {
   readonly id: string
   readonly saved: Saved
   /** When it was last saved, in milliseconds since 1970. */
@@ -21,44 +21,44 @@ export interface Backup {
  * The clusters saved in IndexedDB, or in memory where that fails. Only `remove` deletes anything. Entries may be
  * damaged or from another release: the engine validates them when they are opened.
  */
-export class Shelf {
-  readonly #memory = new Map<string, Kept>()
+export class ClusterStore {
+  readonly #memory = new Map<string, SavedCluster>()
   /** Clusters whose stored entry needs no further backup. */
   readonly #backedUp = new Set<string>()
   #store: UseStore | undefined
   /** Whether IndexedDB has worked so far. */
-  lasting = true
+  isPersistent = true
   /** Whether the last write exceeded the storage quota. */
   isFull = false
 
-  async put(kept: Kept): Promise<void> {
-    this.#memory.set(kept.id, kept)
+  async put(cluster: SavedCluster): Promise<void> {
+    this.#memory.set(cluster.id, cluster)
     await this.#try(async (store) => {
-      if (!this.#backedUp.has(kept.id)) await backUpOriginal(kept, store)
-      this.#backedUp.add(kept.id)
-      await set(kept.id, this.#memory.get(kept.id) ?? kept, store)
+      if (!this.#backedUp.has(cluster.id)) await backUpOriginal(cluster, store)
+      this.#backedUp.add(cluster.id)
+      await set(cluster.id, this.#memory.get(cluster.id) ?? cluster, store)
       this.isFull = false
     })
   }
 
-  async find(id: string): Promise<Kept | undefined> {
+  async find(id: string): Promise<SavedCluster | undefined> {
     const found: unknown = await this.#try((store) => get(id, store))
-    return this.#memory.get(id) ?? keptOf(found)
+    return this.#memory.get(id) ?? asSavedCluster(found)
   }
 
   /** All clusters, the most recently saved first. */
-  async all(): Promise<readonly Kept[]> {
-    const stored = (await this.#entries()).flatMap(([, value]) => keptOf(value) ?? [])
-    const all = new Map([...stored, ...this.#memory.values()].map((kept) => [kept.id, kept]))
+  async all(): Promise<readonly SavedCluster[]> {
+    const stored = (await this.#entries()).flatMap(([, value]) => asSavedCluster(value) ?? [])
+    const all = new Map([...stored, ...this.#memory.values()].map((cluster) => [cluster.id, cluster]))
     return [...all.values()].filter(({ saved }) => isListable(saved)).toSorted((a, b) => b.keptAt - a.keptAt)
   }
 
   /** Everything in the database that `all` leaves out. */
   async backups(): Promise<readonly Backup[]> {
     return (await this.#entries()).flatMap(([key, value]): Backup[] => {
-      if (isListable(keptOf(value)?.saved)) return []
+      if (isListable(asSavedCluster(value)?.saved)) return []
       const { original, damaged } = isObject(value) ? value : {}
-      const content = (keptOf(original ?? damaged ?? value)?.saved ?? value) as Json
+      const content = (asSavedCluster(original ?? damaged ?? value)?.saved ?? value) as Json
       return [{ key, kind: original ? "original" : "unreadable", content }]
     })
   }
@@ -73,11 +73,11 @@ export class Shelf {
   }
 
   /** Turns a cluster that cannot be opened into a backup. It stays in place if the backup cannot be written. */
-  async putAside(kept: Kept): Promise<void> {
-    this.#memory.delete(kept.id)
+  async moveToBackup(cluster: SavedCluster): Promise<void> {
+    this.#memory.delete(cluster.id)
     await this.#try(async (store) => {
-      await set(`damaged/${kept.id}`, { damaged: kept }, store)
-      await del(kept.id, store)
+      await set(`damaged/${cluster.id}`, { damaged: cluster }, store)
+      await del(cluster.id, store)
     })
   }
 
@@ -91,16 +91,16 @@ export class Shelf {
       return await action(this.#store)
     } catch (error) {
       if (error instanceof DOMException && error.name === "QuotaExceededError") this.isFull = true
-      else this.lasting = false
+      else this.isPersistent = false
       return undefined
     }
   }
 }
 
 /** Copies an entry before another engine overwrites it for the first time. */
-async function backUpOriginal({ id, saved }: Kept, store: UseStore): Promise<void> {
+async function backUpOriginal({ id, saved }: SavedCluster, store: UseStore): Promise<void> {
   const original: unknown = await get(id, store)
-  const before = keptOf(original)?.saved
+  const before = asSavedCluster(original)?.saved
   if (original === undefined || (before?.engine === saved.engine && before.version === saved.version)) return
   const key = `original/${id}/${before?.engine}`
   if ((await get(key, store)) === undefined) await set(key, { original }, store)
@@ -119,9 +119,9 @@ export function isListable(saved: unknown): boolean {
 }
 
 /** A stored or imported value as a cluster entry, if it is one. */
-export function keptOf(value: unknown): Kept | undefined {
-  const { id, saved, keptAt } = (value ?? {}) as Partial<Record<keyof Kept, unknown>>
+export function asSavedCluster(value: unknown): SavedCluster | undefined {
+  const { id, saved, keptAt } = (value ?? {}) as Partial<Record<keyof SavedCluster, unknown>>
   return typeof id === "string" && typeof keptAt === "number" && typeof saved === "object" && saved !== null
-    ? (value as Kept)
+    ? (value as SavedCluster)
     : undefined
 }

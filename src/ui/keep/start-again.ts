@@ -5,10 +5,10 @@ import { openSource, pace, save } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { clockText } from "../time.ts"
 import { beforeFailure } from "./before-failure.ts"
-import { keeping } from "./keeping.ts"
+import { savedClusters } from "./keeping.ts"
 
 /** Restarts the cluster from before its failure, and shows a notice. */
-export function goOnBefore(failed: Failed): void {
+export function restartBeforeFailure(failed: Failed): void {
   const before = beforeFailure(failed)
   if (!before) return
   const { epochMicros = 0 } = world.getState().booted ?? {}
@@ -22,12 +22,12 @@ export async function tryAgain(): Promise<void> {
   // These describe the cluster in the middle of the event that failed.
   const { hash: _hash, outcomes: _outcomes, ...replayable } = saved
   // A cluster that failed while it was loading ends up as it would have without the failure.
-  if (keeping.getState().until === undefined) playWhenLoaded(world.getState().speed)
+  if (savedClusters.getState().until === undefined) playWhenLoaded(world.getState().speed)
   openSource({ type: "saved", saved: replayable })
 }
 
 function playWhenLoaded(speed: number): void {
-  const unsubscribe = keeping.subscribe(({ until }, before) => {
+  const unsubscribe = savedClusters.subscribe(({ until }, before) => {
     if (until !== undefined || before.until === undefined) return
     unsubscribe()
     pace(true, speed)
@@ -35,10 +35,10 @@ function playWhenLoaded(speed: number): void {
 }
 
 /** Restarts the cluster from its last save after a hung engine was replaced, and shows a notice. */
-export const goOnFrom = (saved: Saved): void =>
+export const restartFromSave = (saved: Saved): void =>
   startAgain({ type: "saved", saved }, "stoodStill", clockText(saved.epochMicros, saved.now))
 
 function startAgain(source: Source, say: "restarted" | "stoodStill", time: string): void {
   openSource(source)
-  keeping.setState({ notice: { say, values: { time } } })
+  savedClusters.setState({ notice: { say, values: { time } } })
 }

@@ -3,19 +3,19 @@ import { randomId } from "../platform/random-id.ts"
 import { broadcastLock } from "../platform/broadcast-lock.ts"
 
 /** After a reload, the previous page may still hold this tab's lock briefly. */
-const patienceMillis = 1_500
-const remembered = "orrery.cluster"
+const lockTimeoutMillis = 1_500
+const sessionKey = "orrery.cluster"
 
 /** Releases this tab's lock. */
-let letGo: (() => void) | undefined
+let releaseLock: (() => void) | undefined
 
 /** A unique cluster ID. */
 export const newId = (): string => randomId()
 
 /** The ID of the cluster that this tab had before a reload; undefined in a new tab. */
-export function remembersId(): string | undefined {
+export function previousClusterId(): string | undefined {
   try {
-    return sessionStorage.getItem(remembered) ?? undefined
+    return sessionStorage.getItem(sessionKey) ?? undefined
   } catch {
     return undefined
   }
@@ -25,14 +25,14 @@ export function remembersId(): string | undefined {
  * Locks a cluster for this tab, so that no two tabs continue the same one. Returns false if another tab holds it.
  * `waits` waits briefly, since the holder may be this tab's previous page. An embed saves nothing and needs no lock.
  */
-export async function hold(id: string, waits = false): Promise<boolean> {
+export async function lockCluster(id: string, waits = false): Promise<boolean> {
   if (isEmbedded) return true
   const held = await lock(id, waits)
   if (!held) return false
-  letGo?.()
-  letGo = held
+  releaseLock?.()
+  releaseLock = held
   try {
-    sessionStorage.setItem(remembered, id)
+    sessionStorage.setItem(sessionKey, id)
   } catch {
     // Without session storage, a reload behaves like a new tab.
   }
@@ -43,7 +43,7 @@ export async function hold(id: string, waits = false): Promise<boolean> {
 function lock(id: string, waits: boolean): Promise<(() => void) | undefined> {
   return new Promise((resolve) => {
     if (!("locks" in navigator)) return resolve(broadcastLock(`orrery/${id}`))
-    const options: LockOptions = waits ? { signal: AbortSignal.timeout(patienceMillis) } : { ifAvailable: true }
+    const options: LockOptions = waits ? { signal: AbortSignal.timeout(lockTimeoutMillis) } : { ifAvailable: true }
     const granted = (given: Lock | null): Promise<void> | undefined => {
       if (given) return new Promise<void>((release) => resolve(release))
       resolve(undefined)

@@ -4,30 +4,30 @@ import { lineText } from "../../messages/say.ts"
 
 const gapMillis = 2_000
 /** The most lines announced at once. More would overlap, so only the newest are read. */
-const saidMax = 3
+const announcedMax = 3
 
 /** Announces interesting event lines to screen readers in a polite live region, at most every two seconds. */
 export function Announcer() {
-  const [said, setSaid] = useState("")
+  const [announcement, setAnnouncement] = useState("")
   useEffect(() => {
     let seen = world.getState().marks
     let timer: ReturnType<typeof setTimeout> | undefined
     let last = -Infinity
-    const say = (): void => {
+    const announce = (): void => {
       timer = undefined
       const { marks } = world.getState()
       const newest = seen.at(-1)
-      const told = newest ? marks.indexOf(newest) : 0
+      const lastIndex = newest ? marks.indexOf(newest) : 0
       // After a branch switch, the other branch's marks are not new.
-      const fresh = told < 0 ? [] : marks.slice(newest ? told + 1 : 0)
+      const fresh = lastIndex < 0 ? [] : marks.slice(newest ? lastIndex + 1 : 0)
       seen = marks
       last = performance.now()
-      if (fresh.length > 0) setSaid(fresh.slice(-saidMax).map(lineText).join(" "))
+      if (fresh.length > 0) setAnnouncement(fresh.slice(-announcedMax).map(lineText).join(" "))
     }
     const stop = world.subscribe(({ marks, booted }, before) => {
       // The last announcement was about the previous cluster.
-      if (booted !== before.booted) setSaid("")
-      if (marks !== seen) timer ??= setTimeout(say, Math.max(0, last + gapMillis - performance.now()))
+      if (booted !== before.booted) setAnnouncement("")
+      if (marks !== seen) timer ??= setTimeout(announce, Math.max(0, last + gapMillis - performance.now()))
     })
     return () => {
       clearTimeout(timer)
@@ -36,7 +36,7 @@ export function Announcer() {
   }, [])
   return (
     <output aria-live="polite" className="sr-only" data-testid="announcer">
-      {said}
+      {announcement}
     </output>
   )
 }

@@ -6,15 +6,15 @@ import { Header } from "./header.tsx"
 import { useText } from "../text.ts"
 import { useCompact } from "./use-compact.ts"
 import { DropZone } from "../keep/drop-zone.tsx"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { LessonTab } from "../lesson/index.tsx"
 import { LiveStatusBar } from "../live/status-bar.tsx"
 import { isLive } from "../state/is-live.ts"
 import { dockTabs, tabs, useSettings, type SizedPane } from "../state/settings.ts"
-import { Stage } from "./diagram-area.tsx"
+import { DiagramArea } from "./diagram-area.tsx"
 import { Timeline } from "../timeline/timeline.tsx"
 import { Tips } from "../widgets/tips.tsx"
-import { Windows } from "./dialogs.tsx"
+import { Dialogs } from "./dialogs.tsx"
 
 /** The page: panes side by side if there is room, and otherwise the diagram with one tab at a time. */
 export function App() {
@@ -22,9 +22,9 @@ export function App() {
   return (
     <div data-layout={compact ? "compact" : "roomy"} className="flex h-full flex-col">
       <Header compact={compact} />
-      {compact ? <CompactMain tabs={tabs} /> : <RoomyMain />}
+      {compact ? <CompactMain tabs={tabs} /> : <WideMain />}
       {isLive ? <LiveStatusBar /> : <Timeline />}
-      <Windows />
+      <Dialogs />
       <DropZone />
       <Announcer />
       <Tips />
@@ -32,9 +32,9 @@ export function App() {
   )
 }
 
-const Borders = late(async () => (await import("./borders.tsx")).Borders, { silent: true, patient: true })
+const Borders = lazyComponent(async () => (await import("./borders.tsx")).Borders, { silent: true, deferred: true })
 
-function RoomyMain() {
+function WideMain() {
   const t = useText()
   const panelOpen = useSettings((state) => state.panelOpen)
   const maximized = useSettings((state) => state.editorMaximized && state.panel === "editor") && panelOpen
@@ -51,7 +51,7 @@ function RoomyMain() {
       )}
       <div hidden={maximized} className="flex min-w-[min(420px,44%)] flex-1 flex-col">
         <div className="min-h-[220px] flex-1">
-          <Stage isAboveDock={dockOpen} />
+          <DiagramArea isAboveDock={dockOpen} />
         </div>
         {dockOpen && (
           <Pane of="dock" className="border-t">

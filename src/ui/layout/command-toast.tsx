@@ -17,17 +17,17 @@ export function CommandToast() {
   const t = useText()
   const compact = useCompact()
   const last = useCommands().findLast(({ line }) => !line.startsWith(applyCommand))
-  const [away, setAway] = useState(0)
+  const [dismissedId, setDismissedId] = useState(0)
   const id = last?.id ?? 0
   const failed = last?.finished !== undefined && last.finished.exit !== 0
   const ended = last?.finished !== undefined
   useEffect(() => {
     if (!ended || failed) return undefined
-    const timer = setTimeout(() => setAway(id), shownMillis)
+    const timer = setTimeout(() => setDismissedId(id), shownMillis)
     return () => clearTimeout(timer)
   }, [id, ended, failed])
   // In the compact layout, the toast would cover the diagram while it shows the command's effects.
-  if (!last || away === id || (compact && !ended)) return null
+  if (!last || dismissedId === id || (compact && !ended)) return null
   return (
     <output
       className="floating appear pointer-events-auto mt-1.5 flex max-w-full items-start gap-2 py-1.5 pr-1 pl-3"
@@ -36,7 +36,7 @@ export function CommandToast() {
     >
       <button type="button" title={t("commands>show")} className="min-w-0 text-left" onClick={() => openCommands()}>
         <code className="block truncate text-tiny text-muted">$ {last.line}</code>
-        <Said command={last} />
+        <CommandOutput command={last} />
       </button>
       <UndoCommand command={last.line} />
       <button
@@ -44,7 +44,7 @@ export function CommandToast() {
         aria-label={t("commands>away")}
         title={t("commands>away")}
         className="inline-flex size-6 shrink-0 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-        onClick={() => setAway(id)}
+        onClick={() => setDismissedId(id)}
       >
         <X size={14} aria-hidden="true" />
       </button>
@@ -52,7 +52,7 @@ export function CommandToast() {
   )
 }
 
-function Said({ command: { finished } }: { readonly command: LoggedCommand }) {
+function CommandOutput({ command: { finished } }: { readonly command: LoggedCommand }) {
   const t = useText()
   if (!finished) return <span className="block text-muted">{t("commands>running")}</span>
   const text = `${finished.stderr}${finished.stdout}`.trim()

@@ -1,7 +1,7 @@
 import { CaptionStrip } from "../diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
 import { useSettings, type Tab } from "../state/settings.ts"
-import { Stage } from "./diagram-area.tsx"
+import { DiagramArea } from "./diagram-area.tsx"
 
 /** Editing, charts and explanations need more height than lists. */
 const sheetHeights = {
@@ -20,7 +20,7 @@ const beside = {
 /** The compact layout: the diagram, and one tab at a time. */
 export function CompactMain({ tabs }: { readonly tabs: readonly Tab[] }) {
   const sheet = useSettings((state) => state.sheet)
-  const isAsked = useSettings(({ asked }) => asked !== undefined)
+  const isAsked = useSettings(({ whyQuestion }) => whyQuestion !== undefined)
   const writing =
     (sheet === "details" && isAsked) ||
     sheet === "lesson" ||
@@ -35,7 +35,7 @@ export function CompactMain({ tabs }: { readonly tabs: readonly Tab[] }) {
     <main className={`flex min-h-0 flex-1 flex-col ${isBeside ? beside.main : ""}`}>
       <div hidden={maximized} className="flex min-h-0 min-w-0 flex-1 flex-col">
         <div className="min-h-0 flex-1">
-          <Stage />
+          <DiagramArea />
         </div>
         <CaptionStrip />
       </div>

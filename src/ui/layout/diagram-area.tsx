@@ -3,7 +3,7 @@ import { Diagram } from "../diagram/diagram.tsx"
 import { useDiagramView } from "../diagram/view.ts"
 import { useWorld } from "../engine/world.ts"
 import { Failure, Refusal } from "./failure.tsx"
-import { KeepNotice, OpeningProgress } from "../keep/notice.tsx"
+import { SavedClusterNotice, OpeningProgress } from "../keep/notice.tsx"
 import { useText } from "../text.ts"
 import { ForkToast } from "../timeline/fork-toast.tsx"
 import { HistoryBanner, HistoryFrame } from "../timeline/history.tsx"
@@ -14,12 +14,12 @@ import { Waiting } from "../widgets/waiting.tsx"
 const onDockTabs = "@min-[620px]:right-11 @min-[620px]:-bottom-9 @min-[620px]:left-[336px]"
 
 /** The diagram, with its banners and notices. */
-export function Stage({ isAboveDock = false }: { readonly isAboveDock?: boolean }) {
+export function DiagramArea({ isAboveDock = false }: { readonly isAboveDock?: boolean }) {
   const isPresenting = useDiagramView(({ presenting }) => presenting)
   return (
     <div className="flex size-full flex-col" data-diagram-area>
       <HistoryBanner />
-      <KeepNotice />
+      <SavedClusterNotice />
       <div className="relative min-h-0 flex-1">
         <Diagram />
         <Starting />

@@ -4,7 +4,7 @@ import type { Failed } from "../../protocol/protocol.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { download } from "../keep/download.ts"
-import { goOnBefore, tryAgain } from "../keep/start-again.ts"
+import { restartBeforeFailure, tryAgain } from "../keep/start-again.ts"
 import { useText } from "../text.ts"
 import { Facts } from "../panel/section.tsx"
 
@@ -46,7 +46,7 @@ function FailedDownload({ failed }: { readonly failed: Failed }) {
         <button type="button" className={primaryButton} onClick={() => void tryAgain()}>
           {t("failure>retry")}
         </button>
-        <button type="button" className={button} onClick={() => goOnBefore(failed)}>
+        <button type="button" className={button} onClick={() => restartBeforeFailure(failed)}>
           {t("failure>withoutOperator")}
         </button>
       </div>
@@ -80,7 +80,7 @@ function InternalError({ failed }: { readonly failed: Failed }) {
             <button
               type="button"
               className={primaryButton}
-              onClick={() => goOnBefore(failed)}
+              onClick={() => restartBeforeFailure(failed)}
               data-testid="go-on-before"
             >
               {t("failure>before")}

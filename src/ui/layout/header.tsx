@@ -3,7 +3,7 @@ import { useWorld } from "../engine/world.ts"
 import { NamespaceFilter } from "../explorer/namespace-filter.tsx"
 import { Clusters, ShareButton } from "../keep/clusters.tsx"
 import { pageActions } from "../palette/of-page.ts"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { barButton, BarMenu } from "../widgets/bar-button.tsx"
 import { useText } from "../text.ts"
 import { SearchField } from "./search-field.tsx"
@@ -11,7 +11,7 @@ import { isLive } from "../state/is-live.ts"
 import { settings, useSettings } from "../state/settings.ts"
 import { clockText, elapsedText } from "../time.ts"
 
-const ViewMenu = late(async () => (await import("./view-menu.tsx")).ViewMenu)
+const ViewMenu = lazyComponent(async () => (await import("./view-menu.tsx")).ViewMenu)
 
 export function Header({ compact }: { readonly compact: boolean }) {
   const t = useText()
@@ -40,7 +40,7 @@ export function Title() {
   const t = useText()
   return (
     <h1 className="flex items-center gap-2 text-[15px] font-semibold tracking-tight compact:text-body">
-      <Sign />
+      <Logo />
       {t("app>name")}
     </h1>
   )
@@ -100,7 +100,7 @@ function LessonsButton() {
 }
 
 /** The logo: orbits around a hub, like an orrery. */
-function Sign() {
+function Logo() {
   return (
     <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true" fill="none" stroke="currentColor">
       <circle cx="10" cy="10" r="8.25" strokeOpacity=".45" />

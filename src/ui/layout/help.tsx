@@ -7,8 +7,8 @@ import { useText } from "../text.ts"
 import { isLive } from "../state/is-live.ts"
 import { settings, useSettings } from "../state/settings.ts"
 import { siteUrl } from "../state/site-url.ts"
-import { MarkSign } from "../timeline/mark-sign.tsx"
-import type { Sort } from "../timeline/marks.ts"
+import { MarkIcon } from "../timeline/mark-sign.tsx"
+import type { MarkCategory } from "../timeline/marks.ts"
 import { Key } from "../widgets/icon-button.tsx"
 import { Window } from "../widgets/window.tsx"
 import { StatusShape, statuses, statusMessage } from "../widgets/shape.tsx"
@@ -67,7 +67,7 @@ export function Help() {
           </ul>
         </section>
         <div className="grid content-start gap-5">
-          <Signs />
+          <Legend />
           <label className="flex gap-2.5">
             <input
               type="checkbox"
@@ -93,7 +93,7 @@ const packets = [
   ["lost", <path key="sign" d="M2.5 2.5l9 9M11.5 2.5l-9 9" stroke="var(--failed)" strokeWidth="2.5" />],
 ] as const
 
-const podSigns = [
+const podIcons = [
   [
     "tray",
     <rect
@@ -115,10 +115,10 @@ const podSigns = [
   ["broken", <MoveRight key="sign" size={14} color="var(--problem)" strokeDasharray="2 4" />],
 ] as const
 
-const sorts: readonly Sort[] = ["write", "fault", "mend", "failure", "change"]
+const sorts: readonly MarkCategory[] = ["write", "fault", "mend", "failure", "change"]
 
 /** A section of the legend. Each icon is drawn in a 14×14 box. */
-function SignList({
+function LegendSection({
   title,
   signs,
   hint,
@@ -145,7 +145,7 @@ function SignList({
   )
 }
 
-function Signs() {
+function Legend() {
   const t = useText()
   return (
     <>
@@ -176,19 +176,19 @@ function Signs() {
           </li>
         </ul>
       </section>
-      <SignList
+      <LegendSection
         title={t("help>pods")}
-        signs={podSigns.map(([kind, drawn]) => [t(`help>podSign>${kind}`), drawn])}
+        signs={podIcons.map(([kind, drawn]) => [t(`help>podSign>${kind}`), drawn])}
         hint={t("help>podsHint")}
       />
       {!isLive && (
-        <SignList
+        <LegendSection
           title={t("time>signs")}
-          signs={sorts.map((sort) => [t(`time>sign>${sort}`), <MarkSign key="sign" sort={sort} />])}
+          signs={sorts.map((sort) => [t(`time>sign>${sort}`), <MarkIcon key="sign" sort={sort} />])}
           hint={t("time>signsHint")}
         />
       )}
-      <SignList
+      <LegendSection
         title={t("help>messages")}
         signs={packets.map(([kind, drawn]) => [t(`help>message>${kind}`), drawn])}
         hint={isLive ? t("help>messagesHint") : `${t("help>messagesHint")} ${t("help>slowDownHint")}`}

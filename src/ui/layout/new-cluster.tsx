@@ -2,7 +2,7 @@ import { useState, type FormEvent } from "react"
 import { world } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { settings } from "../state/settings.ts"
-import { begin } from "../keep/keeper.ts"
+import { createCluster } from "../keep/keeper.ts"
 import { EtcdFields, etcdOf } from "./etcd-fields.tsx"
 import { RuntimeField, runtimesOf } from "./runtime-field.tsx"
 import { SetupFields, setupOf } from "./setup-fields.tsx"
@@ -10,22 +10,22 @@ import { ProviderField, providerOf } from "./provider-field.tsx"
 import { Window } from "../widgets/window.tsx"
 
 /** The New cluster dialog, which asks for the topology. The open cluster stays saved. */
-export function FreshCluster() {
+export function NewClusterDialog() {
   const t = useText()
   const [isManual, setManual] = useState(false)
   const close = (): void => settings.setState({ open: undefined })
   const start = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    const wanted = new FormData(event.currentTarget)
-    const number = (name: string): number => Number(wanted.get(name))
-    void begin(number("seed"), {
-      ...providerOf(wanted),
+    const form = new FormData(event.currentTarget)
+    const number = (name: string): number => Number(form.get(name))
+    void createCluster(number("seed"), {
+      ...providerOf(form),
       zones: number("zones"),
       nodes: number("nodes"),
       controlPlanes: number("controlPlanes"),
-      ...etcdOf(wanted),
-      ...runtimesOf(wanted),
-      ...setupOf(wanted),
+      ...etcdOf(form),
+      ...runtimesOf(form),
+      ...setupOf(form),
     })
     close()
   }

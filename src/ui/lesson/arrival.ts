@@ -2,7 +2,7 @@ import { focusDiagram } from "../diagram/focus.ts"
 import { openGrading } from "../grading/store.ts"
 import { settings, showTab } from "../state/settings.ts"
 import { storage } from "../state/storage.ts"
-import { classroom, takeTurn } from "./classroom.ts"
+import { lessonStore, beginLoad } from "./classroom.ts"
 
 /** The lesson that first-time visitors start with. */
 const firstLesson = "first-minutes"
@@ -22,40 +22,40 @@ export function isNewcomer(): boolean {
  * newcomer, or the lesson in progress in the open cluster. The pane opens at once to avoid a layout shift, and the
  * lesson starts when the cluster is ready.
  */
-export async function arrive(newcomer: boolean, begun: Promise<void>): Promise<void> {
-  const said = new URLSearchParams(location.search)
-  if (said.has("grade")) return begun.then(openGrading)
-  const scenario = said.get("scenario")
-  const address = scenario ?? said.get("lesson") ?? ""
+export async function openInitialContent(newcomer: boolean, clusterReady: Promise<void>): Promise<void> {
+  const params = new URLSearchParams(location.search)
+  if (params.has("grade")) return clusterReady.then(openGrading)
+  const scenario = params.get("scenario")
+  const address = scenario ?? params.get("lesson") ?? ""
   if (/\/|\.\w/.test(address)) {
     showTab("lesson")
-    await begun
+    await clusterReady
     await (await import("../course/import.ts")).openUrl(address)
-    return forget(scenario === null ? "lesson" : "scenario")
+    return removeUrlParameter(scenario === null ? "lesson" : "scenario")
   }
   if (scenario !== null) {
     showTab("lesson")
-    await begun
+    await clusterReady
     await (await import("../scenario/stage-manager.ts")).chooseNamed(scenario)
-    return forget("scenario")
+    return removeUrlParameter("scenario")
   }
-  const id = said.get("lesson") ?? (newcomer ? firstLesson : undefined)
+  const id = params.get("lesson") ?? (newcomer ? firstLesson : undefined)
   if (id !== undefined) {
     // Show newcomers only the cluster. The other panes open when they are needed.
     if (newcomer) settings.setState({ panelOpen: false, dockOpen: false })
-    classroom.setState({ welcomes: newcomer })
-    await openLesson(id, begun)
+    lessonStore.setState({ isWelcome: newcomer })
+    await openLesson(id, clusterReady)
     if (address !== "") (await import("../course/library.ts")).reportIfUnknown(address)
-    return forget("lesson")
+    return removeUrlParameter("lesson")
   }
-  await begun
+  await clusterReady
   if (!settings.getState().lessonOpen) return
   const { resumeLesson } = await import("./teacher.ts")
   if (await resumeLesson()) showTab("lesson")
 }
 
 /** Removes a handled parameter from the URL, so that a later reload does not go back to it. */
-function forget(parameter: string): void {
+function removeUrlParameter(parameter: string): void {
   const address = new URL(location.href)
   // An exam link must still work after a reload. Starting the exam removes it.
   if (parameter === "scenario" && address.searchParams.has("exam")) return
@@ -65,20 +65,20 @@ function forget(parameter: string): void {
 
 /** Closes the lesson, keeping its progress, and opens all panes for free exploration. */
 export function exploreAlone(): void {
-  takeTurn()
-  classroom.setState({ lesson: undefined, preparing: false, welcomes: false })
+  beginLoad()
+  lessonStore.setState({ lesson: undefined, preparing: false, isWelcome: false })
   settings.setState({ lessonOpen: false, panelOpen: true, dockOpen: true, sheet: "events" })
   focusDiagram()
 }
 
 /** Starts or resumes the first lesson. */
-export const beGuided = (): Promise<void> => openLesson(firstLesson)
+export const openFirstLesson = (): Promise<void> => openLesson(firstLesson)
 
-async function openLesson(id: string, begun?: Promise<void>): Promise<void> {
-  const isWanted = takeTurn()
-  classroom.setState({ preparing: true })
+async function openLesson(id: string, clusterReady?: Promise<void>): Promise<void> {
+  const isCurrent = beginLoad()
+  lessonStore.setState({ preparing: true })
   showTab("lesson")
-  await begun
+  await clusterReady
   const { openLessonNamed } = await import("./teacher.ts")
-  if (isWanted()) await openLessonNamed(id)
+  if (isCurrent()) await openLessonNamed(id)
 }

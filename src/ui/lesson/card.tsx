@@ -43,31 +43,31 @@ function staysInView(card: HTMLElement | null): (() => void) | undefined {
   return () => watcher.disconnect()
 }
 
-interface Doing extends ComponentProps<"button"> {
+interface StepButtonProps extends ComponentProps<"button"> {
   readonly primary?: boolean
   /** Whether the button disappears when pressed. Focus then moves to the enclosing section, so that it is not lost. */
-  readonly goes?: boolean
+  readonly disappears?: boolean
 }
 
 /** A button for a step's primary or secondary action. */
-export function Act({ primary = false, goes = false, className = "", onClick, ...rest }: Doing) {
-  const look = primary
+export function StepButton({ primary = false, disappears = false, className = "", onClick, ...rest }: StepButtonProps) {
+  const variant = primary
     ? "bg-accent px-3 font-medium text-on-accent hover:brightness-110"
     : "px-2 text-muted forced-colors:border hover:bg-hover hover:text-text"
   const press = (event: MouseEvent<HTMLButtonElement>): void => {
-    if (goes) event.currentTarget.closest<HTMLElement>("section[tabindex]")?.focus({ preventScroll: true })
+    if (disappears) event.currentTarget.closest<HTMLElement>("section[tabindex]")?.focus({ preventScroll: true })
     onClick?.(event)
   }
   return (
     <button
       type="button"
-      className={`inline-flex min-h-7 items-center gap-1.5 rounded-card py-1 text-small disabled:opacity-50 ${look} ${className}`}
+      className={`inline-flex min-h-7 items-center gap-1.5 rounded-card py-1 text-small disabled:opacity-50 ${variant} ${className}`}
       onClick={press}
       {...rest}
     />
   )
 }
 
-export const Acts = ({ children }: { readonly children: ReactNode }) => (
+export const StepButtons = ({ children }: { readonly children: ReactNode }) => (
   <div className="flex flex-wrap items-center gap-x-1 gap-y-1.5">{children}</div>
 )

@@ -2,7 +2,7 @@ import { ArrowRight, RotateCcw, Telescope } from "lucide-react"
 import type { Lesson, Step } from "../../lessons/contract.ts"
 import { verdictIn } from "../../lessons/walk.ts"
 import { useText } from "../text.ts"
-import { Act, Acts, Card } from "./card.tsx"
+import { StepButton, StepButtons, Card } from "./card.tsx"
 import type { Journey } from "./progress.ts"
 import { openLesson } from "./teacher.ts"
 import { Blocks, type Values } from "./words.tsx"
@@ -47,31 +47,31 @@ export function Debrief({
           </ul>
         </div>
       )}
-      <Ways lesson={lesson} />
+      <NextSteps lesson={lesson} />
     </Card>
   )
 }
 
 /** The buttons for the next lesson and for restarting this one. */
-function Ways({ lesson }: { readonly lesson: Lesson }) {
+function NextSteps({ lesson }: { readonly lesson: Lesson }) {
   const t = useText()
   const all = lessonsIn(useLibrary())
   const at = all.findLastIndex(({ id }) => id === lesson.id)
   const next = at < 0 ? undefined : all[at + 1]
   return (
-    <Acts>
+    <StepButtons>
       {next && (
-        <Act primary onClick={() => void openLesson(next.folder)} data-testid="next-lesson">
+        <StepButton primary onClick={() => void openLesson(next.folder)} data-testid="next-lesson">
           {t("lesson>next", { title: next.title })}
           <ArrowRight size={13} aria-hidden="true" />
-        </Act>
+        </StepButton>
       )}
       {all[at] && (
-        <Act onClick={() => void openLesson(all[at]?.folder ?? "", true)}>
+        <StepButton onClick={() => void openLesson(all[at]?.folder ?? "", true)}>
           <RotateCcw size={13} aria-hidden="true" />
           {t("lesson>again")}
-        </Act>
+        </StepButton>
       )}
-    </Acts>
+    </StepButtons>
   )
 }

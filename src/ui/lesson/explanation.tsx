@@ -5,7 +5,7 @@ import { useText } from "../text.ts"
 import { Guess } from "./prediction.tsx"
 import { Blocks, type Values } from "./words.tsx"
 
-const signs = { right: Check, near: EqualApproximately, wrong: MessageCircleQuestionMark } as const satisfies Readonly<
+const icons = { right: Check, near: EqualApproximately, wrong: MessageCircleQuestionMark } as const satisfies Readonly<
   Record<Verdict, unknown>
 >
 
@@ -20,14 +20,14 @@ export function Explanation({
   readonly values: Values
 }) {
   const t = useText()
-  const Sign = outcome && signs[outcome.verdict]
+  const Icon = outcome && icons[outcome.verdict]
   const feedback = outcome?.prediction.choices.find(({ id }) => id === outcome.guess)?.feedback ?? []
   return (
     <div className="grid gap-2.5 border-l-2 border-accent pl-3">
-      {outcome && Sign && (
+      {outcome && Icon && (
         <div data-testid={`verdict-${explain.for}`} data-verdict={outcome.verdict}>
           <h3 className="flex items-center gap-1.5 text-small font-semibold text-accent">
-            <Sign size={14} strokeWidth={2.25} aria-hidden="true" />
+            <Icon size={14} strokeWidth={2.25} aria-hidden="true" />
             {t(`lesson>explain>${outcome.verdict}`)}
           </h3>
           {outcome.verdict !== "right" && (

@@ -1,17 +1,17 @@
 import { CircleCheck, FastForward, Flag, Lightbulb, Play, RotateCcw, SquareTerminal } from "lucide-react"
 import { useState } from "react"
-import type { PlayView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
 import type { Lesson, Step } from "../../lessons/contract.ts"
 import type { Text } from "../../messages/say.ts"
 import { pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
-import { tell } from "../state/announcements.ts"
+import { emitHostEvent } from "../state/announcements.ts"
 import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
-import { Act, Acts, Card } from "./card.tsx"
-import { useClassroom } from "./classroom.ts"
-import { decidingSpeed, leaveOut, rewind, takeHint } from "./teacher.ts"
+import { StepButton, StepButtons, Card } from "./card.tsx"
+import { useLessonStore } from "./classroom.ts"
+import { goalWaitSpeed, skipStep, rewind, takeHint } from "./teacher.ts"
 import { Blocks, showBeside, type Values } from "./words.tsx"
 
 interface Props {
@@ -24,17 +24,17 @@ interface Props {
   readonly hints: number
 }
 
-type Goal = PlayView["goals"][number]
+type Goal = ScenarioRunView["goals"][number]
 
 /** A goal for the learner, with its live status. The reason why it is not met yet is shown on request. */
 export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }: Props) {
   const t = useText()
-  const [asked, setAsked] = useState(false)
-  const goal = useWorld(({ play }) => play?.goals.find(({ name }) => name === check.goal))
+  const [showsReason, setShowsReason] = useState(false)
+  const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === check.goal))
   const running = useWorld(({ playing, skipping }) => playing || skipping)
-  const fast = useWorld(({ speed }) => speed >= decidingSpeed)
+  const fast = useWorld(({ speed }) => speed >= goalWaitSpeed)
   const showsTerminal = useSettings(({ dockOpen, dock }) => dockOpen && dock === "terminal")
-  const isFirstStep = useClassroom(({ welcomes }) => welcomes)
+  const isFirstStep = useLessonStore(({ isWelcome }) => isWelcome)
   const left = check.hints.length - hints
   const failed = goal?.state === "failed"
   const mark = lesson.steps.slice(0, step).findLast((each) => each.type === "mark")?.id
@@ -46,61 +46,66 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
           <Blocks blocks={hint} values={values} />
         </div>
       ))}
-      {goal && !skipped && <Standing goal={waits ? goal : asPassed(goal)} />}
-      {waits && (failed ? goal.why !== "" : asked) && (
+      {goal && !skipped && <GoalStatus goal={waits ? goal : asPassed(goal)} />}
+      {waits && (failed ? goal.why !== "" : showsReason) && (
         <output className="appear" data-testid="why-not">
           {whyNot(t, goal)}
         </output>
       )}
       {waits && !running && !failed && <p className="text-small text-muted">{t("lesson>check>still")}</p>}
       {waits && (
-        <Acts>
+        <StepButtons>
           {failed && mark !== undefined && (
-            <Act primary goes onClick={() => rewind(mark)} data-testid="try-again">
+            <StepButton primary disappears onClick={() => rewind(mark)} data-testid="try-again">
               <RotateCcw size={13} aria-hidden="true" />
               {t("lesson>check>back")}
-            </Act>
+            </StepButton>
           )}
           {!running && !failed && (
-            <Act primary={goal?.state !== "waiting"} goes onClick={() => pace(true, 1)} data-testid="go-on">
+            <StepButton
+              primary={goal?.state !== "waiting"}
+              disappears
+              onClick={() => pace(true, 1)}
+              data-testid="go-on"
+            >
               <Play size={13} aria-hidden="true" />
               {t("lesson>check>play")}
-            </Act>
+            </StepButton>
           )}
           {running && !failed && (
-            <Act
+            <StepButton
               className="border border-line-strong"
               data-testid="check"
               onClick={() => {
-                setAsked(true)
-                tell({ type: "check", lesson: lesson.id, goal: check.goal, passed: false })
+                setShowsReason(true)
+                emitHostEvent({ type: "check", lesson: lesson.id, goal: check.goal, passed: false })
               }}
             >
               {t("lesson>check>ask")}
-            </Act>
+            </StepButton>
           )}
           {running && !failed && (
-            <Act onClick={() => pace(true, fast ? 1 : decidingSpeed)} data-testid="decide">
+            <StepButton onClick={() => pace(true, fast ? 1 : goalWaitSpeed)} data-testid="decide">
               <FastForward size={13} aria-hidden="true" />
               {t(fast ? "lesson>check>slower" : "lesson>check>faster")}
-            </Act>
+            </StepButton>
           )}
           {!showsTerminal && !isFirstStep && (
-            <Act goes onClick={() => showBeside("terminal")} data-testid="open-terminal">
+            <StepButton disappears onClick={() => showBeside("terminal")} data-testid="open-terminal">
               <SquareTerminal size={13} aria-hidden="true" />
               {t("lesson>check>terminal")}
-            </Act>
+            </StepButton>
           )}
           {left > 0 && (
-            <Act goes={left === 1} onClick={() => takeHint(lesson, check.goal)} data-testid="take-hint">
+            <StepButton disappears={left === 1} onClick={() => takeHint(lesson, check.goal)} data-testid="take-hint">
               <Lightbulb size={13} aria-hidden="true" />
               {t("lesson>check>hint", { count: left })}
-            </Act>
+            </StepButton>
           )}
-          <Act onClick={() => leaveOut(lesson, step)} data-testid="leave-out">
+          <StepButton onClick={() => skipStep(lesson, step)} data-testid="leave-out">
             {t("lesson>skip")}
-          </Act>
-        </Acts>
+          </StepButton>
+        </StepButtons>
       )}
     </Card>
   )
@@ -117,7 +122,7 @@ const asPassed = (goal: Goal): Goal =>
   goal.state === "passed" ? goal : { ...goal, state: "passed", within: undefined }
 
 /** The goal's status, updated with the cluster's clock. */
-function Standing({ goal: { state, openedAt, holdsSince, decidedAt, within, stable } }: { readonly goal: Goal }) {
+function GoalStatus({ goal: { state, openedAt, holdsSince, decidedAt, within, stable } }: { readonly goal: Goal }) {
   const t = useText()
   const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)
   const text = (): string => {

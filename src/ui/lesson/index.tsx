@@ -1,7 +1,7 @@
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 
 /** Lessons and scenarios. */
-export const LessonTab = late(async () => (await import("./learning-pane.tsx")).LearningPane, {
-  waiting: "lesson>reading",
+export const LessonTab = lazyComponent(async () => (await import("./learning-pane.tsx")).LearningPane, {
+  placeholder: "lesson>reading",
   heavy: true,
 })

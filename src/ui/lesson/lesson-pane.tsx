@@ -1,14 +1,14 @@
 import type { Lesson, Problem } from "../../lessons/contract.ts"
 import { isAtEnd, waits } from "../../lessons/walk.ts"
-import { goTo } from "../keep/keeper.ts"
-import { useKeeping } from "../keep/keeping.ts"
+import { switchToCluster } from "../keep/keeper.ts"
+import { useSavedClusters } from "../keep/keeping.ts"
 import { useText } from "../text.ts"
 import { Waiting } from "../widgets/waiting.tsx"
 import { exploreAlone } from "./arrival.ts"
-import { Act, Acts } from "./card.tsx"
-import { useClassroom } from "./classroom.ts"
+import { StepButton, StepButtons } from "./card.tsx"
+import { useLessonStore } from "./classroom.ts"
 import { LessonView } from "./lesson-view.tsx"
-import { untaken, useLearnt, type Journey } from "./progress.ts"
+import { notStarted, useProgress, type Journey } from "./progress.ts"
 import { closeLesson, openLessonNamed } from "./teacher.ts"
 import { Restart } from "./restart.tsx"
 import { CoursePage } from "../course/course-page.tsx"
@@ -18,10 +18,10 @@ import { PaneHeader } from "../course/pane-header.tsx"
 /** The course page, or the open lesson. */
 export function LessonPane() {
   const t = useText()
-  const { lesson, problems, preparing, welcomes, restarts } = useClassroom((state) => state)
-  const journey = useLearnt(({ journeys }) => (lesson ? journeys[lesson.id] : undefined)) ?? untaken
+  const { lesson, problems, preparing, isWelcome, restarts } = useLessonStore((state) => state)
+  const journey = useProgress(({ journeys }) => (lesson ? journeys[lesson.id] : undefined)) ?? notStarted
   const item = lessonsIn(useLibrary()).findLast(({ id }) => id === lesson?.id)
-  const here = useKeeping(({ id }) => id)
+  const here = useSavedClusters(({ id }) => id)
   const isElsewhere = journey.cluster !== "" && journey.cluster !== here
   const isOpen = lesson !== undefined || problems.length > 0 || preparing
   return (
@@ -32,8 +32,8 @@ export function LessonPane() {
           exit={isOpen ? { label: t("course>exitLesson"), run: closeLesson } : undefined}
           item={item}
         />
-        {lesson && <Way lesson={lesson} journey={journey} />}
-        {lesson && !preparing && isElsewhere && <Elsewhere lesson={lesson} journey={journey} />}
+        {lesson && <ProgressBar lesson={lesson} journey={journey} />}
+        {lesson && !preparing && isElsewhere && <OtherClusterNotice lesson={lesson} journey={journey} />}
       </header>
       <section
         key={String(isOpen)}
@@ -66,38 +66,42 @@ export function LessonPane() {
           </fieldset>
         )}
       </section>
-      {welcomes && <Leave />}
+      {isWelcome && <SkipLesson />}
     </div>
   )
 }
 
 /** Offers a newcomer to skip the guided lesson. */
-function Leave() {
+function SkipLesson() {
   const t = useText()
   return (
     <footer className="flex shrink-0 flex-wrap items-center border-t border-line px-2 py-1.5 text-small text-muted">
-      <Act className="text-text" onClick={exploreAlone} data-testid="explore-alone">
+      <StepButton className="text-text" onClick={exploreAlone} data-testid="explore-alone">
         {t("lesson>alone")}
-      </Act>
+      </StepButton>
       <span className="px-2">{t("lesson>later")}</span>
     </footer>
   )
 }
 
 /** A progress bar with one segment for each step that needs an action. */
-function Way({ lesson, journey: { walk } }: { readonly lesson: Lesson; readonly journey: Journey }) {
+function ProgressBar({ lesson, journey: { walk } }: { readonly lesson: Lesson; readonly journey: Journey }) {
   const t = useText()
-  const beads = lesson.steps.flatMap((step, i) => (waits(step) ? [walk.past[i] !== undefined] : []))
-  const done = beads.filter(Boolean).length
+  const segments = lesson.steps.flatMap((step, i) => (waits(step) ? [walk.past[i] !== undefined] : []))
+  const done = segments.filter(Boolean).length
   return (
-    <div title={t("lesson>progress", { done, all: beads.length })} className="flex gap-1 px-4 pb-2" data-testid="way">
+    <div
+      title={t("lesson>progress", { done, all: segments.length })}
+      className="flex gap-1 px-4 pb-2"
+      data-testid="way"
+    >
       <progress
         className="sr-only"
-        aria-label={t("lesson>progress", { done, all: beads.length })}
+        aria-label={t("lesson>progress", { done, all: segments.length })}
         value={done}
-        max={beads.length}
+        max={segments.length}
       />
-      {beads.map((isDone, i) => (
+      {segments.map((isDone, i) => (
         <span
           key={i}
           aria-hidden="true"
@@ -109,25 +113,25 @@ function Way({ lesson, journey: { walk } }: { readonly lesson: Lesson; readonly 
 }
 
 /** Shown while another cluster is open. It offers to return to the lesson's cluster, or to restart the lesson. */
-function Elsewhere({ lesson, journey: { cluster } }: { readonly lesson: Lesson; readonly journey: Journey }) {
+function OtherClusterNotice({ lesson, journey: { cluster } }: { readonly lesson: Lesson; readonly journey: Journey }) {
   const t = useText()
-  const isKept = useKeeping(({ kept }) => kept.some(({ id }) => id === cluster))
+  const isSaved = useSavedClusters(({ clusters }) => clusters.some(({ id }) => id === cluster))
   return (
     <div
       className="mx-3 mb-3 grid gap-1 rounded-card border border-line bg-canvas px-3 py-2 text-small"
       data-testid="elsewhere"
     >
       {t("lesson>elsewhere")}
-      <Acts>
-        {isKept && (
-          <Act primary onClick={() => void goTo(cluster)}>
+      <StepButtons>
+        {isSaved && (
+          <StepButton primary onClick={() => void switchToCluster(cluster)}>
             {t("lesson>back")}
-          </Act>
+          </StepButton>
         )}
-        <Act primary={!isKept} onClick={() => void openLessonNamed(lesson.id, true)}>
+        <StepButton primary={!isSaved} onClick={() => void openLessonNamed(lesson.id, true)}>
           {t("lesson>again")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
     </div>
   )
 }

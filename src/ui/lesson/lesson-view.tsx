@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from "react"
 import { unreachable } from "../../base/assert.ts"
 import type { Lesson, Step } from "../../lessons/contract.ts"
 import { filledIn } from "../../lessons/expressions.ts"
-import { isVoid, verdictIn, waiting } from "../../lessons/walk.ts"
+import { isHidden, verdictIn, waiting } from "../../lessons/walk.ts"
 import { dark, lit } from "../diagram/lit.ts"
 import { showView } from "../diagram/view.ts"
 import { grant, useWish } from "../diagram/wish.tsx"
@@ -11,7 +11,7 @@ import { useWorld } from "../engine/world.ts"
 import { settings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import { Act } from "./card.tsx"
+import { StepButton } from "./card.tsx"
 import { Debrief } from "./debrief.tsx"
 import { Explanation } from "./explanation.tsx"
 import { GoalCheck } from "./goal-check.tsx"
@@ -125,9 +125,9 @@ function OneStep({
   readonly waits: boolean
 }) {
   const { walk, hints, lasted } = journey
-  const told = walk.values[index]
-  const values: Values = useMemo(() => new Map(Object.entries(told ?? {})), [told])
-  if (isVoid(lesson, walk, step)) return null
+  const stepValues = walk.values[index]
+  const values: Values = useMemo(() => new Map(Object.entries(stepValues ?? {})), [stepValues])
+  if (isHidden(lesson, walk, step)) return null
   switch (step.type) {
     case "words":
       return <Blocks blocks={step.blocks} values={values} />
@@ -135,7 +135,7 @@ function OneStep({
       return (
         <>
           <Blocks blocks={step.blocks} values={values} />
-          {index >= partIn(walk) && <Granting />}
+          {index >= partIn(walk) && <SuggestedActionButton />}
         </>
       )
     case "mark":
@@ -181,28 +181,28 @@ function OneStep({
 }
 
 /** The spotlight's suggested action as a button in the text, as an alternative to the one in the diagram. */
-function Granting() {
-  const wish = useWish()
-  if (!wish) return null
+function SuggestedActionButton() {
+  const suggestion = useWish()
+  if (!suggestion) return null
   return (
-    <Act
+    <StepButton
       primary
-      goes
+      disappears
       className="justify-self-start"
       onClick={({ currentTarget }) =>
         grant(lit.getState(), currentTarget.closest<HTMLElement>("section[tabindex]") ?? undefined)
       }
       data-testid="grant"
     >
-      {wish.words}
-    </Act>
+      {suggestion.words}
+    </StepButton>
   )
 }
 
 /** A checkpoint that the learner can rewind to. */
 function Mark({ id }: { readonly id: string }) {
   const t = useText()
-  const at = useWorld(({ play }) => play?.marks.find(({ name }) => name === id)?.at)
+  const at = useWorld(({ scenarioRun }) => scenarioRun?.marks.find(({ name }) => name === id)?.at)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   if (at === undefined) return null
   return (

@@ -2,8 +2,8 @@ import { CircleHelp } from "lucide-react"
 import { useId, useState } from "react"
 import type { Lesson, Prediction as Predicted } from "../../lessons/contract.ts"
 import { useText } from "../text.ts"
-import { Act, Acts, Card } from "./card.tsx"
-import { guessAt, leaveOut } from "./teacher.ts"
+import { StepButton, StepButtons, Card } from "./card.tsx"
+import { submitPrediction, skipStep } from "./teacher.ts"
 import { Blocks, Words, type Values } from "./words.tsx"
 
 interface Props {
@@ -37,9 +37,9 @@ export function Prediction({ lesson, step, prediction, values, waits, guess, exp
           first={guess}
           onGuess={(answer) => {
             setAgain(false)
-            guessAt(lesson, step, answer)
+            submitPrediction(lesson, step, answer)
           }}
-          onSkip={waits ? () => leaveOut(lesson, step) : undefined}
+          onSkip={waits ? () => skipStep(lesson, step) : undefined}
         />
       ) : (
         <div className="flex flex-wrap items-baseline justify-between gap-x-2">
@@ -51,9 +51,9 @@ export function Prediction({ lesson, step, prediction, values, waits, guess, exp
             )}
           </p>
           {!explained && (
-            <Act goes className="-mx-2" onClick={() => setAgain(true)}>
+            <StepButton disappears className="-mx-2" onClick={() => setAgain(true)}>
               {t("lesson>predict>other")}
-            </Act>
+            </StepButton>
           )}
         </div>
       )}
@@ -79,7 +79,7 @@ export function Guess({
   )
 }
 
-interface Asking {
+interface QuestionProps {
   /** The ID of the element that contains the question. */
   readonly about: string
   readonly prediction: Predicted
@@ -89,7 +89,7 @@ interface Asking {
   readonly onSkip: (() => void) | undefined
 }
 
-export function Question({ about, prediction: { choices, unit }, values, first, onGuess, onSkip }: Asking) {
+export function Question({ about, prediction: { choices, unit }, values, first, onGuess, onSkip }: QuestionProps) {
   const t = useText()
   const name = useId()
   const [answer, setAnswer] = useState(first)
@@ -145,16 +145,16 @@ export function Question({ about, prediction: { choices, unit }, values, first, 
           {t(choices.length > 0 ? "lesson>predict>choose" : "lesson>predict>number")}
         </p>
       )}
-      <Acts>
-        <Act type="submit" primary data-testid="guess">
+      <StepButtons>
+        <StepButton type="submit" primary data-testid="guess">
           {t("lesson>predict>commit")}
-        </Act>
+        </StepButton>
         {onSkip && (
-          <Act onClick={onSkip} data-testid="leave-out">
+          <StepButton onClick={onSkip} data-testid="leave-out">
             {t("lesson>skip")}
-          </Act>
+          </StepButton>
         )}
-      </Acts>
+      </StepButtons>
     </form>
   )
 }

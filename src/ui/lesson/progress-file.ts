@@ -1,28 +1,28 @@
 import type { Json } from "../../base/json.ts"
 import { mergeProgress, readProgress } from "../../lessons/progress.ts"
-import { sayText } from "../../messages/say.ts"
-import { shelf } from "../keep/claim.ts"
+import { translateMessage } from "../../messages/say.ts"
+import { clusterStore } from "../keep/claim.ts"
 import { download } from "../keep/download.ts"
 import { addCluster, saved } from "../keep/keeper.ts"
-import { keptOf } from "../keep/shelf.ts"
-import { learnt, setJourney } from "./progress.ts"
+import { asSavedCluster } from "../keep/shelf.ts"
+import { progressStore, setJourney } from "./progress.ts"
 
 /** Downloads the learner's progress with each lesson's cluster, so that another browser can resume it. */
 export async function exportProgress(): Promise<void> {
   await saved()
-  const progress = learnt.getState()
+  const progress = progressStore.getState()
   const used = new Set(Object.values(progress.journeys).map(({ cluster }) => cluster))
-  const clusters = (await shelf.all()).filter(({ id }) => used.has(id))
+  const clusters = (await clusterStore.all()).filter(({ id }) => used.has(id))
   download("orrery-progress.json", { ...progress, clusters } as unknown as Json)
 }
 
 /** Merges an exported file into this browser's progress, and returns a message for the learner. */
 export async function importProgress(content: string): Promise<string> {
   const read = readProgress(content)
-  if ("error" in read) return sayText("lesson>keep>unreadable", { message: read.error })
-  const merged = mergeProgress(learnt.getState(), read.progress)
-  learnt.setState(merged, true)
-  const clusters = read.clusters.flatMap((entry) => keptOf(entry) ?? [])
+  if ("error" in read) return translateMessage("lesson>keep>unreadable", { message: read.error })
+  const merged = mergeProgress(progressStore.getState(), read.progress)
+  progressStore.setState(merged, true)
+  const clusters = read.clusters.flatMap((entry) => asSavedCluster(entry) ?? [])
   for (const [lesson, journey] of Object.entries(read.progress.journeys)) {
     if (merged.journeys[lesson]?.walk !== journey.walk) continue
     const cluster = clusters.find(({ id }) => id === journey.cluster)
@@ -30,5 +30,7 @@ export async function importProgress(content: string): Promise<string> {
     if (cluster) setJourney(lesson, { cluster: await addCluster(cluster) })
   }
   const [problem] = read.problems
-  return problem === undefined ? sayText("lesson>keep>loaded") : sayText("savedWork>partlyImported", { problem })
+  return problem === undefined
+    ? translateMessage("lesson>keep>loaded")
+    : translateMessage("savedWork>partlyImported", { problem })
 }

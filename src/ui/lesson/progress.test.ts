@@ -1,35 +1,35 @@
 import { expect, test, vi } from "vitest"
 import { mergeProgress, noProgress, readProgress } from "../../lessons/progress.ts"
 
-const kept = new Map<string, string>()
-let heardFrom: (event: { readonly key: string }) => void = () => undefined
+const stored = new Map<string, string>()
+let onStorage: (event: { readonly key: string }) => void = () => undefined
 vi.stubGlobal("localStorage", {
-  getItem: (key: string) => kept.get(key) ?? null,
-  setItem: (key: string, value: string) => void kept.set(key, value),
+  getItem: (key: string) => stored.get(key) ?? null,
+  setItem: (key: string, value: string) => void stored.set(key, value),
 })
-vi.stubGlobal("addEventListener", (_: "storage", listener: typeof heardFrom) => void (heardFrom = listener))
-const { learnt, setJourney, unreadableProgress, untaken } = await import("./progress.ts")
+vi.stubGlobal("addEventListener", (_: "storage", listener: typeof onStorage) => void (onStorage = listener))
+const { progressStore, setJourney, unreadableProgress, notStarted } = await import("./progress.ts")
 
 const key = "orrery.progress.v2"
 
 function store(name: string, text: string): void {
-  kept.clear()
-  kept.set(name, text)
-  heardFrom({ key })
+  stored.clear()
+  stored.set(name, text)
+  onStorage({ key })
 }
 
 test("progress made in another tab is kept", () => {
-  store(key, JSON.stringify({ ...noProgress, journeys: { there: { ...untaken, doneAt: 1 } } }))
+  store(key, JSON.stringify({ ...noProgress, journeys: { there: { ...notStarted, doneAt: 1 } } }))
   setJourney("here", { attempts: 1 })
-  expect(JSON.parse(kept.get(key) ?? "")).toMatchObject({ journeys: { there: { doneAt: 1 }, here: { attempts: 1 } } })
+  expect(JSON.parse(stored.get(key) ?? "")).toMatchObject({ journeys: { there: { doneAt: 1 }, here: { attempts: 1 } } })
 })
 
 test("migration leaves version 1 progress unchanged, and drops only a damaged entry", () => {
-  const original = JSON.stringify({ version: 1, journeys: { old: untaken, damaged: { walk: 7 } }, recaps: [] })
+  const original = JSON.stringify({ version: 1, journeys: { old: notStarted, damaged: { walk: 7 } }, recaps: [] })
   store("orrery.progress", original)
   setJourney("here", { attempts: 2 })
-  expect(learnt.getState().journeys["old"]).toEqual(untaken)
-  expect(kept.get("orrery.progress")).toBe(original)
+  expect(progressStore.getState().journeys["old"]).toEqual(notStarted)
+  expect(stored.get("orrery.progress")).toBe(original)
   expect(unreadableProgress()).toEqual([original])
 })
 
@@ -43,23 +43,23 @@ test("unreadable progress is backed up before anything replaces it", () => {
 test("an import keeps the furthest place, the best result and the latest recap", () => {
   const recap = { lesson: "both", prediction: "who", remembered: 0, dueAt: 9 }
   const passed = { passed: true, points: 4, pointsMax: 10, endedAt: 1 }
-  const further = { ...untaken, cluster: "there", walk: { ...untaken.walk, past: { 1: "done" as const } } }
+  const further = { ...notStarted, cluster: "there", walk: { ...notStarted.walk, past: { 1: "done" as const } } }
   const merged = mergeProgress(
     {
       version: 2,
-      journeys: { here: untaken, both: { ...untaken, doneAt: 5 } },
+      journeys: { here: notStarted, both: { ...notStarted, doneAt: 5 } },
       recaps: [{ ...recap, askedAt: 1 }],
       scenarios: { a: passed, b: passed },
     },
     {
       version: 2,
-      journeys: { there: untaken, both: further },
+      journeys: { there: notStarted, both: further },
       recaps: [{ ...recap, askedAt: 2 }],
       scenarios: { a: { ...passed, passed: false, points: 5 }, b: { ...passed, points: 9 } },
     },
   )
   expect(merged).toMatchObject({
-    journeys: { here: untaken, there: untaken, both: { cluster: "there", doneAt: 5 } },
+    journeys: { here: notStarted, there: notStarted, both: { cluster: "there", doneAt: 5 } },
     recaps: [{ askedAt: 2 }],
     scenarios: { a: passed, b: { points: 9 } },
   })

@@ -8,7 +8,7 @@ import {
   type Progress,
   type ScenarioResult,
 } from "../../lessons/progress.ts"
-import { keeping } from "../keep/keeping.ts"
+import { savedClusters } from "../keep/keeping.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { storage } from "../state/storage.ts"
 
@@ -57,29 +57,29 @@ function save(progress: Progress): void {
   const needsBackup = stored !== null && !isFullyReadable(stored)
   const isBackedUp = !needsBackup || storage.setItem(backupKey(backups().length), stored)
   const isSaved = isBackedUp && storage.setItem(key, JSON.stringify(progress))
-  if (wasSaved && !isSaved && !isEmbedded) keeping.setState({ notice: { say: "progressUnsaved", values: {} } })
+  if (wasSaved && !isSaved && !isEmbedded) savedClusters.setState({ notice: { say: "progressUnsaved", values: {} } })
   wasSaved = isSaved
 }
 
 let loaded = load()
 
 /** The learner's progress, stored on every change and shared between tabs. */
-export const learnt = createStore<Progress>()(() => loaded)
+export const progressStore = createStore<Progress>()(() => loaded)
 
-learnt.subscribe((state) => state !== loaded && save(state))
+progressStore.subscribe((state) => state !== loaded && save(state))
 storage.onOtherTab(key, () => {
   loaded = load()
-  learnt.setState(loaded, true)
+  progressStore.setState(loaded, true)
 })
 
-export const useLearnt = <T>(select: (state: Progress) => T): T => useStore(learnt, select)
+export const useProgress = <T>(select: (state: Progress) => T): T => useStore(progressStore, select)
 
 export const setJourney = (lesson: string, change: Partial<Journey>): void =>
-  learnt.setState(({ journeys }) => ({
-    journeys: { ...journeys, [lesson]: { ...(journeys[lesson] ?? untaken), ...change } },
+  progressStore.setState(({ journeys }) => ({
+    journeys: { ...journeys, [lesson]: { ...(journeys[lesson] ?? notStarted), ...change } },
   }))
 
-export const untaken: Journey = {
+export const notStarted: Journey = {
   cluster: "",
   attempts: 0,
   lasted: {},
@@ -89,4 +89,4 @@ export const untaken: Journey = {
 
 /** Records a scenario's result, unless an earlier one was better. */
 export const addScenarioResult = (name: string, result: ScenarioResult): void =>
-  learnt.setState((state) => mergeProgress(state, { ...noProgress, scenarios: { [name]: result } }))
+  progressStore.setState((state) => mergeProgress(state, { ...noProgress, scenarios: { [name]: result } }))

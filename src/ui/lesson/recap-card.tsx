@@ -4,9 +4,9 @@ import type { Lesson } from "../../lessons/contract.ts"
 import { daysSince, daysUntil, dueRecap, nextRecap, type Recap } from "../../lessons/recap.ts"
 import { verdictIn, verdictOf } from "../../lessons/walk.ts"
 import { useText } from "../text.ts"
-import { Act, Acts, Card } from "./card.tsx"
+import { StepButton, StepButtons, Card } from "./card.tsx"
 import { Guess, Question } from "./prediction.tsx"
-import { learnt, useLearnt } from "./progress.ts"
+import { progressStore, useProgress } from "./progress.ts"
 import { lessonOf } from "./teacher.ts"
 import { Blocks, type Values } from "./words.tsx"
 
@@ -17,24 +17,24 @@ export function RecapCard() {
   const t = useText()
   const [now] = useState(Date.now)
   // A copy, so that an answered question stays until the learner dismisses it.
-  const [queue, setQueue] = useState(() => learnt.getState().recaps.filter(({ dueAt }) => dueAt <= now))
+  const [queue, setQueue] = useState(() => progressStore.getState().recaps.filter(({ dueAt }) => dueAt <= now))
   const due = dueRecap(queue, now)
   if (!due) return null
   return (
     <div className="grid gap-1.5" data-testid="reviews">
       <p className="text-small font-medium">{t("course>reviews", { count: queue.length })}</p>
-      <Asked key={keyOf(due)} recap={due} onLeave={() => setQueue(queue.filter((each) => each !== due))} />
+      <RecapQuestion key={keyOf(due)} recap={due} onLeave={() => setQueue(queue.filter((each) => each !== due))} />
     </div>
   )
 }
 
-function Asked({ recap, onLeave }: { readonly recap: Recap; readonly onLeave: () => void }) {
+function RecapQuestion({ recap, onLeave }: { readonly recap: Recap; readonly onLeave: () => void }) {
   const t = useText()
   const about = useId()
   const [now] = useState(Date.now)
   const [lesson, setLesson] = useState<Lesson | null>()
   const [answer, setAnswer] = useState<string>()
-  const walk = useLearnt(({ journeys }) => journeys[recap.lesson]?.walk)
+  const walk = useProgress(({ journeys }) => journeys[recap.lesson]?.walk)
   useEffect(() => void lessonOf(recap.lesson).then((found) => setLesson(found ?? null)), [recap])
   const outcome =
     lesson && walk && verdictIn(lesson, { ...walk, guesses: { [recap.prediction]: "" } }, recap.prediction)
@@ -52,7 +52,7 @@ function Asked({ recap, onLeave }: { readonly recap: Recap; readonly onLeave: ()
   const settle = (given: string): void => {
     const after = nextRecap(recap, verdictOf(prediction, given, truth) !== "wrong", now)
     setAnswer(given)
-    learnt.setState(({ recaps }) => ({
+    progressStore.setState(({ recaps }) => ({
       recaps: recaps.flatMap((each) =>
         each.lesson !== recap.lesson || each.prediction !== recap.prediction ? [each] : after ? [after] : [],
       ),
@@ -78,11 +78,11 @@ function Asked({ recap, onLeave }: { readonly recap: Recap; readonly onLeave: ()
           <p className="text-small text-muted">
             {next ? t("lesson>recap>next", { count: daysUntil(next, now) }) : t("lesson>recap>last")}
           </p>
-          <Acts>
-            <Act className="-ml-2" onClick={onLeave}>
+          <StepButtons>
+            <StepButton className="-ml-2" onClick={onLeave}>
               {t("lesson>recap>close")}
-            </Act>
-          </Acts>
+            </StepButton>
+          </StepButtons>
         </output>
       )}
     </Card>

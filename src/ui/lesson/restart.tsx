@@ -2,7 +2,7 @@ import { RotateCcw, Undo2 } from "lucide-react"
 import { useState } from "react"
 import type { Lesson } from "../../lessons/contract.ts"
 import { useText } from "../text.ts"
-import { Act, Acts } from "./card.tsx"
+import { StepButton, StepButtons } from "./card.tsx"
 import type { Journey } from "./progress.ts"
 import { openLessonNamed, restartStep } from "./teacher.ts"
 
@@ -12,29 +12,33 @@ export function Restart({ lesson, journey }: { readonly lesson: Lesson; readonly
   const [isAsking, setAsking] = useState(false)
   return (
     <div className="-mt-7 grid gap-1.5 px-2 pb-6 text-small">
-      <Acts>
+      <StepButtons>
         {journey.checkpoint && (
-          <Act title={t("course>restartStepHint")} onClick={() => restartStep(lesson)} data-testid="restart-step">
+          <StepButton
+            title={t("course>restartStepHint")}
+            onClick={() => restartStep(lesson)}
+            data-testid="restart-step"
+          >
             <Undo2 size={13} aria-hidden="true" />
             {t("course>restartStep")}
-          </Act>
+          </StepButton>
         )}
-        <Act aria-expanded={isAsking} onClick={() => setAsking(!isAsking)} data-testid="restart-lesson">
+        <StepButton aria-expanded={isAsking} onClick={() => setAsking(!isAsking)} data-testid="restart-lesson">
           <RotateCcw size={13} aria-hidden="true" />
           {t("lesson>again")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
       {isAsking && (
         <div ref={scrollTo} className="grid gap-1.5 px-2">
           <p>{t("course>restartQuestion")}</p>
-          <Acts>
-            <Act primary onClick={() => void openLessonNamed(lesson.id, true)} data-testid="restart-lesson-yes">
+          <StepButtons>
+            <StepButton primary onClick={() => void openLessonNamed(lesson.id, true)} data-testid="restart-lesson-yes">
               {t("lesson>again")}
-            </Act>
-            <Act goes onClick={() => setAsking(false)}>
+            </StepButton>
+            <StepButton disappears onClick={() => setAsking(false)}>
               {t("course>cancel")}
-            </Act>
-          </Acts>
+            </StepButton>
+          </StepButtons>
         </div>
       )}
     </div>

@@ -1,5 +1,5 @@
 import { settings, showTab } from "../state/settings.ts"
-import { classroom } from "./classroom.ts"
+import { lessonStore } from "./classroom.ts"
 
 /** Opens the lesson pane, which loads on demand, and focuses the current step. */
 export function goToLesson(): void {
@@ -13,7 +13,7 @@ export function goToLesson(): void {
 
 /** Returns focus to the lesson when the user tabs out of a field. False if no lesson is shown. */
 export function returnToLesson(): boolean {
-  const isRead = classroom.getState().lesson !== undefined && settings.getState().lessonOpen
-  if (isRead) goToLesson()
-  return isRead
+  const isLessonShown = lessonStore.getState().lesson !== undefined && settings.getState().lessonOpen
+  if (isLessonShown) goToLesson()
+  return isLessonShown
 }

@@ -1,77 +1,78 @@
 import { fingerprint } from "../../base/hash.ts"
 import { micros, millis, minutes, seconds } from "../../base/time.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import type { Lesson, Step } from "../../lessons/contract.ts"
 import { valueMax } from "../../lessons/progress.ts"
 import { realign } from "../../lessons/realign.ts"
 import { stepIds } from "../../lessons/step-ids.ts"
 import { firstRecap } from "../../lessons/recap.ts"
-import { askedLanguage, sayText } from "../../messages/say.ts"
+import { requestedLanguage, translateMessage } from "../../messages/say.ts"
 import {
   begin,
   guess,
   isAtEnd,
-  leave,
+  finishStep,
   resume,
-  told,
+  withValues,
   verdictIn,
   waiting,
   type Effect,
-  type Walked,
+  type Transition,
 } from "../../lessons/walk.ts"
 import { draft } from "../editor/draft.ts"
-import { evaluate, fork, pace, readLesson, seek, tellPlay, until } from "../engine/connection.ts"
+import { evaluate, fork, pace, readLesson, seek, sendToScenario, until } from "../engine/connection.ts"
 import { inHistory, refuse, world, type World } from "../engine/world.ts"
-import { isUntouched, openKept } from "../keep/keeper.ts"
-import { keeping } from "../keep/keeping.ts"
-import { tell } from "../state/announcements.ts"
-import { pageHasCluster, stagePlay } from "../state/start-scenario.ts"
+import { isUntouched, openSavedCluster } from "../keep/keeper.ts"
+import { savedClusters } from "../keep/keeping.ts"
+import { emitHostEvent } from "../state/announcements.ts"
+import { pageHasCluster, startScenario } from "../state/start-scenario.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { settings } from "../state/settings.ts"
 import { scrubTo } from "../timeline/scrub.ts"
-import { classroom, takeTurn } from "./classroom.ts"
-import { learnt, setJourney, untaken, type Journey } from "./progress.ts"
+import { lessonStore, beginLoad } from "./classroom.ts"
+import { progressStore, setJourney, notStarted, type Journey } from "./progress.ts"
 import { bundleOf, importedAs, lessonsIn, library, loadLibrary } from "../course/library.ts"
 import type { LessonRead } from "../../protocol/lesson.ts"
 
 /** The speed for fast-forwarding while waiting for a goal. */
-export const decidingSpeed = 30
+export const goalWaitSpeed = 30
 /** How much simulated time a lesson waits for what it wants to show. */
-export const patience = minutes(30)
+export const watchTimeout = minutes(30)
 
 async function loadLesson(folder: string): Promise<LessonRead | undefined> {
   const [files] = await Promise.all([bundleOf(folder), pageHasCluster()])
-  const read = files && (await readLesson(files, askedLanguage()))
+  const read = files && (await readLesson(files, requestedLanguage()))
   const id = importedAs(folder)?.lesson?.id
   return read?.lesson && id !== undefined ? { ...read, lesson: { ...read.lesson, id } } : read
 }
 
 /** Resumes a lesson or starts it. `restart` always starts from the beginning, in a new cluster. */
-export async function openLesson(folder: string, anew = false): Promise<void> {
-  const isWanted = takeTurn()
-  keepTeaching()
+export async function openLesson(folder: string, restart = false): Promise<void> {
+  const isCurrent = beginLoad()
+  subscribeOnce()
   settings.setState({ lessonOpen: true })
-  classroom.setState({ preparing: true, lesson: undefined, problems: [], watched: undefined })
+  lessonStore.setState({ preparing: true, lesson: undefined, problems: [], watched: undefined })
   library.setState({ error: undefined })
   const { lesson, problems = [] } = (await loadLesson(folder)) ?? {}
-  if (!isWanted()) return
-  if (lesson && learnt.getState().journeys[lesson.id])
+  if (!isCurrent()) return
+  if (lesson && progressStore.getState().journeys[lesson.id])
     setJourney(lesson.id, { ...realign(lesson, journeyOf(lesson)), openedAt: Date.now() })
-  classroom.setState({ lesson, problems, preparing: false })
+  lessonStore.setState({ lesson, problems, preparing: false })
   if (!lesson) return
-  const journey = learnt.getState().journeys[lesson.id]
+  const journey = progressStore.getState().journeys[lesson.id]
   // A quick reload may have lost the lesson's setup in its cluster. In that case, start again.
-  const isLost = journey?.cluster === keeping.getState().id && isUntouched()
-  const begun = !anew && !isLost && journey !== undefined && journey.walk.open > 0 ? journey.cluster : undefined
-  if (begun !== undefined && (keeping.getState().id === begun || (await openKept(begun)))) {
-    marksMayLack = true
+  const isLost = journey?.cluster === savedClusters.getState().id && isUntouched()
+  const begun = !restart && !isLost && journey !== undefined && journey.walk.open > 0 ? journey.cluster : undefined
+  if (begun !== undefined && (savedClusters.getState().id === begun || (await openSavedCluster(begun)))) {
+    marksMayBeMissing = true
     return setLostMarks(lesson)
   }
-  if (!isWanted()) return
+  if (!isCurrent()) return
   // Another tab has its cluster open, and restarting here would take the lesson away from that tab.
-  if (keeping.getState().kept.some(({ id }) => id === begun)) refuse({ message: sayText("share>busy") })
-  else if (begun !== undefined && !isEmbedded && isHalfDone(lesson)) await resumeInNewCluster(lesson, isWanted)
-  else await beginLesson(lesson, isWanted)
+  if (savedClusters.getState().clusters.some(({ id }) => id === begun))
+    refuse({ message: translateMessage("share>busy") })
+  else if (begun !== undefined && !isEmbedded && isHalfDone(lesson)) await resumeInNewCluster(lesson, isCurrent)
+  else await beginLesson(lesson, isCurrent)
 }
 
 function isHalfDone(lesson: Lesson): boolean {
@@ -82,7 +83,7 @@ function isHalfDone(lesson: Lesson): boolean {
 const scriptId = ({ script }: Lesson): string => fingerprint(JSON.stringify(script), 1)
 
 /** Keeps the learner's place in a lesson whose cluster was deleted, or was not part of an imported file. */
-async function resumeInNewCluster(lesson: Lesson, isWanted: () => boolean): Promise<void> {
+async function resumeInNewCluster(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
   const { attempts, walk } = journeyOf(lesson)
   // The current task must mention the objects of the new cluster. An explanation keeps what was measured.
   const lastDone = Math.max(...Object.keys(walk.past).map(Number))
@@ -91,21 +92,21 @@ async function resumeInNewCluster(lesson: Lesson, isWanted: () => boolean): Prom
       ([step]) => Number(step) <= lastDone || lesson.steps[Number(step)]?.type === "explain",
     ),
   )
-  classroom.setState({ preparing: true })
+  lessonStore.setState({ preparing: true })
   const start = { type: "play/start", script: lesson.script, seed: attempts } as const
-  const isSet = await stagePlay({ seed: 1, cluster: lesson.cluster, start })
-  if (!isWanted()) return
+  const isSet = await startScenario({ seed: 1, cluster: lesson.cluster, start })
+  if (!isCurrent()) return
   if (!isSet) return closeLesson()
   resendAnswers(walk)
   setJourney(lesson.id, {
-    cluster: keeping.getState().id,
+    cluster: savedClusters.getState().id,
     script: scriptId(lesson),
     walk: { ...walk, values },
     checkpoint: checkpointNow(),
   })
-  classroom.setState({ preparing: false })
-  keeping.setState({ notice: { say: "lessonClusterMissing", values: {} } })
-  marksMayLack = true
+  lessonStore.setState({ preparing: false })
+  savedClusters.setState({ notice: { say: "lessonClusterMissing", values: {} } })
+  marksMayBeMissing = true
   setLostMarks(lesson)
 }
 
@@ -119,12 +120,12 @@ async function folderOf(id: string): Promise<string | undefined> {
  * Opens a lesson by its ID, which is stable even if its folder is renamed. `restart` starts from the beginning. If
  * there is no such lesson, shows the course page and returns false.
  */
-export async function openLessonNamed(id: string, anew = false): Promise<boolean> {
-  const isWanted = takeTurn()
+export async function openLessonNamed(id: string, restart = false): Promise<boolean> {
+  const isCurrent = beginLoad()
   const folder = await folderOf(id)
-  if (!isWanted()) return true
+  if (!isCurrent()) return true
   if (folder === undefined) closeLesson()
-  else await openLesson(folder, anew)
+  else await openLesson(folder, restart)
   return folder !== undefined
 }
 
@@ -133,18 +134,20 @@ export async function openLessonNamed(id: string, anew = false): Promise<boolean
  * there is none.
  */
 export async function resumeLesson(): Promise<boolean> {
-  const isWanted = takeTurn()
+  const isCurrent = beginLoad()
   // The cluster's ID is known only once it is open. Until then, do not flash the course page at a learner who may be in
   // a lesson.
-  classroom.setState({ preparing: Object.keys(learnt.getState().journeys).length > 0 })
+  lessonStore.setState({ preparing: Object.keys(progressStore.getState().journeys).length > 0 })
   await pageHasCluster()
   const [id] =
-    Object.entries(learnt.getState().journeys).find(([, { cluster }]) => cluster === keeping.getState().id) ?? []
+    Object.entries(progressStore.getState().journeys).find(
+      ([, { cluster }]) => cluster === savedClusters.getState().id,
+    ) ?? []
   const lesson = id === undefined ? undefined : await lessonOf(id)
-  if (!isWanted()) return false
+  if (!isCurrent()) return false
   if (lesson !== undefined && !isAtEnd(lesson, realign(lesson, journeyOf(lesson)).walk))
     return openLessonNamed(lesson.id)
-  classroom.setState({ preparing: false })
+  lessonStore.setState({ preparing: false })
   return false
 }
 
@@ -155,16 +158,16 @@ export async function lessonOf(id: string): Promise<Lesson | undefined> {
 }
 
 export function closeLesson(): void {
-  takeTurn()
-  classroom.setState({ lesson: undefined, problems: [], preparing: false, watched: undefined })
+  beginLoad()
+  lessonStore.setState({ lesson: undefined, problems: [], preparing: false, watched: undefined })
 }
 
 /** Starts an attempt with its own seed, in a new cluster or in the open one if that is untouched. */
-async function beginLesson(lesson: Lesson, isWanted: () => boolean): Promise<void> {
-  const attempts = (learnt.getState().journeys[lesson.id]?.attempts ?? 0) + 1
+async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
+  const attempts = (progressStore.getState().journeys[lesson.id]?.attempts ?? 0) + 1
   // The side panel would show the previous lesson's manifest, and narrow the diagram.
   if (!isEmbedded) settings.setState({ panelOpen: false })
-  classroom.setState({ preparing: true })
+  lessonStore.setState({ preparing: true })
   const start = { type: "play/start", script: lesson.script, seed: attempts } as const
   const opened = (cluster: string): void =>
     setJourney(lesson.id, {
@@ -177,38 +180,38 @@ async function beginLesson(lesson: Lesson, isWanted: () => boolean): Promise<voi
       lasted: {},
       walk: { open: 0, past: {}, guesses: {}, values: {} },
     })
-  const isSet = await stagePlay({ seed: 1, cluster: lesson.cluster, start, opened })
-  if (isWanted()) classroom.setState({ preparing: false })
-  if (isSet) await obey(lesson, begin(lesson))
+  const isSet = await startScenario({ seed: 1, cluster: lesson.cluster, start, opened })
+  if (isCurrent()) lessonStore.setState({ preparing: false })
+  if (isSet) await advance(lesson, begin(lesson))
   // Opening another cluster in the meantime leaves the lesson.
-  else if (isWanted()) closeLesson()
+  else if (isCurrent()) closeLesson()
 }
 
 /** Submits the learner's prediction. */
-export function guessAt(lesson: Lesson, step: number, answer: string): void {
+export function submitPrediction(lesson: Lesson, step: number, answer: string): void {
   const prediction = lesson.steps[step]
   if (prediction?.type === "predict")
-    tell({ type: "predicted", lesson: lesson.id, prediction: prediction.id, guess: answer })
-  void obey(lesson, guess(lesson, journeyOf(lesson).walk, step, answer))
+    emitHostEvent({ type: "predicted", lesson: lesson.id, prediction: prediction.id, guess: answer })
+  void advance(lesson, guess(lesson, journeyOf(lesson).walk, step, answer))
 }
 
 /** Runs until a step's condition is true, at `speed` or else at full speed. */
 export async function watch(lesson: Lesson, step: number, speed?: number): Promise<void> {
-  const wanted = lesson.steps[step]
-  if (wanted?.type !== "run") return
-  const from = classroom.getState().watched?.from ?? world.getState().now
-  classroom.setState({ watched: { step, from, late: false } })
+  const lessonStep = lesson.steps[step]
+  if (lessonStep?.type !== "run") return
+  const from = lessonStore.getState().watched?.from ?? world.getState().now
+  lessonStore.setState({ watched: { step, from, late: false } })
   hideIdleEditor()
-  const { restarts } = classroom.getState()
-  const reached = await until(wanted.until, patience, speed)
-  if (classroom.getState().lesson !== lesson || classroom.getState().restarts !== restarts) return
+  const { restarts } = lessonStore.getState()
+  const reached = await until(lessonStep.until, watchTimeout, speed)
+  if (lessonStore.getState().lesson !== lesson || lessonStore.getState().restarts !== restarts) return
   // Another cluster was opened, so stop watching.
-  if (!reached) return classroom.setState({ watched: undefined })
+  if (!reached) return lessonStore.setState({ watched: undefined })
   if (!reached.holds)
-    return classroom.setState({ watched: { step, from, late: world.getState().now - from >= patience } })
-  classroom.setState({ watched: undefined })
+    return lessonStore.setState({ watched: { step, from, late: world.getState().now - from >= watchTimeout } })
+  lessonStore.setState({ watched: undefined })
   setJourney(lesson.id, { lasted: { ...journeyOf(lesson).lasted, [step]: world.getState().now - from } })
-  await obey(lesson, leave(lesson, journeyOf(lesson).walk, step, "done"))
+  await advance(lesson, finishStep(lesson, journeyOf(lesson).walk, step, "done"))
 }
 
 /** Gives the editor's space to the diagram, unless a terminal command waits for an edit. The draft is kept. */
@@ -217,9 +220,9 @@ function hideIdleEditor(): void {
 }
 
 /** Skips a step. */
-export function leaveOut(lesson: Lesson, step: number): void {
-  classroom.setState({ watched: undefined })
-  void obey(lesson, leave(lesson, journeyOf(lesson).walk, step, "skipped"))
+export function skipStep(lesson: Lesson, step: number): void {
+  lessonStore.setState({ watched: undefined })
+  void advance(lesson, finishStep(lesson, journeyOf(lesson).walk, step, "skipped"))
 }
 
 export function takeHint(lesson: Lesson, goal: string): void {
@@ -229,7 +232,7 @@ export function takeHint(lesson: Lesson, goal: string): void {
 
 /** Gives the cluster the predictions made so far, which `answer()` reads. */
 function resendAnswers(walk: Journey["walk"]): void {
-  for (const [id, answer] of Object.entries(walk.guesses)) tellPlay({ type: "play/answer", id, answer })
+  for (const [id, answer] of Object.entries(walk.guesses)) sendToScenario({ type: "play/answer", id, answer })
 }
 
 function checkpointNow(): NonNullable<Journey["checkpoint"]> {
@@ -240,21 +243,21 @@ function checkpointNow(): NonNullable<Journey["checkpoint"]> {
 /** Returns the cluster and the text to the start of the current step. The attempt so far stays on its own branch. */
 export function restartStep(lesson: Lesson): void {
   const { checkpoint, hints, walk } = journeyOf(lesson)
-  const step = stepThatWaits(lesson)
+  const step = currentStep(lesson)
   if (!checkpoint || !step) return
   const branch = world.getState().timeline?.branches.find(({ id }) => id === checkpoint.branch)
   seek(micros(checkpoint.at), branch?.id)
-  fork(sayText("course>restartBranch"))
+  fork(translateMessage("course>restartBranch"))
   // The answer that opened this step reached the cluster just after the checkpoint. So did its marks: see setLostMarks.
   resendAnswers(walk)
   pace(step.type === "check" && !isTimed(step), 1)
   if (step.type === "check") setJourney(lesson.id, { hints: { ...hints, [step.goal]: 0 } })
-  classroom.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined }))
+  lessonStore.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined }))
 }
 
 /** Rewinds to a mark, and pauses. */
 export function rewind(mark: string): void {
-  const at = world.getState().play?.marks.find(({ name }) => name === mark)?.at
+  const at = world.getState().scenarioRun?.marks.find(({ name }) => name === mark)?.at
   if (at !== undefined) scrubTo(at)
 }
 
@@ -262,7 +265,7 @@ export function rewind(mark: string): void {
  * Whether marks may be missing: the lesson was resumed and its last changes may not have been saved, or a new branch
  * forked before a mark.
  */
-let marksMayLack = false
+let marksMayBeMissing = false
 
 /**
  * Sets the lesson's marks that its cluster lacks, once the cluster is back at its saved time. Later steps may measure
@@ -270,58 +273,58 @@ let marksMayLack = false
  */
 function setLostMarks(lesson: Lesson): void {
   const state = world.getState()
-  const { play } = state
+  const { scenarioRun } = state
   // A cluster refuses inputs during its replay, and in the past later marks do not exist yet.
   if (
-    !marksMayLack ||
+    !marksMayBeMissing ||
     !isHere(lesson) ||
-    play === undefined ||
-    keeping.getState().until !== undefined ||
+    scenarioRun === undefined ||
+    savedClusters.getState().until !== undefined ||
     inHistory(state)
   )
     return
-  marksMayLack = false
+  marksMayBeMissing = false
   // A rewind can go back to before an update, so missing goals count too.
   const lacksGoal = lesson.steps.some(
-    (step) => step.type === "check" && !play.goals.some(({ name }) => name === step.goal),
+    (step) => step.type === "check" && !scenarioRun.goals.some(({ name }) => name === step.goal),
   )
-  if (play.isOfLesson && (lacksGoal || journeyOf(lesson).script !== scriptId(lesson))) {
-    tellPlay({ type: "play/update", script: lesson.script })
+  if (scenarioRun.isOfLesson && (lacksGoal || journeyOf(lesson).script !== scriptId(lesson))) {
+    sendToScenario({ type: "play/update", script: lesson.script })
     setJourney(lesson.id, { script: scriptId(lesson) })
   }
-  const known = new Set(play.marks.map(({ name }) => name))
+  const known = new Set(scenarioRun.marks.map(({ name }) => name))
   for (const step of lesson.steps.slice(0, journeyOf(lesson).walk.open))
-    if (step.type === "mark" && !known.has(step.id)) tellPlay({ type: "play/mark", name: step.id })
+    if (step.type === "mark" && !known.has(step.id)) sendToScenario({ type: "play/mark", name: step.id })
   const [walk, effects] = resume(lesson, journeyOf(lesson).walk)
-  if (effects.length > 0 || walk.open > journeyOf(lesson).walk.open) void obey(lesson, [walk, effects])
+  if (effects.length > 0 || walk.open > journeyOf(lesson).walk.open) void advance(lesson, [walk, effects])
 }
 
-let isTeaching = false
+let isSubscribed = false
 
 /** Subscribes once, so that goals are evaluated in any view and the learner's actions take effect at once. */
-function keepTeaching(): void {
-  if (isTeaching) return
-  isTeaching = true
-  settings.subscribe(({ sheet }) => sheet === "lesson" && classroom.setState({ hasNews: false }))
-  keeping.subscribe(() => {
-    const { lesson } = classroom.getState()
+function subscribeOnce(): void {
+  if (isSubscribed) return
+  isSubscribed = true
+  settings.subscribe(({ sheet }) => sheet === "lesson" && lessonStore.setState({ hasUnseenGoal: false }))
+  savedClusters.subscribe(() => {
+    const { lesson } = lessonStore.getState()
     if (lesson) setLostMarks(lesson)
   })
   world.subscribe((state, before) => {
-    const { lesson } = classroom.getState()
+    const { lesson } = lessonStore.getState()
     if (!lesson || !isHere(lesson)) return
     if (state.branch !== before.branch && !before.timeline?.branches.some(({ id }) => id === state.branch))
-      marksMayLack = true
+      marksMayBeMissing = true
     setLostMarks(lesson)
-    if (state.play !== before.play) judge(lesson, before)
-    const deed = deedOfNow(state, before)
-    if (deed && isRead() && !state.playing && !state.skipping && !draft.getState().task)
-      goOnFor(deed, stepThatWaits(lesson))
+    if (state.scenarioRun !== before.scenarioRun) checkGoal(lesson, before)
+    const action = latestAction(state, before)
+    if (action && isLessonShown() && !state.playing && !state.skipping && !draft.getState().task)
+      resumeAfter(action, currentStep(lesson))
   })
   // In a timed step, pause while the learner edits a file for a command.
   draft.subscribe(({ task }, before) => {
-    const { lesson } = classroom.getState()
-    if (task !== before.task && lesson && isHere(lesson) && isRead() && isTimed(stepThatWaits(lesson)))
+    const { lesson } = lessonStore.getState()
+    if (task !== before.task && lesson && isHere(lesson) && isLessonShown() && isTimed(currentStep(lesson)))
       pace(task === undefined, 1)
   })
 }
@@ -330,76 +333,77 @@ function keepTeaching(): void {
  * Resumes after an action, since the lesson paused for reading or rewinding. In a timed step, a read-only command gets
  * only the second that it needs.
  */
-function goOnFor({ about }: Line, step: Step | undefined): void {
+function resumeAfter({ about }: EventLogLine, step: Step | undefined): void {
   if (isTimed(step) && /^kubectl (?:get|describe|explain|logs|events|top)\b/.test(String(about["line"] ?? "")))
     void until("false", seconds(1), 1)
   else if (step?.type === "check") pace(true, 1)
 }
 
 const isTimed = (step: Step | undefined): boolean =>
-  step?.type === "check" && world.getState().play?.goals.find(({ name }) => name === step.goal)?.within !== undefined
+  step?.type === "check" &&
+  world.getState().scenarioRun?.goals.find(({ name }) => name === step.goal)?.within !== undefined
 
 /** Whether the lesson pane is shown. While it is hidden, the lesson does not control playback. */
-const isRead = (): boolean => settings.getState().lessonOpen
+const isLessonShown = (): boolean => settings.getState().lessonOpen
 
 /** The line of the action that the learner has just performed, if any. */
-function deedOfNow({ lines, now }: World, before: World): Line | undefined {
+function latestAction({ lines, now }: World, before: World): EventLogLine | undefined {
   if (lines === before.lines || before.lines.length === 0) return undefined
-  const isOwn = ({ say }: Line): boolean => !say.startsWith("play/")
+  const isOwn = ({ say }: EventLogLine): boolean => !say.startsWith("play/")
   const last = lines.findLast(isOwn)
   return last?.tone === "learner" && last !== before.lines.findLast(isOwn) && now - last.at < millis(1)
     ? last
     : undefined
 }
 
-const stepThatWaits = (lesson: Lesson): Step | undefined => lesson.steps[waiting(lesson, journeyOf(lesson).walk) ?? -1]
+const currentStep = (lesson: Lesson): Step | undefined => lesson.steps[waiting(lesson, journeyOf(lesson).walk) ?? -1]
 
 /** Checks the current step's goal, which may have been reached before the step opened. */
-function judge(lesson: Lesson, before: Pick<World, "play">): void {
+function checkGoal(lesson: Lesson, before: Pick<World, "scenarioRun">): void {
   const step = waiting(lesson, journeyOf(lesson).walk)
-  const wanted = step === undefined ? undefined : lesson.steps[step]
-  if (step === undefined || wanted?.type !== "check") return
-  const stateIn = ({ play }: Pick<World, "play">): string | undefined =>
-    play?.goals.find(({ name }) => name === wanted.goal)?.state
+  const lessonStep = step === undefined ? undefined : lesson.steps[step]
+  if (step === undefined || lessonStep?.type !== "check") return
+  const stateIn = ({ scenarioRun }: Pick<World, "scenarioRun">): string | undefined =>
+    scenarioRun?.goals.find(({ name }) => name === lessonStep.goal)?.state
   const state = stateIn(world.getState())
   if (state === "failed" && stateIn(before) !== "failed") {
-    tell({ type: "check", lesson: lesson.id, goal: wanted.goal, passed: false })
+    emitHostEvent({ type: "check", lesson: lesson.id, goal: lessonStep.goal, passed: false })
     // Pause after a failure, so that the learner has time to think.
-    if (isRead()) pace(false, 1)
+    if (isLessonShown()) pace(false, 1)
   } else if (state === "passed") {
-    tell({ type: "check", lesson: lesson.id, goal: wanted.goal, passed: true })
-    classroom.setState({ hasNews: settings.getState().sheet !== "lesson" })
-    if (world.getState().speed === decidingSpeed) pace(true, 1)
-    void obey(lesson, leave(lesson, journeyOf(lesson).walk, step, "done"))
+    emitHostEvent({ type: "check", lesson: lesson.id, goal: lessonStep.goal, passed: true })
+    lessonStore.setState({ hasUnseenGoal: settings.getState().sheet !== "lesson" })
+    if (world.getState().speed === goalWaitSpeed) pace(true, 1)
+    void advance(lesson, finishStep(lesson, journeyOf(lesson).walk, step, "done"))
   }
 }
 
 /** Whether the open cluster is the lesson's. */
-const isHere = (lesson: Lesson): boolean => keeping.getState().id === journeyOf(lesson).cluster
+const isHere = (lesson: Lesson): boolean => savedClusters.getState().id === journeyOf(lesson).cluster
 
-const journeyOf = (lesson: Lesson): Journey => learnt.getState().journeys[lesson.id] ?? untaken
+const journeyOf = (lesson: Lesson): Journey => progressStore.getState().journeys[lesson.id] ?? notStarted
 
 /** Saves the learner's new position, and applies its effects to the cluster. */
-async function obey(lesson: Lesson, [walk, effects]: Walked): Promise<void> {
-  if (Object.keys(walk.past).length > 0) classroom.setState({ welcomes: false })
+async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<void> {
+  if (Object.keys(walk.past).length > 0) lessonStore.setState({ isWelcome: false })
   const isNewStep = walk.open > journeyOf(lesson).walk.open
   setJourney(lesson.id, isNewStep ? { walk, checkpoint: checkpointNow() } : { walk })
   const { attempts } = journeyOf(lesson)
   for (const effect of effects) {
-    await bringAbout(lesson, effect)
+    await applyEffect(lesson, effect)
     // Effects for one cluster must not be applied to the next.
     if (!isHere(lesson) || journeyOf(lesson).attempts !== attempts) return
   }
   if (isAtEnd(lesson, walk)) finish(lesson)
-  else judge(lesson, world.getState())
+  else checkGoal(lesson, world.getState())
 }
 
-async function bringAbout(lesson: Lesson, effect: Effect): Promise<void> {
+async function applyEffect(lesson: Lesson, effect: Effect): Promise<void> {
   switch (effect.type) {
     case "mark":
-      return tellPlay({ type: "play/mark", name: effect.id })
+      return sendToScenario({ type: "play/mark", name: effect.id })
     case "answer":
-      return tellPlay({ type: "play/answer", id: effect.id, answer: effect.guess })
+      return sendToScenario({ type: "play/answer", id: effect.id, answer: effect.guess })
     case "ask": {
       const evaluated = await evaluate(effect.expressions)
       if (!evaluated) return
@@ -407,7 +411,7 @@ async function bringAbout(lesson: Lesson, effect: Effect): Promise<void> {
         const value = evaluated.values[i]
         return value && "text" in value ? [[expression, value.text.slice(0, valueMax)] as const] : []
       })
-      return setJourney(lesson.id, { walk: told(journeyOf(lesson).walk, effect.step, Object.fromEntries(known)) })
+      return setJourney(lesson.id, { walk: withValues(journeyOf(lesson).walk, effect.step, Object.fromEntries(known)) })
     }
   }
 }
@@ -421,13 +425,13 @@ function finish(lesson: Lesson): void {
   )
   if (doneAt === undefined) {
     setJourney(lesson.id, { doneAt: now })
-    learnt.setState(({ recaps }) => ({
+    progressStore.setState(({ recaps }) => ({
       recaps: [...recaps, ...[...new Set([...lesson.recap, ...wrong])].map((id) => firstRecap(lesson.id, id, now))],
     }))
   }
   const tasks = lesson.steps.flatMap((step, i) => (step.type === "check" ? [walk.past[i]] : []))
   const points = tasks.filter((outcome) => outcome === "done").length
   const passed = points === tasks.length
-  if (passed) tell({ type: "passed", lesson: lesson.id })
-  tell({ type: "finished", lesson: lesson.id, passed, points, pointsMax: tasks.length })
+  if (passed) emitHostEvent({ type: "passed", lesson: lesson.id })
+  emitHostEvent({ type: "finished", lesson: lesson.id, passed, points, pointsMax: tasks.length })
 }

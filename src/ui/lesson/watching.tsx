@@ -2,12 +2,12 @@ import { Eye, FastForward, Play, Square } from "lucide-react"
 import type { Lesson, Step } from "../../lessons/contract.ts"
 import { pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
-import { useKeeping } from "../keep/keeping.ts"
+import { useSavedClusters } from "../keep/keeping.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
-import { Act, Acts, Card } from "./card.tsx"
-import { useClassroom } from "./classroom.ts"
-import { leaveOut, patience, watch } from "./teacher.ts"
+import { StepButton, StepButtons, Card } from "./card.tsx"
+import { useLessonStore } from "./classroom.ts"
+import { skipStep, watchTimeout, watch } from "./teacher.ts"
 import { Blocks, type Values } from "./words.tsx"
 
 interface Props {
@@ -23,9 +23,9 @@ interface Props {
 /** A step that runs the simulation until the lesson's condition is true. */
 export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
   const t = useText()
-  const watched = useClassroom((state) => (state.watched?.step === step ? state.watched : undefined))
+  const watched = useLessonStore((state) => (state.watched?.step === step ? state.watched : undefined))
   // A cluster refuses requests while it is being replayed to its saved time.
-  const arrives = useKeeping(({ until }) => until !== undefined)
+  const isReplaying = useSavedClusters(({ until }) => until !== undefined)
   const skipping = useWorld((state) => state.skipping)
   const running = useWorld(({ playing }) => playing) || skipping
   return (
@@ -38,43 +38,43 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
       )}
       {waits && watched && running && (
         <>
-          <Passed from={watched.from} speed={skipping ? undefined : run.speed} />
-          <Acts>
-            {!skipping && <Ahead lesson={lesson} step={step} />}
-            <Act goes onClick={() => pace(false, 1)}>
+          <ElapsedTime from={watched.from} speed={skipping ? undefined : run.speed} />
+          <StepButtons>
+            {!skipping && <SkipAhead lesson={lesson} step={step} />}
+            <StepButton disappears onClick={() => pace(false, 1)}>
               <Square size={11} aria-hidden="true" />
               {t("lesson>run>stop")}
-            </Act>
-          </Acts>
+            </StepButton>
+          </StepButtons>
         </>
       )}
       {waits && !(watched && running) && (
         <>
           {watched?.late && (
             <p role="alert" className="text-small">
-              {t("lesson>run>late", { time: spanText(t, patience) })}
+              {t("lesson>run>late", { time: spanText(t, watchTimeout) })}
             </p>
           )}
-          <Acts>
-            <Act
+          <StepButtons>
+            <StepButton
               primary
-              goes
-              disabled={arrives}
+              disappears
+              disabled={isReplaying}
               onClick={() => void watch(lesson, step, run.speed)}
               data-testid="watch"
             >
               <Play size={13} aria-hidden="true" />
               {t("lesson>run>start")}
-            </Act>
+            </StepButton>
             {/* The next steps discuss what happens here, so skipping is offered only after a timeout. */}
             {watched?.late ? (
-              <Act onClick={() => leaveOut(lesson, step)} data-testid="leave-out">
+              <StepButton onClick={() => skipStep(lesson, step)} data-testid="leave-out">
                 {t("lesson>skip")}
-              </Act>
+              </StepButton>
             ) : (
-              <Ahead lesson={lesson} step={step} disabled={arrives} />
+              <SkipAhead lesson={lesson} step={step} disabled={isReplaying} />
             )}
-          </Acts>
+          </StepButtons>
         </>
       )}
     </Card>
@@ -82,7 +82,7 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
 }
 
 /** Runs the step at full speed instead of watching it. */
-function Ahead({
+function SkipAhead({
   lesson,
   step,
   disabled = false,
@@ -93,18 +93,18 @@ function Ahead({
 }) {
   const t = useText()
   return (
-    <Act goes disabled={disabled} onClick={() => void watch(lesson, step)} data-testid="ahead">
+    <StepButton disappears disabled={disabled} onClick={() => void watch(lesson, step)} data-testid="ahead">
       <FastForward size={13} aria-hidden="true" />
       {t("lesson>run>ahead")}
-    </Act>
+    </StepButton>
   )
 }
 
 /** The elapsed time, updated once per simulated second. `speed` is undefined at full speed. */
-function Passed({ from, speed = Infinity }: { readonly from: number; readonly speed: number | undefined }) {
+function ElapsedTime({ from, speed = Infinity }: { readonly from: number; readonly speed: number | undefined }) {
   const t = useText()
   const reached = useWorld((state) =>
-    state.reached > 0 && state.reached < 0.8 * speed ? Math.max(1, Math.round(state.reached)) : speed,
+    state.actualSpeed > 0 && state.actualSpeed < 0.8 * speed ? Math.max(1, Math.round(state.actualSpeed)) : speed,
   )
   const time = useWorld(({ now }) => spanText(t, Math.max(0, Math.floor((now - from) / 1_000_000) * 1_000_000)))
   return (

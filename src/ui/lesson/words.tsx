@@ -1,7 +1,7 @@
 import { Copy, PenLine, RotateCcw, SquareTerminal } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import { unreachable } from "../../base/assert.ts"
-import { views, type Block, type Word } from "../../lessons/contract.ts"
+import { views, type Block, type Inline } from "../../lessons/contract.ts"
 import { filledIn, isManifest } from "../../lessons/expressions.ts"
 import { showView } from "../diagram/view.ts"
 import { replaceDraft } from "../editor/draft.ts"
@@ -100,10 +100,10 @@ function Table({
   )
 }
 
-export const Words = ({ words, values }: { readonly words: readonly Word[]; readonly values: Values }): ReactNode =>
+export const Words = ({ words, values }: { readonly words: readonly Inline[]; readonly values: Values }): ReactNode =>
   words.map((word, i) => <OneWord key={i} word={word} values={values} />)
 
-function OneWord({ word, values }: { readonly word: Word; readonly values: Values }) {
+function OneWord({ word, values }: { readonly word: Inline; readonly values: Values }) {
   if (typeof word === "string") return word
   if ("value" in word)
     return (

@@ -1,6 +1,6 @@
 import { createStore } from "zustand/vanilla"
 import { closeCodes, socketPath } from "../../protocol/live.ts"
-import type { Answer, EngineHandle, Order } from "../../protocol/protocol.ts"
+import type { WorkerResponse, EngineHandle, WorkerRequest } from "../../protocol/protocol.ts"
 
 type CloseReason = keyof typeof closeCodes | "lost"
 
@@ -14,23 +14,23 @@ const reasonOf = (code: number): CloseReason =>
 export function openSocketEngine(): EngineHandle {
   const token = new URLSearchParams(location.hash.slice(1)).get("token") ?? ""
   const socket = new WebSocket(`ws://${location.host}${socketPath}?token=${encodeURIComponent(token)}`)
-  const listeners = new Set<(answer: Answer) => void>()
-  const unsent: Order[] = []
+  const listeners = new Set<(answer: WorkerResponse) => void>()
+  const unsent: WorkerRequest[] = []
   let awaitsFrame = false
-  const send = (order: Order): void => {
+  const send = (order: WorkerRequest): void => {
     if (socket.readyState === WebSocket.CONNECTING) unsent.push(order)
     else if (socket.readyState === WebSocket.OPEN) socket.send(JSON.stringify(order))
   }
   socket.onopen = () => unsent.splice(0).forEach(send)
   socket.onmessage = ({ data }: MessageEvent<string>) => {
-    const answer = JSON.parse(data) as Answer
+    const answer = JSON.parse(data) as WorkerResponse
     if (answer.type === "frame") awaitsFrame = false
     for (const listener of listeners) listener(answer)
   }
   socket.onclose = ({ code }) => disconnection.setState({ reason: reasonOf(code) })
   return {
-    order: send,
-    ask(watch, diagram) {
+    send,
+    requestFrame(watch, diagram) {
       if (awaitsFrame) return
       awaitsFrame = true
       send({ type: "frame", watch, diagram })

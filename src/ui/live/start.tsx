@@ -1,13 +1,13 @@
 import { StrictMode } from "react"
 import { createRoot } from "react-dom/client"
-import { speak } from "../../messages/say.ts"
+import { setLanguage } from "../../messages/say.ts"
 import { showView } from "../diagram/view.ts"
 import { connect } from "../engine/connection.ts"
-import { fetchLateParts } from "../late.tsx"
+import { prefetchComponents } from "../late.tsx"
 import { App } from "../layout/app.tsx"
 import { listenForShortcuts } from "../shortcuts.ts"
 import { settings } from "../state/settings.ts"
-import { keepTheme } from "../state/theme.ts"
+import { syncTheme } from "../state/theme.ts"
 import { startMessages } from "../text.ts"
 import { Disconnected } from "./disconnected.tsx"
 import { openSocketEngine } from "./socket-engine.ts"
@@ -17,8 +17,8 @@ export function startLivePage(): void {
   const root = document.getElementById("root")
   if (!root) throw new Error("index.html has no element with the id root")
   startMessages()
-  document.documentElement.lang = speak(navigator.language)
-  keepTheme()
+  document.documentElement.lang = setLanguage(navigator.language)
+  syncTheme()
   // The user has a terminal and an editor of their own.
   settings.setState({ lessonOpen: false, dock: "events", panel: "objects" })
   showView(new URLSearchParams(location.search).get("view"))
@@ -26,7 +26,7 @@ export function startLivePage(): void {
   connect(openSocketEngine())
   // The address of a restarted server may differ only in its token, and then the browser does not load it.
   addEventListener("hashchange", () => location.reload())
-  fetchLateParts()
+  prefetchComponents()
   createRoot(root).render(
     <StrictMode>
       <App />

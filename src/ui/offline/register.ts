@@ -2,7 +2,7 @@
 const quietMillis = 5_000
 
 /** Registers the service worker that makes the page work offline. It does nothing in development. */
-export function keepOffline(): void {
+export function enableOffline(): void {
   if (!import.meta.env.PROD || !("serviceWorker" in navigator)) return
   // Registration may be refused, as in a private window. The page works without it.
   setTimeout(

@@ -5,21 +5,21 @@ import { serviceWorkerFor } from "../../tools/site.ts"
 const scope = "https://example.com/orrery/"
 type Files = Readonly<Record<string, string>>
 /** A request. In this test, a file's integrity hash is its text. */
-type Asked = { readonly url: string; readonly integrity?: string; readonly method?: string }
+type FakeRequest = { readonly url: string; readonly integrity?: string; readonly method?: string }
 
 /** A fake browser for one origin. Its caches outlive each service worker. */
 class Browser {
   /** The server's files; undefined while offline. */
   server: Files | undefined
-  readonly #kept = new Map<string, Map<string, string>>()
+  readonly #stored = new Map<string, Map<string, string>>()
   #fetched: ((event: object) => void) | undefined
 
   /** Installs and activates a build's service worker. False if the build cannot be cached completely. */
   async update(version: string, build: Files): Promise<boolean> {
-    const heard = new Map<string, (event: object) => void>()
+    const listeners = new Map<string, (event: object) => void>()
     const self = {
       registration: { scope },
-      addEventListener: (type: string, listener: (event: object) => void) => heard.set(type, listener),
+      addEventListener: (type: string, listener: (event: object) => void) => listeners.set(type, listener),
       skipWaiting: () => undefined,
       clients: { claim: () => undefined },
     }
@@ -41,12 +41,12 @@ class Browser {
     try {
       for (const type of ["install", "activate"])
         await new Promise((done, fail) =>
-          heard.get(type)?.({ waitUntil: (work: Promise<unknown>) => work.then(done, fail) }),
+          listeners.get(type)?.({ waitUntil: (work: Promise<unknown>) => work.then(done, fail) }),
         )
     } catch {
       return false
     }
-    this.#fetched = heard.get("fetch")
+    this.#fetched = listeners.get("fetch")
     return true
   }
 
@@ -60,24 +60,24 @@ class Browser {
     )
   }
 
-  readonly #fetch = async ({ url, integrity }: Asked): Promise<string> => {
+  readonly #fetch = async ({ url, integrity }: FakeRequest): Promise<string> => {
     const text = this.server?.[url.slice(scope.length)]
     if (text === undefined || (integrity !== undefined && integrity !== text)) throw new TypeError("Failed to fetch")
     return text
   }
 
   #caches(): object {
-    const kept = this.#kept
+    const stored = this.#stored
     return {
-      keys: async () => [...kept.keys()],
-      delete: async (name: string) => kept.delete(name),
-      match: async ({ url }: Asked) =>
-        [...kept.values()].map((files) => files.get(url)).find((text) => text !== undefined),
+      keys: async () => [...stored.keys()],
+      delete: async (name: string) => stored.delete(name),
+      match: async ({ url }: FakeRequest) =>
+        [...stored.values()].map((files) => files.get(url)).find((text) => text !== undefined),
       open: async (name: string) => {
-        const files = kept.get(name) ?? new Map<string, string>()
-        kept.set(name, files)
+        const files = stored.get(name) ?? new Map<string, string>()
+        stored.set(name, files)
         return {
-          addAll: async (all: readonly Asked[]) => {
+          addAll: async (all: readonly FakeRequest[]) => {
             const texts = await Promise.all(all.map(this.#fetch))
             all.forEach(({ url }, i) => files.set(url, texts[i] ?? ""))
           },

@@ -13,36 +13,36 @@ declare const self: ServiceWorkerGlobalScope
 
 const { scope } = self.registration
 /** Other builds may be served from other folders of this origin. */
-const ours = `orrery ${scope} `
-const here = ours + site.version
+const cachePrefix = `orrery ${scope} `
+const cacheName = cachePrefix + site.version
 /** After this long without a response, the network counts as unavailable. */
-const patienceMillis = 4_000
+const timeoutMillis = 4_000
 
-self.addEventListener("install", (event) => event.waitUntil(keepAll()))
-self.addEventListener("activate", (event) => event.waitUntil(forgetOld()))
+self.addEventListener("install", (event) => event.waitUntil(cacheAll()))
+self.addEventListener("activate", (event) => event.waitUntil(deleteOldCaches()))
 self.addEventListener("fetch", (event) => {
   const { method, url } = event.request
   if (method === "GET" && url.startsWith(scope))
-    event.respondWith(url.startsWith(`${scope}assets/`) ? named(event.request) : newest(event.request))
+    event.respondWith(url.startsWith(`${scope}assets/`) ? cacheFirst(event.request) : networkFirst(event.request))
 })
 
 /** Caches all files or none. A file from another build, as during a deployment, fails the attempt. */
-async function keepAll(): Promise<void> {
-  const cache = await caches.open(here)
+async function cacheAll(): Promise<void> {
+  const cache = await caches.open(cacheName)
   try {
     await cache.addAll(
       site.files.map(([path, integrity]) => new Request(new URL(path, scope), { integrity, cache: "no-cache" })),
     )
   } catch (error) {
-    await caches.delete(here)
+    await caches.delete(cacheName)
     throw error
   }
   await self.skipWaiting()
 }
 
 /** Deletes old caches except the previous build's, whose chunks an open tab may still need. */
-async function forgetOld(): Promise<void> {
-  const others = (await caches.keys()).filter((name) => name.startsWith(ours) && name !== here)
+async function deleteOldCaches(): Promise<void> {
+  const others = (await caches.keys()).filter((name) => name.startsWith(cachePrefix) && name !== cacheName)
   await Promise.all(others.slice(0, -1).map((name) => caches.delete(name)))
   await self.clients.claim()
 }
@@ -51,15 +51,15 @@ async function forgetOld(): Promise<void> {
  * Serves a hashed asset from the cache. `Vary` is ignored: many servers send it, but the file is the same for every
  * request.
  */
-const named = async (request: Request): Promise<Response> =>
+const cacheFirst = async (request: Request): Promise<Response> =>
   (await caches.match(request, { ignoreVary: true })) ?? fetch(request)
 
-async function newest(request: Request): Promise<Response> {
+async function networkFirst(request: Request): Promise<Response> {
   const fresh = fetch(request)
-  const late = new Promise<undefined>((resolve) => setTimeout(resolve, patienceMillis))
-  const answer = await Promise.race([fresh, late]).catch(() => undefined)
-  if (answer) return answer
+  const late = new Promise<undefined>((resolve) => setTimeout(resolve, timeoutMillis))
+  const response = await Promise.race([fresh, late]).catch(() => undefined)
+  if (response) return response
   const url = new URL(request.url)
   const path = url.pathname.endsWith("/") ? new URL("index.html", url) : url
-  return (await (await caches.open(here)).match(path, { ignoreSearch: true, ignoreVary: true })) ?? fresh
+  return (await (await caches.open(cacheName)).match(path, { ignoreSearch: true, ignoreVary: true })) ?? fresh
 }

@@ -1,6 +1,6 @@
 import { Play } from "lucide-react"
 import { expect, test } from "vitest"
-import { find, type Thing } from "./find.ts"
+import { find, type Target } from "./find.ts"
 
 const action = (name: string, line?: string) => ({
   id: name,
@@ -9,22 +9,22 @@ const action = (name: string, line?: string) => ({
   run: () => {},
   ...(line === undefined ? {} : { line }),
 })
-const names = (query: string, things: readonly Thing[]): readonly string[] =>
-  find([action("Play or pause"), action("Go to the diagram")], things, query).map(({ name, of }) =>
+const names = (query: string, targets: readonly Target[]): readonly string[] =>
+  find([action("Play or pause"), action("Go to the diagram")], targets, query).map(({ name, of }) =>
     of === undefined ? name : `${name}: ${of}`,
   )
-const node = (name: string): Thing => ({
+const node = (name: string): Target => ({
   name,
-  parts: ["kubelet"],
+  aliases: ["kubelet"],
   actions: () => [action("Crash the machine"), action("Stop kubelet"), action("Delete", `kubectl delete node/${name}`)],
 })
 
 test("an empty query lists the page's actions; otherwise, actions on any target that match every word", () => {
-  const things = [node("node-1"), node("node-2")]
-  expect(names(" ", things)).toEqual(["Play or pause", "Go to the diagram"])
-  expect(names("node-2 crash", things)).toEqual(["Crash the machine: node-2"])
-  expect(names("kubectl delete", things)).toEqual(["Delete: node-1", "Delete: node-2"])
-  expect(names("nothing of the kind", things)).toEqual([])
+  const targets = [node("node-1"), node("node-2")]
+  expect(names(" ", targets)).toEqual(["Play or pause", "Go to the diagram"])
+  expect(names("node-2 crash", targets)).toEqual(["Crash the machine: node-2"])
+  expect(names("kubectl delete", targets)).toEqual(["Delete: node-1", "Delete: node-2"])
+  expect(names("nothing of the kind", targets)).toEqual([])
 })
 
 test("ranks names that start with the first word first", () => {
@@ -33,7 +33,7 @@ test("ranks names that start with the first word first", () => {
 
 test("among ten thousand targets, builds actions only for those that the query names", () => {
   let made = 0
-  const many = Array.from({ length: 10_000 }, (_, i): Thing => ({
+  const many = Array.from({ length: 10_000 }, (_, i): Target => ({
     ...node(`node-${i}`),
     actions: () => (made++, node(`node-${i}`).actions()),
   }))

@@ -7,22 +7,22 @@ export interface Entry extends Action {
 }
 
 /** A target of actions. Its actions are built on demand, during a search. */
-export interface Thing {
+export interface Target {
   readonly name: string
   /** Other names that match it, such as those of its processes. */
-  readonly parts: readonly string[]
+  readonly aliases: readonly string[]
   readonly actions: () => readonly Action[]
 }
 
 const shownMax = 60
 /** Above this many targets, only those that the query names are searched. */
-const thingsMax = 500
+const targetsMax = 500
 
 /**
  * The actions that match every word of a query, starting with those whose name begins with it. An empty query lists the
  * page's actions.
  */
-export function find(entries: readonly Entry[], things: readonly Thing[], query: string): readonly Entry[] {
+export function find(entries: readonly Entry[], targets: readonly Target[], query: string): readonly Entry[] {
   const words = query
     .toLowerCase()
     .split(/\s+/)
@@ -31,11 +31,13 @@ export function find(entries: readonly Entry[], things: readonly Thing[], query:
   // "pod/web" matches the name web.
   const parts = words.map((word) => word.slice(word.lastIndexOf("/") + 1)).filter((part) => part !== "")
   const named =
-    things.length <= thingsMax
-      ? things
-      : things
-          .filter((thing) => [thing.name, ...thing.parts].some((each) => parts.some((part) => each.includes(part))))
-          .slice(0, thingsMax)
+    targets.length <= targetsMax
+      ? targets
+      : targets
+          .filter((target) =>
+            [target.name, ...target.aliases].some((each) => parts.some((part) => each.includes(part))),
+          )
+          .slice(0, targetsMax)
   const all = [
     ...entries,
     ...named.flatMap(({ name, actions }) => actions().map((action): Entry => ({ ...action, of: name }))),

@@ -18,25 +18,25 @@ function MenuItem({
   readonly action: Action
 }) {
   const t = useText()
-  const [asked, setAsked] = useState(false)
+  const [isConfirming, setConfirming] = useState(false)
   return (
     <Dropdown.Item
       data-testid={id}
       className={itemStyle}
       onSelect={(event) => {
-        if (!destructive || asked) return run()
+        if (!destructive || isConfirming) return run()
         event.preventDefault()
-        setAsked(true)
+        setConfirming(true)
       }}
     >
       <Icon
         size={15}
         strokeWidth={1.75}
         aria-hidden="true"
-        className={`shrink-0 ${asked ? "text-failed" : "text-muted"}`}
+        className={`shrink-0 ${isConfirming ? "text-failed" : "text-muted"}`}
       />
       <span>
-        <span className={`block ${asked ? "text-failed" : ""}`}>{asked ? t("command>again") : name}</span>
+        <span className={`block ${isConfirming ? "text-failed" : ""}`}>{isConfirming ? t("command>again") : name}</span>
         <span className={`block text-tiny text-muted ${line === undefined ? "" : "font-mono"}`}>{line ?? hint}</span>
       </span>
       {press !== undefined && (

@@ -5,12 +5,12 @@ import { act } from "../engine/connection.ts"
 import { laptopFiles } from "../engine/laptop-files.ts"
 import { runLine } from "../state/command-log.ts"
 import { isLive } from "../state/is-live.ts"
-import { showSurvey } from "../survey/asked.ts"
-import { askRemoval, type ZoneSeen } from "../topology/removal.ts"
+import { showFailureImpact } from "../survey/asked.ts"
+import { confirmRemoval, type Zone } from "../topology/removal.ts"
 import type { Action } from "./action.ts"
 
 /** The actions on the whole cluster, in menu groups. They make the zone frames' actions available from the keyboard. */
-export const actionsOfCluster = (t: Text, zones: readonly ZoneSeen[]): readonly (readonly Action[])[] => [
+export const actionsOfCluster = (t: Text, zones: readonly Zone[]): readonly (readonly Action[])[] => [
   isLive
     ? []
     : [
@@ -19,7 +19,7 @@ export const actionsOfCluster = (t: Text, zones: readonly ZoneSeen[]): readonly 
           icon: ListChecks,
           name: t("surveyed>open"),
           hint: t("surveyed>openHint"),
-          run: () => showSurvey(true),
+          run: () => showFailureImpact(true),
         },
       ],
   zones.map(({ zone }) => ({
@@ -46,7 +46,7 @@ export const actionsOfCluster = (t: Text, zones: readonly ZoneSeen[]): readonly 
       icon: Trash2,
       name: t("topology>removeZone", { zone }),
       hint: t("topology>removeZoneHint"),
-      run: () => askRemoval({ type: "zone", name: zone }),
+      run: () => confirmRemoval({ type: "zone", name: zone }),
     })),
 ]
 

@@ -17,9 +17,9 @@ import type { HostView, MachineAction, ProcessView } from "../../protocol/protoc
 import type { Text } from "../../messages/say.ts"
 import { hostActions, processActions } from "../actions.ts"
 import { act } from "../engine/connection.ts"
-import { showSurvey } from "../survey/asked.ts"
+import { showFailureImpact } from "../survey/asked.ts"
 import { openNodeShell } from "../terminal/tabs.ts"
-import { askRemoval } from "../topology/removal.ts"
+import { confirmRemoval } from "../topology/removal.ts"
 import type { Action } from "./action.ts"
 
 const icons: Readonly<Record<MachineAction["type"], LucideIcon>> = {
@@ -60,7 +60,7 @@ export function actionsOfHost(t: Text, host: HostView): readonly Action[] {
             icon: Trash2,
             name: t("topology>removeNode"),
             hint: t("topology>removeNodeHint"),
-            run: () => askRemoval({ type: "node", name }),
+            run: () => confirmRemoval({ type: "node", name }),
           },
         ]
       : []),
@@ -85,14 +85,14 @@ export const actionsOfProcess = (t: Text, host: HostView, process: ProcessView):
  * Whether a process is drawn with its own menu, as control plane components are. Other processes use their machine's
  * menu.
  */
-export const isDrawn = ({ role }: HostView, { contained }: ProcessView): boolean =>
-  role === "control-plane" && !contained
+export const isDrawn = ({ role }: HostView, { inContainer }: ProcessView): boolean =>
+  role === "control-plane" && !inContainer
 
 /** The action that tests the impact of a control plane component's failure. */
-export const askWhatStops = (t: Text, part: string): Action => ({
+export const failureImpactAction = (t: Text, component: string): Action => ({
   id: "survey-open",
   icon: ListChecks,
   name: t("surveyed>ask"),
   hint: t("surveyed>openHint"),
-  run: () => showSurvey(true, part),
+  run: () => showFailureImpact(true, component),
 })

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 import { settings } from "../state/settings.ts"
 import { find } from "./find.ts"
 import { actionsOfPage } from "./of-page.ts"
@@ -8,7 +8,7 @@ import { actionsOfPage } from "./of-page.ts"
 openCatalogue()
 
 test("finds the header buttons' actions by name", () => {
-  const found = (query: string) => find(actionsOfPage(sayText), [], query)
+  const found = (query: string) => find(actionsOfPage(translateMessage), [], query)
   expect(found("share").map(({ id }) => id)).toEqual(["page-share"])
   expect(found("theme").map(({ id }) => id)).toEqual(["theme-system", "theme-light", "theme-dark", "page-theme"])
   vi.stubGlobal("requestAnimationFrame", () => 0)

@@ -31,7 +31,7 @@ import {
   Undo2,
   type LucideIcon,
 } from "lucide-react"
-import { sayText, type Message, type Text } from "../../messages/say.ts"
+import { translateMessage, type MessageKey, type Text } from "../../messages/say.ts"
 import { fitDiagram, focusDiagram } from "../diagram/focus.ts"
 import { accelerate, follow, pace, skip, step, togglePlaying } from "../engine/connection.ts"
 import { inHistory, world } from "../engine/world.ts"
@@ -41,7 +41,7 @@ import { openGrading } from "../grading/store.ts"
 import { chooseFile } from "../keep/choose-file.ts"
 import { share } from "../keep/keeper.ts"
 import { goToLesson } from "../lesson/return.ts"
-import { choose, nextTheme, settings, showTab, tabs, themes } from "../state/settings.ts"
+import { setSelection, nextTheme, settings, showTab, tabs, themes } from "../state/settings.ts"
 import { openTerminal } from "../terminal/tabs.ts"
 import { continueHere, toNext, toPresent, toPrevious } from "../timeline/scrub.ts"
 import { lastUndoable, undo } from "../timeline/undo.ts"
@@ -52,7 +52,7 @@ import type { Action } from "./action.ts"
 
 export interface PageAction {
   readonly icon: LucideIcon
-  readonly does: Message
+  readonly does: MessageKey
   /** The shortcut as in `KeyboardEvent.key`, in lower case. */
   readonly key?: string
   /** The shortcut as displayed, if not simply `key` in upper case. */
@@ -62,7 +62,7 @@ export interface PageAction {
   readonly run: () => void
 }
 
-const isAtHome = (): boolean => !isEmbedded
+const isStandalone = (): boolean => !isEmbedded
 const isPast = (): boolean => inHistory(world.getState())
 
 function openPalette(): void {
@@ -119,13 +119,13 @@ export const pageActions = {
   },
   terminal: { icon: SquareTerminal, key: "k", does: "help>press>terminal", run: openTerminal },
   lesson: { icon: GraduationCap, key: "o", does: "help>press>lesson", run: goToLesson },
-  share: { icon: Share2, does: "share>act", isPossible: isAtHome, run: share },
+  share: { icon: Share2, does: "share>act", isPossible: isStandalone, run: share },
   grade: { does: "grading>title", icon: ClipboardCheck, run: openGrading, isPossible: () => !isEmbedded },
-  file: { icon: FolderOpen, does: "share>file", isPossible: isAtHome, run: chooseFile },
+  file: { icon: FolderOpen, does: "share>file", isPossible: isStandalone, run: chooseFile },
   fresh: {
     icon: Sparkles,
     does: "cluster>fresh",
-    isPossible: isAtHome,
+    isPossible: isStandalone,
     run: () => settings.setState({ open: "fresh" }),
   },
   theme: { icon: SunMoon, key: "t", does: "help>press>theme", run: nextTheme },
@@ -196,12 +196,12 @@ export const actionsOfPage = (t: Text): readonly Action[] => [
 
 function undoLast(): void {
   const line = lastUndoable()
-  if (line) undo(sayText, line)
+  if (line) undo(translateMessage, line)
 }
 
 function leave(): void {
-  const { selection, asked } = settings.getState()
-  if (asked) return settings.setState({ asked: undefined })
-  if (selection !== undefined) choose(undefined)
+  const { selection, whyQuestion } = settings.getState()
+  if (whyQuestion) return settings.setState({ whyQuestion: undefined })
+  if (selection !== undefined) setSelection(undefined)
   focusDiagram()
 }

@@ -6,19 +6,19 @@ import { exampleNames } from "../editor/example-names.ts"
 import { loadExample } from "../editor/load-example.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { clusterText } from "../keep/clusters-menu.tsx"
-import { goTo } from "../keep/keeper.ts"
-import { useKeeping } from "../keep/keeping.ts"
+import { switchToCluster } from "../keep/keeper.ts"
+import { useSavedClusters } from "../keep/keeping.ts"
 import { closeLesson, openLesson } from "../lesson/teacher.ts"
 import { chooseDrill, leave as leaveScenario } from "../scenario/stage-manager.ts"
 import { isLive } from "../state/is-live.ts"
-import { choose, settings, showTab } from "../state/settings.ts"
+import { setSelection, settings, showTab } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { typedAhead } from "../typed-ahead.ts"
 import { zonesOf } from "../topology/removal.ts"
 import { Key } from "../widgets/icon-button.tsx"
-import { find, type Entry, type Thing } from "./find.ts"
+import { find, type Entry, type Target } from "./find.ts"
 import { actionsOfCluster } from "./of-cluster.ts"
-import { actionsOfHost, actionsOfProcess, askWhatStops, isDrawn } from "./of-machines.ts"
+import { actionsOfHost, actionsOfProcess, failureImpactAction, isDrawn } from "./of-machines.ts"
 import { actionsOfNode, actionsOfObject } from "./of-objects.ts"
 import { actionsOfPage } from "./of-page.ts"
 import { drillsIn, lessonsIn, loadLibrary, useLibrary } from "../course/library.ts"
@@ -27,22 +27,22 @@ import { drillsIn, lessonsIn, loadLibrary, useLibrary } from "../course/library.
 export function Palette() {
   const t = useText()
   const [query, setQuery] = useState("")
-  const [place, setPlace] = useState(0)
-  const [asked, setAsked] = useState<Entry>()
+  const [activeIndex, setActiveIndex] = useState(0)
+  const [confirming, setConfirming] = useState<Entry>()
   const chosen = useRef<Entry>(undefined)
-  const texts = useTexts(t)
+  const texts = useContentEntries(t)
   // Computed once, so that entries do not move while the user is choosing.
   const isThere = useWorld(({ hosts }) => hosts.size > 0)
-  const things = useMemo(() => (isThere ? thingsOf(t) : []), [t, isThere])
+  const targets = useMemo(() => (isThere ? targetsOf(t) : []), [t, isThere])
   const entries = useMemo(
     () => [...actionsOfPage(t), ...actionsOfCluster(t, zonesOf(world.getState().hosts.values())).flat(), ...texts],
     [t, texts],
   )
-  const found = useMemo(() => find(entries, things, query), [entries, things, query])
-  const at = Math.min(place, found.length - 1)
+  const found = useMemo(() => find(entries, targets, query), [entries, targets, query])
+  const at = Math.min(activeIndex, found.length - 1)
   const run = (entry: Entry | undefined): void => {
     if (!entry) return
-    if (entry.destructive && asked !== entry) return setAsked(entry)
+    if (entry.destructive && confirming !== entry) return setConfirming(entry)
     chosen.current = entry
     settings.setState({ open: undefined })
   }
@@ -57,7 +57,7 @@ export function Palette() {
     if (next === undefined && event.key !== "Enter") return
     event.preventDefault()
     if (next === undefined) run(found[at])
-    else setPlace(next)
+    else setActiveIndex(next)
   }
   return (
     <Dialog.Root open onOpenChange={() => settings.setState({ open: undefined })}>
@@ -82,8 +82,8 @@ export function Palette() {
             className="shrink-0 border-b border-line bg-transparent px-4 py-3 text-[15px] outline-none placeholder:text-muted"
             onChange={({ currentTarget }) => {
               setQuery(currentTarget.value)
-              setPlace(0)
-              setAsked(undefined)
+              setActiveIndex(0)
+              setConfirming(undefined)
             }}
             onFocus={() => {
               const typed = typedAhead.take()
@@ -105,8 +105,8 @@ export function Palette() {
                 entry={entry}
                 id={`palette-${i}`}
                 isAt={i === at}
-                isAsked={asked === entry}
-                onPoint={() => setPlace(i)}
+                isAsked={confirming === entry}
+                onPoint={() => setActiveIndex(i)}
                 onRun={() => run(entry)}
               />
             ))}
@@ -173,9 +173,9 @@ function Row({
 }
 
 /** Entries for saved clusters, lessons, scenarios and examples. */
-function useTexts(t: Text): readonly Entry[] {
-  const kept = useKeeping((state) => state.kept)
-  const here = useKeeping(({ id }) => id)
+function useContentEntries(t: Text): readonly Entry[] {
+  const clusters = useSavedClusters((state) => state.clusters)
+  const here = useSavedClusters(({ id }) => id)
   const library = useLibrary()
   useEffect(() => {
     if (!isLive) void loadLibrary()
@@ -193,15 +193,15 @@ function useTexts(t: Text): readonly Entry[] {
     }))
     if (isLive) return examples
     return [
-      ...kept
+      ...clusters
         .filter(({ id }) => id !== here)
         .map((each) => ({
           id: `cluster-${each.id}`,
           icon: Library,
           name: t("palette>cluster", { cluster: clusterText(t, each) }),
-          run: () => void goTo(each.id),
+          run: () => void switchToCluster(each.id),
         })),
-      { id: "shelf", icon: GraduationCap, name: t("palette>shelf"), run: opening(toShelf) },
+      { id: "shelf", icon: GraduationCap, name: t("palette>shelf"), run: opening(showCoursePage) },
       ...lessonsIn(library).map(({ id, title, folder }) => ({
         id: `lesson-${id}`,
         icon: GraduationCap,
@@ -216,21 +216,21 @@ function useTexts(t: Text): readonly Entry[] {
       })),
       ...examples,
     ]
-  }, [t, library, kept, here])
+  }, [t, library, clusters, here])
 }
 
 /** The machines, with their processes, and all objects. */
-function thingsOf(t: Text): readonly Thing[] {
+function targetsOf(t: Text): readonly Target[] {
   const { hosts, nodes, pods, resources } = world.getState()
   const details = (key: string): Entry => ({
     id: `details-${key}`,
     icon: Eye,
     name: t("palette>details"),
-    run: () => choose(key),
+    run: () => setSelection(key),
   })
-  const machines = [...hosts.values()].map((host): Thing => ({
+  const machines = [...hosts.values()].map((host): Target => ({
     name: host.name,
-    parts: host.processes.map(({ name }) => name),
+    aliases: host.processes.map(({ name }) => name),
     actions: () => {
       const node = nodes.get(host.name)
       return [
@@ -239,20 +239,20 @@ function thingsOf(t: Text): readonly Thing[] {
         ...(node ? actionsOfNode(t, node) : []),
         ...host.processes.flatMap((process) => [
           ...actionsOfProcess(t, host, process),
-          ...(isDrawn(host, process) && !isLive ? [askWhatStops(t, process.name)] : []),
+          ...(isDrawn(host, process) && !isLive ? [failureImpactAction(t, process.name)] : []),
         ]),
       ]
     },
   }))
-  const objects = [...pods.values(), ...resources.values()].map((view): Thing => ({
+  const objects = [...pods.values(), ...resources.values()].map((view): Target => ({
     name: view.name,
-    parts: [],
+    aliases: [],
     actions: () => [details(view.key), ...actionsOfObject(t, view)],
   }))
   return [...machines, ...objects]
 }
 
-function toShelf(): void {
+function showCoursePage(): void {
   closeLesson()
   leaveScenario()
 }

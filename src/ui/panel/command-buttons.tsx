@@ -11,17 +11,17 @@ import { useText } from "../text.ts"
 export function CommandButtons({ object }: { readonly object: Commandable }) {
   const t = useText()
   const [shown, setShown] = useState<string>()
-  const [asked, setAsked] = useState<Action>()
-  const line = asked?.line ?? shown
+  const [confirming, setConfirming] = useState<Action>()
+  const line = confirming?.line ?? shown
   return (
     <fieldset className="mt-2 min-w-0" aria-label={t("command>title")}>
-      {asked ? (
+      {confirming ? (
         <Question
           name={object.name}
-          onKeep={() => setAsked(undefined)}
+          onKeep={() => setConfirming(undefined)}
           onDelete={() => {
-            asked.run()
-            setAsked(undefined)
+            confirming.run()
+            setConfirming(undefined)
           }}
         />
       ) : (
@@ -33,7 +33,7 @@ export function CommandButtons({ object }: { readonly object: Commandable }) {
               data-testid={action.id}
               title={action.line}
               className="inline-flex shrink-0 items-center gap-1.5 rounded-card border border-line bg-canvas px-2 py-1 text-small hover:bg-hover"
-              onClick={() => (action.destructive ? setAsked(action) : action.run())}
+              onClick={() => (action.destructive ? setConfirming(action) : action.run())}
               onPointerEnter={() => setShown(action.line)}
               onPointerLeave={() => setShown(undefined)}
               onFocus={() => setShown(action.line)}

@@ -12,8 +12,8 @@ export function Logs({ pod, object }: { readonly pod: PodView; readonly object: 
   const names = [...listAt(object, "spec", "containers"), ...listAt(object, "spec", "initContainers")].map(
     (container) => textAt(container, "name"),
   )
-  const [wanted, setWanted] = useState<string>()
-  const container = wanted ?? names[0]
+  const [selected, setSelected] = useState<string>()
+  const container = selected ?? names[0]
   return (
     <div className="flex h-full flex-col">
       <label className="flex shrink-0 items-center gap-2 px-4 py-1.5 text-small text-muted compact:px-3">
@@ -21,7 +21,7 @@ export function Logs({ pod, object }: { readonly pod: PodView; readonly object: 
         <select
           className="min-w-0 rounded-card border border-line bg-canvas px-1.5 py-0.5 text-text"
           value={container}
-          onChange={(event) => setWanted(event.currentTarget.value)}
+          onChange={(event) => setSelected(event.currentTarget.value)}
           data-testid="log-container"
         >
           {names.map((name) => (

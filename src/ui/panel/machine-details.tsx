@@ -5,10 +5,10 @@ import { machineSentences, machineWords } from "../diagram/machine-words.ts"
 import { processCondition, processSign } from "../diagram/process-status.ts"
 import { taintText } from "../diagram/taints.ts"
 import { useWorld } from "../engine/world.ts"
-import type { Message } from "../../messages/say.ts"
+import type { MessageKey } from "../../messages/say.ts"
 import { useText } from "../text.ts"
 import { openNodeShell } from "../terminal/tabs.ts"
-import { askRemoval } from "../topology/removal.ts"
+import { confirmRemoval } from "../topology/removal.ts"
 import { ageText, clockText } from "../time.ts"
 import { StatusShape, statusMessage } from "../widgets/shape.tsx"
 import { ActionButtons } from "./action-buttons.tsx"
@@ -25,7 +25,7 @@ export function MachineDetails({ host }: { readonly host: HostView }) {
   const t = useText()
   const node = useWorld(({ nodes }) => [...nodes.values()].find((each) => each.host === host.name))
   const Icon = machineWords[host.condition].icon
-  const what: Message = node
+  const what: MessageKey = node
     ? "kinds>Node"
     : host.role === "control-plane" ||
         host.role === "load-balancer" ||
@@ -39,7 +39,7 @@ export function MachineDetails({ host }: { readonly host: HostView }) {
     <>
       <p className="text-muted">{t(what)}</p>
       <div className="mt-3 grid gap-2">
-        {node && <Believed node={node} />}
+        {node && <ReportedStatus node={node} />}
         <Statement title={t("panel>really")}>
           <Icon size={16} strokeWidth={1.75} aria-hidden="true" className="mt-px shrink-0" />
           <span>{machineSentences(t, host)}</span>
@@ -102,7 +102,7 @@ function RemoveButton({ name }: { readonly name: string }) {
       type="button"
       title={t("topology>removeNodeHint")}
       className="mt-1.5 inline-flex items-center gap-1.5 rounded-card border border-line px-2 py-1 text-small hover:bg-hover"
-      onClick={() => askRemoval({ type: "node", name })}
+      onClick={() => confirmRemoval({ type: "node", name })}
     >
       <Trash2 size={14} strokeWidth={1.75} aria-hidden="true" className="text-muted" />
       {t("topology>removeNode")}
@@ -119,7 +119,7 @@ function Statement({ title, children }: { readonly title: string; readonly child
   )
 }
 
-function Believed({ node }: { readonly node: NodeView }) {
+function ReportedStatus({ node }: { readonly node: NodeView }) {
   const t = useText()
   const ready = node.conditions.find(({ type }) => type === "Ready")
   return (

@@ -8,7 +8,7 @@ import { describeLine, type Commandable } from "../commands.ts"
 import { useWorld } from "../engine/world.ts"
 import { kinds } from "../../messages/kinds.ts"
 import { useText } from "../text.ts"
-import { lookSign } from "../widgets/look.tsx"
+import { statusIcon } from "../widgets/look.tsx"
 import { CommandButtons } from "./command-buttons.tsx"
 import { Describe } from "./describe.tsx"
 import { Logs } from "./logs.tsx"
@@ -111,7 +111,7 @@ function Head({
 }) {
   const t = useText()
   const { kind, name } = commandable
-  const Sign = seen && lookSign(seen.look)
+  const Sign = seen && statusIcon(seen.look)
   const status = seen ? ("status" in seen ? seen.status : seen.summary) : ""
   return (
     <header className="shrink-0 px-4 pt-3 pb-2 compact:px-3 compact:pt-2">

@@ -1,6 +1,6 @@
 import { CircleDashed } from "lucide-react"
 import type { ReactNode } from "react"
-import { choose } from "../state/settings.ts"
+import { setSelection } from "../state/settings.ts"
 
 /** A note that an object is not simulated or runs a placeholder. */
 export function Remark({ children }: { readonly children: ReactNode }) {
@@ -18,7 +18,7 @@ export function ObjectLink({ id, children }: { readonly id: string; readonly chi
     <button
       type="button"
       className="max-w-full wrap-anywhere rounded text-left text-accent hover:underline"
-      onClick={() => choose(id)}
+      onClick={() => setSelection(id)}
     >
       {children}
     </button>

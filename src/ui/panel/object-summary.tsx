@@ -7,7 +7,7 @@ import { useText } from "../text.ts"
 import { elapsedText } from "../time.ts"
 import { flowTo } from "../traffic/doors.ts"
 import { Hops } from "../traffic/hops.tsx"
-import { lookSign } from "../widgets/look.tsx"
+import { statusIcon } from "../widgets/look.tsx"
 import { askCondition, askLine } from "../why/ask.ts"
 import { WhyButton } from "../why/why-button.tsx"
 import { FieldManagers } from "./field-managers.tsx"
@@ -39,11 +39,13 @@ export function ObjectSummary({ id, pod, resource, object }: Props) {
       {object && <Reasons object={object} />}
       <div className="mt-3">{pod ? <PodFacts pod={pod} /> : <PlainFacts resource={resource} object={object} />}</div>
       {pod && object && <PodContainers object={object} />}
-      {resource?.endpoints && <Endpoints endpoints={resource.endpoints} podless={resource.podless ?? []} />}
+      {resource?.endpoints && (
+        <Endpoints endpoints={resource.endpoints} nonPodAddresses={resource.nonPodAddresses ?? []} />
+      )}
       {resource?.endpoints && <LastRequest service={resource} />}
-      {seen && <Kept uid={seen.uid} />}
+      {seen && <OwnedObjects uid={seen.uid} />}
       {object && <Conditions id={id} object={object} />}
-      <Told id={id} />
+      <ObjectEvents id={id} />
       {object && <FieldManagers object={object} />}
     </section>
   )
@@ -63,15 +65,15 @@ function LastRequest({ service }: { readonly service: ResourceView }) {
 
 /** The conditions that report a problem and have a message, in Kubernetes' own words. */
 function Reasons({ object }: { readonly object: JsonObject }) {
-  const complaining = listAt(object, "status", "conditions").filter(
-    (condition) => textAt(condition, "message") !== "" && isComplaint(condition),
+  const problems = listAt(object, "status", "conditions").filter(
+    (condition) => textAt(condition, "message") !== "" && reportsProblem(condition),
   )
   // A Pod's Ready and ContainersReady conditions often have the same message.
-  const complaints = [...new Map(complaining.map((condition) => [textAt(condition, "message"), condition])).values()]
-  if (complaints.length === 0) return null
+  const distinctProblems = [...new Map(problems.map((condition) => [textAt(condition, "message"), condition])).values()]
+  if (distinctProblems.length === 0) return null
   return (
     <ul className="mt-2 grid gap-1" data-testid="reasons">
-      {complaints.map((condition) => (
+      {distinctProblems.map((condition) => (
         <li key={textAt(condition, "type")} className="rounded-card border border-line bg-canvas px-2.5 py-1.5">
           <strong className="font-semibold">{textAt(condition, "reason")}</strong>{" "}
           <span className="text-muted">{textAt(condition, "message")}</span>
@@ -82,9 +84,9 @@ function Reasons({ object }: { readonly object: JsonObject }) {
 }
 
 /** The condition types that report a problem when True. All others report one when they are not. */
-const troubles: readonly string[] = ["ReplicaFailure", "DisruptionTarget"]
-const isComplaint = (condition: JsonObject): boolean =>
-  (textAt(condition, "status") === "True") === troubles.includes(textAt(condition, "type"))
+const negativeConditions: readonly string[] = ["ReplicaFailure", "DisruptionTarget"]
+const reportsProblem = (condition: JsonObject): boolean =>
+  (textAt(condition, "status") === "True") === negativeConditions.includes(textAt(condition, "type"))
 
 function PodFacts({ pod }: { readonly pod: PodView }) {
   const t = useText()
@@ -163,7 +165,7 @@ function Labels({ labels }: { readonly labels: Readonly<Record<string, string>> 
 /** The most items listed for one owner or Service. The explorer has the rest. */
 const listedMax = 30
 
-function Kept({ uid }: { readonly uid: string }) {
+function OwnedObjects({ uid }: { readonly uid: string }) {
   const t = useText()
   const owned = useWorld(({ ownedBy }) => ownedBy.get(uid))
   if (!owned || owned.size === 0) return null
@@ -172,7 +174,7 @@ function Kept({ uid }: { readonly uid: string }) {
       <ul className="grid gap-0.5">
         {[...owned.values()].slice(0, listedMax).map((view) => (
           <li key={view.key} className="flex items-center gap-2">
-            {lookSign(view.look, 12)}
+            {statusIcon(view.look, 12)}
             <ObjectLink id={view.key}>{view.name}</ObjectLink>
             <span className="max-w-1/2 shrink-0 text-small text-muted">
               {"status" in view ? view.status : view.summary}
@@ -184,15 +186,15 @@ function Kept({ uid }: { readonly uid: string }) {
   )
 }
 
-function Endpoints({ endpoints, podless }: Required<Pick<ResourceView, "endpoints" | "podless">>) {
+function Endpoints({ endpoints, nonPodAddresses }: Required<Pick<ResourceView, "endpoints" | "nonPodAddresses">>) {
   const t = useText()
   return (
-    <Section title={t("inspector>endpoints")} aside={endpoints.length + podless.length}>
-      {endpoints.length + podless.length === 0 && <p className="text-muted">{t("inspector>noEndpoints")}</p>}
+    <Section title={t("inspector>endpoints")} aside={endpoints.length + nonPodAddresses.length}>
+      {endpoints.length + nonPodAddresses.length === 0 && <p className="text-muted">{t("inspector>noEndpoints")}</p>}
       <ul className="grid gap-0.5" data-testid="endpoints">
         {endpoints.slice(0, listedMax).map(({ pod, ready, terminating }) => (
           <li key={pod} className="flex items-center gap-2">
-            {lookSign(terminating ? "terminating" : ready ? "ready" : "notReady", 12)}
+            {statusIcon(terminating ? "terminating" : ready ? "ready" : "notReady", 12)}
             <ObjectLink id={pod}>{pod.slice(pod.lastIndexOf("/") + 1)}</ObjectLink>
             <span className="text-small text-muted">
               {t(
@@ -205,9 +207,9 @@ function Endpoints({ endpoints, podless }: Required<Pick<ResourceView, "endpoint
             </span>
           </li>
         ))}
-        {podless.slice(0, listedMax).map((address) => (
+        {nonPodAddresses.slice(0, listedMax).map((address) => (
           <li key={address} className="flex items-center gap-2">
-            {lookSign("ready", 12)}
+            {statusIcon("ready", 12)}
             <span className="font-mono text-small">{address}</span>
             <span className="text-small text-muted">{t("inspector>endpointPodless")}</span>
           </li>
@@ -250,7 +252,7 @@ function Conditions({ id, object }: { readonly id: string; readonly object: Json
 }
 
 /** The event lines about this object, newest first. */
-function Told({ id }: { readonly id: string }) {
+function ObjectEvents({ id }: { readonly id: string }) {
   const t = useText()
   const all = useWorld(({ lines }) => lines)
   const lines = all

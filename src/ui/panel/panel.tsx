@@ -4,8 +4,8 @@ import { subjectOf } from "../state/selection.ts"
 import { askObject, keyToAsk } from "../why/ask.ts"
 import { WhyButton } from "../why/why-button.tsx"
 import { WhyPanel } from "../why/why-panel.tsx"
-import { choose, useSettings } from "../state/settings.ts"
-import { LeftNode } from "../topology/left-nodes.tsx"
+import { setSelection, useSettings } from "../state/settings.ts"
+import { OrphanedNode } from "../topology/left-nodes.tsx"
 import { MachineDetails } from "./machine-details.tsx"
 import { ObjectDetails } from "./object-details.tsx"
 import { ProcessDetails } from "./process-details.tsx"
@@ -14,11 +14,11 @@ import { Term } from "../glossary/term.tsx"
 /** The inspector for the current selection. */
 export function Panel() {
   const selection = useSettings((state) => state.selection)
-  const asked = useSettings((state) => state.asked)
+  const asked = useSettings((state) => state.whyQuestion)
   const hosts = useWorld((state) => state.hosts)
   const subject = selection === undefined ? undefined : subjectOf(selection, hosts)
   if (asked) return <WhyPanel asked={asked} />
-  if (!subject) return <Nothing />
+  if (!subject) return <EmptyState />
   if (subject.type === "object") return <ObjectDetails key={subject.key} id={subject.key} />
   return <HostDetails hostName={subject.host} processName={subject.type === "process" ? subject.process : undefined} />
 }
@@ -35,8 +35,8 @@ function HostDetails({
   const left = useWorld(({ nodes }) => nodes.has(hostName))
   const key = keyToAsk(processName === undefined ? hostName : `${hostName}/${processName}`)
   const process = host?.processes.find(({ name }) => name === processName)
-  if (!host && left && processName === undefined) return <LeftDetails name={hostName} />
-  if (!host || (processName !== undefined && !process)) return <Nothing />
+  if (!host && left && processName === undefined) return <OrphanedNodeDetails name={hostName} />
+  if (!host || (processName !== undefined && !process)) return <EmptyState />
   return (
     <section
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
@@ -59,7 +59,7 @@ function HostDetails({
 }
 
 /** The details of a Node whose machine was removed. */
-function LeftDetails({ name }: { readonly name: string }) {
+function OrphanedNodeDetails({ name }: { readonly name: string }) {
   const t = useText()
   return (
     <section
@@ -68,13 +68,13 @@ function LeftDetails({ name }: { readonly name: string }) {
       data-testid="details"
     >
       <h2 className="mb-1 text-[15px] leading-6 font-semibold">{name}</h2>
-      <LeftNode name={name} />
+      <OrphanedNode name={name} />
     </section>
   )
 }
 
 /** The empty state, which offers to select the first worker. */
-function Nothing() {
+function EmptyState() {
   const t = useText()
   const first = useWorld(({ hosts }) => [...hosts.values()].find(({ role }) => role === "worker")?.name)
   return (
@@ -85,7 +85,7 @@ function Nothing() {
         <button
           type="button"
           className="rounded-card border border-line px-3 py-1.5 hover:bg-hover"
-          onClick={() => choose(first)}
+          onClick={() => setSelection(first)}
         >
           {t("panel>showFirst", { name: first })}
         </button>

@@ -4,7 +4,7 @@ import { Leading } from "../diagram/leading.tsx"
 import { processCondition, processSign } from "../diagram/process-status.ts"
 import { useWorld } from "../engine/world.ts"
 import { en } from "../../messages/en.ts"
-import type { Message } from "../../messages/say.ts"
+import type { MessageKey } from "../../messages/say.ts"
 import { useText } from "../text.ts"
 import { StatusShape } from "../widgets/shape.tsx"
 import { ActionButtons } from "./action-buttons.tsx"
@@ -16,7 +16,7 @@ import { YamlView } from "./yaml-view.tsx"
 export function ProcessDetails({ host, process }: { readonly host: HostView; readonly process: ProcessView }) {
   const t = useText()
   const lease = useWorld(({ objects }) => (process.lease === undefined ? undefined : objects.get(process.lease)))
-  const what: Message = process.name in en.what ? `what>${process.name as keyof typeof en.what}` : "what>process"
+  const what: MessageKey = process.name in en.what ? `what>${process.name as keyof typeof en.what}` : "what>process"
   return (
     <>
       <p className="text-muted">{t(what)}</p>

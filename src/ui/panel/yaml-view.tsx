@@ -6,7 +6,7 @@ import { useText } from "../text.ts"
 import { yamlLines, yamlText, type Token } from "./yaml.ts"
 import { copyText } from "../platform/clipboard.ts"
 
-const looks: Readonly<Record<Token["type"], string>> = {
+const tokenClasses: Readonly<Record<Token["type"], string>> = {
   key: "text-accent",
   text: "",
   number: "font-medium",
@@ -52,7 +52,7 @@ export const YamlView = memo(function YamlView({
         {yamlLines(shown).map((tokens, line) => (
           <code key={line} className="block min-h-[17px]">
             {tokens.map(({ type, text }, i) => (
-              <span key={i} className={looks[type]}>
+              <span key={i} className={tokenClasses[type]}>
                 {text}
               </span>
             ))}

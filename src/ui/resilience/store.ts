@@ -1,12 +1,12 @@
 import { createStore } from "zustand/vanilla"
-import type { ManifestTestAnswer, ManifestTestRequest } from "../../protocol/resilience.ts"
+import type { ManifestTestResponse, ManifestTestRequest } from "../../protocol/resilience.ts"
 import { startWorker } from "../../bridge/worker/start-worker.ts"
 
 const seeds = 3
 
 interface ManifestTest {
   readonly manifest: string | undefined
-  readonly answer: ManifestTestAnswer | undefined
+  readonly answer: ManifestTestResponse | undefined
 }
 
 /**
@@ -20,11 +20,11 @@ export function startTest(manifest: string): () => void {
   if (last.manifest === manifest && last.answer?.type === "result") return () => {}
   manifestTest.setState({ manifest, answer: undefined })
   const worker = startWorker()
-  const hear = (answer: ManifestTestAnswer): void => {
+  const hear = (answer: ManifestTestResponse): void => {
     manifestTest.setState({ answer })
     if (answer.type === "result") worker.terminate()
   }
-  worker.onmessage = ({ data }: MessageEvent<ManifestTestAnswer>) => hear(data)
+  worker.onmessage = ({ data }: MessageEvent<ManifestTestResponse>) => hear(data)
   worker.onerror = ({ message }) => hear({ type: "result", result: { ok: false, error: message } })
   worker.postMessage({ type: "test-manifest", manifest, seeds } satisfies ManifestTestRequest)
   return () => worker.terminate()

@@ -1,8 +1,8 @@
 import { useState, type ReactNode } from "react"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { useText } from "../text.ts"
 
-const TestWindow = late(async () => (await import("./test-window.tsx")).TestWindow, { heavy: true })
+const TestWindow = lazyComponent(async () => (await import("./test-window.tsx")).TestWindow, { heavy: true })
 
 /** The editor's button for "Test my manifest". */
 export function TestButton({ disabled }: { readonly disabled: boolean }): ReactNode {

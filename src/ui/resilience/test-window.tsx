@@ -3,7 +3,7 @@ import { useStore } from "zustand"
 import type { DisruptionResult, Loss, Report } from "../../protocol/resilience.ts"
 import { draft } from "../editor/draft.ts"
 import { openText } from "../keep/keeper.ts"
-import { Act, Acts } from "../lesson/card.tsx"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { closeLesson } from "../lesson/teacher.ts"
 import { isLive } from "../state/is-live.ts"
 import { showTab } from "../state/settings.ts"
@@ -49,11 +49,11 @@ export function TestWindow({ close }: { readonly close: () => void }): ReactNode
           {result.error}
         </pre>
       )}
-      <Acts>
-        <Act className="ml-auto" onClick={close}>
+      <StepButtons>
+        <StepButton className="ml-auto" onClick={close}>
           {t(result ? "resilience>close" : "resilience>cancel")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
     </Window>
   )
 }
@@ -104,9 +104,9 @@ function Disruption({ result, open }: Opening & { readonly result: DisruptionRes
             <span className="block text-muted">{withCode(loss.advice)}</span>
           </p>
           {!isLive && (
-            <Act className="shrink-0 border border-line" onClick={() => open(loss)}>
+            <StepButton className="shrink-0 border border-line" onClick={() => open(loss)}>
               {t("resilience>open")}
-            </Act>
+            </StepButton>
           )}
         </div>
       ))}

@@ -1,10 +1,10 @@
 import { useText } from "../text.ts"
-import { Act, Acts } from "../lesson/card.tsx"
-import type { Playbook } from "./playbook.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
+import type { ScenarioState } from "./playbook.ts"
 import { edit } from "./stage-manager.ts"
 
 /** The errors in a scenario file, by line and field. */
-export function Broken({ file, text, problems }: NonNullable<Playbook["broken"]>) {
+export function ScenarioErrors({ file, text, problems }: NonNullable<ScenarioState["broken"]>) {
   const t = useText()
   return (
     <div role="alert" className="grid gap-2.5" data-testid="broken">
@@ -17,11 +17,11 @@ export function Broken({ file, text, problems }: NonNullable<Playbook["broken"]>
           </li>
         ))}
       </ul>
-      <Acts>
-        <Act primary onClick={() => edit(text)}>
+      <StepButtons>
+        <StepButton primary onClick={() => edit(text)}>
           {t("scenario>mend")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
     </div>
   )
 }

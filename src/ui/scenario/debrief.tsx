@@ -1,16 +1,20 @@
 import { useEffect, useState } from "react"
 import type { Debriefed } from "../../protocol/lesson.ts"
-import type { PlayView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
 import { readDebrief, save } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { Blocks, type Values } from "../lesson/words.tsx"
 import { useText } from "../text.ts"
-import { Moment } from "./moment.tsx"
+import { TimeLink } from "./moment.tsx"
 
 const noValues: Values = new Map()
 
 /** The author's explanation of a drill and, once it has ended, the commands that the learner ran. */
-export function Debrief({ play: { debrief = "", begunAt, endedAt } }: { readonly play: PlayView }) {
+export function Debrief({
+  scenarioRun: { debrief = "", begunAt, endedAt },
+}: {
+  readonly scenarioRun: ScenarioRunView
+}) {
   const t = useText()
   const branch = useWorld((state) => state.branch)
   const [read, setRead] = useState<Debriefed>()
@@ -34,7 +38,7 @@ export function Debrief({ play: { debrief = "", begunAt, endedAt } }: { readonly
           <ol className="grid gap-1" data-testid="own-commands">
             {commands.map(({ at, host, line }) => (
               <li key={at} className="flex items-baseline gap-2">
-                <Moment at={at} />
+                <TimeLink at={at} />
                 <code className="line-clamp-6 font-mono text-tiny whitespace-pre-wrap wrap-anywhere">
                   {host !== "laptop" && <span className="text-muted">{host}: </span>}
                   {line}

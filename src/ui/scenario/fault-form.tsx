@@ -3,10 +3,10 @@ import { useState, type ReactNode } from "react"
 import type { Json, JsonObject } from "../../base/json.ts"
 import type { FaultFacts } from "../../protocol/lesson.ts"
 import { useWorld, type World } from "../engine/world.ts"
-import { Act, Acts } from "../lesson/card.tsx"
-import type { Message } from "../../messages/say.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
+import type { MessageKey } from "../../messages/say.ts"
 import { useText } from "../text.ts"
-import { strike } from "./stage-manager.ts"
+import { injectFault } from "./stage-manager.ts"
 
 const field = "w-full min-w-0 rounded-card border border-line-strong bg-canvas px-2 py-1 text-text"
 
@@ -19,8 +19,8 @@ export function FaultForm({ faults }: { readonly faults: readonly FaultFacts[] }
   if (!facts) return null
   const submit = (form: FormData): void => {
     const chosen = form.getAll("target").map(String)
-    setMissing(facts.hits !== "nothing" && chosen.length === 0)
-    if (facts.hits === "nothing" || chosen.length > 0) strike(faultOf(facts, chosen, form))
+    setMissing(facts.targets !== "nothing" && chosen.length === 0)
+    if (facts.targets === "nothing" || chosen.length > 0) injectFault(faultOf(facts, chosen, form))
   }
   return (
     <form
@@ -40,7 +40,7 @@ export function FaultForm({ faults }: { readonly faults: readonly FaultFacts[] }
         >
           {faults.map((each) => (
             <option key={each.kind} value={each.kind}>
-              {t(`scenario>fault>${each.kind}` as Message)}
+              {t(`scenario>fault>${each.kind}` as MessageKey)}
             </option>
           ))}
         </select>
@@ -59,12 +59,12 @@ export function FaultForm({ faults }: { readonly faults: readonly FaultFacts[] }
         />
       </Labelled>
       {missing && <p role="alert">{t("scenario>direct>missing")}</p>}
-      <Acts>
-        <Act primary type="submit" data-testid="strike">
+      <StepButtons>
+        <StepButton primary type="submit" data-testid="strike">
           <Zap size={13} aria-hidden="true" />
           {t("scenario>direct>strike")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
     </form>
   )
 }
@@ -82,22 +82,26 @@ const settingOf = ({ type }: JsonObject, text: string): Json =>
   type === "array" ? [text] : type === "integer" ? Number(text) : text
 
 /** Converts the form to a fault as a scenario would declare it. */
-function faultOf({ kind, hits, settings }: FaultFacts, chosen: readonly string[], form: FormData): JsonObject {
-  const said = (name: string): string => {
+function faultOf(
+  { kind, targets: targetKind, settings }: FaultFacts,
+  chosen: readonly string[],
+  form: FormData,
+): JsonObject {
+  const fieldValue = (name: string): string => {
     const value = form.get(name)
     return typeof value === "string" ? value : ""
   }
   const given = Object.entries(settings).flatMap(([name, schema]): (readonly [string, Json])[] =>
-    said(name) === "" ? [] : [[name, settingOf(schema as JsonObject, said(name))]],
+    fieldValue(name) === "" ? [] : [[name, settingOf(schema as JsonObject, fieldValue(name))]],
   )
   const [namespace = "", selector = ""] = chosen[0]?.split(" ") ?? []
   const target: JsonObject =
-    hits === "pods" ? { namespace, selector } : kind === "ZoneOutage" ? { zones: chosen } : { names: chosen }
+    targetKind === "pods" ? { namespace, selector } : kind === "ZoneOutage" ? { zones: chosen } : { names: chosen }
   return {
     kind,
-    ...(hits === "nothing" ? {} : { target }),
+    ...(targetKind === "nothing" ? {} : { target }),
     ...(given.length > 0 ? { with: Object.fromEntries(given) } : {}),
-    ...(said("duration") === "" ? {} : { duration: said("duration") }),
+    ...(fieldValue("duration") === "" ? {} : { duration: fieldValue("duration") }),
   }
 }
 
@@ -106,16 +110,16 @@ function Targets({ facts }: { readonly facts: FaultFacts }) {
   const t = useText()
   // Select a single string, so that this re-renders only when the targets change.
   const all = useWorld((state) => targetsOf(facts, state).join("\n"))
-  if (facts.hits === "nothing") return null
+  if (facts.targets === "nothing") return null
   const targets = all === "" ? [] : all.split("\n")
   return (
     <fieldset className="grid gap-1">
-      <legend className="mb-1 text-muted">{t(`scenario>direct>${facts.hits}`)}</legend>
+      <legend className="mb-1 text-muted">{t(`scenario>direct>${facts.targets}`)}</legend>
       {targets.length === 0 && <p className="text-muted">{t("scenario>direct>nothing")}</p>}
       {targets.map((target) => (
         <label key={target} className="flex items-center gap-2">
           <input
-            type={facts.hits === "pods" ? "radio" : "checkbox"}
+            type={facts.targets === "pods" ? "radio" : "checkbox"}
             name="target"
             value={target}
             className="size-3.5 accent-accent"
@@ -130,7 +134,7 @@ function Targets({ facts }: { readonly facts: FaultFacts }) {
 
 /** The possible targets: machines, zones, images, or Pod selectors such as "default app=web". */
 function targetsOf(
-  { kind, hits, roles }: FaultFacts,
+  { kind, targets: targetKind, roles }: FaultFacts,
   { hosts, pods }: Pick<World, "hosts" | "pods">,
 ): readonly string[] {
   const own = [...pods.values()].filter(({ namespace, mirror }) => namespace !== "kube-system" && !mirror)
@@ -140,7 +144,7 @@ function targetsOf(
     images: own.map(({ image }) => image),
     pods: own.flatMap(({ namespace, labels }) => selectorsOf(labels).map((selector) => `${namespace} ${selector}`)),
     nothing: [],
-  }[hits]
+  }[targetKind]
   return [...new Set(found)].filter((each) => each !== "").toSorted()
 }
 
@@ -161,7 +165,7 @@ function Setting({ name, schema }: { readonly name: string; readonly schema: Jso
   const isOfMachines = schema["type"] === "array" && !listed
   const choices = isOfMachines ? machines.split("\n") : (listed ?? [])
   return (
-    <Labelled label={t(`scenario>setting>${name}` as Message)}>
+    <Labelled label={t(`scenario>setting>${name}` as MessageKey)}>
       {choices.length > 0 ? (
         <select name={name} className={field} defaultValue="">
           <option value="">{t(isOfMachines ? "scenario>direct>everybody" : "scenario>direct>usual")}</option>

@@ -1,14 +1,14 @@
 import { FastForward, PenLine, Play } from "lucide-react"
 import { useState } from "react"
 import { listAt, textAt } from "../../base/json-path.ts"
-import { Act, Acts } from "../lesson/card.tsx"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { useText } from "../text.ts"
-import { playbook, usePlaybook, type Written } from "./playbook.ts"
-import { decidingSpeed, edit, newSeed, play } from "./stage-manager.ts"
+import { scenarioStore, useScenarioStore, type ScenarioSource } from "./playbook.ts"
+import { fastForwardSpeed, edit, newSeed, runScenario } from "./stage-manager.ts"
 import { TextWithCode } from "./text-with-code.tsx"
 
 /** A scenario's introduction, with its run options. */
-export function Front({ written: { scenario, text } }: { readonly written: Written }) {
+export function ScenarioIntro({ written: { scenario, text } }: { readonly written: ScenarioSource }) {
   const t = useText()
   const [seed, setSeed] = useState(scenario.seed)
   const goals = listAt(scenario.script, "goals").map((goal) => textAt(goal, "name"))
@@ -18,7 +18,7 @@ export function Front({ written: { scenario, text } }: { readonly written: Writt
       data-testid="front"
       onSubmit={(event) => {
         event.preventDefault()
-        void play(scenario, seed)
+        void runScenario(scenario, seed)
       }}
     >
       {scenario.minutes !== undefined && (
@@ -38,25 +38,25 @@ export function Front({ written: { scenario, text } }: { readonly written: Writt
         </div>
       )}
       <p className="text-small text-muted">{t("scenario>notStarted")}</p>
-      <Choices seed={seed} onSeed={setSeed} />
-      <Acts>
-        <Act primary type="submit" data-testid="play-scenario">
+      <RunOptions seed={seed} onSeed={setSeed} />
+      <StepButtons>
+        <StepButton primary type="submit" data-testid="play-scenario">
           <Play size={13} aria-hidden="true" />
           {t("scenario>play")}
-        </Act>
-        <Act
-          title={t("scenario>rehearseHint", { speed: decidingSpeed })}
-          onClick={() => void play(scenario, seed, decidingSpeed)}
+        </StepButton>
+        <StepButton
+          title={t("scenario>rehearseHint", { speed: fastForwardSpeed })}
+          onClick={() => void runScenario(scenario, seed, fastForwardSpeed)}
           data-testid="rehearse"
         >
           <FastForward size={13} aria-hidden="true" />
-          {t("scenario>rehearse", { speed: decidingSpeed })}
-        </Act>
-        <Act onClick={() => edit(text)} data-testid="edit-scenario">
+          {t("scenario>rehearse", { speed: fastForwardSpeed })}
+        </StepButton>
+        <StepButton onClick={() => edit(text)} data-testid="edit-scenario">
           <PenLine size={13} aria-hidden="true" />
           {t("scenario>edit")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
     </form>
   )
 }
@@ -64,12 +64,12 @@ export function Front({ written: { scenario, text } }: { readonly written: Writt
 const seedMax = 2 ** 31 - 1
 
 /** The run options: the seed, and whether to hide the scenario's actions. */
-export function Choices({ seed, onSeed }: { readonly seed: number; readonly onSeed: (seed: number) => void }) {
+export function RunOptions({ seed, onSeed }: { readonly seed: number; readonly onSeed: (seed: number) => void }) {
   const t = useText()
-  const hides = usePlaybook((state) => state.hides)
+  const hides = useScenarioStore((state) => state.hides)
   return (
     <div className="grid gap-2 text-small">
-      <Acts>
+      <StepButtons>
         <label className="flex items-center gap-2" title={t("scenario>seedHint")}>
           {t("scenario>seed")}
           <input
@@ -83,15 +83,15 @@ export function Choices({ seed, onSeed }: { readonly seed: number; readonly onSe
             data-testid="scenario-seed"
           />
         </label>
-        <Act onClick={() => onSeed(newSeed())} data-testid="new-seed">
+        <StepButton onClick={() => onSeed(newSeed())} data-testid="new-seed">
           {t("course>newSeed")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
       <label className="flex items-center gap-2">
         <input
           type="checkbox"
           checked={hides}
-          onChange={({ currentTarget }) => playbook.setState({ hides: currentTarget.checked })}
+          onChange={({ currentTarget }) => scenarioStore.setState({ hides: currentTarget.checked })}
           className="size-3.5 shrink-0 accent-accent"
           data-testid="hide-causes"
         />

@@ -1,27 +1,27 @@
 import { Circle, CircleCheck, CircleDashed, CircleX } from "lucide-react"
 import { useState } from "react"
-import type { PlayView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
 import type { Text } from "../../messages/say.ts"
 import { useWorld } from "../engine/world.ts"
-import { Act } from "../lesson/card.tsx"
+import { StepButton } from "../lesson/card.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { titleOf } from "./front.tsx"
-import { Moment } from "./moment.tsx"
+import { TimeLink } from "./moment.tsx"
 
-type Goal = PlayView["goals"][number]
+type Goal = ScenarioRunView["goals"][number]
 
-const signs = { waiting: CircleDashed, open: Circle, passed: CircleCheck, failed: CircleX } as const
+const icons = { waiting: CircleDashed, open: Circle, passed: CircleCheck, failed: CircleX } as const
 const colours = { waiting: "text-muted", open: "text-muted", passed: "text-ready", failed: "text-failed" } as const
 
 /** The goals and their live status. An expression may reveal the cause, so it is hidden as long as the cause is. */
-export const Goals = ({ play: { goals, hides, description } }: { readonly play: PlayView }) => (
+export const Goals = ({ scenarioRun: { goals, hides, description } }: { readonly scenarioRun: ScenarioRunView }) => (
   <ul className="grid gap-3">
     {goals.map((goal) => (
       <Row
         key={goal.name}
         goal={goal}
-        isTold={!hides || goal.decidedAt !== undefined}
+        isRevealed={!hides || goal.decidedAt !== undefined}
         isDescribed={description !== ""}
       />
     ))}
@@ -30,37 +30,37 @@ export const Goals = ({ play: { goals, hides, description } }: { readonly play: 
 
 interface RowProps {
   readonly goal: Goal
-  readonly isTold: boolean
+  readonly isRevealed: boolean
   /** Whether the scenario states its task in words. If not, the expression is all there is to read. */
   readonly isDescribed: boolean
 }
 
-function Row({ goal, isTold, isDescribed }: RowProps) {
+function Row({ goal, isRevealed, isDescribed }: RowProps) {
   const t = useText()
   const { name, state, text, points, decidedAt, evidence, why } = goal
-  const [asked, setAsked] = useState(false)
+  const [showsReason, setShowsReason] = useState(false)
   const explains = useWorld(({ exam }) => exam?.allowed.includes("why") ?? true)
-  const Sign = signs[state]
-  const standing = useWorld(({ now }) => standingOf(t, goal, Math.floor(now / 1_000_000) * 1_000_000))
+  const Icon = icons[state]
+  const status = useWorld(({ now }) => statusText(t, goal, Math.floor(now / 1_000_000) * 1_000_000))
   return (
     <li className="flex gap-2" data-testid={`goal-${name}`} data-state={state}>
-      <Sign size={16} strokeWidth={2} aria-hidden="true" className={`mt-0.5 shrink-0 ${colours[state]}`} />
+      <Icon size={16} strokeWidth={2} aria-hidden="true" className={`mt-0.5 shrink-0 ${colours[state]}`} />
       <div className="min-w-0 flex-1">
         <p className="flex justify-between gap-2">
           <span className="font-medium">{titleOf(name)}</span>
           <span className="shrink-0 text-small text-muted">{t("scenario>goals>points", { count: points })}</span>
         </p>
         <p className="text-small text-muted tabular-nums" data-testid="standing">
-          {standing}
+          {status}
           {decidedAt !== undefined && (
             <>
               {" "}
-              <Moment at={decidedAt} />
+              <TimeLink at={decidedAt} />
             </>
           )}
         </p>
         {state === "failed" && why !== "" && <p className="text-small">{why}</p>}
-        {isTold && text !== "" && (
+        {isRevealed && text !== "" && (
           <details open={!isDescribed} className="text-small">
             <summary className="cursor-pointer py-0.5 text-muted hover:text-text">
               {t("scenario>goals>expression")}
@@ -73,12 +73,12 @@ function Row({ goal, isTold, isDescribed }: RowProps) {
             )}
           </details>
         )}
-        {state === "open" && explains && !asked && goal.mode === "Eventually" && (
-          <Act goes className="-ml-2" onClick={() => setAsked(true)} data-testid="why-not">
+        {state === "open" && explains && !showsReason && goal.mode === "Eventually" && (
+          <StepButton disappears className="-ml-2" onClick={() => setShowsReason(true)} data-testid="why-not">
             {t("scenario>goals>why")}
-          </Act>
+          </StepButton>
         )}
-        {state === "open" && asked && goal.holdsSince === undefined && (
+        {state === "open" && showsReason && goal.holdsSince === undefined && (
           <output className="appear mt-1 block text-small">{why === "" ? t("scenario>goals>unknown") : why}</output>
         )}
       </div>
@@ -86,7 +86,7 @@ function Row({ goal, isTold, isDescribed }: RowProps) {
   )
 }
 
-function standingOf(t: Text, { mode, state, openedAt, holdsSince, within, stable }: Goal, now: number): string {
+function statusText(t: Text, { mode, state, openedAt, holdsSince, within, stable }: Goal, now: number): string {
   if (state === "waiting" || openedAt === undefined) return t("scenario>goals>waiting")
   if (state !== "open") return t(`scenario>goals>${state}`)
   const left =

@@ -1,52 +1,59 @@
 import { Clapperboard, Download, FastForward, PenLine } from "lucide-react"
 import { useEffect, useState } from "react"
-import type { PlayView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
 import { useWorld } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { downloadText } from "../keep/download.ts"
-import type { Message } from "../../messages/say.ts"
-import { Act, Acts } from "../lesson/card.tsx"
+import type { MessageKey } from "../../messages/say.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { useText } from "../text.ts"
 import { FaultForm } from "./fault-form.tsx"
-import { playbook, usePlaybook } from "./playbook.ts"
-import { decidingSpeed, direct, edit, recover, rehearse, writeDown } from "./stage-manager.ts"
+import { scenarioStore, useScenarioStore } from "./playbook.ts"
+import {
+  fastForwardSpeed,
+  openInstructorTools,
+  edit,
+  recover,
+  previewSession,
+  exportScenario,
+} from "./stage-manager.ts"
 
 /** The instructor tools: injecting faults manually, and exporting the session as a scenario. */
-export function Instructor({ play }: { readonly play: PlayView | undefined }) {
+export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunView | undefined }) {
   const t = useText()
-  const directs = usePlaybook((state) => state.directs)
-  const faults = usePlaybook((state) => state.faults)
+  const isInstructorOpen = useScenarioStore((state) => state.isInstructorOpen)
+  const faults = useScenarioStore((state) => state.faults)
   useEffect(() => {
-    if (directs && faults.length === 0) void direct()
-  }, [directs, faults])
+    if (isInstructorOpen && faults.length === 0) void openInstructorTools()
+  }, [isInstructorOpen, faults])
   return (
     <details
-      open={directs}
+      open={isInstructorOpen}
       className="group rounded-lg border border-line"
-      onToggle={({ currentTarget }) => playbook.setState({ directs: currentTarget.open })}
+      onToggle={({ currentTarget }) => scenarioStore.setState({ isInstructorOpen: currentTarget.open })}
       data-testid="instructor"
     >
       <summary className="flex cursor-pointer items-center gap-1.5 rounded-lg px-3 py-2 text-small font-semibold text-muted hover:text-text">
         <Clapperboard size={14} aria-hidden="true" />
         {t("scenario>direct>title")}
       </summary>
-      {directs && (
+      {isInstructorOpen && (
         <div className="grid gap-4 px-3 pb-3">
           {faults.length > 0 && <FaultForm faults={faults} />}
-          {play && <UnderWay play={play} />}
-          {!isEmbedded && <Writing />}
-          {play && (
-            <Acts>
-              <Act
+          {scenarioRun && <ActiveFaults scenarioRun={scenarioRun} />}
+          {!isEmbedded && <ExportScenario />}
+          {scenarioRun && (
+            <StepButtons>
+              <StepButton
                 className="-ml-2"
-                title={t("scenario>direct>rehearseHint", { speed: decidingSpeed })}
-                onClick={() => void rehearse()}
+                title={t("scenario>direct>rehearseHint", { speed: fastForwardSpeed })}
+                onClick={() => void previewSession()}
                 data-testid="rehearse"
               >
                 <FastForward size={13} aria-hidden="true" />
-                {t("scenario>direct>rehearse", { speed: decidingSpeed })}
-              </Act>
-            </Acts>
+                {t("scenario>direct>rehearse", { speed: fastForwardSpeed })}
+              </StepButton>
+            </StepButtons>
           )}
         </div>
       )}
@@ -55,10 +62,10 @@ export function Instructor({ play }: { readonly play: PlayView | undefined }) {
 }
 
 /** The active faults, which last until they expire or the user ends them. */
-function UnderWay({ play: { cues, hides } }: { readonly play: PlayView }) {
+function ActiveFaults({ scenarioRun: { cues: steps, hides } }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
-  const kinds = usePlaybook(({ faults }) => faults)
-  const open = cues.filter(
+  const kinds = useScenarioStore(({ faults }) => faults)
+  const open = steps.filter(
     ({ act, machines, recoveredAt }) =>
       recoveredAt === undefined && machines.length > 0 && kinds.some(({ kind }) => kind === act),
   )
@@ -70,11 +77,11 @@ function UnderWay({ play: { cues, hides } }: { readonly play: PlayView }) {
         {open.map(({ name, act, machines }) => (
           <li key={name} className="flex items-center justify-between gap-2">
             <span className="min-w-0 wrap-anywhere">
-              {t(`scenario>fault>${act}` as Message)} · {machines.join(", ")}
+              {t(`scenario>fault>${act}` as MessageKey)} · {machines.join(", ")}
             </span>
-            <Act goes onClick={() => recover(name)} data-testid={`recover-${name}`}>
+            <StepButton disappears onClick={() => recover(name)} data-testid={`recover-${name}`}>
               {t("scenario>direct>end")}
-            </Act>
+            </StepButton>
           </li>
         ))}
       </ul>
@@ -84,24 +91,24 @@ function UnderWay({ play: { cues, hides } }: { readonly play: PlayView }) {
 }
 
 /** Exports the session as a scenario that others can run. */
-function Writing() {
+function ExportScenario() {
   const t = useText()
   const [left, setLeft] = useState(0)
   const now = useWorld(({ booted }) => booted !== undefined)
-  const write = async (handOn: (text: string) => void): Promise<void> => {
-    const written = await writeDown()
+  const write = async (deliver: (text: string) => void): Promise<void> => {
+    const written = await exportScenario()
     if (!written) return
-    setLeft(written.left)
-    handOn(written.text)
+    setLeft(written.omitted)
+    deliver(written.text)
   }
   return (
     <div className="grid gap-1 text-small">
-      <Acts>
-        <Act className="-ml-2" disabled={!now} onClick={() => void write(edit)} data-testid="write-scenario">
+      <StepButtons>
+        <StepButton className="-ml-2" disabled={!now} onClick={() => void write(edit)} data-testid="write-scenario">
           <PenLine size={13} aria-hidden="true" />
           {t("scenario>direct>write")}
-        </Act>
-        <Act
+        </StepButton>
+        <StepButton
           className="-ml-2"
           disabled={!now}
           onClick={() => void write((text) => downloadText("what-happened.yaml", text, "application/yaml"))}
@@ -109,8 +116,8 @@ function Writing() {
         >
           <Download size={13} aria-hidden="true" />
           {t("scenario>direct>save")}
-        </Act>
-      </Acts>
+        </StepButton>
+      </StepButtons>
       {left > 0 && <output className="text-muted">{t("scenario>direct>left", { count: left })}</output>}
     </div>
   )

@@ -5,7 +5,7 @@ import { clockText } from "../time.ts"
 import { scrubTo } from "../timeline/scrub.ts"
 
 /** A time of day that seeks there when clicked. */
-export function Moment({ at }: { readonly at: Micros }) {
+export function TimeLink({ at }: { readonly at: Micros }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   const canRewind = useWorld(({ exam }) => exam?.allowed.includes("rewind") ?? true)

@@ -1,31 +1,31 @@
 import { EyeOff, FastForward, Lightbulb, Play } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
-import type { PlayView } from "../../protocol/scenario.ts"
-import { sayLine } from "../../messages/say.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import { formatLine } from "../../messages/say.ts"
 import { dark, lit } from "../diagram/lit.ts"
 import { pace } from "../engine/connection.ts"
 import { inHistory, useWorld } from "../engine/world.ts"
-import { Act, Acts } from "../lesson/card.tsx"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { Debrief } from "./debrief.tsx"
 import { Goals } from "./goals.tsx"
-import { Moment } from "./moment.tsx"
-import { decidingSpeed, reveal, takeHint } from "./stage-manager.ts"
+import { TimeLink } from "./moment.tsx"
+import { fastForwardSpeed, reveal, takeHint } from "./stage-manager.ts"
 import { TaskClock } from "./task-clock.tsx"
 import { TaskList } from "./task-list.tsx"
 import { TextWithCode } from "./text-with-code.tsx"
 import { Verdict } from "./verdict.tsx"
 
 /** A running scenario: its messages, goals, hints and causes. */
-export function PlayPane({ play }: { readonly play: PlayView }) {
+export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
-  const { description, status, said, goals, focus, taskList } = play
-  const spoken = focus.join("\n")
+  const { description, status, said, goals, focus, taskList } = scenarioRun
+  const focusKeys = focus.join("\n")
   useEffect(() => {
-    lit.setState({ on: spoken === "" ? [] : spoken.split("\n"), wish: undefined })
+    lit.setState({ on: focusKeys === "" ? [] : focusKeys.split("\n"), wish: undefined })
     return () => lit.setState(dark)
-  }, [spoken])
+  }, [focusKeys])
   return (
     <div className="grid grid-cols-1 gap-4">
       {status === "setting" ? (
@@ -33,22 +33,24 @@ export function PlayPane({ play }: { readonly play: PlayView }) {
           {t("scenario>preparing")}
         </p>
       ) : status === "playing" ? (
-        <Clock play={play} />
+        <Clock scenarioRun={scenarioRun} />
       ) : (
-        <Verdict play={play} />
+        <Verdict scenarioRun={scenarioRun} />
       )}
       {description !== "" && (
         <p className="whitespace-pre-line">
           <TextWithCode text={description} />
         </p>
       )}
-      {(play.debrief !== undefined || play.endedAt !== undefined) && <Debrief play={play} />}
+      {(scenarioRun.debrief !== undefined || scenarioRun.endedAt !== undefined) && (
+        <Debrief scenarioRun={scenarioRun} />
+      )}
       {said.length > 0 && (
         <Part title={t("scenario>said")}>
           <ul className="grid gap-2" aria-live="polite">
             {said.map(({ at, text }) => (
               <li key={`${at} ${text}`} className="appear border-l-2 border-accent pl-2.5 wrap-anywhere">
-                <Moment at={at} /> <TextWithCode text={text} />
+                <TimeLink at={at} /> <TextWithCode text={text} />
               </li>
             ))}
           </ul>
@@ -62,11 +64,11 @@ export function PlayPane({ play }: { readonly play: PlayView }) {
       )}
       {!taskList && goals.length > 0 && (
         <Part title={t("scenario>goals>title")}>
-          <Goals play={play} />
+          <Goals scenarioRun={scenarioRun} />
         </Part>
       )}
-      <Hints play={play} />
-      <Causes play={play} />
+      <Hints scenarioRun={scenarioRun} />
+      <Causes scenarioRun={scenarioRun} />
     </div>
   )
 }
@@ -79,7 +81,7 @@ const Part = ({ title, children }: { readonly title: string; readonly children: 
 )
 
 /** The elapsed time, and buttons to resume or fast-forward. */
-function Clock({ play: { goals, begunAt, startedAt = begunAt } }: { readonly play: PlayView }) {
+function Clock({ scenarioRun: { goals, begunAt, startedAt = begunAt } }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
   const running = useWorld(({ playing, skipping }) => playing || skipping)
   const isPast = useWorld(inHistory)
@@ -91,38 +93,42 @@ function Clock({ play: { goals, begunAt, startedAt = begunAt } }: { readonly pla
         {!running && ` · ${t("scenario>stands")}`}
       </p>
       {isPast && <p className="text-small text-muted">{t("scenario>verdict>history")}</p>}
-      <Acts>
+      <StepButtons>
         {!running && (
-          <Act primary goes onClick={() => pace(true, 1)} data-testid="go-on">
+          <StepButton primary disappears onClick={() => pace(true, 1)} data-testid="go-on">
             <Play size={13} aria-hidden="true" />
             {t("scenario>goOn")}
-          </Act>
+          </StepButton>
         )}
         {goals.length > 0 && (
-          <Act className={running ? "-ml-2" : ""} onClick={() => pace(true, decidingSpeed)} data-testid="decide">
+          <StepButton
+            className={running ? "-ml-2" : ""}
+            onClick={() => pace(true, fastForwardSpeed)}
+            data-testid="decide"
+          >
             <FastForward size={13} aria-hidden="true" />
             {t("scenario>decide")}
-          </Act>
+          </StepButton>
         )}
-      </Acts>
+      </StepButtons>
     </div>
   )
 }
 
 /** The hints that are available now, and those already taken. */
-export function Hints({ play: { hints } }: { readonly play: PlayView }) {
+export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
   if (hints.length === 0) return null
   return (
     <Part title={t("scenario>hints>title")}>
       {hints.map(({ hint, cost, text }) =>
         text === undefined ? (
-          <Acts key={hint}>
-            <Act goes className="-ml-2" onClick={() => takeHint(hint)} data-testid={`hint-${hint}`}>
+          <StepButtons key={hint}>
+            <StepButton disappears className="-ml-2" onClick={() => takeHint(hint)} data-testid={`hint-${hint}`}>
               <Lightbulb size={13} aria-hidden="true" />
               {cost > 0 ? t("scenario>hints>cost", { count: cost }) : t("scenario>hints>take")}
-            </Act>
-          </Acts>
+            </StepButton>
+          </StepButtons>
         ) : (
           <p key={hint} className="appear rounded-card bg-hover px-2.5 py-2 wrap-anywhere" data-testid="hint-text">
             <TextWithCode text={text} />
@@ -134,20 +140,20 @@ export function Hints({ play: { hints } }: { readonly play: PlayView }) {
 }
 
 /** The scenario's faults and commands, as far as they are revealed. */
-export function Causes({ play: { cues, hides, endedAt } }: { readonly play: PlayView }) {
+export function Causes({ scenarioRun: { cues: steps, hides, endedAt } }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
   const lines = useWorld((state) => state.lines)
-  const told = lines.filter(({ say }) => /^(fault\/|play\/(entered|recovered)$)/.test(say))
+  const causeLines = lines.filter(({ say }) => /^(fault\/|play\/(entered|recovered)$)/.test(say))
   return (
     <Part title={t("scenario>causes>title")}>
-      {told.length === 0 && !hides && <p className="text-small text-muted">{t("scenario>causes>none")}</p>}
+      {causeLines.length === 0 && !hides && <p className="text-small text-muted">{t("scenario>causes>none")}</p>}
       <ul className="grid gap-1.5 text-small" data-testid="causes">
-        {told.map((line) => (
+        {causeLines.map((line) => (
           <li key={line.id} className="wrap-anywhere">
-            <Moment at={line.at} /> {sayLine(line).who} {sayLine(line).what}
+            <TimeLink at={line.at} /> {formatLine(line).who} {formatLine(line).what}
           </li>
         ))}
-        {cues.flatMap(({ name, problem }) =>
+        {steps.flatMap(({ name, problem }) =>
           problem === ""
             ? []
             : [
@@ -163,11 +169,11 @@ export function Causes({ play: { cues, hides, endedAt } }: { readonly play: Play
             <EyeOff size={14} aria-hidden="true" className="mt-0.5 shrink-0" />
             {t(endedAt === undefined ? "scenario>causes>hidden" : "scenario>causes>unlisted")}
           </p>
-          <Acts>
-            <Act goes className="-ml-2" onClick={reveal} data-testid="reveal">
+          <StepButtons>
+            <StepButton disappears className="-ml-2" onClick={reveal} data-testid="reveal">
               {t("scenario>causes>reveal")}
-            </Act>
-          </Acts>
+            </StepButton>
+          </StepButtons>
         </div>
       )}
     </Part>

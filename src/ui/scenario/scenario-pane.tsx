@@ -4,12 +4,12 @@ import { inHistory, useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { ExamStart } from "../exam/exam-start.tsx"
 import { isExam } from "../exam/shown-exam.ts"
-import { Broken } from "./broken.tsx"
-import { Front } from "./front.tsx"
+import { ScenarioErrors } from "./broken.tsx"
+import { ScenarioIntro } from "./front.tsx"
 import { Instructor } from "./instructor.tsx"
-import { PlayPane } from "./play-pane.tsx"
-import { titleIn, usePlaybook } from "./playbook.ts"
-import { leave, watchPlay } from "./stage-manager.ts"
+import { RunPane } from "./play-pane.tsx"
+import { titleIn, useScenarioStore } from "./playbook.ts"
+import { leave, watchRun } from "./stage-manager.ts"
 import { drillsIn, loadLibrary, useLibrary } from "../course/library.ts"
 import { PaneHeader } from "../course/pane-header.tsx"
 
@@ -19,10 +19,10 @@ import { PaneHeader } from "../course/pane-header.tsx"
  */
 export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
   const t = useText()
-  const { chosen, broken, preparing, staged, drill, usesBuiltinShop } = usePlaybook((state) => state)
-  const played = useShownPlay()
-  const play = isOfLesson ? undefined : played
-  useEffect(watchPlay, [])
+  const { chosen, broken, preparing, lastSetup, drill, usesBuiltinShop } = useScenarioStore((state) => state)
+  const shownRun = useShownRun()
+  const scenarioRun = isOfLesson ? undefined : shownRun
+  useEffect(watchRun, [])
   useEffect(() => void loadLibrary(), [])
   const title =
     (chosen
@@ -32,8 +32,8 @@ export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
         : isOfLesson
           ? t("scenario>direct>title")
           : preparing
-            ? textAt(staged?.script, "title")
-            : play?.title) || t("scenario>untitled")
+            ? textAt(lastSetup?.script, "title")
+            : scenarioRun?.title) || t("scenario>untitled")
   const item = [drill, ...drillsIn(useLibrary())].find((each) => each?.title === title)
   return (
     <div className="flex h-full flex-col bg-surface" data-testid="scenario-pane">
@@ -54,17 +54,17 @@ export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
         {chosen && isExam(chosen.scenario) ? (
           <ExamStart scenario={chosen.scenario} />
         ) : chosen ? (
-          <Front key={chosen.text} written={chosen} />
+          <ScenarioIntro key={chosen.text} written={chosen} />
         ) : broken ? (
-          <Broken {...broken} />
-        ) : play ? (
-          <PlayPane key={`${play.number} ${play.begunAt}`} play={play} />
+          <ScenarioErrors {...broken} />
+        ) : scenarioRun ? (
+          <RunPane key={`${scenarioRun.number} ${scenarioRun.begunAt}`} scenarioRun={scenarioRun} />
         ) : (
           preparing && <p className="text-muted">{t("scenario>preparing")}</p>
         )}
         {!chosen && !broken && !preparing && (
           <div className="not-first:mt-5">
-            <Instructor play={played} />
+            <Instructor scenarioRun={shownRun} />
           </div>
         )}
       </section>
@@ -73,12 +73,14 @@ export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
 }
 
 /** The run to show. After a rewind this is its latest state, so that the outcome stays visible. */
-function useShownPlay() {
-  const play = useWorld((state) => state.play)
+function useShownRun() {
+  const scenarioRun = useWorld((state) => state.scenarioRun)
   const isPast = useWorld(inHistory)
   const branch = useWorld((state) => state.branch)
-  const latest = usePlaybook((state) => state.latest)
-  return isPast && latest?.branch === branch && (play === undefined || latest.play.begunAt === play.begunAt)
-    ? latest.play
-    : play
+  const latest = useScenarioStore((state) => state.latest)
+  return isPast &&
+    latest?.branch === branch &&
+    (scenarioRun === undefined || latest.scenarioRun.begunAt === scenarioRun.begunAt)
+    ? latest.scenarioRun
+    : scenarioRun
 }

@@ -1,41 +1,41 @@
 import type { JsonObject } from "../../base/json.ts"
-import type { ScenarioWritten, Staged } from "../../protocol/lesson.ts"
-import type { PlayView } from "../../protocol/scenario.ts"
-import { listFaults, pace, readScenario, tellPlay, writeScenario } from "../engine/connection.ts"
-import { sayText } from "../../messages/say.ts"
+import type { ScenarioWritten, ScenarioSetup } from "../../protocol/lesson.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import { listFaults, pace, readScenario, sendToScenario, writeScenario } from "../engine/connection.ts"
+import { translateMessage } from "../../messages/say.ts"
 import { inHistory, world } from "../engine/world.ts"
 import { clearSample, replaceDraft } from "../editor/draft.ts"
 import { isExam } from "../exam/shown-exam.ts"
 import { saved } from "../keep/keeper.ts"
-import { keeping } from "../keep/keeping.ts"
+import { savedClusters } from "../keep/keeping.ts"
 import { addScenarioResult } from "../lesson/progress.ts"
 import { closeLesson } from "../lesson/teacher.ts"
-import { tell } from "../state/announcements.ts"
-import { pageHasCluster, stagePlay } from "../state/start-scenario.ts"
+import { emitHostEvent } from "../state/announcements.ts"
+import { pageHasCluster, startScenario } from "../state/start-scenario.ts"
 import { showTab } from "../state/settings.ts"
-import { besides, readWithFiles } from "./besides.ts"
-import { playbook, type Scenario, type Written } from "./playbook.ts"
+import { scenarioFiles, readWithFiles } from "./besides.ts"
+import { scenarioStore, type Scenario, type ScenarioSource } from "./playbook.ts"
 import type { DrillTitle, Files } from "../../lessons/contract.ts"
 import { bundleOf, drillsIn, library, loadLibrary, reportIfUnknown } from "../course/library.ts"
-import { takeTurn } from "../lesson/classroom.ts"
+import { beginLoad } from "../lesson/classroom.ts"
 
 /** The speed for running a scenario to its end. */
-export const decidingSpeed = 100
+export const fastForwardSpeed = 100
 
 /** A seed for another variation of a drill, short enough to read out. */
 export const newSeed = (): number => 1 + Math.floor(Math.random() * 9_999)
 
 /** Reads a scenario. If it is invalid, the pane lists its errors. */
-async function readFile(file: string, files: Files): Promise<Written | undefined> {
+async function readFile(file: string, files: Files): Promise<ScenarioSource | undefined> {
   const text = files[file] ?? ""
   const { scenario, problems = [] } = (await readWithFiles(text, files)) ?? {}
-  if (!scenario) playbook.setState({ chosen: undefined, broken: { file, text, problems } })
+  if (!scenario) scenarioStore.setState({ chosen: undefined, broken: { file, text, problems } })
   return scenario && { scenario, text }
 }
 
-async function readDrill(drill: DrillTitle): Promise<Written | undefined> {
+async function readDrill(drill: DrillTitle): Promise<ScenarioSource | undefined> {
   library.setState({ error: undefined })
-  playbook.setState({ drill })
+  scenarioStore.setState({ drill })
   const [files] = await Promise.all([bundleOf(drill.path), pageHasCluster()])
   return files && readFile(drill.file, files)
 }
@@ -48,12 +48,12 @@ async function drillNamed(name: string): Promise<DrillTitle | undefined> {
 /** Shows a drill's introduction. `seed` replaces the one in its file. */
 export async function chooseDrill(drill: DrillTitle, seed?: number): Promise<void> {
   closeLesson()
-  const isWanted = takeTurn()
+  const isCurrent = beginLoad()
   const read = await readDrill(drill)
-  if (!read || !isWanted()) return
+  if (!read || !isCurrent()) return
   // Grading derives each student's seed from the one in the file.
   const scenario = isExam(read.scenario) ? read.scenario : { ...read.scenario, seed: seed ?? read.scenario.seed }
-  playbook.setState({ chosen: { ...read, scenario }, broken: undefined })
+  scenarioStore.setState({ chosen: { ...read, scenario }, broken: undefined })
 }
 
 /** Shows the introduction of the drill that a link names. */
@@ -64,72 +64,80 @@ export async function chooseNamed(name: string): Promise<void> {
 }
 
 /** Runs a scenario in its own cluster. `runSeed` varies its random choices. */
-export const play = ({ name, topology, script, seed }: Scenario, chance = seed, speed = 1): Promise<void> =>
-  stage({ name, cluster: topology as unknown as JsonObject, script, seed: chance }, speed)
+export const runScenario = ({ name, topology, script, seed }: Scenario, runSeed = seed, speed = 1): Promise<void> =>
+  startRun({ name, cluster: topology as unknown as JsonObject, script, seed: runSeed }, speed)
 
 /** Starts a student's exam in a new cluster. */
 export const startExam = ({ name, topology, script, seed }: Scenario, student: string): Promise<void> =>
-  stage({ name, cluster: topology as unknown as JsonObject, script, seed }, 1, student)
+  startRun({ name, cluster: topology as unknown as JsonObject, script, seed }, 1, student)
 
 /** Runs a drill at once. False if it cannot be loaded or is invalid. */
-export const playDrill = async (drill: DrillTitle): Promise<boolean> => playIfValid(await readDrill(drill))
+export const runDrill = async (drill: DrillTitle): Promise<boolean> => runIfValid(await readDrill(drill))
 
 /** Runs the drill of that name, or a scenario's text. False if there is no such drill or the text is invalid. */
-export async function playNamed(wanted: string): Promise<boolean> {
-  if (!/^[\w-]*$/.test(wanted)) return playIfValid(await readFile("scenario", { scenario: wanted }))
-  const drill = await drillNamed(wanted)
-  return drill !== undefined && playDrill(drill)
+export async function runNamed(nameOrText: string): Promise<boolean> {
+  if (!/^[\w-]*$/.test(nameOrText)) return runIfValid(await readFile("scenario", { scenario: nameOrText }))
+  const drill = await drillNamed(nameOrText)
+  return drill !== undefined && runDrill(drill)
 }
 
-async function playIfValid(read: Written | undefined): Promise<boolean> {
-  if (read) await play(read.scenario)
+async function runIfValid(read: ScenarioSource | undefined): Promise<boolean> {
+  if (read) await runScenario(read.scenario)
   return read !== undefined
 }
 
 /** Runs the current scenario again from the start. */
-export async function playAgain(seed?: number): Promise<void> {
+export async function runAgain(seed?: number): Promise<void> {
   // After a reload, or when opened from a link, the scenario comes from the recording.
-  const last = playbook.getState().staged ?? (await writeDown())?.staged
-  if (last) await stage({ ...last, seed: seed ?? last.seed })
+  const last = scenarioStore.getState().lastSetup ?? (await exportScenario())?.setup
+  if (last) await startRun({ ...last, seed: seed ?? last.seed })
 }
 
 /** Exports this cluster's session as a scenario. */
-export async function writeDown(): Promise<ScenarioWritten | undefined> {
-  const what = await saved()
-  return what && writeScenario(what, world.getState().play?.startedAt)
+export async function exportScenario(): Promise<ScenarioWritten | undefined> {
+  const session = await saved()
+  return session && writeScenario(session, world.getState().scenarioRun?.startedAt)
 }
 
 /** Replays the session so far as a scenario, at high speed. */
-export async function rehearse(): Promise<void> {
-  const read = await readScenario((await writeDown())?.text ?? "", besides())
-  if (read?.scenario) await play(read.scenario, undefined, decidingSpeed)
+export async function previewSession(): Promise<void> {
+  const read = await readScenario((await exportScenario())?.text ?? "", scenarioFiles())
+  if (read?.scenario) await runScenario(read.scenario, undefined, fastForwardSpeed)
 }
 
 /** Opens the instructor tools, with or without a running scenario. */
-export async function direct(): Promise<void> {
+export async function openInstructorTools(): Promise<void> {
   showTab("lesson")
-  playbook.setState({ directs: true, chosen: undefined, broken: undefined, left: "" })
+  scenarioStore.setState({ isInstructorOpen: true, chosen: undefined, broken: undefined, leftClusterId: "" })
   const { faults = [] } = (await listFaults()) ?? {}
-  playbook.setState({ faults })
+  scenarioStore.setState({ faults })
 }
 
 /** Injects a fault, and starts an empty scenario first if none is running. */
-export function strike(fault: JsonObject): void {
-  if (!world.getState().play) tellPlay({ type: "play/start", script: { title: sayText("scenario>direct>untitled") } })
-  tellPlay({ type: "play/fault", fault })
+export function injectFault(fault: JsonObject): void {
+  if (!world.getState().scenarioRun)
+    sendToScenario({ type: "play/start", script: { title: translateMessage("scenario>direct>untitled") } })
+  sendToScenario({ type: "play/fault", fault })
 }
 
-export const recover = (cue: string): void => tellPlay({ type: "play/recover", cue })
+export const recover = (cue: string): void => sendToScenario({ type: "play/recover", cue })
 
-async function stage(staged: Staged, speed = 1, student?: string): Promise<void> {
-  const { cluster, script, seed } = staged
+async function startRun(setup: ScenarioSetup, speed = 1, student?: string): Promise<void> {
+  const { cluster, script, seed } = setup
   closeLesson()
   clearSample()
   showTab("lesson")
-  watchPlay()
-  const { hides } = playbook.getState()
-  playbook.setState({ staged, chosen: undefined, broken: undefined, preparing: true, latest: undefined, left: "" })
-  const isPlayed = await stagePlay({
+  watchRun()
+  const { hides } = scenarioStore.getState()
+  scenarioStore.setState({
+    lastSetup: setup,
+    chosen: undefined,
+    broken: undefined,
+    preparing: true,
+    latest: undefined,
+    leftClusterId: "",
+  })
+  const isStarted = await startScenario({
     seed: Number(cluster["seed"] ?? 1),
     cluster,
     start: {
@@ -140,8 +148,8 @@ async function stage(staged: Staged, speed = 1, student?: string): Promise<void>
       ...(student === undefined ? {} : { student }),
     },
   })
-  if (playbook.getState().staged === staged) playbook.setState({ preparing: false })
-  if (isPlayed && speed !== 1) pace(true, speed)
+  if (scenarioStore.getState().lastSetup === setup) scenarioStore.setState({ preparing: false })
+  if (isStarted && speed !== 1) pace(true, speed)
 }
 
 /** Opens a scenario's text in the editor. */
@@ -152,10 +160,15 @@ export function edit(text: string): void {
 
 /** Returns to the course page. The scenario keeps running. */
 export const leave = (): void =>
-  playbook.setState({ chosen: undefined, broken: undefined, directs: false, left: keeping.getState().id })
+  scenarioStore.setState({
+    chosen: undefined,
+    broken: undefined,
+    isInstructorOpen: false,
+    leftClusterId: savedClusters.getState().id,
+  })
 
-export const reveal = (): void => tellPlay({ type: "play/reveal" })
-export const takeHint = (hint: number): void => tellPlay({ type: "play/hint", hint })
+export const reveal = (): void => sendToScenario({ type: "play/reveal" })
+export const takeHint = (hint: number): void => sendToScenario({ type: "play/hint", hint })
 
 let isWatched = false
 
@@ -163,40 +176,40 @@ let isWatched = false
  * Subscribes once to track the run's progress, report it to the host page, and pause when it ends so that the user can
  * read the verdict.
  */
-export function watchPlay(): void {
+export function watchRun(): void {
   if (isWatched) return
   isWatched = true
   world.subscribe((state, before) => {
-    const { play: now, branch } = state
-    if (now === before.play || now === undefined || inHistory(state)) return
-    const was = before.play?.begunAt === now.begunAt ? before.play : undefined
-    playbook.setState({ latest: { branch, play: now } })
-    if (was) tellOf(now, was)
+    const { scenarioRun: now, branch } = state
+    if (now === before.scenarioRun || now === undefined || inHistory(state)) return
+    const was = before.scenarioRun?.begunAt === now.begunAt ? before.scenarioRun : undefined
+    scenarioStore.setState({ latest: { branch, scenarioRun: now } })
+    if (was) reportToHost(now, was)
     // Opening a link replays a run that may be another user's.
-    if (was && was.status !== now.status && keeping.getState().until === undefined) void recordResult(now)
+    if (was && was.status !== now.status && savedClusters.getState().until === undefined) void recordResult(now)
     // After a timed exam the cluster keeps running, so that the model solutions can be tried.
     if (was && now.endedAt !== undefined && was.endedAt === undefined)
       pace(now.taskList !== undefined && state.playing, 1)
   })
 }
 
-async function recordResult({ isOfLesson, title, status, points, pointsMax }: PlayView): Promise<void> {
+async function recordResult({ isOfLesson, title, status, points, pointsMax }: ScenarioRunView): Promise<void> {
   if (isOfLesson || (status !== "passed" && status !== "failed")) return
   await loadLibrary()
   // A recording holds the title only, so after a reload the name has to be looked up.
-  const { staged } = playbook.getState()
-  const stagedName = staged?.script["title"] === title ? staged.name : ""
+  const { lastSetup: setup } = scenarioStore.getState()
+  const stagedName = setup?.script["title"] === title ? setup.name : ""
   const name = stagedName || (drillsIn(library.getState()).find((drill) => drill.title === title)?.name ?? title)
   addScenarioResult(name, { passed: status === "passed", points, pointsMax, endedAt: Date.now() })
 }
 
-function tellOf({ goals, status, points, pointsMax, isOfLesson }: PlayView, was: PlayView): void {
-  const lesson = playbook.getState().staged?.name ?? ""
+function reportToHost({ goals, status, points, pointsMax, isOfLesson }: ScenarioRunView, was: ScenarioRunView): void {
+  const lesson = scenarioStore.getState().lastSetup?.name ?? ""
   if (lesson === "" || isOfLesson) return
   for (const { name, state, decidedAt } of goals)
     if (decidedAt !== undefined && was.goals.find((goal) => goal.name === name)?.decidedAt === undefined)
-      tell({ type: "check", lesson, goal: name, passed: state === "passed" })
-  if (status === "passed" && was.status !== "passed") tell({ type: "passed", lesson })
+      emitHostEvent({ type: "check", lesson, goal: name, passed: state === "passed" })
+  if (status === "passed" && was.status !== "passed") emitHostEvent({ type: "passed", lesson })
   if (status !== was.status && (status === "passed" || status === "failed"))
-    tell({ type: "finished", lesson, passed: status === "passed", points, pointsMax })
+    emitHostEvent({ type: "finished", lesson, passed: status === "passed", points, pointsMax })
 }

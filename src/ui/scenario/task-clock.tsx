@@ -1,16 +1,16 @@
 import { useState, type ReactNode } from "react"
 import type { TaskListView } from "../../protocol/scenario.ts"
 import type { Micros } from "../../base/time.ts"
-import { pace, tellPlay } from "../engine/connection.ts"
+import { pace, sendToScenario } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
-import { Act, Acts } from "../lesson/card.tsx"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { useText } from "../text.ts"
 import { elapsedText } from "../time.ts"
-import { decidingSpeed } from "./stage-manager.ts"
+import { fastForwardSpeed } from "./stage-manager.ts"
 
 function submit(): void {
-  tellPlay({ type: "play/submit" })
-  pace(true, decidingSpeed)
+  sendToScenario({ type: "play/submit" })
+  pace(true, fastForwardSpeed)
 }
 
 /** The time left in a timed scenario, and the button that ends it early. Stays in view while the tasks scroll. */
@@ -30,22 +30,26 @@ export function TaskClock({ list: { deadline, submittedAt } }: { readonly list: 
             {t("exam>tasks>left", { time })}
             {isPaused && <span className="font-normal text-muted"> · {t("exam>paused")}</span>}
           </p>
-          <Act className="border border-line" aria-expanded={isConfirming} onClick={() => setConfirming(!isConfirming)}>
+          <StepButton
+            className="border border-line"
+            aria-expanded={isConfirming}
+            onClick={() => setConfirming(!isConfirming)}
+          >
             {t("exam>tasks>finish")}
-          </Act>
+          </StepButton>
         </div>
       )}
       {isConfirming && !isGrading && (
         <>
           <p className="text-small">{t("exam>tasks>confirm")}</p>
-          <Acts>
-            <Act primary goes onClick={submit}>
+          <StepButtons>
+            <StepButton primary disappears onClick={submit}>
               {t("exam>tasks>submit")}
-            </Act>
-            <Act goes onClick={() => setConfirming(false)}>
+            </StepButton>
+            <StepButton disappears onClick={() => setConfirming(false)}>
               {t("course>cancel")}
-            </Act>
-          </Acts>
+            </StepButton>
+          </StepButtons>
         </>
       )}
     </div>

@@ -1,8 +1,8 @@
 import { CircleCheck, CircleX, Flag } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
 import type { TaskReview, TaskView } from "../../protocol/scenario.ts"
-import { useKeeping } from "../keep/keeping.ts"
-import { Act } from "../lesson/card.tsx"
+import { useSavedClusters } from "../keep/keeping.ts"
+import { StepButton } from "../lesson/card.tsx"
 import { Code } from "../lesson/words.tsx"
 import { useText } from "../text.ts"
 import { markTasks, useTaskMarks } from "./task-marks.ts"
@@ -22,7 +22,7 @@ export function TaskList({ tasks }: { readonly tasks: readonly TaskView[] }): Re
 function TaskRow({ task, number }: { readonly task: TaskView; readonly number: number }): ReactNode {
   const t = useText()
   const { name, title, domain, text, points, pointsMax, review } = task
-  const cluster = useKeeping(({ id }) => id)
+  const cluster = useSavedClusters(({ id }) => id)
   const { flagged, open } = useTaskMarks(cluster)
   const isFlagged = flagged.includes(name)
   const isOpen = open === undefined ? number === 1 && points === undefined : open === name
@@ -56,10 +56,10 @@ function TaskRow({ task, number }: { readonly task: TaskView; readonly number: n
           {domain !== "" && <p className="text-small text-muted">{domain}</p>}
           <TaskText text={text} />
           {points === undefined && (
-            <Act className="-ml-2 justify-self-start" onClick={toggleFlag}>
+            <StepButton className="-ml-2 justify-self-start" onClick={toggleFlag}>
               <Flag size={13} aria-hidden="true" />
               {t(isFlagged ? "exam>tasks>unflag" : "exam>tasks>flag")}
-            </Act>
+            </StepButton>
           )}
           {review && <Review review={review} />}
         </div>

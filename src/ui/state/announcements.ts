@@ -1,13 +1,13 @@
 import type { ClusterNews } from "../../protocol/embed.ts"
 
 /** Listeners for the events that lessons and scenarios emit for a host page. Only an embed forwards them. */
-const listeners = new Set<(news: ClusterNews) => void>()
+const listeners = new Set<(event: ClusterNews) => void>()
 
-export function tell(news: ClusterNews): void {
-  for (const listener of listeners) listener(news)
+export function emitHostEvent(event: ClusterNews): void {
+  for (const listener of listeners) listener(event)
 }
 
-export function onNews(listener: (news: ClusterNews) => void): () => void {
+export function onHostEvent(listener: (event: ClusterNews) => void): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
 }

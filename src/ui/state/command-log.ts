@@ -1,7 +1,7 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { run } from "../engine/connection.ts"
-import type { Finished } from "../engine/runs.ts"
+import type { CommandResult } from "../engine/runs.ts"
 import { world, worldOpens } from "../engine/world.ts"
 
 /** A kubectl command that ran on the laptop, and its result. */
@@ -11,7 +11,7 @@ export interface LoggedCommand {
   /** The number of lines passed on standard input. */
   readonly stdinLines: number
   /** Undefined while it is running. */
-  readonly finished: Finished | undefined
+  readonly finished: CommandResult | undefined
 }
 
 const commandsMax = 200
@@ -24,7 +24,7 @@ export const useCommands = (): readonly LoggedCommand[] => useStore(log, ({ comm
 let count = 0
 
 /** Runs a command on the laptop, follows its effects and logs its output. Undefined if the world closes first. */
-export async function runLine(line: string, stdin?: string): Promise<Finished | undefined> {
+export async function runLine(line: string, stdin?: string): Promise<CommandResult | undefined> {
   const id = ++count
   const stdinLines = stdin === undefined ? 0 : stdin.replace(/\n$/, "").split("\n").length
   log.setState(({ commands }) => ({

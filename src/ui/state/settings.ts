@@ -1,7 +1,7 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { PacketSort } from "../engine/packet-sorts.ts"
-import type { Asked } from "../why/question.ts"
+import type { PacketCategory } from "../engine/packet-sorts.ts"
+import type { WhyQuestion } from "../why/question.ts"
 import { isLive } from "./is-live.ts"
 import { storage } from "./storage.ts"
 
@@ -48,11 +48,11 @@ export interface Settings {
    */
   readonly selection: string | undefined
   /** The "why?" question shown in place of the inspector; "nothing" if it was asked without a selection. */
-  readonly asked: Asked | "nothing" | undefined
+  readonly whyQuestion: WhyQuestion | "nothing" | undefined
   /** The namespaces hidden from the diagram. */
   readonly hiddenNamespaces: readonly string[]
   /** The message categories hidden from the diagram. */
-  readonly hiddenPackets: readonly PacketSort[]
+  readonly hiddenPackets: readonly PacketCategory[]
   /** The search text. Objects whose names lack it are dimmed. */
   readonly search: string
   /** The open dialog. */
@@ -61,7 +61,7 @@ export interface Settings {
   readonly branchesOpen: boolean
 }
 
-const remembered = [
+const persistedKeys = [
   "theme",
   "singleKeys",
   "screenReader",
@@ -86,19 +86,19 @@ export const settings = createStore<Settings>()(() => ({
   dock: "terminal",
   sheet: "events",
   selection: undefined,
-  asked: undefined,
+  whyQuestion: undefined,
   // The cluster's own components are hidden at first.
   hiddenNamespaces: ["kube-system"],
   hiddenPackets: [],
   search: "",
   open: undefined,
   branchesOpen: false,
-  ...recall(storage.getItem("settings")),
+  ...parseSettings(storage.getItem("settings")),
 }))
 
 settings.subscribe((state, before) => {
-  if (remembered.every((key) => state[key] === before[key])) return
-  storage.setItem("settings", JSON.stringify(Object.fromEntries(remembered.map((key) => [key, state[key]]))))
+  if (persistedKeys.every((key) => state[key] === before[key])) return
+  storage.setItem("settings", JSON.stringify(Object.fromEntries(persistedKeys.map((key) => [key, state[key]]))))
 })
 
 export const useSettings = <T>(select: (state: Settings) => T): T => useStore(settings, select)
@@ -107,11 +107,11 @@ export const nextTheme = (): void =>
   settings.setState(({ theme }) => ({ theme: themes[(themes.indexOf(theme) + 1) % themes.length] ?? "system" }))
 
 /** Selects an element of the diagram and opens the inspector. */
-export function choose(selection: string | undefined): void {
+export function setSelection(selection: string | undefined): void {
   settings.setState(
     selection === undefined
-      ? { selection, asked: undefined }
-      : { selection, asked: undefined, panelOpen: true, panel: "details", sheet: "details" },
+      ? { selection, whyQuestion: undefined }
+      : { selection, whyQuestion: undefined, panelOpen: true, panel: "details", sheet: "details" },
   )
 }
 
@@ -139,10 +139,10 @@ export function showTab(tab: Tab): void {
 }
 
 /** Parses stored settings, ignoring any that are outdated or damaged. */
-export function recall(stored: string | null): Partial<Settings> {
+export function parseSettings(stored: string | null): Partial<Settings> {
   try {
-    const value = JSON.parse(stored ?? "{}") as Partial<Record<(typeof remembered)[number], unknown>> | null
-    const known: { -readonly [K in (typeof remembered)[number]]?: Settings[K] } = {}
+    const value = JSON.parse(stored ?? "{}") as Partial<Record<(typeof persistedKeys)[number], unknown>> | null
+    const known: { -readonly [K in (typeof persistedKeys)[number]]?: Settings[K] } = {}
     if (themes.includes(value?.theme as Theme)) known.theme = value?.theme as Theme
     for (const key of ["singleKeys", "screenReader", "followLines", "panelOpen", "dockOpen", "lessonOpen"] as const)
       if (typeof value?.[key] === "boolean") known[key] = value[key]

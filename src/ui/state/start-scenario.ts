@@ -1,19 +1,19 @@
 import type { JsonObject } from "../../base/json.ts"
-import type { PlayInput } from "../../protocol/scenario.ts"
-import { pace, tellPlay } from "../engine/connection.ts"
+import type { ScenarioInput } from "../../protocol/scenario.ts"
+import { pace, sendToScenario } from "../engine/connection.ts"
 import { world, worldOpens, type World } from "../engine/world.ts"
 import { isEmbedded } from "./is-embedded.ts"
-import { begin, canReuseCluster } from "../keep/keeper.ts"
-import { keeping } from "../keep/keeping.ts"
+import { createCluster, canReuseCluster } from "../keep/keeper.ts"
+import { savedClusters } from "../keep/keeping.ts"
 
 /** The speed during setup: slow enough to see, but short to wait for. */
-const settingSpeed = 30
+const setupSpeed = 30
 
-interface Staged {
+interface StartOptions {
   /** The cluster's seed and topology. */
   readonly seed: number
   readonly cluster: JsonObject
-  readonly start: Extract<PlayInput, { type: "play/start" }>
+  readonly start: Extract<ScenarioInput, { type: "play/start" }>
   /** Called with the new cluster's ID before anything happens in it. */
   readonly opened?: (id: string) => void
 }
@@ -22,21 +22,25 @@ interface Staged {
  * Opens a new cluster, or reuses an untouched one, and runs the scenario's setup. Resolves once the scenario's clock
  * has started. False if another cluster is opened first, or if the scenario is refused.
  */
-export async function stagePlay({ seed, cluster, start, opened }: Staged): Promise<boolean> {
+export async function startScenario({ seed, cluster, start, opened }: StartOptions): Promise<boolean> {
   const { booted: before } = world.getState()
   const isReady = canReuseCluster(cluster)
-  if (!isReady) await begin(seed, cluster)
-  opened?.(keeping.getState().id)
-  if (!(await worldIs(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
+  if (!isReady) await createCluster(seed, cluster)
+  opened?.(savedClusters.getState().id)
+  if (!(await waitForWorld(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
   // Pause after the first minute, so that a seed gives the same run on every machine and from the command line.
   if (!isReady) pace(false, 1)
-  if (!(await worldIs(({ skipping, now }) => !skipping && now > 0))) return false
+  if (!(await waitForWorld(({ skipping, now }) => !skipping && now > 0))) return false
   const { refused: known } = world.getState()
-  tellPlay(start)
-  pace(true, settingSpeed)
-  const isRefused = ({ play, refused }: World): boolean =>
-    play === undefined && refused !== undefined && refused !== known
-  if (!(await worldIs((state) => isRefused(state) || (state.play !== undefined && state.play.status !== "setting"))))
+  sendToScenario(start)
+  pace(true, setupSpeed)
+  const isRefused = ({ scenarioRun, refused }: World): boolean =>
+    scenarioRun === undefined && refused !== undefined && refused !== known
+  if (
+    !(await waitForWorld(
+      (state) => isRefused(state) || (state.scenarioRun !== undefined && state.scenarioRun.status !== "setting"),
+    ))
+  )
     return false
   pace(true, 1)
   return !isRefused(world.getState())
@@ -49,16 +53,16 @@ export async function stagePlay({ seed, cluster, start, opened }: Staged): Promi
 export const pageHasCluster = (): Promise<void> => (isEmbedded ? Promise.resolve() : worldOpens())
 
 /** Waits until a predicate holds for the world. False if another cluster replaces it first. */
-function worldIs(holds: (state: World) => boolean): Promise<boolean> {
-  const { id } = keeping.getState()
+function waitForWorld(holds: (state: World) => boolean): Promise<boolean> {
+  const { id } = savedClusters.getState()
   return new Promise((resolve) => {
-    const look = (state: World): void => {
-      const isHere = keeping.getState().id === id
+    const check = (state: World): void => {
+      const isHere = savedClusters.getState().id === id
       if (isHere && !holds(state)) return
       stop()
       resolve(isHere)
     }
-    const stop = world.subscribe(look)
-    look(world.getState())
+    const stop = world.subscribe(check)
+    check(world.getState())
   })
 }

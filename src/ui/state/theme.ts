@@ -3,7 +3,7 @@ import { settings } from "./settings.ts"
 const systemDark = matchMedia("(prefers-color-scheme: dark)")
 
 /** Keeps the document's theme in sync with the setting, or with the system's. */
-export function keepTheme(): void {
+export function syncTheme(): void {
   apply()
   settings.subscribe(apply)
   systemDark.addEventListener("change", apply)
@@ -15,7 +15,7 @@ function apply(): void {
 }
 
 /** Calls the listener when the theme, forced colours or the contrast preference changes. */
-export function onColours(listener: () => void): () => void {
+export function onColoursChange(listener: () => void): () => void {
   const observer = new MutationObserver(listener)
   observer.observe(document.documentElement, { attributeFilter: ["data-theme"] })
   const queries = ["(forced-colors: active)", "(prefers-contrast: more)"].map((query) => matchMedia(query))

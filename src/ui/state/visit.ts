@@ -1,4 +1,4 @@
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 import { refuse } from "../engine/world.ts"
 import { settings } from "./settings.ts"
 
@@ -11,7 +11,7 @@ export function visit(address: string): void {
   if (!isSandboxed()) return void open(href, "_blank", "noopener,noreferrer")
   // Close any dialog, which would hide the message.
   settings.setState({ open: undefined })
-  refuse({ message: sayText("embedded>closed", { address: href }) })
+  refuse({ message: translateMessage("embedded>closed", { address: href }) })
 }
 
 /** Handles a click on a link in the same way, since a sandbox would ignore it silently. */

@@ -1,15 +1,15 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 
-interface Asked {
+interface DialogState {
   readonly open: boolean
   /** The component whose failure impact to test. */
-  readonly part: string | undefined
+  readonly component: string | undefined
 }
 
 /** The state of the failure impact dialog. */
-const asked = createStore<Asked>()(() => ({ open: false, part: undefined }))
+const dialogStore = createStore<DialogState>()(() => ({ open: false, component: undefined }))
 
-export const useSurveyAsked = (): Asked => useStore(asked)
+export const useFailureImpactDialog = (): DialogState => useStore(dialogStore)
 
-export const showSurvey = (open: boolean, part?: string): void => asked.setState({ open, part })
+export const showFailureImpact = (open: boolean, component?: string): void => dialogStore.setState({ open, component })

@@ -1,18 +1,18 @@
 import { ChevronRight } from "lucide-react"
 import { useEffect, useRef, useState } from "react"
-import { abilities, type Finding, type Survey } from "../../protocol/survey.ts"
-import { survey } from "../engine/connection.ts"
+import { capabilities, type Finding, type FailureImpact } from "../../protocol/survey.ts"
+import { measureFailureImpact } from "../engine/connection.ts"
 import { useText } from "../text.ts"
 import { StatusShape } from "../widgets/shape.tsx"
-import { signs } from "./signs.ts"
+import { statusOfResult } from "./signs.ts"
 
 /**
  * A table of what still works while each component is down, filled in as the tests run. With `only`, it tests that one
  * component at once.
  */
-export function Parts({ only }: { readonly only?: string }) {
+export function ImpactTable({ only }: { readonly only?: string }) {
   const t = useText()
-  const { rows, state, begin, stop } = useParts(only)
+  const { rows, state, begin, stop } = useImpactRows(only)
   if (only !== undefined && state === "done" && rows.length === 0) return null
   if (state === "none")
     return (
@@ -38,7 +38,7 @@ export function Parts({ only }: { readonly only?: string }) {
             <th scope="col" className="pr-2 pb-1 align-bottom font-normal">
               {t("surveyed>away")}
             </th>
-            {abilities.map((ability) => (
+            {capabilities.map((ability) => (
               <th
                 key={ability}
                 scope="col"
@@ -51,7 +51,7 @@ export function Parts({ only }: { readonly only?: string }) {
         </thead>
         <tbody>
           {rows.map((row) => (
-            <Row key={`${row.part?.name} ${row.part?.micros}`} row={row} opened={only !== undefined} />
+            <Row key={`${row.component?.name} ${row.component?.micros}`} row={row} opened={only !== undefined} />
           ))}
         </tbody>
       </table>
@@ -72,12 +72,12 @@ export function Parts({ only }: { readonly only?: string }) {
 }
 
 /** A component and what works without it. Expanding the row shows the results of the tests that did not pass. */
-function Row({ row: { part, findings }, opened }: { readonly row: Survey; readonly opened: boolean }) {
+function Row({ row: { component, findings }, opened }: { readonly row: FailureImpact; readonly opened: boolean }) {
   const t = useText()
   const [open, setOpen] = useState(opened)
-  if (!part) return null
-  const missed = abilities.filter((ability) => findings[ability].works !== "yes")
-  const { name, host, how, micros } = part
+  if (!component) return null
+  const missed = capabilities.filter((ability) => findings[ability].works !== "yes")
+  const { name, host, how, micros } = component
   const where = [
     t(`surveyed>how>${how}`),
     host === "" ? "" : t("surveyed>on", { host }),
@@ -105,7 +105,7 @@ function Row({ row: { part, findings }, opened }: { readonly row: Survey; readon
             </span>
           </button>
         </th>
-        {abilities.map((ability) => (
+        {capabilities.map((ability) => (
           <td key={ability} className="text-center align-middle">
             <Cell finding={findings[ability]} />
           </td>
@@ -113,7 +113,7 @@ function Row({ row: { part, findings }, opened }: { readonly row: Survey; readon
       </tr>
       {open && (
         <tr>
-          <td colSpan={abilities.length + 1} className="pb-2 pl-[18px] text-small text-muted">
+          <td colSpan={capabilities.length + 1} className="pb-2 pl-[18px] text-small text-muted">
             <ul className="grid gap-0.5">
               {missed.length === 0 && <li>{t("surveyed>goesOn")}</li>}
               {missed.map((ability) => (
@@ -133,46 +133,46 @@ function Cell({ finding: { works, say, about } }: { readonly finding: Finding })
   const t = useText()
   return (
     <span className="inline-block" title={t(`surveyed>found>${say}`, about)}>
-      <StatusShape status={signs[works]} />
+      <StatusShape status={statusOfResult[works]} />
       <span className="sr-only">{t(`surveyed>works>${works}`)}</span>
     </span>
   )
 }
 
 /** Requests the rows one at a time, until stopped or unmounted. */
-function useParts(only: string | undefined): {
-  readonly rows: readonly Survey[]
+function useImpactRows(only: string | undefined): {
+  readonly rows: readonly FailureImpact[]
   readonly state: "none" | "trying" | "done"
   readonly begin: () => void
   readonly stop: () => void
 } {
-  const [rows, setRows] = useState<readonly Survey[]>([])
+  const [rows, setRows] = useState<readonly FailureImpact[]>([])
   const [state, setState] = useState<"none" | "trying" | "done">(only === undefined ? "none" : "trying")
-  const wanted = useRef(false)
+  const isActive = useRef(false)
   const stop = (): void => {
-    if (wanted.current) void survey("none")
-    wanted.current = false
+    if (isActive.current) void measureFailureImpact("none")
+    isActive.current = false
     setState("done")
   }
   const begin = async (): Promise<void> => {
-    wanted.current = true
+    isActive.current = true
     setState("trying")
     for (
-      let answer = await survey("first", only === undefined ? {} : { part: only });
-      wanted.current && answer?.survey;
-      answer = only === undefined ? await survey("next") : undefined
+      let response = await measureFailureImpact("first", only === undefined ? {} : { component: only });
+      isActive.current && response?.impact;
+      response = only === undefined ? await measureFailureImpact("next") : undefined
     ) {
-      const { survey: row } = answer
+      const { impact: row } = response
       setRows((before) => [...before, row])
     }
-    wanted.current = false
+    isActive.current = false
     setState("done")
   }
   useEffect(() => {
     if (only !== undefined) void begin()
     return () => {
-      if (wanted.current) void survey("none")
-      wanted.current = false
+      if (isActive.current) void measureFailureImpact("none")
+      isActive.current = false
     }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- runs once, on mount
   }, [])

@@ -1,7 +1,7 @@
 import type { Finding } from "../../protocol/survey.ts"
 import type { Status } from "../widgets/shape.tsx"
 
-export const signs: Readonly<Record<Finding["works"], Status>> = {
+export const statusOfResult: Readonly<Record<Finding["works"], Status>> = {
   yes: "ready",
   partly: "notReady",
   no: "failed",

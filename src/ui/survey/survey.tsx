@@ -1,34 +1,34 @@
 import { useEffect, useState } from "react"
-import { abilities, type Findings, type Survey as Surveyed } from "../../protocol/survey.ts"
+import { capabilities, type Findings, type FailureImpact as Surveyed } from "../../protocol/survey.ts"
 import type { Micros } from "../../base/time.ts"
 import { focusDiagram } from "../diagram/focus.ts"
-import { survey } from "../engine/connection.ts"
+import { measureFailureImpact } from "../engine/connection.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { servedAddress } from "../traffic/offered.ts"
 import { Window } from "../widgets/window.tsx"
 import { StatusShape } from "../widgets/shape.tsx"
-import { showSurvey } from "./asked.ts"
-import { Parts } from "./parts.tsx"
-import { signs } from "./signs.ts"
+import { showFailureImpact } from "./asked.ts"
+import { ImpactTable } from "./parts.tsx"
+import { statusOfResult } from "./signs.ts"
 
-interface Told {
+interface Measurement {
   readonly at: Micros
-  readonly survey: Surveyed | undefined
+  readonly impact: Surveyed | undefined
 }
 
-const close = (): void => showSurvey(false)
+const close = (): void => showFailureImpact(false)
 
 /**
  * The dialog that shows what works now and, below that, what works while each component is down. A requested component
  * is shown first.
  */
-export function Survey({ part }: { readonly part: string | undefined }) {
+export function FailureImpactDialog({ component }: { readonly component: string | undefined }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   const [tried, setTried] = useState(0)
-  const told = useNow(tried)
+  const measurement = useNow(tried)
   return (
     <Window
       title={t("surveyed>title")}
@@ -40,21 +40,21 @@ export function Survey({ part }: { readonly part: string | undefined }) {
     >
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable */}
       <div tabIndex={0} className="mt-3 min-h-0 flex-1 overflow-y-auto outline-offset-2">
-        {part !== undefined && <Parts only={part} />}
+        {component !== undefined && <ImpactTable only={component} />}
         <h3 className="flex items-baseline gap-2 font-medium">
           {t("surveyed>now")}
           <span className="text-small font-normal text-muted tabular-nums">
-            {told && t("surveyed>at", { clock: clockText(epoch, told.at) })}
+            {measurement && t("surveyed>at", { clock: clockText(epoch, measurement.at) })}
           </span>
         </h3>
-        <div aria-live="polite" aria-busy={!told}>
-          {told?.survey ? <Abilities findings={told.survey.findings} /> : <Trying />}
+        <div aria-live="polite" aria-busy={!measurement}>
+          {measurement?.impact ? <Capabilities findings={measurement.impact.findings} /> : <Trying />}
         </div>
-        <Parts />
+        <ImpactTable />
         <div className="mt-4 flex justify-end gap-2">
           <button
             type="button"
-            disabled={!told}
+            disabled={!measurement}
             className="rounded-card border border-line px-3 py-1.5 hover:bg-hover disabled:opacity-50"
             onClick={() => setTried(tried + 1)}
             data-testid="survey-again"
@@ -71,19 +71,19 @@ export function Survey({ part }: { readonly part: string | undefined }) {
 }
 
 /** Tests the cluster's current state, again whenever `tried` changes. */
-function useNow(tried: number): Told | undefined {
-  const [told, setTold] = useState<Told & { readonly tried: number }>()
+function useNow(tried: number): Measurement | undefined {
+  const [measurement, setMeasurement] = useState<Measurement & { readonly tried: number }>()
   useEffect(() => {
     let waits = true
     const address = servedAddress(world.getState().resources)
-    void survey("now", address === undefined ? {} : { address }).then(
-      (answer) => waits && answer && setTold({ ...answer, tried }),
+    void measureFailureImpact("now", address === undefined ? {} : { address }).then(
+      (response) => waits && response && setMeasurement({ ...response, tried }),
     )
     return () => {
       waits = false
     }
   }, [tried])
-  return told?.tried === tried ? told : undefined
+  return measurement?.tried === tried ? measurement : undefined
 }
 
 function Trying() {
@@ -91,14 +91,14 @@ function Trying() {
   return <p className="py-2 text-muted">{t("surveyed>trying")}</p>
 }
 
-function Abilities({ findings }: { readonly findings: Findings }) {
+function Capabilities({ findings }: { readonly findings: Findings }) {
   const t = useText()
   return (
     <dl className="mt-1.5 grid grid-cols-[auto_1fr] gap-x-4 gap-y-1" data-testid="survey-now">
-      {abilities.map((ability) => (
+      {capabilities.map((ability) => (
         <div key={ability} className="col-span-2 grid grid-cols-subgrid border-t border-line py-1.5 first:border-0">
           <dt className="flex items-center gap-2 font-medium">
-            <StatusShape status={signs[findings[ability].works]} />
+            <StatusShape status={statusOfResult[findings[ability].works]} />
             {t(`surveyed>name>${ability}`)}
             <span className="sr-only">{t(`surveyed>works>${findings[ability].works}`)}</span>
           </dt>

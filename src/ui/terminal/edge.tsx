@@ -6,12 +6,12 @@ import { inHistory, useWorld } from "../engine/world.ts"
 import { showTab } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { speedText, traceSpeedMin } from "../timeline/speed.ts"
-import { useLate } from "../use-late.ts"
+import { useDelayedFlag } from "../use-late.ts"
 import { Press, Strip } from "../widgets/strip.tsx"
 import type { Session } from "./session.ts"
 
 /** The notice is shown only for a wait longer than this. */
-const patienceMillis = 400
+const delayMillis = 400
 
 /** Shows the editor and focuses it, since it may already be visible. */
 function toEditor(): void {
@@ -23,15 +23,15 @@ function toEditor(): void {
  * The notice below the terminal: why a command is stalled, that it waits for the editor, or that a command would fork a
  * branch.
  */
-export function Edge({ session }: { readonly session: Session }) {
+export function StatusNotice({ session }: { readonly session: Session }) {
   const t = useText()
   const mode = useStore(session.status, (state) => state.mode)
-  const still = useWorld((state) => !state.playing && !state.skipping)
+  const isPaused = useWorld((state) => !state.playing && !state.skipping)
   const slow = useWorld(({ playing, speed }) => playing && speed < traceSpeedMin)
   const speed = useWorld((state) => state.speed)
   const history = useWorld(inHistory)
   const hung = useWorld(({ hosts }) => session.host !== undefined && hosts.get(session.host)?.condition === "hung")
-  const waits = useLate(mode.type === "running" && (still || slow), patienceMillis)
+  const waits = useDelayedFlag(mode.type === "running" && (isPaused || slow), delayMillis)
   if (mode.type === "editing")
     return (
       <Strip
@@ -49,11 +49,11 @@ export function Edge({ session }: { readonly session: Session }) {
     return (
       <Strip
         data-testid="terminal-edge"
-        text={still ? t("terminal>paused") : t("terminal>slow", { speed: speedText(speed) })}
+        text={isPaused ? t("terminal>paused") : t("terminal>slow", { speed: speedText(speed) })}
       >
         <Press
-          text={still ? t("timeline>play") : t("terminal>realTime")}
-          press={() => pace(true, still ? speed : 1)}
+          text={isPaused ? t("timeline>play") : t("terminal>realTime")}
+          press={() => pace(true, isPaused ? speed : 1)}
           icon
         />
       </Strip>

@@ -9,12 +9,12 @@ export function FindBar({ screen, onClose }: { readonly screen: XtermScreen; rea
   const t = useText()
   const [query, setQuery] = useState("")
   const [missing, setMissing] = useState(false)
-  const look = (text: string, down: boolean, incremental = false): void =>
+  const search = (text: string, down: boolean, incremental = false): void =>
     setMissing(
       text !== "" && !(down ? screen.search.findNext(text) : screen.search.findPrevious(text, { incremental })),
     )
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === "Enter") look(query, event.shiftKey)
+    if (event.key === "Enter") search(query, event.shiftKey)
     else if (event.key === "Escape") onClose()
     else return
     event.preventDefault()
@@ -35,7 +35,7 @@ export function FindBar({ screen, onClose }: { readonly screen: XtermScreen; rea
         className="w-40 bg-transparent font-mono text-small outline-none placeholder:text-muted"
         onChange={({ currentTarget: { value } }) => {
           setQuery(value)
-          look(value, false, true)
+          search(value, false, true)
         }}
         onKeyDown={onKeyDown}
       />
@@ -44,13 +44,13 @@ export function FindBar({ screen, onClose }: { readonly screen: XtermScreen; rea
         icon={ChevronUp}
         label={t("terminal>findOlder")}
         className="!size-6"
-        onClick={() => look(query, false)}
+        onClick={() => search(query, false)}
       />
       <IconButton
         icon={ChevronDown}
         label={t("terminal>findNewer")}
         className="!size-6"
-        onClick={() => look(query, true)}
+        onClick={() => search(query, true)}
       />
       <IconButton icon={X} label={t("terminal>closeFind")} className="!size-6" onClick={onClose} />
     </search>

@@ -8,7 +8,7 @@ const charactersMax = 200_000
  * Appends a line as a shell does: it skips a repeat of the last line and one that starts with a space, and limits the
  * size.
  */
-export function remember(lines: readonly string[], line: string): readonly string[] {
+export function appendLine(lines: readonly string[], line: string): readonly string[] {
   if (line.trim() === "" || line.startsWith(" ") || line === lines.at(-1)) return lines
   let characters = 0
   const kept = [...lines, line].slice(-linesMax)
@@ -17,7 +17,7 @@ export function remember(lines: readonly string[], line: string): readonly strin
 }
 
 /** Parses a stored history, ignoring invalid entries. */
-export function recallLines(stored: string | null): readonly string[] {
+export function parseHistory(stored: string | null): readonly string[] {
   try {
     const lines: unknown = JSON.parse(stored ?? "[]")
     return Array.isArray(lines)
@@ -35,7 +35,7 @@ export class History {
 
   constructor(place: string) {
     this.#key = `terminal-history.${place}`
-    this.#lines = recallLines(storage.getItem(this.#key))
+    this.#lines = parseHistory(storage.getItem(this.#key))
   }
 
   get lines(): readonly string[] {
@@ -43,7 +43,7 @@ export class History {
   }
 
   add(line: string): void {
-    const lines = remember(this.#lines, line)
+    const lines = appendLine(this.#lines, line)
     if (lines === this.#lines) return
     this.#lines = lines
     storage.setItem(this.#key, JSON.stringify(lines))

@@ -1,6 +1,14 @@
 import { expect, test } from "vitest"
 import { keysOf } from "./keys.ts"
-import { completed, foundText, lineMax, newLine, typed, type LineEffect, type LineState } from "./line-editor.ts"
+import {
+  applyCompletions,
+  foundText,
+  lineMax,
+  newLine,
+  applyKey,
+  type LineEffect,
+  type LineState,
+} from "./line-editor.ts"
 
 /** The special keys that a script names in `<>`. Everything else is typed literally. */
 const keys: Readonly<Record<string, string>> = {
@@ -32,7 +40,7 @@ function press(
   let now = state
   for (const [piece, name] of script.matchAll(/<([a-z]+-?[a-z]*)>|\p{Cc}\[200~[^]*\[201~|[^]/gu)) {
     for (const key of keysOf(name === undefined ? piece : dataOf(name))) {
-      const step = typed(now, key)
+      const step = applyKey(now, key)
       now = step.state
       effects.push(...step.effects)
     }
@@ -82,9 +90,9 @@ test("an open quote, loop or here-document continues on the next line, and arrow
 })
 
 test("input for a running command is submitted even with an open quote", () => {
-  expect(typed({ ...newLine([]), text: "it's", cursor: 4 }, { type: "press", name: "enter" }, false).effects).toEqual([
-    { type: "enter", text: "it's" },
-  ])
+  expect(
+    applyKey({ ...newLine([]), text: "it's", cursor: 4 }, { type: "press", name: "enter" }, false).effects,
+  ).toEqual([{ type: "enter", text: "it's" }])
 })
 
 test("arrows move through the history and return to the unfinished line", () => {
@@ -122,19 +130,21 @@ test("Enter runs what a search has found", () => {
 test("Tab requests completions, inserts their common prefix, and lists them on the second press", () => {
   const line = press(newLine([]), "kubectl get p").state
   expect(press(line, "<tab>").effects).toEqual([{ type: "complete", list: false }])
-  const several = completed(line, 12, ["persistentvolumes", "pods", "podtemplates"])
+  const several = applyCompletions(line, 12, ["persistentvolumes", "pods", "podtemplates"])
   expect(several.state.listing).toBe(true)
   expect(press(several.state, "<tab>").effects).toEqual([{ type: "complete", list: true }])
   expect(press(several.state, "x<tab>").effects).toEqual([{ type: "complete", list: false }])
-  expect(shown(completed(press(newLine([]), "kubectl get po").state, 12, ["pods", "podtemplates"]).state)).toBe(
+  expect(shown(applyCompletions(press(newLine([]), "kubectl get po").state, 12, ["pods", "podtemplates"]).state)).toBe(
     "kubectl get pod|",
   )
-  expect(shown(completed(press(newLine([]), "kubectl get pod").state, 12, ["pods"]).state)).toBe("kubectl get pods |")
-  expect(shown(completed(press(newLine([]), "cat /et").state, 4, ["/etc/"]).state)).toBe("cat /etc/|")
-  expect(shown(completed(press(newLine([]), "get po -n x<ctrl-a><alt-f><alt-f>").state, 4, ["pods"]).state)).toBe(
-    "get pods| -n x",
+  expect(shown(applyCompletions(press(newLine([]), "kubectl get pod").state, 12, ["pods"]).state)).toBe(
+    "kubectl get pods |",
   )
-  expect(completed(line, 12, []).effects).toEqual([{ type: "bell" }])
+  expect(shown(applyCompletions(press(newLine([]), "cat /et").state, 4, ["/etc/"]).state)).toBe("cat /etc/|")
+  expect(
+    shown(applyCompletions(press(newLine([]), "get po -n x<ctrl-a><alt-f><alt-f>").state, 4, ["pods"]).state),
+  ).toBe("get pods| -n x")
+  expect(applyCompletions(line, 12, []).effects).toEqual([{ type: "bell" }])
 })
 
 test("Ctrl-C, Ctrl-D and Ctrl-L are reported as effects", () => {
@@ -147,7 +157,7 @@ test("Ctrl-C, Ctrl-D and Ctrl-L are reported as effects", () => {
 test("a paste is plain text: tabs do not complete, control characters are removed, and oversized text is refused", () => {
   const { state, effects } = press(newLine([]), "\x1b[200~a\tb\x1b[Dc\x03\r\nd\x1b[201~!")
   expect([state.text, effects]).toEqual(["a b[Dc\nd!", []])
-  expect(typed(newLine([]), { type: "text", text: "x".repeat(lineMax + 1) })).toMatchObject({
+  expect(applyKey(newLine([]), { type: "text", text: "x".repeat(lineMax + 1) })).toMatchObject({
     state: { text: "" },
     effects: [{ type: "full" }],
   })

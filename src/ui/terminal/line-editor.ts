@@ -16,8 +16,8 @@ export interface LineState {
    * The index of the history entry shown, and the unfinished line from before; `history.length` and "" while none is
    * shown.
    */
-  readonly at: number
-  readonly own: string
+  readonly historyIndex: number
+  readonly unfinished: string
   /** The text killed last, for Ctrl-Y. */
   readonly cut: string
   readonly search: Search | undefined
@@ -38,7 +38,7 @@ export type LineEffect =
   /** The input would exceed the line limit. */
   | { readonly type: "full" }
 
-export interface Typed {
+export interface KeyResult {
   readonly state: LineState
   readonly effects: readonly LineEffect[]
 }
@@ -50,8 +50,8 @@ export const newLine = (history: readonly string[]): LineState => ({
   text: "",
   cursor: 0,
   history,
-  at: history.length,
-  own: "",
+  historyIndex: history.length,
+  unfinished: "",
   cut: "",
   search: undefined,
   listing: false,
@@ -61,15 +61,15 @@ export const newLine = (history: readonly string[]): LineState => ({
  * Applies a key to a line. `allowContinuation` lets an open quote or loop continue on the next line; input for a
  * running command never does.
  */
-export function typed(state: LineState, key: Key, ask = true): Typed {
-  if (state.search) return searched({ ...state, listing: false }, state.search, key, ask)
-  const calm = { ...state, listing: false }
-  if (key.type !== "press") return inserted(calm, clean(key.text))
-  return pressed(calm, key.name, state.listing, ask)
+export function applyKey(state: LineState, key: Key, allowContinuation = true): KeyResult {
+  if (state.search) return searched({ ...state, listing: false }, state.search, key, allowContinuation)
+  const current = { ...state, listing: false }
+  if (key.type !== "press") return inserted(current, clean(key.text))
+  return pressed(current, key.name, state.listing, allowContinuation)
 }
 
 /** Applies completions: replaces the text between `from` and the cursor with the candidates' common prefix. */
-export function completed(state: LineState, from: number, candidates: readonly string[]): Typed {
+export function applyCompletions(state: LineState, from: number, candidates: readonly string[]): KeyResult {
   const [first] = candidates
   const written = state.text.slice(from, state.cursor)
   const common = candidates.reduce(commonStart, first ?? "")
@@ -96,7 +96,7 @@ const clean = (text: string): string =>
     .replaceAll("\t", " ")
     .replace(/[^\P{Cc}\n]/gu, "")
 
-function inserted(state: LineState, text: string): Typed {
+function inserted(state: LineState, text: string): KeyResult {
   if (state.text.length + text.length > lineMax) return { state, effects: [{ type: "full" }] }
   return { state: replaced(state, state.cursor, state.cursor, text), effects: [] }
 }
@@ -108,22 +108,22 @@ const replaced = (state: LineState, from: number, to: number, text: string): Lin
 })
 
 /** Cuts a range of text, which Ctrl-Y can restore. */
-function killed(state: LineState, from: number, to: number): Typed {
+function killed(state: LineState, from: number, to: number): KeyResult {
   if (from >= to) return { state, effects: [{ type: "bell" }] }
   return { state: { ...replaced(state, from, to, ""), cut: state.text.slice(from, to) }, effects: [] }
 }
 
-const moved = (state: LineState, cursor: number): Typed => ({
+const moved = (state: LineState, cursor: number): KeyResult => ({
   state: { ...state, cursor },
   effects: cursor === state.cursor ? [{ type: "bell" }] : [],
 })
-const only = (state: LineState, ...effects: readonly LineEffect[]): Typed => ({ state, effects })
+const only = (state: LineState, ...effects: readonly LineEffect[]): KeyResult => ({ state, effects })
 
-function pressed(state: LineState, name: KeyName, listing: boolean, ask: boolean): Typed {
+function pressed(state: LineState, name: KeyName, listing: boolean, allowContinuation: boolean): KeyResult {
   const { text, cursor } = state
   switch (name) {
     case "enter":
-      return entered(state, ask)
+      return entered(state, allowContinuation)
     case "tab":
       return only({ ...state, listing }, { type: "complete", list: listing })
     case "backspace":
@@ -181,30 +181,37 @@ function pressed(state: LineState, name: KeyName, listing: boolean, ask: boolean
   }
 }
 
-function entered(state: LineState, ask: boolean): Typed {
-  if (!ask || !isOpen(state.text)) return only(newLine(state.history), { type: "enter", text: state.text })
+function entered(state: LineState, allowContinuation: boolean): KeyResult {
+  if (!allowContinuation || !isOpen(state.text))
+    return only(newLine(state.history), { type: "enter", text: state.text })
   return inserted({ ...state, cursor: state.text.length }, "\n")
 }
 
-function upwards(state: LineState): Typed {
+function upwards(state: LineState): KeyResult {
   const above = lineAbove(state.text, state.cursor)
-  return above === undefined ? shown(state, state.at - 1) : moved(state, above)
+  return above === undefined ? shown(state, state.historyIndex - 1) : moved(state, above)
 }
 
-function downwards(state: LineState): Typed {
+function downwards(state: LineState): KeyResult {
   const below = lineBelow(state.text, state.cursor)
-  return below === undefined ? shown(state, state.at + 1) : moved(state, below)
+  return below === undefined ? shown(state, state.historyIndex + 1) : moved(state, below)
 }
 
 /** Shows another history entry. After the newest comes the unfinished line. */
-function shown(state: LineState, at: number): Typed {
-  const { history, own } = state
-  if (at < 0 || at > history.length) return only(state, { type: "bell" })
-  const text = history[at] ?? own
-  return only({ ...state, at, text, cursor: text.length, own: state.at === history.length ? state.text : own })
+function shown(state: LineState, historyIndex: number): KeyResult {
+  const { history, unfinished } = state
+  if (historyIndex < 0 || historyIndex > history.length) return only(state, { type: "bell" })
+  const text = history[historyIndex] ?? unfinished
+  return only({
+    ...state,
+    historyIndex,
+    text,
+    cursor: text.length,
+    unfinished: state.historyIndex === history.length ? state.text : unfinished,
+  })
 }
 
-function swapped(state: LineState): Typed {
+function swapped(state: LineState): KeyResult {
   const { text, cursor } = state
   const middle = cursor === text.length ? before(text, cursor) : cursor
   const from = before(text, middle)
@@ -217,27 +224,27 @@ function swapped(state: LineState): Typed {
  * Handles a key during a history search. Text narrows the search; any other key accepts the match and then has its
  * usual effect.
  */
-function searched(state: LineState, search: Search, key: Key, ask: boolean): Typed {
-  const look = (query: string, from: number): Typed => {
+function searched(state: LineState, search: Search, key: Key, allowContinuation: boolean): KeyResult {
+  const searchFor = (query: string, from: number): KeyResult => {
     const found = searchBack(state.history, query, from)
     return only(
       { ...state, search: { query, found: found ?? search.found, failed: found === undefined } },
       ...(found === undefined ? [{ type: "bell" } as const] : []),
     )
   }
-  if (key.type !== "press") return look(search.query + clean(key.text).replaceAll("\n", " "), search.found)
+  if (key.type !== "press") return searchFor(search.query + clean(key.text).replaceAll("\n", " "), search.found)
   switch (key.name) {
     case "search":
-      return search.query === "" ? only(state) : look(search.query, search.found - 1)
+      return search.query === "" ? only(state) : searchFor(search.query, search.found - 1)
     case "backspace":
-      return look(search.query.slice(0, before(search.query, search.query.length)), state.history.length)
+      return searchFor(search.query.slice(0, before(search.query, search.query.length)), state.history.length)
     case "give-up":
       return only({ ...state, search: undefined })
     case "interrupt":
       return only(newLine(state.history), { type: "interrupt" })
     default: {
       const taken = takeFound(state, search)
-      return key.name === "escape" ? only(taken) : pressed(taken, key.name, false, ask)
+      return key.name === "escape" ? only(taken) : pressed(taken, key.name, false, allowContinuation)
     }
   }
 }
@@ -249,14 +256,14 @@ export const foundText = ({ text, history }: Pick<LineState, "text" | "history">
 function takeFound(state: LineState, search: Search): LineState {
   const text = foundText(state, search)
   const isNew = text !== state.text
-  const at = isNew ? search.found : state.at
+  const historyIndex = isNew ? search.found : state.historyIndex
   const place = text.indexOf(search.query)
   return {
     ...state,
     search: undefined,
     text,
-    at,
-    own: isNew && state.at === state.history.length ? state.text : state.own,
+    historyIndex,
+    unfinished: isNew && state.historyIndex === state.history.length ? state.text : state.unfinished,
     cursor: isNew ? Math.max(0, place) + (place < 0 ? text.length : 0) : state.cursor,
   }
 }

@@ -72,13 +72,15 @@ test("draws any edited line correctly, including wide characters, and erases it 
           const next = drawLine(drawn, "$ ", lineOf(text, cursor), columns, 40)
           drawn = next.drawn
           await screen.write(next.data)
-          const wanted = `$ ${text.slice(0, cursor)}|${text.slice(cursor)}`
+          const expected = `$ ${text.slice(0, cursor)}|${text.slice(cursor)}`
             .split("\n")
             .map((line, i) => (i === 0 ? line : `> ${line}`))
           const bare = (lines: string): string =>
             lines.replaceAll(/ +$/gm, "").replaceAll(" |", "|").replaceAll("| ", "|")
           // A wide character that does not fit at the end of a row leaves a gap.
-          expect(bare(screen.text()).replaceAll(" ", "")).toBe(bare(`above\n${wanted.join("\n")}`).replaceAll(" ", ""))
+          expect(bare(screen.text()).replaceAll(" ", "")).toBe(
+            bare(`above\n${expected.join("\n")}`).replaceAll(" ", ""),
+          )
         }
         await screen.write(eraseLine(drawn))
         expect(screen.text()).toBe("above\n|")

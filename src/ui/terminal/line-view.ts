@@ -11,7 +11,7 @@ export interface Drawn {
 export const notDrawn: Drawn = { rows: 1, cursorRow: 0 }
 
 /** The prompt of continuation lines. */
-export const promptOfMore = "> "
+export const continuationPrompt = "> "
 
 interface Row {
   readonly text: string
@@ -100,7 +100,7 @@ function layOut(
     }
     if (character === "\n") {
       end(false)
-      put(promptOfMore)
+      put(continuationPrompt)
     } else put(character)
     at += character.length
   }

@@ -2,29 +2,38 @@ import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import * as Tabs from "@radix-ui/react-tabs"
 import { Ellipsis, Link2, Plus, Search, X } from "lucide-react"
 import { isLive } from "../state/is-live.ts"
-import { choose, settings, useSettings } from "../state/settings.ts"
+import { setSelection, settings, useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { IconButton, Key } from "../widgets/icon-button.tsx"
-import { WayOut } from "../widgets/way-out.tsx"
-import { closeShell, isExtra, openShell, places, shellsMax, showPlace, usePlaces, type Place } from "./tabs.ts"
+import { FocusEscapeHint } from "../widgets/way-out.tsx"
+import {
+  closeShell,
+  isClosable,
+  openShell,
+  terminalTabs,
+  shellsMax,
+  showTerminalTab,
+  useTerminalTabs,
+  type TerminalTab,
+} from "./tabs.ts"
 import type { XtermScreen } from "./xterm-screen.ts"
 
 /** The terminal's tabs, and the actions for the active one. */
-export function PlacesBar({
-  place,
+export function TabBar({
+  tab,
   screen,
   onFind,
 }: {
-  readonly place: Place
+  readonly tab: TerminalTab
   readonly screen: XtermScreen | undefined
   readonly onFind: (() => void) | undefined
 }) {
   const t = useText()
-  const all = usePlaces((state) => state.places)
+  const all = useTerminalTabs((state) => state.tabs)
   return (
     <Tabs.Root
-      value={place.id}
-      onValueChange={(id) => places.setState({ shown: id })}
+      value={tab.id}
+      onValueChange={(id) => terminalTabs.setState({ shown: id })}
       activationMode="manual"
       className="flex h-7 shrink-0 items-center gap-1 border-b border-line px-1.5 compact:h-8"
     >
@@ -38,7 +47,7 @@ export function PlacesBar({
             value={each.id}
             className="my-0.5 shrink-0 rounded px-2 text-tiny text-muted hover:bg-hover hover:text-text data-[state=active]:bg-hover data-[state=active]:text-text"
             data-testid={`place-${each.host ?? each.type}${each.number > 1 ? `-${each.number}` : ""}`}
-            onClick={() => showPlace(each.id)}
+            onClick={() => showTerminalTab(each.id)}
           >
             {each.type === "page"
               ? t("terminal>page")
@@ -58,16 +67,16 @@ export function PlacesBar({
         onClick={() => openShell()}
         data-testid="more-shells"
       />
-      {isExtra(place, all) && (
+      {isClosable(tab, all) && (
         <IconButton
           icon={X}
           label={t("terminal>closeShell")}
           className="!size-6"
-          onClick={() => closeShell(place.id)}
+          onClick={() => closeShell(tab.id)}
           data-testid="close-shell"
         />
       )}
-      <WayOut />
+      <FocusEscapeHint />
       {screen && onFind && (
         <>
           <IconButton
@@ -78,10 +87,10 @@ export function PlacesBar({
             onClick={onFind}
             data-testid="terminal-search"
           />
-          <Named screen={screen} />
+          <ObjectsMenu screen={screen} />
         </>
       )}
-      <More />
+      <OptionsMenu />
     </Tabs.Root>
   )
 }
@@ -90,7 +99,7 @@ const menuItem =
   "flex items-center gap-2 rounded px-2 py-1 outline-none data-highlighted:bg-hover forced-colors:data-highlighted:outline-2"
 
 /** A menu of the objects in recent output, to select them without a pointer. */
-function Named({ screen }: { readonly screen: XtermScreen }) {
+function ObjectsMenu({ screen }: { readonly screen: XtermScreen }) {
   const t = useText()
   return (
     <Dropdown.Root modal={false}>
@@ -112,10 +121,10 @@ function Named({ screen }: { readonly screen: XtermScreen }) {
 }
 
 function Objects({ screen, none }: { readonly screen: XtermScreen; readonly none: string }) {
-  const named = screen.named()
+  const named = screen.recentObjects()
   if (named.length === 0) return <p className="px-2 py-1 text-small text-muted">{none}</p>
   return named.map(({ key, name }) => (
-    <Dropdown.Item key={key} className={menuItem} onSelect={() => choose(key)}>
+    <Dropdown.Item key={key} className={menuItem} onSelect={() => setSelection(key)}>
       <span className="min-w-0">
         <span className="block truncate font-mono text-small">{name}</span>
         <span className="block truncate text-tiny text-muted">{key}</span>
@@ -141,7 +150,7 @@ const keyNames = [
 ] as const
 
 /** The terminal's options and shortcuts. */
-function More() {
+function OptionsMenu() {
   const t = useText()
   const screenReader = useSettings((state) => state.screenReader)
   const followLines = useSettings((state) => state.followLines)

@@ -1,39 +1,39 @@
-import { sayText } from "../../messages/say.ts"
-import { choose, settings } from "../state/settings.ts"
+import { translateMessage } from "../../messages/say.ts"
+import { setSelection, settings } from "../state/settings.ts"
 import { world } from "../engine/world.ts"
 import { returnToLesson } from "../lesson/return.ts"
 import type { Names } from "./links.ts"
 import { namesOf } from "./names.ts"
 import type { Session } from "./session.ts"
-import { places, type Place } from "./tabs.ts"
+import { terminalTabs, type TerminalTab } from "./tabs.ts"
 import { XtermScreen } from "./xterm-screen.ts"
 
 const screens = new Map<string, XtermScreen>()
 const searches = new Map<string, () => void>()
 
 /** A tab's screen. It is created when the tab is first shown, after the font has loaded so that it can be measured. */
-export async function screenOf(place: Place, session: Session, openSearch: () => void): Promise<XtermScreen> {
-  searches.set(place.id, openSearch)
-  const known = screens.get(place.id)
+export async function screenOf(tab: TerminalTab, session: Session, openSearch: () => void): Promise<XtermScreen> {
+  searches.set(tab.id, openSearch)
+  const known = screens.get(tab.id)
   if (known) return known
   await document.fonts.load('12px "JetBrains Mono Variable"').catch(() => [])
-  const waited = screens.get(place.id)
+  const waited = screens.get(tab.id)
   if (waited) return waited
-  const label = sayText("terminal>line", { name: place.host ?? sayText("terminal>laptop") })
+  const label = translateMessage("terminal>line", { name: tab.host ?? translateMessage("terminal>laptop") })
   const screen = new XtermScreen(
     session,
-    { names: currentNames, choose, openSearch: () => searches.get(place.id)?.(), leave: returnToLesson },
+    { names: currentNames, choose: setSelection, openSearch: () => searches.get(tab.id)?.(), leave: returnToLesson },
     document,
     settings.getState().screenReader,
     label,
   )
-  screens.set(place.id, screen)
+  screens.set(tab.id, screen)
   return screen
 }
 
 /** Disposes the screens of closed tabs. */
-export function closedScreens(): void {
-  const open = places.getState().places
+export function disposeClosedScreens(): void {
+  const open = terminalTabs.getState().tabs
   for (const [id, screen] of screens) {
     if (open.some((each) => each.id === id)) continue
     screens.delete(id)
@@ -42,13 +42,13 @@ export function closedScreens(): void {
   }
 }
 
-let kept: { readonly of: readonly unknown[]; readonly names: Names } | undefined
+let cached: { readonly of: readonly unknown[]; readonly names: Names } | undefined
 
 /** The name index of the current world, cached until its objects change. */
 function currentNames(): Names {
   const { booted, pods, resources, nodes } = world.getState()
   const of = [booted, pods, resources, nodes]
-  if (!kept || of.some((each, i) => each !== kept?.of[i]))
-    kept = { of, names: namesOf({ kinds: booted?.kinds ?? [], pods, resources, nodes }) }
-  return kept.names
+  if (!cached || of.some((each, i) => each !== cached?.of[i]))
+    cached = { of, names: namesOf({ kinds: booted?.kinds ?? [], pods, resources, nodes }) }
+  return cached.names
 }

@@ -10,9 +10,9 @@ export interface Screen {
 }
 
 /** The services that a session needs from the world and the page. Each operation reports its result asynchronously. */
-export interface Outside {
+export interface SessionEnvironment {
   /** The listener receives undefined if the world closes before the command ends. */
-  run(line: string, shell: string, hear: (output: TerminalOutput | undefined) => void): string
+  run(line: string, shell: string, listener: (output: TerminalOutput | undefined) => void): string
   interrupt(run: string): void
   type(run: string, text: string): void
   eof(run: string): void
@@ -28,12 +28,12 @@ export interface Outside {
   /** Opens a text in the editor. Resolves to the edited text, or null if the user cancels. */
   edit(name: string, text: string): { readonly text: Promise<string | null>; readonly close: () => void }
   /** The world's current branch and time. */
-  moment(): { readonly branch: number; readonly now: Micros; readonly branches: readonly BranchView[] }
+  position(): { readonly branch: number; readonly now: Micros; readonly branches: readonly BranchView[] }
   /** A new, unique shell name. */
   newShell(): string
   /** Closes the session after its shell has exited. False if it is the laptop's last one, which restarts instead. */
   close(): boolean
-  readonly words: {
+  readonly messages: {
     readonly pasteTooLong: (most: { readonly characters: number; readonly lines: number }) => string
     readonly tooLong: () => string
     readonly lost: () => string

@@ -5,11 +5,11 @@ import type { TerminalOutput } from "../../protocol/protocol.ts"
 import { listing } from "./candidates.ts"
 import type { History } from "./history.ts"
 import { keysOf, type Key } from "./keys.ts"
-import { completed, lineMax, newLine, typed, type LineEffect, type LineState } from "./line-editor.ts"
+import { applyCompletions, lineMax, newLine, applyKey, type LineEffect, type LineState } from "./line-editor.ts"
 import { linesTogether } from "./open-input.ts"
-import { drawLine, eraseLine, leaveLine, notDrawn, promptOfMore, type Drawn } from "./line-view.ts"
+import { drawLine, eraseLine, leaveLine, notDrawn, continuationPrompt, type Drawn } from "./line-view.ts"
 import { homeOf, promptOf } from "./prompt.ts"
-import type { Mode, Outside, Screen, SessionStatus } from "./session-contract.ts"
+import type { Mode, SessionEnvironment, Screen, SessionStatus } from "./session-contract.ts"
 import { Transcript, type Entry } from "./transcript.ts"
 import { textWidth } from "./width.ts"
 
@@ -18,9 +18,9 @@ export const pasteMax = { characters: lineMax, lines: 5_000 } as const
 /**
  * Undoes modes that an interrupted program may leave: resets attributes, shows the cursor and enables bracketed paste.
  */
-const calm = "\x1b[!p\x1b[?2004h"
+const softReset = "\x1b[!p\x1b[?2004h"
 /** Resets the terminal and clears its scrollback. */
-const asNew = "\x1bc"
+const fullReset = "\x1bc"
 const never = micros(Number.MAX_SAFE_INTEGER)
 /** A shell's exit code for an interrupted command. */
 const interruptedExit = 130
@@ -42,7 +42,7 @@ export class Session {
   }))
   /** Undefined for the laptop. */
   readonly host: string | undefined
-  readonly #outside: Outside
+  readonly #env: SessionEnvironment
   readonly #history: History
   readonly #transcript = new Transcript()
   /** The hosts of the URLs in the lines that were entered. */
@@ -59,22 +59,22 @@ export class Session {
   /** The IDs of the transcript entries on the screen. */
   #shown: number[] = []
   /** The world's branch and time at the last update. */
-  #told: { readonly branch: number; readonly now: Micros }
+  #lastPosition: { readonly branch: number; readonly now: Micros }
   /** Whether this branch has transcript entries after the current time. */
-  #more = false
+  #hasFutureEntries = false
   /** Pasted lines that have not been entered yet. */
   #waiting: string[] = []
   /** Whether the user interrupted the running command. */
   #stopping = false
   /** A command that a seek abandoned. It may still be running at the new time, and occupy the shell. */
-  #left: string | undefined
+  #abandonedRun: string | undefined
 
-  constructor(outside: Outside, history: History, host?: string) {
-    this.#outside = outside
+  constructor(env: SessionEnvironment, history: History, host?: string) {
+    this.#env = env
     this.#history = history
     this.host = host
-    this.#told = outside.moment()
-    this.#shell = outside.newShell()
+    this.#lastPosition = env.position()
+    this.#shell = env.newShell()
     this.#directory = homeOf(this.host)
     this.#line = newLine(history.lines)
   }
@@ -90,7 +90,7 @@ export class Session {
   /** Attaches the session to a screen, and redraws it from scratch. */
   attach(screen: Screen): void {
     this.#screen = screen
-    this.#drawAll(this.#look())
+    this.#drawAll(this.#visibleEntries())
   }
 
   /** Undefined while a command runs. */
@@ -108,7 +108,7 @@ export class Session {
     this.#shell = shell
     this.#transcript.restore(entries)
     for (const each of history) this.#history.add(each)
-    this.#drawAll(this.#look())
+    this.#drawAll(this.#visibleEntries())
     this.write(line, line.length)
   }
 
@@ -123,7 +123,7 @@ export class Session {
       const completesPaste =
         key.type === "press" && key.name === "enter" && this.#line.text === "" && this.#waiting.at(-1)
       if (completesPaste) this.#waiting.push("")
-      else this.#take(key)
+      else this.#handleKey(key)
     }
   }
 
@@ -137,7 +137,7 @@ export class Session {
   enter(text: string): void {
     if (this.#mode.type !== "ready") return
     this.write(text, text.length)
-    this.#take({ type: "press", name: "enter" })
+    this.#handleKey({ type: "press", name: "enter" })
   }
 
   /** Cancels the edit that a command is waiting for. */
@@ -167,58 +167,59 @@ export class Session {
    * that did not respond.
    */
   #hangUp(run: string): void {
-    this.#outside.interrupt(run)
-    this.#outside.interrupt(run)
+    this.#env.interrupt(run)
+    this.#env.interrupt(run)
   }
 
   /** Updates the screen after the world has advanced or moved to another time. */
   moved(): void {
-    const { branch, now, branches } = this.#outside.moment()
-    const on = branch === this.#told.branch && now >= this.#told.now
+    const { branch, now, branches } = this.#env.position()
+    const on = branch === this.#lastPosition.branch && now >= this.#lastPosition.now
     // Output that arrived with the frame of an earlier time was printed before the seek.
-    if (now < this.#told.now) this.#transcript.stamp(this.#told.branch, this.#told.now)
+    if (now < this.#lastPosition.now) this.#transcript.stamp(this.#lastPosition.branch, this.#lastPosition.now)
     else this.#transcript.stamp(branch, now)
-    this.#told = { branch, now }
+    this.#lastPosition = { branch, now }
     // A new branch reaches the timeline slightly later. While time advances with no future entries, nothing can have
     // changed.
-    if ((on && !this.#more) || !branches.some(({ id }) => id === branch)) return
-    const seen = this.#look()
-    const known = this.#shown.length <= seen.length && this.#shown.every((id, i) => seen[i]?.id === id)
-    if (!known) return this.#drawAll(seen)
-    const fresh = seen.slice(this.#shown.length)
+    if ((on && !this.#hasFutureEntries) || !branches.some(({ id }) => id === branch)) return
+    const entries = this.#visibleEntries()
+    const known = this.#shown.length <= entries.length && this.#shown.every((id, i) => entries[i]?.id === id)
+    if (!known) return this.#drawAll(entries)
+    const fresh = entries.slice(this.#shown.length)
     if (fresh.length === 0) return
-    this.#remember(seen)
+    this.#remember(entries)
     this.#print(fresh.map(({ text }) => text).join(""))
     this.#draw()
   }
 
   /** The transcript entries up to the world's current time. */
-  #look(): readonly Entry[] {
-    const { branch, now, branches } = this.#outside.moment()
-    const seen = this.#transcript.upTo(branch, now, branches)
-    this.#more =
-      this.#transcript.upTo(branch, never, branches).length > seen.length || !branches.some(({ id }) => id === branch)
-    return seen
+  #visibleEntries(): readonly Entry[] {
+    const { branch, now, branches } = this.#env.position()
+    const entries = this.#transcript.upTo(branch, now, branches)
+    this.#hasFutureEntries =
+      this.#transcript.upTo(branch, never, branches).length > entries.length ||
+      !branches.some(({ id }) => id === branch)
+    return entries
   }
 
-  #remember(seen: readonly Entry[]): void {
-    this.#shown = seen.map(({ id }) => id)
-    this.#directory = seen.findLast(({ directory }) => directory !== undefined)?.directory ?? homeOf(this.host)
+  #remember(entries: readonly Entry[]): void {
+    this.#shown = entries.map(({ id }) => id)
+    this.#directory = entries.findLast(({ directory }) => directory !== undefined)?.directory ?? homeOf(this.host)
   }
 
-  #drawAll(seen: readonly Entry[]): void {
-    this.#remember(seen)
-    this.#screen?.write(asNew + calm)
+  #drawAll(entries: readonly Entry[]): void {
+    this.#remember(entries)
+    this.#screen?.write(fullReset + softReset)
     this.#lineShown = false
     this.#tail = ""
-    this.#print(seen.map(({ text }) => text).join(""))
+    this.#print(entries.map(({ text }) => text).join(""))
     this.#draw()
   }
 
   /** Prints text and records it in the transcript. */
-  #tell(text: string, directory?: string): void {
+  #append(text: string, directory?: string): void {
     this.#shown.push(
-      this.#transcript.add(text, this.#outside.moment().branch, directory === undefined ? {} : { directory }),
+      this.#transcript.add(text, this.#env.position().branch, directory === undefined ? {} : { directory }),
     )
     this.#print(text)
   }
@@ -266,24 +267,24 @@ export class Session {
     this.#lineShown = true
   }
 
-  #take(key: Key): void {
+  #handleKey(key: Key): void {
     if (key.type === "paste") return this.#paste(key.text)
-    const { state, effects } = typed(this.#line, key, this.#mode.type === "ready")
+    const { state, effects } = applyKey(this.#line, key, this.#mode.type === "ready")
     const before = this.#line
     this.#line = state
-    for (const effect of effects) this.#bringAbout(effect, before)
+    for (const effect of effects) this.#applyEffect(effect, before)
     this.#draw()
   }
 
   /** Commits the line to the screen and the transcript, and moves below it. */
-  #leave(line: LineState, sign = ""): void {
+  #commitLine(line: LineState, sign = ""): void {
     this.#line = { ...line, cursor: line.text.length, search: undefined, text: line.text + sign }
     this.#draw()
     this.#screen?.write(leaveLine(this.#drawn))
     const prompt = this.#mode.type === "ready" ? this.#prompt : ""
-    const { branch, now } = this.#outside.moment()
+    const { branch, now } = this.#env.position()
     this.#shown.push(
-      this.#transcript.add(`${prompt}${this.#line.text.replaceAll("\n", `\n${promptOfMore}`)}\n`, branch, {
+      this.#transcript.add(`${prompt}${this.#line.text.replaceAll("\n", `\n${continuationPrompt}`)}\n`, branch, {
         after: now,
       }),
     )
@@ -293,7 +294,7 @@ export class Session {
     this.#line = newLine(this.#history.lines)
   }
 
-  #bringAbout(effect: LineEffect, before: LineState): void {
+  #applyEffect(effect: LineEffect, before: LineState): void {
     switch (effect.type) {
       case "enter":
         return this.#entered(effect.text, before)
@@ -307,7 +308,7 @@ export class Session {
         return this.#ended()
       case "full":
         this.#waiting = []
-        return this.#below(`${this.#outside.words.tooLong()}\n`)
+        return this.#below(`${this.#env.messages.tooLong()}\n`)
       case "bell":
         return
       default:
@@ -317,29 +318,29 @@ export class Session {
 
   #entered(text: string, before: LineState): void {
     const mode = this.#mode
-    this.#leave({ ...before, text })
-    if (mode.type !== "ready") return this.#outside.type(mode.run, `${text}\n`)
+    this.#commitLine({ ...before, text })
+    if (mode.type !== "ready") return this.#env.type(mode.run, `${text}\n`)
     this.#history.add(text)
     this.#line = newLine(this.#history.lines)
     if (text.trim() !== "") this.#run(text)
   }
 
   #run(line: string): void {
-    if (this.#left !== undefined) this.#hangUp(this.#left)
-    this.#left = undefined
+    if (this.#abandonedRun !== undefined) this.#hangUp(this.#abandonedRun)
+    this.#abandonedRun = undefined
     this.#stopping = false
     for (const [origin] of line.matchAll(/https?:\/\/[\w.:-]+/g)) this.#typedHosts.add(URL.parse(origin)?.host ?? "")
-    const run = this.#outside.run(line, this.#shell, (output) => this.#hear(run, line, output))
+    const run = this.#env.run(line, this.#shell, (output) => this.#onOutput(run, line, output))
     this.status.setState({ mode: { type: "running", run, line } })
   }
 
-  #hear(run: string, line: string, output: TerminalOutput | undefined): void {
+  #onOutput(run: string, line: string, output: TerminalOutput | undefined): void {
     if (output === undefined) return this.#finish(undefined)
     switch (output.type) {
       case "terminal/out":
-        return this.#tell(output.text)
+        return this.#append(output.text)
       case "terminal/clear":
-        this.#tell("\x1b[H\x1b[J")
+        this.#append("\x1b[H\x1b[J")
         return
       case "terminal/edit":
         return this.#edit(run, line, output.name, output.text, "edited")
@@ -348,11 +349,11 @@ export class Session {
       case "terminal/document":
         return
       case "terminal/end":
-        if (output.exit === interruptedExit && !this.#stopping) this.#left = run
-        if (output.lost) this.#tell(`${this.#outside.words.lost()}\n`)
+        if (output.exit === interruptedExit && !this.#stopping) this.#abandonedRun = run
+        if (output.lost) this.#append(`${this.#env.messages.lost()}\n`)
         if (output.unread !== undefined && !this.#stopping) this.#queueUnread(output.unread)
         this.#finish(output.lost ? homeOf(this.host) : output.directory)
-        return /^\s*(exit|logout)(\s+\d+)?\s*$/.test(line) ? this.#over() : undefined
+        return /^\s*(exit|logout)(\s+\d+)?\s*$/.test(line) ? this.#onShellExit() : undefined
       default:
         return unreachable(output)
     }
@@ -367,11 +368,11 @@ export class Session {
   #finish(directory: string | undefined): void {
     const mode = this.#mode
     if (mode.type === "editing") mode.close()
-    if (this.#left !== undefined) this.#waiting = []
-    this.#screen?.write(calm)
+    if (this.#abandonedRun !== undefined) this.#waiting = []
+    this.#screen?.write(softReset)
     if (directory !== undefined && directory !== this.#directory) {
       this.#directory = directory
-      this.#tell("", directory)
+      this.#append("", directory)
     }
     this.status.setState({ mode: { type: "ready" } })
     this.#draw()
@@ -381,49 +382,49 @@ export class Session {
   /** A file from another user's recording could name any URL, so only hosts that the user typed here are contacted. */
   async #download(run: string, line: string, url: string): Promise<void> {
     const host = URL.parse(url)?.host
-    const result = host && this.#typedHosts.has(host) ? await this.#outside.download(url) : undefined
+    const result = host && this.#typedHosts.has(host) ? await this.#env.download(url) : undefined
     const mode = this.#mode
     if (mode.type !== "running" || mode.run !== run) return
-    if (result && "text" in result) return this.#outside.downloaded(run, result.text)
-    this.#tell(`${this.#outside.words.notDownloaded(url, result?.problem)}\n`)
+    if (result && "text" in result) return this.#env.downloaded(run, result.text)
+    this.#append(`${this.#env.messages.notDownloaded(url, result?.problem)}\n`)
     this.#edit(run, line, url, "", "downloaded")
   }
 
-  #edit(run: string, line: string, name: string, text: string, order: "edited" | "downloaded"): void {
-    const { text: edited, close } = this.#outside.edit(name, text)
+  #edit(run: string, line: string, name: string, text: string, method: "edited" | "downloaded"): void {
+    const { text: edited, close } = this.#env.edit(name, text)
     this.status.setState({ mode: { type: "editing", run, line, name, close } })
-    void edited.then((answer) => {
+    void edited.then((result) => {
       const mode = this.#mode
       if (mode.type !== "editing" || mode.run !== run) return
       this.status.setState({ mode: { type: "running", run, line } })
-      this.#outside[order](run, answer)
+      this.#env[method](run, result)
     })
   }
 
   #interrupted(before: LineState): void {
     const mode = this.#mode
     this.#waiting = []
-    this.#leave(before, "^C")
+    this.#commitLine(before, "^C")
     if (mode.type === "ready") return
     this.status.setState({ mode: { type: "running", run: mode.run, line: mode.line } })
     if (mode.type === "editing") mode.close()
     this.#stopping = true
-    this.#outside.interrupt(mode.run)
+    this.#env.interrupt(mode.run)
   }
 
   #ended(): void {
     const mode = this.#mode
-    if (mode.type !== "ready") return this.#outside.eof(mode.run)
-    this.#leave({ ...newLine([]), text: "exit", cursor: 4 })
-    this.#over()
+    if (mode.type !== "ready") return this.#env.eof(mode.run)
+    this.#commitLine({ ...newLine([]), text: "exit", cursor: 4 })
+    this.#onShellExit()
   }
 
   /** Handles the shell's exit: closes the session, or starts a new shell. */
-  #over(): void {
-    if (this.#outside.close()) return
-    this.#shell = this.#outside.newShell()
+  #onShellExit(): void {
+    if (this.#env.close()) return
+    this.#shell = this.#env.newShell()
     this.#directory = homeOf(this.host)
-    this.#tell("", homeOf(this.host))
+    this.#append("", homeOf(this.host))
     this.#draw()
   }
 
@@ -432,23 +433,23 @@ export class Session {
     const prompt = this.#mode.type === "ready" ? "" : this.#tail
     this.#erase()
     this.#tail = ""
-    this.#tell("\x1b[H\x1b[J")
-    if (prompt !== "") this.#tell(prompt)
+    this.#append("\x1b[H\x1b[J")
+    if (prompt !== "") this.#append(prompt)
   }
 
   async #complete(list: boolean): Promise<void> {
     const { text, cursor } = this.#line
     if (this.#mode.type !== "ready") return
-    const answer = await this.#outside.complete(this.#shell, text, cursor)
-    if (!answer || this.#line.text !== text || this.#line.cursor !== cursor || this.#mode.type !== "ready") return
-    const { from, candidates } = answer
+    const result = await this.#env.complete(this.#shell, text, cursor)
+    if (!result || this.#line.text !== text || this.#line.cursor !== cursor || this.#mode.type !== "ready") return
+    const { from, candidates } = result
     if (list && candidates.length > 1)
       this.#below(
         listing(candidates, this.#screen?.columns ?? 80)
           .map((line) => `${line}\n`)
           .join(""),
       )
-    this.#line = completed(
+    this.#line = applyCompletions(
       this.#line,
       from,
       candidates.map((each) => each.text),
@@ -459,9 +460,9 @@ export class Session {
   /** Prints a message below the line being edited, and keeps the line for redrawing under it. */
   #below(text: string): void {
     const line = this.#line
-    this.#leave(line)
+    this.#commitLine(line)
     this.#line = line
-    this.#tell(text)
+    this.#append(text)
   }
 
   /**
@@ -472,7 +473,7 @@ export class Session {
     const lines =
       text.length > pasteMax.characters ? [] : text.replaceAll("\r\n", "\n").replaceAll("\r", "\n").split("\n")
     if (lines.length === 0 || lines.length > pasteMax.lines) {
-      this.#below(`${this.#outside.words.pasteTooLong(pasteMax)}\n`)
+      this.#below(`${this.#env.messages.pasteTooLong(pasteMax)}\n`)
       return this.#draw()
     }
     this.#waiting.push(...lines)
@@ -493,7 +494,7 @@ export class Session {
     const lines =
       this.#mode.type === "ready" ? linesTogether(this.#line.text, this.#waiting) : this.#waiting.slice(0, 1)
     this.#waiting = this.#waiting.slice(lines.length)
-    this.#take({ type: "text", text: lines.join("\n") })
-    if (this.#waiting.length > 0) this.#take({ type: "press", name: "enter" })
+    this.#handleKey({ type: "text", text: lines.join("\n") })
+    if (this.#waiting.length > 0) this.#handleKey({ type: "press", name: "enter" })
   }
 }

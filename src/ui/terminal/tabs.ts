@@ -5,7 +5,7 @@ import { showTab } from "../state/settings.ts"
 import { typedAhead } from "../typed-ahead.ts"
 
 /** A terminal tab: a shell on the laptop or on a node, or the list of commands that the UI ran. */
-export interface Place {
+export interface TerminalTab {
   readonly id: string
   readonly type: "laptop" | "node" | "page"
   /** The node's machine. */
@@ -14,74 +14,74 @@ export interface Place {
   readonly number: number
 }
 
-interface Places {
-  readonly places: readonly Place[]
+interface TerminalTabs {
+  readonly tabs: readonly TerminalTab[]
   readonly shown: string
   /** Incremented whenever the active tab should take keyboard focus. */
-  readonly wanted: number
+  readonly focusRequests: number
 }
 
 /** The most shells open at once. */
 export const shellsMax = 8
 
-let made = 0
-const place = (type: Place["type"], host: string | undefined, number: number): Place => ({
-  id: `${type}-${++made}`,
+let lastId = 0
+const newTab = (type: TerminalTab["type"], host: string | undefined, number: number): TerminalTab => ({
+  id: `${type}-${++lastId}`,
   type,
   host,
   number,
 })
 
-function begin(): Omit<Places, "wanted"> {
-  const first = place("laptop", undefined, 1)
-  return { places: [first, place("page", undefined, 1)], shown: first.id }
+function begin(): Omit<TerminalTabs, "focusRequests"> {
+  const first = newTab("laptop", undefined, 1)
+  return { tabs: [first, newTab("page", undefined, 1)], shown: first.id }
 }
 
-export const places = createStore<Places>()(() => ({ ...begin(), wanted: 0 }))
+export const terminalTabs = createStore<TerminalTabs>()(() => ({ ...begin(), focusRequests: 0 }))
 
-export const usePlaces = <T>(select: (state: Places) => T): T => useStore(places, select)
+export const useTerminalTabs = <T>(select: (state: TerminalTabs) => T): T => useStore(terminalTabs, select)
 
 /** Activates a tab and focuses it for typing. */
-export function showPlace(id: string): void {
+export function showTerminalTab(id: string): void {
   typedAhead.begin()
-  places.setState(({ wanted }) => ({ shown: id, wanted: wanted + 1 }))
+  terminalTabs.setState(({ focusRequests }) => ({ shown: id, focusRequests: focusRequests + 1 }))
 }
 
 /** Opens another shell on the laptop or on a node. Does nothing if too many are open. */
 export function openShell(host?: string): void {
-  const { places: all } = places.getState()
+  const { tabs: all } = terminalTabs.getState()
   const alike = all.filter((each) => each.host === host && each.type !== "page")
   if (all.length > shellsMax) return
   const numbers = alike.map(({ number }) => number)
   let number = 1
   while (numbers.includes(number)) number++
-  const next = place(host === undefined ? "laptop" : "node", host, number)
+  const next = newTab(host === undefined ? "laptop" : "node", host, number)
   const at = all.findIndex(({ type }) => type === "page")
-  places.setState({ places: all.toSpliced(at, 0, next) })
-  showPlace(next.id)
+  terminalTabs.setState({ tabs: all.toSpliced(at, 0, next) })
+  showTerminalTab(next.id)
 }
 
 /** Whether a shell can be closed. The laptop's last one cannot. */
-export const isExtra = ({ type }: Place, all: readonly Place[]): boolean =>
+export const isClosable = ({ type }: TerminalTab, all: readonly TerminalTab[]): boolean =>
   type === "node" || (type === "laptop" && all.filter((each) => each.type === "laptop").length > 1)
 
 /** Closes a shell and activates its neighbour. False for the laptop's last shell. */
 export function closeShell(id: string): boolean {
-  const { places: all, shown } = places.getState()
+  const { tabs: all, shown } = terminalTabs.getState()
   const at = all.findIndex((each) => each.id === id)
   const closed = all[at]
-  if (!closed || !isExtra(closed, all)) return false
-  places.setState({ places: all.toSpliced(at, 1) })
-  if (shown === id) showPlace((all[at - 1] ?? all[at + 1] ?? closed).id)
+  if (!closed || !isClosable(closed, all)) return false
+  terminalTabs.setState({ tabs: all.toSpliced(at, 1) })
+  if (shown === id) showTerminalTab((all[at - 1] ?? all[at + 1] ?? closed).id)
   return true
 }
 
 /** Opens the terminal at the shell that was used last. */
 export function openTerminal(): void {
-  const { places: all, shown } = places.getState()
+  const { tabs: all, shown } = terminalTabs.getState()
   const shell = all.find(({ id, type }) => id === shown && type !== "page") ?? all[0]
   showTab("terminal")
-  if (shell) showPlace(shell.id)
+  if (shell) showTerminalTab(shell.id)
 }
 
 /** Opens a shell on a node. */
@@ -92,21 +92,21 @@ export function openNodeShell(host: string): void {
 
 /** Shows a shell on a node, or on the laptop: the current one if it is there, else the first or a new one. */
 export function showShellOn(host: string | undefined): void {
-  const { places: all, shown } = places.getState()
+  const { tabs: all, shown } = terminalTabs.getState()
   const shells = all.filter((each) => each.host === host && each.type !== "page")
   const open = shells.find(({ id }) => id === shown) ?? shells[0]
-  if (open) showPlace(open.id)
+  if (open) showTerminalTab(open.id)
   else openShell(host)
 }
 
 /** Opens the list of commands that the UI ran. */
 export function openCommands(): void {
-  const page = places.getState().places.find(({ type }) => type === "page")
+  const page = terminalTabs.getState().tabs.find(({ type }) => type === "page")
   showTab("terminal")
-  if (page) places.setState({ shown: page.id })
+  if (page) terminalTabs.setState({ shown: page.id })
 }
 
 // A new world starts with the default tabs.
 world.subscribe((state, before) => {
-  if (state.booted !== before.booted && before.booted) places.setState(begin())
+  if (state.booted !== before.booted && before.booted) terminalTabs.setState(begin())
 })

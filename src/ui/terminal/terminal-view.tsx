@@ -4,32 +4,32 @@ import { Commands } from "../dock/commands.tsx"
 import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { typedAhead } from "../typed-ahead.ts"
-import { Edge } from "./edge.tsx"
+import { StatusNotice } from "./edge.tsx"
 import { FindBar } from "./find-bar.tsx"
 import { PlainLine } from "./plain-line.tsx"
-import { PlacesBar } from "./places-bar.tsx"
-import { closedScreens, screenOf } from "./screens.ts"
-import { keepSessions, sessionOf } from "./sessions.ts"
-import { places, usePlaces, type Place } from "./tabs.ts"
+import { TabBar } from "./places-bar.tsx"
+import { disposeClosedScreens, screenOf } from "./screens.ts"
+import { syncSessions, sessionOf } from "./sessions.ts"
+import { terminalTabs, useTerminalTabs, type TerminalTab } from "./tabs.ts"
 import type { XtermScreen } from "./xterm-screen.ts"
 
-keepSessions()
-places.subscribe(closedScreens)
+syncSessions()
+terminalTabs.subscribe(disposeClosedScreens)
 
 /** The terminal: shells on the laptop and on nodes, and the commands that the UI ran. */
 export function TerminalView() {
-  const all = usePlaces((state) => state.places)
-  const shown = usePlaces((state) => state.shown)
-  const place = all.find(({ id }) => id === shown) ?? all[0]
-  if (!place) return null
-  return place.type === "page" ? <PageCommands place={place} /> : <Shell key={place.id} place={place} />
+  const all = useTerminalTabs((state) => state.tabs)
+  const shown = useTerminalTabs((state) => state.shown)
+  const tab = all.find(({ id }) => id === shown) ?? all[0]
+  if (!tab) return null
+  return tab.type === "page" ? <PageCommands tab={tab} /> : <Shell key={tab.id} tab={tab} />
 }
 
-function PageCommands({ place }: { readonly place: Place }) {
+function PageCommands({ tab }: { readonly tab: TerminalTab }) {
   const t = useText()
   return (
     <section aria-label={t("terminal>title")} className="flex h-full flex-col" data-testid="terminal">
-      <PlacesBar place={place} screen={undefined} onFind={undefined} />
+      <TabBar tab={tab} screen={undefined} onFind={undefined} />
       <div className="min-h-0 flex-1">
         <Commands />
       </div>
@@ -37,11 +37,11 @@ function PageCommands({ place }: { readonly place: Place }) {
   )
 }
 
-function Shell({ place }: { readonly place: Place }) {
+function Shell({ tab }: { readonly tab: TerminalTab }) {
   const t = useText()
-  const session = sessionOf(place)
-  const reads = useSettings((state) => state.screenReader)
-  const wanted = usePlaces((state) => state.wanted)
+  const session = sessionOf(tab)
+  const screenReader = useSettings((state) => state.screenReader)
+  const focusRequests = useTerminalTabs((state) => state.focusRequests)
   const box = useRef<HTMLDivElement>(null)
   const [screen, setScreen] = useState<XtermScreen>()
   const [finding, setFinding] = useState(false)
@@ -50,7 +50,7 @@ function Shell({ place }: { readonly place: Place }) {
 
   useEffect(() => {
     let open = true
-    void screenOf(place, session, () => setFinding(true)).then((ready) => {
+    void screenOf(tab, session, () => setFinding(true)).then((ready) => {
       if (!open || !box.current) return
       ready.mount(box.current)
       setScreen(ready)
@@ -58,16 +58,16 @@ function Shell({ place }: { readonly place: Place }) {
     return () => {
       open = false
     }
-  }, [place, session])
+  }, [tab, session])
   useEffect(() => {
-    screen?.read(reads)
-  }, [screen, reads])
+    screen?.setScreenReaderMode(screenReader)
+  }, [screen, screenReader])
   useEffect(() => {
-    if (!screen || wanted === 0) return
+    if (!screen || focusRequests === 0) return
     if (!plain) screen.focus()
     const typed = typedAhead.take()
     if (typed !== "") session.press(typed)
-  }, [screen, wanted, plain, session])
+  }, [screen, focusRequests, plain, session])
 
   return (
     // React Flow captures the space bar unless an element has the `nokey` class.
@@ -79,7 +79,7 @@ function Shell({ place }: { readonly place: Place }) {
       data-mode={mode.type}
       data-ready={screen !== undefined}
     >
-      <PlacesBar place={place} screen={screen} onFind={() => setFinding(true)} />
+      <TabBar tab={tab} screen={screen} onFind={() => setFinding(true)} />
       {finding && screen && (
         <FindBar
           screen={screen}
@@ -97,10 +97,8 @@ function Shell({ place }: { readonly place: Place }) {
         className="min-h-0 flex-1 overflow-hidden px-2 pt-1 has-focus-visible:outline-2 has-focus-visible:outline-offset-[-2px] has-focus-visible:outline-accent"
         data-testid="terminal-screen"
       />
-      <Edge session={session} />
-      {plain && (
-        <PlainLine session={session} label={t("terminal>line", { name: place.host ?? t("terminal>laptop") })} />
-      )}
+      <StatusNotice session={session} />
+      {plain && <PlainLine session={session} label={t("terminal>line", { name: tab.host ?? t("terminal>laptop") })} />}
     </section>
   )
 }

@@ -1,6 +1,6 @@
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 
-export const Terminal = late(async () => (await import("./terminal-view.tsx")).TerminalView, {
-  waiting: "terminal>loading",
+export const Terminal = lazyComponent(async () => (await import("./terminal-view.tsx")).TerminalView, {
+  placeholder: "terminal>loading",
   heavy: true,
 })

@@ -1,12 +1,12 @@
 import { eastAsianWidth } from "get-east-asian-width"
 
-const nothing = /^[\p{Mn}\p{Me}\p{Cf}\p{Cc}]$/u
+const zeroWidth = /^[\p{Mn}\p{Me}\p{Cf}\p{Cc}]$/u
 
 /** The columns that a character occupies. xterm uses the same function, so both agree on the cursor's position. */
 export function characterWidth(codePoint: number): 0 | 1 | 2 {
   if (codePoint >= 0x20 && codePoint < 0x7f) return 1
   // A soft hyphen is drawn, as is a lone half of a flag. Joiners and combining marks have no width.
-  if (codePoint !== 0xad && nothing.test(String.fromCodePoint(codePoint))) return 0
+  if (codePoint !== 0xad && zeroWidth.test(String.fromCodePoint(codePoint))) return 0
   return eastAsianWidth(codePoint) === 2 ? 2 : 1
 }
 

@@ -3,7 +3,7 @@ import { SearchAddon } from "@xterm/addon-search"
 import { WebLinksAddon } from "@xterm/addon-web-links"
 import { Terminal, type ILink } from "@xterm/xterm"
 import "@xterm/xterm/css/xterm.css"
-import { onColours } from "../state/theme.ts"
+import { onColoursChange } from "../state/theme.ts"
 import { visit } from "../state/visit.ts"
 import { linksIn, type Link, type Names } from "./links.ts"
 import { terminalTheme } from "./look.ts"
@@ -43,7 +43,7 @@ export class XtermScreen {
   /** Whether the last key was Escape, after which Tab moves focus out. */
   #leaving = false
 
-  constructor(session: Session, page: Page, document: Document, reads: boolean, label: string) {
+  constructor(session: Session, page: Page, document: Document, screenReader: boolean, label: string) {
     this.#session = session
     this.#page = page
     this.element = document.createElement("div")
@@ -58,7 +58,7 @@ export class XtermScreen {
       scrollback,
       macOptionIsMeta: true,
       minimumContrastRatio: 4.5,
-      screenReaderMode: reads,
+      screenReaderMode: screenReader,
       theme: terminalTheme(),
     })
     this.#terminal.unicode.register(widths)
@@ -72,11 +72,11 @@ export class XtermScreen {
     this.#terminal.open(this.element)
     this.#terminal.textarea?.setAttribute("aria-label", label)
     this.#terminal.registerLinkProvider({ provideLinks: (row, callback) => callback(this.#linksAt(row - 1)) })
-    this.#terminal.attachCustomKeyEventHandler((event) => this.#hears(event))
-    this.element.addEventListener("paste", (event) => this.#pastes(event), { capture: true })
+    this.#terminal.attachCustomKeyEventHandler((event) => this.#handlesKey(event))
+    this.element.addEventListener("paste", (event) => this.#onPaste(event), { capture: true })
     this.#terminal.onData((data) => session.press(data))
     this.#sizes.observe(this.element)
-    this.#endColours = onColours(() => (this.#terminal.options.theme = terminalTheme()))
+    this.#endColours = onColoursChange(() => (this.#terminal.options.theme = terminalTheme()))
     session.attach({
       columns: this.#terminal.cols,
       rows: this.#terminal.rows,
@@ -95,7 +95,7 @@ export class XtermScreen {
   }
 
   /** Turns screen reader mode on or off. */
-  read(on: boolean): void {
+  setScreenReaderMode(on: boolean): void {
     this.#terminal.options.screenReaderMode = on
   }
 
@@ -117,7 +117,7 @@ export class XtermScreen {
   }
 
   /** The objects named in recent output, newest first, for selecting them without a pointer. */
-  named(): readonly { readonly name: string; readonly key: string }[] {
+  recentObjects(): readonly { readonly name: string; readonly key: string }[] {
     const found = new Map<string, string>()
     const names = this.#page.names()
     for (let row = this.#terminal.buffer.active.length - 1; row >= 0 && found.size < namedMax; row--) {
@@ -145,14 +145,14 @@ export class XtermScreen {
    * Handles pastes directly. xterm would also lay the text out in its hidden textarea, which takes seconds for a
    * megabyte.
    */
-  #pastes(event: ClipboardEvent): void {
+  #onPaste(event: ClipboardEvent): void {
     event.preventDefault()
     event.stopPropagation()
     this.#terminal.paste((event.clipboardData?.getData("text/plain") ?? "").slice(0, pasteMax.characters + 1))
   }
 
   /** Whether xterm should handle a key. Otherwise it is left to the browser. */
-  #hears(event: KeyboardEvent): boolean {
+  #handlesKey(event: KeyboardEvent): boolean {
     if (event.type !== "keydown") return true
     const control = event.ctrlKey || event.metaKey
     const key = event.key.toLowerCase()

@@ -7,7 +7,7 @@ import { compareWith } from "../compare/chosen.ts"
 import { showTab, settings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import { Borrowed } from "../widgets/borrowed.tsx"
+import { ExternalTrigger } from "../widgets/borrowed.tsx"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { showBranch } from "./branch-orders.ts"
 import { BranchLanes, rowPixels } from "./branch-lanes.tsx"
@@ -20,7 +20,7 @@ export function BranchesWindow({ button }: { readonly button: HTMLElement }) {
   return (
     <Dialog.Root open onOpenChange={() => settings.setState({ branchesOpen: false })} modal={false}>
       <Dialog.Trigger asChild>
-        <Borrowed button={button} />
+        <ExternalTrigger button={button} />
       </Dialog.Trigger>
       <Dialog.Portal>
         <Dialog.Content
@@ -135,7 +135,7 @@ function RowButtons({
   readonly rename: () => void
 }) {
   const t = useText()
-  const [asked, setAsked] = useState(false)
+  const [isConfirming, setConfirming] = useState(false)
   const toCompare = (): void => {
     compareWith(id)
     showTab("compare")
@@ -159,16 +159,16 @@ function RowButtons({
         onClick={rename}
         data-testid={`rename-branch-${id}`}
       />
-      {!shown && !asked && (
+      {!shown && !isConfirming && (
         <IconButton
           icon={Trash2}
           label={t("branches>delete", { name })}
           className="!size-7"
-          onClick={() => setAsked(true)}
+          onClick={() => setConfirming(true)}
           data-testid={`delete-branch-${id}`}
         />
       )}
-      {!shown && asked && (
+      {!shown && isConfirming && (
         <button
           type="button"
           // oxlint-disable-next-line jsx-a11y/no-autofocus -- it replaces the button that had focus
@@ -179,7 +179,7 @@ function RowButtons({
             currentTarget.closest<HTMLElement>("[role=dialog]")?.focus()
             deleteBranch(id)
           }}
-          onBlur={() => setAsked(false)}
+          onBlur={() => setConfirming(false)}
           data-testid={`delete-branch-${id}-sure`}
         >
           {t("branches>deleteSure")}

@@ -1,12 +1,12 @@
 import { GitBranch } from "lucide-react"
 import { useState } from "react"
 import { useWorld } from "../engine/world.ts"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { settings, useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { barButton } from "../widgets/bar-button.tsx"
 
-const BranchesWindow = late(async () => (await import("./branches-window.tsx")).BranchesWindow)
+const BranchesWindow = lazyComponent(async () => (await import("./branches-window.tsx")).BranchesWindow)
 
 /** The button that shows the current branch and opens the list of all. */
 export function Branches() {

@@ -1,14 +1,14 @@
 import { GitBranchPlus, History as HistoryIcon, SkipForward } from "lucide-react"
 import { inHistory, useWorld } from "../engine/world.ts"
-import { useKeeping } from "../keep/keeping.ts"
-import { useClassroom } from "../lesson/classroom.ts"
+import { useSavedClusters } from "../keep/keeping.ts"
+import { useLessonStore } from "../lesson/classroom.ts"
 import { useText } from "../text.ts"
 import { clockText, spanText } from "../time.ts"
 import { continueHere, toPresent } from "./scrub.ts"
 
 /** Whether the page shows the past. A cluster that is still being replayed does not count. */
 function useHistory(): boolean {
-  const isOpening = useKeeping(({ until }) => until !== undefined)
+  const isOpening = useSavedClusters(({ until }) => until !== undefined)
   return useWorld(inHistory) && !isOpening
 }
 
@@ -29,7 +29,7 @@ export function HistoryBanner() {
   const clock = useWorld(({ booted, now }) => clockText(booted?.epochMicros ?? 0, now))
   const ago = useWorld(({ now, end }) => (now < end ? spanText(t, end - now) : ""))
   // After a lesson's rewind the learner should try again from here, so returning is not the primary action.
-  const taught = useClassroom(({ lesson }) => lesson !== undefined)
+  const isInLesson = useLessonStore(({ lesson }) => lesson !== undefined)
   if (!useHistory()) return null
   const quiet = "border border-on-accent hover:bg-on-accent hover:text-accent"
   return (
@@ -41,12 +41,12 @@ export function HistoryBanner() {
     >
       <HistoryIcon size={15} aria-hidden="true" className="shrink-0" />
       <p className="min-w-0 font-medium @max-[560px]:hidden">
-        {taught ? t("lesson>rewound", { time: clock }) : t("time>look", { clock, ago })}
+        {isInLesson ? t("lesson>rewound", { time: clock }) : t("time>look", { clock, ago })}
       </p>
       <p className="min-w-0 font-medium @min-[560px]:hidden">{t("time>lookShort", { clock, ago })}</p>
       <button
         type="button"
-        className={`ml-2 inline-flex shrink-0 items-center gap-1.5 rounded @max-[560px]:ml-auto px-2.5 py-1 font-medium compact:ml-0 compact:px-2 compact:py-0.5 ${taught ? quiet : "bg-on-accent text-accent hover:brightness-95"}`}
+        className={`ml-2 inline-flex shrink-0 items-center gap-1.5 rounded @max-[560px]:ml-auto px-2.5 py-1 font-medium compact:ml-0 compact:px-2 compact:py-0.5 ${isInLesson ? quiet : "bg-on-accent text-accent hover:brightness-95"}`}
         onClick={toPresent}
         data-testid="to-present"
       >

@@ -1,6 +1,6 @@
-import type { Sort } from "./marks.ts"
+import type { MarkCategory } from "./marks.ts"
 
-const looks: Readonly<Record<Sort, string>> = {
+const colours: Readonly<Record<MarkCategory, string>> = {
   write: "text-accent",
   fault: "text-accent",
   mend: "text-accent",
@@ -12,14 +12,14 @@ const looks: Readonly<Record<Sort, string>> = {
  * A mark's shape: a disc for the user's write, a diamond for a fault, a hollow diamond for a recovery, a triangle for a
  * failure, and otherwise a tick.
  */
-export function MarkSign({ sort, className = "" }: { readonly sort: Sort; readonly className?: string }) {
+export function MarkIcon({ sort, className = "" }: { readonly sort: MarkCategory; readonly className?: string }) {
   return (
     <svg
       width="11"
       height="11"
       viewBox="0 0 11 11"
       aria-hidden="true"
-      className={`shrink-0 ${looks[sort]} ${className}`}
+      className={`shrink-0 ${colours[sort]} ${className}`}
     >
       {drawn[sort]}
     </svg>
@@ -28,7 +28,7 @@ export function MarkSign({ sort, className = "" }: { readonly sort: Sort; readon
 
 const edge = { stroke: "var(--surface)", strokeWidth: 1, paintOrder: "stroke" } as const
 
-const drawn: Readonly<Record<Sort, React.ReactNode>> = {
+const drawn: Readonly<Record<MarkCategory, React.ReactNode>> = {
   write: <circle cx="5.5" cy="5.5" r="4" fill="currentColor" {...edge} />,
   fault: <path d="M5.5.5 10.5 5.5 5.5 10.5.5 5.5z" fill="currentColor" {...edge} />,
   mend: <path d="M5.5 1.4 9.6 5.5 5.5 9.6 1.4 5.5z" fill="var(--surface)" stroke="currentColor" strokeWidth="1.6" />,

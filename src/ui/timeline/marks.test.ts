@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import { seconds } from "../../base/time.ts"
-import type { Line } from "../../protocol/protocol.ts"
-import { markAfter, markBefore, placed, sortOf } from "./marks.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
+import { markAfter, markBefore, groupMarks, categoryOf } from "./marks.ts"
 
-const line = (id: number, at: number, tone: Line["tone"], say = ""): Line => ({
+const line = (id: number, at: number, tone: EventLogLine["tone"], say = ""): EventLogLine => ({
   id,
   at: seconds(at),
   event: 0,
@@ -15,15 +15,15 @@ const line = (id: number, at: number, tone: Line["tone"], say = ""): Line => ({
 })
 
 test("classifies marks as writes, faults, recoveries, failures and other changes", () => {
-  expect(sortOf(line(1, 0, "learner", "terminal/line"))).toBe("write")
-  expect(sortOf(line(1, 0, "learner", "host/crash"))).toBe("fault")
-  expect(sortOf(line(1, 0, "learner", "link/heal"))).toBe("mend")
-  expect(sortOf(line(1, 0, "warning", "node/unknown"))).toBe("failure")
-  expect(sortOf(line(1, 0, "normal", "node/ready"))).toBe("change")
+  expect(categoryOf(line(1, 0, "learner", "terminal/line"))).toBe("write")
+  expect(categoryOf(line(1, 0, "learner", "host/crash"))).toBe("fault")
+  expect(categoryOf(line(1, 0, "learner", "link/heal"))).toBe("mend")
+  expect(categoryOf(line(1, 0, "warning", "node/unknown"))).toBe("failure")
+  expect(categoryOf(line(1, 0, "normal", "node/ready"))).toBe("change")
 })
 
 test("groups overlapping marks and shows the user's own first, then failures, without losing any or exceeding the track", () => {
-  const marks = placed(
+  const marks = groupMarks(
     [
       line(1, 10, "learner", "host/crash"),
       line(2, 10.5, "warning"),
@@ -43,7 +43,7 @@ test("groups overlapping marks and shows the user's own first, then failures, wi
 })
 
 test("separates the same marks on a wider track", () => {
-  expect(placed([line(1, 10, "learner"), line(2, 11, "warning")], seconds(100), 1_200)).toHaveLength(2)
+  expect(groupMarks([line(1, 10, "learner"), line(2, 11, "warning")], seconds(100), 1_200)).toHaveLength(2)
 })
 
 test("the previous and next marks exclude one at the given time", () => {

@@ -1,24 +1,24 @@
 import { expect, test } from "vitest"
 import { micros, minutes, seconds } from "../../base/time.ts"
 import { densityOf } from "./density.ts"
-import { momentAt, momentOfKey, placeOf, spanOf, ticksOf } from "./scale.ts"
+import { timeAt, timeOfKey, positionOf, spanOf, ticksOf } from "./scale.ts"
 
 test("the present stays near the end of the track, which rarely grows", () => {
   const spans = new Set<number>()
   for (let second = 60; second <= 36_000; second += 7) {
     const span = spanOf(seconds(second))
     spans.add(span)
-    expect(placeOf(seconds(second), span)).toBeGreaterThan(0.75)
-    expect(placeOf(seconds(second), span)).toBeLessThan(1)
+    expect(positionOf(seconds(second), span)).toBeGreaterThan(0.75)
+    expect(positionOf(seconds(second), span)).toBeLessThan(1)
   }
   expect(spans.size).toBeLessThan(32)
 })
 
 test("converts between positions and times, never beyond the present", () => {
   const span = minutes(10)
-  expect(placeOf(momentAt(0.25, span, minutes(8)), span)).toBe(0.25)
-  expect(momentAt(0.95, span, minutes(8))).toBe(minutes(8))
-  expect(momentAt(-0.1, span, minutes(8))).toBe(0)
+  expect(positionOf(timeAt(0.25, span, minutes(8)), span)).toBe(0.25)
+  expect(timeAt(0.95, span, minutes(8))).toBe(minutes(8))
+  expect(timeAt(-0.1, span, minutes(8))).toBe(0)
 })
 
 test("ticks are round times with enough space between them", () => {
@@ -38,7 +38,7 @@ test.each([
   ["End", false, 90],
   ["a", false, undefined],
 ] as const)("%s with shift %s seeks to second %s", (key, shift, to) => {
-  expect(momentOfKey(key, shift, seconds(60), seconds(90))).toBe(to === undefined ? undefined : seconds(to))
+  expect(timeOfKey(key, shift, seconds(60), seconds(90))).toBe(to === undefined ? undefined : seconds(to))
 })
 
 test("density is the square root of activity for any bucket width, and idle time has no bars", () => {

@@ -30,11 +30,11 @@ export function spanOf(end: Micros): Micros {
 }
 
 /** The position of a time on the track, from 0 to 1. */
-export const placeOf = (at: Micros, span: Micros): number => Math.min(1, Math.max(0, at / span))
+export const positionOf = (at: Micros, span: Micros): number => Math.min(1, Math.max(0, at / span))
 
 /** The time at a position on the track, no later than the present. */
-export function momentAt(place: number, span: Micros, end: Micros): Micros {
-  return micros(Math.round(Math.min(end, Math.max(0, place * span))))
+export function timeAt(position: number, span: Micros, end: Micros): Micros {
+  return micros(Math.round(Math.min(end, Math.max(0, position * span))))
 }
 
 /** Round times for the ticks, far enough apart to be labelled. */
@@ -45,20 +45,20 @@ export function ticksOf(span: Micros, pixels: number): readonly Micros[] {
 }
 
 /** The time that a key seeks to; undefined for other keys. */
-export function momentOfKey(key: string, shift: boolean, at: Micros, end: Micros): Micros | undefined {
-  const held = (moment: number): Micros => micros(Math.min(end, Math.max(0, moment)))
+export function timeOfKey(key: string, shift: boolean, at: Micros, end: Micros): Micros | undefined {
+  const clamp = (time: number): Micros => micros(Math.min(end, Math.max(0, time)))
   const small = shift ? seconds(10) : seconds(1)
   switch (key) {
     case "ArrowLeft":
     case "ArrowDown":
-      return held(at - small)
+      return clamp(at - small)
     case "ArrowRight":
     case "ArrowUp":
-      return held(at + small)
+      return clamp(at + small)
     case "PageDown":
-      return held(at - minutes(1))
+      return clamp(at - minutes(1))
     case "PageUp":
-      return held(at + minutes(1))
+      return clamp(at + minutes(1))
     case "Home":
       return micros(0)
     case "End":

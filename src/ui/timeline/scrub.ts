@@ -8,58 +8,58 @@ import { markAfter, markBefore } from "./marks.ts"
 /** The position of the playhead while scrubbing. The diagram follows it slightly later. */
 interface Scrub {
   /** The time requested last; undefined once it is shown. */
-  readonly moment: Micros | undefined
+  readonly target: Micros | undefined
   readonly dragging: boolean
   /** The track's range when the drag began. It stays fixed until the drag ends. */
-  readonly held: Micros | undefined
+  readonly fixedSpan: Micros | undefined
 }
 
 /** The most frames to wait for a seek: one that was already in flight, and the next. */
 const framesMost = 2
 
-export const scrub = createStore<Scrub>()(() => ({ moment: undefined, dragging: false, held: undefined }))
+export const scrub = createStore<Scrub>()(() => ({ target: undefined, dragging: false, fixedSpan: undefined }))
 
 export const useScrub = <T>(select: (state: Scrub) => T): T => useStore(scrub, select)
 
-let waits = false
+let isScheduled = false
 let framesLeft = 0
 /** Whether it was playing when the user left the present. */
-let ran = false
+let wasPlaying = false
 
 /** Seeks to a time, at most once per animation frame. The latest call wins. */
-export function scrubTo(moment: Micros): void {
+export function scrubTo(time: Micros): void {
   const { playing, skipping } = world.getState()
   // A seek pauses the engine, so only the first call sees whether it was really playing.
-  if (!inHistory(world.getState()) && scrub.getState().moment === undefined) ran = playing || skipping
-  scrub.setState({ moment })
-  if (waits) return
-  waits = true
+  if (!inHistory(world.getState()) && scrub.getState().target === undefined) wasPlaying = playing || skipping
+  scrub.setState({ target: time })
+  if (isScheduled) return
+  isScheduled = true
   requestAnimationFrame(() => {
-    waits = false
+    isScheduled = false
     framesLeft = framesMost
-    const latest = scrub.getState().moment
+    const latest = scrub.getState().target
     if (latest !== undefined) seek(latest)
   })
 }
 
-export const grasp = (held: Micros): void => scrub.setState({ dragging: true, held })
-export const letGo = (): void => scrub.setState({ dragging: false, held: undefined })
+export const startDrag = (fixedSpan: Micros): void => scrub.setState({ dragging: true, fixedSpan })
+export const endDrag = (): void => scrub.setState({ dragging: false, fixedSpan: undefined })
 
 /** The scrub target, or else the current time. */
-export const shownMoment = (): Micros => scrub.getState().moment ?? world.getState().now
+export const playheadTime = (): Micros => scrub.getState().target ?? world.getState().now
 
 onFrame(() => {
-  const { moment, dragging } = scrub.getState()
-  if (moment === undefined || dragging || waits) return
+  const { target: time, dragging } = scrub.getState()
+  if (time === undefined || dragging || isScheduled) return
   framesLeft--
-  if (framesLeft <= 0 || world.getState().now === moment) scrub.setState({ moment: undefined })
+  if (framesLeft <= 0 || world.getState().now === time) scrub.setState({ target: undefined })
 })
 
 /** Returns to the end of this branch, and resumes playback if it was playing before. */
 export function toPresent(): void {
   const { end, speed } = world.getState()
   scrubTo(end)
-  if (ran) requestAnimationFrame(() => pace(true, speed))
+  if (wasPlaying) requestAnimationFrame(() => pace(true, speed))
 }
 
 /** Forks a branch at the current time and resumes playback. */
@@ -69,13 +69,13 @@ export function continueHere(): void {
 }
 
 export function toPrevious(): void {
-  const mark = markBefore(world.getState().marks, shownMoment())
+  const mark = markBefore(world.getState().marks, playheadTime())
   scrubTo(mark?.at ?? micros(0))
 }
 
 /** Seeks to the next mark. After the last one, or in the present, skips to the next interesting event. */
 export function toNext(): void {
-  const mark = inHistory(world.getState()) ? markAfter(world.getState().marks, shownMoment()) : undefined
+  const mark = inHistory(world.getState()) ? markAfter(world.getState().marks, playheadTime()) : undefined
   if (mark) scrubTo(mark.at)
   else skip("interesting")
 }

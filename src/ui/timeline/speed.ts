@@ -41,8 +41,8 @@ export function speedIndex(speed: number): number {
 }
 
 /** The speed this many steps away, clamped at both ends. */
-export function speedAway(speed: number, places: number): number {
-  return speeds[Math.min(speeds.length - 1, Math.max(0, speedIndex(speed) + places))] ?? 1
+export function speedAway(speed: number, steps: number): number {
+  return speeds[Math.min(speeds.length - 1, Math.max(0, speedIndex(speed) + steps))] ?? 1
 }
 
 /** Formats a number with thousands separators: "21,034". */

@@ -2,7 +2,7 @@ import { Pause, Play, SkipForward } from "lucide-react"
 import { follow } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { pageActions } from "../palette/of-page.ts"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { barButton, BarMenu } from "../widgets/bar-button.tsx"
 import { useText } from "../text.ts"
 import { elapsedText } from "../time.ts"
@@ -10,8 +10,8 @@ import { Branches } from "./branches.tsx"
 import { grouped, speedText } from "./speed.ts"
 import { Track } from "./track.tsx"
 
-const SpeedMenu = late(async () => (await import("./time-menus.tsx")).SpeedMenu)
-const MoreMenu = late(async () => (await import("./time-menus.tsx")).MoreMenu)
+const SpeedMenu = lazyComponent(async () => (await import("./time-menus.tsx")).SpeedMenu)
+const MoreMenu = lazyComponent(async () => (await import("./time-menus.tsx")).MoreMenu)
 
 /** The time controls and the track at the bottom of the page. */
 export function Timeline() {
@@ -56,7 +56,7 @@ export function Timeline() {
         {t("timeline>more")}
       </BarMenu>
       <Follow />
-      <Reached />
+      <ActualSpeed />
       <Track className="mx-3 h-full compact:mx-2 max-[560px]:order-first max-[560px]:mx-1 max-[560px]:h-9 max-[560px]:basis-[calc(100%-116px)]" />
       <EventNumber />
       <Elapsed />
@@ -119,13 +119,13 @@ function Speed({ ready }: { readonly ready: boolean }) {
 }
 
 /** Shown only while skipping, or if the engine cannot reach the selected speed. */
-function Reached() {
+function ActualSpeed() {
   const t = useText()
-  const words = useWorld(({ skipping, playing, following, reached, speed }) => {
+  const words = useWorld(({ skipping, playing, following, actualSpeed, speed }) => {
     if (skipping) return "skipping"
     if (following.on) return ""
-    return playing && speed > 1 && reached > 0 && reached < 0.8 * speed
-      ? speedText(Math.max(1, Math.round(reached)))
+    return playing && speed > 1 && actualSpeed > 0 && actualSpeed < 0.8 * speed
+      ? speedText(Math.max(1, Math.round(actualSpeed)))
       : ""
   })
   if (words === "") return null

@@ -3,19 +3,19 @@ import { useWorld } from "../engine/world.ts"
 import { lineText } from "../../messages/say.ts"
 import { useText } from "../text.ts"
 import { clockText, elapsedText, spanText } from "../time.ts"
-import { MarkSign } from "./mark-sign.tsx"
-import { sortOf, type Placed } from "./marks.ts"
-import { momentAt } from "./scale.ts"
+import { MarkIcon } from "./mark-sign.tsx"
+import { categoryOf, type MarkGroup } from "./marks.ts"
+import { timeAt } from "./scale.ts"
 
 /** Marks within this distance of the pointer are listed. */
-const tellPixels = 9
-const toldMax = 4
+const nearPixels = 9
+const listedMax = 4
 
 interface Props {
   /** The pointer's position, from 0 to 1. */
   readonly at: number | undefined
   readonly span: Micros
-  readonly places: readonly Placed[]
+  readonly places: readonly MarkGroup[]
   readonly pixels: number
 }
 
@@ -26,9 +26,9 @@ export function TrackTip({ at, span, places, pixels }: Props) {
   const end = useWorld((state) => (at === undefined ? undefined : state.end))
   const now = useWorld((state) => (at === undefined ? undefined : state.now))
   if (at === undefined || end === undefined || now === undefined) return null
-  const near = places.filter((place) => Math.abs(place.at - at) * pixels <= tellPixels).flatMap(({ lines }) => lines)
-  const moment = momentAt(at, span, end)
-  const told = near.slice(0, toldMax)
+  const near = places.filter((place) => Math.abs(place.at - at) * pixels <= nearPixels).flatMap(({ lines }) => lines)
+  const time = timeAt(at, span, end)
+  const listed = near.slice(0, listedMax)
   return (
     <div
       aria-hidden="true"
@@ -37,21 +37,21 @@ export function TrackTip({ at, span, places, pixels }: Props) {
       data-testid="track-tip"
     >
       <div className="flex items-baseline gap-2 font-mono text-small">
-        <span className="font-medium">{clockText(epoch, moment)}</span>
-        <span className="text-muted">{elapsedText(moment)}</span>
-        {moment >= end ? <span className="font-sans text-tiny text-muted">{t("time>present")}</span> : null}
+        <span className="font-medium">{clockText(epoch, time)}</span>
+        <span className="text-muted">{elapsedText(time)}</span>
+        {time >= end ? <span className="font-sans text-tiny text-muted">{t("time>present")}</span> : null}
       </div>
-      {told.map((line) => (
+      {listed.map((line) => (
         <div key={line.id} className="flex min-w-0 items-start gap-1.5 text-small">
-          <MarkSign sort={sortOf(line)} className="mt-[2.5px]" />
+          <MarkIcon sort={categoryOf(line)} className="mt-[2.5px]" />
           <span className="line-clamp-2">{lineText(line)}</span>
         </div>
       ))}
-      {near.length > told.length && (
-        <div className="pl-[17px] text-tiny text-muted">{t("time>more", { count: near.length - told.length })}</div>
+      {near.length > listed.length && (
+        <div className="pl-[17px] text-tiny text-muted">{t("time>more", { count: near.length - listed.length })}</div>
       )}
-      {moment < end && near.length === 0 && (
-        <div className="text-tiny text-muted">{t("time>ago", { ago: spanText(t, end - moment) })}</div>
+      {time < end && near.length === 0 && (
+        <div className="text-tiny text-muted">{t("time>ago", { ago: spanText(t, end - time) })}</div>
       )}
     </div>
   )

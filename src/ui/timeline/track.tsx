@@ -12,10 +12,10 @@ import { useWorld, world } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText, elapsedText, spanText } from "../time.ts"
 import { densityOf } from "./density.ts"
-import { MarkSign } from "./mark-sign.tsx"
-import { placed, type Placed } from "./marks.ts"
-import { momentAt, momentOfKey, placeOf, spanOf, ticksOf } from "./scale.ts"
-import { grasp, letGo, scrub, scrubTo, shownMoment, useScrub } from "./scrub.ts"
+import { MarkIcon } from "./mark-sign.tsx"
+import { groupMarks, type MarkGroup } from "./marks.ts"
+import { timeAt, timeOfKey, positionOf, spanOf, ticksOf } from "./scale.ts"
+import { startDrag, endDrag, scrub, scrubTo, playheadTime, useScrub } from "./scrub.ts"
 import { TrackTip } from "./track-tip.tsx"
 
 /** A click within this distance of a mark snaps to it. */
@@ -30,12 +30,12 @@ export function Track({ className = "" }: { readonly className?: string }) {
   const pixels = usePixels(root)
   const span = useSpan()
   const marks = useWorld((state) => state.marks)
-  const places = useMemo(() => placed(marks, span, pixels), [marks, span, pixels])
+  const places = useMemo(() => groupMarks(marks, span, pixels), [marks, span, pixels])
   const pointer = usePointer(root, span, places, pixels)
   const text = useValueText()
   const second = useWorld(({ now }) => Math.floor(now / 1_000_000))
   const endSecond = useWorld(({ end }) => Math.ceil(end / 1_000_000))
-  useHand(root, span, pixels)
+  usePlayhead(root, span, pixels)
   return (
     <div
       ref={root}
@@ -53,10 +53,10 @@ export function Track({ className = "" }: { readonly className?: string }) {
       data-testid="track"
       {...pointer.handlers}
     >
-      <Ground span={span} pixels={pixels} />
+      <Background span={span} pixels={pixels} />
       <Density span={span} pixels={pixels} />
       <Marks places={places} span={span} />
-      <Hand />
+      <Playhead />
       <TrackTip at={pointer.hovered} span={span} places={places} pixels={pixels} />
       <span id="track-hint" hidden>
         {t("time>trackHint")}
@@ -68,7 +68,7 @@ export function Track({ className = "" }: { readonly className?: string }) {
 /** Handles the standard slider keys. */
 function onKeyDown(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return
-  const to = momentOfKey(event.key, event.shiftKey, shownMoment(), world.getState().end)
+  const to = timeOfKey(event.key, event.shiftKey, playheadTime(), world.getState().end)
   if (to === undefined) return
   event.preventDefault()
   event.stopPropagation()
@@ -90,15 +90,15 @@ function usePixels(root: RefObject<HTMLElement | null>): number {
 /** The track's range, which stays fixed during a drag. */
 function useSpan(): Micros {
   const span = useWorld(({ end }) => spanOf(end))
-  return useScrub(({ held }) => held) ?? span
+  return useScrub(({ fixedSpan }) => fixedSpan) ?? span
 }
 
 /** Moves the playhead in whole pixels, without re-rendering anything else. */
-function useHand(root: RefObject<HTMLElement | null>, span: Micros, pixels: number): void {
+function usePlayhead(root: RefObject<HTMLElement | null>, span: Micros, pixels: number): void {
   useLayoutEffect(() => {
-    const at = (moment: Micros): string => String(Math.round(placeOf(moment, span) * pixels) / pixels)
+    const at = (time: Micros): string => String(Math.round(positionOf(time, span) * pixels) / pixels)
     const place = (): void => {
-      root.current?.style.setProperty("--hand", at(shownMoment()))
+      root.current?.style.setProperty("--hand", at(playheadTime()))
       root.current?.style.setProperty("--present", at(world.getState().end))
     }
     place()
@@ -114,15 +114,17 @@ function useValueText(): string {
   const elapsed = useWorld(({ now }) => wholeSeconds(now))
   const ago = useWorld(({ now, end }) => (now < end ? wholeSeconds(end - now) : undefined))
   return useMemo(() => {
-    const moment = t("time>at", { clock, elapsed: spanText(t, elapsed) })
-    return ago === undefined ? t("time>atPresent", { moment }) : t("time>atHistory", { moment, ago: spanText(t, ago) })
+    const time = t("time>at", { clock, elapsed: spanText(t, elapsed) })
+    return ago === undefined
+      ? t("time>atPresent", { moment: time })
+      : t("time>atHistory", { moment: time, ago: spanText(t, ago) })
   }, [t, clock, elapsed, ago])
 }
 
 const wholeSeconds = (span: number): number => Math.round(span / 1_000_000) * 1_000_000
 
 /** Pointer handling: a click snaps to a nearby mark, and a drag follows the pointer. */
-function usePointer(root: RefObject<HTMLElement | null>, span: Micros, places: readonly Placed[], pixels: number) {
+function usePointer(root: RefObject<HTMLElement | null>, span: Micros, places: readonly MarkGroup[], pixels: number) {
   const [hovered, setHovered] = useState<number | undefined>()
   const pressed = useRef<{ readonly x: number; dragged: boolean } | undefined>(undefined)
   const placeAt = ({ clientX }: PointerEvent): number => {
@@ -131,17 +133,17 @@ function usePointer(root: RefObject<HTMLElement | null>, span: Micros, places: r
   }
   const go = (place: number, snap: boolean): void => {
     const near = snap ? nearestMark(places, place, pixels) : undefined
-    scrubTo(near?.line.at ?? momentAt(place, span, world.getState().end))
+    scrubTo(near?.line.at ?? timeAt(place, span, world.getState().end))
   }
   const end = (): void => {
     pressed.current = undefined
-    letGo()
+    endDrag()
   }
   const onPointerDown = (event: PointerEvent): void => {
     if (event.button !== 0 || !world.getState().booted) return
     event.currentTarget.setPointerCapture(event.pointerId)
     pressed.current = { x: event.clientX, dragged: false }
-    grasp(span)
+    startDrag(span)
     setHovered(placeAt(event))
     go(placeAt(event), true)
   }
@@ -173,9 +175,9 @@ function usePointer(root: RefObject<HTMLElement | null>, span: Micros, places: r
 }
 
 /** The mark near a position on the track, if any. */
-function nearestMark(places: readonly Placed[], place: number, pixels: number): Placed | undefined {
-  const distance = ({ at }: Placed): number => Math.abs(at - place) * pixels
-  const nearest = places.reduce<Placed | undefined>(
+function nearestMark(places: readonly MarkGroup[], place: number, pixels: number): MarkGroup | undefined {
+  const distance = ({ at }: MarkGroup): number => Math.abs(at - place) * pixels
+  const nearest = places.reduce<MarkGroup | undefined>(
     (best, each) => (best && distance(best) <= distance(each) ? best : each),
     undefined,
   )
@@ -183,10 +185,10 @@ function nearestMark(places: readonly Placed[], place: number, pixels: number): 
 }
 
 /** The track's background: the past, the future, the range with dropped lines, the fork point and the tick labels. */
-function Ground({ span, pixels }: { readonly span: Micros; readonly pixels: number }) {
+function Background({ span, pixels }: { readonly span: Micros; readonly pixels: number }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  const forgotten = useWorld(({ timeline }) => timeline?.forgotten)
+  const dropped = useWorld(({ timeline }) => timeline?.dropped)
   const forkedAt = useWorld(
     ({ timeline, branch }) =>
       timeline?.branches.find(({ id, parent }) => id === branch && parent !== undefined)?.forkedAt,
@@ -201,18 +203,18 @@ function Ground({ span, pixels }: { readonly span: Micros; readonly pixels: numb
         className="hatched absolute inset-x-0 top-[3px] bottom-[14px] rounded-[3px] opacity-50 compact:bottom-[3px]"
         style={{ clipPath: "inset(0 0 0 calc(var(--present) * 100%))" }}
       />
-      {forgotten && (
+      {dropped && (
         <div
           className="hatched absolute top-[3px] bottom-[14px] left-0 rounded-l-[3px] border-r border-dashed border-line-strong compact:bottom-[3px]"
-          style={{ width: `${placeOf(forgotten.until, span) * 100}%` }}
-          title={t("time>forgotten", { clock: clockText(epoch, forgotten.until), lines: forgotten.lines })}
+          style={{ width: `${positionOf(dropped.until, span) * 100}%` }}
+          title={t("time>forgotten", { clock: clockText(epoch, dropped.until), lines: dropped.lines })}
           data-testid="forgotten"
         />
       )}
       {forkedAt !== undefined && (
         <div
           className="absolute top-[3px] bottom-[14px] border-l border-dashed border-accent compact:bottom-[3px]"
-          style={{ left: `${placeOf(forkedAt, span) * 100}%` }}
+          style={{ left: `${positionOf(forkedAt, span) * 100}%` }}
           data-testid="forked-at"
         />
       )}
@@ -220,8 +222,8 @@ function Ground({ span, pixels }: { readonly span: Micros; readonly pixels: numb
         <span
           key={at}
           className="absolute bottom-0 -translate-x-1/2 text-tiny leading-[13px] whitespace-nowrap text-muted compact:hidden"
-          style={{ left: `${placeOf(at, span) * 100}%` }}
-          hidden={placeOf(at, span) > 0.97}
+          style={{ left: `${positionOf(at, span) * 100}%` }}
+          hidden={positionOf(at, span) > 0.97}
         >
           {elapsedText(at)}
         </span>
@@ -268,8 +270,8 @@ function Density({ span, pixels }: { readonly span: Micros; readonly pixels: num
 }
 
 /** The marks. Those after the current time are dimmed. */
-function Marks({ places, span }: { readonly places: readonly Placed[]; readonly span: Micros }) {
-  const now = useWorld(({ now: at, end }) => (at < end ? Math.floor(placeOf(at, span) * 1_000) : 1_001))
+function Marks({ places, span }: { readonly places: readonly MarkGroup[]; readonly span: Micros }) {
+  const now = useWorld(({ now: at, end }) => (at < end ? Math.floor(positionOf(at, span) * 1_000) : 1_001))
   return (
     <div aria-hidden="true" className="absolute inset-0" data-testid="marks">
       {places.map(({ at, sort, line, lines }) => (
@@ -280,7 +282,7 @@ function Marks({ places, span }: { readonly places: readonly Placed[]; readonly 
           data-sort={sort}
           data-at={line.at}
         >
-          <MarkSign sort={sort} />
+          <MarkIcon sort={sort} />
           {lines.length > 1 && <span className="mt-px h-[3px] w-[3px] rounded-full bg-muted" />}
         </span>
       ))}
@@ -289,7 +291,7 @@ function Marks({ places, span }: { readonly places: readonly Placed[]; readonly 
 }
 
 /** The playhead with its drag handle, and a marker for the present while the past is shown. */
-function Hand() {
+function Playhead() {
   const history = useWorld(({ now, end }) => now < end)
   return (
     <>

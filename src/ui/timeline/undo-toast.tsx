@@ -1,6 +1,6 @@
 import { Undo2 } from "lucide-react"
 import { useEffect, useRef, useState } from "react"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { lineText } from "../../messages/say.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
@@ -12,7 +12,7 @@ const shownMillis = 12_000
 
 /** Shows the last action with an Undo button. Commands that have their own toast offer Undo there instead. */
 export function UndoToast() {
-  const line = useFreshlyDone()
+  const line = useRecentUndoable()
   // In an embed, commands may come from the author rather than the reader.
   if (!line || (line.say === "terminal/line" && (isEmbedded || !isApply(line)))) return null
   return (
@@ -29,15 +29,15 @@ export function UndoToast() {
 }
 
 /** The editor shows its own Apply results, so these commands have no command toast. */
-const isApply = ({ about }: Line): boolean => String(about["line"]).startsWith("kubectl apply")
+const isApply = ({ about }: EventLogLine): boolean => String(about["line"]).startsWith("kubectl apply")
 
 /** The Undo button for the last command, next to its output. */
 export function UndoCommand({ command }: { readonly command: string }) {
-  const line = useFreshlyDone()
+  const line = useRecentUndoable()
   return line?.about["line"] === command ? <UndoButton line={line} /> : null
 }
 
-function UndoButton({ line }: { readonly line: Line }) {
+function UndoButton({ line }: { readonly line: EventLogLine }) {
   const t = useText()
   return (
     <button
@@ -54,14 +54,14 @@ function UndoButton({ line }: { readonly line: Line }) {
 }
 
 /** The last undoable action, for a while after the user performed it. */
-function useFreshlyDone(): Line | undefined {
+function useRecentUndoable(): EventLogLine | undefined {
   const lines = useWorld((state) => state.lines)
   const history = useWorld(({ now, end }) => now < end)
-  const heard = useRef(world.getState().lines)
-  const [fresh, setFresh] = useState<Line>()
+  const previousLines = useRef(world.getState().lines)
+  const [fresh, setFresh] = useState<EventLogLine>()
   useEffect(() => {
-    const before = heard.current.at(-1)
-    heard.current = lines
+    const before = previousLines.current.at(-1)
+    previousLines.current = lines
     const place = before ? lines.lastIndexOf(before) : -1
     // The lines were reset for another branch, so there is no new action.
     if (before && place < 0) return setFresh(undefined)

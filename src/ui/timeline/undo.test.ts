@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 import { isUndoable, undoName } from "./undo.ts"
 
 openCatalogue()
@@ -29,7 +29,7 @@ test("changes and deletions are undoable; reads, additions and recoveries are no
 })
 
 test("names the branch after the undone action", () => {
-  expect(undoName(sayText, { say: "host/crash", about: { host: "node-2" } })).toBe("before crash node-2")
-  expect(undoName(sayText, ran("kubectl delete pod/web"))).toBe("before delete pod/web")
-  expect(undoName(sayText, ran(`kubectl delete pod/${"w".repeat(80)}`))).toHaveLength(40)
+  expect(undoName(translateMessage, { say: "host/crash", about: { host: "node-2" } })).toBe("before crash node-2")
+  expect(undoName(translateMessage, ran("kubectl delete pod/web"))).toBe("before delete pod/web")
+  expect(undoName(translateMessage, ran(`kubectl delete pod/${"w".repeat(80)}`))).toHaveLength(40)
 })

@@ -1,5 +1,5 @@
 import { micros, type Micros } from "../../base/time.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import type { Text } from "../../messages/say.ts"
 import { fork, pace, seek } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
@@ -38,7 +38,7 @@ const onlyReads = /\brollout (status|history)\b|--dry-run=(client|server)/
 const nameMax = 40
 
 /** Whether a line reports an action that can be undone. */
-export function isUndoable({ tone, say, about }: Pick<Line, "tone" | "say" | "about">): boolean {
+export function isUndoable({ tone, say, about }: Pick<EventLogLine, "tone" | "say" | "about">): boolean {
   if (tone !== "learner") return false
   if (say !== "terminal/line") return destroying.some((each) => each === say)
   const line = String(about["line"] ?? "")
@@ -55,10 +55,10 @@ export function isUndoable({ tone, say, about }: Pick<Line, "tone" | "say" | "ab
 }
 
 /** The last undoable action up to the current time. */
-export const lastUndoable = (): Line | undefined => linesUpToNow(world.getState()).findLast(isUndoable)
+export const lastUndoable = (): EventLogLine | undefined => linesUpToNow(world.getState()).findLast(isUndoable)
 
 /** The name of the branch that undoes an action: "before crash node-2". */
-export function undoName(t: Text, { say, about }: Pick<Line, "say" | "about">): string {
+export function undoName(t: Text, { say, about }: Pick<EventLogLine, "say" | "about">): string {
   const sort = destroying.find((each) => each === say) ?? "terminal/line"
   const what = t(`undo>what>${sort}`, { ...about, line: String(about["line"] ?? "").replace(/^kubectl\s+/, "") })
   const name = t("undo>before", { what })
@@ -66,7 +66,7 @@ export function undoName(t: Text, { say, about }: Pick<Line, "say" | "about">): 
 }
 
 /** Rewinds to just before an action and continues on a new branch, playing or paused as before. */
-export function undo(t: Text, line: Line): void {
+export function undo(t: Text, line: EventLogLine): void {
   const { playing, skipping, following, speed } = world.getState()
   seek(justBefore(line.at))
   fork(undoName(t, line))

@@ -1,29 +1,29 @@
 import { useShallow } from "zustand/react/shallow"
 import { runLine } from "../state/command-log.ts"
 import { useWorld } from "../engine/world.ts"
-import { choose } from "../state/settings.ts"
+import { setSelection } from "../state/settings.ts"
 import { useText } from "../text.ts"
-import { useLate } from "../use-late.ts"
+import { useDelayedFlag } from "../use-late.ts"
 import { StatusShape, statusMessage } from "../widgets/shape.tsx"
 
 /** A newly opened world reports its machines over several frames, so wait this long before treating one as missing. */
-const patienceMillis = 1_000
+const delayMillis = 1_000
 const shownMax = 3
 
 /** The names of Nodes whose machine has been removed. */
-function useLeftNodes(): readonly string[] {
+function useOrphanedNodes(): readonly string[] {
   const names = useWorld(
     useShallow(({ hosts, nodes }) =>
       hosts.size === 0 ? [] : [...nodes.values()].filter(({ host }) => !hosts.has(host)).map(({ name }) => name),
     ),
   )
-  return useLate(names.length > 0, patienceMillis) ? names : []
+  return useDelayedFlag(names.length > 0, delayMillis) ? names : []
 }
 
 /** A notice over the diagram that lists Nodes whose machine was removed, and how to delete them. */
-export function LeftNodes() {
+export function OrphanedNodes() {
   const t = useText()
-  const names = useLeftNodes()
+  const names = useOrphanedNodes()
   if (names.length === 0) return null
   return (
     <section
@@ -34,7 +34,7 @@ export function LeftNodes() {
       <ul className="grid gap-2">
         {names.slice(0, shownMax).map((name) => (
           <li key={name}>
-            <LeftNode name={name} />
+            <OrphanedNode name={name} />
           </li>
         ))}
       </ul>
@@ -46,17 +46,17 @@ export function LeftNodes() {
 }
 
 /** The same Nodes as items of the text outline. */
-export function LeftNodeItems() {
-  const names = useLeftNodes()
+export function OrphanedNodeItems() {
+  const names = useOrphanedNodes()
   return names.map((name) => (
     <li key={name} className="px-1">
-      <LeftNode name={name} />
+      <OrphanedNode name={name} />
     </li>
   ))
 }
 
 /** A Node whose machine was removed: its reported status, and the command that deletes it. */
-export function LeftNode({ name }: { readonly name: string }) {
+export function OrphanedNode({ name }: { readonly name: string }) {
   const t = useText()
   const status = useWorld(({ nodes }) => nodes.get(name)?.status)
   const pods = useWorld(({ podsOn }) => podsOn.get(name)?.size ?? 0)
@@ -67,7 +67,7 @@ export function LeftNode({ name }: { readonly name: string }) {
       <button
         type="button"
         className="flex items-start gap-2 rounded text-left hover:bg-hover"
-        onClick={() => choose(name)}
+        onClick={() => setSelection(name)}
       >
         <span className="mt-0.5">
           <StatusShape status={status} size={12} />

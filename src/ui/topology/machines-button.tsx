@@ -1,9 +1,9 @@
 import { Server } from "lucide-react"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 import { useText } from "../text.ts"
 import { MenuButton } from "../widgets/menu-button.tsx"
 
-const MachinesMenu = late(async () => (await import("./machines-menu.tsx")).MachinesMenu)
+const MachinesMenu = lazyComponent(async () => (await import("./machines-menu.tsx")).MachinesMenu)
 
 /** Opens the menu for adding nodes and zones, and removing zones. */
 export function MachinesButton() {

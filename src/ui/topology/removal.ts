@@ -7,27 +7,27 @@ import { useWorld } from "../engine/world.ts"
 /** A machine or zone whose removal awaits confirmation. */
 export type Removal = { readonly type: "node" | "zone"; readonly name: string }
 
-const asked = createStore<{ readonly removal: Removal | undefined }>()(() => ({ removal: undefined }))
+const removalStore = createStore<{ readonly removal: Removal | undefined }>()(() => ({ removal: undefined }))
 
-export const useRemoval = (): Removal | undefined => useStore(asked, ({ removal }) => removal)
+export const useRemoval = (): Removal | undefined => useStore(removalStore, ({ removal }) => removal)
 
 /** Opens the confirmation dialog for a removal, or closes it. */
-export const askRemoval = (removal: Removal | undefined): void => asked.setState({ removal })
+export const confirmRemoval = (removal: Removal | undefined): void => removalStore.setState({ removal })
 
 /** A zone, and whether it can be removed. One with a control plane machine cannot. */
-export interface ZoneSeen {
+export interface Zone {
   readonly zone: string
   readonly removable: boolean
 }
 
 /** The zones that have machines, sorted by name. */
-export function zonesOf(hosts: Iterable<HostView>): readonly ZoneSeen[] {
+export function zonesOf(hosts: Iterable<HostView>): readonly Zone[] {
   const zones = new Map<string, boolean>()
   for (const { zone, role } of hosts) if (zone !== "") zones.set(zone, (zones.get(zone) ?? true) && role === "worker")
   return [...zones].map(([zone, removable]) => ({ zone, removable })).sort((a, b) => (a.zone < b.zone ? -1 : 1))
 }
 
-export function useZones(): readonly ZoneSeen[] {
+export function useZones(): readonly Zone[] {
   const all = useWorld(
     useShallow(({ hosts }) => zonesOf(hosts.values()).map(({ zone, removable }) => `${removable ? "-" : "="}${zone}`)),
   )

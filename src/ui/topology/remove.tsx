@@ -4,9 +4,9 @@ import { act } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
-import { askRemoval, type Removal } from "./removal.ts"
+import { confirmRemoval, type Removal } from "./removal.ts"
 
-const close = (): void => askRemoval(undefined)
+const close = (): void => confirmRemoval(undefined)
 
 /** The dialog that explains the consequences of removing a machine or zone, and asks for confirmation. */
 export function Remove({ removal: { type, name } }: { readonly removal: Removal }) {
@@ -32,7 +32,7 @@ export function Remove({ removal: { type, name } }: { readonly removal: Removal 
       <p className="mt-2 text-muted">
         {t(hasCloud ? "topology>ask>afterCloud" : zone ? "topology>ask>afterZone" : "topology>ask>after")}
       </p>
-      {!zone && <Gently name={name} />}
+      {!zone && <CordonOffer name={name} />}
       <div className="mt-4 flex justify-end gap-2">
         <button type="button" className="rounded-card border border-line px-3 py-1.5 hover:bg-hover" onClick={close}>
           {t("topology>ask>keep")}
@@ -51,7 +51,7 @@ export function Remove({ removal: { type, name } }: { readonly removal: Removal 
 }
 
 /** Offers to cordon the Node first. */
-function Gently({ name }: { readonly name: string }) {
+function CordonOffer({ name }: { readonly name: string }) {
   const t = useText()
   const node = useWorld(({ nodes }) => [...nodes.values()].find(({ host }) => host === name))
   if (!node || node.unschedulable) return null

@@ -2,16 +2,16 @@ import { useEffect, useRef } from "react"
 import uPlot from "uplot"
 import "uplot/dist/uPlot.min.css"
 import { micros, type Micros } from "../../base/time.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import type { FlowView } from "../../protocol/traffic.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import { sortOf } from "../timeline/marks.ts"
+import { categoryOf } from "../timeline/marks.ts"
 import { spanOf, ticksOf } from "../timeline/scale.ts"
-import { courseOf, latencyText, type Figures } from "./figures.ts"
+import { seriesOf, latencyText, type Stats } from "./figures.ts"
 
-type Sort = "requests" | "latency"
+type ChartType = "requests" | "latency"
 
 /**
  * Charts of requests per second by outcome, and of latency, over the timeline's range. The tables have the same data.
@@ -32,7 +32,7 @@ export function Charts({ flow }: { readonly flow: FlowView }) {
 /** The shortest interval between redraws. */
 const gapMillis = 250
 
-function Chart({ flow, sort }: { readonly flow: FlowView; readonly sort: Sort }) {
+function Chart({ flow, sort }: { readonly flow: FlowView; readonly sort: ChartType }) {
   const t = useText()
   const box = useRef<HTMLDivElement>(null)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
@@ -40,11 +40,11 @@ function Chart({ flow, sort }: { readonly flow: FlowView; readonly sort: Sort })
   useEffect(() => {
     const element = box.current
     if (!element) return undefined
-    const made = new uPlot(optionsOf(element, epoch, sort), dataOf(id, sort), element)
-    const size = new ResizeObserver(() => made.setSize(roomIn(element)))
+    const chart = new uPlot(optionsOf(element, epoch, sort), dataOf(id, sort), element)
+    const size = new ResizeObserver(() => chart.setSize(sizeOf(element)))
     size.observe(element)
     // A canvas does not follow CSS colours, so redraw it when the theme changes.
-    const themes = new MutationObserver(() => made.redraw(false))
+    const themes = new MutationObserver(() => chart.redraw(false))
     themes.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme"] })
     let drawn = ""
     const timer = setInterval(() => {
@@ -52,13 +52,13 @@ function Chart({ flow, sort }: { readonly flow: FlowView; readonly sort: Sort })
       const state = `${Math.floor(now / 1_000_000)} ${spanOf(end)} ${branch} ${marks.length} ${traffic.get(id)?.startedAt}`
       if (state === drawn) return
       drawn = state
-      made.setData(dataOf(id, sort))
+      chart.setData(dataOf(id, sort))
     }, gapMillis)
     return () => {
       clearInterval(timer)
       size.disconnect()
       themes.disconnect()
-      made.destroy()
+      chart.destroy()
     }
   }, [epoch, id, sort])
   return (
@@ -67,10 +67,10 @@ function Chart({ flow, sort }: { readonly flow: FlowView; readonly sort: Sort })
         <span>{t(`traffic>chart>${sort}`)}</span>
         {sort === "requests"
           ? (["ok", "timeout", "other"] as const).map((each) => (
-              <Sign key={each} colour={colours[each]} text={t(`traffic>chart>${each}`)} />
+              <LegendItem key={each} colour={colours[each]} text={t(`traffic>chart>${each}`)} />
             ))
           : (["p50", "p95", "p99"] as const).map((each, i) => (
-              <Sign key={each} colour="accent" text={t(`traffic>table>${each}`)} width={i + 1} />
+              <LegendItem key={each} colour="accent" text={t(`traffic>table>${each}`)} width={i + 1} />
             ))}
       </figcaption>
       <div className="relative min-h-0 flex-1">
@@ -82,7 +82,7 @@ function Chart({ flow, sort }: { readonly flow: FlowView; readonly sort: Sort })
 
 const colours = { ok: "ready", timeout: "failed", other: "not-ready" } as const
 
-function Sign({
+function LegendItem({
   colour: name,
   text,
   width,
@@ -110,7 +110,7 @@ const dashOf = (index: number): number[] => [[], [6, 3], [2, 2]][index] ?? []
 
 const colour = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim()
 
-const roomIn = (element: HTMLElement): { width: number; height: number } => ({
+const sizeOf = (element: HTMLElement): { width: number; height: number } => ({
   width: element.clientWidth,
   height: Math.max(56, element.clientHeight),
 })
@@ -119,26 +119,26 @@ const roomIn = (element: HTMLElement): { width: number; height: number } => ({
  * The chart data up to the current time. Requests are stacked, so the highest series is drawn first and the others over
  * it.
  */
-function dataOf(id: string, sort: Sort): uPlot.AlignedData {
+function dataOf(id: string, sort: ChartType): uPlot.AlignedData {
   const { traffic, now, end } = world.getState()
-  const course = courseOf(traffic.get(id)?.spans ?? [], now, spanOf(end))
-  const at = course.map((figures) => (figures.at + figures.span / 2) / 1_000_000)
+  const series = seriesOf(traffic.get(id)?.spans ?? [], now, spanOf(end))
+  const at = series.map((figures) => (figures.at + figures.span / 2) / 1_000_000)
   const columns =
     sort === "requests"
       ? [stacked(["timeout", "other", "ok"]), stacked(["timeout", "ok"]), stacked(["ok"])]
-      : [(each: Figures) => each.p50 ?? null, (each: Figures) => each.p95 ?? null, (each: Figures) => each.p99 ?? null]
-  return [at, ...columns.map((of) => course.map(of))] as unknown as uPlot.AlignedData
+      : [(each: Stats) => each.p50 ?? null, (each: Stats) => each.p95 ?? null, (each: Stats) => each.p99 ?? null]
+  return [at, ...columns.map((of) => series.map(of))] as unknown as uPlot.AlignedData
 }
 
 const stacked =
   (parts: readonly ("ok" | "timeout" | "other")[]) =>
-  ({ answered, failed, errors, span }: Figures): number => {
+  ({ answered, failed, errors, span }: Stats): number => {
     const timeout = errors["timeout"] ?? 0
     const counts = { ok: answered, timeout, other: failed - timeout }
     return (parts.reduce((sum, part) => sum + counts[part], 0) * 1_000_000) / span
   }
 
-function optionsOf(element: HTMLElement, epoch: number, sort: Sort): uPlot.Options {
+function optionsOf(element: HTMLElement, epoch: number, sort: ChartType): uPlot.Options {
   const font = '11px "Inter Variable", system-ui, sans-serif'
   const axis = {
     stroke: () => colour("muted"),
@@ -162,7 +162,7 @@ function optionsOf(element: HTMLElement, epoch: number, sort: Sort): uPlot.Optio
     spanGaps: false,
   })
   return {
-    ...roomIn(element),
+    ...sizeOf(element),
     legend: { show: false },
     cursor: { show: false },
     scales: {
@@ -212,7 +212,7 @@ function drawMarks(plot: uPlot): void {
   ctx.strokeStyle = ctx.fillStyle = colour("text")
   ctx.lineWidth = ratio
   for (const line of marks.filter(({ tone, at }) => tone === "learner" && at <= now))
-    drawDeed(ctx, x(line.at), bbox.top, y, 4 * ratio, line)
+    drawAction(ctx, x(line.at), bbox.top, y, 4 * ratio, line)
   ctx.strokeStyle = colour("accent")
   ctx.beginPath()
   ctx.moveTo(x(now), bbox.top)
@@ -221,7 +221,14 @@ function drawMarks(plot: uPlot): void {
   ctx.restore()
 }
 
-function drawDeed(ctx: CanvasRenderingContext2D, x: number, top: number, y: number, size: number, line: Line): void {
+function drawAction(
+  ctx: CanvasRenderingContext2D,
+  x: number,
+  top: number,
+  y: number,
+  size: number,
+  line: EventLogLine,
+): void {
   ctx.setLineDash([2, 3])
   ctx.beginPath()
   ctx.moveTo(x, top)
@@ -229,7 +236,7 @@ function drawDeed(ctx: CanvasRenderingContext2D, x: number, top: number, y: numb
   ctx.stroke()
   ctx.setLineDash([])
   ctx.beginPath()
-  if (sortOf(line) === "write") ctx.arc(x, y, size * 0.8, 0, 2 * Math.PI)
+  if (categoryOf(line) === "write") ctx.arc(x, y, size * 0.8, 0, 2 * Math.PI)
   else
     for (const [dx, dy] of [
       [0, -size],

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { micros, seconds } from "../../base/time.ts"
 import type { FlowView } from "../../protocol/traffic.ts"
-import { passingOf } from "./doors.ts"
+import { serviceRateOf } from "./doors.ts"
 
 const flow = (id: string, target: string, rest: Partial<FlowView> = {}): readonly [string, FlowView] => [
   id,
@@ -20,7 +20,7 @@ const flow = (id: string, target: string, rest: Partial<FlowView> = {}): readonl
     failed: 0,
     open: 0,
     unsent: 0,
-    whole: true,
+    reset: true,
     paths: [],
     spans: [
       {
@@ -48,14 +48,14 @@ it("counts requests to a Service by its name, address or node port", () => {
     "node:30080",
     "node-2:30080",
   ])
-    expect(passingOf(new Map([flow("f", target)]), web, seconds(60))).toEqual({ rate: 10, answered: 94, failed: 8 })
+    expect(serviceRateOf(new Map([flow("f", target)]), web, seconds(60))).toEqual({ rate: 10, answered: 94, failed: 8 })
   for (const target of ["webb", "web.shop", "10.96.12.70:80", "node:30081"])
-    expect(passingOf(new Map([flow("f", target)]), web, seconds(60))).toBeUndefined()
+    expect(serviceRateOf(new Map([flow("f", target)]), web, seconds(60))).toBeUndefined()
 })
 
 it("sums flows, and ignores stopped ones", () => {
   expect(
-    passingOf(
+    serviceRateOf(
       new Map([flow("f", "web"), flow("g", "10.96.12.7:80"), flow("h", "web", { stopped: true })]),
       web,
       seconds(60),

@@ -2,36 +2,36 @@ import { micros, type Micros } from "../../base/time.ts"
 import type { ResourceView } from "../../protocol/protocol.ts"
 import type { FlowView } from "../../protocol/traffic.ts"
 import type { Flows } from "../engine/flows.ts"
-import { latelyOf } from "./figures.ts"
+import { recentStatsOf } from "./figures.ts"
 
 /** A Service's recent traffic: requests per second, and how many finished requests succeeded and failed. */
-export interface Passing {
+export interface ServiceRate {
   readonly rate: number
   readonly answered: number
   readonly failed: number
 }
 
 /** The recent traffic to a Service by its name, address or node port; undefined if no flow targets it. */
-export function passingOf(
+export function serviceRateOf(
   flows: Flows,
   { name, namespace, summary }: Pick<ResourceView, "name" | "namespace" | "summary">,
   now: Micros,
-): Passing | undefined {
-  let passing: Passing | undefined
+): ServiceRate | undefined {
+  let total: ServiceRate | undefined
   for (const flow of flows.values()) {
-    if (flow.stopped || !leadsTo(flow.target, name, namespace, summary)) continue
-    const { sent, answered, failed, ok } = latelyOf(flow, now)
+    if (flow.stopped || !targetsService(flow.target, name, namespace, summary)) continue
+    const { sent, answered, failed, ok } = recentStatsOf(flow, now)
     // A 4xx is a response, but not a success.
     const rejected = ok["4xx"] ?? 0
-    const before = passing ?? { rate: 0, answered: 0, failed: 0 }
+    const before = total ?? { rate: 0, answered: 0, failed: 0 }
     const seconds = Math.min(10, Math.max(1, (now - flow.startedAt) / 1_000_000))
-    passing = {
+    total = {
       rate: before.rate + sent / seconds,
       answered: before.answered + answered - rejected,
       failed: before.failed + failed + rejected,
     }
   }
-  return passing
+  return total
 }
 
 /** The active flow to a Service, or else its last one; undefined if there has been none. */
@@ -39,11 +39,11 @@ export function flowTo(
   flows: Flows,
   { name, namespace, summary }: Pick<ResourceView, "name" | "namespace" | "summary">,
 ): FlowView | undefined {
-  const found = [...flows.values()].filter((flow) => leadsTo(flow.target, name, namespace, summary))
+  const found = [...flows.values()].filter((flow) => targetsService(flow.target, name, namespace, summary))
   return found.find(({ stopped }) => !stopped) ?? found.at(-1)
 }
 
-function leadsTo(target: string, name: string, namespace: string, summary: string): boolean {
+function targetsService(target: string, name: string, namespace: string, summary: string): boolean {
   const [host = "", port = "80"] = target.split(":")
   if (/^(node|node-\d+|control-plane(-\d+)?)$/.test(host)) return new RegExp(`:${port}/`).test(summary)
   if (/^[\d.]+$/.test(host))
@@ -58,7 +58,7 @@ export const serviceOfFlow = (
   { target }: Pick<FlowView, "target">,
 ): ResourceView | undefined =>
   [...resources.values()].find(
-    ({ kind, name, namespace, summary }) => kind === "Service" && leadsTo(target, name, namespace, summary),
+    ({ kind, name, namespace, summary }) => kind === "Service" && targetsService(target, name, namespace, summary),
   )
 
 /** Rounds a time down to the second, so that ten-second statistics update no more often than that. */

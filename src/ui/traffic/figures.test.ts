@@ -2,9 +2,9 @@ import { expect, it } from "vitest"
 import { micros, seconds } from "../../base/time.ts"
 import type { FlowView, SpanView } from "../../protocol/traffic.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { sayText } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/say.ts"
 import { mergeFlows, noFlows } from "../engine/flows.ts"
-import { courseOf, latelyOf, latencyText, outcomeText, rowsOf, shareText } from "./figures.ts"
+import { seriesOf, recentStatsOf, latencyText, outcomeText, rowsOf, shareText } from "./figures.ts"
 
 openCatalogue()
 
@@ -18,7 +18,7 @@ const span = (at: number, ok: number, errors: Readonly<Record<string, number>> =
   endpoints: {},
   failing: {},
 })
-const flow = (spans: readonly SpanView[], whole = false): FlowView => ({
+const flow = (spans: readonly SpanView[], reset = false): FlowView => ({
   id: "web",
   target: "web",
   rate: 10,
@@ -33,22 +33,27 @@ const flow = (spans: readonly SpanView[], whole = false): FlowView => ({
   failed: 0,
   open: 0,
   unsent: 0,
-  whole,
+  reset,
   spans,
   paths: [],
 })
 
 it("summarizes the last ten seconds", () => {
   expect(
-    outcomeText(sayText, latelyOf(flow([span(5, 50, { timeout: 50 }), span(65, 94, { timeout: 6 })]), seconds(70))),
+    outcomeText(
+      translateMessage,
+      recentStatsOf(flow([span(5, 50, { timeout: 50 }), span(65, 94, { timeout: 6 })]), seconds(70)),
+    ),
   ).toMatch(/^94% of requests succeed, 6% time out; p95 \d+ ms$/)
-  expect(outcomeText(sayText, latelyOf(flow([span(65, 94)]), seconds(70)))).toMatch(/^all requests succeed; p95/)
-  expect(outcomeText(sayText, latelyOf(flow([span(65, 0, { dns: 3 })]), seconds(70)))).toBe(
+  expect(outcomeText(translateMessage, recentStatsOf(flow([span(65, 94)]), seconds(70)))).toMatch(
+    /^all requests succeed; p95/,
+  )
+  expect(outcomeText(translateMessage, recentStatsOf(flow([span(65, 0, { dns: 3 })]), seconds(70)))).toBe(
     "no requests succeed, 100% fail DNS lookup",
   )
-  expect(outcomeText(sayText, latelyOf(flow([]), seconds(70)))).toBeUndefined()
+  expect(outcomeText(translateMessage, recentStatsOf(flow([]), seconds(70)))).toBeUndefined()
   // A span at or after the given time belongs to the next window.
-  expect(latelyOf(flow([span(60, 10), span(65, 10), span(70, 10)]), seconds(70)).answered).toBe(20)
+  expect(recentStatsOf(flow([span(60, 10), span(65, 10), span(70, 10)]), seconds(70)).answered).toBe(20)
 })
 
 it("never rounds a partial share to 0% or 100%", () => {
@@ -61,8 +66,8 @@ it("never rounds a partial share to 0% or 100%", () => {
 })
 
 it("aggregates spans into steps, including empty ones, and omits the incomplete last step", () => {
-  const course = courseOf([span(1, 5), span(1.5, 5), span(3, 10), span(4, 3)], seconds(4.5), seconds(60))
-  expect(course.map(({ at, answered }) => [at / 1_000_000, answered])).toEqual([
+  const series = seriesOf([span(1, 5), span(1.5, 5), span(3, 10), span(4, 3)], seconds(4.5), seconds(60))
+  expect(series.map(({ at, answered }) => [at / 1_000_000, answered])).toEqual([
     [1, 10],
     [2, 0],
     [3, 10],

@@ -1,10 +1,10 @@
 import { groupBy } from "../../base/group.ts"
 import { micros, seconds, type Micros } from "../../base/time.ts"
 import { percentile, type FlowView, type SpanView } from "../../protocol/traffic.ts"
-import type { Message, Text } from "../../messages/say.ts"
+import type { MessageKey, Text } from "../../messages/say.ts"
 
 /** The request statistics for a span of time. */
-export interface Figures {
+export interface Stats {
   readonly at: Micros
   readonly span: Micros
   readonly sent: number
@@ -26,7 +26,7 @@ function add(into: Record<string, number>, counts: Readonly<Record<string, numbe
 }
 
 /** Aggregates several spans into one. */
-function together(at: Micros, span: Micros, spans: readonly SpanView[]): Figures {
+function aggregate(at: Micros, span: Micros, spans: readonly SpanView[]): Stats {
   const [ok, errors, latency]: Record<string, number>[] = [{}, {}, {}]
   let sent = 0
   for (const each of spans) {
@@ -54,7 +54,7 @@ function together(at: Micros, span: Micros, spans: readonly SpanView[]): Figures
 const pointsMax = 240
 
 /** A flow's history in equal steps of at least a second, from its first span to `until`. Empty steps are included. */
-export function courseOf(spans: readonly SpanView[], until: Micros, width: Micros): readonly Figures[] {
+export function seriesOf(spans: readonly SpanView[], until: Micros, width: Micros): readonly Stats[] {
   const first = spans[0]
   if (!first) return []
   const step = micros(Math.max(seconds(1), Math.ceil(width / pointsMax / 1_000_000) * 1_000_000))
@@ -65,10 +65,10 @@ export function courseOf(spans: readonly SpanView[], until: Micros, width: Micro
     if (list) list.push(span)
     else steps.set(at, [span])
   }
-  const figures: Figures[] = []
+  const figures: Stats[] = []
   // The last step is still incomplete.
   for (let at = first.at - (first.at % step); at + step <= until; at += step)
-    figures.push(together(micros(at), step, steps.get(at) ?? []))
+    figures.push(aggregate(micros(at), step, steps.get(at) ?? []))
   return figures
 }
 
@@ -79,9 +79,9 @@ const rowsMax = 60
  * The last seconds before `until`, newest first, followed by earlier seconds with failures so that those can still be
  * found.
  */
-export function rowsOf(spans: readonly SpanView[], until: Micros): readonly Figures[] {
+export function rowsOf(spans: readonly SpanView[], until: Micros): readonly Stats[] {
   const second = ({ at }: SpanView): string => String(Math.floor(at / 1_000_000))
-  const recent = courseOf(spans.slice(-10 * rowsMax), until, seconds(1)).slice(-rowsMax)
+  const recent = seriesOf(spans.slice(-10 * rowsMax), until, seconds(1)).slice(-rowsMax)
   const since = recent[0]?.at ?? until
   const failing = [...new Set(spans.filter((span) => span.at < since && sum(span.errors) > 0).map(second))].slice(
     -rowsMax,
@@ -91,40 +91,40 @@ export function rowsOf(spans: readonly SpanView[], until: Micros): readonly Figu
     second,
   )
   return [
-    ...failing.map((each) => together(seconds(Number(each)), seconds(1), earlier.get(each) ?? [])),
+    ...failing.map((each) => aggregate(seconds(Number(each)), seconds(1), earlier.get(each) ?? [])),
     ...recent,
   ].toReversed()
 }
 
-const latelyMicros = seconds(10)
+const recentMicros = seconds(10)
 
 /** The last ten seconds before `now`. */
-export function latelyOf({ spans }: Pick<FlowView, "spans">, now: Micros): Figures {
-  const from = now - latelyMicros
+export function recentStatsOf({ spans }: Pick<FlowView, "spans">, now: Micros): Stats {
+  const from = now - recentMicros
   const recent: SpanView[] = []
   for (let i = spans.length - 1; i >= 0 && (spans[i]?.at ?? 0) >= from; i--)
     if ((spans[i]?.at ?? 0) < now) recent.push(spans[i] as SpanView)
-  return together(micros(Math.max(0, from)), latelyMicros, recent)
+  return aggregate(micros(Math.max(0, from)), recentMicros, recent)
 }
 
 const failures = ["timeout", "refused", "reset", "unreachable", "dns", "5xx"] as const
 
 /** "94% of requests succeed, 6% time out; p95 12 ms"; undefined if no request has finished. */
-export function outcomeText(t: Text, { ok, answered, failed, errors, p95 }: Figures): string | undefined {
+export function outcomeText(t: Text, { ok, answered, failed, errors, p95 }: Stats): string | undefined {
   const all = answered + failed
   if (all === 0) return undefined
   const misses = ok["4xx"] ?? 0
-  const well = answered - misses
+  const succeeded = answered - misses
   const words = [
-    well === all
+    succeeded === all
       ? t("traffic>say>all")
-      : well === 0
+      : succeeded === 0
         ? t("traffic>say>none")
-        : t("traffic>say>share", { share: shareText(well, all) }),
+        : t("traffic>say>share", { share: shareText(succeeded, all) }),
   ]
   if (misses > 0) words.push(t("traffic>say>4xx", { share: shareText(misses, all) }))
   for (const kind of failures)
-    if (errors[kind]) words.push(t(`traffic>say>${kind}` as Message, { share: shareText(errors[kind], all) }))
+    if (errors[kind]) words.push(t(`traffic>say>${kind}` as MessageKey, { share: shareText(errors[kind], all) }))
   return words.join(", ") + (p95 === undefined ? "" : `; ${t("traffic>say>latency", { p95: latencyText(p95) })}`)
 }
 
@@ -165,7 +165,7 @@ export function endpointsOf(
   now: Micros,
 ): readonly { readonly endpoint: string; readonly ok: number; readonly failed: number }[] {
   const [ok, failed]: [Record<string, number>, Record<string, number>] = [{}, {}]
-  for (const span of spans.filter(({ at }) => at >= now - latelyMicros)) {
+  for (const span of spans.filter(({ at }) => at >= now - recentMicros)) {
     add(ok, span.endpoints)
     add(failed, span.failing)
   }

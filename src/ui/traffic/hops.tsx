@@ -2,7 +2,7 @@ import { useState, type ReactNode } from "react"
 import type { FlowView, PathView } from "../../protocol/traffic.ts"
 import { useWorld } from "../engine/world.ts"
 import type { Text } from "../../messages/say.ts"
-import { choose } from "../state/settings.ts"
+import { setSelection } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { latencyText } from "./figures.ts"
@@ -21,12 +21,12 @@ interface Props {
 export function Hops({ flow, first }: Props) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  const [wanted, setWanted] = useState<PathView>()
+  const [selected, setSelected] = useState<PathView>()
   // The chosen request stays in the list, however many newer ones arrive.
-  const others = flow.paths.filter(({ number }) => number !== wanted?.number)
-  const paths = [...others, ...(wanted ? [wanted] : [])].toSorted((a, b) => b.number - a.number)
+  const others = flow.paths.filter(({ number }) => number !== selected?.number)
+  const paths = [...others, ...(selected ? [selected] : [])].toSorted((a, b) => b.number - a.number)
   const path =
-    wanted ?? (first === "failed" ? paths.find(({ outcome }) => !/^\d/.test(outcome)) : undefined) ?? paths[0]
+    selected ?? (first === "failed" ? paths.find(({ outcome }) => !/^\d/.test(outcome)) : undefined) ?? paths[0]
   if (!path) return <p className="text-muted">{t("traffic>hops>none")}</p>
   return (
     <div className="flex flex-col gap-1.5">
@@ -35,7 +35,7 @@ export function Hops({ flow, first }: Props) {
         <select
           value={path.number}
           className="rounded-card border border-line bg-canvas px-1.5 py-0.5 text-text"
-          onChange={(event) => setWanted(paths.find(({ number }) => String(number) === event.currentTarget.value))}
+          onChange={(event) => setSelected(paths.find(({ number }) => String(number) === event.currentTarget.value))}
           data-testid="path-choice"
         >
           {paths.map((each) => (
@@ -132,7 +132,7 @@ function Hop({ children, broken = false }: { readonly children: ReactNode; reado
 
 function Link({ to, text }: { readonly to: string; readonly text: string }) {
   return (
-    <button type="button" className="text-accent hover:underline" onClick={() => choose(to)}>
+    <button type="button" className="text-accent hover:underline" onClick={() => setSelection(to)}>
       {text}
     </button>
   )

@@ -1,4 +1,6 @@
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 
 /** The Traffic tab and its chart library, loaded on demand. */
-export const TrafficTab = late(async () => (await import("./traffic.tsx")).Traffic, { waiting: "traffic>loading" })
+export const TrafficTab = lazyComponent(async () => (await import("./traffic.tsx")).Traffic, {
+  placeholder: "traffic>loading",
+})

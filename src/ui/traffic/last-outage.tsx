@@ -2,7 +2,7 @@ import type { PodView, ResourceView } from "../../protocol/protocol.ts"
 import type { FlowView } from "../../protocol/traffic.ts"
 import { lineText } from "../../messages/say.ts"
 import { useWorld, type World } from "../engine/world.ts"
-import { choose } from "../state/settings.ts"
+import { setSelection } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { askLine } from "../why/ask.ts"
@@ -25,27 +25,27 @@ export function LastOutage({ flow }: { readonly flow: FlowView }) {
   const pods = useWorld((state) => state.pods)
   const outage = lastOutage(flow, now)
   if (!outage) return null
-  const { from, until, lasts, failed, silent, places } = outage
+  const { from, until, isOngoing, failed, onlyTimeouts, endpoints } = outage
   const end = service && endOf(outage, flow, service.key, lines)
   const drop = flow.paths.find((path) => path.drop && path.at + path.micros >= from)?.drop
   return (
     <p className="flex shrink-0 flex-wrap items-baseline gap-x-2 px-3 pb-1 text-small" data-testid="traffic-outage">
       <span>
-        {t(lasts ? "traffic>outage>lasts" : "traffic>outage>over", {
+        {t(isOngoing ? "traffic>outage>lasts" : "traffic>outage>over", {
           count: failed,
           from: clockText(epoch, from),
           until: clockText(epoch, until),
         })}
       </span>
-      {silent && <span>{t("traffic>outage>silent", { waited: latencyText(flow.timeoutMillis * 1_000) })}</span>}
+      {onlyTimeouts && <span>{t("traffic>outage>silent", { waited: latencyText(flow.timeoutMillis * 1_000) })}</span>}
       {drop && <span>{t("traffic>drop>short")}</span>}
       {drop && <PolicyLinks drop={drop} />}
-      {places.length > 0 && <span>{t("traffic>outage>at")}</span>}
-      {places.slice(0, placesMax).map((place) => (
+      {endpoints.length > 0 && <span>{t("traffic>outage>at")}</span>}
+      {endpoints.slice(0, placesMax).map((place) => (
         <Place key={place} place={place} pod={podAt(pods, place)} />
       ))}
-      {places.length > placesMax && <span>{t("traffic>outage>more", { count: places.length - placesMax })}</span>}
-      {lasts && places.some((place) => leadsTo(service, podAt(pods, place)?.key)) && (
+      {endpoints.length > placesMax && <span>{t("traffic>outage>more", { count: endpoints.length - placesMax })}</span>}
+      {isOngoing && endpoints.some((place) => leadsTo(service, podAt(pods, place)?.key)) && (
         <span>{t("traffic>outage>still")}</span>
       )}
       {end && (
@@ -63,7 +63,7 @@ function Place({ place, pod }: { readonly place: string; readonly pod: PodView |
   if (!pod) return <span className="font-mono">{place}</span>
   return (
     <span>
-      <button type="button" className="text-accent hover:underline" onClick={() => choose(pod.key)}>
+      <button type="button" className="text-accent hover:underline" onClick={() => setSelection(pod.key)}>
         {pod.name}
       </button>
       {pod.node !== "" && ` (${pod.node})`}

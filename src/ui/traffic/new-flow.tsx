@@ -3,7 +3,7 @@ import type { FlowSpec } from "../../protocol/traffic.ts"
 import { applyFirstExample } from "../editor/load-example.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
-import { offeredTarget, whither } from "./offered.ts"
+import { offeredTarget, parseTarget } from "./offered.ts"
 import { sendTo, start } from "./send.ts"
 
 /** A button that sends requests to one of the user's Services or, if there is none, creates an example. */
@@ -52,7 +52,7 @@ export function NewFlow({ onStarted }: { readonly onStarted?: (id: string) => vo
   const [keepAlive, setKeepAlive] = useState(false)
   const send = (event: FormEvent): void => {
     event.preventDefault()
-    const id = start({ ...whither(target.trim() || first, path), rate: Number(rate), from, keepAlive })
+    const id = start({ ...parseTarget(target.trim() || first, path), rate: Number(rate), from, keepAlive })
     onStarted?.(id)
   }
   const field = "rounded-card border border-line bg-canvas px-1.5 py-0.5 text-text"

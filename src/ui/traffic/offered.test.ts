@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { offeredTarget, whither } from "./offered.ts"
+import { offeredTarget, parseTarget } from "./offered.ts"
 
 const service = (namespace: string, name: string, summary: string, look: "ready" | "notReady" = "ready") =>
   [`services/${namespace}/${name}`, { kind: "Service", namespace, name, summary, look }] as const
@@ -22,7 +22,7 @@ it("prefers a Service with ready endpoints to the first one", () => {
 })
 
 it("splits a URL into target and path", () => {
-  expect(whither("http://web.shop:8080/cart?id=1", "/")).toEqual({ target: "web.shop:8080", path: "/cart?id=1" })
-  expect(whither("http://web/", "/health")).toEqual({ target: "web", path: "/health" })
-  expect(whither("web:8080", "/health")).toEqual({ target: "web:8080", path: "/health" })
+  expect(parseTarget("http://web.shop:8080/cart?id=1", "/")).toEqual({ target: "web.shop:8080", path: "/cart?id=1" })
+  expect(parseTarget("http://web/", "/health")).toEqual({ target: "web", path: "/health" })
+  expect(parseTarget("web:8080", "/health")).toEqual({ target: "web:8080", path: "/health" })
 })

@@ -48,7 +48,7 @@ export function servedAddress(resources: {
 }
 
 /** Parses the target field, which may be an http:// URL, into a target and a path. */
-export function whither(written: string, path: string): { readonly target: string; readonly path: string } {
+export function parseTarget(written: string, path: string): { readonly target: string; readonly path: string } {
   const [, target, rest] = /^http:\/\/([^/]+)(\/.*)?$/i.exec(written) ?? []
   return target === undefined ? { target: written, path } : { target, path: rest && rest !== "/" ? rest : path }
 }

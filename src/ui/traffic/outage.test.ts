@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import { seconds } from "../../base/time.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import type { SpanView } from "../../protocol/traffic.ts"
 import { endOf, lastOutage } from "./outage.ts"
 
@@ -15,7 +15,7 @@ const span = (at: number, failed = 0, place = "10.244.2.2:80"): SpanView => ({
   endpoints: {},
   failing: failed > 0 ? { [place]: failed } : {},
 })
-const line = (at: number, subject: string): Line => ({
+const line = (at: number, subject: string): EventLogLine => ({
   id: at,
   at: seconds(at),
   event: at,
@@ -42,14 +42,18 @@ it("reports the last outage, its endpoints, and whether it is ongoing", () => {
   expect(lastOutage({ spans }, seconds(18))).toEqual({
     from: seconds(12),
     until: seconds(16),
-    lasts: true,
+    isOngoing: true,
     failed: 9,
-    silent: true,
-    places: ["10.244.2.2:80"],
+    onlyTimeouts: true,
+    endpoints: ["10.244.2.2:80"],
   })
-  expect(lastOutage({ spans }, seconds(21))).toMatchObject({ lasts: false, failed: 9 })
+  expect(lastOutage({ spans }, seconds(21))).toMatchObject({ isOngoing: false, failed: 9 })
   // After a rewind, later failures have not happened yet.
-  expect(lastOutage({ spans }, seconds(9))).toMatchObject({ from: seconds(1), lasts: false, places: ["10.244.9.9:80"] })
+  expect(lastOutage({ spans }, seconds(9))).toMatchObject({
+    from: seconds(1),
+    isOngoing: false,
+    endpoints: ["10.244.9.9:80"],
+  })
 })
 
 it("finds the endpoint change that ended an outage, although pending requests timed out later", () => {
@@ -62,6 +66,6 @@ it("finds the endpoint change that ended an outage, although pending requests ti
   ]
   expect(outage && endOf(outage, { timeoutMillis: 2_000 }, "services/default/web", lines)?.at).toBe(seconds(13))
   expect(
-    outage && endOf({ ...outage, lasts: true }, { timeoutMillis: 2_000 }, "services/default/web", lines),
+    outage && endOf({ ...outage, isOngoing: true }, { timeoutMillis: 2_000 }, "services/default/web", lines),
   ).toBeUndefined()
 })

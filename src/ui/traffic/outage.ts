@@ -1,5 +1,5 @@
 import { micros, seconds, type Micros } from "../../base/time.ts"
-import type { Line } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
 import type { FlowView, SpanView } from "../../protocol/traffic.ts"
 
 /** A period in which requests failed. */
@@ -7,12 +7,12 @@ export interface Outage {
   readonly from: Micros
   /** The time of the last failure. */
   readonly until: Micros
-  readonly lasts: boolean
+  readonly isOngoing: boolean
   readonly failed: number
   /** Whether all of the failures were timeouts. */
-  readonly silent: boolean
+  readonly onlyTimeouts: boolean
   /** The endpoints that the failed requests were sent to, where known, as address and port. */
-  readonly places: readonly string[]
+  readonly endpoints: readonly string[]
 }
 
 /** Failures at most this far apart belong to one outage. */
@@ -31,10 +31,10 @@ export function lastOutage({ spans }: Pick<FlowView, "spans">, now: Micros): Out
     outage = {
       from: span.at,
       until,
-      lasts: now - until < gapMicros,
+      isOngoing: now - until < gapMicros,
       failed: (outage?.failed ?? 0) + failedIn(span),
-      silent: (outage?.silent ?? true) && Object.keys(span.errors).every((kind) => kind === "timeout"),
-      places: [...new Set([...(outage?.places ?? []), ...Object.keys(span.failing)])].toSorted(),
+      onlyTimeouts: (outage?.onlyTimeouts ?? true) && Object.keys(span.errors).every((kind) => kind === "timeout"),
+      endpoints: [...new Set([...(outage?.endpoints ?? []), ...Object.keys(span.failing)])].toSorted(),
     }
   }
   return outage
@@ -45,12 +45,12 @@ export function lastOutage({ spans }: Pick<FlowView, "spans">, now: Micros): Out
  * requests still had to time out.
  */
 export function endOf(
-  { until, lasts }: Outage,
+  { until, isOngoing }: Outage,
   { timeoutMillis }: Pick<FlowView, "timeoutMillis">,
   service: string,
-  lines: readonly Line[],
-): Line | undefined {
-  if (lasts) return undefined
+  lines: readonly EventLogLine[],
+): EventLogLine | undefined {
+  if (isOngoing) return undefined
   const since = until - timeoutMillis * 1_000 - gapMicros
   return lines.findLast(
     ({ at, say, subject }) => say === "service/endpoints" && subject === service && at >= since && at <= until,

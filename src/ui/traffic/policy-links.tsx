@@ -1,5 +1,5 @@
 import type { PathView } from "../../protocol/traffic.ts"
-import { choose } from "../state/settings.ts"
+import { setSelection } from "../state/settings.ts"
 
 /** Links to the NetworkPolicies that isolate the Pod at which a request was dropped. */
 export function PolicyLinks({ drop }: { readonly drop: NonNullable<PathView["drop"]> }) {
@@ -9,7 +9,7 @@ export function PolicyLinks({ drop }: { readonly drop: NonNullable<PathView["dro
       key={name}
       type="button"
       className="text-accent hover:underline"
-      onClick={() => choose(`networkpolicies/${namespace}/${name}`)}
+      onClick={() => setSelection(`networkpolicies/${namespace}/${name}`)}
     >
       {name}
     </button>

@@ -28,8 +28,8 @@ export function start(spec: Omit<FlowSpec, "id" | "timeoutMillis">): string {
 }
 
 /** Restarts a stopped flow with the same settings. */
-export function startAgain({ id, target, rate, path, timeoutMillis: patience, from, keepAlive }: FlowSpec): void {
-  act({ type: "traffic/start", id, target, rate, path, timeoutMillis: patience, from, keepAlive })
+export function startAgain({ id, target, rate, path, timeoutMillis: timeout, from, keepAlive }: FlowSpec): void {
+  act({ type: "traffic/start", id, target, rate, path, timeoutMillis: timeout, from, keepAlive })
 }
 
 /** Starts a flow to a target with the default settings. */

@@ -6,7 +6,7 @@ import { clockText } from "../time.ts"
 import { latencyText, rowsOf, type endpointsOf } from "./figures.ts"
 
 /** The text alternative to the charts: one row per second, newest first, with failures by kind. */
-export function CourseTable({ flow }: { readonly flow: FlowView }) {
+export function SeriesTable({ flow }: { readonly flow: FlowView }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   const second = useWorld(({ now }) => Math.floor(now / 1_000_000))

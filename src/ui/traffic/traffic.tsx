@@ -4,12 +4,12 @@ import { act } from "../engine/connection.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { Charts } from "./charts.tsx"
-import { endpointsOf, latelyOf, outcomeText } from "./figures.ts"
+import { endpointsOf, recentStatsOf, outcomeText } from "./figures.ts"
 import { Hops } from "./hops.tsx"
 import { LastOutage } from "./last-outage.tsx"
 import { NewFlow, Offer } from "./new-flow.tsx"
 import { startAgain } from "./send.ts"
-import { CourseTable, EndpointTable } from "./tables.tsx"
+import { SeriesTable, EndpointTable } from "./tables.tsx"
 
 type Part = "charts" | "table" | "path"
 const parts: readonly Part[] = ["charts", "table", "path"]
@@ -97,7 +97,7 @@ export function Traffic() {
         {part === "charts" && <Charts flow={flow} />}
         {part === "table" && (
           <div className="flex flex-wrap gap-x-8 gap-y-2">
-            <CourseTable flow={flow} />
+            <SeriesTable flow={flow} />
             <EndpointTable id={flow.id} endpoints={endpointsOf(flow, world.getState().now)} />
           </div>
         )}
@@ -111,11 +111,11 @@ export function Traffic() {
 function Controls({ flow }: { readonly flow: FlowView }) {
   const t = useText()
   const { id, rate, stopped } = flow
-  const [wanted, setWanted] = useState(String(rate))
-  const give = (): void => {
-    const value = Number(wanted)
+  const [rateText, setRateText] = useState(String(rate))
+  const submitRate = (): void => {
+    const value = Number(rateText)
     if (Number.isInteger(value) && value > 0 && value !== rate) act({ type: "traffic/rate", id, rate: value })
-    else setWanted(String(rate))
+    else setRateText(String(rate))
   }
   if (stopped) {
     return (
@@ -137,12 +137,12 @@ function Controls({ flow }: { readonly flow: FlowView }) {
           type="number"
           min={1}
           max={20_000}
-          value={wanted}
+          value={rateText}
           aria-label={t("traffic>rateOf", { id })}
           className="w-20 rounded-card border border-line bg-canvas px-1.5 py-0.5 text-text"
-          onChange={(event) => setWanted(event.currentTarget.value)}
-          onBlur={give}
-          onKeyDown={(event) => event.key === "Enter" && give()}
+          onChange={(event) => setRateText(event.currentTarget.value)}
+          onBlur={submitRate}
+          onKeyDown={(event) => event.key === "Enter" && submitRate()}
           data-testid="traffic-rate"
         />
       </label>
@@ -183,17 +183,17 @@ function Outcome({ flow }: { readonly flow: FlowView }) {
  */
 function useOutcome({ id }: FlowView): string | undefined {
   const t = useText()
-  const stands = useWorld(({ playing, skipping, now }) => (playing || skipping ? undefined : now))
+  const pausedAt = useWorld(({ playing, skipping, now }) => (playing || skipping ? undefined : now))
   const [words, setWords] = useState<string>()
   useEffect(() => {
-    const say = (): void => {
+    const update = (): void => {
       const { traffic, now } = world.getState()
       const flow = traffic.get(id)
-      setWords(flow && outcomeText(t, latelyOf(flow, now)))
+      setWords(flow && outcomeText(t, recentStatsOf(flow, now)))
     }
-    say()
-    const timer = setInterval(say, gapMillis)
+    update()
+    const timer = setInterval(update, gapMillis)
     return () => clearInterval(timer)
-  }, [id, stands, t])
+  }, [id, pausedAt, t])
   return words
 }

@@ -1,14 +1,14 @@
-import type { Hop, Line, PodView } from "../../protocol/protocol.ts"
+import type { Hop, EventLogLine, PodView } from "../../protocol/protocol.ts"
 import { lineText } from "../../messages/say.ts"
 import { world } from "../engine/world.ts"
 import { subjectOf } from "../state/selection.ts"
 import { settings } from "../state/settings.ts"
 import type { Question } from "../../why/contract.ts"
-import type { Asked } from "./question.ts"
+import type { WhyQuestion } from "./question.ts"
 
 /** Opens the explanation in place of the inspector. */
-function ask(asked: Asked): void {
-  settings.setState({ asked, panelOpen: true, panel: "details", sheet: "details" })
+function ask(whyQuestion: WhyQuestion): void {
+  settings.setState({ whyQuestion, panelOpen: true, panel: "details", sheet: "details" })
 }
 
 const nameOf = (key: string): string => key.slice(key.lastIndexOf("/") + 1)
@@ -37,14 +37,14 @@ export const askCondition = (key: string, condition: string): void =>
     about: { name: nameOf(key), condition },
   })
 
-const questionOf = ({ event, at, revision }: Line): Question => ({
+const questionOf = ({ event, at, revision }: EventLogLine): Question => ({
   type: "event",
   event,
   at,
   ...(revision === undefined ? {} : { revision }),
 })
 
-export const askLine = (line: Line): void =>
+export const askLine = (line: EventLogLine): void =>
   ask({ question: questionOf(line), say: "why>ask>event", about: { line: lineText(line) } })
 
 export function askHop({ id, sentAt, label, kind, from, fromProcess, to, toProcess }: Hop): void {
@@ -56,7 +56,8 @@ export function askHop({ id, sentAt, label, kind, from, fromProcess, to, toProce
 export function askSelection(): void {
   const { selection } = settings.getState()
   const key = selection === undefined ? undefined : keyToAsk(selection)
-  if (key === undefined) settings.setState({ asked: "nothing", panelOpen: true, panel: "details", sheet: "details" })
+  if (key === undefined)
+    settings.setState({ whyQuestion: "nothing", panelOpen: true, panel: "details", sheet: "details" })
   else askObject(key)
 }
 

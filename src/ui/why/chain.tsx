@@ -1,12 +1,12 @@
 import { ChevronUp } from "lucide-react"
-import { sayLine } from "../../messages/say.ts"
+import { formatLine } from "../../messages/say.ts"
 import type { Chain, Sentence } from "../../why/contract.ts"
 import { ToneMark } from "../dock/tone-mark.tsx"
 import { useWorld } from "../engine/world.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
 import { clockText, elapsedText } from "../time.ts"
-import { go, point } from "./go.ts"
+import { goToCause, selectSubject } from "./go.ts"
 
 /** A causal chain from effect to cause, one sentence per row. Each row seeks to its time. */
 export function ChainView({ chain: { sentences } }: { readonly chain: Chain }) {
@@ -25,7 +25,7 @@ export function ChainView({ chain: { sentences } }: { readonly chain: Chain }) {
 
 function SentenceView({ sentence }: { readonly sentence: Sentence }) {
   const t = useText()
-  const { who, what } = sayLine(sentence)
+  const { who, what } = formatLine(sentence)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   const time = clockText(epoch, sentence.at)
   return (
@@ -34,7 +34,7 @@ function SentenceView({ sentence }: { readonly sentence: Sentence }) {
         type="button"
         title={isLive ? undefined : `${t("why>toMoment", { time })} (${elapsedText(sentence.at, 6)})`}
         className="flex w-full gap-2 rounded-card px-2.5 py-1.5 text-left hover:bg-hover"
-        onClick={() => go(sentence.at, sentence.subject)}
+        onClick={() => goToCause(sentence.at, sentence.subject)}
         data-testid="sentence"
       >
         <span className="shrink-0 font-mono text-tiny leading-[18px] text-muted">{time}</span>
@@ -68,7 +68,7 @@ function Evidence({ sentence: { read } }: { readonly sentence: Sentence }) {
               <button
                 type="button"
                 className="min-w-0 wrap-anywhere rounded text-left text-accent hover:underline"
-                onClick={() => point(`${plural ?? kind}/${namespace ? `${namespace}/` : ""}${name}`)}
+                onClick={() => selectSubject(`${plural ?? kind}/${namespace ? `${namespace}/` : ""}${name}`)}
               >{`${kind} ${name}`}</button>
               <span className="shrink-0 font-mono text-tiny leading-4 text-muted">
                 {revision === "" ? t("why>noRevision") : t("why>revision", { revision })}

@@ -1,9 +1,9 @@
-import type { Message } from "../../messages/say.ts"
+import type { MessageKey } from "../../messages/say.ts"
 import type { Question } from "../../why/contract.ts"
 
 /** A question, with the message that is shown as the heading of its explanation. */
-export interface Asked {
+export interface WhyQuestion {
   readonly question: Question
-  readonly say: Message
+  readonly say: MessageKey
   readonly about: Readonly<Record<string, string>>
 }

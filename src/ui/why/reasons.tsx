@@ -4,7 +4,7 @@ import { useWorld } from "../engine/world.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import { go, point } from "./go.ts"
+import { goToCause, selectSubject } from "./go.ts"
 
 /** A tree of reasons. The nodes that rejected a Pod are shown as a table. */
 export function Reasons({ reasons, top = false }: { readonly reasons: readonly Reason[]; readonly top?: boolean }) {
@@ -37,7 +37,11 @@ function ReasonView({ reason }: { readonly reason: Reason }) {
       {subject === "" ? (
         lineText(reason)
       ) : (
-        <button type="button" className="rounded text-left break-words hover:underline" onClick={() => point(subject)}>
+        <button
+          type="button"
+          className="rounded text-left break-words hover:underline"
+          onClick={() => selectSubject(subject)}
+        >
           {lineText(reason)}
         </button>
       )}
@@ -55,7 +59,7 @@ function Since({ at, subject }: { readonly at: NonNullable<Reason["since"]>; rea
       type="button"
       title={isLive ? undefined : t("why>toMoment", { time })}
       className="ml-1.5 rounded text-tiny whitespace-nowrap text-accent hover:underline"
-      onClick={() => go(at, subject)}
+      onClick={() => goToCause(at, subject)}
       data-testid="since"
     >
       {t("why>since", { time })}
@@ -83,7 +87,11 @@ function Refusals({ refusals }: { readonly refusals: readonly Reason[] }) {
           {refusals.map(({ subject, about }) => (
             <tr key={subject} className="border-t border-line align-top">
               <th scope="row" className="px-2.5 py-1 font-normal whitespace-nowrap">
-                <button type="button" className="rounded text-accent hover:underline" onClick={() => point(subject)}>
+                <button
+                  type="button"
+                  className="rounded text-accent hover:underline"
+                  onClick={() => selectSubject(subject)}
+                >
                   {about["node"]}
                 </button>
               </th>

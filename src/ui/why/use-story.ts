@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react"
 import type { Micros } from "../../base/time.ts"
-import type { Question, Story } from "../../why/contract.ts"
+import type { Question, Explanation } from "../../why/contract.ts"
 import { why } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 
@@ -8,33 +8,33 @@ import { world } from "../engine/world.ts"
 const slowMillis = 500
 const verySlowMillis = 3_000
 
-export interface Answer {
+export interface ExplanationState {
   /** `lost` means that the world closed before the response arrived. */
   readonly state: "asked" | "slow" | "very slow" | "answered" | "lost"
   /** Undefined if nothing is known. */
-  readonly story: Story | undefined
+  readonly explanation: Explanation | undefined
   readonly askedAt: Micros
 }
 
 /** The explanation for a question, as of the time when it was asked. */
-export function useStory(question: Question): Answer & { readonly again: () => void } {
+export function useExplanation(question: Question): ExplanationState & { readonly again: () => void } {
   const [asking, setAsking] = useState(0)
-  const [answer, setAnswer] = useState<Answer>(() => ({
+  const [answer, setAnswer] = useState<ExplanationState>(() => ({
     state: "asked",
-    story: undefined,
+    explanation: undefined,
     askedAt: world.getState().now,
   }))
   useEffect(() => {
     let open = true
     const askedAt = world.getState().now
-    const say = (state: Answer["state"], story?: Story): void => {
-      if (open) setAnswer({ state, story, askedAt })
+    const update = (state: ExplanationState["state"], explanation?: Explanation): void => {
+      if (open) setAnswer({ state, explanation, askedAt })
     }
-    const timers = [setTimeout(() => say("slow"), slowMillis), setTimeout(() => say("very slow"), verySlowMillis)]
+    const timers = [setTimeout(() => update("slow"), slowMillis), setTimeout(() => update("very slow"), verySlowMillis)]
     const done = (): void => timers.forEach(clearTimeout)
     void why(question).then((explained) => {
       done()
-      say(explained ? "answered" : "lost", explained?.story)
+      update(explained ? "answered" : "lost", explained?.explanation)
     })
     return () => {
       open = false

@@ -1,18 +1,18 @@
 import { ArrowLeft, CircleHelp, RotateCw } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
 import { textOf } from "../../messages/say.ts"
-import type { Story } from "../../why/contract.ts"
+import type { Explanation } from "../../why/contract.ts"
 import { useWorld } from "../engine/world.ts"
 import { settings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import type { Asked } from "./question.ts"
+import type { WhyQuestion } from "./question.ts"
 import { ChainView } from "./chain.tsx"
 import { Reasons } from "./reasons.tsx"
-import { useStory } from "./use-story.ts"
+import { useExplanation } from "./use-story.ts"
 
 /** The explanation for a question, shown in place of the inspector. */
-export function WhyPanel({ asked }: { readonly asked: Asked | "nothing" }) {
+export function WhyPanel({ asked }: { readonly asked: WhyQuestion | "nothing" }) {
   const t = useText()
   const heading = useRef<HTMLHeadingElement>(null)
   // Focus the heading, so that keyboard users continue here and screen readers announce the question.
@@ -28,7 +28,7 @@ export function WhyPanel({ asked }: { readonly asked: Asked | "nothing" }) {
       <button
         type="button"
         className="-ml-1.5 flex items-center gap-1 rounded px-1.5 py-0.5 text-small text-muted hover:bg-hover hover:text-text"
-        onClick={() => settings.setState({ asked: undefined })}
+        onClick={() => settings.setState({ whyQuestion: undefined })}
         data-testid="why-back"
       >
         <ArrowLeft size={13} aria-hidden="true" />
@@ -53,16 +53,16 @@ export function WhyPanel({ asked }: { readonly asked: Asked | "nothing" }) {
 
 const Note = ({ children }: { readonly children: ReactNode }) => <p className="mt-3 text-muted">{children}</p>
 
-function Answer({ asked }: { readonly asked: Asked }) {
+function Answer({ asked }: { readonly asked: WhyQuestion }) {
   const t = useText()
-  const { state, story, askedAt, again } = useStory(asked.question)
+  const { state, explanation, askedAt, again } = useExplanation(asked.question)
   switch (state) {
     case "asked":
       return null
     case "slow":
-      return <Looking words={t("why>reading")} />
+      return <Loading words={t("why>reading")} />
     case "very slow":
-      return <Looking words={t("why>rerunning")} />
+      return <Loading words={t("why>rerunning")} />
     case "lost":
       return (
         <>
@@ -74,13 +74,13 @@ function Answer({ asked }: { readonly asked: Asked }) {
       return (
         <>
           <AskedAt at={askedAt} again={again} />
-          {story ? <StoryView story={story} /> : <Nothing />}
+          {explanation ? <ExplanationView explanation={explanation} /> : <Nothing />}
         </>
       )
   }
 }
 
-function Looking({ words }: { readonly words: string }) {
+function Loading({ words }: { readonly words: string }) {
   return (
     <output className="mt-3 flex items-center gap-2 text-muted" data-testid="why-reading">
       <RotateCw size={13} aria-hidden="true" className="animate-spin" />
@@ -128,23 +128,23 @@ function Nothing() {
 }
 
 /** Shows what the object is waiting for first, since the user can act on that. */
-function StoryView({ story: { subject, chains, waits } }: { readonly story: Story }) {
+function ExplanationView({ explanation: { subject, chains, blockers } }: { readonly explanation: Explanation }) {
   const t = useText()
-  const told = chains.filter(({ sentences }) => sentences.length > 0)
-  if (told.length === 0 && waits.length === 0) return <Nothing />
+  const nonEmptyChains = chains.filter(({ sentences }) => sentences.length > 0)
+  if (nonEmptyChains.length === 0 && blockers.length === 0) return <Nothing />
   return (
     <>
-      {waits.length > 0 && (
+      {blockers.length > 0 && (
         <Part title={t("why>waits")}>
-          <Reasons reasons={waits} top />
+          <Reasons reasons={blockers} top />
         </Part>
       )}
-      {told.map((chain) => (
-        <Part key={chain.asks} title={textOf(chain.asks)}>
+      {nonEmptyChains.map((chain) => (
+        <Part key={chain.titleKey} title={textOf(chain.titleKey)}>
           <ChainView chain={chain} />
         </Part>
       ))}
-      {waits.length === 0 && subject.split("/").length > 1 && !subject.startsWith("hosts/") && (
+      {blockers.length === 0 && subject.split("/").length > 1 && !subject.startsWith("hosts/") && (
         <Note>{t("why>nothingWaits")}</Note>
       )}
     </>

@@ -1,7 +1,7 @@
 import { useLayoutEffect, type Ref } from "react"
 
 /** Uses an existing button as a Radix trigger, so that the popup is anchored to it and returns focus to it. */
-export function Borrowed({ button, ref }: { readonly button: HTMLElement; readonly ref?: Ref<HTMLElement> }) {
+export function ExternalTrigger({ button, ref }: { readonly button: HTMLElement; readonly ref?: Ref<HTMLElement> }) {
   // The ref is never cleared, because focus returns after this has unmounted.
   useLayoutEffect(() => {
     if (typeof ref === "function") ref(button)

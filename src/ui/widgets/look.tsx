@@ -3,5 +3,5 @@ import type { Look } from "../../protocol/protocol.ts"
 import { StatusShape } from "./shape.tsx"
 
 /** The icon for an object's status. Kinds without a health status have none. */
-export const lookSign = (look: Look | "none", size = 14): ReactNode =>
+export const statusIcon = (look: Look | "none", size = 14): ReactNode =>
   look === "none" ? null : <StatusShape status={look} size={size} />

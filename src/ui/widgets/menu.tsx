@@ -1,16 +1,16 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { Check } from "lucide-react"
 import { useState, type ComponentProps, type FocusEvent, type ReactNode } from "react"
-import { Borrowed } from "./borrowed.tsx"
+import { ExternalTrigger } from "./borrowed.tsx"
 import type { MenuProps } from "./menu-button.tsx"
 
 /** A menu anchored to its button. It is mounted only while open. */
 export function Menu({ button, close, className = "", ...rest }: MenuProps & ComponentProps<typeof Dropdown.Content>) {
-  const onFocus = useKeysGoOn()
+  const onFocus = useFocusFirstItem()
   return (
     <Dropdown.Root open modal={false} onOpenChange={close}>
       <Dropdown.Trigger asChild>
-        <Borrowed button={button} />
+        <ExternalTrigger button={button} />
       </Dropdown.Trigger>
       <Dropdown.Portal>
         <Dropdown.Content
@@ -32,7 +32,7 @@ export function Menu({ button, close, className = "", ...rest }: MenuProps & Com
 }
 
 /** Returns a focus handler that moves to the first item if the menu was opened with the keyboard. */
-export function useKeysGoOn(): (event: FocusEvent) => void {
+export function useFocusFirstItem(): (event: FocusEvent) => void {
   const [byKey] = useState(() => document.activeElement?.matches(":focus-visible") ?? false)
   return ({ target, currentTarget }) => {
     if (byKey && target === currentTarget)

@@ -1,6 +1,6 @@
 import { memo } from "react"
 import type { Look } from "../../protocol/protocol.ts"
-import type { Message } from "../../messages/say.ts"
+import type { MessageKey } from "../../messages/say.ts"
 
 export type Status = Look
 
@@ -14,7 +14,7 @@ export const statuses: readonly Status[] = [
   "completed",
 ]
 
-export const statusMessage = (status: Status): Message => `status>${status}`
+export const statusMessage = (status: Status): MessageKey => `status>${status}`
 
 const colours: Readonly<Record<Status, string>> = {
   ready: "text-ready",

@@ -36,7 +36,7 @@ function Words({ button }: { readonly button: HTMLElement }) {
   )
 }
 
-type Heard = Pick<
+type TriggerHandlers = Pick<
   ComponentProps<"button">,
   "onPointerMove" | "onPointerLeave" | "onPointerDown" | "onFocus" | "onBlur" | "onClick"
 >
@@ -45,14 +45,16 @@ type Heard = Pick<
 function Trigger({
   button,
   ref,
-  ...heard
-}: Heard & { readonly button: HTMLElement; readonly ref?: RefCallback<HTMLElement> }) {
+  ...handlers
+}: TriggerHandlers & { readonly button: HTMLElement; readonly ref?: RefCallback<HTMLElement> }) {
   useLayoutEffect(() => void ref?.(button), [ref, button])
   useEffect(() => {
     const ended = new AbortController()
-    for (const [name, hear] of Object.entries(heard))
-      if (typeof hear === "function")
-        button.addEventListener(name.slice(2).toLowerCase(), hear as unknown as EventListener, { signal: ended.signal })
+    for (const [name, handler] of Object.entries(handlers))
+      if (typeof handler === "function")
+        button.addEventListener(name.slice(2).toLowerCase(), handler as unknown as EventListener, {
+          signal: ended.signal,
+        })
     return () => ended.abort()
   })
   // The button was hovered or focused before these listeners were attached, so repeat that event.

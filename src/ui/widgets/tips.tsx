@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react"
-import { late } from "../late.tsx"
+import { lazyComponent } from "../late.tsx"
 
-const Tip = late(async () => (await import("./tip.tsx")).Tip, { silent: true })
+const Tip = lazyComponent(async () => (await import("./tip.tsx")).Tip, { silent: true })
 
 /** Shows tooltips for icon buttons. One instance serves the whole page, which keeps the buttons cheap. */
 export function Tips() {

@@ -1,12 +1,12 @@
 import type { ComponentProps } from "react"
-import { useLate } from "../use-late.ts"
+import { useDelayedFlag } from "../use-late.ts"
 
 /** The progress bar appears only for a wait longer than this. */
-const patienceMillis = 500
+const delayMillis = 500
 
 /** A loading message, with a progress bar after a short delay. */
 export function Waiting({ text, ...rest }: ComponentProps<"div"> & { readonly text: string }) {
-  const late = useLate(true, patienceMillis)
+  const late = useDelayedFlag(true, delayMillis)
   return (
     <div {...rest}>
       <p>{text}</p>

@@ -1,4 +1,4 @@
-import { useClassroom } from "../lesson/classroom.ts"
+import { useLessonStore } from "../lesson/classroom.ts"
 import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { Key } from "./icon-button.tsx"
@@ -6,10 +6,10 @@ import { Key } from "./icon-button.tsx"
 /**
  * The keys that move focus out of a field that captures Tab. Shown while focus is inside the enclosing `group/field`.
  */
-export function WayOut() {
+export function FocusEscapeHint() {
   const t = useText()
-  const isLesson = useClassroom(({ lesson }) => lesson !== undefined)
-  const isRead = useSettings(({ lessonOpen }) => lessonOpen) && isLesson
+  const isLesson = useLessonStore(({ lesson }) => lesson !== undefined)
+  const isLessonShown = useSettings(({ lessonOpen }) => lessonOpen) && isLesson
   return (
     <span className="flex min-w-0 flex-1 items-center justify-end gap-1 px-1 text-tiny whitespace-nowrap text-muted">
       <span
@@ -22,7 +22,7 @@ export function WayOut() {
           <Key>Esc</Key>
           <Key>Tab</Key>
         </span>
-        <span>{t(isRead ? "field>toLesson" : "field>leaves")}</span>
+        <span>{t(isLessonShown ? "field>toLesson" : "field>leaves")}</span>
       </span>
     </span>
   )

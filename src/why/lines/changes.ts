@@ -3,11 +3,11 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import type { ObjectChange } from "../../cluster/observe.ts"
 import { listAt, nameOf, text, textAt } from "../../base/json-path.ts"
 import { linesOfPod } from "./pod.ts"
-import type { Said } from "../said.ts"
+import type { Message } from "../said.ts"
 import { linesOfDeployment, linesOfNamespace, linesOfReplicaSet, linesOfSlice } from "./workloads.ts"
 
 /** The event lines for a change: conditions, phases, taints, leaders and Events. A Lease renewal has none. */
-export function linesOfChange(change: ObjectChange): readonly Said[] {
+export function linesOfChange(change: ObjectChange): readonly Message[] {
   const { object, before } = change
   switch ((object ?? before)?.["kind"]) {
     case "Node":
@@ -31,36 +31,36 @@ export function linesOfChange(change: ObjectChange): readonly Said[] {
   }
 }
 
-function linesOfNode(subject: string, object: JsonObject | undefined, before: JsonObject | undefined): Said[] {
+function linesOfNode(subject: string, object: JsonObject | undefined, before: JsonObject | undefined): Message[] {
   const name = nameOf(object ?? before)
-  const told = (say: string, about: Said["about"], tone: Said["tone"] = "normal"): Said => ({
+  const line = (say: string, about: Message["about"], tone: Message["tone"] = "normal"): Message => ({
     say,
     about: { name, ...about },
     subject,
     tone,
     interesting: true,
   })
-  if (!object) return [told("node/removed", {}, "warning")]
-  if (!before) return [told("node/registered", {})]
-  const lines: Said[] = []
+  if (!object) return [line("node/removed", {}, "warning")]
+  if (!before) return [line("node/registered", {})]
+  const lines: Message[] = []
   const ready = readyOf(object)
   const was = readyOf(before)
   if (ready.status !== was.status) {
     const about = { reason: ready.reason, message: ready.message }
-    if (ready.status === "True") lines.push(told("node/ready", about))
-    else lines.push(told(ready.status === "Unknown" ? "node/unknown" : "node/not-ready", about, "warning"))
+    if (ready.status === "True") lines.push(line("node/ready", about))
+    else lines.push(line(ready.status === "Unknown" ? "node/unknown" : "node/not-ready", about, "warning"))
   }
   const taints = taintsOf(object)
   const had = taintsOf(before)
   for (const taint of taints)
     if (!had.includes(taint))
-      lines.push({ ...told("node/taint-added", aboutTaint(taint), "warning"), interesting: false })
+      lines.push({ ...line("node/taint-added", aboutTaint(taint), "warning"), interesting: false })
   for (const taint of had)
-    if (!taints.includes(taint)) lines.push({ ...told("node/taint-removed", aboutTaint(taint)), interesting: false })
+    if (!taints.includes(taint)) lines.push({ ...line("node/taint-removed", aboutTaint(taint)), interesting: false })
   return lines
 }
 
-function linesOfLease(subject: string, object: JsonObject | undefined, before: JsonObject | undefined): Said[] {
+function linesOfLease(subject: string, object: JsonObject | undefined, before: JsonObject | undefined): Message[] {
   const holder = textAt(object, "spec", "holderIdentity")
   const component = nameOf(object)
   if (!subject.includes("kube-system/kube-") || holder === textAt(before, "spec", "holderIdentity")) return []
@@ -70,7 +70,7 @@ function linesOfLease(subject: string, object: JsonObject | undefined, before: J
   ]
 }
 
-function linesOfEvent(event: JsonObject, before: JsonObject | undefined): Said[] {
+function linesOfEvent(event: JsonObject, before: JsonObject | undefined): Message[] {
   if (before && event["count"] === before["count"]) return []
   const warning = event["type"] === "Warning"
   const involved = isObject(event["involvedObject"]) ? event["involvedObject"] : {}

@@ -1,12 +1,12 @@
 import { numberAt, textAt } from "../../base/json-path.ts"
 import type { Evidence } from "../../sim/types.ts"
-import type { Said } from "../said.ts"
+import type { Message } from "../said.ts"
 
 /**
  * The event lines for a decision that a component made on its own observation. Most decisions are already reported by
  * the change that they make (`Bound to node-2`), so this covers only those whose reason would otherwise be lost.
  */
-export function linesOfDecision({ say, about, read }: Evidence): readonly Said[] {
+export function linesOfDecision({ say, about, read }: Evidence): readonly Message[] {
   const [{ namespace = "" } = {}] = read
   const name = textAt(about, "name")
   switch (say) {
@@ -50,7 +50,7 @@ export function linesOfDecision({ say, about, read }: Evidence): readonly Said[]
         },
       ]
     case "cluster-autoscaler/scale-up":
-      return [{ say, about: about as Said["about"], subject: "hosts/cloud", tone: "normal", interesting: true }]
+      return [{ say, about: about as Message["about"], subject: "hosts/cloud", tone: "normal", interesting: true }]
     case "cluster-autoscaler/unneeded":
     case "cluster-autoscaler/terminate":
       return [{ say, about: { name }, subject: `nodes/${name}`, tone: "normal", interesting: true }]
@@ -95,7 +95,7 @@ export function linesOfDecision({ say, about, read }: Evidence): readonly Said[]
       return [
         {
           say,
-          about: about as Said["about"],
+          about: about as Message["about"],
           subject: `hosts/${textAt(about, "host")}`,
           tone: "normal",
           interesting: true,

@@ -5,7 +5,7 @@ import type { Rule } from "../../net/places.ts"
 import type { Input } from "../../sim/recording.ts"
 import { hostOf, type HostId } from "../../sim/types.ts"
 import { isTrafficInput, type TrafficInput } from "../../traffic/flows.ts"
-import type { Said } from "../said.ts"
+import type { Message } from "../said.ts"
 
 /** Read-only kubectl commands. */
 const reading: readonly string[] = [
@@ -21,7 +21,7 @@ const reading: readonly string[] = [
 ]
 
 /** The event line for a learner's input. `nameOf` maps a host ID to its name. */
-export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (host: HostId) => string): Said {
+export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (host: HostId) => string): Message {
   const { type, line = "", process, rule, id = "", zone, node, request } = body as unknown as JsonObject
   if (type === "terminal/line") return lineOfRun(text(line))
   if (type === "http/request") return lineOfRequest(request as unknown as HttpRequest)
@@ -49,7 +49,7 @@ export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (h
   return { say: text(type), about, subject: `hosts/${host}`, tone: "learner", interesting: true }
 }
 
-const lineOfLink = (say: string, host: string): Said => ({
+const lineOfLink = (say: string, host: string): Message => ({
   say,
   about: { host },
   subject: `hosts/${host}`,
@@ -57,7 +57,7 @@ const lineOfLink = (say: string, host: string): Said => ({
   interesting: true,
 })
 
-const lineOfTraffic = (input: TrafficInput): Said => ({
+const lineOfTraffic = (input: TrafficInput): Message => ({
   say: input.type,
   about: {
     id: input.id,
@@ -70,7 +70,7 @@ const lineOfTraffic = (input: TrafficInput): Said => ({
 })
 
 /** A request from a client of `orrery serve`. The client is the first word of its User-Agent: "kubectl", "Helm". */
-function lineOfRequest({ method, path, headers }: HttpRequest): Said {
+function lineOfRequest({ method, path, headers }: HttpRequest): Message {
   const client = /^[\w.-]{1,40}/.exec(headers["user-agent"] ?? "")?.[0]
   const isDryRun = /[?&]dryRun=All/.test(path)
   return {
@@ -87,7 +87,7 @@ function lineOfRequest({ method, path, headers }: HttpRequest): Said {
 }
 
 /** A command that the learner entered on the laptop. */
-function lineOfRun(line: string): Said {
+function lineOfRun(line: string): Message {
   const words = line.trim().split(/\s+/)
   return {
     say: "terminal/line",

@@ -6,7 +6,7 @@ import { actorId, type Body, type HostId } from "../../sim/types.ts"
 import { lineOfInput } from "./inputs.ts"
 
 /** Formats a change's lines: "!" if interesting, then the key, tone, subject and values. */
-const told = (key: string, object: JsonObject | undefined, before?: JsonObject): readonly string[] =>
+const formatLines = (key: string, object: JsonObject | undefined, before?: JsonObject): readonly string[] =>
   linesOfChange({ key, object, before, revision: 1 }).map(
     ({ say, subject, about, interesting, tone }) =>
       `${interesting ? "!" : ""}${say} ${tone} ${subject} ${JSON.stringify(about)}`,
@@ -23,7 +23,7 @@ const ready = (value: string): JsonObject => ({ conditions: [{ type: "Ready", st
 const containers = (state: JsonObject, restartCount = 0): JsonObject => ({
   containerStatuses: [{ name: "c", restartCount, state }],
 })
-const going = { deletionTimestamp: "2026-01-01T12:00:00Z", deletionGracePeriodSeconds: 30 }
+const deleting = { deletionTimestamp: "2026-01-01T12:00:00Z", deletionGracePeriodSeconds: 30 }
 
 describe("the event lines of a Pod", () => {
   it.each([
@@ -45,11 +45,16 @@ describe("the event lines of a Pod", () => {
     ],
     [
       "it becomes unready while terminating",
-      pod(ready("False"), {}, going),
+      pod(ready("False"), {}, deleting),
       pod(ready("True")),
       ['pod/deleting normal pods/b/a {"name":"a","seconds":30}'],
     ],
-    ["it exits while terminating", pod({ phase: "Succeeded" }, {}, going), pod({ phase: "Running" }, {}, going), []],
+    [
+      "it exits while terminating",
+      pod({ phase: "Succeeded" }, {}, deleting),
+      pod({ phase: "Running" }, {}, deleting),
+      [],
+    ],
     [
       "it has failed",
       pod({ phase: "Failed", reason: "Evicted", message: "why" }),
@@ -77,7 +82,7 @@ describe("the event lines of a Pod", () => {
     ["a container is being created normally", pod(containers({ waiting: { reason: "ContainerCreating" } })), pod(), []],
     ["only other fields change", pod({ phase: "Running", podIP: "10.244.0.3" }), pod({ phase: "Running" }), []],
   ])("%s", (_, object, before, lines) => {
-    expect(told("pods/b/a", object, before)).toEqual(lines)
+    expect(formatLines("pods/b/a", object, before)).toEqual(lines)
   })
 })
 
@@ -159,7 +164,7 @@ describe("the event lines of a workload", () => {
     ],
     ["a Service's endpoint is not a Pod", "e", podless, undefined, []],
   ])("%s", (_, key, object, before, lines) => {
-    expect(told(key, object, before)).toEqual(lines)
+    expect(formatLines(key, object, before)).toEqual(lines)
   })
 
   it("uses the page's key for an Event's object, and names the reporting component", () => {
@@ -172,10 +177,10 @@ describe("the event lines of a workload", () => {
       involvedObject: { kind: "Pod", apiVersion: "v1", namespace: "b", name: "a" },
       reportingComponent: "default-scheduler",
     }
-    expect(told("events/b/x", event)).toEqual([
+    expect(formatLines("events/b/x", event)).toEqual([
       '!event/warning warning pods/b/a {"kind":"Pod","name":"a","reason":"FailedScheduling","message":"0/3","component":"default-scheduler"}',
     ])
-    expect(told("events/b/x", { ...event, lastTimestamp: "later" }, event)).toEqual([])
+    expect(formatLines("events/b/x", { ...event, lastTimestamp: "later" }, event)).toEqual([])
   })
 })
 

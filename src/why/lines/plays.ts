@@ -1,46 +1,46 @@
 import type { Micros } from "../../base/time.ts"
 import { faultKinds } from "../../scenarios/faults/index.ts"
-import type { CueView, GoalView, PlayView } from "../../scenarios/view.ts"
-import type { Said } from "../said.ts"
+import type { StepView, GoalView, ScenarioRunView } from "../../scenarios/view.ts"
+import type { Message } from "../said.ts"
 
 /** An event line with its time. */
-export interface Told {
+export interface TimedMessage {
   readonly at: Micros
-  readonly line: Said
+  readonly line: Message
 }
 
 /** The event lines for a scenario run's steps, messages and goal verdicts, without what is hidden from the player. */
-export const linesOfPlay = ({ cues, said, goals }: PlayView): readonly Told[] =>
+export const linesOfScenarioRun = ({ cues: steps, said, goals }: ScenarioRunView): readonly TimedMessage[] =>
   [
-    ...cues.flatMap(linesOfCue),
-    ...said.map(({ at, text }) => ({ at, line: byPlay("play/said", { text }) })),
+    ...steps.flatMap(linesOfStep),
+    ...said.map(({ at, text }) => ({ at, line: scenarioLine("play/said", { text }) })),
     ...goals.flatMap(linesOfGoal),
   ].toSorted((a, b) => a.at - b.at)
 
-function linesOfCue(cue: CueView): readonly Told[] {
-  const began = lineOfCue(cue)
+function linesOfStep(step: StepView): readonly TimedMessage[] {
+  const began = lineOfStep(step)
   return [
-    ...(began ? [{ at: cue.at, line: began }] : []),
-    ...(cue.recoveredAt === undefined || cue.recoveredAt === cue.at
+    ...(began ? [{ at: step.at, line: began }] : []),
+    ...(step.recoveredAt === undefined || step.recoveredAt === step.at
       ? []
-      : [{ at: cue.recoveredAt, line: lineOfRecovery(cue) }]),
+      : [{ at: step.recoveredAt, line: lineOfRecovery(step) }]),
   ]
 }
 
 /** The line for a timeline step; undefined if it only showed a message or pointed at something. */
-export function lineOfCue({ act, machines, line }: CueView): Said | undefined {
-  if (isFault(act)) return byPlay(`fault/${act}`, { on: machines.join(", ") }, subjectOf(machines))
-  return line === "" ? undefined : byPlay("play/entered", { line })
+export function lineOfStep({ act, machines, line }: StepView): Message | undefined {
+  if (isFault(act)) return scenarioLine(`fault/${act}`, { on: machines.join(", ") }, subjectOf(machines))
+  return line === "" ? undefined : scenarioLine("play/entered", { line })
 }
 
-export const lineOfRecovery = ({ act, machines, endedByUser }: CueView): Said =>
-  byPlay(
+export const lineOfRecovery = ({ act, machines, endedByUser }: StepView): Message =>
+  scenarioLine(
     "play/recovered",
     { kind: act, on: machines.join(", "), ...(endedByUser && { context: "user" }) },
     subjectOf(machines),
   )
 
-const linesOfGoal = ({ name, state, decidedAt }: GoalView): readonly Told[] =>
+const linesOfGoal = ({ name, state, decidedAt }: GoalView): readonly TimedMessage[] =>
   decidedAt === undefined
     ? []
     : [
@@ -56,12 +56,12 @@ const linesOfGoal = ({ name, state, decidedAt }: GoalView): readonly Told[] =>
         },
       ]
 
-const isFault = (act: CueView["act"]): boolean => (faultKinds as readonly string[]).includes(act)
+const isFault = (act: StepView["act"]): boolean => (faultKinds as readonly string[]).includes(act)
 
 const subjectOf = ([first]: readonly string[]): string => (first === undefined ? "" : `hosts/${first}`)
 
 /** A scenario acts from outside the cluster, so its lines use the learner's tone. */
-const byPlay = (say: string, about: Said["about"], subject = ""): Said => ({
+const scenarioLine = (say: string, about: Message["about"], subject = ""): Message => ({
   say,
   about,
   subject,

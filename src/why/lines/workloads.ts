@@ -1,10 +1,10 @@
 import type { JsonObject } from "../../base/json.ts"
 import { listAt, nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import type { ObjectChange } from "../../cluster/observe.ts"
-import type { Said } from "../said.ts"
+import type { Message } from "../said.ts"
 
 /** The event lines for a Deployment's rollout, from its conditions. */
-export function linesOfDeployment({ key: subject, object, before }: ObjectChange): readonly Said[] {
+export function linesOfDeployment({ key: subject, object, before }: ObjectChange): readonly Message[] {
   if (!object) return []
   const about = {
     name: nameOf(object),
@@ -13,7 +13,7 @@ export function linesOfDeployment({ key: subject, object, before }: ObjectChange
   }
   const is = conditionOf(object, "Progressing")
   const was = conditionOf(before, "Progressing")
-  const lines: Said[] = []
+  const lines: Message[] = []
   if (is.reason !== was.reason || is.status !== was.status) {
     if (is.reason === "NewReplicaSetAvailable")
       lines.push({ say: "deployment/complete", about, subject, tone: "normal", interesting: true })
@@ -33,7 +33,7 @@ export function linesOfDeployment({ key: subject, object, before }: ObjectChange
 }
 
 /** Reports scaling. It is not marked interesting, because the Deployment or the learner initiated it. */
-export function linesOfReplicaSet({ key: subject, object, before }: ObjectChange): readonly Said[] {
+export function linesOfReplicaSet({ key: subject, object, before }: ObjectChange): readonly Message[] {
   if (!object) return []
   const name = nameOf(object)
   const to = numberAt(object, "spec", "replicas")
@@ -47,7 +47,7 @@ export function linesOfReplicaSet({ key: subject, object, before }: ObjectChange
  * Reports the number of a Service's ready Pods, which is interesting when it rises from or falls to zero. Endpoints
  * that are not Pods, such as the API servers, do not come from a controller and are ignored.
  */
-export function linesOfSlice({ object, before }: ObjectChange): readonly Said[] {
+export function linesOfSlice({ object, before }: ObjectChange): readonly Message[] {
   const either = object ?? before
   const service = textAt(either, "metadata", "labels", "kubernetes.io/service-name")
   const ready = readyIn(object)
@@ -66,12 +66,12 @@ export function linesOfSlice({ object, before }: ObjectChange): readonly Said[] 
   ]
 }
 
-export function linesOfNamespace({ key: subject, object, before }: ObjectChange): readonly Said[] {
+export function linesOfNamespace({ key: subject, object, before }: ObjectChange): readonly Message[] {
   const name = nameOf(object ?? before)
-  const told = (say: string): Said => ({ say, about: { name }, subject, tone: "normal", interesting: true })
-  if (!object) return [told("namespace/gone")]
+  const line = (say: string): Message => ({ say, about: { name }, subject, tone: "normal", interesting: true })
+  if (!object) return [line("namespace/gone")]
   return textAt(object, "status", "phase") === "Terminating" && textAt(before, "status", "phase") !== "Terminating"
-    ? [told("namespace/terminating")]
+    ? [line("namespace/terminating")]
     : []
 }
 

@@ -1,10 +1,10 @@
 import { numberAt, textAt } from "../../base/json-path.ts"
-import { conditionOf, isDeleting, reason, sinceOf, type Situation } from "./situation.ts"
+import { conditionOf, isDeleting, reason, sinceOf, type Diagnosis } from "./situation.ts"
 
 /** A HorizontalPodAutoscaler whose conditions show that it cannot scale, or that it is holding back a change. */
-export const autoscaler: Situation = {
+export const autoscaler: Diagnosis = {
   kinds: ["HorizontalPodAutoscaler"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     const { object, key, name } = subject
     if (isDeleting(subject)) return []
     const stuck = ["AbleToScale", "ScalingActive"]
@@ -13,7 +13,7 @@ export const autoscaler: Situation = {
     if (stuck)
       return [
         reason("not/autoscaler-stuck", { name, message: textAt(stuck, "message") }, key, {
-          since: sinceOf(look, textAt(stuck, "lastTransitionTime")),
+          since: sinceOf(ctx, textAt(stuck, "lastTransitionTime")),
         }),
       ]
     if (textAt(conditionOf(object, "AbleToScale"), "reason") === "ScaleDownStabilized")

@@ -1,37 +1,37 @@
 import { listAt, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
 import { containerReasons } from "./containers.ts"
-import { silentNode } from "./node-not-ready.ts"
+import { missingHeartbeats } from "./node-not-ready.ts"
 import {
   conditionOf,
   eventsOf,
   isDeleting,
   reason,
   sinceOf,
-  type Look,
-  type Situation,
+  type DiagnosisContext,
+  type Diagnosis,
   type Subject,
 } from "./situation.ts"
 import { volumeWaits } from "./storage.ts"
 
 /** A scheduled Pod that is not ready: its kubelet is not reporting, or its containers have problems. */
-export const boundPod: Situation = {
+export const boundPod: Diagnosis = {
   kinds: ["Pod"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     const { object, key, name } = subject
     const node = textAt(object, "spec", "nodeName")
     if (node === "" || isDeleting(subject)) return []
-    if (!look.object(`nodes/${node}`)) return [reason("not/no-node", { name, node }, key)]
+    if (!ctx.object(`nodes/${node}`)) return [reason("not/no-node", { name, node }, key)]
     const phase = textAt(object, "status", "phase")
     if (phase === "Succeeded") return []
-    if (phase === "Failed") return [failed(subject), ...containerReasons(subject, look)]
-    const silent = silentNode(look, node)
+    if (phase === "Failed") return [failed(subject), ...containerReasons(subject, ctx)]
+    const silent = missingHeartbeats(ctx, node)
     if (silent.length > 0)
       return [reason("not/kubelet-silent", { name, node }, key, { since: silent[0]?.since, reasons: silent })]
     if (textAt(conditionOf(object, "Ready"), "status") === "True") return []
-    const containers = containerReasons(subject, look)
-    const found = [...volumeWaits(subject, look), ...containers, ...gates(subject, look)]
-    return found.length > 0 ? found : [starting(subject, look)]
+    const containers = containerReasons(subject, ctx)
+    const found = [...volumeWaits(subject, ctx), ...containers, ...gates(subject, ctx)]
+    return found.length > 0 ? found : [starting(subject, ctx)]
   },
 }
 
@@ -44,13 +44,13 @@ function failed({ object, key, name }: Subject): Reason {
 }
 
 /** Readiness gates whose conditions are not yet True. */
-function gates({ object, key, name }: Subject, look: Look): readonly Reason[] {
+function gates({ object, key, name }: Subject, ctx: DiagnosisContext): readonly Reason[] {
   return listAt(object, "spec", "readinessGates")
     .map((gate) => textAt(gate, "conditionType"))
     .filter((type) => textAt(conditionOf(object, type), "status") !== "True")
     .map((condition) =>
       reason("not/readiness-gate", { name, condition }, key, {
-        since: sinceOf(look, textAt(conditionOf(object, condition), "lastTransitionTime")),
+        since: sinceOf(ctx, textAt(conditionOf(object, condition), "lastTransitionTime")),
       }),
     )
 }
@@ -59,15 +59,15 @@ function gates({ object, key, name }: Subject, look: Look): readonly Reason[] {
  * No container reports a problem, so the kubelet is mounting volumes, creating the sandbox or pulling. The Pod's Events
  * show any failure.
  */
-function starting(subject: Subject, look: Look): Reason {
+function starting(subject: Subject, ctx: DiagnosisContext): Reason {
   const { object, key, name } = subject
   const node = textAt(object, "spec", "nodeName")
-  const last = eventsOf(look, subject).findLast((event) =>
+  const last = eventsOf(ctx, subject).findLast((event) =>
     ["FailedMount", "FailedCreatePodSandBox", "Pulling", "Pulled"].includes(event.reason),
   )
   const since = last
-    ? sinceOf(look, last.last)
-    : sinceOf(look, textAt(conditionOf(object, "PodScheduled"), "lastTransitionTime"))
+    ? sinceOf(ctx, last.last)
+    : sinceOf(ctx, textAt(conditionOf(object, "PodScheduled"), "lastTransitionTime"))
   const failing = last?.reason.startsWith("Failed") === true
   if (failing)
     return reason("not/start-fails", { name, node, message: last.message, count: last.count }, key, { since })

@@ -3,43 +3,51 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import { listAt, numberAt, textAt } from "../../base/json-path.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { Reason } from "../contract.ts"
-import { clockAt, eventsOf, reason, sinceOf, type EventSeen, type Look, type Subject } from "./situation.ts"
+import {
+  clockAt,
+  eventsOf,
+  reason,
+  sinceOf,
+  type EventSummary,
+  type DiagnosisContext,
+  type Subject,
+} from "./situation.ts"
 
 /** Why a Pod's containers are not ready. Until the init containers are done, only those are examined. */
-export function containerReasons(subject: Subject, look: Look): readonly Reason[] {
+export function containerReasons(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
   const { object, key, name } = subject
-  const events = eventsOf(look, subject)
+  const events = eventsOf(ctx, subject)
   const of = (list: string): readonly Reason[] =>
-    listAt(object, "status", list).flatMap((status) => reasonsOf({ subject, look, events, status }))
-  const init = listAt(object, "status", "initContainerStatuses").find((status) => !isThrough(status))
+    listAt(object, "status", list).flatMap((status) => reasonsOf({ subject, look: ctx, events, status }))
+  const init = listAt(object, "status", "initContainerStatuses").find((status) => !isInitDone(status))
   if (!init) return of("containerStatuses")
   const container = textAt(init, "name")
   return [
     reason("not/init", { name, container }, key, {
-      since: sinceOf(look, textAt(init, "state", "running", "startedAt")),
+      since: sinceOf(ctx, textAt(init, "state", "running", "startedAt")),
       reasons: of("initContainerStatuses"),
     }),
   ]
 }
 
 /** Whether an init container has succeeded or, as a sidecar, has started. */
-const isThrough = (status: JsonObject): boolean => {
-  const ended = at(status, "state", "terminated")
+const isInitDone = (status: JsonObject): boolean => {
+  const ended = objectAt(status, "state", "terminated")
   return ended ? numberAt(ended, "exitCode") === 0 : status["started"] === true && status["ready"] === true
 }
 
 interface Case {
   readonly subject: Subject
-  readonly look: Look
-  readonly events: readonly EventSeen[]
+  readonly look: DiagnosisContext
+  readonly events: readonly EventSummary[]
   readonly status: JsonObject
 }
 
 function reasonsOf(it: Case): readonly Reason[] {
   const { status } = it
-  const waiting = at(status, "state", "waiting")
+  const waiting = objectAt(status, "state", "waiting")
   if (waiting) return waits(it, textAt(waiting, "reason"), textAt(waiting, "message"))
-  const ended = at(status, "state", "terminated")
+  const ended = objectAt(status, "state", "terminated")
   if (ended)
     return numberAt(ended, "exitCode") === 0 && textAt(ended, "reason") === "Completed" ? [] : [ending(it, ended)]
   return status["ready"] === true ? [] : probes(it)
@@ -48,7 +56,7 @@ function reasonsOf(it: Case): readonly Reason[] {
 function waits(it: Case, why: string, message: string): readonly Reason[] {
   const {
     subject: { key, name },
-    look,
+    look: ctx,
     status,
   } = it
   const container = textAt(status, "name")
@@ -66,11 +74,11 @@ function waits(it: Case, why: string, message: string): readonly Reason[] {
     case "PodInitializing":
       return []
     default:
-      return [reason("not/container", { name, container, reason: why, message }, key, { since: lastTrouble(it) })]
+      return [reason("not/container", { name, container, reason: why, message }, key, { since: lastFailureAt(it) })]
   }
 
-  function lastTrouble({ events }: Case): Micros | undefined {
-    return sinceOf(look, events.findLast((event) => message !== "" && event.message.includes(message))?.last ?? "")
+  function lastFailureAt({ events }: Case): Micros | undefined {
+    return sinceOf(ctx, events.findLast((event) => message !== "" && event.message.includes(message))?.last ?? "")
   }
 }
 
@@ -81,9 +89,9 @@ const backOffMax = seconds(300)
  * Reports the registry's error, the last pull attempt and the next. The kubelet's back-off doubles with each failure,
  * up to five minutes.
  */
-function image({ subject: { key }, look, events, status }: Case, message: string): Reason {
+function image({ subject: { key }, look: ctx, events, status }: Case, message: string): Reason {
   const tries = events.filter((event) => event.reason === "Failed" && event.message.startsWith("Failed to pull image"))
-  const last = sinceOf(look, tries.at(-1)?.last ?? "")
+  const last = sinceOf(ctx, tries.at(-1)?.last ?? "")
   const count = tries.reduce((sum, each) => sum + each.count, 0)
   const about = {
     container: textAt(status, "name"),
@@ -91,30 +99,34 @@ function image({ subject: { key }, look, events, status }: Case, message: string
     message: message.replace(/^Back-off pulling image "[^"]*": (?:ErrImagePull: )?/, ""),
   }
   if (last === undefined) return reason("not/image", about, key)
-  const pause = Math.min(backOffMax, firstBackOff * (1 << Math.min(10, count - 1)))
+  const backOff = Math.min(backOffMax, firstBackOff * (1 << Math.min(10, count - 1)))
   return reason(
     "not/image",
-    { ...about, count, last: clockAt(look, last), next: clockAt(look, (last + pause) as Micros), context: "again" },
+    { ...about, count, last: clockAt(ctx, last), next: clockAt(ctx, (last + backOff) as Micros), context: "again" },
     key,
-    { since: sinceOf(look, tries[0]?.last ?? "") },
+    { since: sinceOf(ctx, tries[0]?.last ?? "") },
   )
 }
 
 function crashLoop(it: Case, message: string): Reason {
-  const { look, status } = it
-  const ended = at(status, "lastState", "terminated") ?? {}
-  const finished = sinceOf(look, textAt(ended, "finishedAt"))
-  const pause = parseDuration(/^back-off (\S+) /.exec(message)?.[1] ?? "")
+  const { look: ctx, status } = it
+  const ended = objectAt(status, "lastState", "terminated") ?? {}
+  const finished = sinceOf(ctx, textAt(ended, "finishedAt"))
+  const backOff = parseDuration(/^back-off (\S+) /.exec(message)?.[1] ?? "")
   const next =
-    finished !== undefined && pause !== undefined
-      ? { next: clockAt(look, (finished + pause) as Micros), pause: Math.round(pause / seconds(1)), context: "again" }
+    finished !== undefined && backOff !== undefined
+      ? {
+          next: clockAt(ctx, (finished + backOff) as Micros),
+          pause: Math.round(backOff / seconds(1)),
+          context: "again",
+        }
       : {}
   return ending(it, ended, next)
 }
 
 /** Reports a container's exit code, and the liveness probe that killed it, if any. */
 function ending(
-  { subject: { key, name }, look, events, status }: Case,
+  { subject: { key, name }, look: ctx, events, status }: Case,
   ended: JsonObject,
   next: Record<string, string | number> = {},
 ): Reason {
@@ -131,7 +143,7 @@ function ending(
           "not/killed",
           { container, message: liveness.message, probe: lastProbe(events, "Liveness")?.message ?? "" },
           key,
-          { since: sinceOf(look, liveness.last) },
+          { since: sinceOf(ctx, liveness.last) },
         ),
       ]
     : []
@@ -143,19 +155,22 @@ function ending(
     restarts: numberAt(status, "restartCount"),
     ...next,
   }
-  return reason("not/ended", about, key, { since: sinceOf(look, textAt(ended, "finishedAt")), reasons: below })
+  return reason("not/ended", about, key, { since: sinceOf(ctx, textAt(ended, "finishedAt")), reasons: below })
 }
 
-const lastProbe = (events: readonly EventSeen[], type: "Startup" | "Readiness" | "Liveness"): EventSeen | undefined =>
+const lastProbe = (
+  events: readonly EventSummary[],
+  type: "Startup" | "Readiness" | "Liveness",
+): EventSummary | undefined =>
   events.findLast((event) => event.reason === "Unhealthy" && event.message.startsWith(`${type} probe`))
 
 /** A running container that is not ready: its probe has not succeeded yet, or is failing. */
-function probes({ subject: { key, name, object }, look, events, status }: Case): readonly Reason[] {
+function probes({ subject: { key, name, object }, look: ctx, events, status }: Case): readonly Reason[] {
   const container = textAt(status, "name")
   const spec = listAt(object, "spec", "containers").find((each) => each["name"] === container)
   const type = status["started"] === true || !spec?.["startupProbe"] ? "Readiness" : "Startup"
   const failure = lastProbe(events, type)
-  const since = sinceOf(look, failure?.last ?? "", textAt(status, "state", "running", "startedAt"))
+  const since = sinceOf(ctx, failure?.last ?? "", textAt(status, "state", "running", "startedAt"))
   const about = { name, container, probe: type.toLowerCase() }
   if (failure)
     return [reason("not/probe", { ...about, message: failure.message, count: failure.count }, key, { since })]
@@ -163,7 +178,7 @@ function probes({ subject: { key, name, object }, look, events, status }: Case):
 }
 
 /** The object at a path, if there is one. */
-const at = (object: JsonObject, ...path: readonly string[]): JsonObject | undefined =>
+const objectAt = (object: JsonObject, ...path: readonly string[]): JsonObject | undefined =>
   path.reduce<JsonObject | undefined>((value, step) => {
     const next = value?.[step]
     return isObject(next) ? next : undefined

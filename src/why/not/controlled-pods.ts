@@ -2,10 +2,10 @@ import type { DaemonSet } from "../../api/kinds/apps/daemon-set.ts"
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { nameOf, numberAt, textAt } from "../../base/json-path.ts"
-import { verdictOn } from "../../controllers/daemonset/placement.ts"
+import { eligibilityOf } from "../../controllers/daemonset/placement.ts"
 import type { Reason } from "../contract.ts"
 import { whyRefused } from "../request.ts"
-import { partAtRest } from "./parts.ts"
+import { componentOutage } from "./parts.ts"
 import {
   bounded,
   conditionOf,
@@ -15,29 +15,29 @@ import {
   keyOf,
   reason,
   sinceOf,
-  type Look,
-  type Situation,
+  type DiagnosisContext,
+  type Diagnosis,
   type Subject,
 } from "./situation.ts"
 
 /** A ReplicaSet or StatefulSet with too few ready Pods: some have not been created, or are not ready. */
-export const replicaSetPods: Situation = {
+export const replicaSetPods: Diagnosis = {
   kinds: ["ReplicaSet", "StatefulSet"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     if (isDeleting(subject)) return []
     const { object, key, name } = subject
-    const wanted = numberAt(object, "spec", "replicas")
-    const pods = controlledBy(look, "pods", subject).filter(isActive)
-    const missing = wanted - pods.length
+    const desired = numberAt(object, "spec", "replicas")
+    const pods = controlledBy(ctx, "pods", subject).filter(isActive)
+    const missing = desired - pods.length
     return [
       ...(missing > 0
         ? [
-            reason("not/too-few", { name, wanted, count: missing, present: pods.length }, key, {
-              reasons: [...inOrder(subject, pods), ...whyNotMade(subject, look)],
+            reason("not/too-few", { name, wanted: desired, count: missing, present: pods.length }, key, {
+              reasons: [...inOrder(subject, pods), ...whyNotCreated(subject, ctx)],
             }),
           ]
         : []),
-      ...unready(pods, look),
+      ...unready(pods, ctx),
     ]
   },
 }
@@ -52,14 +52,14 @@ function inOrder({ object }: Subject, pods: readonly JsonObject[]): readonly Rea
 }
 
 /** A DaemonSet with too few ready Pods. Also lists the nodes that its template or their taints exclude. */
-export const daemonSetPods: Situation = {
+export const daemonSetPods: Diagnosis = {
   kinds: ["DaemonSet"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     if (isDeleting(subject)) return []
     const { object, key, name } = subject
-    const pods = controlledBy(look, "pods", subject).filter(isActive)
-    const nodes = look.list("nodes") as unknown as readonly Node[]
-    const eligible = nodes.filter((node) => verdictOn(node, object as unknown as DaemonSet).shouldRun)
+    const pods = controlledBy(ctx, "pods", subject).filter(isActive)
+    const nodes = ctx.list("nodes") as unknown as readonly Node[]
+    const eligible = nodes.filter((node) => eligibilityOf(node, object as unknown as DaemonSet).shouldRun)
     const missing = eligible.length - pods.length
     const left = nodes.filter(
       (node) => !eligible.includes(node) && !pods.some((pod) => textAt(pod, "spec", "nodeName") === node.metadata.name),
@@ -68,11 +68,11 @@ export const daemonSetPods: Situation = {
       ...(missing > 0
         ? [
             reason("not/too-few", { name, wanted: eligible.length, count: missing, present: pods.length }, key, {
-              reasons: whyNotMade(subject, look),
+              reasons: whyNotCreated(subject, ctx),
             }),
           ]
         : []),
-      ...unready(pods, look),
+      ...unready(pods, ctx),
       ...bounded(left, (node) => [
         reason(
           "not/not-eligible",
@@ -92,39 +92,39 @@ const isActive = (pod: JsonObject): boolean =>
   textAt(pod, "metadata", "deletionTimestamp") === ""
 
 /** Pods that are not ready, each with its own reasons. */
-export function unready(pods: readonly JsonObject[], look: Look): readonly Reason[] {
+export function unready(pods: readonly JsonObject[], ctx: DiagnosisContext): readonly Reason[] {
   const waiting = pods.filter((pod) => textAt(conditionOf(pod, "Ready"), "status") !== "True")
   return bounded(waiting, (pod) => [
     reason("not/pod", { name: nameOf(pod), phase: textAt(pod, "status", "phase") }, keyOf(pod), {
       since: sinceOf(
-        look,
+        ctx,
         textAt(conditionOf(pod, "Ready"), "lastTransitionTime"),
         textAt(pod, "metadata", "creationTimestamp"),
       ),
-      reasons: look.waits(keyOf(pod)),
+      reasons: ctx.blockersOf(keyOf(pod)),
     }),
   ])
 }
 
 /** Why Pods were not created: the controller manager is unavailable, or the API server refused them. */
-function whyNotMade(subject: Subject, look: Look): readonly Reason[] {
+function whyNotCreated(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
   const { object, key } = subject
   const failure = conditionOf(object, "ReplicaFailure")
-  const refused = eventsOf(look, subject).findLast((event) => event.reason === "FailedCreate")
+  const refused = eventsOf(ctx, subject).findLast((event) => event.reason === "FailedCreate")
   const message =
     textAt(failure, "status") === "True"
       ? textAt(failure, "message")
       : (refused?.message.replace(/^(?:Error creating|.* failed error): /, "") ?? "")
-  const rest = partAtRest(look, "kube-controller-manager")
-  if (rest) return [rest]
+  const outage = componentOutage(ctx, "kube-controller-manager")
+  if (outage) return [outage]
   const withoutName = (text: string): string => text.replace(/"[^"]*"/, "")
-  const request = look.refusal(
+  const request = ctx.refusal(
     (entry) => entry.namespace === subject.namespace && withoutName(entry.message) === withoutName(message),
   )
   if (message !== "")
     return [
       reason("not/create-refused", { message, count: refused?.count ?? 1 }, key, {
-        since: sinceOf(look, textAt(failure, "lastTransitionTime"), refused?.last ?? ""),
+        since: sinceOf(ctx, textAt(failure, "lastTransitionTime"), refused?.last ?? ""),
         reasons: request ? whyRefused(request) : [],
       }),
     ]

@@ -5,8 +5,8 @@ import { seconds, type Micros } from "../../base/time.ts"
 import { cleanupFinalizer } from "../../controllers/cloud/service.ts"
 import { cloudObstacles, lastSyncError } from "./cloud.ts"
 import type { Reason } from "../contract.ts"
-import { silentNode } from "./node-not-ready.ts"
-import { partAtRest } from "./parts.ts"
+import { missingHeartbeats } from "./node-not-ready.ts"
+import { componentOutage } from "./parts.ts"
 import {
   bounded,
   clockAt,
@@ -14,52 +14,53 @@ import {
   keyOf,
   reason,
   sinceOf,
-  type Look,
-  type Situation,
+  type DiagnosisContext,
+  type Diagnosis,
   type Subject,
 } from "./situation.ts"
 import { podsUsing } from "./storage.ts"
 
 /** The finalizers that the garbage collector removes. Others belong to their own controllers. */
-const garbageCollectors: readonly string[] = ["foregroundDeletion", "orphan"]
+const garbageCollectorFinalizers: readonly string[] = ["foregroundDeletion", "orphan"]
 
 /** An object that is marked for deletion but still exists, because a finalizer or its kubelet has not finished. */
-export const deletion: Situation = {
+export const deletion: Diagnosis = {
   kinds: "all",
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     if (!isDeleting(subject)) return []
     const finalizers = subject.object["metadata"] as unknown as { readonly finalizers?: readonly string[] }
-    const held = (finalizers.finalizers ?? []).flatMap((finalizer) => heldBy(subject, finalizer, look))
-    return [...held, ...(subject.kind.kind === "Pod" ? lastWord(subject, look) : [])]
+    const held = (finalizers.finalizers ?? []).flatMap((finalizer) => heldBy(subject, finalizer, ctx))
+    return [...held, ...(subject.kind.kind === "Pod" ? kubeletConfirmation(subject, ctx) : [])]
   },
 }
 
 /** When deletion was requested: the deletionTimestamp minus the grace period. */
-function askedAt({ object }: Subject, look: Look): Micros | undefined {
-  const until = sinceOf(look, textAt(object, "metadata", "deletionTimestamp"))
+function deletionRequestedAt({ object }: Subject, ctx: DiagnosisContext): Micros | undefined {
+  const until = sinceOf(ctx, textAt(object, "metadata", "deletionTimestamp"))
   return until === undefined
     ? undefined
     : (Math.max(0, until - seconds(numberAt(object, "metadata", "deletionGracePeriodSeconds"))) as Micros)
 }
 
-function heldBy(subject: Subject, finalizer: string, look: Look): readonly Reason[] {
+function heldBy(subject: Subject, finalizer: string, ctx: DiagnosisContext): readonly Reason[] {
   const { key, name } = subject
-  const since = askedAt(subject, look)
+  const since = deletionRequestedAt(subject, ctx)
   if (finalizer === cleanupFinalizer) {
-    const reasons = [...cloudObstacles(look), ...lastSyncError(subject, look)]
+    const reasons = [...cloudObstacles(ctx), ...lastSyncError(subject, ctx)]
     return [reason("not/load-balancer-cleanup", { name, finalizer }, key, { since, reasons })]
   }
-  const users = finalizer === "kubernetes.io/pvc-protection" ? podsUsing(look, subject.namespace, name) : []
+  const users = finalizer === "kubernetes.io/pvc-protection" ? podsUsing(ctx, subject.namespace, name) : []
   const pods = users.flatMap(({ metadata, spec }) => (spec.nodeName ? [metadata.name] : [])).join(", ")
   if (pods !== "") return [reason("not/claim-in-use", { name, finalizer, pods }, key, { since })]
-  if (!garbageCollectors.includes(finalizer)) return [reason("not/finalizer", { name, finalizer }, key, { since })]
-  const rest = partAtRest(look, "kube-controller-manager")
-  const left = finalizer === "orphan" ? [] : dependents(subject, look)
+  if (!garbageCollectorFinalizers.includes(finalizer))
+    return [reason("not/finalizer", { name, finalizer }, key, { since })]
+  const outage = componentOutage(ctx, "kube-controller-manager")
+  const left = finalizer === "orphan" ? [] : dependents(subject, ctx)
   const below = [
-    ...(rest ? [rest] : []),
+    ...(outage ? [outage] : []),
     ...bounded(left, (each) => [
       reason("not/dependent", { name: nameOf(each), kind: textAt(each, "kind") }, keyOf(each), {
-        reasons: look.waits(keyOf(each)),
+        reasons: ctx.blockersOf(keyOf(each)),
       }),
     ]),
   ]
@@ -74,10 +75,10 @@ function heldBy(subject: Subject, finalizer: string, look: Look): readonly Reaso
 }
 
 /** The dependents that block its deletion. */
-function dependents({ object, namespace }: Subject, look: Look): readonly JsonObject[] {
+function dependents({ object, namespace }: Subject, ctx: DiagnosisContext): readonly JsonObject[] {
   const uid = textAt(object, "metadata", "uid")
-  return kept()
-    .flatMap((plural) => look.list(plural, namespace))
+  return deletableResources()
+    .flatMap((plural) => ctx.list(plural, namespace))
     .filter((each) =>
       listAt(each, "metadata", "ownerReferences").some(
         (owner) => owner["uid"] === uid && owner["blockOwnerDeletion"] === true,
@@ -85,20 +86,20 @@ function dependents({ object, namespace }: Subject, look: Look): readonly JsonOb
     )
 }
 
-const kept = (): readonly string[] =>
+const deletableResources = (): readonly string[] =>
   builtinRegistry.kinds.filter(({ view, verbs }) => !view && verbs.includes("delete")).map(({ plural }) => plural)
 
 /** A scheduled Pod is removed only after its kubelet confirms that its containers have stopped. */
-function lastWord(subject: Subject, look: Look): readonly Reason[] {
+function kubeletConfirmation(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
   const { object, key, name } = subject
   const node = textAt(object, "spec", "nodeName")
   if (node === "") return []
-  const since = askedAt(subject, look)
-  const silent = look.object(`nodes/${node}`) ? silentNode(look, node) : []
+  const since = deletionRequestedAt(subject, ctx)
+  const silent = ctx.object(`nodes/${node}`) ? missingHeartbeats(ctx, node) : []
   if (silent.length > 0) return [reason("not/last-word", { name, node }, key, { since, reasons: silent })]
-  const until = sinceOf(look, textAt(object, "metadata", "deletionTimestamp"))
+  const until = sinceOf(ctx, textAt(object, "metadata", "deletionTimestamp"))
   const grace = numberAt(object, "metadata", "deletionGracePeriodSeconds")
-  if (until !== undefined && look.now < until)
-    return [reason("not/grace", { name, node, seconds: grace, until: clockAt(look, until) }, key, { since })]
+  if (until !== undefined && ctx.now < until)
+    return [reason("not/grace", { name, node, seconds: grace, until: clockAt(ctx, until) }, key, { since })]
   return [reason("not/stopping", { name, node }, key, { since })]
 }

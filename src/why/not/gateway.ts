@@ -13,7 +13,7 @@ import {
 import { keyOf } from "../../api/meta.ts"
 import { nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
-import { isDeleting, reason, sinceOf, type Look, type Situation, type Subject } from "./situation.ts"
+import { isDeleting, reason, sinceOf, type DiagnosisContext, type Diagnosis, type Subject } from "./situation.ts"
 
 const gatewayKey = (key: string): string => `gateways.${gatewayGroup}/${key}`
 const isOfGatewayApi = (subject: Subject): boolean => subject.kind.group === gatewayGroup && !isDeleting(subject)
@@ -21,14 +21,14 @@ const problemsIn = (conditions: readonly Condition[] = []): readonly Condition[]
   conditions.filter(({ type, status }) => status === "False" && type !== "Conflicted")
 
 /** A Gateway that no controller has taken up, or whose listeners or proxy do not work. */
-export const gatewayNotProgrammed: Situation = {
+export const gatewayNotProgrammed: Diagnosis = {
   kinds: ["Gateway"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     if (!isOfGatewayApi(subject)) return []
     const { key, name, namespace } = subject
     const { spec, status } = subject.object as unknown as Gateway
     const className = spec.gatewayClassName
-    const controller = textAt(look.object(`gatewayclasses.${gatewayGroup}/${className}`), "spec", "controllerName")
+    const controller = textAt(ctx.object(`gatewayclasses.${gatewayGroup}/${className}`), "spec", "controllerName")
     if (controller === "") return [reason("not/gateway-class", { name, className }, key)]
     if (controller !== controllerName) return [reason("not/gateway-foreign", { className, controller }, key)]
     const listeners = (status?.listeners ?? []).flatMap(({ name: listener, conditions }) =>
@@ -41,27 +41,27 @@ export const gatewayNotProgrammed: Situation = {
       .slice(0, 1)
       .map(({ type, reason: cause, message, lastTransitionTime = "" }) =>
         reason("not/gateway-condition", { name, type, cause, message }, key, {
-          since: sinceOf(look, lastTransitionTime),
-          reasons: look.waits(`${cause === "AddressNotAssigned" ? "services" : "deployments"}/${proxy}`),
+          since: sinceOf(ctx, lastTransitionTime),
+          reasons: ctx.blockersOf(`${cause === "AddressNotAssigned" ? "services" : "deployments"}/${proxy}`),
         }),
       )
-    return [...controllerDown(look), ...own, ...listeners]
+    return [...controllerDown(ctx), ...own, ...listeners]
   },
 }
 
-function controllerDown(look: Look): readonly Reason[] {
+function controllerDown(ctx: DiagnosisContext): readonly Reason[] {
   const key = `deployments/${controllerPlace.namespace}/${controllerPlace.name}`
-  if (numberAt(look.object(key), "status", "availableReplicas") > 0) return []
-  return [reason("not/gateway-controller", {}, key, { reasons: look.waits(key) })]
+  if (numberAt(ctx.object(key), "status", "availableReplicas") > 0) return []
+  return [reason("not/gateway-controller", {}, key, { reasons: ctx.blockersOf(key) })]
 }
 
 /** The reasons for which the message catalogue has advice. */
 const explained = ["NotAllowedByListeners", "NoMatchingListenerHostname", "NoMatchingParent", "RefNotPermitted"]
 
 /** An HTTPRoute that is not accepted, or whose Gateway or backends cannot serve it. */
-export const routeNotAccepted: Situation = {
+export const routeNotAccepted: Diagnosis = {
   kinds: ["HTTPRoute"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     if (!isOfGatewayApi(subject)) return []
     const { parentRefs = [], rules = [] } = (subject.object as unknown as HttpRoute).spec
     const parents = parentRefs.filter(isGatewayRef)
@@ -70,31 +70,31 @@ export const routeNotAccepted: Situation = {
       .flatMap(({ backendRefs = [] }) => backendRefs)
       .map((backend) => `services/${backend.namespace ?? subject.namespace}/${backend.name}`)
     return [
-      ...parents.flatMap((parent) => parentProblems(subject, parent, look)),
-      ...[...new Set(backends)].flatMap((key) => look.waits(key)),
+      ...parents.flatMap((parent) => parentProblems(subject, parent, ctx)),
+      ...[...new Set(backends)].flatMap((key) => ctx.blockersOf(key)),
     ]
   },
 }
 
-function parentProblems({ object, key, name }: Subject, parent: Reference, look: Look): readonly Reason[] {
+function parentProblems({ object, key, name }: Subject, parent: Reference, ctx: DiagnosisContext): readonly Reason[] {
   const route = object as unknown as HttpRoute
   const gateway = targetKey(route, parent)
-  if (!look.object(gatewayKey(gateway))) {
-    const namesake = look.list(`gateways.${gatewayGroup}`).find((each) => nameOf(each) === parent.name)
+  if (!ctx.object(gatewayKey(gateway))) {
+    const namesake = ctx.list(`gateways.${gatewayGroup}`).find((each) => nameOf(each) === parent.name)
     const hint = namesake ? { context: "elsewhere", other: keyOf(namesake as unknown as Gateway) } : {}
     return [reason("not/route-no-gateway", { name, gateway, ...hint }, key)]
   }
   const entry = route.status?.parents?.find(
     ({ parentRef }) => targetKey(route, parentRef) === gateway && parentRef.sectionName === parent.sectionName,
   )
-  const ofGateway = look.waits(gatewayKey(gateway))
+  const ofGateway = ctx.blockersOf(gatewayKey(gateway))
   if (!entry) return [reason("not/route-unseen", { name, gateway }, key, { reasons: ofGateway })]
   const own = problemsIn(entry.conditions).map(({ type, reason: cause, message, lastTransitionTime = "" }) =>
     reason(
       type === "Accepted" ? "not/route-rejected" : "not/route-backend",
       { name, cause, message, ...(explained.includes(cause) ? { context: cause } : {}) },
       key,
-      { since: sinceOf(look, lastTransitionTime) },
+      { since: sinceOf(ctx, lastTransitionTime) },
     ),
   )
   return [...own, ...ofGateway]

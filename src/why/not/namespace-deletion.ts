@@ -1,7 +1,7 @@
 import { builtinRegistry } from "../../api/kinds/index.ts"
 import { nameOf, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
-import { partAtRest } from "./parts.ts"
+import { componentOutage } from "./parts.ts"
 import {
   bounded,
   conditionOf,
@@ -9,8 +9,8 @@ import {
   keyOf,
   reason,
   sinceOf,
-  type Look,
-  type Situation,
+  type DiagnosisContext,
+  type Diagnosis,
   type Subject,
 } from "./situation.ts"
 
@@ -22,23 +22,23 @@ const findings: readonly string[] = [
 ]
 
 /** A namespace stuck in Terminating: the objects still in it, and what blocks them. */
-export const namespaceDeletion: Situation = {
+export const namespaceDeletion: Diagnosis = {
   kinds: ["Namespace"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     if (!isDeleting(subject)) return []
     const { key, name, object } = subject
-    const since = sinceOf(look, textAt(object, "metadata", "deletionTimestamp"))
-    const rest = partAtRest(look, "kube-controller-manager")
-    const left = contents(subject, look)
+    const since = sinceOf(ctx, textAt(object, "metadata", "deletionTimestamp"))
+    const outage = componentOutage(ctx, "kube-controller-manager")
+    const left = contents(subject, ctx)
     return [
-      ...(rest ? [rest] : []),
+      ...(outage ? [outage] : []),
       ...(left.length > 0
         ? [
             reason("not/namespace-holds", { name, count: left.length }, key, {
               since,
               reasons: bounded(left, (each) => [
                 reason("not/remains", { name: nameOf(each), kind: textAt(each, "kind") }, keyOf(each), {
-                  reasons: look.waits(keyOf(each)),
+                  reasons: ctx.blockersOf(keyOf(each)),
                 }),
               ]),
             }),
@@ -49,20 +49,20 @@ export const namespaceDeletion: Situation = {
         return textAt(condition, "status") === "True"
           ? [
               reason("not/namespace-failed", { name, message: textAt(condition, "message") }, key, {
-                since: sinceOf(look, textAt(condition, "lastTransitionTime")),
+                since: sinceOf(ctx, textAt(condition, "lastTransitionTime")),
               }),
             ]
           : []
       }),
-      ...(left.length === 0 && !rest ? [reason("not/namespace-empty", { name }, key, { since })] : []),
+      ...(left.length === 0 && !outage ? [reason("not/namespace-empty", { name }, key, { since })] : []),
     ]
   },
 }
 
 /** The objects in the namespace, except Events. */
-function contents({ name }: Subject, look: Look): ReturnType<Look["list"]> {
+function contents({ name }: Subject, ctx: DiagnosisContext): ReturnType<DiagnosisContext["list"]> {
   const kinds = builtinRegistry.kinds.filter(
     ({ namespaced, view, verbs, kind }) => namespaced && !view && verbs.includes("delete") && kind !== "Event",
   )
-  return kinds.flatMap(({ plural }) => look.list(plural, name))
+  return kinds.flatMap(({ plural }) => ctx.list(plural, name))
 }

@@ -1,40 +1,40 @@
 import { nameOf, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
-import type { MachineSeen, ProcessSeen, Seen } from "./seen.ts"
+import type { MachineState, ProcessState, ClusterSnapshot } from "./seen.ts"
 import { clockOf, reason, sinceOf } from "./situation.ts"
 
 /** Every component needs these to write and to watch. */
-const everybodyNeeds = ["etcd", "kube-apiserver"] as const
+const sharedDependencies = ["etcd", "kube-apiserver"] as const
 
 /** Why a control plane component is not working, or undefined if it is. Its Lease shows when it last worked. */
-export function partAtRest(
-  look: Seen,
-  part: "kube-scheduler" | "kube-controller-manager" | "cloud-controller-manager",
+export function componentOutage(
+  ctx: ClusterSnapshot,
+  component: "kube-scheduler" | "kube-controller-manager" | "cloud-controller-manager",
 ): Reason | undefined {
-  for (const name of [...everybodyNeeds, part]) {
-    const places = look.machines.flatMap((machine) =>
+  for (const name of [...sharedDependencies, component]) {
+    const instances = ctx.machines.flatMap((machine) =>
       machine.processes.filter((process) => process.name === name).map((process) => ({ machine, process })),
     )
-    const works = places.some(
+    const works = instances.some(
       ({ machine, process }) =>
         machine.condition === "up" &&
         process.condition === "running" &&
         !process.leaderless &&
-        (name === part || process.error === undefined) &&
-        (name !== part || process.leads !== false),
+        (name === component || process.error === undefined) &&
+        (name !== component || process.leads !== false),
     )
-    const place = places.find(({ process }) => process.leaderless) ?? places[0]
-    if (!works && place) return resting(look, place.machine, place.process)
+    const instance = instances.find(({ process }) => process.leaderless) ?? instances[0]
+    if (!works && instance) return outageReason(ctx, instance.machine, instance.process)
   }
   return undefined
 }
 
-function resting(look: Seen, machine: MachineSeen, process: ProcessSeen): Reason {
-  const lease = look.object(`leases/kube-system/${process.name}`)
+function outageReason(ctx: ClusterSnapshot, machine: MachineState, process: ProcessState): Reason {
+  const lease = ctx.object(`leases/kube-system/${process.name}`)
   const renewed = textAt(lease, "spec", "renewTime")
   const holder = textAt(lease, "spec", "holderIdentity").split("_")[0] ?? ""
   const about = { part: process.name, host: machine.name, renewed: clockOf(renewed), holder }
-  const since = sinceOf(look, renewed)
+  const since = sinceOf(ctx, renewed)
   if (machine.condition !== "up")
     return reason(
       "not/part",

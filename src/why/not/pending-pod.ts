@@ -1,8 +1,8 @@
 import { listAt, textAt } from "../../base/json-path.ts"
-import type { KeptDecision } from "../../scheduler/decisions.ts"
+import type { DecisionRecord } from "../../scheduler/decisions.ts"
 import type { Reason } from "../contract.ts"
 import { whyRefused } from "../request.ts"
-import { partAtRest } from "./parts.ts"
+import { componentOutage } from "./parts.ts"
 import {
   bounded,
   conditionOf,
@@ -10,8 +10,8 @@ import {
   isDeleting,
   reason,
   sinceOf,
-  type Look,
-  type Situation,
+  type DiagnosisContext,
+  type Diagnosis,
   type Subject,
 } from "./situation.ts"
 import { claimWaits } from "./storage.ts"
@@ -19,22 +19,23 @@ import { claimWaits } from "./storage.ts"
 const ownScheduler = "default-scheduler"
 
 /** An unscheduled Pod: it is gated, its scheduler is unavailable, or every node was rejected. */
-export const pendingPod: Situation = {
+export const pendingPod: Diagnosis = {
   kinds: ["Pod"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     const { object, key, name } = subject
     if (textAt(object, "spec", "nodeName") !== "" || isDeleting(subject)) return []
-    const created = sinceOf(look, textAt(object, "metadata", "creationTimestamp"))
+    const created = sinceOf(ctx, textAt(object, "metadata", "creationTimestamp"))
     const gates = listAt(object, "spec", "schedulingGates").map((gate) => textAt(gate, "name"))
     if (gates.length > 0) return [reason("not/gated", { name, gates: gates.join(", ") }, key, { since: created })]
     const scheduler = textAt(object, "spec", "schedulerName") || ownScheduler
     const isOwn = scheduler === ownScheduler
-    if (!isOwn && !look.hasScheduler?.(scheduler))
+    if (!isOwn && !ctx.hasScheduler?.(scheduler))
       return [reason("not/other-scheduler", { name, scheduler }, key, { since: created })]
-    const rest = isOwn ? partAtRest(look, "kube-scheduler") : undefined
-    const decided = lastLook(subject, look)
-    if (rest) return [reason("not/no-scheduler", { name }, key, { since: rest.since, reasons: [rest] }), ...decided]
-    const refused = look.refusal(
+    const outage = isOwn ? componentOutage(ctx, "kube-scheduler") : undefined
+    const decided = lastAttempt(subject, ctx)
+    if (outage)
+      return [reason("not/no-scheduler", { name }, key, { since: outage.since, reasons: [outage] }), ...decided]
+    const refused = ctx.refusal(
       (entry) =>
         entry.user === "system:kube-scheduler" &&
         entry.subresource === "binding" &&
@@ -42,7 +43,7 @@ export const pendingPod: Situation = {
         entry.namespace === subject.namespace,
     )
     if (refused) return whyRefused(refused)
-    const found = [...decided, ...claimWaits(subject, look)]
+    const found = [...decided, ...claimWaits(subject, ctx)]
     return found.length > 0 ? found : [reason("not/in-line", { name }, key, { since: created })]
   },
 }
@@ -51,22 +52,22 @@ export const pendingPod: Situation = {
  * The scheduler's last result for the Pod: its in-memory decision or, after a restart, the Pod's PodScheduled
  * condition.
  */
-function lastLook(subject: Subject, look: Look): readonly Reason[] {
+function lastAttempt(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
   const { object, key, name } = subject
   const condition = conditionOf(object, "PodScheduled")
-  const since = sinceOf(look, textAt(condition, "lastTransitionTime"))
-  const decision = look.decision(textAt(object, "metadata", "uid"))
+  const since = sinceOf(ctx, textAt(condition, "lastTransitionTime"))
+  const decision = ctx.decision(textAt(object, "metadata", "uid"))
   if (decision && decision.node !== "")
     return [reason("not/binding", { name, node: decision.node }, key, { since: decision.at })]
   if (decision)
     return [
       reason("not/fits-nowhere", { name, message: decision.message }, key, {
         since: since ?? decision.at,
-        reasons: objections(decision),
+        reasons: rejectionReasons(decision),
       }),
     ]
   if (textAt(condition, "status") !== "False") return []
-  const refused = eventsOf(look, subject).findLast((event) => event.reason === "FailedScheduling")
+  const refused = eventsOf(ctx, subject).findLast((event) => event.reason === "FailedScheduling")
   return [
     reason("not/fits-nowhere", { name, message: textAt(condition, "message") || (refused?.message ?? "") }, key, {
       since,
@@ -75,8 +76,8 @@ function lastLook(subject: Subject, look: Look): readonly Reason[] {
 }
 
 /** The plugin and message that rejected each node, and any preemption in progress. */
-function objections({ nominated, victims, rejections }: KeptDecision): readonly Reason[] {
-  const room =
+function rejectionReasons({ nominated, victims, rejections }: DecisionRecord): readonly Reason[] {
+  const preemption =
     nominated === ""
       ? []
       : [
@@ -92,5 +93,5 @@ function objections({ nominated, victims, rejections }: KeptDecision): readonly 
       reason("not/node-refuses", { node, plugin, reason: reasons.join(", ") }, `nodes/${node}`),
     ],
   )
-  return [...room, ...nodes]
+  return [...preemption, ...nodes]
 }

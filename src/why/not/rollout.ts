@@ -1,7 +1,7 @@
 import { nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import { isObject, type JsonObject } from "../../base/json.ts"
 import type { Reason } from "../contract.ts"
-import { partAtRest } from "./parts.ts"
+import { componentOutage } from "./parts.ts"
 import {
   conditionOf,
   controlledBy,
@@ -9,36 +9,36 @@ import {
   keyOf,
   reason,
   sinceOf,
-  type Look,
-  type Situation,
+  type DiagnosisContext,
+  type Diagnosis,
   type Subject,
 } from "./situation.ts"
 
 /** A Deployment whose rollout is not complete. */
-export const rollout: Situation = {
+export const rollout: Diagnosis = {
   kinds: ["Deployment"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     const { object, key, name } = subject
     if (isDeleting(subject) || isComplete(object)) return []
     const spec = isObject(object["spec"]) ? object["spec"] : {}
-    const rest = partAtRest(look, "kube-controller-manager")
+    const outage = componentOutage(ctx, "kube-controller-manager")
     const unseen = numberAt(object, "metadata", "generation") > numberAt(object, "status", "observedGeneration")
     return [
       ...(spec["paused"] === true ? [reason("not/paused", { name }, key)] : []),
-      ...(rest && unseen
-        ? [reason("not/unseen", { name }, key, { since: rest.since, reasons: [rest] })]
-        : rest
-          ? [rest]
+      ...(outage && unseen
+        ? [reason("not/unseen", { name }, key, { since: outage.since, reasons: [outage] })]
+        : outage
+          ? [outage]
           : []),
-      ...(unseen && !rest ? [reason("not/unseen", { name }, key)] : []),
-      ...progress(subject, look),
+      ...(unseen && !outage ? [reason("not/unseen", { name }, key)] : []),
+      ...progress(subject, ctx),
     ]
   },
 }
 
 function isComplete(object: JsonObject): boolean {
-  const wanted = numberAt(object, "spec", "replicas")
-  const isAll = (field: string): boolean => numberAt(object, "status", field) === wanted
+  const desired = numberAt(object, "spec", "replicas")
+  const isAll = (field: string): boolean => numberAt(object, "status", field) === desired
   return (
     numberAt(object, "status", "observedGeneration") >= numberAt(object, "metadata", "generation") &&
     isAll("replicas") &&
@@ -52,35 +52,35 @@ const revisionOf = (set: JsonObject): number =>
   Number(textAt(set, "metadata", "annotations", "deployment.kubernetes.io/revision"))
 
 /** The rollout's progress, what blocks its newest ReplicaSet, and why old Pods remain. */
-function progress(subject: Subject, look: Look): readonly Reason[] {
+function progress(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
   const { object, key, name } = subject
-  const sets = controlledBy(look, "replicasets", subject).toSorted((a, b) => revisionOf(b) - revisionOf(a))
+  const sets = controlledBy(ctx, "replicasets", subject).toSorted((a, b) => revisionOf(b) - revisionOf(a))
   const [newest, ...older] = sets
   const condition = conditionOf(object, "Progressing")
-  const since = sinceOf(look, textAt(condition, "lastUpdateTime"))
-  const told: Reason[] = []
+  const since = sinceOf(ctx, textAt(condition, "lastUpdateTime"))
+  const reasons: Reason[] = []
   if (textAt(condition, "status") === "False")
-    told.push(
+    reasons.push(
       reason(
         "not/deadline",
         { name, reason: textAt(condition, "reason"), seconds: numberAt(object, "spec", "progressDeadlineSeconds") },
         key,
-        { since: sinceOf(look, textAt(condition, "lastTransitionTime")) },
+        { since: sinceOf(ctx, textAt(condition, "lastTransitionTime")) },
       ),
     )
-  if (!newest) return told
-  const wanted = numberAt(object, "spec", "replicas")
+  if (!newest) return reasons
+  const desired = numberAt(object, "spec", "replicas")
   const about = {
     name,
     set: nameOf(newest),
-    wanted,
+    wanted: desired,
     ready: numberAt(newest, "status", "readyReplicas"),
     present: numberAt(newest, "spec", "replicas"),
   }
-  const below = look.waits(keyOf(newest))
-  if (about.ready < wanted || below.length > 0)
-    told.push(reason("not/rollout", about, keyOf(newest), { since, reasons: below }))
-  return [...told, ...heldBack(subject, newest, older, look)]
+  const below = ctx.blockersOf(keyOf(newest))
+  if (about.ready < desired || below.length > 0)
+    reasons.push(reason("not/rollout", about, keyOf(newest), { since, reasons: below }))
+  return [...reasons, ...heldBack(subject, newest, older, ctx)]
 }
 
 /** The strategy's limits that keep old Pods running: maxUnavailable and maxSurge, or Recreate. */
@@ -88,7 +88,7 @@ function heldBack(
   { object, name, key }: Subject,
   newest: JsonObject,
   older: readonly JsonObject[],
-  look: Look,
+  ctx: DiagnosisContext,
 ): readonly Reason[] {
   const old = older.reduce((sum, set) => sum + numberAt(set, "spec", "replicas"), 0)
   if (old === 0) return []
@@ -105,7 +105,7 @@ function heldBack(
     ? [reason("not/recreate", { name, count: old }, key)]
     : [
         reason("not/bounds", about, key, {
-          since: sinceOf(look, textAt(conditionOf(object, "Progressing"), "lastUpdateTime")),
+          since: sinceOf(ctx, textAt(conditionOf(object, "Progressing"), "lastUpdateTime")),
         }),
       ]
 }

@@ -4,24 +4,24 @@ import type { Micros } from "../../base/time.ts"
 import { collectionKey, registryRoot } from "../../apiserver/resources.ts"
 import { servedAt, servedUnder } from "../../cluster/observe.ts"
 import { isCustom, resources, storedKey } from "../../cluster/store-keys.ts"
-import type { Decisions, KeptDecision } from "../../scheduler/decisions.ts"
+import type { Decisions, DecisionRecord } from "../../scheduler/decisions.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import type { AuditEntry } from "../../apiserver/audit.ts"
 import { auditedRequests, isRefused, type AuditedRequest } from "../audit.ts"
 
 /** A read-only view of the cluster at one time, from which reasons are derived. */
-export interface Seen {
+export interface ClusterSnapshot {
   readonly now: Micros
   readonly epochMicros: number
   /** "pods/default/web-5d7f-x2k" */
   object(key: string): JsonObject | undefined
   /** Objects of a kind by its plural, in one namespace or in all. */
   list(plural: string, namespace?: string): readonly JsonObject[]
-  readonly machines: readonly MachineSeen[]
+  readonly machines: readonly MachineState[]
   /** Whether the machine of that name has been removed. */
   isTerminated?(machine: string): boolean
   /** The scheduler's last decision for a Pod, by the Pod's UID. */
-  decision(uid: string): KeptDecision | undefined
+  decision(uid: string): DecisionRecord | undefined
   /** Whether a scheduler with a profile of that name is active. */
   hasScheduler?(name: string): boolean
   /** The latest request that an API server refused before storage, among those that match a predicate. */
@@ -29,16 +29,16 @@ export interface Seen {
 }
 
 /** A machine's real state, which may differ from what the cluster reports. */
-export interface MachineSeen {
+export interface MachineState {
   readonly name: string
   readonly condition: "up" | "down" | "hung"
   readonly cut: boolean
   /** It was re-imaged, and kubeadm join has not configured its kubelet yet. */
   readonly joining?: true
-  readonly processes: readonly ProcessSeen[]
+  readonly processes: readonly ProcessState[]
 }
 
-export interface ProcessSeen {
+export interface ProcessState {
   readonly name: string
   readonly condition: "starting" | "running" | "hung" | "ended" | "stopped"
   readonly leads?: boolean
@@ -49,7 +49,7 @@ export interface ProcessSeen {
 }
 
 /** Creates a read-only snapshot of the world whose control plane this kernel runs. */
-export function seenIn(kernel: Kernel, machines: readonly MachineSeen[]): Seen {
+export function clusterSnapshot(kernel: Kernel, machines: readonly MachineState[]): ClusterSnapshot {
   return {
     now: kernel.now,
     epochMicros: kernel.setup.epochMicros,
@@ -73,17 +73,17 @@ export function seenIn(kernel: Kernel, machines: readonly MachineSeen[]): Seen {
   }
 }
 
-interface SchedulerSeen {
+interface SchedulerState {
   readonly decisions: Decisions
   readonly config: { readonly schedulerNames?: readonly string[] }
 }
 
 /** The active schedulers. A standby has no decisions. */
-const schedulersIn = (kernel: Kernel): readonly SchedulerSeen[] =>
+const schedulersIn = (kernel: Kernel): readonly SchedulerState[] =>
   kernel.hosts.flatMap(({ actors }) =>
     actors.flatMap((actor) =>
       actor?.program === "kube-scheduler" && actor.condition !== "ended" && "decisions" in actor.state
-        ? (actor.state as SchedulerSeen)
+        ? (actor.state as SchedulerState)
         : [],
     ),
   )

@@ -3,18 +3,26 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
 import { unready } from "./controlled-pods.ts"
-import { partAtRest } from "./parts.ts"
-import { conditionOf, isDeleting, keyOf, reason, type Look, type Situation, type Subject } from "./situation.ts"
+import { componentOutage } from "./parts.ts"
+import {
+  conditionOf,
+  isDeleting,
+  keyOf,
+  reason,
+  type DiagnosisContext,
+  type Diagnosis,
+  type Subject,
+} from "./situation.ts"
 
 /** A Service whose selector matches no Pods, or whose Pods are not all ready endpoints. */
-export const serviceEndpoints: Situation = {
+export const serviceEndpoints: Diagnosis = {
   kinds: ["Service"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     const { object, key, name, namespace } = subject
     const selector = labelsAt(object, "spec", "selector")
     // Without a selector, endpoints are managed manually, or not needed for an ExternalName.
     if (isDeleting(subject) || Object.keys(selector).length === 0) return []
-    const all = look.list("pods", namespace)
+    const all = ctx.list("pods", namespace)
     const pods = all.filter((pod) => matches(fromMap(selector), labelsAt(pod, "metadata", "labels")))
     if (pods.length === 0)
       return [
@@ -26,13 +34,17 @@ export const serviceEndpoints: Situation = {
       ]
     const live = pods.filter((pod) => !["Succeeded", "Failed"].includes(textAt(pod, "status", "phase")))
     if (live.length === 0) return [reason("not/all-ended", { name, count: pods.length }, key)]
-    return [...unready(live, look), ...unlisted(subject, live, look)]
+    return [...unready(live, ctx), ...unlisted(subject, live, ctx)]
   },
 }
 
 /** Ready Pods that the EndpointSlice controller has not listed yet. */
-function unlisted({ key, name, namespace }: Subject, pods: readonly JsonObject[], look: Look): readonly Reason[] {
-  const slices = look
+function unlisted(
+  { key, name, namespace }: Subject,
+  pods: readonly JsonObject[],
+  ctx: DiagnosisContext,
+): readonly Reason[] {
+  const slices = ctx
     .list("endpointslices", namespace)
     .filter((slice) => labelsAt(slice, "metadata", "labels")["kubernetes.io/service-name"] === name)
   const listed = new Set(
@@ -48,10 +60,10 @@ function unlisted({ key, name, namespace }: Subject, pods: readonly JsonObject[]
       !listed.has(nameOf(pod)),
   )
   if (left.length === 0) return []
-  const rest = partAtRest(look, "kube-controller-manager")
+  const outage = componentOutage(ctx, "kube-controller-manager")
   return [
     reason("not/slice-late", { name, count: left.length, pods: left.slice(0, 5).map(nameOf).join(", ") }, key, {
-      reasons: rest ? [rest] : [],
+      reasons: outage ? [outage] : [],
     }),
   ]
 }

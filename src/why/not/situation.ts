@@ -5,8 +5,8 @@ import type { JsonObject } from "../../base/json.ts"
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { Reason } from "../contract.ts"
-import type { Said } from "../said.ts"
-import type { Seen } from "./seen.ts"
+import type { Message } from "../said.ts"
+import type { ClusterSnapshot } from "./seen.ts"
 
 /** The object to diagnose. */
 export interface Subject {
@@ -18,14 +18,14 @@ export interface Subject {
 }
 
 /** A cluster snapshot that can also diagnose other objects, without looping on cycles. */
-export interface Look extends Seen {
-  waits(key: string): readonly Reason[]
+export interface DiagnosisContext extends ClusterSnapshot {
+  blockersOf(key: string): readonly Reason[]
 }
 
 /** A pure check for one way in which objects of these kinds can miss their desired state. */
-export interface Situation {
+export interface Diagnosis {
   readonly kinds: readonly string[] | "all"
-  reasons(subject: Subject, look: Look): readonly Reason[]
+  reasons(subject: Subject, ctx: DiagnosisContext): readonly Reason[]
 }
 
 /** The most reasons of one kind that are listed. A final reason counts the rest. */
@@ -33,7 +33,7 @@ const listedMax = 25
 
 export function reason(
   say: string,
-  about: Said["about"],
+  about: Message["about"],
   subject: string,
   more: { readonly since?: Micros | undefined; readonly reasons?: readonly Reason[] } = {},
 ): Reason {
@@ -47,7 +47,7 @@ export function bounded<T>(all: readonly T[], each: (item: T) => readonly Reason
 }
 
 /** Converts the first valid timestamp to simulated time. */
-export function sinceOf({ epochMicros }: Seen, ...texts: readonly string[]): Micros | undefined {
+export function sinceOf({ epochMicros }: ClusterSnapshot, ...texts: readonly string[]): Micros | undefined {
   for (const text of texts) {
     const at = parseInstant(text)
     if (at !== undefined) return Math.max(0, at - epochMicros) as Micros
@@ -57,7 +57,7 @@ export function sinceOf({ epochMicros }: Seen, ...texts: readonly string[]): Mic
 
 /** The time of day of a timestamp, such as "12:00:43". `clockAt` does the same for a simulated time. */
 export const clockOf = (text: string): string => text.slice(11, 19)
-export function clockAt({ epochMicros }: Seen, at: Micros): string {
+export function clockAt({ epochMicros }: ClusterSnapshot, at: Micros): string {
   const whole = Math.floor((epochMicros + at) / seconds(1))
   return [Math.floor(whole / 3600) % 24, Math.floor(whole / 60) % 60, whole % 60]
     .map((part) => String(part).padStart(2, "0"))
@@ -75,16 +75,20 @@ export function keyOf(object: JsonObject): string {
 }
 
 /** The objects of a kind that the subject controls. */
-export function controlledBy(look: Seen, plural: string, { namespace, object }: Subject): readonly JsonObject[] {
+export function controlledBy(
+  ctx: ClusterSnapshot,
+  plural: string,
+  { namespace, object }: Subject,
+): readonly JsonObject[] {
   const uid = textAt(object, "metadata", "uid")
-  return look
+  return ctx
     .list(plural, namespace)
     .filter((each) =>
       listAt(each, "metadata", "ownerReferences").some((owner) => owner["uid"] === uid && owner["controller"] === true),
     )
 }
 
-export interface EventSeen {
+export interface EventSummary {
   readonly reason: string
   readonly message: string
   readonly count: number
@@ -93,11 +97,11 @@ export interface EventSeen {
 
 /** An object's Events, oldest first. */
 export function eventsOf(
-  look: Seen,
+  ctx: ClusterSnapshot,
   { object, namespace }: Pick<Subject, "object" | "namespace">,
-): readonly EventSeen[] {
+): readonly EventSummary[] {
   const uid = textAt(object, "metadata", "uid")
-  return look
+  return ctx
     .list("events", namespace === "" ? "default" : namespace)
     .filter((event) => textAt(event, "involvedObject", "uid") === uid)
     .map((event) => ({

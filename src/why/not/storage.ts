@@ -11,10 +11,10 @@ import {
 } from "../../api/rules/csi.ts"
 import {
   allClaimsOf,
-  isFor,
+  isAvailableTo,
   noProvisioner,
   waitsForConsumer,
-  whyUnfit,
+  volumeMismatch,
   type Claim,
   type StorageClass,
   type Volume,
@@ -22,7 +22,7 @@ import {
 import type { JsonObject } from "../../base/json.ts"
 import { listAt, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
-import { partAtRest } from "./parts.ts"
+import { componentOutage } from "./parts.ts"
 import {
   bounded,
   conditionOf,
@@ -30,20 +30,20 @@ import {
   isDeleting,
   reason,
   sinceOf,
-  type Look,
-  type Situation,
+  type DiagnosisContext,
+  type Diagnosis,
   type Subject,
 } from "./situation.ts"
 
-const read = <T>(look: Look, key: string): T | undefined => look.object(key) as T | undefined
-const listOf = <T>(look: Look, plural: string, namespace?: string): readonly T[] =>
-  look.list(plural, namespace) as readonly T[]
+const read = <T>(ctx: DiagnosisContext, key: string): T | undefined => ctx.object(key) as T | undefined
+const listOf = <T>(ctx: DiagnosisContext, plural: string, namespace?: string): readonly T[] =>
+  ctx.list(plural, namespace) as readonly T[]
 const podKey = ({ metadata }: Pod): string => `pods/${metadata.namespace}/${metadata.name}`
 
-export const podsUsing = (look: Look, namespace: string, claim: string): readonly Pod[] =>
-  listOf<Pod>(look, "pods", namespace).filter((pod) => allClaimsOf(pod).includes(claim))
+export const podsUsing = (ctx: DiagnosisContext, namespace: string, claim: string): readonly Pod[] =>
+  listOf<Pod>(ctx, "pods", namespace).filter((pod) => allClaimsOf(pod).includes(claim))
 
-const runs = ({ machines }: Look, process: string, machine?: string): boolean =>
+const runs = ({ machines }: DiagnosisContext, process: string, machine?: string): boolean =>
   machines.some(
     (each) =>
       (machine ?? each.name) === each.name &&
@@ -52,26 +52,26 @@ const runs = ({ machines }: Look, process: string, machine?: string): boolean =>
   )
 
 /** Why a driver cannot create or attach a volume; none if it can. */
-function driverObstacles(look: Look, driver: string): readonly Reason[] {
-  const cloud = look.machines.find(({ name }) => name === "cloud")
+function driverObstacles(ctx: DiagnosisContext, driver: string): readonly Reason[] {
+  const cloud = ctx.machines.find(({ name }) => name === "cloud")
   if (!cloud || !isCloudDriver(driver)) return [reason("not/no-driver", { driver }, "")]
-  const rest = partAtRest(look, "kube-controller-manager")
+  const outage = componentOutage(ctx, "kube-controller-manager")
   return [
-    ...(rest ? [rest] : []),
-    ...(runs(look, "csi-controller")
+    ...(outage ? [outage] : []),
+    ...(runs(ctx, "csi-controller")
       ? []
       : [reason("not/csi-controller", {}, "deployments/kube-system/csi-controller")]),
-    ...(runs(look, "cloud-api") && !cloud.cut ? [] : [reason("not/cloud-api", {}, "hosts/cloud")]),
+    ...(runs(ctx, "cloud-api") && !cloud.cut ? [] : [reason("not/cloud-api", {}, "hosts/cloud")]),
   ]
 }
 
-export const pendingClaim: Situation = {
+export const pendingClaim: Diagnosis = {
   kinds: ["PersistentVolumeClaim"],
-  reasons(subject, look) {
+  reasons(subject, ctx) {
     const { object, key, name, namespace } = subject
     const claim = object as unknown as Claim
     const { storageClassName: className = "", volumeName: volume } = claim.spec ?? {}
-    const since = sinceOf(look, textAt(object, "metadata", "creationTimestamp"))
+    const since = sinceOf(ctx, textAt(object, "metadata", "creationTimestamp"))
     const because = (
       say: string,
       about: Record<string, string>,
@@ -79,98 +79,109 @@ export const pendingClaim: Situation = {
     ): readonly Reason[] => [reason(say, { name, ...about }, key, { since, reasons })]
     if (claim.status?.phase === "Lost") return because("not/claim-lost", { volume: volume ?? "" })
     if (claim.status?.phase === "Bound" || isDeleting(subject)) return []
-    if (volume) return because("not/claim-named", { volume }, unfitVolumes(look, claim))
-    if (className === "") return because("not/claim-classless", {}, unfitVolumes(look, claim))
-    const storageClass = read<StorageClass>(look, `storageclasses/${className}`)
-    if (!storageClass) return because("not/claim-no-class", { className }, unfitVolumes(look, claim))
+    if (volume) return because("not/claim-named", { volume }, unfitVolumes(ctx, claim))
+    if (className === "") return because("not/claim-classless", {}, unfitVolumes(ctx, claim))
+    const storageClass = read<StorageClass>(ctx, `storageclasses/${className}`)
+    if (!storageClass) return because("not/claim-no-class", { className }, unfitVolumes(ctx, claim))
     const { provisioner: driver = "" } = storageClass
-    const users = podsUsing(look, namespace, name)
+    const users = podsUsing(ctx, namespace, name)
     if (waitsForConsumer(storageClass) && users.length === 0) return because("not/claim-no-consumer", { className })
-    if (driver === noProvisioner) return because("not/claim-static", { className }, unfitVolumes(look, claim))
+    if (driver === noProvisioner) return because("not/claim-static", { className }, unfitVolumes(ctx, claim))
     if (waitsForConsumer(storageClass) && !selectedNodeOf(claim))
       return because(
         "not/claim-unscheduled",
         { className },
-        bounded(users, (pod) => look.waits(podKey(pod))),
+        bounded(users, (pod) => ctx.blockersOf(podKey(pod))),
       )
-    const failure = eventsOf(look, subject).findLast((event) => event.reason === "ProvisioningFailed")
+    const failure = eventsOf(ctx, subject).findLast((event) => event.reason === "ProvisioningFailed")
     const errors = failure ? [reason("not/driver-error", { message: failure.message }, key)] : []
-    return because("not/claim-provisioning", { driver }, [...driverObstacles(look, driver), ...errors])
+    return because("not/claim-provisioning", { driver }, [...driverObstacles(ctx, driver), ...errors])
   },
 }
 
 /** What is wrong with each volume that the claim might have been meant for. */
-function unfitVolumes(look: Look, claim: Claim): readonly Reason[] {
+function unfitVolumes(ctx: DiagnosisContext, claim: Claim): readonly Reason[] {
   const named = claim.spec?.volumeName
-  const candidates = listOf<Volume>(look, "persistentvolumes").filter(({ metadata, status }) =>
+  const candidates = listOf<Volume>(ctx, "persistentvolumes").filter(({ metadata, status }) =>
     named ? metadata.name === named : status?.phase !== "Bound",
   )
   return bounded(candidates, (volume) => {
     const { name } = volume.metadata
     const key = `persistentvolumes/${name}`
     const { namespace, name: owner } = volume.spec?.claimRef ?? {}
-    if (!isFor(claim, volume)) return [reason("not/volume-reserved", { name, claim: `${namespace}/${owner}` }, key)]
-    const why = whyUnfit(claim, volume)
+    if (!isAvailableTo(claim, volume))
+      return [reason("not/volume-reserved", { name, claim: `${namespace}/${owner}` }, key)]
+    const why = volumeMismatch(claim, volume)
     return why ? [reason("not/volume-unfit", { name, why }, key)] : []
   })
 }
 
 /** The reasons of a Pod's claims that are not bound. */
-export const claimWaits = ({ object, namespace }: Subject, look: Look): readonly Reason[] =>
-  allClaimsOf(object as unknown as Pod).flatMap((name) => look.waits(`persistentvolumeclaims/${namespace}/${name}`))
+export const claimWaits = ({ object, namespace }: Subject, ctx: DiagnosisContext): readonly Reason[] =>
+  allClaimsOf(object as unknown as Pod).flatMap((name) => ctx.blockersOf(`persistentvolumeclaims/${namespace}/${name}`))
 
 /** Why the CSI volumes of a Pod that has a node are not mounted yet. */
-export function volumeWaits(subject: Subject, look: Look): readonly Reason[] {
+export function volumeWaits(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
   const pod = subject.object as unknown as Pod
   if (textAt(conditionOf(subject.object, "PodReadyToStartContainers"), "status") === "True") return []
   return allClaimsOf(pod).flatMap((claim) => {
-    const volumeName = read<Claim>(look, `persistentvolumeclaims/${subject.namespace}/${claim}`)?.spec?.volumeName
-    const volume = read<Volume>(look, `persistentvolumes/${volumeName}`)
-    return volume?.spec?.csi ? csiWaits(subject, claim, volume, volume.spec.csi.driver, look) : []
+    const volumeName = read<Claim>(ctx, `persistentvolumeclaims/${subject.namespace}/${claim}`)?.spec?.volumeName
+    const volume = read<Volume>(ctx, `persistentvolumes/${volumeName}`)
+    return volume?.spec?.csi ? csiWaits(subject, claim, volume, volume.spec.csi.driver, ctx) : []
   })
 }
 
-function csiWaits(subject: Subject, claim: string, volume: Volume, driver: string, look: Look): readonly Reason[] {
+function csiWaits(
+  subject: Subject,
+  claim: string,
+  volume: Volume,
+  driver: string,
+  ctx: DiagnosisContext,
+): readonly Reason[] {
   const { object, key, name, namespace } = subject
   const node = textAt(object, "spec", "nodeName")
-  const since = sinceOf(look, textAt(conditionOf(object, "PodScheduled"), "lastTransitionTime"))
-  const attachments = listOf<VolumeAttachment>(look, "volumeattachments").filter(
+  const since = sinceOf(ctx, textAt(conditionOf(object, "PodScheduled"), "lastTransitionTime"))
+  const attachments = listOf<VolumeAttachment>(ctx, "volumeattachments").filter(
     ({ spec }) => spec.source.persistentVolumeName === volume.metadata.name,
   )
   const own = attachments.find(({ spec }) => spec.nodeName === node)
   const [other] = own || allowsManyNodes(volume) ? [] : attachments
   if (other) {
-    const reasons = whyStillAttached(other, podsUsing(look, namespace, claim), look)
+    const reasons = whyStillAttached(other, podsUsing(ctx, namespace, claim), ctx)
     return [reason("not/multi-attach", { name, claim, node, holder: other.spec.nodeName }, key, { since, reasons })]
   }
-  if (needsAttach(read<CsiDriver>(look, `csidrivers/${driver}`)) && !own?.status?.attached) {
+  if (needsAttach(read<CsiDriver>(ctx, `csidrivers/${driver}`)) && !own?.status?.attached) {
     const message = own?.status?.attachError?.message
     const reasons = [
-      ...driverObstacles(look, driver),
+      ...driverObstacles(ctx, driver),
       ...(message ? [reason("not/driver-error", { message }, key)] : []),
     ]
     return [reason("not/attaching", { name, claim, node }, key, { since, reasons })]
   }
-  if (!isCloudDriver(driver) || runs(look, "csi-node", node)) return []
+  if (!isCloudDriver(driver) || runs(ctx, "csi-node", node)) return []
   return [reason("not/csi-node", { name, claim, node }, "daemonsets/kube-system/csi-node", { since })]
 }
 
-function whyStillAttached(attachment: VolumeAttachment, users: readonly Pod[], look: Look): readonly Reason[] {
+function whyStillAttached(
+  attachment: VolumeAttachment,
+  users: readonly Pod[],
+  ctx: DiagnosisContext,
+): readonly Reason[] {
   const { nodeName: node, attacher } = attachment.spec
   const key = `volumeattachments/${attachment.metadata.name}`
   if (attachment.metadata.deletionTimestamp)
-    return [reason("not/detaching", { node }, key, { reasons: driverObstacles(look, attacher) })]
+    return [reason("not/detaching", { node }, key, { reasons: driverObstacles(ctx, attacher) })]
   const holders = users.filter(
     ({ spec, status }) => spec.nodeName === node && status.phase !== "Succeeded" && status.phase !== "Failed",
   )
   const holderReason = (pod: Pod): readonly Reason[] => [
-    reason("not/disk-user", { name: pod.metadata.name, node }, podKey(pod), { reasons: look.waits(podKey(pod)) }),
+    reason("not/disk-user", { name: pod.metadata.name, node }, podKey(pod), { reasons: ctx.blockersOf(podKey(pod)) }),
   ]
   if (holders.length > 0) return bounded(holders, holderReason)
-  const rest = partAtRest(look, "kube-controller-manager")
-  const nodeObject: JsonObject | undefined = look.object(`nodes/${node}`)
+  const outage = componentOutage(ctx, "kube-controller-manager")
+  const nodeObject: JsonObject | undefined = ctx.object(`nodes/${node}`)
   const isReady = textAt(conditionOf(nodeObject, "Ready"), "status") === "True"
   const isOutOfService = listAt(nodeObject, "spec", "taints").some((taint) => taint["key"] === outOfServiceTaint)
-  if (rest || isOutOfService) return rest ? [rest] : []
+  if (outage || isOutOfService) return outage ? [outage] : []
   return [reason(isReady ? "not/unmounting" : "not/force-detach", { node }, `nodes/${node}`)]
 }

@@ -1,10 +1,10 @@
-import { reason, type Situation } from "./situation.ts"
+import { reason, type Diagnosis } from "./situation.ts"
 
 /**
  * A kind that is served and stored, but that no simulated component acts on. Custom kinds are exempt, since they may
  * have their own controller.
  */
-export const unsimulatedKind: Situation = {
+export const unsimulatedKind: Diagnosis = {
   kinds: "all",
   reasons: ({ kind, key, name }) =>
     kind.simulated || kind.defined ? [] : [reason("not/nobody-acts", { name, kind: kind.kind }, key)],

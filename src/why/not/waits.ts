@@ -1,4 +1,4 @@
-import { defining } from "../../api/custom-resources/definition-lifecycle.ts"
+import { crdLifecycle } from "../../api/custom-resources/definition-lifecycle.ts"
 import { builtinRegistry } from "../../api/kinds/index.ts"
 import type { ApiObject } from "../../api/meta.ts"
 import { nameOf, textAt } from "../../base/json-path.ts"
@@ -13,14 +13,14 @@ import { namespaceDeletion } from "./namespace-deletion.ts"
 import { nodeNotReady } from "./node-not-ready.ts"
 import { pendingPod } from "./pending-pod.ts"
 import { rollout } from "./rollout.ts"
-import type { Seen } from "./seen.ts"
+import type { ClusterSnapshot } from "./seen.ts"
 import { serviceEndpoints } from "./service-endpoints.ts"
-import type { Look, Situation, Subject } from "./situation.ts"
+import type { DiagnosisContext, Diagnosis, Subject } from "./situation.ts"
 import { pendingClaim } from "./storage.ts"
 import { unsimulatedKind } from "./unsimulated-kind.ts"
 
 /** All diagnoses. Each has its own file. */
-const situations: readonly Situation[] = [
+const diagnoses: readonly Diagnosis[] = [
   unsimulatedKind,
   namespaceDeletion,
   deletion,
@@ -44,32 +44,32 @@ const situations: readonly Situation[] = [
  * Finds what keeps an object from its desired state, from the current state alone. Empty if nothing does, or if the
  * object does not exist. `subject` is an object key. Nested reasons are those of the objects that it waits for.
  */
-export function waitsOf(subject: string, seen: Seen): readonly Reason[] {
+export function blockersOf(subject: string, snapshot: ClusterSnapshot): readonly Reason[] {
   // Owners and dependents can wait for each other, so guard against cycles.
-  const asked = new Set<string>()
-  const look: Look = {
-    ...seen,
-    waits(key) {
-      if (asked.has(key)) return []
-      asked.add(key)
-      const found = subjectOf(key, seen)
+  const visiting = new Set<string>()
+  const ctx: DiagnosisContext = {
+    ...snapshot,
+    blockersOf(key) {
+      if (visiting.has(key)) return []
+      visiting.add(key)
+      const found = subjectOf(key, snapshot)
       const reasons = found
-        ? situations.flatMap((each) =>
-            each.kinds === "all" || each.kinds.includes(found.kind.kind) ? each.reasons(found, look) : [],
+        ? diagnoses.flatMap((each) =>
+            each.kinds === "all" || each.kinds.includes(found.kind.kind) ? each.reasons(found, ctx) : [],
           )
         : []
-      asked.delete(key)
+      visiting.delete(key)
       return reasons
     },
   }
-  return look.waits(subject)
+  return ctx.blockersOf(subject)
 }
 
-function subjectOf(key: string, seen: Seen): Subject | undefined {
+function subjectOf(key: string, snapshot: ClusterSnapshot): Subject | undefined {
   const plural = key.slice(0, Math.max(0, key.indexOf("/")))
-  const definition = seen.object(`customresourcedefinitions/${plural}`) as ApiObject | undefined
-  const kind = (definition ? defining.extend(builtinRegistry, [definition]) : builtinRegistry).byName(plural)
-  const object = kind && seen.object(key)
+  const definition = snapshot.object(`customresourcedefinitions/${plural}`) as ApiObject | undefined
+  const kind = (definition ? crdLifecycle.extend(builtinRegistry, [definition]) : builtinRegistry).byName(plural)
+  const object = kind && snapshot.object(key)
   return kind && object
     ? { key, kind, object, name: nameOf(object), namespace: textAt(object, "metadata", "namespace") }
     : undefined

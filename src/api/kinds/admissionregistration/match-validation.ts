@@ -55,7 +55,7 @@ function namedRuleErrors(rule: INamedRuleWithOperations, at: string): FieldError
 
 /** Upstream: validateRuleWithOperations. */
 export function ruleErrors(
-  { operations: wanted = [], apiGroups = [], apiVersions = [], resources = [], scope }: IRuleWithOperations,
+  { operations: expected = [], apiGroups = [], apiVersions = [], resources = [], scope }: IRuleWithOperations,
   at: string,
 ): FieldError[] {
   const alone = (field: string, list: readonly string[], others: string): FieldError[] => [
@@ -65,8 +65,8 @@ export function ruleErrors(
       : []),
   ]
   return [
-    ...alone("operations", wanted, "operations"),
-    ...wanted.flatMap((operation, i) => oneOf(`${at}.operations[${i}]`, operation, operations)),
+    ...alone("operations", expected, "operations"),
+    ...expected.flatMap((operation, i) => oneOf(`${at}.operations[${i}]`, operation, operations)),
     ...alone("apiGroups", apiGroups, "API groups"),
     ...alone("apiVersions", apiVersions, "API versions"),
     ...apiVersions.flatMap((version, i) => (version ? [] : [required(`${at}.apiVersions[${i}]`)])),
@@ -98,7 +98,7 @@ function resourcesErrors(resources: readonly string[], at: string): FieldError[]
 const conditionsMax = 64
 
 /** The request variables available to expressions. */
-export const ofRequests: Names = { object: "dyn", oldObject: "dyn", request: "dyn", namespaceObject: "dyn" }
+export const requestVariables: Names = { object: "dyn", oldObject: "dyn", request: "dyn", namespaceObject: "dyn" }
 export const authorizer: Names = { authorizer: "dyn" }
 
 /** Checks that an expression compiles and has one of the `expected` types, named as in the server's messages. */
@@ -106,17 +106,17 @@ export function expressionErrors(
   field: string,
   text: string,
   names: Names,
-  wanted: readonly string[],
+  expected: readonly string[],
   printed = text,
 ): FieldError[] {
   const found = checkExpression(text, names)
   if ("error" in found) return [asChecked(invalid(field, printed, `compilation failed: ${found.error}`), found)]
-  if (found.type === "dyn" || wanted.includes(found.type.replace(/^list\(.*/, "list"))) return []
+  if (found.type === "dyn" || expected.includes(found.type.replace(/^list\(.*/, "list"))) return []
   return [
     invalid(
       field,
       printed,
-      `must evaluate to ${wanted.length > 1 ? `one of [${wanted.join(" ")}]` : wanted[0]} but got ${found.type}`,
+      `must evaluate to ${expected.length > 1 ? `one of [${expected.join(" ")}]` : expected[0]} but got ${found.type}`,
     ),
   ]
 }
@@ -126,18 +126,21 @@ export const requiredExpression = (
   field: string,
   text: string | undefined,
   names: Names,
-  wanted: readonly string[],
+  expected: readonly string[],
   detail = "",
-): FieldError[] => (text?.trim() ? expressionErrors(field, text, names, wanted) : [required(field, detail)])
+): FieldError[] => (text?.trim() ? expressionErrors(field, text, names, expected) : [required(field, detail)])
 
 /** Upstream: validateMatchConditions. */
 export function conditionErrors(conditions: readonly IMatchCondition[], at: string, names: Names = {}): FieldError[] {
   return [
     ...(conditions.length > conditionsMax ? [tooMany(at, conditions.length, conditionsMax)] : []),
     ...conditions.flatMap(({ name, expression }, i) => [
-      ...requiredExpression(`${at}[${i}].expression`, expression?.trim(), { ...ofRequests, ...authorizer, ...names }, [
-        "bool",
-      ]),
+      ...requiredExpression(
+        `${at}[${i}].expression`,
+        expression?.trim(),
+        { ...requestVariables, ...authorizer, ...names },
+        ["bool"],
+      ),
       ...requiredFormat(`${at}[${i}].name`, name, isQualifiedName),
       ...(name && conditions.findIndex((other) => other.name === name) < i
         ? [duplicate(`${at}[${i}].name`, name)]

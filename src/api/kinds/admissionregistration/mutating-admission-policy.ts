@@ -35,7 +35,7 @@ export const mutatingAdmissionPolicy = defineKind<Mutating>({
   ],
   defaults: ({ spec }) => spec && policyDefaults(spec),
   validate({ spec = {} }, old) {
-    const { mutations = [], reinvocationPolicy: again } = spec
+    const { mutations = [], reinvocationPolicy } = spec
     return [
       ...requestErrors(spec),
       ...deletionErrors(spec.matchConstraints, "spec.matchConstraints"),
@@ -44,8 +44,8 @@ export const mutatingAdmissionPolicy = defineKind<Mutating>({
       ...mutations.flatMap((mutation, i) =>
         mutationErrors(mutation, `spec.mutations[${i}]`, { ...namesOf(spec), jsonpatch: "dyn" }),
       ),
-      ...(again
-        ? oneOf("spec.reinvocationPolicy", again, reinvocationPolicies)
+      ...(reinvocationPolicy
+        ? oneOf("spec.reinvocationPolicy", reinvocationPolicy, reinvocationPolicies)
         : [required("spec.reinvocationPolicy")]),
     ]
   },

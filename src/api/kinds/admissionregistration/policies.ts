@@ -11,14 +11,14 @@ import { invalid, malformed, oneOf, required, requiredFormat, type FieldError } 
 import type { ColumnOptions } from "../../kind.ts"
 import { parseApiVersion, type ApiObject, type Served } from "../../meta.ts"
 import { isLabel1035, isSubdomain, type Format } from "../../names.ts"
-import { inOne, isKindName } from "../string-formats.ts"
+import { joinReasons, isKindName } from "../string-formats.ts"
 import {
   authorizer,
   conditionErrors,
   failurePolicies,
   matchDefaults,
   matchErrors,
-  ofRequests,
+  requestVariables,
 } from "./match-validation.ts"
 
 export type Validating = Served<IValidatingAdmissionPolicy>
@@ -29,7 +29,7 @@ const params: Names = { params: "dyn" }
 
 /** The variables available to a policy's expressions, including its params and its own variables. */
 export function namesOf({ paramKind, variables = [] }: Partial<Pick<Spec, "paramKind" | "variables">>): Names {
-  const names = { ...ofRequests, ...authorizer, ...(paramKind ? params : {}) }
+  const names = { ...requestVariables, ...authorizer, ...(paramKind ? params : {}) }
   const properties = Object.fromEntries(variables.map(({ name }) => [name, {}]))
   return variables.length ? { ...names, variables: { schema: { properties } } } : names
 }
@@ -55,14 +55,14 @@ export function definitionErrors(
   { paramKind, matchConditions = [], variables = [] }: Partial<Spec>,
   old: Partial<Spec> | undefined,
 ): FieldError[] {
-  const areKept =
+  const areUnchanged =
     old &&
     equalJson(
       [old.matchConditions ?? [], old.paramKind ?? null] as unknown as Json,
       [matchConditions, paramKind ?? null] as unknown as Json,
     )
   return [
-    ...(areKept ? [] : conditionErrors(matchConditions, "spec.matchConditions", paramKind ? params : {})),
+    ...(areUnchanged ? [] : conditionErrors(matchConditions, "spec.matchConditions", paramKind ? params : {})),
     ...variables.flatMap((variable, i) => variableErrors(variable, `spec.variables[${i}]`)),
   ]
 }
@@ -87,8 +87,10 @@ function paramVersionErrors(apiVersion: string, at: string): FieldError[] {
     return [invalid(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`)]
   const { group, version } = parseApiVersion(apiVersion === "/" ? "" : apiVersion)
   return [
-    ...(group ? malformed(at, group, inOne(isSubdomain)) : []),
-    ...(version ? malformed(at, version, inOne(isLabel1035)) : [invalid(at, apiVersion, "version must be specified")]),
+    ...(group ? malformed(at, group, joinReasons(isSubdomain)) : []),
+    ...(version
+      ? malformed(at, version, joinReasons(isLabel1035))
+      : [invalid(at, apiVersion, "version must be specified")]),
   ]
 }
 

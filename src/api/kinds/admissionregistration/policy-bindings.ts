@@ -53,7 +53,7 @@ function paramRefErrors({ name, selector, parameterNotFoundAction: action }: IPa
   ]
 }
 
-const saidTwice =
+const denyAndWarnMessage =
   "must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)"
 
 /** Upstream: validateValidationActions. */
@@ -63,7 +63,9 @@ function actionErrors(actions: readonly string[], at: string): FieldError[] {
     ...oneOf(`${at}[${i}]`, action, ["Audit", "Deny", "Warn"]),
     ...(actions.indexOf(action) < i ? [duplicate(`${at}[${i}]`, action)] : []),
   ])
-  return actions.includes("Deny") && actions.includes("Warn") ? [...errors, invalid(at, actions, saidTwice)] : errors
+  return actions.includes("Deny") && actions.includes("Warn")
+    ? [...errors, invalid(at, actions, denyAndWarnMessage)]
+    : errors
 }
 
 function paramRef({ spec }: Served<IValidatingAdmissionPolicyBinding>): string {

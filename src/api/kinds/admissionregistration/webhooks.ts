@@ -13,7 +13,7 @@ import { isLabel1035, isPortNumber, isSubdomain, type Format } from "../../names
 import { validateSelector } from "../../rules/selector-rules.ts"
 import { ageColumn, integer, nameColumn } from "../columns.ts"
 import type { Rules } from "../rules.ts"
-import { inOne } from "../string-formats.ts"
+import { joinReasons } from "../string-formats.ts"
 import {
   conditionErrors,
   failurePolicies,
@@ -29,7 +29,7 @@ type Configuration = Served<IValidatingWebhookConfiguration | IMutatingWebhookCo
 export const webhookRules = (mutating: boolean): Rules<Configuration> => ({
   defaults({ webhooks = [] }) {
     for (const hook of webhooks as Webhook[]) {
-      const usual = {
+      const defaults = {
         failurePolicy: "Fail",
         matchPolicy: "Equivalent",
         namespaceSelector: {},
@@ -37,7 +37,7 @@ export const webhookRules = (mutating: boolean): Rules<Configuration> => ({
         timeoutSeconds: 10,
         ...(mutating ? { reinvocationPolicy: "Never" } : {}),
       }
-      Object.assign(hook, { ...usual, ...hook })
+      Object.assign(hook, { ...defaults, ...hook })
       for (const rule of hook.rules ?? []) rule.scope ??= "*"
       if (hook.clientConfig?.service) hook.clientConfig.service.port ??= 443
     }
@@ -45,9 +45,9 @@ export const webhookRules = (mutating: boolean): Rules<Configuration> => ({
   validate({ webhooks = [] }, old) {
     const [hooks, before] = [webhooks, old?.webhooks] as [readonly Webhook[], readonly Webhook[] | undefined]
     const versionsBefore = (before ?? []).map(({ admissionReviewVersions: versions }) => versions ?? [])
-    const isTwice = ({ name }: Webhook, i: number, all: readonly Webhook[]): boolean =>
+    const isDuplicate = ({ name }: Webhook, i: number, all: readonly Webhook[]): boolean =>
       all.findIndex((other) => other.name === name) < i
-    const mayRepeat = before?.some(isTwice)
+    const mayRepeat = before?.some(isDuplicate)
     return hooks.flatMap((hook, i) => [
       ...hookErrors(hook, `webhooks[${i}]`, hooks, before),
       ...reviewVersionErrors(
@@ -55,12 +55,12 @@ export const webhookRules = (mutating: boolean): Rules<Configuration> => ({
         `webhooks[${i}].admissionReviewVersions`,
         versionsBefore,
       ),
-      ...(hook.name && !mayRepeat && isTwice(hook, i, hooks) ? [duplicate(`webhooks[${i}].name`, hook.name)] : []),
+      ...(hook.name && !mayRepeat && isDuplicate(hook, i, hooks) ? [duplicate(`webhooks[${i}].name`, hook.name)] : []),
     ])
   },
 })
 
-const effectsOfNow = ["None", "NoneOnDryRun"]
+const allowedSideEffects = ["None", "NoneOnDryRun"]
 const reviewVersions = ["v1", "v1beta1"]
 
 /** Upstream: validateValidatingWebhook. Some errors are tolerated if the old webhooks already had them. */
@@ -80,12 +80,12 @@ function hookErrors(
     reinvocationPolicy,
     matchConditions = [],
   } = hook
-  const effects = old?.some((before) => !effectsOfNow.includes(before.sideEffects))
+  const effects = old?.some((before) => !allowedSideEffects.includes(before.sideEffects))
     ? ["None", "NoneOnDryRun", "Some", "Unknown"]
-    : effectsOfNow
+    : allowedSideEffects
   const conditionsOf = (hooks: readonly Webhook[]): Json =>
     hooks.map((each) => (each.matchConditions ?? []) as unknown as Json)
-  const areKept = old && equalJson(conditionsOf(all), conditionsOf(old))
+  const areUnchanged = old && equalJson(conditionsOf(all), conditionsOf(old))
   return [
     ...requiredFormat(`${at}.name`, name, isFullName),
     ...rules.flatMap((rule, i) => ruleErrors(rule, `${at}.rules[${i}]`)),
@@ -103,13 +103,13 @@ function hookErrors(
       ? []
       : oneOf(`${at}.reinvocationPolicy`, reinvocationPolicy, reinvocationPolicies)),
     ...clientErrors(hook.clientConfig ?? {}, `${at}.clientConfig`),
-    ...(areKept ? [] : conditionErrors(matchConditions, `${at}.matchConditions`)),
+    ...(areUnchanged ? [] : conditionErrors(matchConditions, `${at}.matchConditions`)),
   ]
 }
 
 /** Upstream: util/validation's IsFullyQualifiedName. */
 const isFullName: Format = (name) => {
-  const reasons = inOne(isSubdomain)(name)
+  const reasons = joinReasons(isSubdomain)(name)
   return reasons.length || name.split(".").length > 2
     ? reasons
     : ["should be a domain with at least three segments separated by dots"]

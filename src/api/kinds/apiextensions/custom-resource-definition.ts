@@ -1,6 +1,6 @@
 import type { ICustomResourceDefinition } from "kubernetes-models/apiextensions.k8s.io/v1"
 import { equalJson, type Json } from "../../../base/json.ts"
-import { schemaAt, schemaErrors, unknownFormats, unreadRules } from "../../custom-resources/definition-schema.ts"
+import { schemaAt, schemaErrors, unknownFormats, unsupportedCel } from "../../custom-resources/definition-schema.ts"
 import type { Schema } from "../../custom-resources/structural-schema.ts"
 import {
   duplicate,
@@ -21,7 +21,7 @@ import { isLabel1035, isSubdomain, type Format } from "../../names.ts"
 import { clientErrors, reviewVersionErrors } from "../admissionregistration/webhooks.ts"
 import { plainColumns } from "../columns.ts"
 import { internalForm } from "../internal-form.ts"
-import { inOne, isKindName } from "../string-formats.ts"
+import { joinReasons, isKindName } from "../string-formats.ts"
 import { ruleLimitErrors } from "../../custom-resources/rule-limits.ts"
 
 type Definition = Served<ICustomResourceDefinition>
@@ -103,7 +103,7 @@ function notSimulated({ spec }: Definition): string[] {
       ? ["conversion webhooks are not simulated: converting an object only changes its apiVersion"]
       : []),
     ...(spec.versions ?? [])
-      .flatMap(({ schema }) => unreadRules(schema?.openAPIV3Schema as unknown as Schema | undefined))
+      .flatMap(({ schema }) => unsupportedCel(schema?.openAPIV3Schema as unknown as Schema | undefined))
       .map((part) => `validation rules are skipped if they use CEL that is not simulated: ${part}`),
   ]
 }
@@ -149,7 +149,7 @@ function common(versions: readonly Version[]): {
   return { shared: pick(first, true), versions: versions.map((version) => pick(version, false) as Version) }
 }
 
-const isWord = inOne(isLabel1035)
+const isWord = joinReasons(isLabel1035)
 
 const rulesCanBeEstimated = (errors: readonly FieldError[]): boolean =>
   errors.every(({ field }) => !field.includes("openAPIV3Schema") || field.includes("x-kubernetes-validations"))
@@ -192,7 +192,7 @@ const schemaOf = (spec: Partial<Spec> | undefined, version: string | undefined):
   spec?.versions?.find(({ name }) => name === version)?.schema?.openAPIV3Schema as Schema | undefined
 
 const isGroup: Format = (group) => {
-  const reasons = inOne(isSubdomain)(group)
+  const reasons = joinReasons(isSubdomain)(group)
   return reasons.length || group.includes(".") ? reasons : ["should be a domain with at least one dot"]
 }
 
@@ -236,13 +236,13 @@ function deprecationErrors({ deprecated, deprecationWarning: text }: Version, at
  * cases.
  */
 function sharedErrors(
-  said: Partial<Shared>,
+  fields: Partial<Shared>,
   at: string,
   schemaField: "schema" | "validation",
   old: Schema | undefined,
 ): FieldError[] {
-  const { subresources, additionalPrinterColumns: columns = [], selectableFields = [] } = said
-  const schema = said.schema?.openAPIV3Schema as Schema | undefined
+  const { subresources, additionalPrinterColumns: columns = [], selectableFields = [] } = fields
+  const schema = fields.schema?.openAPIV3Schema as Schema | undefined
   return [
     ...(schema ? schemaErrors(schema, `${at}.${schemaField}.openAPIV3Schema`, old) : []),
     ...(subresources?.scale ? scaleErrors(subresources.scale, `${at}.subresources.scale`) : []),
@@ -309,7 +309,7 @@ function selectableErrors(fields: readonly { readonly jsonPath: string }[], sche
     if (!path) return [required(field)]
     const found = path.includes("[") ? "array notation is not allowed" : schemaAt(schema, path)
     if (typeof found === "string") return [invalid(field, path, `is an invalid path: ${found}`)]
-    const isTwice = paths.has(path)
+    const isDuplicate = paths.has(path)
     paths.add(path)
     return [
       ...(/^\.metadata(\.|$)/.test(path) ? [invalid(field, path, "must not point to fields in metadata")] : []),
@@ -322,7 +322,7 @@ function selectableErrors(fields: readonly { readonly jsonPath: string }[], sche
               "must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.",
             ),
           ]),
-      ...(isTwice ? [duplicate(field, path)] : []),
+      ...(isDuplicate ? [duplicate(field, path)] : []),
     ]
   })
   return paths.size > selectableMax ? [...errors, tooMany(at, paths.size, selectableMax)] : errors
@@ -352,10 +352,13 @@ function conversionErrors({ strategy, webhook }: Conversion, old: Conversion | u
   const { clientConfig: client, conversionReviewVersions: versions = [] } = webhook ?? {}
   const errors = strategy ? oneOf(`${at}.strategy`, strategy, ["None", "Webhook"]) : [required(`${at}.strategy`)]
   if (strategy !== "Webhook") {
-    const said = [...(client ? ["webhookClientConfig"] : []), ...(versions.length ? ["conversionReviewVersions"] : [])]
+    const fields = [
+      ...(client ? ["webhookClientConfig"] : []),
+      ...(versions.length ? ["conversionReviewVersions"] : []),
+    ]
     return [
       ...errors,
-      ...said.map((field) => forbidden(`${at}.${field}`, "should not be set when strategy is not set to Webhook")),
+      ...fields.map((field) => forbidden(`${at}.${field}`, "should not be set when strategy is not set to Webhook")),
     ]
   }
   return [

@@ -6,7 +6,7 @@ import { immutable } from "../../metadata.ts"
 import { atMostAll, collisionErrors, countOrPercent, isZero, statusCounts } from "../../rules/rollout.ts"
 import { validateSelector } from "../../rules/selector-rules.ts"
 import { ageColumn, nameColumn } from "../columns.ts"
-import { templateDefaults, validateLastingTemplate } from "../core/pod/template.ts"
+import { templateDefaults, validateLongRunningTemplate } from "../core/pod/template.ts"
 import { labelsCell, workloadColumns } from "../workload-columns.ts"
 
 export type DaemonSet = Served<IDaemonSet>
@@ -85,7 +85,7 @@ export const daemonSet = defineKind<DaemonSet>({
 function specErrors(spec: Spec): FieldError[] {
   const { selector } = spec
   const errors = validateSelector(selector, "spec.selector")
-  const template = validateLastingTemplate(spec.template, selector, "DaemonSet", "spec.template")
+  const template = validateLongRunningTemplate(spec.template, selector, "DaemonSet", "spec.template")
   const [first, ...rest] = template
   const mismatched = first?.body.includes("`selector` does not match") ? first : undefined
   if (mismatched) errors.push(mismatched)

@@ -5,7 +5,7 @@ import type { Served } from "../../meta.ts"
 import { immutable } from "../../metadata.ts"
 import { atMostAll, collisionErrors, countOrPercent, isZero, statusCounts } from "../../rules/rollout.ts"
 import { ageColumn, nameColumn } from "../columns.ts"
-import { templateDefaults, validateLastingTemplate } from "../core/pod/template.ts"
+import { templateDefaults, validateLongRunningTemplate } from "../core/pod/template.ts"
 import { workloadColumns } from "../workload-columns.ts"
 import { requiredSelector } from "./selector-validation.ts"
 
@@ -79,7 +79,7 @@ function specErrors(spec: Spec): FieldError[] {
   const errors = notNegative("spec.replicas", spec.replicas)
   errors.push(
     ...requiredSelector(selector),
-    ...validateLastingTemplate(spec.template, selector, "ReplicaSet", "spec.template"),
+    ...validateLongRunningTemplate(spec.template, selector, "ReplicaSet", "spec.template"),
   )
   errors.push(
     ...strategyErrors(spec.strategy ?? {}),

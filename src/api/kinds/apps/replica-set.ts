@@ -5,7 +5,7 @@ import type { Served } from "../../meta.ts"
 import { immutable } from "../../metadata.ts"
 import { statusCounts } from "../../rules/rollout.ts"
 import { ageColumn, nameColumn } from "../columns.ts"
-import { templateDefaults, validateLastingTemplate } from "../core/pod/template.ts"
+import { templateDefaults, validateLongRunningTemplate } from "../core/pod/template.ts"
 import { workloadColumns } from "../workload-columns.ts"
 import { requiredSelector } from "./selector-validation.ts"
 
@@ -53,7 +53,7 @@ export const replicaSet = defineKind<ReplicaSet>({
       ...notNegative("spec.replicas", spec.replicas),
       ...notNegative("spec.minReadySeconds", spec.minReadySeconds),
       ...requiredSelector(spec.selector),
-      ...validateLastingTemplate(spec.template, spec.selector, "ReplicaSet", "spec.template"),
+      ...validateLongRunningTemplate(spec.template, spec.selector, "ReplicaSet", "spec.template"),
       ...(old ? immutable("spec.selector", spec.selector, old.spec?.selector) : []),
     ]
   },

@@ -8,7 +8,7 @@ import { claimDefaults, validateClaimSpec, type Claim } from "../../rules/claims
 import { collisionErrors, statusCounts } from "../../rules/rollout.ts"
 import { fromObject } from "../../selectors.ts"
 import { ageColumn, nameColumn } from "../columns.ts"
-import { templateDefaults, validateLastingTemplate } from "../core/pod/template.ts"
+import { templateDefaults, validateLongRunningTemplate } from "../core/pod/template.ts"
 import type { PodTemplate, Volume } from "../core/pod/types.ts"
 import { templateColumns } from "../workload-columns.ts"
 import { requiredSelector } from "./selector-validation.ts"
@@ -25,7 +25,7 @@ const counts = [
   "observedGeneration",
   "collisionCount",
 ]
-const changeable = [
+const mutableFields = [
   "replicas",
   "ordinals",
   "template",
@@ -34,10 +34,10 @@ const changeable = [
   "persistentVolumeClaimRetentionPolicy",
   "minReadySeconds",
 ]
-const changeableWords = `${changeable
+const mutableFieldsText = `${mutableFields
   .slice(0, -1)
   .map((field) => `'${field}'`)
-  .join(", ")} and '${changeable.at(-1)}'`
+  .join(", ")} and '${mutableFields.at(-1)}'`
 
 export const statefulSet = defineKind<StatefulSet>({
   kind: "StatefulSet",
@@ -86,8 +86,8 @@ export const statefulSet = defineKind<StatefulSet>({
       claimDefaults(claim)
     }
   },
-  prepareForCreate: dropUnserved,
-  prepareForUpdate: dropUnserved,
+  prepareForCreate: dropDisabledFields,
+  prepareForUpdate: dropDisabledFields,
   validate({ spec, status }, old, { subresource }) {
     if (subresource === "status") {
       const errors = statusCounts({ ...status }, counts, [
@@ -103,7 +103,7 @@ export const statefulSet = defineKind<StatefulSet>({
 })
 
 /** rollingUpdate.maxUnavailable is disabled in 1.36, so the server drops it silently. */
-function dropUnserved({ spec }: StatefulSet): void {
+function dropDisabledFields({ spec }: StatefulSet): void {
   delete spec?.updateStrategy?.rollingUpdate?.maxUnavailable
 }
 
@@ -164,7 +164,7 @@ function templateErrors({ selector, template, volumeClaimTemplates = [] }: Spec)
     ...claims.map((name): Volume => ({ name, persistentVolumeClaim: { claimName: name } })),
     ...(pod.volumes ?? []).filter(({ name }) => !claims.includes(name)),
   ]
-  return validateLastingTemplate(
+  return validateLongRunningTemplate(
     { ...template, spec: { ...pod, volumes } } as PodTemplate,
     selector,
     "StatefulSet",
@@ -175,8 +175,8 @@ function templateErrors({ selector, template, volumeClaimTemplates = [] }: Spec)
 /** The fields that determine the identity of Pods and their storage are immutable. */
 function changeErrors(spec: Spec, old: Spec): FieldError[] {
   const fixed = (of: Spec): Json =>
-    Object.fromEntries(Object.entries(of).filter(([field]) => !changeable.includes(field))) as Json
+    Object.fromEntries(Object.entries(of).filter(([field]) => !mutableFields.includes(field))) as Json
   return equalJson(fixed(spec), fixed(old))
     ? []
-    : [forbidden("spec", `updates to statefulset spec for fields other than ${changeableWords} are forbidden`)]
+    : [forbidden("spec", `updates to statefulset spec for fields other than ${mutableFieldsText} are forbidden`)]
 }

@@ -60,8 +60,8 @@ function specErrors(
   // Scaling to zero is behind a feature gate that is off in 1.36, but an object that already has minReplicas 0 may keep
   // it.
   const least = old?.minReplicas === 0 ? 0 : 1
-  const isKept = old?.scaleTargetRef?.apiVersion === target.apiVersion && old?.scaleTargetRef?.kind === target.kind
-  const group = isKept ? "any" : target.kind === "ReplicationController" ? "may be empty" : "needed"
+  const isUnchanged = old?.scaleTargetRef?.apiVersion === target.apiVersion && old?.scaleTargetRef?.kind === target.kind
+  const group = isUnchanged ? "any" : target.kind === "ReplicationController" ? "may be empty" : "needed"
   const scalesToZero = metrics.some(({ type }) => type === "Object" || type === "External")
   return [
     ...(minReplicas < least
@@ -82,8 +82,8 @@ function specErrors(
           ),
         ]
       : []),
-    ...(["scaleUp", "scaleDown"] as const).flatMap((way) =>
-      behavior?.[way] ? scalingErrors(behavior[way], `spec.behavior.${way}`) : [],
+    ...(["scaleUp", "scaleDown"] as const).flatMap((direction) =>
+      behavior?.[direction] ? scalingErrors(behavior[direction], `spec.behavior.${direction}`) : [],
     ),
   ]
 }

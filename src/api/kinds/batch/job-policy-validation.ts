@@ -25,7 +25,7 @@ const atMostMany = (field: string, list: readonly unknown[], max: number): Field
   list.length > max ? [tooMany(field, list.length, max)] : []
 
 /** Validates a required enum value. */
-function word(field: string, value: string | undefined, known: readonly string[]): FieldError[] {
+function requiredEnum(field: string, value: string | undefined, known: readonly string[]): FieldError[] {
   if (!value) return [required(field, `valid values: [${known.map(goQuote).join(" ")}]`)]
   return known.includes(value) ? [] : [notSupported(field, value, known)]
 }
@@ -54,7 +54,7 @@ function failureRuleErrors(
   containers: readonly string[],
   countsByIndex: boolean,
 ): FieldError[] {
-  const errors = word(`${at}.action`, action, ["Count", "FailIndex", "FailJob", "Ignore"])
+  const errors = requiredEnum(`${at}.action`, action, ["Count", "FailIndex", "FailJob", "Ignore"])
   if (action === "FailIndex" && !countsByIndex)
     errors.push(invalid(`${at}.action`, action, "requires the backoffLimitPerIndex to be set"))
   if (onExitCodes) errors.push(...exitCodeErrors(onExitCodes, `${at}.onExitCodes`, containers))
@@ -63,7 +63,7 @@ function failureRuleErrors(
     const pattern = `${at}.onPodConditions[${i}]`
     errors.push(
       ...malformed(`${pattern}.type`, type ?? "", isQualifiedName),
-      ...word(`${pattern}.status`, status, ["False", "True", "Unknown"]),
+      ...requiredEnum(`${pattern}.status`, status, ["False", "True", "Unknown"]),
     )
   })
   if (onExitCodes && onPodConditions.length)
@@ -80,7 +80,7 @@ function exitCodeErrors(
   at: string,
   containers: readonly string[],
 ): FieldError[] {
-  const errors = word(`${at}.operator`, operator, ["In", "NotIn"])
+  const errors = requiredEnum(`${at}.operator`, operator, ["In", "NotIn"])
   if (containerName !== undefined && !containers.includes(containerName)) {
     errors.push(
       invalid(

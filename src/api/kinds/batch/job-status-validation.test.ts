@@ -18,7 +18,7 @@ const done: Status = {
 const indexed: Partial<Spec> = { completionMode: "Indexed", completions: 5, parallelism: 2 }
 
 /** The errors that a 1.36 server returns for an update from the first status to the second. */
-const answers: readonly (readonly [
+const cases: readonly (readonly [
   name: string,
   spec: Partial<Spec>,
   before: Status,
@@ -230,7 +230,7 @@ const answers: readonly (readonly [
   ],
 ]
 
-test.each(answers)("Job status update: %s", (_, spec, before, after, errors) => {
+test.each(cases)("Job status update: %s", (_, spec, before, after, errors) => {
   const withStatus = (status: Status): Job => ({
     apiVersion: "batch/v1",
     kind: "Job",

@@ -41,8 +41,8 @@ function factsOf({ status = {} }: Job) {
     failedIndexes,
     uncountedTerminatedPods: uncounted,
   } = status
-  const is = (wanted: string, value = "True"): boolean =>
-    (status.conditions ?? []).some((condition) => condition.type === wanted && condition.status === value)
+  const is = (expected: string, value = "True"): boolean =>
+    (status.conditions ?? []).some((condition) => condition.type === expected && condition.status === value)
   const [Complete, Failed, FailureTarget, SuccessCriteriaMet] = [
     is("Complete"),
     is("Failed"),
@@ -148,7 +148,7 @@ const contradictions: readonly (readonly [
     (now, spec) =>
       now.isFinished &&
       now.startTime === undefined &&
-      !isNothing(spec) &&
+      !neverStarts(spec) &&
       required("status.startTime", "startTime is required for finished job"),
   ],
   [
@@ -196,7 +196,7 @@ const isBefore = (one: string | undefined, other: string | undefined): boolean =
   one !== undefined && other !== undefined && (parseInstant(one) ?? 0) < (parseInstant(other) ?? 0)
 
 /** A suspended Job with zero completions never starts. */
-const isNothing = ({ suspend, completions }: Spec): boolean => suspend === true && completions === 0
+const neverStarts = ({ suspend, completions }: Spec): boolean => suspend === true && completions === 0
 
 const uidsIn = ({ uncounted: { succeeded = [], failed = [] } = {} }: Facts): [field: string, uid: string][] =>
   Object.entries({ succeeded, failed }).flatMap(([field, uids]) =>

@@ -55,12 +55,12 @@ export const job = defineKind<Job>({
     // The Job and its template share one labels object until prepareForCreate adds labels to both.
     if (labels && Object.keys(metadata.labels ?? {}).length === 0) metadata.labels = labels
   },
-  prepareForCreate: selectOwnPods,
+  prepareForCreate: generateSelector,
   validate(object, old, { subresource }) {
     const { spec } = object
     if (subresource === "status") return old ? jobStatusErrors(object, old) : []
     if (!spec) return []
-    const errors = [...ownPodsErrors(object, old), ...specErrors(spec), ...hostnameErrors(object)]
+    const errors = [...generatedSelectorErrors(object, old), ...specErrors(spec), ...hostnameErrors(object)]
     return old?.spec ? [...errors, ...specErrors(spec), ...changeErrors(spec, old.spec, old.status)] : errors
   },
 })
@@ -91,16 +91,16 @@ const valued = (keys: readonly string[], value: string): Record<string, string> 
 /**
  * Generates a selector on the Job's uid, unless manualSelector is set. A Job without labels gets those of its template.
  */
-function selectOwnPods(draft: Job): void {
+function generateSelector(draft: Job): void {
   const {
     metadata: { name, uid = "", labels },
     spec,
   } = draft
   if (!spec || spec.manualSelector) return
   const metadata = (spec.template.metadata ??= {})
-  const hasTheirs = !labels || labels === metadata.labels
+  const usesTemplateLabels = !labels || labels === metadata.labels
   metadata.labels = { ...valued(namesLabels, name), ...valued(uidLabels, uid), ...metadata.labels }
-  if (hasTheirs) draft.metadata.labels = { ...metadata.labels }
+  if (usesTemplateLabels) draft.metadata.labels = { ...metadata.labels }
   spec.selector = {
     ...spec.selector,
     matchLabels: { "batch.kubernetes.io/controller-uid": uid, ...spec.selector?.matchLabels },
@@ -108,24 +108,24 @@ function selectOwnPods(draft: Job): void {
 }
 
 /** Checks that the labels and selector are the ones that the server generated. Upstream: validateGeneratedSelector. */
-function ownPodsErrors({ metadata: { name, uid = "" }, spec }: Job, old: Job | undefined): FieldError[] {
+function generatedSelectorErrors({ metadata: { name, uid = "" }, spec }: Job, old: Job | undefined): FieldError[] {
   if (!spec?.selector || spec.manualSelector) return []
   const before = old?.spec?.template.metadata?.labels
   // Old Jobs have only the unprefixed labels.
   const isOld = old !== undefined && ![...namesLabels, ...uidLabels].every((key) => before?.[key] !== undefined)
   const labels = spec.template.metadata?.labels ?? {}
-  const wanted = Object.entries({
+  const expected = Object.entries({
     "controller-uid": uid,
     "job-name": name,
     ...(isOld ? {} : { "batch.kubernetes.io/controller-uid": uid, "batch.kubernetes.io/job-name": name }),
   })
-  const errors = wanted.flatMap(([key, value]) => {
+  const errors = expected.flatMap(([key, value]) => {
     const field = `spec.template.metadata.labels[${key}]`
     if (labels[key] === undefined) return [required(field, `must be '${value}'`)]
     return labels[key] === value ? [] : [invalid(field, sorted(labels), `must be '${value}'`)]
   })
   const selector = fromObject(spec.selector)
-  if (!selector.ok || matches(selector.value, Object.fromEntries(wanted))) return errors
+  if (!selector.ok || matches(selector.value, Object.fromEntries(expected))) return errors
   return [
     ...errors,
     invalid("spec.selector", internalForm("LabelSelector", spec.selector), "`selector` not auto-generated"),
@@ -137,11 +137,11 @@ function specErrors(spec: Spec): FieldError[] {
   const { selector, template } = spec
   const parsed = selector && fromObject(selector)
   const labels = template.metadata?.labels
-  const isMissed = parsed ? parsed.ok && !matches(parsed.value, labels) : true
+  const isMismatch = parsed ? parsed.ok && !matches(parsed.value, labels) : true
   return [
     ...jobSpecErrors(spec, "spec"),
     ...(selector ? validateSelector(selector, "spec.selector") : [required("spec.selector")]),
-    ...(isMissed
+    ...(isMismatch
       ? [
           invalid(
             "spec.template.metadata.labels",
@@ -192,12 +192,12 @@ function templateChangeErrors({ template }: Spec, old: Spec, status: Job["status
   )
   if (!old.suspend || (status?.startTime && !isSuspended) || status?.active)
     return immutableForm("PodTemplateSpec", "spec.template", template, old.template)
-  if (equalJson(lasting(template as PodTemplate), lasting(old.template as PodTemplate))) return []
+  if (equalJson(immutablePart(template as PodTemplate), immutablePart(old.template as PodTemplate))) return []
   return [invalid("spec.template.spec", internalForm("PodSpec", template.spec), "field is immutable")]
 }
 
 /** The parts of a template that are immutable even while the Job is suspended. */
-function lasting({ spec }: PodTemplate): Json {
+function immutablePart({ spec }: PodTemplate): Json {
   const {
     affinity,
     nodeSelector: _,

@@ -109,17 +109,22 @@ const legacySigner = "kubernetes.io/legacy-unknown"
 
 /** Upstream: validateCertificateSigningRequest. Only the request's PEM envelope is checked, not its contents. */
 function specErrors(
-  { request, usages: wanted = [], signerName = "", expirationSeconds: seconds }: Partial<SigningRequest["spec"]>,
+  {
+    request,
+    usages: requestedUsages = [],
+    signerName = "",
+    expirationSeconds: seconds,
+  }: Partial<SigningRequest["spec"]>,
   old: SigningRequest["spec"] | undefined,
 ): FieldError[] {
   const isPem = pemTypes(request ?? "")[0] === "CERTIFICATE REQUEST"
   const wasUnknown = old?.usages?.some((usage) => !usages.includes(usage))
-  const wasTwice = old?.usages && new Set(old.usages).size < old.usages.length
+  const hadDuplicates = old?.usages && new Set(old.usages).size < old.usages.length
   return [
     ...(isPem ? [] : [invalid("spec.request", request ?? null, "PEM block type must be CERTIFICATE REQUEST")]),
-    ...(wanted.length ? [] : [required("spec.usages")]),
-    ...(wasUnknown ? [] : wanted.flatMap((usage, i) => oneOf(`spec.usages[${i}]`, usage, usages))),
-    ...(wasTwice ? [] : repeated(wanted, (i) => `spec.usages[${i}]`)),
+    ...(requestedUsages.length ? [] : [required("spec.usages")]),
+    ...(wasUnknown ? [] : requestedUsages.flatMap((usage, i) => oneOf(`spec.usages[${i}]`, usage, usages))),
+    ...(hadDuplicates ? [] : repeated(requestedUsages, (i) => `spec.usages[${i}]`)),
     ...(signerName === legacySigner && old?.signerName !== legacySigner
       ? [invalid("spec.signerName", signerName, "the legacy signerName is not allowed via this API version")]
       : signerNameErrors(signerName, "spec.signerName")),
@@ -133,11 +138,12 @@ function conditionErrors(conditions: Conditions, old: Conditions): FieldError[] 
   const at = "status.conditions"
   const types = (list: Conditions): string[] => list.map(({ type }) => type)
   const hadBoth = verdicts.every((type) => types(old).includes(type))
-  const hadTwice = new Set(types(old)).size < old.length
+  const hadDuplicates = new Set(types(old)).size < old.length
   return conditions.flatMap(({ type, status }, i) => {
     const known = type === "Failed" || verdicts.includes(type) ? ["True"] : ["False", "True", "Unknown"]
     const before = types(conditions.slice(0, i))
-    const isTorn = verdicts.includes(type) && before.some((other) => other !== type && verdicts.includes(other))
+    const isContradictory =
+      verdicts.includes(type) && before.some((other) => other !== type && verdicts.includes(other))
     return [
       ...(type || types(old).includes("") ? [] : [required(`${at}[${i}].type`)]),
       ...(status
@@ -145,8 +151,10 @@ function conditionErrors(conditions: Conditions, old: Conditions): FieldError[] 
           ? []
           : [notSupported(`${at}[${i}].status`, status, known)]
         : [required(`${at}[${i}].status`)]),
-      ...(isTorn && !hadBoth ? [invalid(at, type, "Approved and Denied conditions are mutually exclusive")] : []),
-      ...(before.includes(type) && !hadTwice ? [duplicate(`${at}[${i}].type`, type)] : []),
+      ...(isContradictory && !hadBoth
+        ? [invalid(at, type, "Approved and Denied conditions are mutually exclusive")]
+        : []),
+      ...(before.includes(type) && !hadDuplicates ? [duplicate(`${at}[${i}].type`, type)] : []),
     ]
   })
 }

@@ -6,7 +6,7 @@ import type { Served } from "../../meta.ts"
 import { isConfigMapKey } from "../../names.ts"
 import { base64Length } from "../../schema/scalars.ts"
 import { ageColumn, nameColumn } from "../columns.ts"
-import { dataBytesMax, frozenErrors } from "./data-validation.ts"
+import { dataBytesMax, immutableDataErrors } from "./data-validation.ts"
 
 export type ConfigMap = Served<IConfigMap>
 
@@ -25,7 +25,7 @@ export const configMap = defineKind<ConfigMap>({
   ],
   validate(object, old) {
     const { data = {}, binaryData = {} } = object
-    const errors = old?.immutable ? frozenErrors(object, old, ["data", "binaryData"]) : []
+    const errors = old?.immutable ? immutableDataErrors(object, old, ["data", "binaryData"]) : []
     for (const key of Object.keys(data)) {
       errors.push(...malformed(`data[${key}]`, key, isConfigMapKey))
       if (Object.hasOwn(binaryData, key))

@@ -5,7 +5,7 @@ import { forbidden, type FieldError } from "../../field-error.ts"
 export const dataBytesMax = 1_048_576
 
 /** Once `immutable` is set, neither it nor the data may change. */
-export function frozenErrors<F extends string>(
+export function immutableDataErrors<F extends string>(
   object: { immutable?: boolean } & { [K in F]?: unknown },
   old: { [K in F]?: unknown },
   fields: readonly F[],

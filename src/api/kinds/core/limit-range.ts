@@ -30,10 +30,10 @@ export const limitRange = defineKind<LimitRange>({
     const limits = spec?.limits ?? []
     return limits.flatMap((limit, i) => {
       const at = `spec.limits[${i}]`
-      const isTwice = limits.findIndex(({ type }) => type === limit.type) < i
+      const isDuplicate = limits.findIndex(({ type }) => type === limit.type) < i
       return [
         ...typeErrors(limit.type ?? "", `${at}.type`),
-        ...(isTwice ? [duplicate(`${at}.type`, limit.type)] : []),
+        ...(isDuplicate ? [duplicate(`${at}.type`, limit.type)] : []),
         ...limitErrors(limit, at),
       ]
     })
@@ -78,7 +78,7 @@ function limitErrors(limit: Limit, at: string): FieldError[] {
 
 /** Checks the order of the amounts: min, default request, default limit, max. */
 function amountErrors(limit: Limit, name: string, at: string): FieldError[] {
-  const [max, min, usual, request, ratio] = lists.map((list) => amountOf(limit[list] ?? {}, name))
+  const [max, min, defaultLimit, request, ratio] = lists.map((list) => amountOf(limit[list] ?? {}, name))
   type Amount = typeof max
   /** Rejects `low` above `high`. Which of the two upstream prints varies by case. */
   const above = (
@@ -97,21 +97,24 @@ function amountErrors(limit: Limit, name: string, at: string): FieldError[] {
         ]
       : []
   const isUneven =
-    !isOvercommitAllowed(name) && usual !== undefined && request !== undefined && compareQuantity(usual, request) !== 0
+    !isOvercommitAllowed(name) &&
+    defaultLimit !== undefined &&
+    request !== undefined &&
+    compareQuantity(defaultLimit, request) !== 0
   return [
     ...above("min", min, ["min", min], ["max", max]),
     ...above("defaultRequest", request, ["min", min], ["default request", request]),
     ...above("defaultRequest", request, ["default request", request], ["max", max]),
-    ...above("defaultRequest", request, ["default request", request], ["default limit", usual]),
-    ...above("default", min, ["min", min], ["default", usual]),
-    ...above("default", max, ["default", usual], ["max", max]),
+    ...above("defaultRequest", request, ["default request", request], ["default limit", defaultLimit]),
+    ...above("default", min, ["min", min], ["default", defaultLimit]),
+    ...above("default", max, ["default", defaultLimit], ["max", max]),
     ...(ratio === undefined ? [] : ratioErrors(ratio, min, max, `${at}.maxLimitRequestRatio[${name}]`)),
     ...(isUneven
       ? [
           invalid(
             `${at}.defaultRequest[${name}]`,
             request,
-            `default value ${usual} must equal to defaultRequest value ${request} in ${name}`,
+            `default value ${defaultLimit} must equal to defaultRequest value ${request} in ${name}`,
           ),
         ]
       : []),

@@ -98,7 +98,7 @@ function amountErrors({ status }: Node): FieldError[] {
 }
 
 const featureName = /^[A-Z][a-zA-Z0-9]*(\/[a-zA-Z][a-zA-Z0-9]*)*$/
-const featureWords =
+const featureFormatMessage =
   "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric characters and slashes"
 
 /** Upstream: validateNodeDeclaredFeatures. */
@@ -111,7 +111,7 @@ function featureErrors(features: readonly string[]): FieldError[] {
         ? "must be no more than 253 characters"
         : featureName.test(feature)
           ? undefined
-          : featureWords
+          : featureFormatMessage
     return [
       ...(i > 0 && before === feature ? [duplicate(at, feature)] : []),
       ...(before > feature ? [invalid(at, feature, "list must be sorted alphabetically")] : []),

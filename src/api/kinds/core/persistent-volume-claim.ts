@@ -52,7 +52,7 @@ export const persistentVolumeClaim = defineKind<Claim>({
   validate(claim, old, { subresource }) {
     if (subresource === "status") return statusErrors(claim)
     const errors = validateClaimSpec(claim.spec ?? {}, "spec")
-    return old ? [...errors.filter((error) => !wasWrong(error, old)), ...changeErrors(claim, old)] : errors
+    return old ? [...errors.filter((error) => !wasAlreadyInvalid(error, old)), ...changeErrors(claim, old)] : errors
   },
   warnings: ({ metadata }) =>
     metadata.annotations?.[classAnnotation] === undefined
@@ -61,7 +61,7 @@ export const persistentVolumeClaim = defineKind<Claim>({
 })
 
 /** An update may keep an invalid data source group or selector that predates their validation. */
-const wasWrong = ({ field }: FieldError, old: Claim): boolean =>
+const wasAlreadyInvalid = ({ field }: FieldError, old: Claim): boolean =>
   /^spec\.(dataSource(Ref)?\.apiGroup|selector)/.test(field) &&
   validateClaimSpec(old.spec ?? {}, "spec").some((error) => error.field === field)
 
@@ -72,12 +72,13 @@ const wasWrong = ({ field }: FieldError, old: Claim): boolean =>
 function alignSources(spec: Spec, old: Spec | undefined): void {
   if (spec.dataSourceRef?.namespace && !old?.dataSourceRef) delete spec.dataSourceRef
   const { dataSource, dataSourceRef } = spec
-  const isUsual =
+  const isClaimOrSnapshot =
     dataSource &&
     (dataSource.apiGroup
       ? `${dataSource.apiGroup}/${dataSource.kind}` === "snapshot.storage.k8s.io/VolumeSnapshot"
       : dataSource.kind === "PersistentVolumeClaim")
-  if (dataSource && !isUsual && !dataSourceRef && !old?.dataSource && !old?.dataSourceRef) delete spec.dataSource
+  if (dataSource && !isClaimOrSnapshot && !dataSourceRef && !old?.dataSource && !old?.dataSourceRef)
+    delete spec.dataSource
   if (spec.dataSource && !dataSourceRef) spec.dataSourceRef = { ...spec.dataSource }
   else if (dataSourceRef && !dataSource && !dataSourceRef.namespace) spec.dataSource = { ...dataSourceRef }
 }

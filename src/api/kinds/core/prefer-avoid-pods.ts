@@ -25,8 +25,8 @@ export function preferAvoidPodsErrors({ metadata }: ApiObject, old: ApiObject | 
 
 function entriesOf(text: string): readonly Json[] {
   try {
-    const said = JSON.parse(text) as Json
-    const entries = isObject(said) ? said["preferAvoidPods"] : undefined
+    const parsed = JSON.parse(text) as Json
+    const entries = isObject(parsed) ? parsed["preferAvoidPods"] : undefined
     return Array.isArray(entries) ? entries : []
   } catch {
     return []

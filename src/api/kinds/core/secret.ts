@@ -6,7 +6,7 @@ import { immutable } from "../../metadata.ts"
 import { isConfigMapKey } from "../../names.ts"
 import { base64Length, decodeBase64, encodeBase64 } from "../../schema/scalars.ts"
 import { ageColumn, nameColumn } from "../columns.ts"
-import { dataBytesMax, frozenErrors } from "./data-validation.ts"
+import { dataBytesMax, immutableDataErrors } from "./data-validation.ts"
 
 export type Secret = Served<ISecret>
 
@@ -31,7 +31,7 @@ export const secret = defineKind<Secret>({
   validate(object, old) {
     const { data = {} } = object
     const errors = old ? immutable("type", object.type, old.type) : []
-    if (old?.immutable) errors.push(...frozenErrors(object, old, ["data"]))
+    if (old?.immutable) errors.push(...immutableDataErrors(object, old, ["data"]))
     for (const key of Object.keys(data)) errors.push(...malformed(`data[${key}]`, key, isConfigMapKey))
     if (Object.values(data).reduce((sum, value) => sum + base64Length(value), 0) > dataBytesMax)
       errors.push(tooLong("data", dataBytesMax))

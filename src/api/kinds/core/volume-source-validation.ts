@@ -66,7 +66,10 @@ function sourceErrors(spec: IPersistentVolumeSpec, source: SourceName, name: str
   }
   const value = spec[source] as Source
   if (source === "iscsi") return iscsiErrors(value, name, path)
-  return [...legacyVolumeErrors({ ...spec, name } as unknown as Volume, source, at), ...ownErrors(source, value, path)]
+  return [
+    ...legacyVolumeErrors({ ...spec, name } as unknown as Volume, source, at),
+    ...persistentOnlyErrors(source, value, path),
+  ]
 }
 
 const secrets = [
@@ -93,7 +96,7 @@ function csiErrors(csi: NonNullable<IPersistentVolumeSpec["csi"]>, at: string): 
 }
 
 /** Checks that apply to the sources of PersistentVolumes but not to those of Pod volumes. */
-function ownErrors(source: SourceName, value: Source, at: string): FieldError[] {
+function persistentOnlyErrors(source: SourceName, value: Source, at: string): FieldError[] {
   const secret = value["secretRef"] as { name?: string; namespace?: string } | undefined
   switch (source) {
     case "cinder":

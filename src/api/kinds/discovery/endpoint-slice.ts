@@ -40,11 +40,11 @@ export const endpointSlice = defineKind<EndpointSlice>({
   },
   validate(object, old) {
     const { addressType, ports = [], endpoints = [] } = object
-    const kept = old && equalJson(endpoints as unknown as Json, (old.endpoints ?? []) as unknown as Json)
+    const isUnchanged = old && equalJson(endpoints as unknown as Json, (old.endpoints ?? []) as unknown as Json)
     return [
       ...(addressType ? oneOf("addressType", addressType, ["FQDN", "IPv4", "IPv6"]) : [required("addressType")]),
       ...portErrors(ports),
-      ...(kept ? [] : endpointErrors(endpoints, addressType)),
+      ...(isUnchanged ? [] : endpointErrors(endpoints, addressType)),
       ...(old ? immutable("addressType", addressType, old.addressType) : []),
     ]
   },

@@ -100,9 +100,9 @@ const fixed: Readonly<Record<string, object>> = {
 }
 
 function fixedErrors(name: string, spec: unknown): FieldError[] {
-  const wanted = Object.hasOwn(fixed, name) ? fixed[name] : undefined
-  const [own, other] = [spec, wanted].map((each) => internalForm("FlowSchemaSpec", each))
-  return wanted === undefined || equalJson(own, other)
+  const expected = Object.hasOwn(fixed, name) ? fixed[name] : undefined
+  const [own, other] = [spec, expected].map((each) => internalForm("FlowSchemaSpec", each))
+  return expected === undefined || equalJson(own, other)
     ? []
     : [invalid("spec", own, `spec of '${name}' must equal the fixed value`)]
 }

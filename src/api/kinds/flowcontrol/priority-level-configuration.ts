@@ -52,7 +52,7 @@ export const priorityLevelConfiguration = defineKind<Level>({
   },
 })
 
-const everything = {
+const catchAllSpec = {
   type: "Limited",
   limited: { nominalConcurrencyShares: 5, lendablePercent: 0, limitResponse: { type: "Reject" } },
 } as const
@@ -61,8 +61,8 @@ const everything = {
 function levelErrors(spec: LevelSpec, name: string): FieldError[] {
   const { type, limited, exempt } = spec
   const formOf = (level: LevelSpec): Json => internalForm("PriorityLevelConfigurationSpec", level)
-  const fixedAs = (wanted: LevelSpec, why: string): FieldError[] =>
-    equalJson(formOf(spec), formOf(wanted)) ? [] : [invalid("spec", formOf(spec), `spec of '${name}' ${why}`)]
+  const fixedAs = (expected: LevelSpec, why: string): FieldError[] =>
+    equalJson(formOf(spec), formOf(expected)) ? [] : [invalid("spec", formOf(spec), `spec of '${name}' ${why}`)]
   return [
     ...((name === "exempt") === (type === "Exempt")
       ? []
@@ -82,7 +82,7 @@ function levelErrors(spec: LevelSpec, name: string): FieldError[] {
           "except the 'spec.exempt' field must equal the fixed value",
         )
       : []),
-    ...(name === "catch-all" ? fixedAs(everything, "must equal the fixed value") : []),
+    ...(name === "catch-all" ? fixedAs(catchAllSpec, "must equal the fixed value") : []),
   ]
 }
 

@@ -50,10 +50,11 @@ export const ingress = defineKind<Ingress>({
   validate({ metadata, spec = {}, status }, old, { subresource }) {
     if (subresource === "status") return statusErrors(status, old?.status)
     const named = metadata.annotations?.[classAnnotation]
-    const isTorn = !old && named !== undefined && spec.ingressClassName !== undefined && named !== spec.ingressClassName
+    const isContradictory =
+      !old && named !== undefined && spec.ingressClassName !== undefined && named !== spec.ingressClassName
     return [
       ...specErrors(spec, old?.spec),
-      ...(isTorn
+      ...(isContradictory
         ? [invalid(`annotations.${classAnnotation}`, named, "must match `ingressClassName` when both are specified")]
         : []),
     ]

@@ -30,7 +30,7 @@ export const networkPolicy = defineKind<Policy>({
 })
 
 /** The ingress and egress rules, each with the name of its peer field. */
-const waysOf = ({
+const rulesOf = ({
   ingress = [],
   egress = [],
 }: Spec): {
@@ -45,7 +45,7 @@ const waysOf = ({
 
 /** The CIDRs that a policy already has. An update may keep them, even in a non-canonical form. */
 const blocksOf = (spec: Spec): string[] =>
-  waysOf(spec).flatMap(({ peers }) =>
+  rulesOf(spec).flatMap(({ peers }) =>
     peers.flatMap(({ ipBlock }) => (ipBlock ? [ipBlock.cidr, ...(ipBlock.except ?? [])] : [])),
   )
 
@@ -53,7 +53,7 @@ const blocksOf = (spec: Spec): string[] =>
 function specErrors(spec: Spec, known: readonly string[]): FieldError[] {
   const { podSelector, policyTypes = [] } = spec
   const errors = validateSelector(podSelector, "spec.podSelector")
-  for (const { at, ports, peers, side } of waysOf(spec)) {
+  for (const { at, ports, peers, side } of rulesOf(spec)) {
     errors.push(
       ...ports.flatMap((port, i) => portErrors(port, `${at}.ports[${i}]`)),
       ...peers.flatMap((peer, i) => peerErrors(peer, `${at}.${side}[${i}]`, known)),

@@ -36,8 +36,8 @@ function tolerationErrors(tolerations: Tolerations, at: string): FieldError[] {
   const keys = tolerations.map(({ key = "", operator = "", value = "", effect = "" }) =>
     [key, operator, value, effect].join(" "),
   )
-  const twice = tolerations.flatMap((toleration, i) =>
+  const duplicates = tolerations.flatMap((toleration, i) =>
     keys.indexOf(keys[i] as string) < i ? [duplicate(`${at}[${i}]`, internalForm("Toleration", toleration))] : [],
   )
-  return [...validateTolerations(tolerations, at), ...twice]
+  return [...validateTolerations(tolerations, at), ...duplicates]
 }

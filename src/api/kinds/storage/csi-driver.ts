@@ -28,7 +28,7 @@ export const csiDriver = defineKind<Driver>({
     ageColumn,
   ],
   defaults({ spec }) {
-    const usual = {
+    const defaults = {
       attachRequired: true,
       podInfoOnMount: false,
       storageCapacity: false,
@@ -37,7 +37,7 @@ export const csiDriver = defineKind<Driver>({
       seLinuxMount: false,
     }
     Object.assign(spec, {
-      ...usual,
+      ...defaults,
       ...spec,
       volumeLifecycleModes: spec.volumeLifecycleModes?.length ? spec.volumeLifecycleModes : ["Persistent"],
     })
@@ -45,9 +45,9 @@ export const csiDriver = defineKind<Driver>({
   prepareForCreate(draft) {
     // A new CSIDriver has no generation. Only updates set it.
     delete draft.metadata.generation
-    dropUnserved(draft)
+    dropDisabledFields(draft)
   },
-  prepareForUpdate: dropUnserved,
+  prepareForUpdate: dropDisabledFields,
   validate({ spec }, old) {
     const {
       fsGroupPolicy,
@@ -89,7 +89,7 @@ export const csiDriver = defineKind<Driver>({
 })
 
 /** This field is disabled in 1.36, so the server drops it. */
-function dropUnserved({ spec }: Driver): void {
+function dropDisabledFields({ spec }: Driver): void {
   delete (spec as { preventPodSchedulingIfMissing?: boolean }).preventPodSchedulingIfMissing
 }
 

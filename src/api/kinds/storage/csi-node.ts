@@ -24,9 +24,9 @@ export const csiNode = defineKind<CSINode>({
     const drivers = spec?.drivers ?? []
     const names = new Set<string>()
     const errors = drivers.flatMap((driver, i) => {
-      const twice = names.has(driver.name) ? [duplicate(`spec.drivers[${i}].name`, driver.name)] : []
+      const duplicates = names.has(driver.name) ? [duplicate(`spec.drivers[${i}].name`, driver.name)] : []
       names.add(driver.name)
-      return driverErrors(driver, twice, `spec.drivers[${i}]`)
+      return driverErrors(driver, duplicates, `spec.drivers[${i}]`)
     })
     for (const before of old?.spec?.drivers ?? []) {
       const after = drivers.find(({ name }) => name === before.name)
@@ -38,12 +38,12 @@ export const csiNode = defineKind<CSINode>({
   },
 })
 
-function driverErrors(driver: Driver, twice: FieldError[], at: string): FieldError[] {
+function driverErrors(driver: Driver, duplicates: FieldError[], at: string): FieldError[] {
   const errors = driverName(driver.name ?? "", `${at}.name`)
   if (!driver.nodeID) errors.push(required(`${at}.nodeID`))
   else if (byteLength(driver.nodeID) > 256)
     errors.push(invalid(`${at}.nodeID`, driver.nodeID, "must be 256 characters or less"))
-  errors.push(...notNegative(`${at}.allocatable.count`, driver.allocatable?.count), ...twice)
+  errors.push(...notNegative(`${at}.allocatable.count`, driver.allocatable?.count), ...duplicates)
   const keys = new Set<string>()
   for (const key of driver.topologyKeys ?? []) {
     if (!key) errors.push(required(at))

@@ -5,7 +5,7 @@ import { deployment } from "../../../api/kinds/apps/deployment.ts"
 import type { ApiObject } from "../../../api/meta.ts"
 import type { JsonObject } from "../../../base/json.ts"
 import { fromJson } from "../../../cel/json.ts"
-import { casesOf, describeJudged, describeTable, type Row } from "../../../testing/tables.ts"
+import { casesOf, describeRows, describeTable, type Row } from "../../../testing/tables.ts"
 import { mergeTypeOf } from "../../field-manager/scope.ts"
 import { modifiedLabels } from "../node-restriction.ts"
 import { matchSelectors, ruleMatches, type Rule } from "./match.ts"
@@ -24,7 +24,7 @@ function judgeRule(row: Row): boolean {
   return requests("match").every(matches) && !requests("noMatch").some(matches)
 }
 
-describeJudged(
+describeRows(
   "admission-webhook-rules",
   {
     TestGroup: judgeRule,
@@ -57,7 +57,7 @@ const judgePatch =
     return isDeepStrictEqual(JSON.parse(JSON.stringify(result.value)), complete("expectedResult"))
   }
 
-describeJudged(
+describeRows(
   "mutating-admission-policy-patches",
   { TestJSONPatch: judgePatch(applyPatchExpression), TestApplyConfiguration: judgePatch(applyConfigurationExpression) },
   [],

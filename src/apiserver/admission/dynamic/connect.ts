@@ -1,6 +1,6 @@
 import type { ApiObject, Status } from "../../../api/meta.ts"
 import { first } from "../../../api/path.ts"
-import { instantNow, type Asking } from "../../asks.ts"
+import { instantNow, type RequestFlow } from "../../asks.ts"
 import { attributesOf, type Exchange } from "../../exchange.ts"
 import { subresourceOf } from "../../subresources.ts"
 import { admit } from "../plugin.ts"
@@ -15,7 +15,7 @@ export const isConnect = ({ config, info }: Exchange): boolean =>
  * Passes a CONNECT request, such as `kubectl exec`, to validating policies and webhooks. The admitted object is the
  * request's options.
  */
-export function* admitConnect(exchange: Exchange): Asking<Status | undefined> {
+export function* admitConnect(exchange: Exchange): RequestFlow<Status | undefined> {
   const { query, subresource } = exchange.info
   const container = first(query, "container")
   const streams = ["stdin", "stdout", "stderr", "tty"].filter((name) => first(query, name) === "true")

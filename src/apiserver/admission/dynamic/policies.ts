@@ -4,7 +4,7 @@ import { parseApiVersion, type ApiObject, type Status } from "../../../api/meta.
 import type { SelectorObject } from "../../../api/selectors.ts"
 import { isFailure } from "../../../api/status.ts"
 import type { Result } from "../../../base/result.ts"
-import { cachedList, type Asking } from "../../asks.ts"
+import { cachedList, type RequestFlow } from "../../asks.ts"
 import { collectionKey, serve, type Resource } from "../../resources.ts"
 import type { Attributes } from "../plugin.ts"
 import { matchRules, matchSelectors, selects, type Criteria } from "./match.ts"
@@ -54,7 +54,7 @@ export function* invocationsOf<Spec extends PolicySpec>(
   policies: readonly (ApiObject & { readonly spec?: Spec })[],
   bindings: readonly PolicyBinding[],
   attributes: Attributes,
-): Asking<readonly Invocation<Spec>[] | Status> {
+): RequestFlow<readonly Invocation<Spec>[] | Status> {
   const invocations: Invocation<Spec>[] = []
   for (const { metadata, spec } of policies) {
     const matched = spec?.matchConstraints && matchRules(spec.matchConstraints, attributes)
@@ -88,7 +88,7 @@ function* paramsOf(
   { paramKind }: PolicySpec,
   paramRef: ParamRef | undefined,
   { resources, namespace }: Attributes,
-): Asking<Result<readonly (ApiObject | undefined)[]>> {
+): RequestFlow<Result<readonly (ApiObject | undefined)[]>> {
   if (!paramKind) return { ok: true, value: [undefined] }
   const kind = resources.registry.byKind(paramKind.apiVersion, paramKind.kind)
   if (!kind) {

@@ -8,7 +8,7 @@ import type { Json, JsonObject } from "../../../base/json.ts"
 import { fromJson } from "../../../cel/json.ts"
 import { decideByRoles } from "../../access/authorizer.ts"
 import { userInfo } from "../../access/user-info.ts"
-import type { Asking } from "../../asks.ts"
+import type { RequestFlow } from "../../asks.ts"
 import { lookUp } from "../../lookup.ts"
 import { registryRoot, serve, type Resource } from "../../resources.ts"
 import type { Attributes } from "../plugin.ts"
@@ -21,7 +21,7 @@ export interface RequestNamespace {
   readonly labels: Labels | undefined
 }
 
-export function* namespaceOf({ resource, namespace, object }: Attributes): Asking<RequestNamespace | Status> {
+export function* namespaceOf({ resource, namespace, object }: Attributes): RequestFlow<RequestNamespace | Status> {
   if (resource.prefix === namespaces) return { object: undefined, labels: object.metadata.labels ?? {} }
   if (namespace === "") return { object: undefined, labels: undefined }
   const found = (yield* lookUp(namespaces + namespace)) ?? notFound({ group: "", resource: "namespaces" }, namespace)

@@ -3,7 +3,7 @@ import { evaluateAdmission, failureText, type Variables } from "../../../api/cel
 import type { Status, StatusReason } from "../../../api/meta.ts"
 import { isFailure } from "../../../api/status.ts"
 import type { RequestStep } from "../../access/steps.ts"
-import { recordStep, type Asking } from "../../asks.ts"
+import { recordStep, type RequestFlow } from "../../asks.ts"
 import { refuse, type AdmissionPlugin, type Attributes } from "../plugin.ts"
 import { invocationsOf, isExempt, type Invocation, type PolicySpec } from "./policies.ts"
 import { conditionsHold } from "./review.ts"
@@ -44,9 +44,9 @@ export const validatingPolicies: AdmissionPlugin = {
   },
 }
 
-function* enforce(invocation: Invocation<Spec>, attributes: Attributes): Asking<Status | undefined> {
+function* enforce(invocation: Invocation<Spec>, attributes: Attributes): RequestFlow<Status | undefined> {
   const { policy, spec, binding } = invocation
-  const record = (outcome: RequestStep["outcome"], detail = ""): Asking<void> =>
+  const record = (outcome: RequestStep["outcome"], detail = ""): RequestFlow<void> =>
     recordStep({ stage: "validating-admission", by: `${name} ${policy}`, outcome, detail })
   const subject = `${name} '${policy}' with binding '${binding.metadata.name}'`
   const ignoresErrors = spec.failurePolicy === "Ignore"

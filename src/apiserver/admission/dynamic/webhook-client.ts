@@ -7,7 +7,7 @@ import type { Result } from "../../../base/result.ts"
 import { seconds } from "../../../base/time.ts"
 import type { NetError } from "../../../net/sockets.ts"
 import type { WebRequest, WebResponse } from "../../../net/web.ts"
-import { cached, newUid, type Asking } from "../../asks.ts"
+import { cached, newUid, type RequestFlow } from "../../asks.ts"
 import { registryRoot } from "../../resources.ts"
 
 export interface ClientConfig {
@@ -42,7 +42,7 @@ export function* callWebhook(
   config: ClientConfig,
   timeoutSeconds: number,
   request: JsonObject,
-): Asking<Result<AdmissionResponse>> {
+): RequestFlow<Result<AdmissionResponse>> {
   const { service } = config
   const url = service
     ? `https://${service.name}.${service.namespace}.svc:${service.port ?? httpsPort}${service.path ?? "/"}`
@@ -91,7 +91,10 @@ export function* callWebhook(
 }
 
 /** The API server connects to the cluster IP, so a call depends on kube-proxy's rules on its own machine. */
-function* clusterIpOf({ namespace, name }: NonNullable<ClientConfig["service"]>, port: number): Asking<Result<string>> {
+function* clusterIpOf(
+  { namespace, name }: NonNullable<ClientConfig["service"]>,
+  port: number,
+): RequestFlow<Result<string>> {
   const service: Service | undefined = yield* cached(`${registryRoot}services/${namespace}/${name}`)
   if (!service) return failed(`service ${goQuote(name)} not found`)
   const { clusterIP, ports = [] } = service.spec ?? {}

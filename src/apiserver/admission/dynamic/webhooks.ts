@@ -10,7 +10,7 @@ import { numberAt, textAt } from "../../../base/json-path.ts"
 import { isObject, type Json } from "../../../base/json.ts"
 import type { Result } from "../../../base/result.ts"
 import type { RequestStep } from "../../access/steps.ts"
-import { recordStep, type Asking } from "../../asks.ts"
+import { recordStep, type RequestFlow } from "../../asks.ts"
 import type { Resource } from "../../resources.ts"
 import { refuse, type AdmissionPlugin, type Attributes } from "../plugin.ts"
 import { matchRules, matchSelectors, type Criteria, type Rule } from "./match.ts"
@@ -56,7 +56,7 @@ function* callAll(
   configurations: readonly Configuration[],
   stage: Stage,
   attributes: Attributes,
-): Asking<Status | undefined> {
+): RequestFlow<Status | undefined> {
   for (const { kind, metadata, webhooks = [] } of configurations)
     for (const webhook of webhooks) {
       const id = `${webhook.name} in ${kind} ${metadata.name}`
@@ -85,19 +85,19 @@ const refused = (refusal: Status): Verdict => ({ outcome: "refused", detail: "",
 const onFailure = ({ failurePolicy }: Webhook, status: Status): Verdict =>
   failurePolicy === "Ignore" ? { outcome: "ignored", detail: status.message ?? "" } : refused(status)
 
-function* invoke(webhook: Webhook, stage: Stage, matched: Resource, attributes: Attributes): Asking<Verdict> {
+function* invoke(webhook: Webhook, stage: Stage, matched: Resource, attributes: Attributes): RequestFlow<Verdict> {
   const { name, clientConfig, timeoutSeconds = defaultTimeoutSeconds } = webhook
   const callFailed = (why: string): Verdict =>
     onFailure(webhook, internal(`failed calling webhook ${goQuote(name)}: ${why}`))
   const request = admissionRequest(attributes, matched)
-  const answer = yield* callWebhook(clientConfig, timeoutSeconds, request)
-  if (!answer.ok) return callFailed(answer.error)
-  const { allowed, patch, warnings } = answer.value
+  const response = yield* callWebhook(clientConfig, timeoutSeconds, request)
+  if (!response.ok) return callFailed(response.error)
+  const { allowed, patch, warnings } = response.value
   if (patch && stage === "validating-admission")
     return callFailed("received invalid webhook response: validating webhook may not return response.patch")
   const warned = [warnings].flat().filter((warning) => typeof warning === "string")
   attributes.warnings.push(...warned)
-  if (allowed !== true) return refused(denial(name, answer.value))
+  if (allowed !== true) return refused(denial(name, response.value))
   const unchanged: Verdict = { outcome: warned.length > 0 ? "warned" : "allowed", detail: warned.join("; ") }
   if (typeof patch !== "string") return unchanged
   if (attributes.operation === "DELETE")

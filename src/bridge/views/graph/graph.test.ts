@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { JsonObject } from "../../../base/json.ts"
-import { Objects } from "../object-changes.ts"
+import { ObjectTracker } from "../object-changes.ts"
 import { describeObject } from "./graph.ts"
 import { containerProblem } from "./kinds/pod.ts"
 import { ObjectIndex } from "./object-index.ts"
@@ -21,7 +21,7 @@ function entry(kind: string, name: string, fields: JsonObject, metadata: JsonObj
 }
 
 const detailOf = (subject: [string, JsonObject], ...others: [string, JsonObject][]) =>
-  describeObject(subject[0], new Objects(0), new ObjectIndex(new Map([subject, ...others])))?.object.detail
+  describeObject(subject[0], new ObjectTracker(0), new ObjectIndex(new Map([subject, ...others])))?.object.detail
 
 test.each<[JsonObject, string]>([
   [{ type: "NodePort", ports: [{ port: 80, targetPort: 8080, nodePort: 30080 }] }, "NodePort :80 (node :30080) → 8080"],
@@ -77,7 +77,7 @@ test.each([
 test("a RoleBinding connects its ServiceAccounts to its role, and reports a missing role", () => {
   const fields = { roleRef: { kind: "Role", name: "reader" }, subjects: [{ kind: "ServiceAccount", name: "robot" }] }
   const binding = entry("RoleBinding", "read", { ...fields, apiVersion: "rbac.authorization.k8s.io/v1" })
-  expect(describeObject(binding[0], new Objects(0), new ObjectIndex(new Map([binding])))).toMatchObject({
+  expect(describeObject(binding[0], new ObjectTracker(0), new ObjectIndex(new Map([binding])))).toMatchObject({
     object: { role: "binding", problem: { say: "notFound", about: { kind: "Role", name: "reader" } } },
     references: [
       { key: "serviceaccounts/default/robot", type: "subject", reversed: true },

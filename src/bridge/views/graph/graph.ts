@@ -1,7 +1,7 @@
 import type { ApiObject } from "../../../api/meta.ts"
 import { isCustom } from "../../../cluster/store-keys.ts"
 import type { GraphEdge, GraphObject, ObjectGraph } from "../../../protocol/diagram.ts"
-import type { Objects } from "../object-changes.ts"
+import type { ObjectTracker } from "../object-changes.ts"
 import { allocationOf } from "./allocation.ts"
 import type { GraphKind, Reference } from "./contract.ts"
 import { customResource } from "./kinds/custom-resource.ts"
@@ -21,7 +21,7 @@ interface Described {
 
 /** The objects of the visible namespaces, and the references between them. */
 export function viewGraph(
-  objects: Objects,
+  objects: ObjectTracker,
   hiddenNamespaces: readonly string[],
   throttling: Throttling = {},
 ): ObjectGraph {
@@ -59,7 +59,7 @@ const orderOf = ({ metadata }: ApiObject): string =>
   `${metadata.namespace === "kube-system" ? 1 : 0} ${metadata.creationTimestamp}`
 
 /** One object's box and references; undefined if it does not exist or is not drawn. */
-export function describeObject(key: string, objects: Objects, index: ObjectIndex): Described | undefined {
+export function describeObject(key: string, objects: ObjectTracker, index: ObjectIndex): Described | undefined {
   const source = index.all.get(key)
   const kind = drawnKindOf(key)
   if (!source || !kind) return undefined

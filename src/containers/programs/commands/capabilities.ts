@@ -2,7 +2,7 @@
 // simulated say so.
 import { inHosts } from "../../../net/resolver.ts"
 import { date } from "../../../shell/commands/clock.ts"
-import { done, failed, type Ended } from "../../../shell/commands/contract.ts"
+import { done, failed, type CommandExit } from "../../../shell/commands/contract.ts"
 import { hostnameOf } from "../../../shell/commands/system.ts"
 import { cannotLeaveRoot, hasCapability } from "../../security.ts"
 import { sysctlOf } from "../../sysctls.ts"
@@ -15,7 +15,7 @@ const notPermitted = "Operation not permitted"
 const notSimulatedCode = 127
 const hostNameMax = 64
 
-export const permittedOnly = (command: string, capability: string, effect: string): Ended =>
+export const permittedOnly = (command: string, capability: string, effect: string): CommandExit =>
   failed(
     command,
     `the container has ${capability}, which permits this, but ${effect} is not simulated`,

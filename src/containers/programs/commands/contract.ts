@@ -1,11 +1,11 @@
 import type { ProtocolRequest, TextDatagram } from "../calls.ts"
-import type { Done as Common, Surroundings as CommonSurroundings } from "../../../shell/commands/contract.ts"
+import type { CommandResult as Common, CommandContext as CommonSurroundings } from "../../../shell/commands/contract.ts"
 import type { ProgramArgs } from "../../../terminal/machine.ts"
 import type { Load } from "../../resources/cgroups.ts"
 import type { ProcessConfig } from "../contract.ts"
 
 /** The environment of a command in a container. */
-export interface Surroundings extends CommonSurroundings {
+export interface ContainerCommandContext extends CommonSurroundings {
   readonly process: ProcessConfig
   /** The host name in the Pod's UTS namespace, and its setter. The setter is absent on the host's network. */
   readonly hostName: string
@@ -41,7 +41,7 @@ export interface Ping {
   /** The results of earlier pings. Undefined for the first. */
   readonly before: { readonly address: string; readonly sent: number; readonly micros: readonly number[] } | undefined
   readonly count: number
-  readonly patienceMicros: number
+  readonly timeoutMicros: number
 }
 
 /** Accepts one connection on a port, prints what it receives, and responds with `text`. */
@@ -62,7 +62,7 @@ export interface StartLoad {
 }
 
 /** The result of a container command: one of the common results, or a network operation or load to start. */
-export type Done =
+export type ContainerCommandResult =
   | Common
   | Get
   | Ping
@@ -71,4 +71,4 @@ export type Done =
   | StartLoad
   | { readonly type: "resolve"; readonly host: string; readonly server?: string; readonly record?: "SRV" }
 
-export type Command = (args: readonly string[], around: Surroundings) => Done
+export type Command = (args: readonly string[], ctx: ContainerCommandContext) => ContainerCommandResult

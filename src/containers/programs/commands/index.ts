@@ -3,7 +3,7 @@ import { commonCommands } from "../../../shell/commands/index.ts"
 import { launch } from "../../../shell/commands/launchers.ts"
 import { withOptions } from "../../../shell/commands/options.ts"
 import { quoted } from "../../../shell/index.ts"
-import type { Command, Done, Surroundings } from "./contract.ts"
+import type { Command, ContainerCommandResult, ContainerCommandContext } from "./contract.ts"
 import { extraCommands, systemCommands } from "./system.ts"
 import { isListed } from "../tools/listed.ts"
 import { hasDash, lacks, type Userland } from "../userland.ts"
@@ -13,25 +13,25 @@ import type { ShellOption } from "../../../shell/state.ts"
 const commands: Readonly<Record<string, Command>> = {
   ...commonCommands,
   ...systemCommands,
-  which: withOptions("which", {}, ({ rest }, around: Surroundings) => locate(rest, around)),
-  command: withOptions("command", { flags: "v", leading: true }, ({ has, rest }, around: Surroundings) =>
-    has("v") ? locate(rest, around) : launch(quoted(rest), around),
+  which: withOptions("which", {}, ({ rest }, ctx: ContainerCommandContext) => locate(rest, ctx)),
+  command: withOptions("command", { flags: "v", leading: true }, ({ has, rest }, ctx: ContainerCommandContext) =>
+    has("v") ? locate(rest, ctx) : launch(quoted(rest), ctx),
   ),
 }
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf("/") + 1)
 
 /** Matches a path in a standard bin directory, or a bare name, which is looked up in PATH. */
-const places = /^(\/(usr\/(local\/)?)?s?bin\/)?[^/]+$/
+const commandPath = /^(\/(usr\/(local\/)?)?s?bin\/)?[^/]+$/
 
 /** Whether the path names a built-in command. */
-export const isCommand = (file: string): boolean => places.test(file) && Object.hasOwn(commands, baseName(file))
+export const isCommand = (file: string): boolean => commandPath.test(file) && Object.hasOwn(commands, baseName(file))
 
-const searched: readonly string[] = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"]
+const searchPath: readonly string[] = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"]
 
 /** The contents of a script file, found by path or in the standard bin directories. */
-const scriptAt = (file: string, files: Surroundings["files"]): string | undefined =>
-  (file.includes("/") ? [file] : searched.map((place) => `${place}/${file}`))
+const scriptAt = (file: string, files: ContainerCommandContext["files"]): string | undefined =>
+  (file.includes("/") ? [file] : searchPath.map((place) => `${place}/${file}`))
     .map((path) => files.read(path))
     .find((each) => each !== undefined)
 
@@ -39,35 +39,41 @@ const scriptAt = (file: string, files: Surroundings["files"]): string | undefine
 function commandAt(file: string, image: Userland): Command | undefined {
   const name = baseName(file)
   if (isCommand(file)) return lacks(image, name) ? undefined : commands[name]
-  return places.test(file) && image.extra?.includes(name) ? extraCommands[name] : undefined
+  return commandPath.test(file) && image.extra?.includes(name) ? extraCommands[name] : undefined
 }
 
 /** Whether a command or script of that name exists. `pwd` is also a shell builtin. */
-export const canRun = ([file = ""]: readonly string[], files: Surroundings["files"], image: Userland): boolean =>
-  file === "pwd" || commandAt(file, image) !== undefined || scriptAt(file, files) !== undefined
+export const canRun = (
+  [file = ""]: readonly string[],
+  files: ContainerCommandContext["files"],
+  image: Userland,
+): boolean => file === "pwd" || commandAt(file, image) !== undefined || scriptAt(file, files) !== undefined
 
 /** Prints the path of each name that the image has a program for. */
-function locate(names: readonly string[], { files, process }: Surroundings): Done {
+function locate(names: readonly string[], { files, process }: ContainerCommandContext): ContainerCommandResult {
   const found = names.filter((name) => isListed(process, name) || canRun([name], files, process))
   const paths = found.map((name) => (name.includes("/") ? name : `/usr/bin/${name}`))
   return done(found.length === names.length ? 0 : 1, paths.map((path) => `${path}\n`).join(""))
 }
 
 /** Unless its arguments set it, a shell's $0 is the word that started it. */
-function withOwnPath(result: Done, file: string): Done {
+function withOwnPath(result: ContainerCommandResult, file: string): ContainerCommandResult {
   const isDefault = result.type === "script" && result.parameters.join() === baseName(file)
   return isDefault ? { ...result, parameters: [file] } : result
 }
 
 /** Runs one command: one of the image's, or a script that is a file. */
-export function runCommand([file = "", ...args]: readonly string[], around: Surroundings): Done {
-  const { process } = around
+export function runCommand(
+  [file = "", ...args]: readonly string[],
+  ctx: ContainerCommandContext,
+): ContainerCommandResult {
+  const { process } = ctx
   const command = commandAt(file, process)
-  if (command) return inShell(baseName(file), process, withOwnPath(command(args, around), file))
-  const { permissions } = around.files
+  if (command) return inShell(baseName(file), process, withOwnPath(command(args, ctx), file))
+  const { permissions } = ctx.files
   if (file.includes("/") && permissions?.stat(file) && !permissions.allows(file, "execute"))
     return done(126, "", `sh: ${file}: Permission denied\n`)
-  const text = scriptAt(file, around.files)
+  const text = scriptAt(file, ctx.files)
   const interpreter = baseName(/^#!\s*(?:\S*env\s+)?(\S+)/.exec(text ?? "")?.[1] ?? "sh")
   return text === undefined || lacks(process, interpreter)
     ? done(127, "", `sh: ${file}: not found\n`)
@@ -78,5 +84,5 @@ export function runCommand([file = "", ...args]: readonly string[], around: Surr
 export const shellOptions = (name: string, image: Userland): readonly ShellOption[] =>
   baseName(name) === "sh" && hasDash(image) ? ["xpg_echo"] : []
 
-const inShell = (name: string, image: Userland, result: Done): Done =>
+const inShell = (name: string, image: Userland, result: ContainerCommandResult): ContainerCommandResult =>
   result.type === "script" ? { ...result, options: [...(result.options ?? []), ...shellOptions(name, image)] } : result

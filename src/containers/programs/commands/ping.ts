@@ -4,7 +4,7 @@ import type { Command, Ping } from "./contract.ts"
 import { mayPing } from "./capabilities.ts"
 
 /** The default timeout for a reply, which -W overrides. */
-const patienceSeconds = 10
+const defaultTimeoutSeconds = 10
 
 /**
  * Pings an address once a second. {@link argvOf} restarts the command for each ping, with the results so far as its
@@ -18,8 +18,8 @@ export const ping: Command = (args, { process }) => {
   } = valuesOf(args, "cW")
   const other = flags.replaceAll(/[cWq4]/g, "")
   if (other !== "") return failed("ping", `the option -${other.charAt(0)} is not simulated here`)
-  const [count, patience] = [Number(values["c"] ?? Infinity), Number(values["W"] ?? patienceSeconds)]
-  if (host === undefined || !(count > 0) || !(patience > 0))
+  const [count, timeout] = [Number(values["c"] ?? Infinity), Number(values["W"] ?? defaultTimeoutSeconds)]
+  if (host === undefined || !(count > 0) || !(timeout > 0))
     return failed("ping", "HOST is required, and -c and -W must be numbers")
   if (!mayPing(process)) return failed("ping", "permission denied (are you root?)")
   const [address = "", sent = "0", micros = ""] = known?.split("/") ?? []
@@ -27,19 +27,19 @@ export const ping: Command = (args, { process }) => {
     known === undefined
       ? undefined
       : { address, sent: Number(sent), micros: micros === "" ? [] : micros.split(",").map(Number) }
-  return { type: "ping", host, count, patienceMicros: Math.round(seconds(Math.min(patience, 3_600))), before }
+  return { type: "ping", host, count, timeoutMicros: Math.round(seconds(Math.min(timeout, 3_600))), before }
 }
 
 /** The arguments for the next ping, including the results so far. */
 export function argvOf(
-  { host, count, patienceMicros }: Ping,
+  { host, count, timeoutMicros }: Ping,
   { address, sent, micros }: NonNullable<Ping["before"]>,
 ): readonly string[] {
   return [
     "ping",
     ...(count === Infinity ? [] : ["-c", String(count)]),
     "-W",
-    String(patienceMicros / 1_000_000),
+    String(timeoutMicros / 1_000_000),
     host,
     `${address}/${sent}/${micros.join(",")}`,
   ]

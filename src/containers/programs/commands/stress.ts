@@ -2,7 +2,7 @@ import { parseDuration } from "../../../base/duration.ts"
 import { parseQuantity, wholeValue, type Quantity } from "../../../base/quantity.ts"
 import { seconds } from "../../../base/time.ts"
 import { done, failed } from "../../../shell/commands/contract.ts"
-import type { Command, Done } from "./contract.ts"
+import type { Command, ContainerCommandResult } from "./contract.ts"
 
 const usage = `\`stress' imposes certain types of compute stress on your system
 
@@ -32,7 +32,7 @@ const defaultVmBytes = 256 * byteUnits.m
 /** How fast a memory worker dirties its pages. */
 const touchedBytesPerSecond = 2 * byteUnits.g
 
-const fail = (words: string): Done => done(1, "", `stress: FAIL: [1] ${words}\n`)
+const fail = (words: string): ContainerCommandResult => done(1, "", `stress: FAIL: [1] ${words}\n`)
 
 /** The classic `stress`. Memory workers hold their memory throughout, instead of freeing and allocating it again. */
 export const stress: Command = (args) => {

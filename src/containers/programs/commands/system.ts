@@ -1,7 +1,7 @@
 import { done, failed, valuesOf } from "../../../shell/commands/contract.ts"
 import { installedCommands } from "../../../shell/commands/index.ts"
 import { unameOf } from "../../../shell/commands/system.ts"
-import type { Command, Done, Surroundings } from "./contract.ts"
+import type { Command, ContainerCommandResult, ContainerCommandContext } from "./contract.ts"
 import { hexdump } from "./hexdump.ts"
 import { mount, sysctl } from "./kernel.ts"
 import { ping } from "./ping.ts"
@@ -21,7 +21,7 @@ const client =
   })
 
 /** Looks up a name. A second argument selects the name server. */
-function nslookup(args: readonly string[]): Done {
+function nslookup(args: readonly string[]): ContainerCommandResult {
   const option = args.find((arg) => arg.startsWith("-") && !/^-(type|q|query)=(a|srv)$/i.test(arg))
   if (option !== undefined) return failed("nslookup", `the option ${option} is not simulated`)
   const [host, server] = args.filter((arg) => !arg.startsWith("-"))
@@ -32,7 +32,7 @@ function nslookup(args: readonly string[]): Done {
 }
 
 /** Checks a port (-z), listens on one (-l), or sends its standard input and prints one reply. */
-function nc(args: readonly string[], around: Surroundings): Done {
+function nc(args: readonly string[], ctx: ContainerCommandContext): ContainerCommandResult {
   const { flags, values, rest } = valuesOf(args, "wpsei")
   const [host, port] = rest
   const other = flags.replaceAll(/[zvwnlptu]/g, "")
@@ -42,11 +42,11 @@ function nc(args: readonly string[], around: Surroundings): Done {
   const own = Number(values["p"] ?? rest.at(-1))
   if (flags.includes("l"))
     return Number.isInteger(own) && own > 0 && own < 65_536
-      ? { type: "listen", port: own, text: around.input }
+      ? { type: "listen", port: own, text: ctx.input }
       : failed("nc", "-p PORT is needed")
   if (host === undefined || !/^\d+$/.test(port ?? ""))
     return failed("nc", port === undefined ? "HOST and PORT are needed" : `bad port '${port}'`)
-  const text = flags.includes("z") ? "" : around.input
+  const text = flags.includes("z") ? "" : ctx.input
   const path = isUdp ? "" : (/^(?:GET|HEAD) (\S+)/.exec(text)?.[1] ?? "")
   if (!flags.includes("z") && (text === "" || /^[A-Z]+ \S+ HTTP\/1/.test(path === "" ? text : "")))
     return failed("nc", "only -z, GET requests and plain text on stdin are simulated")

@@ -1,7 +1,7 @@
 // How nginx answers one request, given its configuration and its files.
 import { networkOf, parseCidr } from "../../../base/cidr.ts"
 import { statusLine, type WebResponse } from "../../../net/web.ts"
-import { normal, type FileSystem } from "../../files/filesystem.ts"
+import { normalizePath, type FileSystem } from "../../files/filesystem.ts"
 import { http, parameterOf, splitTarget } from "../servers/handler.ts"
 import { expressionOf, sourceOf, type Location, type Proxy, type Scope, type VirtualServer } from "./configuration.ts"
 
@@ -131,7 +131,7 @@ export function withErrorPage(
 function routeTo(server: VirtualServer, visit: Visit, files: FileSystem, target: string, redirects: number): Routed {
   const [given] = splitTarget(target)
   const isNamed = redirects > 0 && given.startsWith("@")
-  const path = isNamed ? given : `${normal(percentDecoded(given))}${/.\/$/.test(given) ? "/" : ""}`
+  const path = isNamed ? given : `${normalizePath(percentDecoded(given))}${/.\/$/.test(given) ? "/" : ""}`
   const location = server.returns ? undefined : locationFor(server.locations, path)
   const scope: Scope = location ?? server
   const refuse = (status: number, error?: string): Routed => ({

@@ -4,10 +4,10 @@ import type { Micros } from "../../../base/time.ts"
 import type { TlsReply, WebRequest, WebResponse } from "../../../net/web.ts"
 import type { FileSystem } from "../../files/filesystem.ts"
 import type { Call, CallResult, ProtocolRequest } from "../calls.ts"
-import type { Outcome, PortAsk, ProcessAsk, ProcessConfig } from "../contract.ts"
+import type { Outcome, PortRequest, ProcessRequest, ProcessConfig } from "../contract.ts"
 import { bindError, cannotLeaveRoot } from "../../security.ts"
 
-export type Incoming = ProcessAsk & PortAsk
+export type Incoming = ProcessRequest & PortRequest
 export type IncomingHttp = Incoming & WebRequest
 export type IncomingProtocol = Incoming & ProtocolRequest
 

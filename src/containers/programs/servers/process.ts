@@ -2,15 +2,23 @@
 import { deepFreeze } from "../../../base/freeze.ts"
 import { Table } from "../../../base/table.ts"
 import type { Micros } from "../../../base/time.ts"
-import { answerDatagram, isDatagram, type Datagram } from "../../../net/datagram.ts"
+import { replyToDatagram, isDatagram, type Datagram } from "../../../net/datagram.ts"
 import { sourcePortOf } from "../../../net/host-network.ts"
 import { refuseExchange } from "../../../net/exchange.ts"
 import type { Body, Context } from "../../../sim/types.ts"
 import type { FileSystem } from "../../files/filesystem.ts"
-import { seenFrom } from "../../files/working-directory.ts"
+import { withWorkingDirectory } from "../../files/working-directory.ts"
 import { delayOf, isTextPayload, type Call } from "../calls.ts"
-import { answerAsk, exitWith, filesOf, bindPort, say, type Outcome, type ProcessConfig } from "../contract.ts"
-import { beginRequest, hearRequest, runOf, type Request } from "../requests.ts"
+import {
+  respondToRequest,
+  exitWith,
+  filesOf,
+  bindPort,
+  writeOutput,
+  type Outcome,
+  type ProcessConfig,
+} from "../contract.ts"
+import { beginRequest, onRequestEvent, runOf, type Request } from "../requests.ts"
 import type { Runs } from "../run-state.ts"
 import { http, loopback, portOf, type Handler, type Incoming, type Server } from "./handler.ts"
 
@@ -79,7 +87,7 @@ export class ServerProcess implements Server<unknown, unknown> {
       const number = runOf(body) ?? 0
       const call = handling.calls.get(number)
       if (!call) return false
-      this.#advance(number, call.tag, hearRequest(this.#context, this.config, number, call.request, body))
+      this.#advance(number, call.tag, onRequestEvent(this.#context, this.config, number, call.request, body))
     }
     return true
   }
@@ -100,10 +108,10 @@ export class ServerProcess implements Server<unknown, unknown> {
     }
     if (request.type === "container/connect" && request.serverName !== undefined && handler.handshake) {
       const tls = handler.handshake(this, portOf(request), request.serverName)
-      return answerAsk(this.#context, request, { type: "connected", tls })
+      return respondToRequest(this.#context, request, { type: "connected", tls })
     }
     const health = handler.health?.(this) ?? "unimplemented"
-    answerAsk(this.#context, request, { type: request.type === "container/health" ? health : "connected" })
+    respondToRequest(this.#context, request, { type: request.type === "container/health" ? health : "connected" })
   }
 
   get config(): ProcessConfig {
@@ -111,7 +119,7 @@ export class ServerProcess implements Server<unknown, unknown> {
   }
 
   get files(): FileSystem {
-    return (this.#files ??= seenFrom(filesOf(this.#context, this.config), this.config.directory))
+    return (this.#files ??= withWorkingDirectory(filesOf(this.#context, this.config), this.config.directory))
   }
 
   get now(): Micros {
@@ -135,7 +143,7 @@ export class ServerProcess implements Server<unknown, unknown> {
   }
 
   log(text: string): void {
-    say(this.#context, this.config, text)
+    writeOutput(this.#context, this.config, text)
   }
 
   exit(code: number, text = ""): void {
@@ -162,12 +170,12 @@ export class ServerProcess implements Server<unknown, unknown> {
     if (!isTextPayload(payload)) return
     const client = `${passage?.client}:${sourcePortOf(flow)}`
     const text = this.#handler.datagram?.(this, { port, text: payload.text, client })
-    if (text !== undefined) answerDatagram(this.#context, datagram, Object.freeze({ id: payload.id, text }))
+    if (text !== undefined) replyToDatagram(this.#context, datagram, Object.freeze({ id: payload.id, text }))
   }
 
   refuse(request: Incoming): void {
     if (request.passage) refuseExchange(this.#context, { ...request, passage: request.passage })
-    else answerAsk(this.#context, request, { type: "refused" })
+    else respondToRequest(this.#context, request, { type: "refused" })
   }
 
   call(call: Call, tag: unknown): void {
@@ -193,7 +201,7 @@ export class ServerProcess implements Server<unknown, unknown> {
     return ephemeral.first + ((passage?.flow ?? this.now) % ephemeral.count)
   }
 
-  #advance(number: number, tag: unknown, next: ReturnType<typeof hearRequest>): void {
+  #advance(number: number, tag: unknown, next: ReturnType<typeof onRequestEvent>): void {
     const { calls } = this.#host.handling
     if (!("code" in next)) return calls.set(number, deepFreeze({ tag, request: next }))
     calls.delete(number)

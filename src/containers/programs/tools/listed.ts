@@ -1,5 +1,5 @@
 // The executables that an image has besides the shell's commands.
-import { done, type Ended } from "../../../shell/commands/contract.ts"
+import { done, type CommandExit } from "../../../shell/commands/contract.ts"
 import type { ProcessConfig } from "../contract.ts"
 import { hasBusyBox } from "../userland.ts"
 
@@ -10,5 +10,5 @@ export const isListed = (image: Pick<ProcessConfig, "extra" | "commands" | "syst
   image.extra.includes(baseName(file)) ||
   (image.commands && baseName(file) === "ps" && (hasBusyBox(image) || image.system === "ubuntu"))
 
-export const notSimulated = (file: string): Ended =>
+export const notSimulated = (file: string): CommandExit =>
   done(127, "", `${baseName(file)}: this use of the program is not simulated\n`)

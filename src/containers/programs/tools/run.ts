@@ -1,15 +1,15 @@
 // Runs an image's tool as a command of a run.
 import { deepFreeze } from "../../../base/freeze.ts"
 import type { Micros } from "../../../base/time.ts"
-import { done, type Ended } from "../../../shell/commands/contract.ts"
-import type { Wanted } from "../../../shell/index.ts"
+import { done, type CommandExit } from "../../../shell/commands/contract.ts"
+import type { CommandRequest } from "../../../shell/index.ts"
 import type { Context } from "../../../sim/types.ts"
-import { seenFrom } from "../../files/working-directory.ts"
+import { withWorkingDirectory } from "../../files/working-directory.ts"
 import type { CallResult } from "../calls.ts"
 import { filesOf, type ProcessConfig } from "../contract.ts"
 import { beginRequest } from "../requests.ts"
-import { take } from "../run-input.ts"
-import { utterTo } from "../run-output.ts"
+import { takeInput } from "../run-input.ts"
+import { writeCommandOutput } from "../run-output.ts"
 import { change, isLast, wake, type Runs } from "../run-state.ts"
 import { tools } from "./index.ts"
 import { baseName, notSimulated } from "./listed.ts"
@@ -23,18 +23,18 @@ interface Place {
   readonly context: Context
   readonly config: ProcessConfig
   readonly number: number
-  readonly wants: Wanted
+  readonly wants: CommandRequest
 }
 
 /** Starts or resumes a listed executable. Undefined while it waits, or if it replaces the container's process. */
-export function runTool(place: Place): Ended | undefined {
+export function runTool(place: Place): CommandExit | undefined {
   const { runs, number, wants } = place
   const [file = ""] = wants.argv
   const tool = Object.hasOwn(tools, baseName(file)) ? tools[baseName(file)] : undefined
   const outcome = tool ? advance(place, tool) : "serve"
   if (outcome !== "serve") return outcome
   if (!isLast(runs, number)) return notSimulated(file)
-  runs.becomes = { run: number, argv: wants.argv, env: wants.variables }
+  runs.pendingExec = { run: number, argv: wants.argv, env: wants.variables }
   return undefined
 }
 
@@ -47,7 +47,7 @@ export function resumeTool(runs: Runs, context: Context, number: number, result:
   wake(context, number, 1, waits.argv)
 }
 
-function advance(place: Place, tool: Tool): Ended | "serve" | undefined {
+function advance(place: Place, tool: Tool): CommandExit | "serve" | undefined {
   const { runs, context, config, number, wants } = place
   const waits = runs.active.get(number)?.waits
   const known = waits?.type === "command" ? waits.progress : undefined
@@ -77,11 +77,11 @@ function perform(place: Place, effect: Effect, progress: { input: string }): { r
   const { runs, context, config, number } = place
   switch (effect.type) {
     case "print":
-      utterTo(runs, context, config, number, { fd: effect.fd, text: effect.text })
+      writeCommandOutput(runs, context, config, number, { fd: effect.fd, text: effect.text })
       return { value: null }
     case "files": {
       const directory = runs.active.get(number)?.shell.directory ?? "/"
-      return { value: effect.use(seenFrom(filesOf(context, config), directory)) }
+      return { value: effect.use(withWorkingDirectory(filesOf(context, config), directory)) }
     }
     case "sleep":
       return { value: null }
@@ -105,7 +105,7 @@ function perform(place: Place, effect: Effect, progress: { input: string }): { r
 /** Each command that a run waits for is a process with the run's number. A server is process 1 and has no run. */
 function processesOf({ active, next }: Runs, config: ProcessConfig): readonly Process[] {
   const first = active.get(1)
-  const isServer = first === undefined || first.asker !== undefined
+  const isServer = first === undefined || first.caller !== undefined
   const commands = [...active.entries()].flatMap(([number, { waits, session }]) => {
     const pid = number === 1 && isServer ? next : number
     const command = waits?.type === "command" ? [waits.argv] : []
@@ -122,10 +122,10 @@ function nextLine(
   progress: { input: string },
 ): { readonly value: unknown } | undefined {
   while (!progress.input.includes("\n")) {
-    const more = wants.input === undefined ? take(runs, number) : null
+    const more = wants.input === undefined ? takeInput(runs, number) : null
     if (more === null) break
     if (more === undefined) {
-      change(runs, number, { hungry: true })
+      change(runs, number, { needsInput: true })
       return undefined
     }
     progress.input += more
@@ -141,7 +141,7 @@ export function isTerminal({ runs, config, number }: Pick<Place, "runs" | "confi
   let run = runs.active.get(number)
   for (; run; run = runs.active.get(run.parent)) {
     if (run.feeds > 0 || (run.waits && run.waits.sinks.output.type !== "own")) return false
-    if (run.parent === 0) return (run.asker ? run.asker.session : config.reads)?.tty === true
+    if (run.parent === 0) return (run.caller ? run.caller.session : config.reads)?.tty === true
   }
   return false
 }

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
 import { awk } from "./awk.ts"
-import { atOnce } from "../filter.ts"
+import { commandOfFilter } from "../filter.ts"
 
 const table = "NAME READY STATUS\nweb-1  1/1  Running\nweb-2  0/1  Pending\ndb-0   1/1  Running\n"
 
 function run(...args: readonly string[]): string {
-  const said = atOnce("awk", awk)(args, { input: table } as never)
-  return said.type === "done" ? said.output + said.errors + (said.code === 0 ? "" : `exit ${said.code}`) : ""
+  const result = commandOfFilter("awk", awk)(args, { input: table } as never)
+  return result.type === "done" ? result.output + result.errors + (result.code === 0 ? "" : `exit ${result.code}`) : ""
 }
 
 // The expected output is from mawk.
@@ -20,8 +20,8 @@ test.each([
   [["-F", "/", "NR==2{print $2}"], "1  Running\n"],
   [["-F-", 'BEGIN { print "start" } NR==2 {print $2; print NF} END { print NR }'], "start\n1  1/1  Running\n2\n4\n"],
   [['NR<3 {print "a\\tb", 3}'], "a\tb 3\na\tb 3\n"],
-])("%j", (args, said) => {
-  expect(run(...args)).toBe(said)
+])("%j", (args, result) => {
+  expect(run(...args)).toBe(result)
 })
 
 test("reports the features that are not simulated", () => {
@@ -31,6 +31,8 @@ test("reports the features that are not simulated", () => {
 })
 
 test("limits its output when a long line is printed repeatedly", () => {
-  const said = atOnce("awk", awk)([`{print ${"$0, ".repeat(200)}$0}`], { input: `${"x".repeat(900_000)}\n` } as never)
-  expect(said.type === "done" && said.output.length).toBeLessThan(1_000_000)
+  const result = commandOfFilter("awk", awk)([`{print ${"$0, ".repeat(200)}$0}`], {
+    input: `${"x".repeat(900_000)}\n`,
+  } as never)
+  expect(result.type === "done" && result.output.length).toBeLessThan(1_000_000)
 })

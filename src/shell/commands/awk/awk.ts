@@ -1,6 +1,6 @@
 import type { RE2JS } from "re2js"
 import { done, failed } from "../contract.ts"
-import { filter, withoutEnd, type Filter, type FilterCommand } from "../filter.ts"
+import { filter, withoutNewline, type Filter, type FilterCommand } from "../filter.ts"
 import { parseOptions } from "../options.ts"
 import { Interpreter, type Variables } from "./interpreter.ts"
 import { AwkError, Parser, unescaped, type Rule } from "./parse.ts"
@@ -57,7 +57,7 @@ function filterOf(rules: readonly Rule[], variables: Variables): Filter<unknown>
   return filter<State>(
     { variables, started: false, lastLine: "", code: undefined, errors: "" },
     (state, line) => {
-      const next = step(state, withoutEnd(line))
+      const next = step(state, withoutNewline(line))
       const { code, errors } = next.state
       return code !== undefined && errors === "" && !hasEnd ? { ...next, over: code } : next
     },

@@ -1,5 +1,5 @@
 import type { RE2JS } from "re2js"
-import { expressionOf } from "../patterns.ts"
+import { compilePosixRegex } from "../patterns.ts"
 import { formatted } from "../words.ts"
 import { AwkError, type Expression, type Rule, type Statement } from "./parse.ts"
 
@@ -125,7 +125,7 @@ export class Interpreter {
   }
 
   #regex(source: string): RE2JS {
-    const expression = this.#expressions.get(source) ?? expressionOf(source, true, false)
+    const expression = this.#expressions.get(source) ?? compilePosixRegex(source, true, false)
     if (typeof expression !== "object") throw new AwkError(expression ?? `regular expression compile failed: ${source}`)
     this.#expressions.set(source, expression)
     return expression

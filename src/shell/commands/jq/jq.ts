@@ -1,6 +1,6 @@
 import type { Json } from "../../../base/json.ts"
 import { done, failed, noFile, type Command } from "../contract.ts"
-import { linesOf, withoutEnd } from "../filter.ts"
+import { linesOf, withoutNewline } from "../filter.ts"
 import { parseOptions, type OptionSpec } from "../options.ts"
 import { evaluate } from "./evaluate.ts"
 import { JqSyntaxError, parse } from "./parse.ts"
@@ -27,8 +27,8 @@ const spec: OptionSpec = {
 const exitCodes = { falsy: 1, usage: 2, compile: 3, noOutput: 4, runtime: 5 } as const
 
 /** `jq`. It reads all of its input before it prints anything. */
-export const jq: Command = (args, around) => {
-  const variables: Record<string, Json> = { ENV: around.env }
+export const jq: Command = (args, ctx) => {
+  const variables: Record<string, Json> = { ENV: ctx.env }
   const words = [...args]
   for (let at = 0; at < words.length; at++) {
     if (words[at] !== "--arg" && words[at] !== "--argjson") continue
@@ -41,9 +41,9 @@ export const jq: Command = (args, around) => {
   if ("type" in options) return options
   const { has, rest } = options
   const [source = ".", ...paths] = rest
-  const missing = paths.find((path) => path !== "-" && around.files.read(path) === undefined)
+  const missing = paths.find((path) => path !== "-" && ctx.files.read(path) === undefined)
   if (missing !== undefined)
-    return done(exitCodes.usage, "", noFile("jq: error: Could not open", missing, around).replace("open:", "open"))
+    return done(exitCodes.usage, "", noFile("jq: error: Could not open", missing, ctx).replace("open:", "open"))
   const indent = has("c") ? 0 : has("tab") ? "\t" : Number(options.value("indent") ?? 2)
   const textOf = (value: Json): string =>
     (typeof value === "string" && (has("r") || has("j")) ? value : toJson(value, indent, has("S"))) +
@@ -54,12 +54,10 @@ export const jq: Command = (args, around) => {
     const program = parse(source)
     const text = has("n")
       ? "null"
-      : (paths.length > 0 ? paths : ["-"])
-          .map((path) => (path === "-" ? around.input : around.files.read(path)))
-          .join("")
+      : (paths.length > 0 ? paths : ["-"]).map((path) => (path === "-" ? ctx.input : ctx.files.read(path))).join("")
     const isRaw = has("R") && !has("n")
     const { values, problem } = isRaw
-      ? { values: linesOf(text).map(withoutEnd), problem: undefined }
+      ? { values: linesOf(text).map(withoutNewline), problem: undefined }
       : documentsIn(text)
     for (const input of has("s") && !has("n") ? [isRaw ? text : values] : values)
       try {

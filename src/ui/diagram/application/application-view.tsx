@@ -2,7 +2,7 @@ import { Fragment, useMemo, type CSSProperties } from "react"
 import type { GraphEdge, GraphObject, Role } from "../../../protocol/diagram.ts"
 import type { Text } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"
-import { passingText } from "../../traffic/passing.ts"
+import { serviceRateText } from "../../traffic/passing.ts"
 import { useHasManyPods } from "../request.ts"
 import { useAppearances, type Appearance } from "../surface/appearance.ts"
 import { Detail } from "../surface/card.tsx"
@@ -65,7 +65,7 @@ export function ApplicationView() {
         {...appearance}
         brief={rows.length > detailedMax && ["service", "revision", "workload"].includes(role)}
         showsNamespace={namespace !== rowNamespace}
-        note={traffic && passingText(t, traffic)}
+        note={traffic && serviceRateText(t, traffic)}
       />
     )
   }

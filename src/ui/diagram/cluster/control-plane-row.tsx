@@ -90,8 +90,8 @@ function Machine({
   const nodeState = nodeProblem && t("views>cluster>nodeState", { state: nodeProblem })
   // The kubelet and the container runtime appear only when they fail. Their actions are in the machine's menu.
   const processes = host.processes.filter(
-    ({ name, contained, condition }) =>
-      !contained && (!agents.includes(name) || (host.condition === "up" && condition !== "running")),
+    ({ name, inContainer, condition }) =>
+      !inContainer && (!agents.includes(name) || (host.condition === "up" && condition !== "running")),
   )
   const otherPods = pods.filter(({ object }) => !processes.some(({ name }) => object.name === `${name}-${host.name}`))
   return (

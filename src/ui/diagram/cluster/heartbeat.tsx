@@ -35,9 +35,9 @@ export function HeartbeatRing({ name, node }: { readonly name: string; readonly 
   )
 }
 
-export function HeartbeatAge({ node: { name, heardAt, status } }: { readonly node: NodeView }) {
+export function HeartbeatAge({ node: { name, lastHeartbeatAt, status } }: { readonly node: NodeView }) {
   const t = useText()
-  const age = useScene(({ now }) => (heardAt === undefined ? undefined : ageText(now - heardAt)))
+  const age = useScene(({ now }) => (lastHeartbeatAt === undefined ? undefined : ageText(now - lastHeartbeatAt)))
   // On a narrow card "heartbeat 5 s" says more than "5 s ago". The longer age of a silent node leaves no room for it.
   const canShorten = status === "ready" && age !== undefined
   return (

@@ -14,7 +14,7 @@ import {
 } from "lucide-react"
 import type { ReactNode } from "react"
 import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
-import type { Message } from "../../../messages/say.ts"
+import type { MessageKey } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"
 import { MachineState } from "../machine-state.tsx"
 import { machineSentences } from "../machine-words.ts"
@@ -99,7 +99,7 @@ export const isCloudIdle = (hosts: Iterable<HostView>): boolean =>
         host.processes.every(({ condition }) => condition === "running")),
   )
 
-const components: Readonly<Record<string, { readonly icon: LucideIcon; readonly name: Message }>> = {
+const components: Readonly<Record<string, { readonly icon: LucideIcon; readonly name: MessageKey }>> = {
   etcd: { icon: Database, name: "views>component>etcd" },
   "kube-apiserver": { icon: Server, name: "views>component>kube-apiserver" },
   "kube-controller-manager": { icon: RefreshCw, name: "views>component>kube-controller-manager" },
@@ -110,7 +110,7 @@ const components: Readonly<Record<string, { readonly icon: LucideIcon; readonly 
 }
 
 /** The message with a control plane component's usual name. */
-export const componentName = (process: string): Message | undefined => components[process]?.name
+export const componentName = (process: string): MessageKey | undefined => components[process]?.name
 
 interface ComponentProps {
   readonly host: HostView

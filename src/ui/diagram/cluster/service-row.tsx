@@ -1,6 +1,6 @@
 import type { HostView } from "../../../protocol/protocol.ts"
 import { useText } from "../../text.ts"
-import { passingText } from "../../traffic/passing.ts"
+import { serviceRateText } from "../../traffic/passing.ts"
 import type { Appearance } from "../surface/appearance.ts"
 import { ObjectCard } from "../surface/object-card.tsx"
 import type { Requests } from "../surface/requests.ts"
@@ -33,7 +33,7 @@ export function ServiceRow({ users, gateways, routes, services, requests }: Prop
   const sum = (field: "answered" | "failed"): number => passing.reduce((total, each) => total + each[field], 0)
   const note =
     requests.rate > 0
-      ? passingText(t, { rate: requests.rate, answered: sum("answered"), failed: sum("failed") })
+      ? serviceRateText(t, { rate: requests.rate, answered: sum("answered"), failed: sum("failed") })
       : t("views>cluster>noTraffic")
   const grid = `grid grid-cols-[repeat(auto-fill,minmax(min(100%,200px),1fr))] dense:grid-cols-[repeat(auto-fill,minmax(min(100%,150px),1fr))] ${keepsKind ? "snug:grid-cols-[repeat(auto-fill,minmax(148px,1fr))]" : "snug:grid-cols-[repeat(auto-fill,minmax(min(100%,180px),1fr))]"}`
   return (
@@ -72,7 +72,7 @@ export function ServiceRow({ users, gateways, routes, services, requests }: Prop
                 object={isBuiltIn && lacksQuorum ? { ...service.object, look: "notReady" } : service.object}
                 brief={isBrief}
                 keepsKind={keepsKind}
-                note={traffic && passingText(t, traffic)}
+                note={traffic && serviceRateText(t, traffic)}
                 className={
                   isBuiltIn && !isBrief ? "ml-auto w-44 max-w-full shrink-[4] self-start dense:@max-[560px]:hidden" : ""
                 }

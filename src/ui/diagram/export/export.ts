@@ -1,5 +1,5 @@
 import fontUrl from "@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url"
-import { sayText } from "../../../messages/say.ts"
+import { translateMessage } from "../../../messages/say.ts"
 import { refuse } from "../../engine/world.ts"
 import { downloadBlob } from "../../keep/download.ts"
 import { diagramView } from "../view.ts"
@@ -19,7 +19,7 @@ export async function exportView(format: "png" | "svg"): Promise<void> {
     const svg = new Blob([markup], { type: "image/svg+xml" })
     downloadBlob(`orrery-${diagramView.getState().view}.${format}`, format === "svg" ? svg : await rasterise(svg))
   } catch (error) {
-    refuse({ message: sayText("views>exportFailed", { error: String(error) }) })
+    refuse({ message: translateMessage("views>exportFailed", { error: String(error) }) })
   }
 }
 

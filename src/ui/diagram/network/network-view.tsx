@@ -1,6 +1,6 @@
 import type { DropView, Isolation, NetworkFacts, Peer, Reach } from "../../../protocol/network.ts"
 import { useWorld } from "../../engine/world.ts"
-import { choose } from "../../state/settings.ts"
+import { setSelection } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { clockText } from "../../time.ts"
 import { Panel } from "../control-plane/tables.tsx"
@@ -60,7 +60,11 @@ function Heading({ peer, scope }: { readonly peer: Peer; readonly scope: "row" |
   const t = useText()
   return (
     <th scope={scope}>
-      <button type="button" className="min-h-6 text-left font-medium hover:underline" onClick={() => choose(peer.key)}>
+      <button
+        type="button"
+        className="min-h-6 text-left font-medium hover:underline"
+        onClick={() => setSelection(peer.key)}
+      >
         {peer.name}
         <span className="block text-tiny font-normal text-muted">{peer.namespace || t("views>network>outside")}</span>
       </button>
@@ -91,7 +95,7 @@ function Policies({ isolation: { direction, namespace, policies } }: { readonly 
           key={name}
           type="button"
           className="min-h-6 text-left text-accent hover:underline"
-          onClick={() => choose(`networkpolicies/${namespace}/${name}`)}
+          onClick={() => setSelection(`networkpolicies/${namespace}/${name}`)}
         >
           {name}
         </button>

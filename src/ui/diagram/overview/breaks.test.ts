@@ -64,7 +64,7 @@ test("users have no way to a machine from which no answer comes any more, until 
     failed: 0,
     open: 0,
     unsent: 0,
-    whole: true,
+    reset: true,
     paths: [],
     spans: [
       span(50, both, []),
@@ -97,5 +97,5 @@ test("users have no way to a machine from which no answer comes any more, until 
 test("a Service leads to nobody where none of its Pods is ready, unless it leads to addresses that are no Pods", () => {
   expect(isDeserted({ endpoints: [] })).toBe(true)
   expect(isDeserted({ endpoints: [endpoint(true)] })).toBe(false)
-  expect(isDeserted({ endpoints: [], podless: ["10.0.0.10"] })).toBe(false)
+  expect(isDeserted({ endpoints: [], nonPodAddresses: ["10.0.0.10"] })).toBe(false)
 })

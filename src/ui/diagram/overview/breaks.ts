@@ -14,15 +14,18 @@ export const clusterDns = "services/kube-system/kube-dns"
 
 interface Known {
   readonly hosts: ReadonlyMap<string, Pick<HostView, "name" | "role" | "cut" | "condition">>
-  readonly resources: { get(key: string): Pick<ResourceView, "endpoints" | "podless"> | undefined }
+  readonly resources: { get(key: string): Pick<ResourceView, "endpoints" | "nonPodAddresses"> | undefined }
   readonly pods: { values(): Iterable<Pick<PodView, "ip" | "node">> }
   readonly traffic: Flows
   readonly now: Micros
 }
 
 /** Whether a Service leads to nobody: whoever asks there is refused. */
-export function isDeserted({ endpoints, podless = [] }: Pick<ResourceView, "endpoints" | "podless">): boolean {
-  return endpoints !== undefined && podless.length === 0 && countBehind(endpoints).ready === 0
+export function isDeserted({
+  endpoints,
+  nonPodAddresses = [],
+}: Pick<ResourceView, "endpoints" | "nonPodAddresses">): boolean {
+  return endpoints !== undefined && nonPodAddresses.length === 0 && countBehind(endpoints).ready === 0
 }
 
 /** What is cut off from the API server, users from names while no DNS answers, and from machines where none of their requests is answered. */

@@ -4,8 +4,8 @@ import type { NodeProps } from "reactflow"
 import { useWorld } from "../../engine/world.ts"
 import { useText } from "../../text.ts"
 import { useSettings } from "../../state/settings.ts"
-import type { Passing } from "../../traffic/doors.ts"
-import { passingText, usePassing } from "../../traffic/passing.ts"
+import type { ServiceRate } from "../../traffic/doors.ts"
+import { serviceRateText, useServiceRate } from "../../traffic/passing.ts"
 import { StatusShape, type Status } from "../../widgets/shape.tsx"
 import { isDeserted } from "./breaks.ts"
 import { countBehind, doorWords } from "../door-words.ts"
@@ -16,9 +16,9 @@ export const Door = memo(function Door({ id }: NodeProps) {
   const t = useText()
   const service = useWorld(({ resources }) => resources.get(id))
   const dim = useSettings(({ search }) => search !== "" && !(service?.name ?? "").includes(search.toLowerCase()))
-  const passing = usePassing(service)
+  const passing = useServiceRate(service)
   if (!service) return null
-  const { endpoints = [], podless = [] } = service
+  const { endpoints = [], nonPodAddresses = [] } = service
   const { ready, all } = countBehind(endpoints)
   const behind = doorWords(t, service)
   return (
@@ -28,7 +28,7 @@ export const Door = memo(function Door({ id }: NodeProps) {
       spoken={t("door>spoken", {
         name: service.name,
         namespace: service.namespace,
-        behind: passing ? `${behind}. ${passingText(t, passing)}` : behind,
+        behind: passing ? `${behind}. ${serviceRateText(t, passing)}` : behind,
         address: service.summary,
       })}
       className={`!bg-surface transition-opacity ${isDeserted(service) ? "border-dashed !border-failed" : ""} ${dim ? "opacity-35" : ""}`}
@@ -40,10 +40,10 @@ export const Door = memo(function Door({ id }: NodeProps) {
           <span className="truncate text-small font-medium">{service.name}</span>
           <span className="flex items-center gap-1 text-tiny whitespace-nowrap text-muted">
             <StatusShape
-              status={signOf({ ready: ready > 0 || podless.length > 0, some: all > 0 }, passing)}
+              status={signOf({ ready: ready > 0 || nonPodAddresses.length > 0, some: all > 0 }, passing)}
               size={10}
             />
-            <span className="truncate @max-[140px]:hidden">{passing ? passingText(t, passing) : behind}</span>
+            <span className="truncate @max-[140px]:hidden">{passing ? serviceRateText(t, passing) : behind}</span>
             <span className="hidden @max-[140px]:inline">{all > 0 && `${ready}/${all}`}</span>
           </span>
         </div>
@@ -55,7 +55,7 @@ export const Door = memo(function Door({ id }: NodeProps) {
 /** How a door stands: by whether anybody behind it is ready, and by what becomes of requests that go through it. */
 function signOf(
   { ready, some }: { readonly ready: boolean; readonly some: boolean },
-  passing: Passing | undefined,
+  passing: ServiceRate | undefined,
 ): Status {
   if (!ready) return some ? "notReady" : "terminating"
   if (!passing || passing.failed === 0) return "ready"

@@ -305,7 +305,7 @@ function columnsIn(room: number, count: number, gap: number): readonly Pick<Rect
 
 /** What stands on a rail: the parts of the control plane, and what every node has. */
 const standing = (processes: HostView["processes"]) => ({
-  parts: processes.filter(({ name, contained }) => !contained && !agents.includes(name)),
+  parts: processes.filter(({ name, inContainer }) => !inContainer && !agents.includes(name)),
   ofNode: processes.filter(({ name }) => agents.includes(name)).toReversed(),
 })
 

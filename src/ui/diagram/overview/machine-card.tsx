@@ -60,7 +60,7 @@ const nodeOn = (nodes: ReadonlyMap<string, NodeView>, host: string): NodeView | 
 function Heartbeat({ id }: { readonly id: string }) {
   const t = useText()
   const age = useWorld(({ nodes, now }) => {
-    const heardAt = nodes.get(id)?.heardAt
+    const heardAt = nodes.get(id)?.lastHeartbeatAt
     return heardAt === undefined ? undefined : ageText(now - heardAt)
   })
   return (

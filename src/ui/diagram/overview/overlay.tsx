@@ -4,7 +4,7 @@ import { useShallow } from "zustand/react/shallow"
 import { onFrame } from "../../engine/connection.ts"
 import { useWorld, world } from "../../engine/world.ts"
 import { useSettings } from "../../state/settings.ts"
-import { onColours } from "../../state/theme.ts"
+import { onColoursChange } from "../../state/theme.ts"
 import { breaksOf, type Break } from "./breaks.ts"
 import { useFocus } from "../focus.ts"
 import { Lanes } from "../packets/lanes.ts"
@@ -62,7 +62,7 @@ export function Overlay({ far }: { readonly far: boolean }) {
         setView()
       }),
       onFrame(() => made.look()),
-      onColours(setLook),
+      onColoursChange(setLook),
       onPixelRatio(setView),
     ]
     stillness.addEventListener("change", setLook)

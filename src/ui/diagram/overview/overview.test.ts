@@ -209,9 +209,9 @@ test("arrow keys walk rows and columns and stay at the edge", () => {
 })
 
 test("a ring is full at a renewal, drains over the grace period and stays empty", () => {
-  const node = { heardAt: seconds(100), graceMicros: seconds(50) }
+  const node = { lastHeartbeatAt: seconds(100), graceMicros: seconds(50) }
   expect([100, 110, 125, 150, 500].map((at) => ringFraction(node, seconds(at)))).toEqual([1, 0.8, 0.5, 0, 0])
-  expect(ringFraction({ heardAt: undefined, graceMicros: seconds(50) }, 0)).toBe(0)
+  expect(ringFraction({ lastHeartbeatAt: undefined, graceMicros: seconds(50) }, 0)).toBe(0)
 })
 
 test("a packet's place is a function of model time; a lost one goes half the way", () => {

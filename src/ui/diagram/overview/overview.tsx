@@ -4,7 +4,7 @@ import { clock, traffic } from "../../engine/connection.ts"
 import { useWorld, type World } from "../../engine/world.ts"
 import { askHop } from "../../why/ask.ts"
 import { isEmbedded } from "../../state/is-embedded.ts"
-import { choose, useSettings } from "../../state/settings.ts"
+import { setSelection, useSettings } from "../../state/settings.ts"
 import { Door } from "./door.tsx"
 import { useFitting, useReveal } from "./fitting.ts"
 import { focus, focusStop, openMenu, openMenuAt, useFocus } from "../focus.ts"
@@ -84,7 +84,7 @@ const useLayout = (shape: Shape): Layout => {
       [...hosts.values()]
         .map(
           ({ name, zone, role, processes }) =>
-            `${name}\n${zone}\n${role}\n${processes.flatMap((each) => (each.contained ? [] : [each.name])).join()}`,
+            `${name}\n${zone}\n${role}\n${processes.flatMap((each) => (each.inContainer ? [] : [each.name])).join()}`,
         )
         .join("\n\n"),
     [hosts],
@@ -176,7 +176,7 @@ function Canvas() {
             onPaneClick={(event) => {
               const hop = picture.messageAt(event)
               if (hop) askHop(hop)
-              else choose(picture.at(event))
+              else setSelection(picture.at(event))
             }}
             onPaneContextMenu={openAt}
             onMove={(event) => {

@@ -21,7 +21,7 @@ const node = (name: string, heardAt: number): NodeView => ({
   unschedulable: false,
   taints: [],
   conditions: [],
-  heardAt: seconds(heardAt),
+  lastHeartbeatAt: seconds(heardAt),
   renewedAt: undefined,
   graceMicros: seconds(50),
 })

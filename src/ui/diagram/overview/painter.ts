@@ -106,10 +106,10 @@ export class Painter {
   }
 
   /** Notices a heartbeat, and lets the ring glow for it where that is no flicker. */
-  #beat({ name, heardAt }: NodeView, wallMillis: number): void {
+  #beat({ name, lastHeartbeatAt }: NodeView, wallMillis: number): void {
     const before = this.#heard.get(name)
-    if (heardAt === undefined || before === heardAt) return
-    this.#heard.set(name, heardAt)
+    if (lastHeartbeatAt === undefined || before === lastHeartbeatAt) return
+    this.#heard.set(name, lastHeartbeatAt)
     const { playing, skipping, speed } = world.getState()
     if (
       before === undefined ||

@@ -4,7 +4,7 @@ import type { PodView } from "../../../protocol/protocol.ts"
 import { useWorld } from "../../engine/world.ts"
 import type { Text } from "../../../messages/say.ts"
 import { useText } from "../../text.ts"
-import { choose, useSettings } from "../../state/settings.ts"
+import { setSelection, useSettings } from "../../state/settings.ts"
 import { focus, openMenu, useFocus } from "../focus.ts"
 import { cellOf, signIn } from "./grid.ts"
 import { usePicture, useRect } from "./picture.ts"
@@ -58,7 +58,7 @@ const PodButton = memo(function PodButton({ id, room }: { readonly id: string; r
         width: sign.width + 4,
         height: sign.height + 4,
       }}
-      onClick={() => choose(id)}
+      onClick={() => setSelection(id)}
       onKeyDown={(event) => onKey(event, id)}
       onFocus={() => focus.setState({ stop: id })}
       onContextMenu={(event) => {

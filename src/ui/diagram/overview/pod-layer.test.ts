@@ -146,7 +146,7 @@ test("ten thousand Pods on a thousand nodes are drawn from afar with a handful o
       status: "ready",
       unschedulable: false,
       taints: [],
-      heardAt: undefined,
+      lastHeartbeatAt: undefined,
       renewedAt: undefined,
       graceMicros: micros(0),
       conditions: [],

@@ -6,9 +6,12 @@ import type { Palette } from "../packets/palette.ts"
 export const ringPlace = { x: 32, y: 34, radius: 18, width: 4 } as const
 
 /** What is left of the grace period, from 1 at a heartbeat to 0: a function of what was heard and of model time, nothing else. */
-export function ringFraction({ heardAt, graceMicros }: Pick<NodeView, "heardAt" | "graceMicros">, now: number): number {
-  if (heardAt === undefined || graceMicros <= 0) return 0
-  return Math.min(1, Math.max(0, (heardAt + graceMicros - now) / graceMicros))
+export function ringFraction(
+  { lastHeartbeatAt, graceMicros }: Pick<NodeView, "lastHeartbeatAt" | "graceMicros">,
+  now: number,
+): number {
+  if (lastHeartbeatAt === undefined || graceMicros <= 0) return 0
+  return Math.min(1, Math.max(0, (lastHeartbeatAt + graceMicros - now) / graceMicros))
 }
 
 /** Draws a node's ring into its card; `glow` from 0 to 1 shows that a heartbeat has just come in. */

@@ -1,7 +1,7 @@
 import { Ellipsis } from "lucide-react"
 import { createContext, use, type KeyboardEvent, type ReactNode } from "react"
 import { useText } from "../../text.ts"
-import { choose, useSettings } from "../../state/settings.ts"
+import { setSelection, useSettings } from "../../state/settings.ts"
 import { usePicture } from "./picture.ts"
 import { focus, openMenu, useFocus } from "../focus.ts"
 
@@ -44,7 +44,7 @@ export function Stop({ id, name, spoken, className = "", quiet = false, children
         tabIndex={reachable ? 0 : -1}
         className="absolute inset-0 rounded-card"
         // A key that presses it has no place; a pointer may be over a Pod that is only drawn.
-        onClick={(event) => choose((event.detail > 0 && at(event)) || id)}
+        onClick={(event) => setSelection((event.detail > 0 && at(event)) || id)}
         onKeyDown={(event) => onKey(event, id)}
         onFocus={() => focus.setState({ stop: id })}
       />

@@ -4,7 +4,7 @@ import type { NodeProps } from "reactflow"
 import { act } from "../../engine/connection.ts"
 import { useWorld } from "../../engine/world.ts"
 import { useText } from "../../text.ts"
-import { askRemoval } from "../../topology/removal.ts"
+import { confirmRemoval } from "../../topology/removal.ts"
 
 /** A zone: the container of its machines. Its buttons are for the pointer; keys find the same in the menu of the tools. */
 export const Zone = memo(function Zone({ id }: NodeProps) {
@@ -27,7 +27,7 @@ export const Zone = memo(function Zone({ id }: NodeProps) {
               label={t("topology>removeZone", { zone })}
               id={`zone-remove-${zone}`}
               quiet
-              press={() => askRemoval({ type: "zone", name: zone })}
+              press={() => confirmRemoval({ type: "zone", name: zone })}
             />
           )}
           <Corner

@@ -1,10 +1,10 @@
 import { Mail } from "lucide-react"
-import { late } from "../../late.tsx"
+import { lazyComponent } from "../../late.tsx"
 import { useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { MenuButton } from "../../widgets/menu-button.tsx"
 
-const PacketsMenu = late(async () => (await import("./packets-menu.tsx")).PacketsMenu)
+const PacketsMenu = lazyComponent(async () => (await import("./packets-menu.tsx")).PacketsMenu)
 
 /** Which messages the picture shows. */
 export function PacketFilter() {

@@ -2,7 +2,7 @@ import { use, useEffect, useRef } from "react"
 import type { Hop } from "../../../protocol/protocol.ts"
 import { clock, onFrame, traffic } from "../../engine/connection.ts"
 import { world } from "../../engine/world.ts"
-import { onColours } from "../../state/theme.ts"
+import { onColoursChange } from "../../state/theme.ts"
 import { traceSpeedMin } from "../../timeline/speed.ts"
 import { askHop } from "../../why/ask.ts"
 import type { Geometry } from "../surface/measure.ts"
@@ -65,7 +65,7 @@ function animate(canvas: HTMLCanvasElement, geometry: Geometry): () => void {
   }
   const content = canvas.closest<HTMLElement>("[data-export]")
   content?.addEventListener("click", onClick, true)
-  const stops = [onFrame(schedule), onColours(() => void (palette = undefined))]
+  const stops = [onFrame(schedule), onColoursChange(() => void (palette = undefined))]
   schedule()
   return () => {
     cancelAnimationFrame(frame)

@@ -1,5 +1,5 @@
 import { traffic } from "../../engine/connection.ts"
-import { packetSorts, type PacketSort } from "../../engine/packet-sorts.ts"
+import { packetCategories, type PacketCategory } from "../../engine/packet-sorts.ts"
 import { settings, useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { Choice, Menu } from "../../widgets/menu.tsx"
@@ -8,14 +8,14 @@ import type { MenuProps } from "../../widgets/menu-button.tsx"
 export function PacketsMenu(props: MenuProps) {
   const t = useText()
   const hidden = useSettings((state) => state.hiddenPackets)
-  const toggle = (sort: PacketSort, show: boolean): void => {
+  const toggle = (sort: PacketCategory, show: boolean): void => {
     settings.setState({ hiddenPackets: show ? hidden.filter((each) => each !== sort) : [...hidden, sort] })
     // What flies now is of sorts that may be hidden.
     traffic.clear()
   }
   return (
     <Menu {...props} className="min-w-52">
-      {packetSorts.map((sort) => (
+      {packetCategories.map((sort) => (
         <Choice key={sort} on={!hidden.includes(sort)} change={(show) => toggle(sort, show)}>
           {t(`packets>${sort}`)}
         </Choice>

@@ -1,9 +1,9 @@
 import { Ellipsis, TriangleAlert } from "lucide-react"
 import { use, type CSSProperties, type MouseEvent, type ReactNode } from "react"
 import type { Look } from "../../../protocol/diagram.ts"
-import { choose, useSettings } from "../../state/settings.ts"
+import { setSelection, useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
-import { lookSign } from "../../widgets/look.tsx"
+import { statusIcon } from "../../widgets/look.tsx"
 import { focus, openMenu, useFocus } from "../focus.ts"
 import { OtherBranchContext } from "./scene.ts"
 
@@ -49,7 +49,7 @@ export function Card({ id, selects, description, colour, heading = false, classN
           title={description}
           tabIndex={isTabStop ? 0 : -1}
           className="pointer-events-auto absolute -inset-px scroll-m-4 rounded-card hover:bg-text/4"
-          onClick={() => choose(selects ?? id)}
+          onClick={() => setSelection(selects ?? id)}
           onContextMenu={hasMenu ? showMenu : undefined}
           onFocus={() => focus.setState({ stop: id })}
           onPointerEnter={() => focus.setState({ hovered: id })}
@@ -89,7 +89,7 @@ export function Status({
     <span
       className={`flex min-w-0 items-center gap-1 text-small tight:text-tiny ${look === "failed" ? "font-medium text-problem" : "text-muted"} ${className}`}
     >
-      {lookSign(look, 12)}
+      {statusIcon(look, 12)}
       {children}
     </span>
   )

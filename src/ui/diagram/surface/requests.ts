@@ -1,7 +1,7 @@
 import { use, useMemo } from "react"
 import type { GraphEdge, ObjectGraph } from "../../../protocol/diagram.ts"
 import { world } from "../../engine/world.ts"
-import { passingOf, secondOf, type Passing } from "../../traffic/doors.ts"
+import { serviceRateOf, secondOf, type ServiceRate } from "../../traffic/doors.ts"
 import { addressesOf } from "../../traffic/figures.ts"
 import { OtherBranchContext, useScene } from "./scene.ts"
 import type { Wire } from "./wire.ts"
@@ -10,7 +10,7 @@ import type { Wire } from "./wire.ts"
 export interface Requests {
   /** Per second, to all targets. */
   readonly rate: number
-  readonly byService: ReadonlyMap<string, Passing>
+  readonly byService: ReadonlyMap<string, ServiceRate>
   readonly along: (edge: Pick<GraphEdge, "from" | "to" | "state">) => Wire["requests"]
 }
 
@@ -27,10 +27,10 @@ export function useRequests(graph: ObjectGraph): Requests {
   return useMemo(() => {
     const { traffic, now } = (isOther && world.getState().otherBranch) || world.getState()
     const flows = version === "" ? [] : [...traffic.values()].filter(({ stopped }) => !stopped)
-    const byService = new Map<string, Passing>()
+    const byService = new Map<string, ServiceRate>()
     for (const { key, name, namespace, address } of graph.objects) {
       const passing =
-        address === undefined ? undefined : passingOf(traffic, { name, namespace, summary: address }, secondOf(now))
+        address === undefined ? undefined : serviceRateOf(traffic, { name, namespace, summary: address }, secondOf(now))
       if (passing) byService.set(key, passing)
     }
     const outcomes = flows.map((flow) => addressesOf(flow, now))

@@ -1,5 +1,5 @@
 import { use, useEffect, useLayoutEffect, useRef, useState, type ReactNode } from "react"
-import { choose, useSettings } from "../../state/settings.ts"
+import { setSelection, useSettings } from "../../state/settings.ts"
 import { useLit } from "../lit.ts"
 import { useDiagramView } from "../view.ts"
 import { fitDensity } from "./density.ts"
@@ -89,7 +89,7 @@ export function Surface({ contentKey, className, overlay, children }: Props) {
       className="flex size-full flex-col overflow-auto outline-offset-[-2px] [scrollbar-width:thin]"
       data-testid="surface"
       onKeyDown={onCardKey}
-      onClick={({ target }) => (target === pane.current || target === content.current) && choose(undefined)}
+      onClick={({ target }) => (target === pane.current || target === content.current) && setSelection(undefined)}
     >
       <div
         ref={content}

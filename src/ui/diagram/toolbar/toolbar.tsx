@@ -2,7 +2,7 @@ import { Columns2, Ellipsis, Pause, Play, Presentation, X } from "lucide-react"
 import { useEffect } from "react"
 import { togglePlaying } from "../../engine/connection.ts"
 import { useWorld } from "../../engine/world.ts"
-import { late } from "../../late.tsx"
+import { lazyComponent } from "../../late.tsx"
 import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"
 import { MachinesButton } from "../../topology/machines-button.tsx"
@@ -11,7 +11,7 @@ import { PacketFilter } from "../packets/packet-filter.tsx"
 import { diagramView, useDiagramView } from "../view.ts"
 import { ViewTabs } from "./view-tabs.tsx"
 
-const OptionsMenu = late(async () => (await import("./options-menu.tsx")).OptionsMenu)
+const OptionsMenu = lazyComponent(async () => (await import("./options-menu.tsx")).OptionsMenu)
 const label = "@max-[760px]/diagram:sr-only"
 
 /** The view switcher and the diagram's tools. `canPair`: this view can show a second branch. */

@@ -1,8 +1,8 @@
 import { createStore } from "zustand/vanilla"
-import { sayText } from "../../../messages/say.ts"
+import { translateMessage } from "../../../messages/say.ts"
 import { laptopFiles } from "../../engine/laptop-files.ts"
 import { downloadText } from "../../keep/download.ts"
-import { draft, showBuffer, write } from "../draft.ts"
+import { draft, showBuffer, setDraftText } from "../draft.ts"
 import { saveTask } from "../task.ts"
 import { baseName, resolvePath } from "./paths.ts"
 import { syncTab } from "./tab.ts"
@@ -34,7 +34,7 @@ export function replaceFile(name: string, text: string): void {
   if (path === undefined) return
   draft.getState().task?.done(null)
   openFile(path, laptopFiles.getState().get(path) ?? "")
-  write(text)
+  setDraftText(text)
 }
 
 /** Closes a tab, discarding unsaved changes. The file stays on the laptop. */
@@ -63,7 +63,7 @@ export async function createFile(name: string, text: string): Promise<boolean> {
     laptopFiles.getState().has(path) ||
     draft.getState().tabs.some((tab) => tab.path === path)
   ) {
-    reportFileError(sayText(path === undefined ? "files>invalidName" : "files>exists", { name }))
+    reportFileError(translateMessage(path === undefined ? "files>invalidName" : "files>exists", { name }))
     return false
   }
   if (!(await writeFile(path, text))) return false

@@ -1,26 +1,26 @@
 import { expect, test } from "vitest"
-import { Page } from "../../../bridge/fixtures/page.ts"
+import { FakePage } from "../../../bridge/fixtures/page.ts"
 import { updateFiles } from "../../engine/laptop-files.ts"
-import { draft, replaceDraft, showBuffer, write } from "../draft.ts"
+import { draft, replaceDraft, showBuffer, setDraftText } from "../draft.ts"
 import { closeFile, openFile } from "./actions.ts"
 import { resolvePath, saveCommand } from "./paths.ts"
 import { parseTabs } from "./tab.ts"
 
 test("a save writes the exact text under any name while paused, and replays after a rewind", async () => {
-  const page = await new Page(1).boot()
+  const page = await new FakePage(1).boot()
   const start = await page.frame()
   const files = [
     { path: "/home/learner/-a b/it's $(date) *.yaml", text: "größer: $HOME\r\nno newline" },
     { path: "/tmp/empty", text: "" },
   ]
   for (const { path, text } of files)
-    page.order({ type: "run", run: path, line: saveCommand(path), stdin: text, follow: false })
+    page.send({ type: "run", run: path, line: saveCommand(path), stdin: text, follow: false })
   const saved = await page.frame()
   expect(saved.files).toEqual(files)
   expect((await page.frame()).files).toEqual([])
-  page.order({ type: "seek", at: start.now })
+  page.send({ type: "seek", at: start.now })
   expect((await page.frame()).files).toEqual(files.map(({ path }) => ({ path, text: undefined })))
-  page.order({ type: "seek", at: saved.now })
+  page.send({ type: "seek", at: saved.now })
   expect((await page.frame()).files).toEqual(files)
 })
 
@@ -29,7 +29,7 @@ test("a tab follows its file until it is edited, and never loses the edits", () 
   openFile(path, "one")
   updateFiles([{ path, text: "two" }])
   expect(draft.getState().text).toBe("two")
-  write("mine")
+  setDraftText("mine")
   updateFiles([{ path, text: "three" }])
   updateFiles([{ path, text: undefined }])
   replaceDraft("example")

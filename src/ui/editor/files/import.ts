@@ -1,7 +1,7 @@
 import { decodeText, isDecodable } from "../../../base/decode-text.ts"
-import { sayText } from "../../../messages/say.ts"
+import { translateMessage } from "../../../messages/say.ts"
 import { showTab } from "../../state/settings.ts"
-import { bytesMax, documentsMax, megabytes, tooMuch } from "../limits.ts"
+import { bytesMax, documentsMax, megabytes, checkLimits } from "../limits.ts"
 import { openFile } from "./actions.ts"
 import { isHidden, isManifestName, resolvePath } from "./paths.ts"
 import { clearFileErrors, reportFileError, writeFile } from "./write-file.ts"
@@ -65,15 +65,15 @@ export async function importFiles(source: Iterable<Upload> | AsyncIterable<Uploa
     const uploads: Upload[] = []
     for await (const upload of source) {
       uploads.push(upload)
-      if (uploads.length > filesMax) return reportFileError(sayText("files>tooMany", { max: filesMax }))
+      if (uploads.length > filesMax) return reportFileError(translateMessage("files>tooMany", { max: filesMax }))
     }
-    if (uploads.length === 0) return reportFileError(sayText("files>empty"))
+    if (uploads.length === 0) return reportFileError(translateMessage("files>empty"))
     uploads.sort((a, b) => a.name.localeCompare(b.name))
     const copied = (await Promise.all(uploads.map(copy))).filter((file) => file !== undefined)
     const manifests = copied.filter(({ path }) => isManifestName(path))
     for (const { path, text } of (manifests.length > 0 ? manifests : copied).slice(0, tabsMax)) openFile(path, text)
   } catch (error) {
-    reportFileError(sayText("files>unreadable", { reason: String(error) }))
+    reportFileError(translateMessage("files>unreadable", { reason: String(error) }))
   }
 }
 
@@ -82,10 +82,10 @@ async function copy({ name, file }: Upload): Promise<{ readonly path: string; re
   // A UTF-16 file can be twice the size of its text.
   const bytes = file.size > 2 * bytesMax ? undefined : new Uint8Array(await file.arrayBuffer())
   const text = bytes ? decodeText(bytes) : ""
-  if (!bytes || tooMuch(text))
-    reportFileError(sayText("files>tooLarge", { name, size: megabytes(bytesMax), documents: documentsMax }))
-  else if (path === undefined || text.includes("\0")) reportFileError(sayText("files>notText", { name }))
-  else if (!isDecodable(bytes)) reportFileError(sayText("files>encoding", { name }))
+  if (!bytes || checkLimits(text))
+    reportFileError(translateMessage("files>tooLarge", { name, size: megabytes(bytesMax), documents: documentsMax }))
+  else if (path === undefined || text.includes("\0")) reportFileError(translateMessage("files>notText", { name }))
+  else if (!isDecodable(bytes)) reportFileError(translateMessage("files>encoding", { name }))
   else if (await writeFile(path, text)) return { path, text }
   return undefined
 }

@@ -1,5 +1,5 @@
 import { createStore } from "zustand/vanilla"
-import { sayText } from "../../../messages/say.ts"
+import { translateMessage } from "../../../messages/say.ts"
 import { run } from "../../engine/connection.ts"
 import { laptopFiles } from "../../engine/laptop-files.ts"
 import { world, worldOpens } from "../../engine/world.ts"
@@ -21,7 +21,7 @@ export async function writeFile(path: string, text: string): Promise<boolean> {
   if (laptopFiles.getState().get(path) === text) return true
   const finished = await run(saveCommand(path), text, { follow: false })
   if (finished?.exit === 0) return true
-  const reason = finished?.stderr.trim() ?? sayText("files>clusterClosed")
-  reportFileError(sayText("files>saveFailed", { name: displayPath(path), reason }))
+  const reason = finished?.stderr.trim() ?? translateMessage("files>clusterClosed")
+  reportFileError(translateMessage("files>saveFailed", { name: displayPath(path), reason }))
   return false
 }

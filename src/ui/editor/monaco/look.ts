@@ -1,12 +1,12 @@
 import * as monaco from "monaco-editor/editor"
-import { onColours } from "../../state/theme.ts"
+import { onColoursChange } from "../../state/theme.ts"
 
 const name = "orrery"
 
 /** Applies the page's colours to Monaco, and updates them when the theme changes. */
-export function startLook(): void {
+export function startTheme(): void {
   define()
-  onColours(define)
+  onColoursChange(define)
 }
 
 function define(): void {

@@ -3,13 +3,13 @@ import * as monaco from "monaco-editor/editor"
 import EditorWorker from "monaco-editor/editor/editor.worker.js?worker"
 import { useEffect, useLayoutEffect, useRef } from "react"
 import { useText } from "../../text.ts"
-import { applyDraft, draft, isManifest, isOperator, useDraft, write, type Draft } from "../draft.ts"
+import { applyDraft, draft, isManifest, isOperator, useDraft, setDraftText, type Draft } from "../draft.ts"
 import type { Mark } from "../marks.ts"
 import { onReveal } from "../reveal.ts"
 // oxlint-disable-next-line import/no-unassigned-import -- Monaco's features register themselves
 import "./features.ts"
 import { startYaml } from "./language.ts"
-import { startLook } from "./look.ts"
+import { startTheme } from "./look.ts"
 import { startOperatorSdk } from "./operator-sdk.ts"
 
 let started = false
@@ -18,7 +18,7 @@ function start(): void {
   if (started) return
   started = true
   Object.assign(globalThis, { MonacoEnvironment: { getWorker: () => new EditorWorker() } })
-  startLook()
+  startTheme()
   startYaml()
   startOperatorSdk()
 }
@@ -42,20 +42,20 @@ export function MonacoEditor({ cursor }: Props) {
   useLayoutEffect(() => {
     if (!box.current) return undefined
     start()
-    const made = open(box.current, label, placeholder)
-    editor.current = made
+    const instance = open(box.current, label, placeholder)
+    editor.current = instance
     if (firstCursor.current !== undefined) {
-      made.focus()
-      const position = made.getModel()?.getPositionAt(firstCursor.current)
-      if (position) made.setPosition(position)
+      instance.focus()
+      const position = instance.getModel()?.getPositionAt(firstCursor.current)
+      if (position) instance.setPosition(position)
     }
     const stops = [
-      onReveal((lineNumber, column) => show(made, lineNumber, column)),
-      draft.subscribe((state) => take(made, state)),
+      onReveal((lineNumber, column) => show(instance, lineNumber, column)),
+      draft.subscribe((state) => syncText(instance, state)),
     ]
     return () => {
       for (const stop of stops) stop()
-      made.dispose()
+      instance.dispose()
     }
   }, [label, placeholder])
 
@@ -80,7 +80,7 @@ function modelOf(state: Draft): monaco.editor.ITextModel {
 }
 
 function open(element: HTMLElement, ariaLabel: string, placeholder: string): monaco.editor.IStandaloneCodeEditor {
-  const made = monaco.editor.create(element, {
+  const instance = monaco.editor.create(element, {
     model: modelOf(draft.getState()),
     ariaLabel,
     placeholder,
@@ -107,14 +107,14 @@ function open(element: HTMLElement, ariaLabel: string, placeholder: string): mon
     unicodeHighlight: { ambiguousCharacters: false },
     wordBasedSuggestions: "off",
   })
-  take(made, draft.getState())
-  made.onDidChangeModelContent(() => write(made.getValue()))
-  made.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => void applyDraft())
-  return made
+  syncText(instance, draft.getState())
+  instance.onDidChangeModelContent(() => setDraftText(instance.getValue()))
+  instance.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => void applyDraft())
+  return instance
 }
 
 /** Syncs external text (an example, an object to edit) into the editor as a single undoable edit. */
-function take(editor: monaco.editor.IStandaloneCodeEditor, state: Draft): void {
+function syncText(editor: monaco.editor.IStandaloneCodeEditor, state: Draft): void {
   const { text } = state
   const model = modelOf(state)
   if (editor.getModel() !== model) editor.setModel(model)

@@ -7,7 +7,7 @@ import { containersOf } from "./validate.ts"
 type Annotations = Readonly<Record<string, string>>
 
 /** The annotation that records the defaults that a LimitRange set on a Pod. */
-export const limitedBy = "kubernetes.io/limit-ranger"
+export const limitRangerAnnotation = "kubernetes.io/limit-ranger"
 export const mirrorAnnotation = "kubernetes.io/config.mirror"
 const deletionCost = "controller.kubernetes.io/pod-deletion-cost"
 const appArmor = "container.apparmor.security.beta.kubernetes.io/"
@@ -114,13 +114,14 @@ function mismatch(
 /** AppArmor and mirror annotations are immutable. */
 export function validateAnnotationChange(annotations: Annotations, old: Annotations, path: string): FieldError[] {
   const errors: FieldError[] = []
-  const kept = (key: string): string | undefined =>
+  const immutableLabel = (key: string): string | undefined =>
     key.startsWith(appArmor) ? "AppArmor annotations" : key === mirrorAnnotation ? "mirror pod annotation" : undefined
   for (const [key, value] of Object.entries(old)) {
-    if (annotations[key] !== value && kept(key))
-      errors.push(forbidden(`${path}[${key}]`, `may not remove or update ${kept(key)}`))
+    if (annotations[key] !== value && immutableLabel(key))
+      errors.push(forbidden(`${path}[${key}]`, `may not remove or update ${immutableLabel(key)}`))
   }
   for (const key of Object.keys(annotations))
-    if (!Object.hasOwn(old, key) && kept(key)) errors.push(forbidden(`${path}[${key}]`, `may not add ${kept(key)}`))
+    if (!Object.hasOwn(old, key) && immutableLabel(key))
+      errors.push(forbidden(`${path}[${key}]`, `may not add ${immutableLabel(key)}`))
   return errors
 }

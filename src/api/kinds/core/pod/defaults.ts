@@ -121,9 +121,11 @@ function podLevelResources(spec: PodSpec): void {
     if (limits.length) resources.limits = { ...Object.fromEntries(limits), ...resources.limits }
   }
   if (!Object.keys(resources.limits ?? {}).length) return
-  const asked = Object.entries(total(spec, "requests")).filter(([name]) => podLevel(name) && isOvercommitAllowed(name))
+  const requested = Object.entries(total(spec, "requests")).filter(
+    ([name]) => podLevel(name) && isOvercommitAllowed(name),
+  )
   const limited = Object.entries(resources.limits ?? {}).filter(([name]) => podLevel(name))
-  resources.requests = { ...Object.fromEntries(limited), ...Object.fromEntries(asked), ...resources.requests }
+  resources.requests = { ...Object.fromEntries(limited), ...Object.fromEntries(requested), ...resources.requests }
 }
 
 /** The Pod's total: the sum of its containers and sidecars, or the peak during initialization if that is higher. */

@@ -17,7 +17,7 @@ export function extendedClaimErrors(
   const errors = requestMappings.flatMap((mapping, i) => {
     const path = `${at}.requestMappings[${i}]`
     const container = containers.find(({ name }) => name === mapping.containerName)
-    const isAsked = container?.resources?.requests?.[mapping.resourceName] !== undefined
+    const isRequested = container?.resources?.requests?.[mapping.resourceName] !== undefined
     return [
       ...(container
         ? []
@@ -28,7 +28,7 @@ export function extendedClaimErrors(
               "must match the name of an entry in spec.initContainers.name or spec.containers.name",
             ),
           ]),
-      ...(!container || isAsked
+      ...(!container || isRequested
         ? []
         : [
             invalid(

@@ -25,11 +25,11 @@ export function resolveLabelKeys({ metadata, spec }: Pod): void {
     ...((spec.topologySpreadConstraints ?? []) as Term[]),
   ]) {
     if (!labelSelector) continue
-    const wanted = [
+    const expected = [
       ...matchLabelKeys.map((key) => ({ key, operator: "In" })),
       ...mismatchLabelKeys.map((key) => ({ key, operator: "NotIn" })),
     ]
-    const known = wanted.flatMap(({ key, operator }) =>
+    const known = expected.flatMap(({ key, operator }) =>
       Object.hasOwn(labels, key) ? [{ key, operator, values: [labels[key] as string] }] : [],
     )
     if (known.length) labelSelector.matchExpressions = [...(labelSelector.matchExpressions ?? []), ...known]

@@ -7,7 +7,7 @@ import type { Volume } from "./types.ts"
 type Source = Readonly<Record<string, unknown>>
 
 /** The required fields of each volume source. Most legacy drivers validate nothing else. */
-const needed: Readonly<Record<string, readonly string[]>> = {
+const requiredFields: Readonly<Record<string, readonly string[]>> = {
   gitRepo: ["repository"],
   gcePersistentDisk: ["pdName"],
   awsElasticBlockStore: ["volumeID"],
@@ -35,7 +35,7 @@ export function legacyVolumeErrors(volume: Volume, source: string, at: string): 
   const value = (volume as unknown as Record<string, Source | undefined>)[source] ?? {}
   const path = `${at}.${source === "gcePersistentDisk" ? "persistentDisk" : source}`
   const empty = (field: string): boolean => !value[field] || (Array.isArray(value[field]) && value[field].length === 0)
-  const errors = (needed[source] ?? [])
+  const errors = (requiredFields[source] ?? [])
     .filter(empty)
     .map((field) => required(`${path}.${field}`, details[`${source}.${field}`]))
   switch (source) {

@@ -128,10 +128,10 @@ export function validateSpread(constraints: readonly Constraint[], path: string)
     const errors = positive(`${at}.maxSkew`, constraint.maxSkew ?? 0)
     if (!topologyKey) errors.push(required(`${at}.topologyKey`, "can not be empty"))
     errors.push(...oneOf(`${at}.whenUnsatisfiable`, whenUnsatisfiable ?? "", ["DoNotSchedule", "ScheduleAnyway"]))
-    const again = constraints
+    const isDuplicate = constraints
       .slice(i + 1)
       .some((other) => other.topologyKey === topologyKey && other.whenUnsatisfiable === whenUnsatisfiable)
-    if (again)
+    if (isDuplicate)
       errors.push(duplicate(`${at}.{topologyKey, whenUnsatisfiable}`, `{${topologyKey}, ${whenUnsatisfiable}}`))
     if (minDomains !== undefined) {
       errors.push(...positive(`${at}.minDomains`, minDomains))

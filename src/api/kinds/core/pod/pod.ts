@@ -8,7 +8,7 @@ import { podDefaults } from "./defaults.ts"
 import { extendedClaimErrors } from "./extended-resource-claims.ts"
 import { qosClassOf } from "./qos.ts"
 import { resolveLabelKeys } from "./label-keys.ts"
-import { keepAllButSizes, resizeErrors } from "./resize.ts"
+import { dropNonResizeUpdates, resizeErrors } from "./resize.ts"
 import type { Pod } from "./types.ts"
 import { ephemeralChangeErrors, specChangeErrors, statusChangeErrors } from "./updates.ts"
 import { validatePodSpec } from "./validate.ts"
@@ -75,7 +75,7 @@ export const pod = defineKind<Pod>({
           for (const mount of volumeMounts) delete mount.volumeStatus
       }
     }
-    if (subresource === "resize") keepAllButSizes(draft, old)
+    if (subresource === "resize") dropNonResizeUpdates(draft, old)
     // The resize and ephemeralcontainers subresources change only their own fields.
     if (subresource === "ephemeralcontainers")
       draft.spec = { ...old.spec, ephemeralContainers: draft.spec.ephemeralContainers ?? [] }

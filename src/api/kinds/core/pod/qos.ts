@@ -16,15 +16,15 @@ export function qosClassOf(spec: PodSpec): "Guaranteed" | "Burstable" | "BestEff
     const value = list?.[name]
     return value !== undefined && (parseQuantity(value)?.nanos ?? 0n) > 0n ? value : undefined
   }
-  const asks = parts.some(({ requests, limits }) =>
+  const hasResources = parts.some(({ requests, limits }) =>
     compute.some((name) => amount(requests, name) ?? amount(limits, name)),
   )
-  if (!asks) return "BestEffort"
-  const even = parts.every(({ requests, limits }) =>
+  if (!hasResources) return "BestEffort"
+  const isGuaranteed = parts.every(({ requests, limits }) =>
     compute.every((name) => {
       const [request, limit] = [amount(requests, name), amount(limits, name)]
       return limit !== undefined && request !== undefined && compareQuantity(limit, request) === 0
     }),
   )
-  return even ? "Guaranteed" : "Burstable"
+  return isGuaranteed ? "Guaranteed" : "Burstable"
 }

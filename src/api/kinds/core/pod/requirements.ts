@@ -35,9 +35,9 @@ export function validatePodRequirements(
   if (resources.claims?.length)
     errors.push(forbidden(`${path}.claims`, "claims may not be set for Resources at pod-level"))
   errors.push(...requirementErrors({ ...resources, claims: [] }, podResourceName, [], path))
-  const asked = total("requests")
+  const requested = total("requests")
   for (const [name, amount] of Object.entries(resources.requests ?? {})) {
-    const sum = amountOf(asked, name)
+    const sum = amountOf(requested, name)
     if (sum !== undefined && compareQuantity(sum, amount) > 0) {
       errors.push(
         invalid(

@@ -13,7 +13,7 @@ const lists = ["containers", "initContainers"] as const
  * Discards every spec change except resources and resize policies. A changed container list is left for validation to
  * reject. Upstream: dropNonResizeUpdates.
  */
-export function keepAllButSizes(draft: Pod, old: Pod): void {
+export function dropNonResizeUpdates(draft: Pod, old: Pod): void {
   if (lists.some((list) => draft.spec[list]?.length !== old.spec[list]?.length)) return
   const { containers, initContainers, resources } = draft.spec
   const resized = (own: readonly Container[] = [], before: readonly Container[] = []): Container[] => {
@@ -40,7 +40,7 @@ export function resizeErrors({ spec, status }: Pod, old: Pod): FieldError[] {
       ? []
       : [invalid("spec", status.qosClass ?? "", "Pod QOS Class may not change as a result of resizing")]),
     ...(supported && !supported.resources ? [forbidden("spec", "Pod running on node without support for resize")] : []),
-    ...wholeSizeErrors(spec.resources, old.spec.resources),
+    ...podLevelErrors(spec.resources, old.spec.resources),
     ...containersErrors({ spec } as Pod, old),
   ]
 }
@@ -48,7 +48,7 @@ export function resizeErrors({ spec, status }: Pod, old: Pod): FieldError[] {
 const isRemoved = (now: ResourceList = {}, before: ResourceList = {}): boolean =>
   Object.keys(before).some((name) => now[name] === undefined)
 
-function wholeSizeErrors(now: Resources, before: Resources): FieldError[] {
+function podLevelErrors(now: Resources, before: Resources): FieldError[] {
   if (before && !now) return [forbidden("spec.resources", "pod-level resources cannot be removed")]
   if (!now) return []
   return [

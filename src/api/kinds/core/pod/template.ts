@@ -30,7 +30,7 @@ export function validateTemplate(template: PodTemplate | undefined, path: string
 }
 
 /** Validates a template of long-running Pods, for a controller that selects them with `selector`. */
-export function validateLastingTemplate(
+export function validateLongRunningTemplate(
   template: PodTemplate | undefined,
   selector: SelectorObject | undefined,
   kind: string,

@@ -74,14 +74,14 @@ function deadlineErrors(now: number | undefined, before: number | undefined): { 
 
 function tolerationErrors(spec: PodSpec, old: PodSpec): FieldError[] {
   const list = spec.tolerations ?? []
-  const kept = (old.tolerations ?? []).every((before) =>
+  const arePreserved = (old.tolerations ?? []).every((before) =>
     list.some((now) => {
       const { tolerationSeconds: _now, ...rest } = now
       const { tolerationSeconds: _before, ...was } = before
       return same(rest, was)
     }),
   )
-  if (!kept)
+  if (!arePreserved)
     return [forbidden("spec.tolerations", "existing toleration can not be modified except its tolerationSeconds")]
   return validateTolerations(list, "spec.tolerations")
 }

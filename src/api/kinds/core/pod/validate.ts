@@ -23,8 +23,13 @@ export function validatePodSpec(spec: PodSpec, podName: string, isPod: boolean, 
     ...validateEphemeralContainers(spec.ephemeralContainers ?? [], context, `${path}.ephemeralContainers`),
     ...validatePodRequirements(spec, `${path}.resources`, (list) => total(spec, list)),
     ...(spec.hostNetwork ? hostPortErrors(spec, isPod, `${path}.containers`) : []),
-    ...chosen(`${path}.restartPolicy`, spec.restartPolicy, ["Always", "OnFailure", "Never"]),
-    ...chosen(`${path}.dnsPolicy`, spec.dnsPolicy, ["ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"]),
+    ...requiredEnum(`${path}.restartPolicy`, spec.restartPolicy, ["Always", "OnFailure", "Never"]),
+    ...requiredEnum(`${path}.dnsPolicy`, spec.dnsPolicy, [
+      "ClusterFirstWithHostNet",
+      "ClusterFirst",
+      "Default",
+      "None",
+    ]),
     ...validateLabels(spec.nodeSelector, `${path}.nodeSelector`),
     ...(spec.securityContext ? validatePodSecurity(spec.securityContext, spec, `${path}.securityContext`) : []),
     ...(spec.affinity ? validateAffinity(spec.affinity, `${path}.affinity`) : []),
@@ -43,7 +48,7 @@ export function validatePodSpec(spec: PodSpec, podName: string, isPod: boolean, 
   ]
 }
 
-const chosen = (path: string, value: string | undefined, supported: readonly string[]): FieldError[] =>
+const requiredEnum = (path: string, value: string | undefined, supported: readonly string[]): FieldError[] =>
   value ? oneOf(path, value, supported) : [required(path)]
 
 /** Every container with its path, in validation order. */
@@ -87,7 +92,7 @@ function plainErrors(spec: PodSpec, path: string): FieldError[] {
       : malformed(`${path}.runtimeClassName`, spec.runtimeClassName, isSubdomain)),
     ...(spec.preemptionPolicy === undefined
       ? []
-      : chosen(`${path}.preemptionPolicy`, spec.preemptionPolicy, ["PreemptLowerPriority", "Never"])),
+      : requiredEnum(`${path}.preemptionPolicy`, spec.preemptionPolicy, ["PreemptLowerPriority", "Never"])),
     ...(spec.overhead ? validateRequirements({ limits: spec.overhead }, [], `${path}.overhead`) : []),
   ]
 }
@@ -162,8 +167,11 @@ function dnsErrors({ dnsConfig, dnsPolicy }: PodSpec, path: string): FieldError[
 
 function gateErrors(list: NonNullable<PodSpec["schedulingGates"]>, path: string): FieldError[] {
   return list.flatMap(({ name }, i) => {
-    const twice = list.findIndex((other) => other.name === name) < i
-    return [...malformed(`${path}[${i}]`, name, isQualifiedName), ...(twice ? [duplicate(`${path}[${i}]`, name)] : [])]
+    const isDuplicate = list.findIndex((other) => other.name === name) < i
+    return [
+      ...malformed(`${path}[${i}]`, name, isQualifiedName),
+      ...(isDuplicate ? [duplicate(`${path}[${i}]`, name)] : []),
+    ]
   })
 }
 

@@ -192,9 +192,9 @@ function fileErrors(file: File, path: string): FieldError[] {
 function projectionErrors(list: readonly Projection[], path: string): FieldError[] {
   const seen = new Set<string>()
   const once = (file: string | undefined, value: string): FieldError[] => {
-    const twice = file !== undefined && file !== "" && seen.has(file)
+    const isDuplicate = file !== undefined && file !== "" && seen.has(file)
     if (file) seen.add(file)
-    return twice ? [invalid(path, value, "conflicting duplicate paths")] : []
+    return isDuplicate ? [invalid(path, value, "conflicting duplicate paths")] : []
   }
   return list.flatMap(({ secret, configMap, downwardAPI, serviceAccountToken: token }, i) => {
     const at = `${path}.sources[${i}]`

@@ -34,7 +34,7 @@ export function keepAllocated(spec: IServiceSpec, old: IServiceSpec): void {
   if (needsHealthPort(spec) && needsHealthPort(old) && !spec.healthCheckNodePort && old.healthCheckNodePort)
     spec.healthCheckNodePort = old.healthCheckNodePort
   normalizeClusterIps(spec, old)
-  letGo(spec, old)
+  dropTypeDependentFields(spec, old)
 }
 
 // Ports are matched by name. A node port that the update still uses is not given to another port.
@@ -51,7 +51,7 @@ function keepNodePorts(spec: IServiceSpec, old: IServiceSpec): void {
   }
 }
 
-function letGo(spec: IServiceSpec, old: IServiceSpec): void {
+function dropTypeDependentFields(spec: IServiceSpec, old: IServiceSpec): void {
   const fields = spec as unknown as Record<string, Json | undefined>
   const before = old as unknown as Record<string, Json | undefined>
   const drop = (...names: readonly string[]): void => {

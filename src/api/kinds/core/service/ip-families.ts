@@ -12,14 +12,14 @@ const configured = "IPv4"
  */
 export function initializeFamilies(spec: ServiceSpec, old: ServiceSpec | undefined): FieldError[] {
   if (spec.type === "ExternalName") return []
-  const nameOnly = isHeadless(spec) && Object.keys(spec.selector ?? {}).length === 0
+  const isHeadlessWithoutSelector = isHeadless(spec) && Object.keys(spec.selector ?? {}).length === 0
   const two = spec.clusterIPs?.length === 2 || spec.ipFamilies?.length === 2
-  spec.ipFamilyPolicy ??= two || nameOnly ? "RequireDualStack" : "SingleStack"
+  spec.ipFamilyPolicy ??= two || isHeadlessWithoutSelector ? "RequireDualStack" : "SingleStack"
   const loose = clusterIpErrors(spec, old)
   if (loose.length > 0) return loose
   const mixed = [...singleStackErrors(spec), ...inferFamilies(spec)]
   if (mixed.length > 0) return mixed
-  if (nameOnly) {
+  if (isHeadlessWithoutSelector) {
     // The user manages the endpoints of a headless Service without a selector, so any family is allowed.
     const [first = configured, ...more] = spec.ipFamilies ?? []
     spec.ipFamilies =

@@ -106,13 +106,13 @@ function nodePortErrors({ type, ports = [] }: ServiceSpec): FieldError[] {
           nodePort ? [forbidden(`spec.ports[${i}].nodePort`, "may not be used when `type` is 'ClusterIP'")] : [],
         )
       : []
-  const again = (i: number, same: (other: Port) => boolean): boolean => ports.findIndex(same) < i
+  const isDuplicate = (i: number, same: (other: Port) => boolean): boolean => ports.findIndex(same) < i
   ports.forEach(({ nodePort, protocol }, i) => {
-    if (nodePort && again(i, (other) => other.nodePort === nodePort && other.protocol === protocol))
+    if (nodePort && isDuplicate(i, (other) => other.nodePort === nodePort && other.protocol === protocol))
       errors.push(duplicate(`spec.ports[${i}].nodePort`, nodePort))
   })
   ports.forEach(({ port, protocol }, i) => {
-    if (!again(i, (other) => other.port === port && other.protocol === protocol)) return
+    if (!isDuplicate(i, (other) => other.port === port && other.protocol === protocol)) return
     errors.push(
       duplicate(`spec.ports[${i}]`, {
         Name: "",
@@ -173,7 +173,7 @@ function trafficErrors(spec: ServiceSpec): FieldError[] {
     type,
     externalTrafficPolicy: policy,
     healthCheckNodePort: health = 0,
-    internalTrafficPolicy: inner,
+    internalTrafficPolicy: internalPolicy,
     trafficDistribution,
   } = spec
   const errors: FieldError[] = []
@@ -199,9 +199,10 @@ function trafficErrors(spec: ServiceSpec): FieldError[] {
       )
   } else if (!health) errors.push(required("spec.healthCheckNodePort"))
   else errors.push(...isPortNumber(health).map((why) => invalid("spec.healthCheckNodePort", health, why)))
-  if (inner === undefined && ["NodePort", "LoadBalancer", "ClusterIP"].includes(type ?? ""))
+  if (internalPolicy === undefined && ["NodePort", "LoadBalancer", "ClusterIP"].includes(type ?? ""))
     errors.push(required("spec.internalTrafficPolicy"))
-  if (inner !== undefined) errors.push(...oneOf("spec.internalTrafficPolicy", inner, ["Cluster", "Local"]))
+  if (internalPolicy !== undefined)
+    errors.push(...oneOf("spec.internalTrafficPolicy", internalPolicy, ["Cluster", "Local"]))
   const distributions = ["PreferClose", "PreferSameZone", "PreferSameNode"]
   if (trafficDistribution !== undefined && !distributions.includes(trafficDistribution))
     errors.push(notSupported("spec.trafficDistribution", trafficDistribution, distributions))

@@ -42,9 +42,9 @@ function volumeDetail({ metadata, spec }: Served<IPersistentVolume>, index: Obje
   const volume = [spec?.capacity?.["storage"], ...(zones ?? [])].join(" · ")
   const [attachment] = attachmentsOf(index, metadata.name)
   if (!attachment) return volume
-  const { metadata: own, spec: wanted, status } = attachment
+  const { metadata: own, spec: requested, status } = attachment
   const say = own.deletionTimestamp ? "detachingFrom" : status?.attached ? "attachedTo" : "attachingTo"
-  return { say, about: { volume, node: wanted.nodeName } }
+  return { say, about: { volume, node: requested.nodeName } }
 }
 
 export const persistentVolume: GraphKind<Served<IPersistentVolume>> = {

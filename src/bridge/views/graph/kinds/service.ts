@@ -10,17 +10,17 @@ export const service: GraphKind<Served<IService>> = {
   kind: "Service",
   plural: "services",
   role: "service",
-  describe({ spec = {}, status }, index, { key, namespace, summary, endpoints = [], podless = [] }) {
+  describe({ spec = {}, status }, index, { key, namespace, summary, endpoints = [], nonPodAddresses = [] }) {
     if (spec.type === "ExternalName") return { status: `CNAME ${spec.externalName}` }
     if (key === "services/default/kubernetes")
-      return { status: { say: "apiServer", about: { address: podless.join(", ") } }, address: summary }
+      return { status: { say: "apiServer", about: { address: nonPodAddresses.join(", ") } }, address: summary }
     const selector = fromMap(spec.selector ?? {})
     const pods = index.podsIn(namespace)
     const selected = selector.length > 0 ? pods.filter(({ metadata }) => matches(selector, metadata.labels)) : []
     // Requests follow the EndpointSlices, which can lag behind the selector.
     const ready = new Set(endpoints.filter((endpoint) => endpoint.ready).map(({ pod }) => pod))
     const targets = new Set([...ready, ...selected.map(podKey).sort()].filter((pod) => index.all.has(pod)))
-    const count = ready.size + podless.length
+    const count = ready.size + nonPodAddresses.length
     const [external] = status?.loadBalancer?.ingress ?? []
     const ports = portsOf(spec, external?.ip ?? external?.hostname)
     const pending: Fact | undefined =
