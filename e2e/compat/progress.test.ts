@@ -6,7 +6,7 @@ import { readProgress, type Progress } from "../../src/lessons/progress.ts"
 import { readLesson } from "../../src/lessons/read/lesson.ts"
 import { realign } from "../../src/lessons/realign.ts"
 import { stepIds, version1StepIds } from "../../src/lessons/step-ids.ts"
-import { isAtEnd, resume, verdictIn, waiting } from "../../src/lessons/walk.ts"
+import { isAtEnd, resume, verdictIn, waiting } from "../../src/lessons/lesson-state.ts"
 import { browserStorage, fixture } from "./fixtures.ts"
 
 function lessonNamed(id: string, edit = (text: string): string => text): Lesson {

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from "vitest"
 import { minutes, seconds, type Micros } from "../../src/base/time.ts"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
 import { problemText, readScenarioFile, readSolution, type ScenarioFile } from "../../src/cluster/scenario-file.ts"
-import { boot, type HeadlessCluster } from "../../src/cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../../src/cluster/headless-cluster.ts"
 
 const folder = join(builtinLessons, "scenarios")
 const files = readdirSync(folder).filter((file) => file.endsWith(".yaml"))

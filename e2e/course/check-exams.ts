@@ -5,9 +5,9 @@ import { readDocuments } from "../../src/api/yaml.ts"
 import { minutes, seconds } from "../../src/base/time.ts"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
 import { problemText, readScenarioFile } from "../../src/cluster/scenario-file.ts"
-import { boot, type HeadlessCluster } from "../../src/cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../../src/cluster/headless-cluster.ts"
 import type { ShellCommand } from "../../src/scenarios/script/fields.ts"
-import { readScenario } from "../../src/scenarios/script/play.ts"
+import { readScenario } from "../../src/scenarios/script/scenario.ts"
 import type { Task } from "../../src/scenarios/script/tasks.ts"
 
 /** The weights of the domains in the CNCF's curricula (github.com/cncf/curriculum), in percent. */

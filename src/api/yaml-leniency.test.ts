@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
-import { withSyntaxHint } from "./yaml-words.ts"
+import { withSyntaxHint } from "./yaml-errors.ts"
 import { normalizeYaml } from "../base/yaml-normalize.ts"
-import { positionsIn } from "./yaml-places.ts"
+import { positionsIn } from "./yaml-positions.ts"
 import { readDocuments } from "./yaml.ts"
 
 it.each<[string, unknown]>([

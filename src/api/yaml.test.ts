@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { describe, expect, it, test } from "vitest"
 import { yamlCharactersMax } from "./yaml-limits.ts"
 import { readDocuments } from "./yaml.ts"
-import { formatYamlError } from "./yaml-words.ts"
+import { formatYamlError } from "./yaml-errors.ts"
 
 const valueOf = (text: string): unknown => readDocuments(text).documents[0]?.value
 

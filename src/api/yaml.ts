@@ -2,10 +2,10 @@ import { loadAll, YAMLException } from "js-yaml"
 import { whyNotJson, type Json } from "../base/json.ts"
 import { aliasesMax, valuesMax, yamlCharactersMax, yamlDocumentsMax } from "./yaml-limits.ts"
 import { normalizeYaml } from "../base/yaml-normalize.ts"
-import { positionAt } from "./yaml-places.ts"
+import { positionAt } from "./yaml-positions.ts"
 import { kubernetesSchema } from "./yaml-scalars.ts"
 import { splitDocuments, type DocumentText } from "../base/yaml-split.ts"
-import { toGoMessage } from "./yaml-words.ts"
+import { toGoMessage } from "./yaml-errors.ts"
 
 /** An error and its position. Lines and columns start at 1. */
 export interface YamlProblem {

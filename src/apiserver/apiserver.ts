@@ -26,7 +26,7 @@ import {
   type ApiDriver,
   type EtcdTag,
 } from "./driver.ts"
-import { reconcileDefinitions, onDefinitionResponse, onDefinitionTimer } from "./keeper.ts"
+import { reconcileDefinitions, onDefinitionResponse, onDefinitionTimer } from "./crd-controller.ts"
 import { onBackend } from "./nodes/backend.ts"
 import { onKubelet, onUpload, type ProxyTag } from "./nodes/proxy.ts"
 import { definitionTask } from "./origin.ts"

@@ -3,7 +3,7 @@ import { bootstrapPolicy } from "../api/rbac/bootstrap/index.ts"
 import type { Identity, Policy } from "../api/rbac/policy.ts"
 import type { Action } from "../api/rbac/rules.ts"
 import { decide, denial, type Decision } from "./access/authorizer.ts"
-import { recordStep, untilFresh, type RequestFlow } from "./asks.ts"
+import { recordStep, untilFresh, type RequestFlow } from "./server-calls.ts"
 import type { ServedArgs } from "./exchange.ts"
 
 /** The policy that an API server enforces; undefined in cluster profile 1, which has no RBAC, and with AlwaysAllow. */

@@ -1,6 +1,6 @@
 import { readJson } from "../api/json-text.ts"
 import { readDocuments, type YamlProblem } from "../api/yaml.ts"
-import { formatYamlError } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-errors.ts"
 import type { Json } from "../base/json.ts"
 import { memoised } from "../base/memo.ts"
 import type { HttpRequest } from "../net/http.ts"

@@ -10,7 +10,7 @@ import { derived } from "../base/memo.ts"
 import type { HttpRequest } from "../net/http.ts"
 import { goName, mediaType, objectTypes, yamlType } from "./body.ts"
 import type { Exchange } from "./exchange.ts"
-import { goPackage } from "./forms.ts"
+import { goPackage } from "./output-formats.ts"
 
 /** Rejects a body that is too large or is not JSON, before it is decoded. */
 export function checkBody({ body, headers }: HttpRequest, bytesMax: number): Status | undefined {

@@ -3,7 +3,7 @@ import fc from "fast-check"
 import type { ApiObject, Status } from "../api/meta.ts"
 import type { HttpResponse } from "../net/http.ts"
 import type { Packet } from "../net/sockets.ts"
-import type { Observer } from "../sim/machine.ts"
+import type { Observer } from "../sim/kernel-api.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import { ApiWorld, eventsIn, receivedIn } from "../testing/apiserver.ts"
 

@@ -1,7 +1,7 @@
 import type { Status } from "../api/meta.ts"
 import { goQuote } from "../api/go-text.ts"
 import { isFailure } from "../api/status.ts"
-import { callEtcd, cacheRevision, type RequestFlow } from "./asks.ts"
+import { callEtcd, cacheRevision, type RequestFlow } from "./server-calls.ts"
 import { text, type HandlerResult, type ServedArgs } from "./exchange.ts"
 import type { ApiServerState } from "./state.ts"
 

@@ -1,6 +1,6 @@
 import type { ApiObject, Status } from "../api/meta.ts"
 import { isFailure } from "../api/status.ts"
-import { callEtcd, cached, type RequestFlow } from "./asks.ts"
+import { callEtcd, cached, type RequestFlow } from "./server-calls.ts"
 import { objectOf } from "./stored.ts"
 
 /** Reads an object from the cache. On a miss it reads from etcd, because the object may be very new. */

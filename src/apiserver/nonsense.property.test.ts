@@ -4,7 +4,7 @@ import type { Kind } from "../api/kind.ts"
 import { collectionPath, objectPath } from "../api/path.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import { ApiWorld } from "../testing/apiserver.ts"
-import { kindOf, malformedObject, objects } from "../testing/nonsense.ts"
+import { kindOf, malformedObject, objects } from "../testing/malformed-objects.ts"
 
 /** Sends the same malformed body as a create, an update and two patches, and returns the status codes. */
 function codesOf(world: ApiWorld, kind: Kind, whole: JsonObject, body: Json): readonly number[] {

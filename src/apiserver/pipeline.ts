@@ -6,7 +6,7 @@ import type { Verb } from "../api/kind.ts"
 import type { JsonObject } from "../base/json.ts"
 import { admitConnect, isConnect } from "./admission/dynamic/connect.ts"
 import { isUnavailable } from "./aggregation/unavailable.ts"
-import { instantNow, isFlow, type RequestFlow, type MaybeFlow } from "./asks.ts"
+import { instantNow, isFlow, type RequestFlow, type MaybeFlow } from "./server-calls.ts"
 import { authorize } from "./authorization.ts"
 import { objectTypes, readBody } from "./body.ts"
 import { checkBody } from "./decode.ts"
@@ -19,7 +19,7 @@ import {
   type ServedArgs,
   type Server,
 } from "./exchange.ts"
-import { convertBody, outputFormatOf, isOutputFormat, type OutputFormat } from "./forms.ts"
+import { convertBody, outputFormatOf, isOutputFormat, type OutputFormat } from "./output-formats.ts"
 import { metricsGroup, withMetrics } from "./metrics/group.ts"
 import { serveMetrics } from "./metrics/serve.ts"
 import { negotiate } from "./negotiate.ts"

@@ -2,7 +2,7 @@
 import type { ApiObject, Status } from "../api/meta.ts"
 import { forbidden } from "../api/status.ts"
 import type { Context } from "../sim/types.ts"
-import type { RequestFlow } from "./asks.ts"
+import type { RequestFlow } from "./server-calls.ts"
 import type { ResourceCache } from "./cache/cache.ts"
 import type { Exchange } from "./exchange.ts"
 

@@ -16,7 +16,7 @@ import { requestFlow, type ApiDriver } from "./driver.ts"
 import type { ServedArgs } from "./exchange.ts"
 import { dropProxy } from "./nodes/proxy.ts"
 import type { Origin, LoopbackRequest } from "./origin.ts"
-import { dropChildFlows } from "./parts.ts"
+import { dropChildFlows } from "./child-flows.ts"
 import { forgetRequest, recordAudit, responseOf } from "./respond.ts"
 import type { ApiServerState } from "./state.ts"
 

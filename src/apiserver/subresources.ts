@@ -1,5 +1,5 @@
 import type { Kind } from "../api/kind.ts"
-import { specialSubresources, type Subresource } from "./doors.ts"
+import { specialSubresources, type Subresource } from "./special-subresources.ts"
 import { get } from "./verbs/get.ts"
 import { patch } from "./verbs/patch.ts"
 import { proxy } from "./verbs/proxy.ts"

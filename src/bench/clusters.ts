@@ -5,7 +5,7 @@ import { openCluster } from "../cluster/cluster.ts"
 import { objectsOf } from "../cluster/observe.ts"
 import { defaultTopology, type Topology } from "../cluster/topology.ts"
 import { isPacket } from "../net/sockets.ts"
-import type { Observer, Setup } from "../sim/machine.ts"
+import type { Observer, Setup } from "../sim/kernel-api.ts"
 import type { Event } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 

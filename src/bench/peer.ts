@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { build } from "vite"
 import manifest from "../../package.json" with { type: "json" }
-import { web } from "./site.ts"
+import { web } from "./bench-cluster.ts"
 
 export const peerName = `webernetes ${manifest.devDependencies["@ngrok/webernetes"]}`
 

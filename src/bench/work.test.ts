@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { BenchCluster } from "./site.ts"
+import { BenchCluster } from "./bench-cluster.ts"
 import { countWork } from "./work.ts"
 
 function perPod(pods: number) {

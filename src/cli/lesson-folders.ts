@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { decodeText } from "../base/decode-text.ts"
-import { frontMatterOf } from "../lessons/read/parts.ts"
+import { frontMatterOf } from "../lessons/read/split.ts"
 
 export { filesIn } from "../tools/site-course.ts"
 

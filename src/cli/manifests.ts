@@ -1,5 +1,5 @@
 import { documentAt } from "../base/yaml-split.ts"
-import { positionsIn } from "../api/yaml-places.ts"
+import { positionsIn } from "../api/yaml-positions.ts"
 import { checkText } from "../bridge/worker/check-manifest.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
 

@@ -1,6 +1,6 @@
 import { minutes, type Micros } from "../base/time.ts"
 import type { ObjectMeta } from "../api/meta.ts"
-import { emptyLruCache, lruSet, lruGet, type LruCache } from "./recent.ts"
+import { emptyLruCache, lruSet, lruGet, type LruCache } from "./lru-cache.ts"
 
 /** A reference to the object that an Event concerns. */
 export interface Involved {

@@ -1,7 +1,7 @@
 import type { Micros } from "../base/time.ts"
 import { fabric } from "../net/fabric.ts"
 import { defaultLatencies, floorBetweenHosts } from "../net/places.ts"
-import type { Setup } from "../sim/machine.ts"
+import type { Setup } from "../sim/kernel-api.ts"
 import type { Recording } from "../sim/recording.ts"
 import { World, type Split } from "../sim/world.ts"
 import { engineId } from "./engine-id.ts"

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import { seconds } from "../base/time.ts"
-import { boot, type HeadlessCluster } from "./stage.ts"
+import { boot, type HeadlessCluster } from "./headless-cluster.ts"
 import { defaultTopology } from "./topology.ts"
 
 let booted: HeadlessCluster

@@ -5,7 +5,7 @@ import { seconds } from "../base/time.ts"
 import type { HttpRequest, HttpResponse, User } from "../net/http.ts"
 import { cancel, receive, stream, upload, type Delivery, type Handle } from "../net/rpc.ts"
 import { dial, noSockets, type NetError, type Sockets } from "../net/sockets.ts"
-import type { Setup } from "../sim/machine.ts"
+import type { Setup } from "../sim/kernel-api.ts"
 import { actorId, type ActorId, type Body, type Context, type HostId, type Program } from "../sim/types.ts"
 
 /** An input to the gateway from outside the simulation. Its outputs carry the same `id`. */

@@ -2,7 +2,7 @@ import { expect, it } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import { seconds } from "../base/time.ts"
 import { runCase } from "../testing/case-runner.ts"
-import { boot } from "./stage.ts"
+import { boot } from "./headless-cluster.ts"
 import { readTopology, type Topology } from "./topology.ts"
 
 function topologyOf(fields: JsonObject): Topology {

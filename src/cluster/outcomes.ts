@@ -1,7 +1,7 @@
 import { listAt, numberAt, textAt } from "../base/json-path.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import type { Table } from "../base/table.ts"
-import type { RunnerState } from "../scenarios/performance.ts"
+import type { RunnerState } from "../scenarios/run-state.ts"
 import type { TerminalOutput } from "../shell/terminal.ts"
 import type { Kernel } from "../sim/kernel.ts"
 import type { Input, Outcomes } from "../sim/recording.ts"

@@ -4,7 +4,7 @@ import { podNotSimulated, volumeSources } from "../api/kinds/core/pod/not-simula
 import { builtinRegistry } from "../api/kinds/index.ts"
 import { admissionPlugins } from "../apiserver/admission/index.ts"
 import { controllers } from "../controllers/index.ts"
-import { notSimulatedCommands } from "../kubectl/commands/not-here.ts"
+import { notSimulatedCommands } from "../kubectl/commands/not-simulated.ts"
 import { images } from "../containers/images/catalogue.ts"
 import { defaultProfile } from "../scheduler/profile.ts"
 import { readKnownFailures } from "../testing/known-failures.ts"

@@ -16,7 +16,7 @@ import {
   type RequestSource,
 } from "../containers/programs/requests.ts"
 import { latest, podIn } from "../containers/runtime/records.ts"
-import { changeRoutes } from "../net/by-hand.ts"
+import { changeRoutes } from "../net/manual-changes.ts"
 import { networkOf, ownAddress } from "../net/host-network.ts"
 import { nodeFiles } from "../node-shell/files.ts"
 import {

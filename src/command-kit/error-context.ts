@@ -1,4 +1,4 @@
-import type { Run } from "./asks.ts"
+import type { Run } from "./effects.ts"
 import { CommandError, reasonText, commandError } from "./errors.ts"
 
 /** The message of a command's error, as Go's `err.Error()` has it. Rethrows any other exception. */

@@ -1,4 +1,4 @@
-import { readVariable, type Run } from "./asks.ts"
+import { readVariable, type Run } from "./effects.ts"
 
 /** Joins slash-separated paths and resolves `.` and `..`, as Go's `path.Join` does. */
 export function joinPath(...parts: readonly string[]): string {

@@ -1,6 +1,6 @@
 // The command line of helm and kustomize: subcommands, flags, help and errors in the style of Go's cobra.
 import { goQuote } from "../api/go-text.ts"
-import { printError, print, type Run } from "./asks.ts"
+import { printError, print, type Run } from "./effects.ts"
 import { errorMessage } from "./error-context.ts"
 import { commandError } from "./errors.ts"
 import { parseFlags, type Flag, type Flags } from "./flags.ts"

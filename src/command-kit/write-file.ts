@@ -1,4 +1,4 @@
-import type { FileProblem, Run } from "./asks.ts"
+import type { FileProblem, Run } from "./effects.ts"
 import { commandError } from "./errors.ts"
 
 /** Writes a file, creating its parent directories. Throws if that fails. */

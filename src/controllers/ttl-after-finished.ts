@@ -3,7 +3,7 @@ import type { Job } from "../api/kinds/batch/job-types.ts"
 import { objectPath } from "../api/path.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import { readOf, settled, sources, type Controller } from "./runtime/contract.ts"
-import { finishedConditionOf } from "./job/ends.ts"
+import { finishedConditionOf } from "./job/finished.ts"
 
 /**
  * The TTL-after-finished controller: deletes a Job, with its Pods first, ttlSecondsAfterFinished after it finishes.

@@ -4,7 +4,7 @@ import type { SnapshotMessage } from "../protocol/embed-snapshot.ts"
 import { poster as words } from "../messages/embedded.ts"
 import { frameParameters } from "./frame-address.ts"
 import { hostTheme, onHostTheme } from "./host-theme.ts"
-import { readFrameEvent } from "./news.ts"
+import { readFrameEvent } from "./frame-events.ts"
 import { drawing, style } from "./poster.ts"
 import { addRunButtons } from "./run-buttons.ts"
 

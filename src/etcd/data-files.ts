@@ -11,7 +11,7 @@ import { compact } from "./compaction.ts"
 import type { Membership } from "./membership.ts"
 import { cloneMvcc, type MvccState } from "./mvcc.ts"
 import type { Proposal } from "./protocol.ts"
-import { snapshotOfStore, restoreStore, type StoreSnapshot } from "./store-image.ts"
+import { snapshotOfStore, restoreStore, type StoreSnapshot } from "./store-snapshot.ts"
 
 export const defaultDataDirectory = "/var/lib/etcd"
 export const walPath = (directory: string): string => `${directory}/member/wal/0000000000000000-0000000000000000.wal`

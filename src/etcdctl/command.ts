@@ -2,8 +2,8 @@
 import { formatTime } from "../base/instant.ts"
 import type { JsonObject } from "../base/json.ts"
 import { type Flags, type FlagTable, parseFlags } from "../config/flags.ts"
-import { printError, instantNow, print } from "../terminal/asks.ts"
-import type { NetworkRun } from "../terminal/network/asks.ts"
+import { printError, instantNow, print } from "../terminal/effects.ts"
+import type { NetworkRun } from "../terminal/network/effects.ts"
 
 /** Ends a command with `Error: message`. */
 export class CommandError extends Error {

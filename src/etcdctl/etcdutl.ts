@@ -7,9 +7,9 @@ import { hasFormat, newDataDirectory, storeFromSnapshot } from "../etcd/data-fil
 import type { Revision } from "../etcd/key-value.ts"
 import { clusterIdOf, foundingMembers, memberId, membershipOf } from "../etcd/membership.ts"
 import type { MvccState } from "../etcd/mvcc.ts"
-import { type FileProblem, print, readFile, readFolder } from "../terminal/asks.ts"
+import { type FileProblem, print, readFile, readFolder } from "../terminal/effects.ts"
 import type { CallProgram } from "../terminal/machine.ts"
-import type { NetworkRun } from "../terminal/network/asks.ts"
+import type { NetworkRun } from "../terminal/network/effects.ts"
 import { badArguments, cannotOpen, CommandError, logLine, notSimulated, runTool, type Tool } from "./command.ts"
 import { formatOf, humanBytes, type Invocation, render } from "./output.ts"
 

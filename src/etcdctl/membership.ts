@@ -2,7 +2,7 @@
 import { seconds } from "../base/time.ts"
 import type { Member } from "../etcd/membership.ts"
 import type { EtcdRequest, EtcdResponses, MemberList } from "../etcd/protocol.ts"
-import type { NetworkRun } from "../terminal/network/asks.ts"
+import type { NetworkRun } from "../terminal/network/effects.ts"
 import { CommandError } from "./command.ts"
 import { attempt, type Connection, type Failure, isFailure, now } from "./connection.ts"
 

@@ -1,10 +1,10 @@
 // Loads a chart from its files. https://helm.sh/docs/topics/charts/
 import { RE2JS } from "re2js"
 import { goQuote } from "../api/go-text.ts"
-import { formatYamlError } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-errors.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { isObject, type JsonObject } from "../base/json.ts"
-import { readFile, readFolder, type Run } from "../command-kit/asks.ts"
+import { readFile, readFolder, type Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 import { stringAt } from "../command-kit/mutable.ts"
 import { baseName } from "../command-kit/paths.ts"

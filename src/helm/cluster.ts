@@ -1,7 +1,7 @@
 import { collectionPath, objectPath } from "../api/path.ts"
 import type { ResourceType } from "../api/resource-type.ts"
 import type { Json } from "../base/json.ts"
-import { readVariable, type Run } from "../command-kit/asks.ts"
+import { readVariable, type Run } from "../command-kit/effects.ts"
 import { Client, isNotFound, type Attempt } from "../kubectl/client.ts"
 import { compiledTypes, Discovery } from "../kubectl/discovery.ts"
 import { CommandError, reasonText, commandError } from "../command-kit/errors.ts"

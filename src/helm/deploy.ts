@@ -1,6 +1,6 @@
 // The logic shared by install, upgrade and rollback.
 import { minutes, type Micros } from "../base/time.ts"
-import type { Run } from "../command-kit/asks.ts"
+import type { Run } from "../command-kit/effects.ts"
 import { errorMessage, withContext } from "../command-kit/error-context.ts"
 import { commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"

@@ -1,4 +1,4 @@
-import { print, type Run } from "../command-kit/asks.ts"
+import { print, type Run } from "../command-kit/effects.ts"
 import { runTool, switches, type Subcommand, type Tool } from "../command-kit/subcommands.ts"
 import { helmVersion } from "./built-in-objects.ts"
 import { globalFlags } from "./cluster.ts"

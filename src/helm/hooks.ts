@@ -1,7 +1,7 @@
 // https://helm.sh/docs/topics/charts_hooks/
 import { byText } from "../api/go-json.ts"
 import type { Micros } from "../base/time.ts"
-import type { Run } from "../command-kit/asks.ts"
+import type { Run } from "../command-kit/effects.ts"
 import { failureOf, withContext } from "../command-kit/error-context.ts"
 import { commandError } from "../command-kit/errors.ts"
 import type { Cluster } from "./cluster.ts"

@@ -2,7 +2,7 @@
 import { goJsonOfType } from "../api/go-json.ts"
 import { toYaml } from "../api/yaml-writer.ts"
 import type { Json } from "../base/json.ts"
-import { print, type Run } from "../command-kit/asks.ts"
+import { print, type Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { stringAt } from "../command-kit/mutable.ts"

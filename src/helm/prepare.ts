@@ -1,7 +1,7 @@
 // Builds a revision that is ready to deploy from a chart and values.
 import { goQuote } from "../api/go-text.ts"
 import type { JsonObject } from "../base/json.ts"
-import { printError, type Run } from "../command-kit/asks.ts"
+import { printError, type Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { stringAt } from "../command-kit/mutable.ts"

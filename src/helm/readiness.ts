@@ -1,7 +1,7 @@
 // Helm's readiness checks. Upstream: kstatus, of kubernetes-sigs/cli-utils.
 import type { JsonObject } from "../base/json.ts"
 import { seconds, type Micros } from "../base/time.ts"
-import { instantNow, type Run } from "../command-kit/asks.ts"
+import { instantNow, type Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 import { own, stringAt, valueAt } from "../command-kit/mutable.ts"
 import type { Cluster } from "./cluster.ts"

@@ -2,7 +2,7 @@
 import { base64 } from "../base/base64.ts"
 import { parseInstant } from "../base/instant.ts"
 import type { JsonObject } from "../base/json.ts"
-import { instantNow, type Run } from "../command-kit/asks.ts"
+import { instantNow, type Run } from "../command-kit/effects.ts"
 import { stringAt } from "../command-kit/mutable.ts"
 import { plainFilesOf, templatesOf, type Chart } from "./chart.ts"
 import { formatGoTime, layouts } from "./functions/time.ts"

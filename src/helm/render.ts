@@ -1,7 +1,7 @@
 // Runs a chart's templates. Upstream: Helm's pkg/engine.
 import { byText } from "../api/go-json.ts"
 import type { Json } from "../base/json.ts"
-import { instantNow, type Run } from "../command-kit/asks.ts"
+import { instantNow, type Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 import { deepCopy, own } from "../command-kit/mutable.ts"
 import { baseName } from "../command-kit/paths.ts"

@@ -1,7 +1,7 @@
 // The built-in chart repository, and the list of repositories that the learner has added.
 import { goQuote } from "../api/go-text.ts"
 import { toYaml } from "../api/yaml-writer.ts"
-import { isUrl, readFile, readVariable, type Run } from "../command-kit/asks.ts"
+import { isUrl, readFile, readVariable, type Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"
 import { stringAt } from "../command-kit/mutable.ts"

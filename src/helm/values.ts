@@ -1,6 +1,6 @@
 // Where values come from and how they are merged. https://helm.sh/docs/chart_template_guide/values_files/
 import { goQuote } from "../api/go-text.ts"
-import { isUrl, readFile, type Run } from "../command-kit/asks.ts"
+import { isUrl, readFile, type Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
 import { deepCopy, own, put, valueAt } from "../command-kit/mutable.ts"

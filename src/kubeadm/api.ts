@@ -9,7 +9,7 @@ import { Client, isNotFound, type Attempt } from "../kubectl/client.ts"
 import { CommandError, commandError, type Failure } from "../command-kit/errors.ts"
 import { Flags, type Flag } from "../command-kit/flags.ts"
 import { connect, type Connection } from "../kubectl/kubeconfig.ts"
-import { readVariable, type Request } from "../terminal/asks.ts"
+import { readVariable, type Request } from "../terminal/effects.ts"
 import { now, wrap, type Step } from "./command.ts"
 import { exists, read } from "./disk.ts"
 

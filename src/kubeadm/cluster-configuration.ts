@@ -2,7 +2,7 @@
 // https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/
 import { goQuote } from "../api/go-text.ts"
 import { toYaml } from "../api/yaml-writer.ts"
-import { formatYamlError } from "../api/yaml-words.ts"
+import { formatYamlError } from "../api/yaml-errors.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { parseAddress, parseCidr } from "../base/cidr.ts"
 import { listAt, textAt } from "../base/json-path.ts"

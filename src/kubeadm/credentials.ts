@@ -16,7 +16,7 @@ import {
 import { kubeconfigFiles, kubeconfigPath, type KubeconfigName } from "../config/kubeadm/kubeconfigs.ts"
 import { pkiDirectory, type ClusterSettings, type NodeSettings } from "../config/kubeadm/settings.ts"
 import { commandError } from "../command-kit/errors.ts"
-import { instantNow } from "../terminal/asks.ts"
+import { instantNow } from "../terminal/effects.ts"
 import { apiFrom } from "./api.ts"
 import { randomText, say, wrap, type Step } from "./command.ts"
 import { exists, read, readIfPresent, write } from "./disk.ts"

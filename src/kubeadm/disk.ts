@@ -1,7 +1,7 @@
 // The files that kubeadm reads and writes on its node.
 import { isPrivateHostFile } from "../containers/files/host-files.ts"
 import { commandError } from "../command-kit/errors.ts"
-import { readFile, readFolder, type FileProblem } from "../terminal/asks.ts"
+import { readFile, readFolder, type FileProblem } from "../terminal/effects.ts"
 import { onNode } from "../node-shell/operations.ts"
 import type { Step } from "./command.ts"
 

@@ -3,7 +3,7 @@ import { formatRelease, latestOf, olderReleaseNote, simulatedRelease } from "../
 import { defaultSettings } from "../config/kubeadm/settings.ts"
 import { commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"
-import { printError } from "../terminal/asks.ts"
+import { printError } from "../terminal/effects.ts"
 import { kubeconfigFlag } from "./api.ts"
 import {
   defaultConfiguration,

@@ -1,7 +1,7 @@
 import { formatToken, type TokenString } from "../api/bootstrap-token.ts"
 import { decodeCertificate, digest } from "../api/x509/certificates.ts"
 import { commandError } from "../command-kit/errors.ts"
-import type { Endpoint } from "../terminal/asks.ts"
+import type { Endpoint } from "../terminal/effects.ts"
 
 const hexOf = (bytes: string): string =>
   Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, "0")).join("")

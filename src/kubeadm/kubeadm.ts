@@ -1,7 +1,7 @@
 import { goQuote } from "../api/go-text.ts"
 import { CommandError, commandError } from "../command-kit/errors.ts"
 import { parseFlags, type Flag } from "../command-kit/flags.ts"
-import { printError } from "../terminal/asks.ts"
+import { printError } from "../terminal/effects.ts"
 import type { CallProgram } from "../terminal/machine.ts"
 import { nodeProgram } from "../node-shell/node-program.ts"
 import type { NodeFacts } from "../node-shell/operations.ts"

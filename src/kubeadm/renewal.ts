@@ -12,7 +12,7 @@ import {
 } from "../config/kubeadm/certificates.ts"
 import { kubeconfigPath, type KubeconfigName } from "../config/kubeadm/kubeconfigs.ts"
 import { commandError } from "../command-kit/errors.ts"
-import { instantNow } from "../terminal/asks.ts"
+import { instantNow } from "../terminal/effects.ts"
 import type { Step } from "./command.ts"
 import { displayName, readAuthority } from "./credentials.ts"
 import { exists, read, readIfPresent, write } from "./disk.ts"

@@ -8,7 +8,7 @@ import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import { streamProtocol } from "../net/exec.ts"
 import type { HttpResponse } from "../net/http.ts"
-import { printError, type Outcome, type Request, type Run } from "../command-kit/asks.ts"
+import { printError, type Outcome, type Request, type Run } from "../command-kit/effects.ts"
 import { CommandError, type Failure } from "../command-kit/errors.ts"
 import type { Connection } from "./kubeconfig.ts"
 

@@ -1,5 +1,5 @@
 import type { Release } from "../base/release.ts"
-import type { Run } from "../command-kit/asks.ts"
+import type { Run } from "../command-kit/effects.ts"
 import type { Client } from "./client.ts"
 import type { Discovery } from "./discovery.ts"
 import type { Flag, Flags } from "../command-kit/flags.ts"

@@ -1,6 +1,6 @@
 import { isEnvironmentName } from "../api/names.ts"
 import { goQuote } from "../api/go-text.ts"
-import { readFile, readFolder, type FileContent, type FileProblem, type Run } from "../command-kit/asks.ts"
+import { readFile, readFolder, type FileContent, type FileProblem, type Run } from "../command-kit/effects.ts"
 import type { Call } from "./command.ts"
 import { commandError } from "../command-kit/errors.ts"
 import type { Flag } from "../command-kit/flags.ts"

@@ -5,7 +5,7 @@ import type { ResourceType } from "../api/resource-type.ts"
 import { nameTypes, type TypeNames } from "../api/type-names.ts"
 import { assert } from "../base/assert.ts"
 import type { Json, JsonObject } from "../base/json.ts"
-import type { Run } from "../command-kit/asks.ts"
+import type { Run } from "../command-kit/effects.ts"
 import type { Client } from "./client.ts"
 import { CommandError } from "../command-kit/errors.ts"
 

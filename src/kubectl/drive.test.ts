@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest"
 import { instant } from "../base/instant.ts"
 import { conflict, notFound } from "../api/status.ts"
 import type { Json } from "../base/json.ts"
-import type { Outcome, Request } from "../command-kit/asks.ts"
+import type { Outcome, Request } from "../command-kit/effects.ts"
 import { runAgainst } from "./drive.ts"
 
 const response = (status: number, body: Json): Outcome => ({ status, headers: {}, body })

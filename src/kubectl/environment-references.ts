@@ -1,12 +1,12 @@
 import { textAt } from "../base/json-path.ts"
 import { milliValue, parseQuantity, wholeValue } from "../base/quantity.ts"
 import type { JsonObject } from "../base/json.ts"
-import { printError, type Run } from "../command-kit/asks.ts"
+import { printError, type Run } from "../command-kit/effects.ts"
 import type { Call } from "./command.ts"
 import { fromBase64 } from "../base/base64.ts"
 import { compiledIn } from "./discovery.ts"
 import { messageForError } from "../command-kit/errors.ts"
-import type { Subject } from "./each.ts"
+import type { Subject } from "./visitor.ts"
 import { byText } from "../api/go-json.ts"
 
 /** Describes the source of an environment variable's value. */

@@ -1,6 +1,6 @@
 import { collectionPath, queryText } from "../api/path.ts"
 import type { Json, JsonObject } from "../base/json.ts"
-import type { Run } from "../command-kit/asks.ts"
+import type { Run } from "../command-kit/effects.ts"
 import { dryRunFlag, outputFlag, type Call } from "./command.ts"
 import { compiledIn } from "./discovery.ts"
 import { CommandError, usageError, commandError, wrapFailure } from "../command-kit/errors.ts"

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from "../base/json.ts"
-import type { FileProblem, Run } from "../command-kit/asks.ts"
+import type { FileProblem, Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 import { namedIn, sections, type ConfigFile, type Kubeconfig, type Named, type Section } from "./kubeconfig.ts"
 import { toYaml } from "../api/yaml-writer.ts"

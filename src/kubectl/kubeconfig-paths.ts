@@ -1,5 +1,5 @@
 // File paths in and of kubeconfigs. `orrery kubectl` also runs on Windows, so both path styles are understood.
-import { readVariable, type Run } from "../command-kit/asks.ts"
+import { readVariable, type Run } from "../command-kit/effects.ts"
 
 const isAbsolute = (path: string): boolean => /^([a-z]:)?[/\\]/i.test(path)
 

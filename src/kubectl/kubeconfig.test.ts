@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
 import { instant } from "../base/instant.ts"
 import type { JsonObject } from "../base/json.ts"
-import { snapshotServer } from "../testing/still-store.ts"
-import type { Request } from "../command-kit/asks.ts"
+import { snapshotServer } from "../testing/snapshot-server.ts"
+import type { Request } from "../command-kit/effects.ts"
 import { runAgainst } from "./drive.ts"
 
 const config: JsonObject = {

@@ -1,6 +1,6 @@
 import { simulatedRelease, type Release } from "../base/release.ts"
 import { goQuote } from "../api/go-text.ts"
-import { printError, print, type Run } from "../command-kit/asks.ts"
+import { printError, print, type Run } from "../command-kit/effects.ts"
 import { Client } from "./client.ts"
 import {
   commonFlags,

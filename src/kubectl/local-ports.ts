@@ -1,4 +1,4 @@
-import type { Run } from "../command-kit/asks.ts"
+import type { Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 
 /** Linux's range of ephemeral ports. */

@@ -1,7 +1,7 @@
 import { formatMicroTime } from "../base/instant.ts"
 import type { GroupKind } from "../api/meta.ts"
 import type { Json, JsonObject } from "../base/json.ts"
-import { printError, instantNow, print, type Run } from "../command-kit/asks.ts"
+import { printError, instantNow, print, type Run } from "../command-kit/effects.ts"
 import type { Call } from "./command.ts"
 import { commandError } from "../command-kit/errors.ts"
 import { printerOf, printResult, type FieldOrder } from "./printers.ts"

@@ -1,6 +1,6 @@
 import { goQuote } from "../api/go-text.ts"
 import type { Json } from "../base/json.ts"
-import { print, readFile, type Run } from "../command-kit/asks.ts"
+import { print, readFile, type Run } from "../command-kit/effects.ts"
 import type { Call } from "./command.ts"
 import { commandError } from "../command-kit/errors.ts"
 import { withoutManagedFields } from "../base/managed-fields.ts"

@@ -8,10 +8,10 @@ import { applyStrategic } from "../api/patch/strategic-apply.ts"
 import { definitionOf, patchSchemaOf } from "../api/schema/definition.ts"
 import { fromObject, selectorText, type SelectorObject } from "../api/selectors.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../base/json.ts"
-import type { Run } from "../command-kit/asks.ts"
+import type { Run } from "../command-kit/effects.ts"
 import type { Call } from "./command.ts"
 import { builtIn } from "./discovery.ts"
-import type { Subject } from "./each.ts"
+import type { Subject } from "./visitor.ts"
 
 /**
  * One revision of a workload's Pod template: a ReplicaSet for a Deployment, and a ControllerRevision for other kinds.

@@ -2,7 +2,7 @@ import { difference, leaf, readFieldSet, setOfPaths, union } from "../api/field-
 import type { ApiObject, ManagedFieldsEntry } from "../api/meta.ts"
 import { objectPath, queryText } from "../api/path.ts"
 import { equalJson, type Json, type JsonObject } from "../base/json.ts"
-import { printError, type Run } from "../command-kit/asks.ts"
+import { printError, type Run } from "../command-kit/effects.ts"
 import { isConflict, validateName, type Attempt } from "./client.ts"
 import type { Call } from "./command.ts"
 import { reasonText, commandError, type Failure } from "../command-kit/errors.ts"

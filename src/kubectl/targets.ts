@@ -1,7 +1,7 @@
 import { goQuote } from "../api/go-text.ts"
 import type { ResourceType } from "../api/resource-type.ts"
 import type { ApiObject } from "../api/meta.ts"
-import type { Run } from "../command-kit/asks.ts"
+import type { Run } from "../command-kit/effects.ts"
 import type { Query } from "./client.ts"
 import type { Call } from "./command.ts"
 import { commandError } from "../command-kit/errors.ts"

@@ -1,7 +1,7 @@
 import { collectionPath, queryText } from "../api/path.ts"
 import type { ApiObject, List, WatchEvent } from "../api/meta.ts"
 import { seconds, type Micros } from "../base/time.ts"
-import { instantNow, nextOf, week, type Run, type WatchBatch } from "../command-kit/asks.ts"
+import { instantNow, nextOf, week, type Run, type WatchBatch } from "../command-kit/effects.ts"
 import type { Attempt } from "./client.ts"
 import type { Call } from "./command.ts"
 import { CommandError, type Failure } from "../command-kit/errors.ts"

@@ -5,7 +5,7 @@ import { fingerprint } from "../base/hash.ts"
 import type { JsonObject } from "../base/json.ts"
 import { operatorImage } from "../containers/images/operator.ts"
 import type { ProgramArgs } from "../terminal/machine.ts"
-import { print, readFile, type Run } from "../command-kit/asks.ts"
+import { print, readFile, type Run } from "../command-kit/effects.ts"
 import { commandError } from "../command-kit/errors.ts"
 import { runTool, type Invocation, type Tool } from "../command-kit/subcommands.ts"
 

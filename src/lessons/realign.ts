@@ -1,6 +1,6 @@
 import type { Lesson } from "./contract.ts"
 import { stepIds } from "./step-ids.ts"
-import { waits, type LessonState } from "./walk.ts"
+import { waits, type LessonState } from "./lesson-state.ts"
 
 /** The part of a learner's progress that refers to steps. */
 interface StepProgress {

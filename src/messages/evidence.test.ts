@@ -8,7 +8,7 @@ import { Lab, nginx } from "../testing/lab.ts"
 import { en } from "./en.ts"
 import { evidenceLines } from "./evidence.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { formatLine } from "./say.ts"
+import { formatLine } from "./format.ts"
 
 openCatalogue()
 

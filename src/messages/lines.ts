@@ -1,5 +1,5 @@
 import { evidenceLines } from "./evidence.ts"
-import { explanationLines } from "./stories.ts"
+import { explanationLines } from "./explanations.ts"
 import { requestLines } from "./requests.ts"
 import { gatewayLines } from "./network.ts"
 import { whyNotLines } from "./why.ts"

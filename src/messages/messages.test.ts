@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import type { Message } from "../why/said.ts"
+import type { Message } from "../why/message.ts"
 import { builtinRegistry } from "../api/kinds/index.ts"
 import { faultKinds, faults } from "../scenarios/faults/index.ts"
 import { en } from "./en.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { lineText, setLanguage } from "./say.ts"
+import { lineText, setLanguage } from "./format.ts"
 
 openCatalogue()
 const line = (say: string, about: Message["about"], tone: Message["tone"] = "normal"): Message => ({

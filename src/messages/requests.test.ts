@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { viewRequests } from "../bridge/views/request-view.ts"
 import { ApiWorld } from "../testing/apiserver.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { lineText } from "./say.ts"
+import { lineText } from "./format.ts"
 
 openCatalogue()
 

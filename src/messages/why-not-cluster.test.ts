@@ -3,10 +3,10 @@ import { viewHosts } from "../bridge/observers/host-view.ts"
 import { minutes, seconds } from "../base/time.ts"
 import { deployments, Lab, nginx } from "../testing/lab.ts"
 import type { Reason } from "../why/contract.ts"
-import { clusterSnapshot } from "../why/not/seen.ts"
-import { blockersOf } from "../why/not/waits.ts"
+import { clusterSnapshot } from "../why/not/snapshot.ts"
+import { blockersOf } from "../why/not/blockers.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { formatLine } from "./say.ts"
+import { formatLine } from "./format.ts"
 
 openCatalogue()
 

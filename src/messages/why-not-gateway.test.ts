@@ -2,9 +2,9 @@ import { expect, test } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import { gatewayDefinitions } from "../cluster/addons/gateway-crds.ts"
-import { blockersOf } from "../why/not/waits.ts"
+import { blockersOf } from "../why/not/blockers.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { formatLine } from "./say.ts"
+import { formatLine } from "./format.ts"
 
 openCatalogue()
 

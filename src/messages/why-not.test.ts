@@ -3,11 +3,11 @@ import type { JsonObject } from "../base/json.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import type { DecisionRecord } from "../scheduler/decisions.ts"
 import type { Reason } from "../why/contract.ts"
-import type { MachineState, ProcessState, ClusterSnapshot } from "../why/not/seen.ts"
-import { keyOf } from "../why/not/situation.ts"
-import { blockersOf } from "../why/not/waits.ts"
+import type { MachineState, ProcessState, ClusterSnapshot } from "../why/not/snapshot.ts"
+import { keyOf } from "../why/not/diagnosis.ts"
+import { blockersOf } from "../why/not/blockers.ts"
 import { openCatalogue } from "./catalogue.ts"
-import { formatLine } from "./say.ts"
+import { formatLine } from "./format.ts"
 
 openCatalogue()
 

@@ -1,8 +1,8 @@
 import type { Json } from "../base/json.ts"
 import type { ActorId, Body, Context } from "../sim/types.ts"
 import { newFlow, ownAddress, type Endpoint } from "./host-network.ts"
-import { decideForwarding, redirected, sendBack, sendTo, type PacketHeader } from "./passage.ts"
-import { routePacket, type RoutingResult } from "./ways.ts"
+import { decideForwarding, redirected, sendBack, sendTo, type PacketHeader } from "./packet-header.ts"
+import { routePacket, type RoutingResult } from "./routing.ts"
 
 /** A datagram. It may be silently lost, duplicated or reordered. */
 export interface Datagram extends Body {

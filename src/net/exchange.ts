@@ -2,10 +2,10 @@ import { millis, seconds, type Micros } from "../base/time.ts"
 import type { ActorId, Body, Context } from "../sim/types.ts"
 import { newFlow, type Endpoint } from "./host-network.ts"
 import type { LocalRequest } from "./local.ts"
-import { decideForwarding, redirected, sendBack, sendTo, type PacketHeader, type Hop } from "./passage.ts"
+import { decideForwarding, redirected, sendBack, sendTo, type PacketHeader, type Hop } from "./packet-header.ts"
 import type { PolicyDrop } from "./policy-rules.ts"
 import type { NetError } from "./sockets.ts"
-import { routePacket, type RoutingResult } from "./ways.ts"
+import { routePacket, type RoutingResult } from "./routing.ts"
 
 /**
  * A short TCP exchange, with the handshake and the request modelled as one message and the response as another. The

@@ -5,8 +5,8 @@ import { isDatagram, forwardDatagram } from "./datagram.ts"
 import { isExchange, forwardExchange, resetExchange } from "./exchange.ts"
 import type { HostNetwork } from "./host-network.ts"
 import { isLocal, refuseLocally } from "./local.ts"
-import { isForwardedPacket, forwardFrame, forwardOpen } from "./between.ts"
-import { isRelay, bindingNamesOf, forwardReply } from "./passage.ts"
+import { isForwardedPacket, forwardFrame, forwardOpen } from "./forwarding.ts"
+import { isRelay, bindingNamesOf, forwardReply } from "./packet-header.ts"
 import {
   addPlace,
   defaultLatencies,

@@ -20,7 +20,7 @@ import {
   type Packet,
   type Sockets,
 } from "./sockets.ts"
-import { acceptsEstablished } from "./ways.ts"
+import { acceptsEstablished } from "./routing.ts"
 import { handshakeFailure } from "./tls.ts"
 import { instantAt, type Instant } from "../base/instant.ts"
 

@@ -3,10 +3,10 @@ import { millis, seconds, type Micros } from "../base/time.ts"
 import { hostOf, type ActorId, type Body, type Context, type EventId, type HostId } from "../sim/types.ts"
 import { newFlow, ownAddress, sourcePortOf, type Endpoint } from "./host-network.ts"
 import { noteFlow } from "./conntrack.ts"
-import type { PacketHeader } from "./passage.ts"
+import type { PacketHeader } from "./packet-header.ts"
 import { stackOf } from "./places.ts"
 import { sampleLink } from "./rules.ts"
-import { acceptsEstablished, routePacket } from "./ways.ts"
+import { acceptsEstablished, routePacket } from "./routing.ts"
 import type { ClientTls, ServerTls } from "./tls.ts"
 
 /** Why a connection or call failed, with the message that a Go client would print. */

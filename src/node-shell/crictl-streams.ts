@@ -1,4 +1,4 @@
-import { printError, nextOf, print, week, type Effect, type Outcome } from "../terminal/asks.ts"
+import { printError, nextOf, print, week, type Effect, type Outcome } from "../terminal/effects.ts"
 import { streamExecOutput } from "../terminal/execution.ts"
 import type { CallProgram } from "../terminal/machine.ts"
 

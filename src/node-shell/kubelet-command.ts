@@ -1,5 +1,5 @@
 import { formatRelease } from "../base/release.ts"
-import { printError, print } from "../terminal/asks.ts"
+import { printError, print } from "../terminal/effects.ts"
 import { nodeProgram } from "./node-program.ts"
 
 /** `kubelet --version`: the installed binary's version, which the running kubelet has only after a restart. */

@@ -1,6 +1,6 @@
-import { printError, print } from "../terminal/asks.ts"
+import { printError, print } from "../terminal/effects.ts"
 import type { CallProgram, ProgramArgs } from "../terminal/machine.ts"
-import type { NetworkRun } from "../terminal/network/asks.ts"
+import type { NetworkRun } from "../terminal/network/effects.ts"
 import { onNode, type NodeFacts } from "./operations.ts"
 
 const commandNotFound = 127

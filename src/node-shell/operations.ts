@@ -28,7 +28,7 @@ import type { KubeletConfig } from "../kubelet/node-status/node-status.ts"
 import { ownAddress } from "../net/host-network.ts"
 import { notifyLocally, type LocalNotification } from "../net/local.ts"
 import { actorId, type Body, type Context } from "../sim/types.ts"
-import type { NetworkRun } from "../terminal/network/asks.ts"
+import type { NetworkRun } from "../terminal/network/effects.ts"
 import { nodeFiles } from "./files.ts"
 
 export interface NodeFacts {

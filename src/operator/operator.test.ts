@@ -9,8 +9,8 @@ import type { Kernel } from "../sim/kernel.ts"
 import { actorId, type Body } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 import { runCase } from "../testing/case-runner.ts"
-import { TracedWorld } from "../why/past.ts"
-import { explain } from "../why/story.ts"
+import { TracedWorld } from "../why/traced-world.ts"
+import { explain } from "../why/explain.ts"
 import type { OperatorState } from "./state.ts"
 
 const lessonFile = (path: string): string => readFileSync(new URL(`../../lessons/${path}`, import.meta.url), "utf8")

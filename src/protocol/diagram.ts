@@ -1,7 +1,7 @@
 import type { Micros } from "../base/time.ts"
 import type { NetworkFacts } from "./network.ts"
 import type { StageReport } from "../why/request.ts"
-import type { Message } from "../why/said.ts"
+import type { Message } from "../why/message.ts"
 
 /** An object's status at a glance. */
 export type Look = "ready" | "starting" | "notReady" | "failed" | "unknown" | "terminating" | "completed"

@@ -1,8 +1,8 @@
 import type { Micros } from "../base/time.ts"
-import type { ExpressionResult } from "../scenarios/ask.ts"
+import type { ExpressionResult } from "../scenarios/evaluate-expression.ts"
 import type { ScenarioInput } from "../scenarios/inputs.ts"
 
-export type { ExpressionResult } from "../scenarios/ask.ts"
+export type { ExpressionResult } from "../scenarios/evaluate-expression.ts"
 export type { ScenarioInput } from "../scenarios/inputs.ts"
 export type { TaskListView, TaskReview, TaskView } from "../scenarios/task-view.ts"
 export type { ScenarioRunView } from "../scenarios/view.ts"

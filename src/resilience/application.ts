@@ -5,7 +5,7 @@ import type { ApiObject } from "../api/meta.ts"
 import { allowsManyNodes } from "../api/rules/csi.ts"
 import type { Claim } from "../api/rules/volume-matching.ts"
 import { fromMap, matches } from "../api/selectors.ts"
-import type { HeadlessCluster } from "../cluster/stage.ts"
+import type { HeadlessCluster } from "../cluster/headless-cluster.ts"
 
 /** A Deployment, StatefulSet or DaemonSet. */
 export type Workload = ApiObject & {

@@ -1,7 +1,7 @@
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { groupBy } from "../base/group.ts"
 import { minutes, type Micros } from "../base/time.ts"
-import type { HeadlessCluster } from "../cluster/stage.ts"
+import type { HeadlessCluster } from "../cluster/headless-cluster.ts"
 import { ownObjects, podsIn, workloadsIn } from "./application.ts"
 import type { DisruptionName } from "./report.ts"
 

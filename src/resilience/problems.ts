@@ -2,8 +2,8 @@
 import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { controllerOf, type ApiObject } from "../api/meta.ts"
 import { outOfServiceTaint } from "../api/rules/csi.ts"
-import type { HeadlessCluster } from "../cluster/stage.ts"
-import { areWorkloadsReady } from "../scenarios/setting.ts"
+import type { HeadlessCluster } from "../cluster/headless-cluster.ts"
+import { areWorkloadsReady } from "../scenarios/workload-readiness.ts"
 import { ownObjects, podsIn, type Target } from "./application.ts"
 import type { DisruptionName } from "./report.ts"
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import { replay } from "../cluster/cluster.ts"
-import type { TrafficState } from "../traffic/memory.ts"
+import type { TrafficState } from "../traffic/types.ts"
 import type { DisruptionResult } from "./report.ts"
 import { testManifest } from "./test-manifest.ts"
 

@@ -8,7 +8,7 @@ import {
   type AgentResult,
   type AgentTask,
 } from "./agent-protocol.ts"
-import { sampleKey, type RunState } from "./performance.ts"
+import { sampleKey, type RunState } from "./run-state.ts"
 
 const samplePeriod = seconds(1)
 const replyTimeout = plus(probeTimeoutMicros as Micros, millis(100))

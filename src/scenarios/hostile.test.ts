@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import { millis } from "../base/time.ts"
-import { boot } from "../cluster/stage.ts"
+import { boot } from "../cluster/headless-cluster.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 
 /** A condition with ten nested loops over the nodes, far too expensive to finish. */

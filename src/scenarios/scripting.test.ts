@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import { seconds } from "../base/time.ts"
-import { boot, type HeadlessCluster } from "../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../cluster/headless-cluster.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import { runScript } from "../testing/fault-lab.ts"
-import { shop } from "../testing/play-script.ts"
+import { shop } from "../testing/scenario-fixtures.ts"
 
 const manifest = `${shop}---
 apiVersion: v1

@@ -8,8 +8,8 @@ import type { JsonObject } from "../base/json.ts"
 import type { HostId } from "../sim/types.ts"
 import { kinds } from "./conditions/objects.ts"
 import type { Fault, Machine, MachineFault, PodFault } from "./faults/fault.ts"
-import { textOf, type RunContext } from "./hand.ts"
-import type { Target } from "./script/acts.ts"
+import { textOf, type RunContext } from "./run-context.ts"
+import type { Target } from "./script/actions.ts"
 
 /** The existing machines that match a target, limited to its `count` or `percent`. */
 export function machinesOf(

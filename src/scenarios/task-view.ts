@@ -1,5 +1,5 @@
 import type { Micros } from "../base/time.ts"
-import type { RunState } from "./performance.ts"
+import type { RunState } from "./run-state.ts"
 import type { Task, TaskList } from "./script/tasks.ts"
 import { deadlineOf } from "./tasks.ts"
 

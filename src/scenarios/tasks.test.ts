@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import type { JsonObject } from "../base/json.ts"
 import { seconds } from "../base/time.ts"
-import { boot, type HeadlessCluster } from "../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../cluster/headless-cluster.ts"
 import { defaultTopology } from "../cluster/topology.ts"
-import { readScenario } from "./script/play.ts"
+import { readScenario } from "./script/scenario.ts"
 
 const task = (name: string, condition: string, points: number): JsonObject => ({
   name,

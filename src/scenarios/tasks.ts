@@ -1,8 +1,8 @@
 // Grades the tasks of a timed scenario. No check is evaluated before that, so a long exam costs no more than its cluster.
 import { plus, seconds, type Micros } from "../base/time.ts"
 import { isDecided, finalizeGoal, initialGoalState } from "./goals.ts"
-import { endRun, evaluate, evidenceOf, isPending, type RunContext } from "./hand.ts"
-import type { RunState } from "./performance.ts"
+import { endRun, evaluate, evidenceOf, isPending, type RunContext } from "./run-context.ts"
+import type { RunState } from "./run-state.ts"
 import type { TaskList } from "./script/tasks.ts"
 
 /** After an early submission, the last commands get this long to take effect. */

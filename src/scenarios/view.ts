@@ -1,11 +1,11 @@
 import type { Json } from "../base/json.ts"
 import { plus, type Micros } from "../base/time.ts"
-import type { RunnerState } from "./performance.ts"
+import type { RunnerState } from "./run-state.ts"
 import { isDecided, initialGoalState, type GoalState } from "./goals.ts"
-import type { RunState, Message } from "./performance.ts"
-import { touchesCluster, type Action } from "./script/acts.ts"
+import type { RunState, Message } from "./run-state.ts"
+import { touchesCluster, type Action } from "./script/actions.ts"
 import type { Goal } from "./script/goal.ts"
-import { readScenario, type TimelineStep, type Scenario } from "./script/play.ts"
+import { readScenario, type TimelineStep, type Scenario } from "./script/scenario.ts"
 import { viewTaskList, type TaskListView } from "./task-view.ts"
 
 /**

@@ -3,9 +3,9 @@ import type { Problem } from "../base/shape/shape.ts"
 import { etcdDown } from "./conditions/objects.ts"
 import { samplePending } from "./conditions/sampled.ts"
 import { faults } from "./faults/index.ts"
-import type { RunState } from "./performance.ts"
+import type { RunState } from "./run-state.ts"
 import type { Goal } from "./script/goal.ts"
-import { readScenario, type TimelineStep, type Scenario } from "./script/play.ts"
+import { readScenario, type TimelineStep, type Scenario } from "./script/scenario.ts"
 
 /** Keeps the first suspicion about a subject, until one counterexample (null) clears it for good. */
 function suspect({ suspicions }: RunState, subject: string, problem: Problem | null): void {

@@ -7,7 +7,7 @@ import { Lab } from "../testing/lab.ts"
 import { checkPlacement } from "./invariants.ts"
 import type { NodeInfo } from "./node-info.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
-import { takeSnapshot } from "./watching.ts"
+import { takeSnapshot } from "./event-handlers.ts"
 
 const pod = (name: string, cpu: string, spec: JsonObject = {}): JsonObject => ({
   apiVersion: "v1",

@@ -5,7 +5,7 @@ import type { Pod } from "../api/kinds/core/pod/types.ts"
 import { sendRequest, type RequestOptions } from "../client/api-client.ts"
 import { recordSeries, type SeriesDraft } from "../client/event-series.ts"
 import type { Context } from "../sim/types.ts"
-import { schedulerRequester } from "./asker.ts"
+import { schedulerRequester } from "./requester.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
 
 /** Identifies the request that a response belongs to. */

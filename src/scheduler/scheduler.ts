@@ -1,6 +1,6 @@
 import { candidate, type Candidate } from "../client/candidate.ts"
-import { schedulerRequester } from "./asker.ts"
-import { leaderCallbacks } from "./duties.ts"
+import { schedulerRequester } from "./requester.ts"
+import { leaderCallbacks } from "./leader-callbacks.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
 
 export const scheduler = candidate(

@@ -9,7 +9,7 @@ import { decide, type Decision } from "./cycle.ts"
 import { recordDecision } from "./decisions.ts"
 import { truncated } from "./messages.ts"
 import { setNominatedNode, send, markUnscheduled, recordEvent, type WriteTag } from "./pod-writes.ts"
-import { preemptVictims, onVictimResponse } from "./preempting.ts"
+import { preemptVictims, onVictimResponse } from "./preemption.ts"
 import { defaultProfile } from "./profile.ts"
 import {
   endBackoffs,
@@ -27,7 +27,7 @@ import {
   type Entry,
 } from "./queue.ts"
 import type { Preparing, SchedulerState } from "./scheduler-state.ts"
-import { requeueOnEvent, takeSnapshot, podOf, rules } from "./watching.ts"
+import { requeueOnEvent, takeSnapshot, podOf, rules } from "./event-handlers.ts"
 import { checkPlacement, checkQueue } from "./invariants.ts"
 
 /**

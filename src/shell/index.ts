@@ -11,7 +11,7 @@ export {
   type CommandRequest,
   type JobRequest,
   type PipelineRequest,
-} from "./machine.ts"
+} from "./interpreter.ts"
 export type { Script } from "./script.ts"
 export { signalName, signalNumber } from "./traps.ts"
 export { detached } from "./sinks.ts"

@@ -3,7 +3,7 @@ import type { Json } from "../base/json.ts"
 import { never, type Micros } from "../base/time.ts"
 import { diskOf } from "./disk.ts"
 import type { Actor, Host } from "./host.ts"
-import type { KernelApi } from "./machine.ts"
+import type { KernelApi } from "./kernel-api.ts"
 import { drawFrom, openStream } from "./random.ts"
 import {
   eventId,

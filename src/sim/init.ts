@@ -4,7 +4,7 @@ import { millis, plus, seconds, type Micros } from "../base/time.ts"
 import { isDiskDelay, loseUnsynced, moveFile, newDisk, setDelay } from "./disk.ts"
 import { hold, type Actor, type Host } from "./host.ts"
 import { isHostInput, isInitBody, isMachineInput, type HostInput, type InitBody } from "./inputs.ts"
-import type { KernelApi } from "./machine.ts"
+import type { KernelApi } from "./kernel-api.ts"
 import {
   actorId,
   disabledKey,

@@ -4,7 +4,7 @@ import { emptyHash, hex, type Hash } from "../base/hash.ts"
 import type { Json } from "../base/json.ts"
 import { Table } from "../base/table.ts"
 import { never, type Micros } from "../base/time.ts"
-import { fold } from "./chains.ts"
+import { fold } from "./hash-chains.ts"
 import { ActorContext } from "./context.ts"
 import { makeDurable, type DiskSynced } from "./disk.ts"
 import {
@@ -20,7 +20,7 @@ import {
 } from "./host.ts"
 import { bootHost, onUnitExited, hostEvent, launchHost, hostLostOutput, removeHost } from "./init.ts"
 import { isReseedInput } from "./inputs.ts"
-import type { Draft, KernelApi, Observer, Setup } from "./machine.ts"
+import type { Draft, KernelApi, Observer, Setup } from "./kernel-api.ts"
 import { EventQueue } from "./queue.ts"
 import {
   actorId,

@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { describe, expect, it } from "vitest"
 import { seconds, type Micros } from "../base/time.ts"
 import { gossipSetup, gossipSplit } from "../testing/gossip.ts"
-import type { Setup } from "./machine.ts"
+import type { Setup } from "./kernel-api.ts"
 import { actorId, type ActorId, type Body, type HostId } from "./types.ts"
 import { World } from "./world.ts"
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { defaultTopology } from "../cluster/topology.ts"
 import { faultKinds } from "../scenarios/faults/index.ts"
-import { readScenario } from "../scenarios/script/play.ts"
+import { readScenario } from "../scenarios/script/scenario.ts"
 import { configurationOf } from "./configuration.ts"
 import { excludedFaults, registryFaultSteps, swarmedFaults } from "./registry-faults.ts"
 

@@ -1,5 +1,5 @@
 import { plus, seconds, type Micros } from "../base/time.ts"
-import type { Observer } from "../sim/machine.ts"
+import type { Observer } from "../sim/kernel-api.ts"
 import { configurationOf } from "./configuration.ts"
 import { convergenceProblems } from "./convergence.ts"
 import { faultsEnd, type Command } from "./plan-step.ts"

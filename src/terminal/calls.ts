@@ -1,9 +1,9 @@
 import { deepFreeze } from "../base/freeze.ts"
 import type { HttpRequest, User } from "../net/http.ts"
 import { hangUp } from "../net/rpc.ts"
-import type { Endpoint, Request } from "./asks.ts"
+import type { Endpoint, Request } from "./effects.ts"
 import type { Terminal } from "./machine.ts"
-import type { CallState, TerminalState } from "./memory.ts"
+import type { CallState, TerminalState } from "./types.ts"
 import type { ClientTls } from "../net/tls.ts"
 
 /** The call state of a command that has made no request yet. */

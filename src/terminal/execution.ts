@@ -1,5 +1,5 @@
 import type { ExecDown } from "../net/exec.ts"
-import { printError, nextOf, print, week, type Run } from "./asks.ts"
+import { printError, nextOf, print, week, type Run } from "./effects.ts"
 
 /** Prints the output of an exec from its open stream. Returns the exec's result, or "over" if the stream ends first. */
 export function* streamExecOutput(captured?: string[]): Run<Exclude<ExecDown, { readonly type: "out" }> | "over"> {

@@ -1,7 +1,7 @@
 import type { FileSystem } from "../shell/commands/contract.ts"
 import { absolute, normalizePath } from "../shell/index.ts"
 import type { Context } from "../sim/types.ts"
-import { isUrl, type FileEffect, type FileProblem } from "./asks.ts"
+import { isUrl, type FileEffect, type FileProblem } from "./effects.ts"
 import { accountFiles, modifiedKey, ownershipKey, permissionsOn } from "./permissions.ts"
 
 /** The disk's limits: the number of files and directories, the characters per file, and the total characters. */

@@ -5,7 +5,7 @@ import type { Route } from "../net/places.ts"
 import { noSockets } from "../net/sockets.ts"
 import { noFlows } from "../sim/flows.ts"
 import type { Context } from "../sim/types.ts"
-import type { TerminalState } from "./memory.ts"
+import type { TerminalState } from "./types.ts"
 
 /** The initial state of a terminal. `config` has the machine's routes besides those of its own network. */
 export function initialTerminalState(context: Context, config: Json): TerminalState {

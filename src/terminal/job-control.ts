@@ -3,7 +3,7 @@ import { deepFreeze } from "../base/freeze.ts"
 import { done, failed, type CommandExit } from "../shell/commands/contract.ts"
 import { jobStarted, detached, signalName, signalNumber, subshellOf, type JobRequest } from "../shell/index.ts"
 import type { Terminal } from "./machine.ts"
-import type { Activity, Job, TerminalState } from "./memory.ts"
+import type { Activity, Job, TerminalState } from "./types.ts"
 import { add, changeShell, endProcess, processesMax, shellOf, writeOutput, wake } from "./processes.ts"
 
 const jobsMax = 60

@@ -15,8 +15,8 @@ import {
 } from "../shell/index.ts"
 import { start } from "../sim/flows.ts"
 import { idle } from "./calls.ts"
-import { sendTyped } from "./answers.ts"
-import { InputNeeded, commandContext } from "./commands/here.ts"
+import { sendTyped } from "./flow-driver.ts"
+import { InputNeeded, commandContext } from "./commands/command-context.ts"
 import { readsAll, readsByLine, runCommand, withoutSystemPath } from "./commands/index.ts"
 import { checkWait, controlJobs, startJob } from "./job-control.ts"
 import { emit } from "./output.ts"
@@ -35,7 +35,7 @@ import {
   wake,
   type Wake,
 } from "./processes.ts"
-import type { Activity, Process, TerminalState } from "./memory.ts"
+import type { Activity, Process, TerminalState } from "./types.ts"
 
 /** So many commands are run at once; then time passes, as commands take some. */
 const commandsMax = 10

@@ -2,9 +2,9 @@ import type { CommandResult, FileSystem, CommandContext } from "../shell/command
 import type { ShellState } from "../shell/index.ts"
 import type { FlowDriver } from "../sim/flows.ts"
 import type { Context } from "../sim/types.ts"
-import type { Effect } from "./asks.ts"
-import type { Shell, TerminalState } from "./memory.ts"
-import type { NetworkEffect, NetworkRun } from "./network/asks.ts"
+import type { Effect } from "./effects.ts"
+import type { Shell, TerminalState } from "./types.ts"
+import type { NetworkEffect, NetworkRun } from "./network/effects.ts"
 
 /** The result of a terminal command: a common result, or opening an editor, clearing the screen or running `tee`. */
 export type TerminalCommandResult =

@@ -1,7 +1,7 @@
 // Loopback ports on which a command such as `kubectl port-forward` listens.
 import { respondToExchange, refuseExchange, type Exchange } from "../net/exchange.ts"
 import type { Body } from "../sim/types.ts"
-import type { Connection } from "./asks.ts"
+import type { Connection } from "./effects.ts"
 import type { Terminal } from "./machine.ts"
 
 /** False if a running command already listens there. The terminal keeps a port's binding, and refuses connections once its command has ended. */

@@ -14,7 +14,7 @@ import {
 import type { LineEnded } from "../shell/terminal.ts"
 import { forgetCall } from "./calls.ts"
 import type { Terminal } from "./machine.ts"
-import type { Activity, Process, TerminalState, Waits } from "./memory.ts"
+import type { Activity, Process, TerminalState, Waits } from "./types.ts"
 import { emit } from "./output.ts"
 
 /** Resumes a process after something that it waited for, or ends it at its time limit. */

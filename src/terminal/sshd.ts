@@ -7,7 +7,7 @@ import { linesOf } from "../shell/commands/filter.ts"
 import { isIncomplete } from "../shell/index.ts"
 import type { TerminalInput } from "../shell/terminal.ts"
 import type { Terminal } from "./machine.ts"
-import type { SshSession } from "./memory.ts"
+import type { SshSession } from "./types.ts"
 import type { SshDown, SshEdited, SshLogin } from "./network/ssh.ts"
 
 /** Sends the terminal an input, as a local user would. */

@@ -14,13 +14,13 @@ import {
   sendAgain,
   deliverItems,
   type CallTimer,
-} from "./answers.ts"
+} from "./flow-driver.ts"
 import { initialTerminalState } from "./initial-state.ts"
 import { updateCall } from "./calls.ts"
 import { compiled, goOn } from "./jobs.ts"
 import type { Machine, Terminal } from "./machine.ts"
-import type { CallState, Run, TerminalState } from "./memory.ts"
-import { receiveNetworkResult } from "./network/answers.ts"
+import type { CallState, Run, TerminalState } from "./types.ts"
+import { receiveNetworkResult } from "./network/driver.ts"
 import { sshPort } from "./network/ssh.ts"
 import { emit, type SessionLineEnded } from "./output.ts"
 import { accept } from "./ports.ts"

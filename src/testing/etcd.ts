@@ -5,7 +5,7 @@ import { millis, seconds, type Micros } from "../base/time.ts"
 import { fabric } from "../net/fabric.ts"
 import { cancel, type Delivery, type Handle, receive } from "../net/rpc.ts"
 import { noSockets, type Sockets } from "../net/sockets.ts"
-import type { Observer, Setup } from "../sim/machine.ts"
+import type { Observer, Setup } from "../sim/kernel-api.ts"
 import {
   actorId,
   type ActorId,

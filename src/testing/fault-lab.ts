@@ -1,6 +1,6 @@
 import type { JsonObject } from "../base/json.ts"
 import { minutes, seconds } from "../base/time.ts"
-import { boot, type HeadlessCluster } from "../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../cluster/headless-cluster.ts"
 import { defaultTopology, type Topology } from "../cluster/topology.ts"
 
 const probes = "readinessProbe: {httpGet: {port: 80}}, livenessProbe: {httpGet: {port: 80}}"

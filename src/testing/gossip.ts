@@ -4,7 +4,7 @@ import { fabric } from "../net/fabric.ts"
 import { defaultLatencies, floorBetweenHosts } from "../net/places.ts"
 import { call, listen, receive, respond, stream, push } from "../net/rpc.ts"
 import { dial, noSockets, type Sockets } from "../net/sockets.ts"
-import type { Setup } from "../sim/machine.ts"
+import type { Setup } from "../sim/kernel-api.ts"
 import {
   actorId,
   type ActorId,

@@ -1,4 +1,4 @@
-import type { Outcome, Request } from "../command-kit/asks.ts"
+import type { Outcome, Request } from "../command-kit/effects.ts"
 import { runAgainst, type CommandOutput } from "../kubectl/drive.ts"
 import { splitWords } from "../kubectl/words.ts"
 import type { Instant } from "../base/instant.ts"

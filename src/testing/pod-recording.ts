@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from "../base/json.ts"
 import { applyMerge } from "../api/patch/json-merge.ts"
-import { formatEvent, formatPodChange } from "./pod-story.ts"
+import { formatEvent, formatPodChange } from "./pod-transcript.ts"
 import { sharedText } from "./tables.ts"
 
 /**

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process"
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join, relative } from "node:path"
-import type { Run } from "../command-kit/asks.ts"
+import type { Run } from "../command-kit/effects.ts"
 import { joinPath } from "../command-kit/paths.ts"
 
 /** File contents by relative path. */

@@ -1,6 +1,6 @@
 import { assert } from "../base/assert.ts"
 import { exclusionOf, compare } from "./traces/compare.ts"
-import { simulate } from "./traces/play.ts"
+import { simulate } from "./traces/simulate.ts"
 import { readRecording } from "./traces/recording.ts"
 import { lineOf, type Mark, type Trace } from "./traces/row.ts"
 import type { MarkAction, TraceScenario } from "./traces/scenario.ts"

@@ -7,11 +7,11 @@ import { changesAfter, objectAt, type ObjectChange } from "../cluster/observe.ts
 import { programs } from "../cluster/programs.ts"
 import { defaultTopology, type Topology } from "../cluster/topology.ts"
 import type { HttpRequest, HttpResponse } from "../net/http.ts"
-import type { Setup } from "../sim/machine.ts"
+import type { Setup } from "../sim/kernel-api.ts"
 import { actorId, type ActorId, type Body, type HostId, type HostSpec, type State } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 import { admin, responsesOf, requestOf, scriptedClient } from "./apiserver.ts"
-import { describeWorkload } from "./workload-words.ts"
+import { describeWorkload } from "./describe-workload.ts"
 
 /**
  * Runs a readable script on a cluster, and returns a transcript of the API writes and their authors, with lines such as

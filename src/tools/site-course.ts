@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs"
 import { join } from "node:path"
 import { bundlePath, catalogPath, contentOf, isContentFile, isIgnored } from "../lessons/content.ts"
 import type { Files, Library } from "../lessons/contract.ts"
-import { readLibrary } from "../lessons/read/shelf.ts"
+import { readLibrary } from "../lessons/read/library.ts"
 import { withFiles, type SiteFiles } from "./site-files.ts"
 
 /** The relative paths of the texts and images below a directory. */

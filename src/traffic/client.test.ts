@@ -4,7 +4,7 @@ import { actorId, type Body, type Context, type HostId } from "../sim/types.ts"
 import { World } from "../sim/world.ts"
 import { connect, start, trafficSetup, type PodState } from "../testing/traffic-net.ts"
 import { responsesOf, bucketsOf, failuresOf, latencySlot, percentile, slotEnd } from "./buckets.ts"
-import type { FlowState, TrafficState } from "./memory.ts"
+import type { FlowState, TrafficState } from "./types.ts"
 import { flowsMax, noFlows, readTarget, refusalOf, runningAfter, type FlowSpec, type TrafficInput } from "./flows.ts"
 
 /** Two nodes with one Pod each, and the machine that sends the traffic. */

@@ -12,9 +12,9 @@ import {
   type RetryOpen,
   type RequestPath,
 } from "../net/exchange.ts"
-import type { Hop } from "../net/passage.ts"
+import type { Hop } from "../net/packet-header.ts"
 import { fabricOf } from "../net/places.ts"
-import type { RoutingResult } from "../net/ways.ts"
+import type { RoutingResult } from "../net/routing.ts"
 import type { Body, Context, Program } from "../sim/types.ts"
 import { initialTrafficState } from "./initial-state.ts"
 import {
@@ -40,8 +40,8 @@ import {
   type Target,
   type TrafficInput,
 } from "./flows.ts"
-import type { FlowState, InFlightRequest, TrafficState } from "./memory.ts"
-import { cacheResponse, lookUp, failQuery, type DnsEntry } from "./names.ts"
+import type { FlowState, InFlightRequest, TrafficState } from "./types.ts"
+import { cacheResponse, lookUp, failQuery, type DnsEntry } from "./dns-cache.ts"
 import { keepTrace, type Trace } from "./traces.ts"
 
 /** The limit on requests in flight per flow. Further requests are not sent. */

@@ -1,6 +1,6 @@
 import type { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
-import type { Hop } from "../net/passage.ts"
+import type { Hop } from "../net/packet-header.ts"
 import type { PolicyDrop } from "../net/policy-rules.ts"
 import type { ActorId } from "../sim/types.ts"
 

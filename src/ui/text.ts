@@ -1,6 +1,6 @@
 import type { RefusalReason } from "../protocol/refusal.ts"
 import { en } from "../messages/en.ts"
-import { initMessages, translateMessage, type Text } from "../messages/say.ts"
+import { initMessages, translateMessage, type Text } from "../messages/format.ts"
 
 export const startMessages = (): void => initMessages(en)
 

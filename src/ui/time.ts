@@ -1,5 +1,5 @@
 import type { Micros } from "../base/time.ts"
-import type { Text } from "../messages/say.ts"
+import type { Text } from "../messages/format.ts"
 
 const daySeconds = 86_400
 

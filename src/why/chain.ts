@@ -9,11 +9,11 @@ import {
   requestTrace,
   requestWrites,
   type HistoryQuery,
-} from "./asks.ts"
+} from "./history-requests.ts"
 import type { Chain, Sentence } from "./contract.ts"
 import type { Change } from "./ledger.ts"
 import { keyOfRead } from "./names.ts"
-import { explainMissedHeartbeat, missedHeartbeatsOf } from "./presence.ts"
+import { explainMissedHeartbeat, missedHeartbeatsOf } from "./missed-heartbeats.ts"
 import {
   remark,
   isNotable,

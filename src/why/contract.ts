@@ -1,6 +1,6 @@
 import type { Micros } from "../base/time.ts"
 import type { Read } from "../sim/types.ts"
-import type { Message } from "./said.ts"
+import type { Message } from "./message.ts"
 
 /** A "why?" question. Keys resemble API paths: "pods/default/web-5d7f-x2k", "nodes/node-2". */
 export type Question =

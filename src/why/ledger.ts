@@ -5,7 +5,7 @@ import type { ObjectChange } from "../cluster/observe.ts"
 import { nothing, type EventId } from "../sim/types.ts"
 import { linesOfChange } from "./lines/changes.ts"
 import { keyOfObject, ownerOf } from "./names.ts"
-import type { Message } from "./said.ts"
+import type { Message } from "./message.ts"
 
 /** One revision of an object, with its cause and its event lines. */
 export interface Change {

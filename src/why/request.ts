@@ -5,7 +5,7 @@ import type { AuditEntry } from "../apiserver/audit.ts"
 import type { AuditedRequest } from "./audit.ts"
 import type { Reason } from "./contract.ts"
 import { whyForbidden } from "./not/forbidden.ts"
-import { reason } from "./not/situation.ts"
+import { reason } from "./not/diagnosis.ts"
 
 export interface StageReport {
   readonly stage: RequestStage

@@ -8,9 +8,9 @@ import type { Sentence } from "./contract.ts"
 import type { Change } from "./ledger.ts"
 import { linesOfDecision } from "./lines/decisions.ts"
 import { lineOfInput } from "./lines/inputs.ts"
-import { lineOfStep, lineOfRecovery } from "./lines/plays.ts"
+import { lineOfStep, lineOfRecovery } from "./lines/scenarios.ts"
 import { keyOfRead } from "./names.ts"
-import type { Message } from "./said.ts"
+import type { Message } from "./message.ts"
 
 /** Whether a change deserves a sentence. Most are routine status updates. */
 export const isNotable = ({ what, lines }: Change): boolean => what !== "changed" || lines.length > 0

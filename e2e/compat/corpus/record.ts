@@ -8,7 +8,7 @@ import { builtinLessons, lessonFoldersIn } from "../../../src/cli/lesson-folders
 import { readQuickJs } from "../../../src/cli/quickjs.ts"
 import { savedAt } from "../../../src/cluster/recording/saved-at.ts"
 import { writeSaved } from "../../../src/cluster/recording/write.ts"
-import type { HeadlessCluster } from "../../../src/cluster/stage.ts"
+import type { HeadlessCluster } from "../../../src/cluster/headless-cluster.ts"
 import { provideQuickJs } from "../../../src/operator/sandbox/binary.ts"
 import { contentPathsIn } from "../../../src/tools/site-course.ts"
 import { replayFile } from "./replay.ts"

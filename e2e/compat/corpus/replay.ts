@@ -4,7 +4,7 @@ import { replay } from "../../../src/cluster/cluster.ts"
 import { compareOutcomes, type OutcomeDifference } from "../../../src/cluster/outcomes.ts"
 import { inputsOf } from "../../../src/cluster/recording/branch-inputs.ts"
 import { parseSaved } from "../../../src/cluster/recording/read.ts"
-import type { RunnerState } from "../../../src/scenarios/performance.ts"
+import type { RunnerState } from "../../../src/scenarios/run-state.ts"
 import { viewScenarioRun } from "../../../src/scenarios/view.ts"
 import { IdentifierLog, type Identifiers } from "./identifiers.ts"
 

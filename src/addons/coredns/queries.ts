@@ -16,7 +16,7 @@ import {
   type DnsResponse,
   type DnsQuery,
 } from "../../net/resolver.ts"
-import { isLoopback } from "../../net/ways.ts"
+import { isLoopback } from "../../net/routing.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import { cached, store, type AnswerCache } from "./cache.ts"
 import { emptyAnswer, lookUp } from "./chain.ts"

@@ -13,7 +13,7 @@ import {
   type Informer,
   type Watched,
 } from "../../client/informer.ts"
-import { routesNotice } from "../../net/by-hand.ts"
+import { routesNotice } from "../../net/manual-changes.ts"
 import { networkOf, ownAddress, removeRoute, setRoute, setRoutes } from "../../net/host-network.ts"
 import type { Route } from "../../net/places.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"

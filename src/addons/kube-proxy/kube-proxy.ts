@@ -16,7 +16,7 @@ import {
   objectsOf,
   type Informer,
 } from "../../client/informer.ts"
-import { tablesNotice } from "../../net/by-hand.ts"
+import { tablesNotice } from "../../net/manual-changes.ts"
 import { networkOf, setTables } from "../../net/host-network.ts"
 import { noTables, type Tables } from "../../net/netfilter.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"

@@ -3,7 +3,7 @@ import { equalJson, isObject, type Json, type JsonObject } from "../../base/json
 import { derived } from "../../base/memo.ts"
 import { invalid, notSupported, required, tooLong, tooMany, type FieldError } from "../field-error.ts"
 import { isSingleSchema, type Schema } from "./structural-schema.ts"
-import { ValidationResult } from "./findings.ts"
+import { ValidationResult } from "./validation-result.ts"
 import { numberErrors, typeOf } from "./number-errors.ts"
 import { schemaOfField, schemaOfItems } from "./shape.ts"
 import { hasFormat, knownFormat } from "./value-formats.ts"

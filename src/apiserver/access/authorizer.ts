@@ -12,7 +12,7 @@ import {
 } from "../../api/rbac/policy.ts"
 import { resourcePath, type Action } from "../../api/rbac/rules.ts"
 import { failure, forbidden } from "../../api/status.ts"
-import { runStep, type RequestFlow } from "../asks.ts"
+import { runStep, type RequestFlow } from "../server-calls.ts"
 import { authorizeNode, nodeOfUser } from "./node-authorizer.ts"
 
 export interface Decision {

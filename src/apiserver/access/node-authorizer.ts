@@ -5,7 +5,7 @@ import { goQuote } from "../../api/go-text.ts"
 import { clusterRoleRules } from "../../api/rbac/bootstrap/cluster-roles.ts"
 import type { Identity } from "../../api/rbac/policy.ts"
 import { ruleAllows, type Action } from "../../api/rbac/rules.ts"
-import type { RequestFlow, MaybeFlow } from "../asks.ts"
+import type { RequestFlow, MaybeFlow } from "../server-calls.ts"
 
 const nodePrefix = "system:node:"
 

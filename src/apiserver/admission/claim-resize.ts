@@ -1,6 +1,6 @@
 import { requestedSize, type Claim, type StorageClass } from "../../api/rules/volume-matching.ts"
 import { compareQuantity } from "../../base/quantity.ts"
-import { cached } from "../asks.ts"
+import { cached } from "../server-calls.ts"
 import { registryRoot } from "../resources.ts"
 import { refuse, type AdmissionPlugin } from "./plugin.ts"
 

@@ -4,7 +4,7 @@ import {
   namesStorageClass,
   type ClassConsumer,
 } from "../../api/rules/default-class.ts"
-import { cachedList } from "../asks.ts"
+import { cachedList } from "../server-calls.ts"
 import { registryRoot } from "../resources.ts"
 import type { AdmissionPlugin } from "./plugin.ts"
 

@@ -2,7 +2,7 @@ import { limitRangeRules } from "../../api/rules/limit-ranges.ts"
 import { limitRangerAnnotation } from "../../api/kinds/core/pod/annotations.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../api/meta.ts"
-import { cachedList, type RequestFlow } from "../asks.ts"
+import { cachedList, type RequestFlow } from "../server-calls.ts"
 import { registryRoot } from "../resources.ts"
 import { isPodWrite, refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 

@@ -9,7 +9,7 @@ import { isFailure, notFound } from "../../api/status.ts"
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
 import { nodeOfUser } from "../access/node-authorizer.ts"
 import { podsPrefix } from "../access/node-graph.ts"
-import type { RequestFlow } from "../asks.ts"
+import type { RequestFlow } from "../server-calls.ts"
 import { lookUp } from "../lookup.ts"
 import { refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"
 

@@ -4,7 +4,7 @@ import type { PodSecurityConfiguration } from "../../api/pod-security/configurat
 import { forbidden } from "../../api/status.ts"
 import type { User } from "../../net/http.ts"
 import type { AccessSnapshot } from "../access/snapshot.ts"
-import { recordStep, runStep, type RequestFlow, type MaybeFlow } from "../asks.ts"
+import { recordStep, runStep, type RequestFlow, type MaybeFlow } from "../server-calls.ts"
 import type { Resource, Resources } from "../resources.ts"
 
 /** A write request as admission plugins see it. */

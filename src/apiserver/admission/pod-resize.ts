@@ -1,7 +1,7 @@
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { amountsOf, podRequests } from "../../api/rules/pod-requests.ts"
-import { cached } from "../asks.ts"
+import { cached } from "../server-calls.ts"
 import { registryRoot } from "../resources.ts"
 import { isPodWrite, refuse, type AdmissionPlugin } from "./plugin.ts"
 

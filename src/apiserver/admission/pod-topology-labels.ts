@@ -1,6 +1,6 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../api/meta.ts"
-import { cached } from "../asks.ts"
+import { cached } from "../server-calls.ts"
 import { registryRoot } from "../resources.ts"
 import { isPodWrite, type AdmissionPlugin } from "./plugin.ts"
 

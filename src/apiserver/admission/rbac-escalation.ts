@@ -5,7 +5,7 @@ import { compact, quotedList, resourceAction, ruleText, uncovered, type PolicyRu
 import { isFailure, notFound } from "../../api/status.ts"
 import { equalJson, type Json } from "../../base/json.ts"
 import { decideByRoles } from "../access/authorizer.ts"
-import type { RequestFlow } from "../asks.ts"
+import type { RequestFlow } from "../server-calls.ts"
 import { readStored } from "../lookup.ts"
 import { registryRoot } from "../resources.ts"
 import { refuse, type AdmissionPlugin, type Attributes } from "./plugin.ts"

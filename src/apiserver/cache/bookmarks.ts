@@ -2,7 +2,7 @@ import type { ApiObject, WatchEvent } from "../../api/meta.ts"
 import type { Context } from "../../sim/types.ts"
 import type { Resource, Resources } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
-import { sendWatchEvents } from "./tell.ts"
+import { sendWatchEvents } from "./send-watch-events.ts"
 
 /** A BOOKMARK event: an object of the kind with only a resourceVersion, up to which the client has seen all changes. */
 function bookmark({ kind }: Resource, revision: number, annotations?: Readonly<Record<string, string>>): WatchEvent {

@@ -7,7 +7,7 @@ import { serve, type Resource, type Resources } from "../resources.ts"
 import type { ApiServerState } from "../state.ts"
 import { atRevision } from "../stored.ts"
 import type { CacheEvent } from "./cache.ts"
-import { sendWatchEvents } from "./tell.ts"
+import { sendWatchEvents } from "./send-watch-events.ts"
 import { watchersOf, type WatchPlan } from "./watchers.ts"
 
 /** The pending events of each watcher, in order, with the cause of each. Watchers of the same change share an entry. */

@@ -9,7 +9,7 @@ import { streamHead } from "../respond.ts"
 import type { ApiServerState } from "../state.ts"
 import { changesAfter } from "./cache.ts"
 import { eventFor } from "./dispatch.ts"
-import { sendWatchEvents } from "./tell.ts"
+import { sendWatchEvents } from "./send-watch-events.ts"
 import { addWatcher, removeWatcher, streamKey, type Watcher, type WatchPlan } from "./watchers.ts"
 
 /** Timer for a watch's timeout. */

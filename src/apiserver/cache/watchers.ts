@@ -5,7 +5,7 @@ import type { CacheEvent } from "./cache.ts"
 import { exactField, fieldValue, type FieldSelector } from "../../api/field-selectors.ts"
 import type { LabelSelector } from "../../api/selectors.ts"
 import type { Handle } from "../../net/rpc.ts"
-import type { OutputFormat } from "../forms.ts"
+import type { OutputFormat } from "../output-formats.ts"
 import { serve, type Resource } from "../resources.ts"
 
 /** The parameters of a watch. */

@@ -5,7 +5,7 @@ import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../
 import { ownAddress } from "../../net/host-network.ts"
 import { resume, type FlowDriver } from "../../sim/flows.ts"
 import type { Body, Context } from "../../sim/types.ts"
-import type { ServerCall } from "../asks.ts"
+import type { ServerCall } from "../server-calls.ts"
 import type { ApiServerState } from "../state.ts"
 
 const tagPrefix = "backend/"

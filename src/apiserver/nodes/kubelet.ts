@@ -4,7 +4,7 @@ import { failure, isFailure, notFound, internal, badRequest } from "../../api/st
 import { seconds, type Micros } from "../../base/time.ts"
 import type { HttpRequest, HttpResponse } from "../../net/http.ts"
 import type { NetError } from "../../net/sockets.ts"
-import type { RequestFlow, KubeletAddress } from "../asks.ts"
+import type { RequestFlow, KubeletAddress } from "../server-calls.ts"
 import type { Exchange } from "../exchange.ts"
 import { readStored } from "../lookup.ts"
 import { objectKey } from "../resources.ts"

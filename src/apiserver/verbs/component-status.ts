@@ -3,7 +3,7 @@ import type { Status } from "../../api/meta.ts"
 import { isFailure, notFound } from "../../api/status.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { WebRequest } from "../../net/web.ts"
-import { callEtcd, type RequestFlow } from "../asks.ts"
+import { callEtcd, type RequestFlow } from "../server-calls.ts"
 import { ok, type HandlerResult, type Exchange } from "../exchange.ts"
 
 const address = "127.0.0.1"

@@ -1,6 +1,6 @@
 import type { ApiObject, Status } from "../../api/meta.ts"
 import { isFailure, noSuchResource } from "../../api/status.ts"
-import type { RequestFlow, Removal } from "../asks.ts"
+import type { RequestFlow, Removal } from "../server-calls.ts"
 import { selects } from "../cache/dispatch.ts"
 import { readBody } from "../body.ts"
 import { deleteOptions } from "../options.ts"

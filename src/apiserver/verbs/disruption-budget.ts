@@ -10,7 +10,7 @@ import {
 } from "../../api/rules/disruption-budgets.ts"
 import { failure, forbidden, isFailure } from "../../api/status.ts"
 import { prefixEnd } from "../../base/table.ts"
-import { callEtcd, instantNow, type RequestFlow } from "../asks.ts"
+import { callEtcd, instantNow, type RequestFlow } from "../server-calls.ts"
 import type { Exchange } from "../exchange.ts"
 import { collectionKey, objectKey } from "../resources.ts"
 import { objectOf } from "../stored.ts"

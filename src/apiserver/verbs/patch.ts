@@ -19,7 +19,7 @@ import {
   unsupportedMediaType,
 } from "../../api/status.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { instantNow, type RequestFlow } from "../asks.ts"
+import { instantNow, type RequestFlow } from "../server-calls.ts"
 import { applyType, goName, mediaType } from "../body.ts"
 import { decodeWithSchema } from "../decode.ts"
 import { ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"

@@ -1,6 +1,6 @@
 import type { ApiObject, Status } from "../../api/meta.ts"
 import { isFailure, notFound } from "../../api/status.ts"
-import type { RequestFlow } from "../asks.ts"
+import type { RequestFlow } from "../server-calls.ts"
 import { decodeObject } from "../decode.ts"
 import { ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { objectKey, serve } from "../resources.ts"

@@ -1,7 +1,7 @@
 import { seconds, type Micros } from "../../base/time.ts"
 import { fabric } from "../../net/fabric.ts"
 import { Causes } from "../../sim/causes.ts"
-import type { Observer } from "../../sim/machine.ts"
+import type { Observer } from "../../sim/kernel-api.ts"
 import type { HostSpec, Program } from "../../sim/types.ts"
 import { World } from "../../sim/world.ts"
 import type { Bench } from "../bench.ts"

@@ -8,7 +8,7 @@ import { findBrowser, returningVisitor } from "../../../e2e/support/chromium.ts"
 import { EngineDriver } from "../../../e2e/support/engine-driver.ts"
 import type { Bench } from "../bench.ts"
 import { median } from "../clusters.ts"
-import { web } from "../site.ts"
+import { web } from "../bench-cluster.ts"
 
 const root = join(import.meta.dirname, "../../..")
 const dist = join(root, "dist")

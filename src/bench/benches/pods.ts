@@ -2,7 +2,7 @@ import { defaultTopology } from "../../cluster/topology.ts"
 import type { Bench, Measurement } from "../bench.ts"
 import { bytesInUse, median } from "../clusters.ts"
 import { peerName, peerUntilReady } from "../peer.ts"
-import { BenchCluster } from "../site.ts"
+import { BenchCluster } from "../bench-cluster.ts"
 import { countWork } from "../work.ts"
 
 const image = "nginx:1.27"

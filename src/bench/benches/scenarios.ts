@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { readScenarioFile } from "../../cluster/scenario-file.ts"
-import { BatchRunner } from "../../cluster/theatre.ts"
+import { BatchRunner } from "../../cluster/batch-runner.ts"
 import type { Bench } from "../bench.ts"
 
 const folder = new URL("../../../lessons/scenarios/", import.meta.url)

@@ -7,7 +7,7 @@ import { actorId, type Body, type HostId, type HostSpec, type Program, type Unit
 import { World } from "../../sim/world.ts"
 import { bucketsOf } from "../../traffic/buckets.ts"
 import { trafficClient } from "../../traffic/client.ts"
-import type { TrafficState } from "../../traffic/memory.ts"
+import type { TrafficState } from "../../traffic/types.ts"
 import type { Bench } from "../bench.ts"
 import { bytesInUse, timed } from "../clusters.ts"
 

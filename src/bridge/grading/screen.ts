@@ -7,7 +7,7 @@ import { inputsOf } from "../../cluster/recording/branch-inputs.ts"
 import type { ScenarioFile } from "../../cluster/scenario-file.ts"
 import { membersAfter } from "../../cluster/topology-inputs.ts"
 import { allowedFeatures, isAllowedInput } from "../../scenarios/exam.ts"
-import type { HostEntry } from "../../sim/machine.ts"
+import type { HostEntry } from "../../sim/kernel-api.ts"
 import type { Input, Saved } from "../../sim/recording.ts"
 
 interface Violation {

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import { micros, type Micros } from "../../base/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { lineText } from "../../messages/say.ts"
+import { lineText } from "../../messages/format.ts"
 import type { Question, Explanation } from "../../why/contract.ts"
 import { FakePage } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"

@@ -1,7 +1,7 @@
 import type { Micros } from "../../base/time.ts"
 import { nothing, type EventId } from "../../sim/types.ts"
-import type { TimedMessage } from "../../why/lines/plays.ts"
-import type { Message } from "../../why/said.ts"
+import type { TimedMessage } from "../../why/lines/scenarios.ts"
+import type { Message } from "../../why/message.ts"
 import type { EventLog } from "./event-log.ts"
 import type { EventLogLine } from "../../protocol/protocol.ts"
 

@@ -1,6 +1,6 @@
 import type { Micros } from "../../base/time.ts"
 import type { Ledger } from "../../why/ledger.ts"
-import { ChangeRecorder } from "../../why/scribe.ts"
+import { ChangeRecorder } from "../../why/change-recorder.ts"
 import type { LocalShard } from "../shards/shard.ts"
 
 /** The writes to etcd since `from`. */

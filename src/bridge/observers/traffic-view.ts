@@ -3,7 +3,7 @@ import { textAt } from "../../base/json-path.ts"
 import type { HostId } from "../../sim/types.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import { bucketsOf } from "../../traffic/buckets.ts"
-import type { FlowState, TrafficState } from "../../traffic/memory.ts"
+import type { FlowState, TrafficState } from "../../traffic/types.ts"
 import type { Trace } from "../../traffic/traces.ts"
 import type { TrafficSeries, FlowView, PathView, TrafficView } from "../../protocol/traffic.ts"
 

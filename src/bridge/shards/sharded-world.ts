@@ -1,6 +1,6 @@
 import { assert } from "../../base/assert.ts"
 import { never, type Micros } from "../../base/time.ts"
-import { historyHash } from "../../sim/chains.ts"
+import { historyHash } from "../../sim/hash-chains.ts"
 import { withEvidence, type Step, type Trace } from "../../sim/causes.ts"
 import type { Input } from "../../sim/recording.ts"
 import { hostOf, type ActorId, type Body, type Event, type EventId, type HostId } from "../../sim/types.ts"

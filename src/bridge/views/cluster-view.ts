@@ -8,14 +8,14 @@ import {
   etcdRevision,
   type ObjectChange,
 } from "../../cluster/observe.ts"
-import { storedKey } from "../../cluster/store-keys.ts"
+import { storedKey } from "../../cluster/etcd-keys.ts"
 import type { Kernel } from "../../sim/kernel.ts"
 import type { Input } from "../../sim/recording.ts"
 import { eventId, nothing, outside, type Event, type EventId, type Evidence } from "../../sim/types.ts"
 import { linesOfChange } from "../../why/lines/changes.ts"
 import { linesOfDecision } from "../../why/lines/decisions.ts"
 import { lineOfInput } from "../../why/lines/inputs.ts"
-import type { Message } from "../../why/said.ts"
+import type { Message } from "../../why/message.ts"
 import type { EventPosition } from "../history/event-log.ts"
 import type { EventFeed } from "../history/event-feed.ts"
 import { logPrefix, type LogRequest } from "../observers/log-watch.ts"

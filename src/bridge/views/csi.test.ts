@@ -1,12 +1,12 @@
 import { expect, it } from "vitest"
 import { viewHosts } from "../observers/host-view.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { formatLine } from "../../messages/say.ts"
+import { formatLine } from "../../messages/format.ts"
 import { actorId, outside, type Body } from "../../sim/types.ts"
 import { Laptop } from "../../testing/laptop.ts"
 import type { Reason } from "../../why/contract.ts"
-import { clusterSnapshot } from "../../why/not/seen.ts"
-import { blockersOf } from "../../why/not/waits.ts"
+import { clusterSnapshot } from "../../why/not/snapshot.ts"
+import { blockersOf } from "../../why/not/blockers.ts"
 
 openCatalogue()
 

@@ -3,7 +3,7 @@ import { standInDigest } from "../../containers/images/stand-in-ports.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { textAt } from "../../base/json-path.ts"
 import type { ObjectChange } from "../../cluster/observe.ts"
-import { storedKey } from "../../cluster/store-keys.ts"
+import { storedKey } from "../../cluster/etcd-keys.ts"
 import { ObjectTracker, type ObjectUpdates } from "./object-changes.ts"
 
 const change = (key: string, object: JsonObject | undefined, before?: JsonObject): ObjectChange => ({

@@ -7,7 +7,7 @@ import { nodeStatus, viewNode } from "./node-view.ts"
 import { viewPod } from "./pod-view.ts"
 import type { NodeView, PodView, ResourceView } from "../../protocol/protocol.ts"
 import { viewResource } from "./resource-view.ts"
-import { isCustom, pageKey } from "../../cluster/store-keys.ts"
+import { isCustom, pageKey } from "../../cluster/etcd-keys.ts"
 
 /** The object changes in one frame. */
 export interface ObjectUpdates {

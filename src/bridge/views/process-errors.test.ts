@@ -2,8 +2,8 @@ import { expect, test } from "vitest"
 import type { Kernel } from "../../sim/kernel.ts"
 import { Laptop } from "../../testing/laptop.ts"
 import type { Reason } from "../../why/contract.ts"
-import { clusterSnapshot } from "../../why/not/seen.ts"
-import { blockersOf } from "../../why/not/waits.ts"
+import { clusterSnapshot } from "../../why/not/snapshot.ts"
+import { blockersOf } from "../../why/not/blockers.ts"
 import { viewHosts } from "../observers/host-view.ts"
 
 const errorsIn = (reasons: readonly Reason[]): readonly unknown[] =>

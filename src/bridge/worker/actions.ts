@@ -1,9 +1,9 @@
 import { because } from "../../base/reason.ts"
-import type { HostEntry } from "../../sim/machine.ts"
+import type { HostEntry } from "../../sim/kernel-api.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../../sim/types.ts"
 import { processesFor } from "../../cluster/processes.ts"
 import { nextZone, refusalOf, type TopologyInput } from "../../cluster/topology-inputs.ts"
-import { trafficOf } from "../../traffic/place.ts"
+import { trafficOf } from "../../traffic/find-client.ts"
 import type { Input } from "../../sim/recording.ts"
 import {
   isTrafficInput,

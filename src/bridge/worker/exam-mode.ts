@@ -6,7 +6,7 @@ import { isStart, type Start } from "../grading/result.ts"
 import type { ExamView } from "../../protocol/grading.ts"
 import type { Frame } from "../../protocol/protocol.ts"
 import type { ScenarioRunView } from "../../protocol/scenario.ts"
-import type { WorldRequest } from "./order-categories.ts"
+import type { WorldRequest } from "./request-categories.ts"
 
 /** The exam that is taken in a cluster. It applies to all branches, and also after the scenario has ended. */
 export interface Exam extends ExamView {

@@ -10,7 +10,7 @@ import { CausalQuery } from "../history/causal-query.ts"
 import { EventFeed } from "../history/event-feed.ts"
 import type { ScenarioRunView } from "../../protocol/scenario.ts"
 import { ScenarioRuns } from "../history/scenario-runs.ts"
-import { FailureImpactAnalyzer } from "./capability-survey.ts"
+import { FailureImpactAnalyzer } from "./failure-impact.ts"
 import type { Compared, TimelineView } from "../../protocol/time.ts"
 import { ClusterObserver } from "../views/cluster-view.ts"
 

@@ -2,7 +2,7 @@ import { because } from "../../base/reason.ts"
 import { branchesMax, inputsMax, textsMax } from "../../cluster/recording/limits.ts"
 import type { History } from "../history/history.ts"
 import { isAllowedRequest, type Exam } from "./exam-mode.ts"
-import { mutatingRequests, terminalRequests, type WorldRequest } from "./order-categories.ts"
+import { mutatingRequests, terminalRequests, type WorldRequest } from "./request-categories.ts"
 import type { WorkerResponse, WorkerRequest } from "../../protocol/protocol.ts"
 import type { Refused } from "../../protocol/refusal.ts"
 

@@ -18,7 +18,7 @@ import {
   warningText,
   type ScenarioFile,
 } from "../../cluster/scenario-file.ts"
-import { BatchRunner, type RunResult } from "../../cluster/theatre.ts"
+import { BatchRunner, type RunResult } from "../../cluster/batch-runner.ts"
 import type { Saved } from "../../sim/recording.ts"
 import type { Command } from "../command.ts"
 import { readFileAt } from "../kubectl/files.ts"

@@ -1,13 +1,13 @@
 import { instant } from "../../base/instant.ts"
 import { unreachable } from "../../base/assert.ts"
-import type { KubectlAsk } from "../../command-kit/asks.ts"
+import type { KubectlAsk } from "../../command-kit/effects.ts"
 import { kubectl } from "../../kubectl/kubectl.ts"
 import type { KernelRequest } from "../../sim/flows.ts"
-import { isUrl } from "../../terminal/asks.ts"
+import { isUrl } from "../../terminal/effects.ts"
 import { edit } from "./editor.ts"
 import { writePrivateFile, readExactFileAt, readFileAt, readFolderAt, readUrl } from "./files.ts"
 import { homeDirectory } from "./home.ts"
-import { readCache, writeCache } from "./memory.ts"
+import { readCache, writeCache } from "./cache.ts"
 import { Transport } from "./transport.ts"
 
 /** kubectl's access to the machine that it runs on. */

@@ -2,7 +2,7 @@ import { Agent as PlainAgent, request as plainRequest, type ClientRequest, type 
 import { Agent, request as secureRequest } from "node:https"
 import { gunzipSync } from "node:zlib"
 import type { Json } from "../../base/json.ts"
-import type { Endpoint, Outcome, Request, WatchBatch } from "../../command-kit/asks.ts"
+import type { Endpoint, Outcome, Request, WatchBatch } from "../../command-kit/effects.ts"
 import type { HttpResponse } from "../../net/http.ts"
 import { problemOf } from "./problems.ts"
 

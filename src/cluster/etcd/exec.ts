@@ -19,9 +19,9 @@ import { type Delivery, hangUp, receive } from "../../net/rpc.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
 import { type FlowDriver, type Flows, type FlowTimer, noFlows, resume, start } from "../../sim/flows.ts"
 import type { ActorId, Context, Program } from "../../sim/types.ts"
-import type { Effect } from "../../terminal/asks.ts"
+import type { Effect } from "../../terminal/effects.ts"
 import { performFileEffect } from "../../terminal/files.ts"
-import type { NetworkEffect } from "../../terminal/network/asks.ts"
+import type { NetworkEffect } from "../../terminal/network/effects.ts"
 import { sendRpc } from "../../terminal/rpc.ts"
 
 const tools = { etcdctl: etcdctl.run, etcdutl: etcdutl.run }

@@ -1,4 +1,4 @@
-import type { HostEntry } from "../../sim/machine.ts"
+import type { HostEntry } from "../../sim/kernel-api.ts"
 import { actorId, hostOf, slotOf, type ActorId, type HostId } from "../../sim/types.ts"
 
 /** The address of inputs for the whole cluster, such as network rules. */

@@ -1,5 +1,5 @@
 import { assert } from "../../base/assert.ts"
-import type { HostEntry } from "../../sim/machine.ts"
+import type { HostEntry } from "../../sim/kernel-api.ts"
 import type { Saved } from "../../sim/recording.ts"
 import { hostsOf } from "../hosts.ts"
 import { membersAfter } from "../topology-inputs.ts"

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { PodTranscript } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { containerLog } from "../log-lines.ts"
 

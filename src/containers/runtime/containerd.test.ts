@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { PodTranscript } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { conditionsOf } from "../../kubelet/node-status/node-status.ts"
 

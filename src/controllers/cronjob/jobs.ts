@@ -2,7 +2,7 @@ import type { JsonObject } from "../../base/json.ts"
 import { formatTime, type Instant } from "../../base/instant.ts"
 import type { CronJob, Job } from "../../api/kinds/batch/job-types.ts"
 import { zoneOffset } from "../../api/time-zone.ts"
-import { finishedConditionOf } from "../job/ends.ts"
+import { finishedConditionOf } from "../job/finished.ts"
 import { controllerRefTo } from "../ownership.ts"
 
 export const kind = { apiVersion: "batch/v1", kind: "CronJob" }

@@ -19,7 +19,7 @@ import {
   type ScalingHistory,
   type LimitedReplicas,
   type ReplicaRange,
-} from "./pace.ts"
+} from "./scaling-behavior.ts"
 import type { Tolerance } from "./replicas.ts"
 import type { Settings } from "./settings.ts"
 

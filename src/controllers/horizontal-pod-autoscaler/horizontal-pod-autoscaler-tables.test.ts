@@ -20,7 +20,7 @@ import {
   type Recommendation,
   type Rescale,
   type Scaling,
-} from "./pace.ts"
+} from "./scaling-behavior.ts"
 import { settings as usual, type Settings } from "./settings.ts"
 
 /** The settings of upstream's tests. Some of them also enable the scale-to-zero gate. */

@@ -29,8 +29,8 @@ import {
   type Decision,
   type AutoscalerEvent,
 } from "./decision.ts"
-import type { ScalingHistory } from "./pace.ts"
-import { parseResponse, metricRequestOf, type MetricRequest } from "./questions.ts"
+import type { ScalingHistory } from "./scaling-behavior.ts"
+import { parseResponse, metricRequestOf, type MetricRequest } from "./metrics-client.ts"
 import { settings as usual, type Settings } from "./settings.ts"
 import { referenceOf, resized, scalePath, typesPath } from "./target.ts"
 

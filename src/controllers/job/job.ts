@@ -22,7 +22,7 @@ import {
 } from "../runtime/contract.ts"
 import { claim, ownersOf, adoptersOf } from "../ownership.ts"
 import type { Failures } from "./backoff.ts"
-import { finishedConditionOf } from "./ends.ts"
+import { finishedConditionOf } from "./finished.ts"
 import { isTracked, kind, podFor, trackingFinalizer } from "./pods.ts"
 import {
   conditionOf,

@@ -1,7 +1,7 @@
 import type { Entry } from "../data-files.ts"
 import type { Member, Membership } from "../membership.ts"
 import type { LeaseKeepAliveRequest, Proposal } from "../protocol.ts"
-import type { StoreSnapshot } from "../store-image.ts"
+import type { StoreSnapshot } from "../store-snapshot.ts"
 
 /** The port for traffic between members. */
 export const peerPort = 2380

@@ -3,7 +3,7 @@ import { EtcdWorld, put } from "../../testing/etcd.ts"
 import { membershipOf } from "../membership.ts"
 import { emptyMvcc } from "../mvcc.ts"
 import type { EtcdRequest, EtcdResponses } from "../protocol.ts"
-import { snapshotOfStore } from "../store-image.ts"
+import { snapshotOfStore } from "../store-snapshot.ts"
 import type { AppendRequest, RestoreRequest } from "./messages.ts"
 
 const leaderOf = (world: EtcdWorld): number =>

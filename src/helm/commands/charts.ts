@@ -1,7 +1,7 @@
 // The commands that write, fetch and print charts.
 import { goQuote } from "../../api/go-text.ts"
 import { toYaml } from "../../api/yaml-writer.ts"
-import { printError, print, readFile, readFolder, type Run } from "../../command-kit/asks.ts"
+import { printError, print, readFile, readFolder, type Run } from "../../command-kit/effects.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { absolutePath, baseName, joinPath, pathFrom } from "../../command-kit/paths.ts"
 import { switches, type Subcommand } from "../../command-kit/subcommands.ts"

@@ -1,4 +1,4 @@
-import { print, type Run } from "../../command-kit/asks.ts"
+import { print, type Run } from "../../command-kit/effects.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { joinPath, pathFrom } from "../../command-kit/paths.ts"
 import type { Subcommand } from "../../command-kit/subcommands.ts"

@@ -1,6 +1,6 @@
 // `helm get` prints the stored data of a revision. It never reads the live objects.
 import { toYaml } from "../../api/yaml-writer.ts"
-import { print, type Run } from "../../command-kit/asks.ts"
+import { print, type Run } from "../../command-kit/effects.ts"
 import type { Flag, Flags } from "../../command-kit/flags.ts"
 import type { Subcommand } from "../../command-kit/subcommands.ts"
 import { openCluster } from "../cluster.ts"

@@ -1,6 +1,6 @@
 import { goQuote } from "../../api/go-text.ts"
 import { minutes, seconds } from "../../base/time.ts"
-import { printError, instantNow, type Run } from "../../command-kit/asks.ts"
+import { printError, instantNow, type Run } from "../../command-kit/effects.ts"
 import { withContext } from "../../command-kit/error-context.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import type { Flag, Flags } from "../../command-kit/flags.ts"

@@ -1,7 +1,7 @@
 import { goQuote } from "../../api/go-text.ts"
 import { isLabel, isLabel1035, isPathSegment, isSubdomain, type Format } from "../../api/names.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { print, type Run } from "../../command-kit/asks.ts"
+import { print, type Run } from "../../command-kit/effects.ts"
 import { errorMessage } from "../../command-kit/error-context.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"

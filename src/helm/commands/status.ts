@@ -1,7 +1,7 @@
 import { goText } from "../../api/go-values.ts"
 import { collectionPath, objectPath, queryText } from "../../api/path.ts"
 import type { ResourceType } from "../../api/resource-type.ts"
-import { instantNow, print, type Run } from "../../command-kit/asks.ts"
+import { instantNow, print, type Run } from "../../command-kit/effects.ts"
 import { compiledIn } from "../../kubectl/discovery.ts"
 import { failureOf } from "../../command-kit/error-context.ts"
 import { commandError } from "../../command-kit/errors.ts"

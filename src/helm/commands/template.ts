@@ -1,5 +1,5 @@
 import { byText } from "../../api/go-json.ts"
-import { print, type Run } from "../../command-kit/asks.ts"
+import { print, type Run } from "../../command-kit/effects.ts"
 import { errorMessage } from "../../command-kit/error-context.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"

@@ -1,5 +1,5 @@
 import { goQuote } from "../../api/go-text.ts"
-import { print, type Run } from "../../command-kit/asks.ts"
+import { print, type Run } from "../../command-kit/effects.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"
 import { own } from "../../command-kit/mutable.ts"

@@ -1,6 +1,6 @@
 import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { print, type Run } from "../../command-kit/asks.ts"
+import { print, type Run } from "../../command-kit/effects.ts"
 import { failureOf, withContext } from "../../command-kit/error-context.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"

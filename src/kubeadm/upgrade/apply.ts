@@ -8,7 +8,7 @@ import { kubeletConfigPath, runtimeEndpointFiles } from "../../config/kubeadm/ku
 import { manifestPath } from "../../config/kubeadm/manifests.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
-import { printError } from "../../terminal/asks.ts"
+import { printError } from "../../terminal/effects.ts"
 import { applyAddon, corednsPath } from "../addons.ts"
 import { adminKubeconfig, apiFrom, kubeconfigFlag, storedText, type Api } from "../api.ts"
 import {

@@ -5,7 +5,7 @@ import { formatRelease, parseRelease, type Release } from "../../base/release.ts
 import { seconds } from "../../base/time.ts"
 import { manifestPath } from "../../config/kubeadm/manifests.ts"
 import { CommandError, commandError } from "../../command-kit/errors.ts"
-import { instantNow } from "../../terminal/asks.ts"
+import { instantNow } from "../../terminal/effects.ts"
 import { isReady, type Api } from "../api.ts"
 import { attempt, messageOf, retry, say, warn, wrap, type Call, type Step } from "../command.ts"
 import { exists } from "../disk.ts"

@@ -1,6 +1,6 @@
 import type { ResourceType } from "../../api/resource-type.ts"
 import type { Json } from "../../base/json.ts"
-import { print } from "../../command-kit/asks.ts"
+import { print } from "../../command-kit/effects.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
 import { staleVersions } from "../discovery.ts"
 import { usageError, commandError } from "../../command-kit/errors.ts"

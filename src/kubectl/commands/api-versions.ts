@@ -1,4 +1,4 @@
-import { print } from "../../command-kit/asks.ts"
+import { print } from "../../command-kit/effects.ts"
 import type { Command } from "../command.ts"
 import { usageError } from "../../command-kit/errors.ts"
 

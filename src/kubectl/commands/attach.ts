@@ -1,5 +1,5 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { printError, print, type Run } from "../../command-kit/asks.ts"
+import { printError, print, type Run } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { resolvePod, podRunningTimeoutFlag } from "../pods/pods-of.ts"

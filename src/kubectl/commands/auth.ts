@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { textAt } from "../../base/json-path.ts"
-import { printError, print, type Run } from "../../command-kit/asks.ts"
+import { printError, print, type Run } from "../../command-kit/effects.ts"
 import { isNotFound } from "../client.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
 import { CommandError, commandError } from "../../command-kit/errors.ts"

@@ -2,7 +2,7 @@ import type { SigningRequest } from "../../api/kinds/certificates/certificate-si
 import { objectPath } from "../../api/path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { filenameFlags, outputFlag, type Command } from "../command.ts"
-import { eachSubject } from "../each.ts"
+import { eachSubject } from "../visitor.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { report } from "../output.ts"
 

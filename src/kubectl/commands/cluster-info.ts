@@ -1,6 +1,6 @@
 import { textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { print } from "../../command-kit/asks.ts"
+import { print } from "../../command-kit/effects.ts"
 import type { Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
 

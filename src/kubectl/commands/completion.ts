@@ -1,5 +1,5 @@
 import { goQuote } from "../../api/go-text.ts"
-import { print } from "../../command-kit/asks.ts"
+import { print } from "../../command-kit/effects.ts"
 import type { Command } from "../command.ts"
 import { usageError, commandError } from "../../command-kit/errors.ts"
 

@@ -1,5 +1,5 @@
 import { goQuote } from "../../api/go-text.ts"
-import { printError, print } from "../../command-kit/asks.ts"
+import { printError, print } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { changeCurrent, changeEntries, fileToChange } from "../kubeconfig-change.ts"

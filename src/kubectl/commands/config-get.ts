@@ -1,4 +1,4 @@
-import { print } from "../../command-kit/asks.ts"
+import { print } from "../../command-kit/effects.ts"
 import { outputFlag, type Command } from "../command.ts"
 import { CommandError, commandError } from "../../command-kit/errors.ts"
 import { readKubeconfig, textIn } from "../kubeconfig.ts"

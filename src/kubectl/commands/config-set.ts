@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from "../../base/json.ts"
-import { print } from "../../command-kit/asks.ts"
+import { print } from "../../command-kit/effects.ts"
 import type { Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { changeCurrent, changeEntries } from "../kubeconfig-change.ts"

@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from "../../base/json.ts"
 import { encodeBase64 } from "../../api/schema/scalars.ts"
-import { print, readFile, type Run } from "../../command-kit/asks.ts"
+import { print, readFile, type Run } from "../../command-kit/effects.ts"
 import { outputFlag, type Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { asObject } from "../kubeconfig-change.ts"

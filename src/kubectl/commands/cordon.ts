@@ -1,8 +1,8 @@
 import { goQuote } from "../../api/go-text.ts"
 import type { JsonObject } from "../../base/json.ts"
-import { printError, type Run } from "../../command-kit/asks.ts"
+import { printError, type Run } from "../../command-kit/effects.ts"
 import { dryRunFlag, selectorFlag, type Call, type Command } from "../command.ts"
-import { allSubjects, patchSubject, strategic, type Subject } from "../each.ts"
+import { allSubjects, patchSubject, strategic, type Subject } from "../visitor.ts"
 import { messageForError, usageError } from "../../command-kit/errors.ts"
 import { dryRunOf, report } from "../output.ts"
 

@@ -1,6 +1,6 @@
 import { baseName, joinPath } from "../../shell/commands/paths.ts"
 import { readTar, writeTar, type TarEntry } from "../../shell/tar-format.ts"
-import { printError, instantNow, readFile, readFolder, type FileProblem, type Run } from "../../command-kit/asks.ts"
+import { printError, instantNow, readFile, readFolder, type FileProblem, type Run } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { CommandError, commandError } from "../../command-kit/errors.ts"
 import { resolvePod } from "../pods/pods-of.ts"

@@ -1,6 +1,6 @@
 import { generatedName, suffixes } from "../../api/generated-name.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { Run } from "../../command-kit/asks.ts"
+import type { Run } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { createGenerated, omitEmpty, generatorFlags, metadataFor, oneName, requireFlags } from "../generate.ts"

@@ -1,6 +1,6 @@
 import type { ApiObject } from "../../api/meta.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { Run } from "../../command-kit/asks.ts"
+import type { Run } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { CommandError, commandError } from "../../command-kit/errors.ts"
 import {

@@ -1,5 +1,5 @@
 import type { JsonObject } from "../../base/json.ts"
-import { printError, type Run } from "../../command-kit/asks.ts"
+import { printError, type Run } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { CommandError, commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"

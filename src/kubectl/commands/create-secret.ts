@@ -1,7 +1,7 @@
 import { goQuote } from "../../api/go-text.ts"
 import { isConfigMapKey } from "../../api/names.ts"
 import { base64 } from "../../base/base64.ts"
-import { readFile, type Run } from "../../command-kit/asks.ts"
+import { readFile, type Run } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { contentHash } from "../content-hash.ts"
 import { addEnvironmentFiles, addFiles, addLiterals, checkContents, contentFlags, type Add } from "../contents.ts"

@@ -1,7 +1,7 @@
 import { isObject } from "../../base/json.ts"
 import { objectPath } from "../../api/path.ts"
 import { parseDuration } from "../../base/duration.ts"
-import { print } from "../../command-kit/asks.ts"
+import { print } from "../../command-kit/effects.ts"
 import { outputFlag, type Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
 import { CommandError, commandError, wrapFailure } from "../../command-kit/errors.ts"

@@ -1,6 +1,6 @@
 import { collectionPath, queryText } from "../../api/path.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { Run } from "../../command-kit/asks.ts"
+import type { Run } from "../../command-kit/effects.ts"
 import { dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { CommandError, usageError, commandError, withSource, type Failure } from "../../command-kit/errors.ts"
 import { withLastApplied } from "../last-applied.ts"

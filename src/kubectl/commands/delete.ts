@@ -1,5 +1,5 @@
 import { micros } from "../../base/time.ts"
-import { printError, print, type Run } from "../../command-kit/asks.ts"
+import { printError, print, type Run } from "../../command-kit/effects.ts"
 import { isNotFound } from "../client.ts"
 import { allFlag, dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { CommandError, commandError, type Failure } from "../../command-kit/errors.ts"

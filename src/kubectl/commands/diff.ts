@@ -1,7 +1,7 @@
 import { collectionPath, objectPath, queryText } from "../../api/path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { describeTarget, patchFor, patchType } from "../apply-patch.ts"
-import { print, type Run } from "../../command-kit/asks.ts"
+import { print, type Run } from "../../command-kit/effects.ts"
 import { isConflict, isNotFound, type Attempt } from "../client.ts"
 import { filenameFlags, selectorFlag, type Call, type Command } from "../command.ts"
 import { differenceText, masked, type Compared } from "../differences.ts"

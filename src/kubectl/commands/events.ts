@@ -1,7 +1,7 @@
 import { parseInstant, type Instant } from "../../base/instant.ts"
 import type { Event } from "../../api/kinds/core/event.ts"
 import type { Json } from "../../base/json.ts"
-import { printError, instantNow, print, type Run } from "../../command-kit/asks.ts"
+import { printError, instantNow, print, type Run } from "../../command-kit/effects.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
 import { eventAge } from "../describe/describer.ts"
 import { compiledIn } from "../discovery.ts"

@@ -1,4 +1,4 @@
-import { printError } from "../../command-kit/asks.ts"
+import { printError } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { CommandError, usageError, commandError } from "../../command-kit/errors.ts"
 import { resolvePod, podRunningTimeoutFlag } from "../pods/pods-of.ts"

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import type { Outcome, Request } from "../../command-kit/asks.ts"
+import type { Outcome, Request } from "../../command-kit/effects.ts"
 import { runAgainst } from "../drive.ts"
 import { instant } from "../../base/instant.ts"
 import { badRequest, notFound } from "../../api/status.ts"

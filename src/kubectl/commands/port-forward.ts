@@ -1,7 +1,7 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { objectPath } from "../../api/path.ts"
 import type { Forward, Forwarded } from "../../net/port-forward.ts"
-import { printError, nextOf, print, week, type Connection, type Run } from "../../command-kit/asks.ts"
+import { printError, nextOf, print, week, type Connection, type Run } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { compiledIn } from "../discovery.ts"
 import { CommandError, usageError, commandError } from "../../command-kit/errors.ts"

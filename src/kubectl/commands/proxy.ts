@@ -1,6 +1,6 @@
 import { isWebRequest, type WebRequest, type WebResponse } from "../../net/web.ts"
 import { bodyText, isStream } from "../../terminal/network/http.ts"
-import { nextOf, print, week, type Connection, type Request, type Run } from "../../command-kit/asks.ts"
+import { nextOf, print, week, type Connection, type Request, type Run } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { checkLoopback, listen } from "../local-ports.ts"

@@ -1,7 +1,7 @@
 import { collectionPath, objectPath, queryText } from "../../api/path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { micros, seconds } from "../../base/time.ts"
-import type { Run } from "../../command-kit/asks.ts"
+import type { Run } from "../../command-kit/effects.ts"
 import { isNotFound } from "../client.ts"
 import { dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { CommandError, commandError, withSource, type Failure } from "../../command-kit/errors.ts"

@@ -2,9 +2,9 @@ import { goQuote } from "../../api/go-text.ts"
 import { isEnvironmentName } from "../../api/names.ts"
 import { textAt } from "../../base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { printError, print, type Run } from "../../command-kit/asks.ts"
+import { printError, print, type Run } from "../../command-kit/effects.ts"
 import type { Call, Command } from "../command.ts"
-import { allSubjects, type Subject } from "../each.ts"
+import { allSubjects, type Subject } from "../visitor.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { referenceText, Resolver } from "../environment-references.ts"
 import { omitEmpty } from "../generate.ts"
@@ -17,7 +17,7 @@ import {
   setSubjects,
   withContainers,
   withPodSpec,
-} from "../setting.ts"
+} from "../set-helpers.ts"
 
 /** `kubectl set env`: sets, removes and lists the environment variables of containers. */
 export const setEnv: Command = {

@@ -3,7 +3,7 @@ import type { JsonObject } from "../../base/json.ts"
 import type { Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { readPairs } from "../pairs.ts"
-import { containerNames, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../setting.ts"
+import { containerNames, setEach, setFlags, setSubjects, withContainers, withPodSpec } from "../set-helpers.ts"
 
 /** `kubectl set image`: changes the container images of a Pod or Pod template. `*` means all containers. */
 export const setImage: Command = {

@@ -11,7 +11,7 @@ import {
   setSubjects,
   withContainers,
   withPodSpec,
-} from "../setting.ts"
+} from "../set-helpers.ts"
 
 /** `kubectl set resources`: sets the resource requests and limits of containers. */
 export const setResources: Command = {

@@ -3,7 +3,7 @@ import type { JsonObject } from "../../base/json.ts"
 import type { Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { selectorObject } from "../selector-object.ts"
-import { setEach, setFlags, setSubjects } from "../setting.ts"
+import { setEach, setFlags, setSubjects } from "../set-helpers.ts"
 
 /** `kubectl set selector`: sets the Pod selector of a Service. */
 export const setSelector: Command = {

@@ -1,6 +1,6 @@
 import type { Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
-import { setEach, setFlags, setSubjects, withPodSpec } from "../setting.ts"
+import { setEach, setFlags, setSubjects, withPodSpec } from "../set-helpers.ts"
 
 /** `kubectl set serviceaccount`: sets the ServiceAccount of a Pod template. */
 export const setServiceAccount: Command = {

@@ -2,8 +2,8 @@ import { equalJson, type JsonObject } from "../../base/json.ts"
 import type { Call, Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { byText } from "../../api/go-json.ts"
-import { setEach, setFlags, setSubjects } from "../setting.ts"
-import type { Subject } from "../each.ts"
+import { setEach, setFlags, setSubjects } from "../set-helpers.ts"
+import type { Subject } from "../visitor.ts"
 
 const rbac = "rbac.authorization.k8s.io"
 

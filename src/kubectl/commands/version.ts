@@ -1,7 +1,7 @@
 import { textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { formatRelease, simulatedRelease, type Release } from "../../base/release.ts"
-import { print } from "../../command-kit/asks.ts"
+import { print } from "../../command-kit/effects.ts"
 import { outputFlag, type Command } from "../command.ts"
 import { CommandError, commandError } from "../../command-kit/errors.ts"
 import { kustomizeVersion } from "../kustomize/command.ts"

@@ -3,7 +3,7 @@ import type { Instant } from "../../base/instant.ts"
 import { parseInstant } from "../../base/instant.ts"
 import type { ResourceType } from "../../api/resource-type.ts"
 import type { ApiObject } from "../../api/meta.ts"
-import type { Run } from "../../command-kit/asks.ts"
+import type { Run } from "../../command-kit/effects.ts"
 import type { Call } from "../command.ts"
 import { sinceText, type Lines } from "./text.ts"
 

@@ -2,7 +2,7 @@ import type { IIngress, IIngressClass } from "kubernetes-models/networking.k8s.i
 import type { EndpointSlice } from "../../api/kinds/discovery/endpoint-slice.ts"
 import type { Service } from "../../api/kinds/core/service/service.ts"
 import type { ApiObject, Served } from "../../api/meta.ts"
-import type { Run } from "../../command-kit/asks.ts"
+import type { Run } from "../../command-kit/effects.ts"
 import { reasonText } from "../../command-kit/errors.ts"
 import { byText } from "../../api/go-json.ts"
 import { plainDescriber, listRelated, type Describer, type DescribeContext } from "./describer.ts"

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { openApiIndex, openApiV3 } from "../../api/openapi/document.ts"
 import { instant } from "../../base/instant.ts"
 import { builtinRegistry } from "../../api/kinds/index.ts"
-import { snapshotServer } from "../../testing/still-store.ts"
+import { snapshotServer } from "../../testing/snapshot-server.ts"
 import { runAgainst } from "../drive.ts"
 import { wrapText } from "./wrap.ts"
 

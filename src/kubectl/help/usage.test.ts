@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { instant } from "../../base/instant.ts"
-import { snapshotServer } from "../../testing/still-store.ts"
+import { snapshotServer } from "../../testing/snapshot-server.ts"
 import { commands } from "../commands/index.ts"
 import { runAgainst } from "../drive.ts"
 import { splitWords } from "../words.ts"

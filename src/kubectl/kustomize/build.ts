@@ -1,6 +1,6 @@
 import { toYaml } from "../../api/yaml-writer.ts"
 import type { Json } from "../../base/json.ts"
-import { printError, readFile, readFolder, type Run } from "../../command-kit/asks.ts"
+import { printError, readFile, readFolder, type Run } from "../../command-kit/effects.ts"
 import { withContext } from "../../command-kit/error-context.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { childOf, isFields, stringAt } from "../../command-kit/mutable.ts"

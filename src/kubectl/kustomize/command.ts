@@ -1,4 +1,4 @@
-import { print, type Run } from "../../command-kit/asks.ts"
+import { print, type Run } from "../../command-kit/effects.ts"
 import type { Command } from "../command.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import type { Flag, Flags } from "../../command-kit/flags.ts"

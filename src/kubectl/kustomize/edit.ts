@@ -1,7 +1,7 @@
 // `kustomize create` and `kustomize edit`, which write the kustomization in the current directory.
 import { toYaml } from "../../api/yaml-writer.ts"
 import type { Json } from "../../base/json.ts"
-import { readFile, readFolder, type Run } from "../../command-kit/asks.ts"
+import { readFile, readFolder, type Run } from "../../command-kit/effects.ts"
 import { errorMessage } from "../../command-kit/error-context.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import type { Flags } from "../../command-kit/flags.ts"

@@ -2,7 +2,7 @@
 import { isConfigMapKey } from "../../api/names.ts"
 import { base64 } from "../../base/base64.ts"
 import type { Json } from "../../base/json.ts"
-import type { Run } from "../../command-kit/asks.ts"
+import type { Run } from "../../command-kit/effects.ts"
 import { contentHash } from "../content-hash.ts"
 import { parseLiteral } from "../contents.ts"
 import { withContext } from "../../command-kit/error-context.ts"

@@ -1,6 +1,6 @@
 // The fields of kustomization.yaml. https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/
 import { goQuote } from "../../api/go-text.ts"
-import { formatYamlError } from "../../api/yaml-words.ts"
+import { formatYamlError } from "../../api/yaml-errors.ts"
 import { readDocuments } from "../../api/yaml.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { isFields, own, type Fields } from "../../command-kit/mutable.ts"

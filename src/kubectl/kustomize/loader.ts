@@ -1,4 +1,4 @@
-import { isUrl, readFile, type Run } from "../../command-kit/asks.ts"
+import { isUrl, readFile, type Run } from "../../command-kit/effects.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { absolutePath, pathFrom } from "../../command-kit/paths.ts"
 

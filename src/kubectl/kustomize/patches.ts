@@ -1,7 +1,7 @@
 import { applyJsonPatch } from "../../api/patch/json-patch.ts"
 import { PatchError } from "../../api/patch/patch-schema.ts"
 import type { Json } from "../../base/json.ts"
-import type { Run } from "../../command-kit/asks.ts"
+import type { Run } from "../../command-kit/effects.ts"
 import { withContext } from "../../command-kit/error-context.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { childOf, deepCopy, isFields, stringAt, type Fields } from "../../command-kit/mutable.ts"

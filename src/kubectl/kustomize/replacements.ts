@@ -1,5 +1,5 @@
 // `replacements` copy a field of one resource into fields of others.
-import type { Run } from "../../command-kit/asks.ts"
+import type { Run } from "../../command-kit/effects.ts"
 import { commandError } from "../../command-kit/errors.ts"
 import { deepCopy, isFields, own, put, stringAt } from "../../command-kit/mutable.ts"
 import { decodeReplacements, type Replacement, type ReplacementOptions } from "./kustomization.ts"

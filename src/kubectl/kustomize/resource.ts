@@ -1,6 +1,6 @@
 import { parseLabelSelector } from "../../api/label-parser.ts"
 import { matches, type Labels } from "../../api/selectors.ts"
-import { formatYamlError } from "../../api/yaml-words.ts"
+import { formatYamlError } from "../../api/yaml-errors.ts"
 import { readDocuments } from "../../api/yaml.ts"
 import { compiledTypes } from "../discovery.ts"
 import { commandError } from "../../command-kit/errors.ts"

@@ -1,7 +1,7 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { objectPath } from "../../api/path.ts"
 import { streamExecOutput } from "../../terminal/execution.ts"
-import { printError, type Run } from "../../command-kit/asks.ts"
+import { printError, type Run } from "../../command-kit/effects.ts"
 import type { Call } from "../command.ts"
 import { CommandError, commandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { PodTranscript } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { containerLog } from "../../containers/log-lines.ts"
 

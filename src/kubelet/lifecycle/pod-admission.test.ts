@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from "vitest"
 import type { Node } from "../../api/kinds/core/node.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
-import { PodTranscript } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { whyRefused } from "./pod-admission.ts"
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { comparable, readPodRecording, type PodUpdates } from "../../testing/pod-recording.ts"
-import { PodTranscript } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 
 interface RecordingCase {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import type { Audit } from "../../apiserver/audit.ts"
 import type { PodStatus } from "../../api/kinds/core/pod/types.ts"
-import { PodTranscript } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 
 /** A node that is ready, on which every pull takes half a second. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import type { PodStatus } from "../../api/kinds/core/pod/types.ts"
-import { PodTranscript } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 
 const path = "/api/v1/namespaces/default/pods"

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import type { Pod, PodStatus } from "../../api/kinds/core/pod/types.ts"
 import type { Host } from "../../sim/host.ts"
-import { PodTranscript } from "../../testing/pod-story.ts"
+import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { containerLog } from "../../containers/log-lines.ts"
 

@@ -1,7 +1,7 @@
 import { parseDuration } from "../../base/duration.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
-import { readScenario } from "../../scenarios/script/play.ts"
+import { readScenario } from "../../scenarios/script/scenario.ts"
 import type { Files, Problem } from "../contract.ts"
 
 /** One line of a file that scripts a learner: solve.txt, wrong-too-many.txt. */

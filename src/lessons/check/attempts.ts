@@ -1,6 +1,6 @@
 import type { JsonObject } from "../../base/json.ts"
 import { minutes } from "../../base/time.ts"
-import { boot, type HeadlessCluster } from "../../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../../cluster/headless-cluster.ts"
 import { readTopology } from "../../cluster/topology.ts"
 import type { Files, Lesson, Problem } from "../contract.ts"
 import { readActions, type Action } from "./actions.ts"

@@ -1,4 +1,4 @@
-import type { HeadlessCluster } from "../../cluster/stage.ts"
+import type { HeadlessCluster } from "../../cluster/headless-cluster.ts"
 
 /** Whether a name in `focus` or `spotlight` currently matches something in the cluster. */
 export function isInCluster(stage: HeadlessCluster, key: string): boolean {

@@ -3,8 +3,8 @@ import { formatDuration } from "../../base/duration.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Problem } from "../../base/shape/shape.ts"
 import { minutes, seconds, type Micros } from "../../base/time.ts"
-import type { CommandOptions, HeadlessCluster } from "../../cluster/stage.ts"
-import { manualStepPrefix } from "../../scenarios/trouble.ts"
+import type { CommandOptions, HeadlessCluster } from "../../cluster/headless-cluster.ts"
+import { manualStepPrefix } from "../../scenarios/fault-injection.ts"
 import type { StepView, ScenarioRunView } from "../../scenarios/view.ts"
 import type { Lesson } from "../contract.ts"
 import { filledIn } from "../expressions.ts"
@@ -17,7 +17,7 @@ import {
   type Effect,
   type LessonState,
   type Transition,
-} from "../walk.ts"
+} from "../lesson-state.ts"
 import type { Action } from "./actions.ts"
 import { isInCluster } from "./highlights.ts"
 import { shownCommands } from "./shown-code.ts"

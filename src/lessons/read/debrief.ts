@@ -1,6 +1,6 @@
 import type { Block } from "../contract.ts"
 import { readMarkdown, findParseProblem } from "./markdown.ts"
-import { blocksOf } from "./words.ts"
+import { blocksOf } from "./blocks.ts"
 
 /** Reads a scenario's Markdown debrief. A block that lessons do not support, such as HTML, is kept as plain text. */
 export function readDebrief(text: string): readonly Block[] {

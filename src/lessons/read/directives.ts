@@ -1,6 +1,6 @@
 import { diagramViews, type Block, type Prediction, type Step, type Template } from "../contract.ts"
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
-import { blocksOf, lineOf, inlinesOf, type ReportProblem } from "./words.ts"
+import { blocksOf, lineOf, inlinesOf, type ReportProblem } from "./blocks.ts"
 
 /** A step with its starting line in the file. */
 export type LocatedStep = Step & { readonly line: number }

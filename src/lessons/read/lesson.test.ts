@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { frontMatterShape as headShape } from "./head.ts"
+import { frontMatterShape as headShape } from "./front-matter.ts"
 import { readLesson } from "./lesson.ts"
 
 const head = `id: silent-node

@@ -5,12 +5,12 @@ import type { JsonObject } from "../../base/json.ts"
 import { firstProfile } from "../../cluster/profile-ids.ts"
 import type { Expression, Files, Lesson, Problem } from "../contract.ts"
 import { stepsIn } from "./directives.ts"
-import type { FrontMatter } from "./head.ts"
+import type { FrontMatter } from "./front-matter.ts"
 import { readMarkdown } from "./markdown.ts"
 import { assembleSteps } from "./order.ts"
-import { splitLesson, readFrontMatter } from "./parts.ts"
+import { splitLesson, readFrontMatter } from "./split.ts"
 import { readScript } from "./script.ts"
-import type { ReportProblem } from "./words.ts"
+import type { ReportProblem } from "./blocks.ts"
 
 /** The maximum number of problems reported for one lesson. */
 const problemsMax = 50

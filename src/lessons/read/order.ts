@@ -2,9 +2,9 @@ import { unreachable } from "../../base/assert.ts"
 import type { Block, Lesson } from "../contract.ts"
 import { inlinesIn } from "../expressions.ts"
 import type { Hint, LocatedStep } from "./directives.ts"
-import { goalsOf } from "./head.ts"
-import type { ParsedFrontMatter } from "./parts.ts"
-import type { ReportProblem } from "./words.ts"
+import { goalsOf } from "./front-matter.ts"
+import type { ParsedFrontMatter } from "./split.ts"
+import type { ReportProblem } from "./blocks.ts"
 
 /** The step types that every lesson must contain. */
 const requiredSteps: readonly LocatedStep["type"][] = ["predict", "run", "explain", "check", "debrief"]

@@ -3,8 +3,8 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import { withFiles } from "../../scenarios/script/files.ts"
 import type { Files } from "../contract.ts"
 import { readMarkdown, type Node } from "./markdown.ts"
-import { frontMatterOf, splitLesson } from "./parts.ts"
-import { imagePathOf } from "./words.ts"
+import { frontMatterOf, splitLesson } from "./split.ts"
+import { imagePathOf } from "./blocks.ts"
 
 /** The first document of a YAML text, or an empty mapping. */
 export function mappingIn(text: string): JsonObject {

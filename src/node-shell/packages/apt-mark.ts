@@ -1,7 +1,7 @@
 import { packageNames } from "../../config/packages.ts"
-import { printError, print } from "../../terminal/asks.ts"
+import { printError, print } from "../../terminal/effects.ts"
 import type { ProgramArgs } from "../../terminal/machine.ts"
-import type { NetworkRun } from "../../terminal/network/asks.ts"
+import type { NetworkRun } from "../../terminal/network/effects.ts"
 import { onNode, type NodeFacts } from "../operations.ts"
 import { aptFailed, isPackage, otherPackage } from "./repository.ts"
 

@@ -2,9 +2,9 @@
 import { compareReleases } from "../../base/release.ts"
 import { packageNames, repositoryOf, type PackageName } from "../../config/packages.ts"
 import { matches } from "../../shell/patterns.ts"
-import { printError, print } from "../../terminal/asks.ts"
+import { printError, print } from "../../terminal/effects.ts"
 import type { ProgramArgs } from "../../terminal/machine.ts"
-import type { NetworkRun } from "../../terminal/network/asks.ts"
+import type { NetworkRun } from "../../terminal/network/effects.ts"
 import type { NodeFacts } from "../operations.ts"
 import {
   aptFailed,

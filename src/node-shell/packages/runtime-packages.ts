@@ -7,8 +7,8 @@ import {
   runtimePackages,
   type RuntimePackage,
 } from "../../config/runtimes.ts"
-import { print } from "../../terminal/asks.ts"
-import type { NetworkRun } from "../../terminal/network/asks.ts"
+import { print } from "../../terminal/effects.ts"
+import type { NetworkRun } from "../../terminal/network/effects.ts"
 import { onNode, type NodeFacts } from "../operations.ts"
 
 export const isRuntimePackage = (name: string): name is RuntimePackage =>

@@ -19,7 +19,7 @@ import { asText, type Vocabulary } from "../../cel/compile.ts"
 import { listOf } from "../../cel/types.ts"
 import { NoValue } from "../../cel/values.ts"
 import { etcdDown, kindOf } from "./objects.ts"
-import type { EvalContext } from "./scene.ts"
+import type { EvalContext } from "./eval-context.ts"
 
 function policyIn({ reader: { store } }: EvalContext): Policy {
   if (!store) throw new NoValue(etcdDown)

@@ -14,7 +14,7 @@ import { listAt, numberAt, text, textAt } from "../../base/json-path.ts"
 import type { Json, JsonObject } from "../../base/json.ts"
 import { derived } from "../../base/memo.ts"
 import { NoValue } from "../../cel/values.ts"
-import type { EtcdReader } from "./sight.ts"
+import type { EtcdReader } from "./cluster-reader.ts"
 
 /** The shorthand fields that conditions can read on an object, besides the full `object`. */
 interface Facts {

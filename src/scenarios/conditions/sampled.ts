@@ -7,7 +7,7 @@ import { asText, type Vocabulary, type VocabularyFunction } from "../../cel/comp
 import { NoValue } from "../../cel/values.ts"
 import type { AgentTask, ContainerRef } from "../agent-protocol.ts"
 import { etcdDown, kinds, podFacts, selected } from "./objects.ts"
-import type { EvalContext } from "./scene.ts"
+import type { EvalContext } from "./eval-context.ts"
 
 /** The error of an expression that waits for the first result of a sample. */
 export const samplePending = "the file, log or probe has not been read yet"

@@ -25,8 +25,8 @@ import {
 } from "./objects.ts"
 import { accessFunctions } from "./access.ts"
 import { sampledFunctions } from "./sampled.ts"
-import type { EvalContext } from "./scene.ts"
-import type { EtcdReader } from "./sight.ts"
+import type { EvalContext } from "./eval-context.ts"
+import type { EtcdReader } from "./cluster-reader.ts"
 
 /** The cluster's timing constants, as variables. Lesson texts read their values from here. */
 const settings: Readonly<Record<string, Micros>> = {

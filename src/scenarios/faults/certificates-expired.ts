@@ -3,7 +3,7 @@ import { oneOf } from "../../base/shape/scalars.ts"
 import { list, type Shaped } from "../../base/shape/shape.ts"
 import { actorId } from "../../sim/types.ts"
 import { certificateNames, type CertificateChange } from "../agent-protocol.ts"
-import { toHosts } from "./deeds.ts"
+import { toHosts } from "./actions.ts"
 import type { FaultInput, MachineFault, FaultScope } from "./fault.ts"
 
 const settings = record({

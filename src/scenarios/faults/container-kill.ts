@@ -2,7 +2,7 @@ import { optional, record } from "../../base/shape/record.ts"
 import { text } from "../../base/shape/scalars.ts"
 import type { Shaped } from "../../base/shape/shape.ts"
 import { seconds } from "../../base/time.ts"
-import { toProcess } from "./deeds.ts"
+import { toProcess } from "./actions.ts"
 import type { ContainerFault } from "./fault.ts"
 import { containersOf } from "./pods.ts"
 

@@ -1,4 +1,4 @@
-import { noSettings, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Stops the controller manager. No Pod is replaced, no node's health is evaluated, and no endpoint changes. */

@@ -3,7 +3,7 @@ import { integerShape } from "../../base/shape/scalars.ts"
 import type { Shaped } from "../../base/shape/shape.ts"
 import type { FillFault } from "../../containers/resources/monitor.ts"
 import { actorId } from "../../sim/types.ts"
-import { addonStartup } from "./deeds.ts"
+import { addonStartup } from "./actions.ts"
 import type { FaultInput, MachineFault, FaultScope } from "./fault.ts"
 
 const settings = record({ percent: optional(integerShape(1, 100)) })

@@ -1,5 +1,5 @@
 import { seconds } from "../../base/time.ts"
-import { noSettings, toProcess } from "./deeds.ts"
+import { noSettings, toProcess } from "./actions.ts"
 import type { ContainerFault } from "./fault.ts"
 
 /** CoreDNS's process name on its machine. */

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../base/json.ts"
 import { minutes, seconds } from "../../base/time.ts"
 import { readScenarioFile, warningText } from "../../cluster/scenario-file.ts"
-import { boot, type HeadlessCluster } from "../../cluster/stage.ts"
+import { boot, type HeadlessCluster } from "../../cluster/headless-cluster.ts"
 import { faultLab, outcomeOf, runScript } from "../../testing/fault-lab.ts"
 
 const lab = faultLab({ controlPlanes: 3, etcd: 3 })

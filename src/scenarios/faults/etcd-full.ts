@@ -1,4 +1,4 @@
-import { noSettings } from "./deeds.ts"
+import { noSettings } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** A client overwrites one key until the old revisions fill etcd's quota. The next write raises the NOSPACE alarm. */

@@ -1,4 +1,4 @@
-import { noSettings, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Stops an etcd member, by default the leader. It keeps its data and catches up when it returns. */

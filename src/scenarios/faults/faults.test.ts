@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import type { JsonObject } from "../../base/json.ts"
-import { shop } from "../../testing/play-script.ts"
+import { shop } from "../../testing/scenario-fixtures.ts"
 import { defaultTopology } from "../../cluster/topology.ts"
-import { BatchRunner } from "../../cluster/theatre.ts"
+import { BatchRunner } from "../../cluster/batch-runner.ts"
 import type { FaultKind } from "./index.ts"
 
 const runner = new BatchRunner(defaultTopology)

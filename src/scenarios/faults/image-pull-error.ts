@@ -1,5 +1,5 @@
 import { actorId, type Body } from "../../sim/types.ts"
-import { noSettings } from "./deeds.ts"
+import { noSettings } from "./actions.ts"
 import type { FaultInput, MachineFault, FaultScope } from "./fault.ts"
 
 /**

@@ -1,5 +1,5 @@
 import { millis } from "../../base/time.ts"
-import { noSettings, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Freezes a machine's kernel. Nothing on it responds or exits, and afterwards it resumes where it stopped. */

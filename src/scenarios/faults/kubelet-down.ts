@@ -1,4 +1,4 @@
-import { noSettings, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Stops a node's kubelet. Its containers keep running, but their status is not reported and they are not changed. */

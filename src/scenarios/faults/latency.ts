@@ -2,7 +2,7 @@ import { optional, record } from "../../base/shape/record.ts"
 import { duration } from "../../base/shape/scalars.ts"
 import type { Shaped } from "../../base/shape/shape.ts"
 import { millis, type Micros } from "../../base/time.ts"
-import { addRule, removeRule } from "./deeds.ts"
+import { addRule, removeRule } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 import { allHosts, peers } from "./links.ts"
 

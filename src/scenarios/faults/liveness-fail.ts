@@ -1,6 +1,6 @@
 import type { JsonObject } from "../../base/json.ts"
 import { seconds } from "../../base/time.ts"
-import { noSettings, toProcess } from "./deeds.ts"
+import { noSettings, toProcess } from "./actions.ts"
 import type { ContainerFault } from "./fault.ts"
 import { containersOf, hasProbe } from "./pods.ts"
 

@@ -1,4 +1,4 @@
-import { noSettings, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** Powers a machine off. When the fault ends the machine is powered on, unless it is already running. */

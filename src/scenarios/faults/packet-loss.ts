@@ -1,7 +1,7 @@
 import { optional, record } from "../../base/shape/record.ts"
 import { integerShape } from "../../base/shape/scalars.ts"
 import type { Shaped } from "../../base/shape/shape.ts"
-import { addRule, removeRule } from "./deeds.ts"
+import { addRule, removeRule } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 import { allHosts, peers } from "./links.ts"
 

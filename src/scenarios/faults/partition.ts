@@ -1,5 +1,5 @@
 import type { Shaped } from "../../base/shape/shape.ts"
-import { addRule, removeRule } from "./deeds.ts"
+import { addRule, removeRule } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 import { allHosts, linkSettings } from "./links.ts"
 

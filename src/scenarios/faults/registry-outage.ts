@@ -1,4 +1,4 @@
-import { noSettings, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** The registry refuses connections. Nodes can start only the images that they have cached. */

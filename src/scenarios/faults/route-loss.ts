@@ -1,4 +1,4 @@
-import { addonStartup, noSettings, toHosts } from "./deeds.ts"
+import { addonStartup, noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 /** A node loses its routes to other nodes' Pods. kindnet would restore them within 10 s, so it is frozen too. */

@@ -1,6 +1,6 @@
 import { runtimes } from "../../config/runtimes.ts"
 import { kubeletRuntime } from "../../containers/runtime/records.ts"
-import { noSettings, toHosts } from "./deeds.ts"
+import { noSettings, toHosts } from "./actions.ts"
 import type { FaultInput, Machine, MachineFault } from "./fault.ts"
 
 /** Acts on the CRI server that each machine was provisioned with. */

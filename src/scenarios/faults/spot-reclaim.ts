@@ -1,5 +1,5 @@
 import type { ActorId, Body } from "../../sim/types.ts"
-import { noSettings } from "./deeds.ts"
+import { noSettings } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 const fabric = 0 as ActorId

@@ -1,4 +1,4 @@
-import { addonStartup, noSettings, toHosts } from "./deeds.ts"
+import { addonStartup, noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
 /**

@@ -3,7 +3,7 @@ import { ExpressionError } from "../../cel/syntax.ts"
 import { template, type Template } from "../../cel/template.ts"
 import { fits, type Type } from "../../cel/types.ts"
 import type { Problem } from "../../base/shape/shape.ts"
-import type { EvalContext } from "../conditions/scene.ts"
+import type { EvalContext } from "../conditions/eval-context.ts"
 import { vocabularyOf } from "../conditions/vocabulary.ts"
 import type { Manifest } from "./fields.ts"
 

@@ -1,5 +1,5 @@
 import { readDocuments, type YamlProblem } from "../../api/yaml.ts"
-import { positionAt } from "../../api/yaml-places.ts"
+import { positionAt } from "../../api/yaml-positions.ts"
 
 /** If a text is invalid YAML only because of an unquoted `{{ expression }}`, says where the first one is. */
 export function unquotedTemplate(source: string): YamlProblem | undefined {

@@ -1,4 +1,4 @@
-import { positionAt } from "../../api/yaml-places.ts"
+import { positionAt } from "../../api/yaml-positions.ts"
 import { readDocuments, type YamlProblem } from "../../api/yaml.ts"
 
 /** YAML errors caused by copying from a web page or a chat. The parser's own messages do not name these causes. */

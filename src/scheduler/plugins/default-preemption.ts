@@ -5,7 +5,7 @@ import { priorityOf } from "../attempt.ts"
 import { plugin, reject, type FailedAttempt, type Plugin, type PostFilterResult, type Rejection } from "../framework.ts"
 import { fitMessage } from "../messages.ts"
 import type { NodeInfo, PodInfo } from "../node-info.ts"
-import { podsViolatingPdbs } from "./spared.ts"
+import { podsViolatingPdbs } from "./pdb-violations.ts"
 
 const name = "DefaultPreemption"
 const noVictims = reject(name, "UnschedulableAndUnresolvable", "No preemption victims found for incoming pod")

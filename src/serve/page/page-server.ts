@@ -9,7 +9,7 @@ import type { LiveCluster } from "../live-cluster.ts"
 import { isSameToken, randomToken } from "../token.ts"
 import { ObservedCluster } from "./observed-cluster.ts"
 import { PageSession } from "./page-session.ts"
-import { readRequest } from "./read-order.ts"
+import { readRequest } from "./read-request.ts"
 
 /** More than the largest manifest that the page may send. */
 const messageBytesMax = 8 * 1024 * 1024

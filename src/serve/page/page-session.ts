@@ -16,7 +16,7 @@ import { engineId } from "../../cluster/engine-id.ts"
 import { laptopOf, terminalAt } from "../../cluster/hosts.ts"
 import { resourcesIn } from "../../cluster/served.ts"
 import { hostOf, slotOf, type ActorId, type Body } from "../../sim/types.ts"
-import type { TerminalState } from "../../terminal/memory.ts"
+import type { TerminalState } from "../../terminal/types.ts"
 import type { ObservedCluster } from "./observed-cluster.ts"
 
 /**

@@ -5,9 +5,9 @@ import type { Json } from "../../base/json.ts"
 import { minutes, seconds, type Micros } from "../../base/time.ts"
 import { statusLine } from "../../net/web.ts"
 import { parseOptions, type Options, type OptionSpec } from "../../shell/commands/options.ts"
-import { printError, nextOf, print, readFile, type FileProblem, type Run } from "../asks.ts"
+import { printError, nextOf, print, readFile, type FileProblem, type Run } from "../effects.ts"
 import type { CallProgram, ProgramArgs } from "../machine.ts"
-import type { NetworkRun } from "./asks.ts"
+import type { NetworkRun } from "./effects.ts"
 import {
   capitalised,
   parseHeaders,

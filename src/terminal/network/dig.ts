@@ -1,9 +1,9 @@
 import { formatTime } from "../../base/instant.ts"
 import { dateText } from "../../shell/commands/clock.ts"
 import type { DnsResponse, RecordType } from "../../net/resolver.ts"
-import { printError, instantNow, print } from "../asks.ts"
+import { printError, instantNow, print } from "../effects.ts"
 import type { ProgramArgs } from "../machine.ts"
-import { resolve, type NetworkRun } from "./asks.ts"
+import { resolve, type NetworkRun } from "./effects.ts"
 
 interface DigOptions {
   readonly host: string

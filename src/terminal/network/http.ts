@@ -7,8 +7,8 @@ import { isPublicName } from "../../net/resolver.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { WebRequest } from "../../net/web.ts"
 import { byteLength } from "../../shell/tar-format.ts"
-import { printError, instantNow, readFile, type Endpoint, type Outcome, type Request } from "../asks.ts"
-import { addressOf, type ExchangeResult, type NetworkRun, type ExchangePayload } from "./asks.ts"
+import { printError, instantNow, readFile, type Endpoint, type Outcome, type Request } from "../effects.ts"
+import { addressOf, type ExchangeResult, type NetworkRun, type ExchangePayload } from "./effects.ts"
 
 export interface Url {
   readonly scheme: string

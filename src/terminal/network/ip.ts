@@ -1,5 +1,5 @@
 import { parseCidr } from "../../base/cidr.ts"
-import { changeRoutes } from "../../net/by-hand.ts"
+import { changeRoutes } from "../../net/manual-changes.ts"
 import { blockOf, numberOf } from "../../net/netfilter.ts"
 import { networkOf, ownAddress, routeFor } from "../../net/host-network.ts"
 import type { Route } from "../../net/places.ts"

@@ -1,4 +1,4 @@
-import { changeTables } from "../../net/by-hand.ts"
+import { changeTables } from "../../net/manual-changes.ts"
 import { networkOf } from "../../net/host-network.ts"
 import type { Chains, Rule, Tables } from "../../net/netfilter.ts"
 import { done, type CommandResult } from "../../shell/commands/contract.ts"

@@ -1,7 +1,7 @@
 import { seconds } from "../../base/time.ts"
-import { printError } from "../asks.ts"
+import { printError } from "../effects.ts"
 import type { ProgramArgs } from "../machine.ts"
-import { addressOf, type ExchangeResult, type NetworkRun } from "./asks.ts"
+import { addressOf, type ExchangeResult, type NetworkRun } from "./effects.ts"
 
 /** Port names from /etc/services. */
 const services: Readonly<Record<string, string>> = { 53: "domain", 80: "http", 443: "https", 8080: "http-alt" }

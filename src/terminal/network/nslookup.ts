@@ -1,7 +1,7 @@
 import { isPublicName } from "../../net/resolver.ts"
-import { printError, print } from "../asks.ts"
+import { printError, print } from "../effects.ts"
 import type { ProgramArgs } from "../machine.ts"
-import { resolve, type NetworkRun } from "./asks.ts"
+import { resolve, type NetworkRun } from "./effects.ts"
 
 /** Looks up a name's addresses. The output follows BIND's nslookup. */
 export function* nslookup({ argv }: ProgramArgs): NetworkRun<number> {

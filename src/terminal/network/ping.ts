@@ -1,7 +1,7 @@
 import { seconds, type Micros } from "../../base/time.ts"
-import { printError, print } from "../asks.ts"
+import { printError, print } from "../effects.ts"
 import type { ProgramArgs } from "../machine.ts"
-import { addressOf, type NetworkRun } from "./asks.ts"
+import { addressOf, type NetworkRun } from "./effects.ts"
 
 /**
  * Pings an address once a second, -c times. A Service's address does not reply, because its rules match only its ports.

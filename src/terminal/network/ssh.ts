@@ -5,9 +5,9 @@ import { launch } from "../../shell/commands/launchers.ts"
 import { parseOptions, withOptions } from "../../shell/commands/options.ts"
 import { baseName, joinPath } from "../../shell/commands/paths.ts"
 import { quoted } from "../../shell/index.ts"
-import { printError, nextOf, print, week, type Outcome, type Request } from "../asks.ts"
+import { printError, nextOf, print, week, type Outcome, type Request } from "../effects.ts"
 import type { CallProgram, ProgramArgs } from "../machine.ts"
-import { addressOf, type NetworkRun } from "./asks.ts"
+import { addressOf, type NetworkRun } from "./effects.ts"
 
 export const sshPort = 22
 

@@ -1,9 +1,9 @@
 import { seconds } from "../../base/time.ts"
 import { statusLine } from "../../net/web.ts"
 import { parseOptions, type OptionSpec } from "../../shell/commands/options.ts"
-import { printError, print, type FileProblem } from "../asks.ts"
+import { printError, print, type FileProblem } from "../effects.ts"
 import type { CallProgram } from "../machine.ts"
-import type { NetworkRun } from "./asks.ts"
+import type { NetworkRun } from "./effects.ts"
 import {
   capitalised,
   parseHeaders,

@@ -2,7 +2,7 @@ import { applyMerge } from "../../api/patch/json-merge.ts"
 import { assert } from "../../base/assert.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { sharedText } from "../tables.ts"
-import { replayedWriteOf, type ReplayedWrite } from "./deeds.ts"
+import { replayedWriteOf, type ReplayedWrite } from "./replayed-writes.ts"
 import { Names } from "./names.ts"
 import { rowsOf, type Mark, type Trace, type ObservedWrite } from "./row.ts"
 

@@ -2,8 +2,8 @@ import { expect, test } from "vitest"
 import { seconds, type Micros } from "../../base/time.ts"
 import type { Curve } from "../../protocol/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { translateMessage } from "../../messages/say.ts"
-import { trendText } from "./course-text.ts"
+import { translateMessage } from "../../messages/format.ts"
+import { trendText } from "./trend-text.ts"
 import { trendOf, alignCurves, valueAt } from "./curves.ts"
 
 openCatalogue()

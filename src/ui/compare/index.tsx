@@ -1,4 +1,4 @@
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 
 /** The branch comparison and its chart library, loaded on demand. */
 export const Compare = lazyComponent(async () => (await import("./comparison.tsx")).Comparison, {

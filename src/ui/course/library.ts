@@ -6,7 +6,7 @@ import { bundlePath, catalogPath } from "../../lessons/content.ts"
 import type { Catalog, DrillTitle, Files, LessonTitle, Library } from "../../lessons/contract.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { loadSiteData } from "./site-data.ts"
-import { translateMessage } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/format.ts"
 
 /** A lesson or drill from a URL, a folder or a zip. */
 export interface Imported {

@@ -1,6 +1,6 @@
 import { useRef, useState } from "react"
 import { readText } from "../../base/decode-text.ts"
-import { downloadText } from "../keep/download.ts"
+import { downloadText } from "../saved-clusters/download.ts"
 import { useText } from "../text.ts"
 import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { exportProgress, importProgress } from "../lesson/progress-file.ts"

@@ -2,13 +2,13 @@ import { CircleCheck, CircleDashed, CircleDot, Siren, Timer } from "lucide-react
 import type { DrillTitle, LessonTitle } from "../../lessons/contract.ts"
 import { useWorld } from "../engine/world.ts"
 import { useProgress } from "../lesson/progress.ts"
-import { openLesson } from "../lesson/teacher.ts"
-import { scenarioStore } from "../scenario/playbook.ts"
-import { chooseDrill, newSeed } from "../scenario/stage-manager.ts"
+import { openLesson } from "../lesson/lesson-runner.ts"
+import { scenarioStore } from "../scenario/scenario-store.ts"
+import { chooseDrill, newSeed } from "../scenario/controls.ts"
 import { useText } from "../text.ts"
 import { importedAs, lessonsIn, useLibrary } from "./library.ts"
 import { remaining } from "./overview.ts"
-import { CatalogRow } from "./shelf-row.tsx"
+import { CatalogRow } from "./catalog-row.tsx"
 
 const Facts = ({ facts }: { readonly facts: readonly (string | false | undefined)[] }) => (
   <span className="block text-small text-muted">{facts.filter(Boolean).join(" · ")}</span>

@@ -1,4 +1,4 @@
-import { translateMessage } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/format.ts"
 import { siteUrl } from "../state/site-url.ts"
 
 /** Loads a file of the site's course (see tools/site-course.ts). Unlike `fetch`, a script works in a sandboxed frame. */

@@ -2,7 +2,7 @@ import { zipSync } from "fflate"
 import { expect, test, vi } from "vitest"
 import { downloadBeside } from "../../protocol/embed-files.ts"
 import type { Files, Library } from "../../lessons/contract.ts"
-import { readLibrary } from "../../lessons/read/shelf.ts"
+import { readLibrary } from "../../lessons/read/library.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { readLocal, readRemote, type Remote } from "./sources.ts"
 

@@ -4,7 +4,7 @@ import { decodeText } from "../../base/decode-text.ts"
 import { contentLimits, type Download } from "../../protocol/embed-files.ts"
 import { contentOf, isContentFile } from "../../lessons/content.ts"
 import type { Files, Library } from "../../lessons/contract.ts"
-import { translateMessage } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/format.ts"
 
 /** The limits as messages state them. */
 export const statedLimits = {

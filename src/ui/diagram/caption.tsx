@@ -1,5 +1,5 @@
 import type { EventLogLine } from "../../protocol/protocol.ts"
-import { formatLine } from "../../messages/say.ts"
+import { formatLine } from "../../messages/format.ts"
 import { useSettings } from "../state/settings.ts"
 import { elapsedText } from "../time.ts"
 import { useCaption } from "./captions.ts"

@@ -1,5 +1,5 @@
 import { useWorld } from "../engine/world.ts"
-import { useLessonStore } from "../lesson/classroom.ts"
+import { useLessonStore } from "../lesson/lesson-store.ts"
 import { usePlacement } from "./placement.ts"
 
 /** Whether a newcomer is told what to try first: the cluster is up, nothing of theirs runs, is played or prepared by a lesson, and they have done nothing yet. */

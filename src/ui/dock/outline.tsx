@@ -10,10 +10,10 @@ import { act } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { setSelection, useSettings } from "../state/settings.ts"
-import { OrphanedNodeItems } from "../topology/left-nodes.tsx"
+import { OrphanedNodeItems } from "../topology/orphaned-nodes.tsx"
 import { confirmRemoval } from "../topology/removal.ts"
 import { ageText } from "../time.ts"
-import { serviceRateText, useServiceRate } from "../traffic/passing.ts"
+import { serviceRateText, useServiceRate } from "../traffic/use-service-rate.ts"
 import { StatusShape, statusMessage } from "../widgets/shape.tsx"
 
 /** A text alternative to the diagram: a tree of the same elements. */

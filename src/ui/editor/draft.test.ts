@@ -2,7 +2,7 @@ import { beforeEach, expect, test, vi } from "vitest"
 import type { WorkerResponse, WorkerRequest } from "../../protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { FakeEngine } from "../fixtures/silent-engine.ts"
+import { FakeEngine } from "../fixtures/fake-engine.ts"
 import { storage } from "../state/storage.ts"
 import {
   applyDraft,

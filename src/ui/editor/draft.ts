@@ -4,7 +4,7 @@ import { deployOperatorCommand, isOperatorFile } from "../../base/operator-file.
 import type { Checked } from "../../protocol/protocol.ts"
 import { runLine } from "../state/command-log.ts"
 import { check } from "../engine/connection.ts"
-import type { CommandResult } from "../engine/runs.ts"
+import type { CommandResult } from "../engine/pending-requests.ts"
 import { world, type World } from "../engine/world.ts"
 import { storage } from "../state/storage.ts"
 import type { LimitExceeded } from "./limits.ts"
@@ -170,10 +170,10 @@ async function validate(): Promise<void> {
   if (text.trim() === "" || !isManifest(draft.getState())) return draft.setState({ checked: undefined, marks: [] })
   const checked = await check(
     text,
-    scenarioLine.test(text) ? (await import("../scenario/besides.ts")).scenarioFiles() : undefined,
+    scenarioLine.test(text) ? (await import("../scenario/scenario-files.ts")).scenarioFiles() : undefined,
   )
   if (checked === undefined) return
-  const { createFieldLocator } = await import("./places.ts")
+  const { createFieldLocator } = await import("./field-locator.ts")
   const state = draft.getState()
   if (state.text === text)
     draft.setState({ checked, marks: marksOf(checked, outcomes(state), createFieldLocator(text)) })

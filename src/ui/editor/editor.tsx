@@ -1,13 +1,13 @@
 import { ArrowUpFromLine, LoaderCircle, Maximize2, Minimize2, Play, Undo2 } from "lucide-react"
 import { useEffect, useRef, type ClipboardEvent, type DragEvent, type KeyboardEvent } from "react"
 import { useShownExam } from "../exam/shown-exam.ts"
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 import { returnToLesson } from "../lesson/return.ts"
 import { TestButton } from "../resilience/test-button.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
 import { useCompact } from "../layout/use-compact.ts"
-import { FocusEscapeHint } from "../widgets/way-out.tsx"
+import { FocusEscapeHint } from "../widgets/focus-escape-hint.tsx"
 import {
   applyDraft,
   restorePreviousText,
@@ -25,7 +25,7 @@ import { Problems } from "./problems.tsx"
 import { Result } from "./result.tsx"
 import { TaskBar } from "./task-bar.tsx"
 import { saveTask } from "./task.ts"
-import { LimitNotice } from "./too-much.tsx"
+import { LimitNotice } from "./limit-notice.tsx"
 import { useLargeEditor } from "./use-large-editor.ts"
 import { settings, useSettings } from "../state/settings.ts"
 import { BarMenu } from "../widgets/bar-button.tsx"
@@ -85,7 +85,7 @@ export function Editor() {
 /** Returns the text to the command that waits for it, or else runs or applies it. */
 function submit(): void {
   if (draft.getState().task) saveTask()
-  else if (isScenario(draft.getState())) void import("../scenario/play-draft.ts").then(({ runDraft }) => runDraft())
+  else if (isScenario(draft.getState())) void import("../scenario/run-draft.ts").then(({ runDraft }) => runDraft())
   else void applyDraft()
 }
 

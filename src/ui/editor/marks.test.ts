@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import type { Checked } from "../../protocol/protocol.ts"
 import { marksOf } from "./marks.ts"
-import { createFieldLocator } from "./places.ts"
+import { createFieldLocator } from "./field-locator.ts"
 
 const text = `apiVersion: v1
 kind: Pod

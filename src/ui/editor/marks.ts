@@ -1,6 +1,6 @@
 import { isObject, type JsonObject } from "../../base/json.ts"
 import type { Checked, CheckedProblem } from "../../protocol/protocol.ts"
-import type { FieldLocator, TextRange } from "./places.ts"
+import type { FieldLocator, TextRange } from "./field-locator.ts"
 
 /** A message attached to a range of the text. */
 export interface Mark extends TextRange {

@@ -1,4 +1,4 @@
-import { emitHostEvent } from "../state/announcements.ts"
+import { emitHostEvent } from "../state/host-events.ts"
 
 /** Below this width the machines are stacked vertically and need more height. */
 const narrow = 560

@@ -1,8 +1,8 @@
 import type { ClusterNews, ClusterOrder, Enveloped } from "../../protocol/embed.ts"
 import type { FileRequest } from "../../protocol/embed-files.ts"
 import type { SnapshotMessage } from "../../protocol/embed-snapshot.ts"
-import { onHostEvent } from "../state/announcements.ts"
-import { readCommand } from "./orders.ts"
+import { onHostEvent } from "../state/host-events.ts"
+import { readCommand } from "./commands.ts"
 
 /** The origin of a sandboxed page. It cannot be targeted by name, so such a host is identified only by its window. */
 const opaqueOrigin = "null"

@@ -8,7 +8,7 @@ import { settings, type Tab } from "../state/settings.ts"
 import type { Session as TerminalSession, SessionSnapshot } from "../terminal/session.ts"
 import { terminalTabs } from "../terminal/tabs.ts"
 import type { EmbedOptions } from "./address.ts"
-import { playsWhenVisible } from "./attention.ts"
+import { playsWhenVisible } from "./visibility.ts"
 import { isPlaybackPaused } from "./playback.ts"
 
 /** What a frame leaves with its element when it is unloaded. Without `session`, the next frame starts afresh. */

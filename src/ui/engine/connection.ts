@@ -21,7 +21,7 @@ import type {
   Peeked,
 } from "../../protocol/protocol.ts"
 import type { ExamResult } from "../../protocol/grading.ts"
-import type { FailureImpactResponse, FailureImpactRequest } from "../../protocol/survey.ts"
+import type { FailureImpactResponse, FailureImpactRequest } from "../../protocol/failure-impact.ts"
 import {
   headStart,
   type Compared,
@@ -36,10 +36,10 @@ import { subjectOf } from "../state/selection.ts"
 import { settings } from "../state/settings.ts"
 import { whyRefused } from "../text.ts"
 import { speedAway, traceSpeedMin } from "../timeline/speed.ts"
-import { FrameScheduler } from "./looks.ts"
+import { FrameScheduler } from "./frame-scheduler.ts"
 import { ModelClock } from "./model-clock.ts"
-import { shownHops } from "./packet-sorts.ts"
-import { PendingRequests, type CommandResult, type OutputListener, type RunOptions } from "./runs.ts"
+import { shownHops } from "./packet-categories.ts"
+import { PendingRequests, type CommandResult, type OutputListener, type RunOptions } from "./pending-requests.ts"
 import { Traffic } from "./traffic.ts"
 import { merge, newWorld, onlyTimePassed, refuse, world, type World } from "./world.ts"
 import type { DiagramRequest } from "../../protocol/diagram.ts"

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { FakeEngine } from "../fixtures/silent-engine.ts"
+import { FakeEngine } from "../fixtures/fake-engine.ts"
 import { check, connect, startLine } from "./connection.ts"
 import { world } from "./world.ts"
 

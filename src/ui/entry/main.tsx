@@ -1,6 +1,6 @@
 import { openEngine } from "../../bridge/worker/handle.ts"
 import { startWorker } from "../../bridge/worker/start-worker.ts"
-import { claimCluster } from "../keep/claim.ts"
+import { claimCluster } from "../saved-clusters/claim.ts"
 import { isLive } from "../state/is-live.ts"
 import "../style.css"
 

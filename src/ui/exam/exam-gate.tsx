@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 import { useShownExam } from "./shown-exam.ts"
 
 const ExamLayout = lazyComponent(async () => (await import("./exam-layout.tsx")).ExamLayout, {

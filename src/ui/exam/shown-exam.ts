@@ -1,6 +1,6 @@
 import type { ExamView } from "../../protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
-import { useScenarioStore, type Scenario } from "../scenario/playbook.ts"
+import { useScenarioStore, type Scenario } from "../scenario/scenario-store.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 
 /** Whether the scenario or the page's URL asks for exam mode. */

@@ -7,7 +7,7 @@ import { useText } from "../text.ts"
 import { MenuItems } from "../palette/menu-items.tsx"
 import { actionsOfObject } from "../palette/of-objects.ts"
 import { setSelection, useSettings } from "../state/settings.ts"
-import { statusIcon } from "../widgets/look.tsx"
+import { statusIcon } from "../widgets/status-icon.tsx"
 import { kindOf, isExpandedByDefault } from "./tree.ts"
 
 /** The most objects in one list. The search finds the rest. */

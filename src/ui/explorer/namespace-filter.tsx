@@ -1,6 +1,6 @@
 import { Boxes, ChevronDown } from "lucide-react"
 import { useWorld } from "../engine/world.ts"
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 import { useText } from "../text.ts"
 import { useSettings } from "../state/settings.ts"
 import { MenuButton } from "../widgets/menu-button.tsx"

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
 import { useStore } from "zustand"
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 import { grading } from "./store.ts"
 
 const GradingWindow = lazyComponent(async () => (await import("./grading-window.tsx")).GradingWindow, { heavy: true })

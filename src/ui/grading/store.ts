@@ -1,6 +1,6 @@
 import { createStore } from "zustand/vanilla"
 import type { Grade, Submission } from "../../protocol/grading.ts"
-import type { Scenario } from "../scenario/playbook.ts"
+import type { Scenario } from "../scenario/scenario-store.ts"
 
 interface Grading {
   /** `minimized` while the instructor looks at a student's run. */

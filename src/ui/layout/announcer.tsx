@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react"
 import { world } from "../engine/world.ts"
-import { lineText } from "../../messages/say.ts"
+import { lineText } from "../../messages/format.ts"
 
 const gapMillis = 2_000
 /** The most lines announced at once. More would overlap, so only the newest are read. */

@@ -1,16 +1,18 @@
-import { useSavedClusters } from "../keep/keeping.ts"
-import { lazyComponent } from "../late.tsx"
+import { useSavedClusters } from "../saved-clusters/state.ts"
+import { lazyComponent } from "../lazy.tsx"
 import { useSettings } from "../state/settings.ts"
-import { useFailureImpactDialog } from "../survey/asked.ts"
+import { useFailureImpactDialog } from "../failure-impact/dialog-state.ts"
 import { useRemoval } from "../topology/removal.ts"
 
 const Palette = lazyComponent(async () => (await import("../palette/palette.tsx")).Palette)
 const Help = lazyComponent(async () => (await import("./help.tsx")).Help)
 const Glossary = lazyComponent(async () => (await import("../glossary/glossary-dialog.tsx")).GlossaryDialog)
 const NewClusterDialog = lazyComponent(async () => (await import("./new-cluster.tsx")).NewClusterDialog)
-const Share = lazyComponent(async () => (await import("../keep/share.tsx")).Share)
+const Share = lazyComponent(async () => (await import("../saved-clusters/share.tsx")).Share)
 const Remove = lazyComponent(async () => (await import("../topology/remove.tsx")).Remove)
-const FailureImpactDialog = lazyComponent(async () => (await import("../survey/survey.tsx")).FailureImpactDialog)
+const FailureImpactDialog = lazyComponent(
+  async () => (await import("../failure-impact/dialog.tsx")).FailureImpactDialog,
+)
 
 /** Renders the open dialog. */
 export function Dialogs() {

@@ -1,10 +1,10 @@
 import { ArrowRight, RotateCcw, Telescope } from "lucide-react"
 import type { Lesson, Step } from "../../lessons/contract.ts"
-import { verdictIn } from "../../lessons/walk.ts"
+import { verdictIn } from "../../lessons/lesson-state.ts"
 import { useText } from "../text.ts"
 import { StepButton, StepButtons, Card } from "./card.tsx"
 import type { Journey } from "./progress.ts"
-import { openLesson } from "./teacher.ts"
+import { openLesson } from "./lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
 import { lessonsIn, useLibrary } from "../course/library.ts"
 

@@ -1,4 +1,4 @@
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 
 /** Lessons and scenarios. */
 export const LessonTab = lazyComponent(async () => (await import("./learning-pane.tsx")).LearningPane, {

@@ -1,10 +1,10 @@
 import { useWorld } from "../engine/world.ts"
 import { ExamPane } from "../exam/exam-pane.tsx"
 import { useShownExam } from "../exam/shown-exam.ts"
-import { useSavedClusters } from "../keep/keeping.ts"
-import { useScenarioStore } from "../scenario/playbook.ts"
+import { useSavedClusters } from "../saved-clusters/state.ts"
+import { useScenarioStore } from "../scenario/scenario-store.ts"
 import { ScenarioPane } from "../scenario/scenario-pane.tsx"
-import { useLessonStore } from "./classroom.ts"
+import { useLessonStore } from "./lesson-store.ts"
 import { LessonPane } from "./lesson-pane.tsx"
 import { useProgress } from "./progress.ts"
 

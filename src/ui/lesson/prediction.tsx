@@ -3,7 +3,7 @@ import { useId, useState } from "react"
 import type { Lesson, Prediction as Predicted } from "../../lessons/contract.ts"
 import { useText } from "../text.ts"
 import { StepButton, StepButtons, Card } from "./card.tsx"
-import { submitPrediction, skipStep } from "./teacher.ts"
+import { submitPrediction, skipStep } from "./lesson-runner.ts"
 import { Blocks, Words, type Values } from "./words.tsx"
 
 interface Props {

@@ -1,10 +1,10 @@
 import type { Json } from "../../base/json.ts"
 import { mergeProgress, readProgress } from "../../lessons/progress.ts"
-import { translateMessage } from "../../messages/say.ts"
-import { clusterStore } from "../keep/claim.ts"
-import { download } from "../keep/download.ts"
-import { addCluster, saved } from "../keep/keeper.ts"
-import { asSavedCluster } from "../keep/shelf.ts"
+import { translateMessage } from "../../messages/format.ts"
+import { clusterStore } from "../saved-clusters/claim.ts"
+import { download } from "../saved-clusters/download.ts"
+import { addCluster, saved } from "../saved-clusters/autosave.ts"
+import { asSavedCluster } from "../saved-clusters/cluster-store.ts"
 import { progressStore, setJourney } from "./progress.ts"
 
 /** Downloads the learner's progress with each lesson's cluster, so that another browser can resume it. */

@@ -8,7 +8,7 @@ import {
   type Progress,
   type ScenarioResult,
 } from "../../lessons/progress.ts"
-import { savedClusters } from "../keep/keeping.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { storage } from "../state/storage.ts"
 

@@ -4,7 +4,7 @@ import type { Lesson } from "../../lessons/contract.ts"
 import { useText } from "../text.ts"
 import { StepButton, StepButtons } from "./card.tsx"
 import type { Journey } from "./progress.ts"
-import { openLessonNamed, restartStep } from "./teacher.ts"
+import { openLessonNamed, restartStep } from "./lesson-runner.ts"
 
 /** The buttons that restart the current step or the whole lesson. */
 export function Restart({ lesson, journey }: { readonly lesson: Lesson; readonly journey: Journey }) {

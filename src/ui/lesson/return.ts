@@ -1,5 +1,5 @@
 import { settings, showTab } from "../state/settings.ts"
-import { lessonStore } from "./classroom.ts"
+import { lessonStore } from "./lesson-store.ts"
 
 /** Opens the lesson pane, which loads on demand, and focuses the current step. */
 export function goToLesson(): void {

@@ -11,7 +11,7 @@ import { dockTabs, settings, showTab, type Tab } from "../state/settings.ts"
 import { showShellOn } from "../terminal/tabs.ts"
 import { typeInTerminal } from "../terminal/type-in.ts"
 import { useText } from "../text.ts"
-import { rewind } from "./teacher.ts"
+import { rewind } from "./lesson-runner.ts"
 import { copyText } from "../platform/clipboard.ts"
 import { Term } from "../glossary/term.tsx"
 

@@ -1,11 +1,11 @@
 import { ListChecks, MapPlus, PackagePlus, Plus, Trash2 } from "lucide-react"
 import { addonNames, addonPath } from "../../base/addons.ts"
-import type { Text } from "../../messages/say.ts"
+import type { Text } from "../../messages/format.ts"
 import { act } from "../engine/connection.ts"
 import { laptopFiles } from "../engine/laptop-files.ts"
 import { runLine } from "../state/command-log.ts"
 import { isLive } from "../state/is-live.ts"
-import { showFailureImpact } from "../survey/asked.ts"
+import { showFailureImpact } from "../failure-impact/dialog-state.ts"
 import { confirmRemoval, type Zone } from "../topology/removal.ts"
 import type { Action } from "./action.ts"
 

@@ -14,10 +14,10 @@ import {
   type LucideIcon,
 } from "lucide-react"
 import type { HostView, MachineAction, ProcessView } from "../../protocol/protocol.ts"
-import type { Text } from "../../messages/say.ts"
+import type { Text } from "../../messages/format.ts"
 import { hostActions, processActions } from "../actions.ts"
 import { act } from "../engine/connection.ts"
-import { showFailureImpact } from "../survey/asked.ts"
+import { showFailureImpact } from "../failure-impact/dialog-state.ts"
 import { openNodeShell } from "../terminal/tabs.ts"
 import { confirmRemoval } from "../topology/removal.ts"
 import type { Action } from "./action.ts"

@@ -11,7 +11,7 @@ import {
   type LucideIcon,
 } from "lucide-react"
 import type { HostView, NodeView, PodView, ResourceView } from "../../protocol/protocol.ts"
-import type { Text } from "../../messages/say.ts"
+import type { Text } from "../../messages/format.ts"
 import { runLine } from "../state/command-log.ts"
 import { commandsOf, type Commandable, type ObjectCommand } from "../commands.ts"
 import { editObject } from "../editor/edit-object.ts"

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { translateMessage } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/format.ts"
 import { settings } from "../state/settings.ts"
 import { find } from "./find.ts"
 import { actionsOfPage } from "./of-page.ts"

@@ -31,15 +31,15 @@ import {
   Undo2,
   type LucideIcon,
 } from "lucide-react"
-import { translateMessage, type MessageKey, type Text } from "../../messages/say.ts"
+import { translateMessage, type MessageKey, type Text } from "../../messages/format.ts"
 import { fitDiagram, focusDiagram } from "../diagram/focus.ts"
 import { accelerate, follow, pace, skip, step, togglePlaying } from "../engine/connection.ts"
 import { inHistory, world } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { isLive } from "../state/is-live.ts"
 import { openGrading } from "../grading/store.ts"
-import { chooseFile } from "../keep/choose-file.ts"
-import { share } from "../keep/keeper.ts"
+import { chooseFile } from "../saved-clusters/choose-file.ts"
+import { share } from "../saved-clusters/autosave.ts"
 import { goToLesson } from "../lesson/return.ts"
 import { setSelection, nextTheme, settings, showTab, tabs, themes } from "../state/settings.ts"
 import { openTerminal } from "../terminal/tabs.ts"

@@ -1,6 +1,6 @@
 import { listAt, numberAt, textAt } from "../../base/json-path.ts"
 import { isObject, type JsonObject } from "../../base/json.ts"
-import type { Text } from "../../messages/say.ts"
+import type { Text } from "../../messages/format.ts"
 import { useText } from "../text.ts"
 import { Section } from "./section.tsx"
 

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from "react"
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 import { useText } from "../text.ts"
 
 const TestWindow = lazyComponent(async () => (await import("./test-window.tsx")).TestWindow, { heavy: true })

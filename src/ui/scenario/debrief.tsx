@@ -5,7 +5,7 @@ import { readDebrief, save } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { Blocks, type Values } from "../lesson/words.tsx"
 import { useText } from "../text.ts"
-import { TimeLink } from "./moment.tsx"
+import { TimeLink } from "./time-link.tsx"
 
 const noValues: Values = new Map()
 

@@ -1,13 +1,13 @@
 import { Circle, CircleCheck, CircleDashed, CircleX } from "lucide-react"
 import { useState } from "react"
 import type { ScenarioRunView } from "../../protocol/scenario.ts"
-import type { Text } from "../../messages/say.ts"
+import type { Text } from "../../messages/format.ts"
 import { useWorld } from "../engine/world.ts"
 import { StepButton } from "../lesson/card.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
-import { titleOf } from "./front.tsx"
-import { TimeLink } from "./moment.tsx"
+import { titleOf } from "./intro.tsx"
+import { TimeLink } from "./time-link.tsx"
 
 type Goal = ScenarioRunView["goals"][number]
 

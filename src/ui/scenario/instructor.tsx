@@ -3,20 +3,13 @@ import { useEffect, useState } from "react"
 import type { ScenarioRunView } from "../../protocol/scenario.ts"
 import { useWorld } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
-import { downloadText } from "../keep/download.ts"
-import type { MessageKey } from "../../messages/say.ts"
+import { downloadText } from "../saved-clusters/download.ts"
+import type { MessageKey } from "../../messages/format.ts"
 import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { useText } from "../text.ts"
 import { FaultForm } from "./fault-form.tsx"
-import { scenarioStore, useScenarioStore } from "./playbook.ts"
-import {
-  fastForwardSpeed,
-  openInstructorTools,
-  edit,
-  recover,
-  previewSession,
-  exportScenario,
-} from "./stage-manager.ts"
+import { scenarioStore, useScenarioStore } from "./scenario-store.ts"
+import { fastForwardSpeed, openInstructorTools, edit, recover, previewSession, exportScenario } from "./controls.ts"
 
 /** The instructor tools: injecting faults manually, and exporting the session as a scenario. */
 export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunView | undefined }) {

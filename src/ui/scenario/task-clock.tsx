@@ -6,7 +6,7 @@ import { useWorld } from "../engine/world.ts"
 import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { useText } from "../text.ts"
 import { elapsedText } from "../time.ts"
-import { fastForwardSpeed } from "./stage-manager.ts"
+import { fastForwardSpeed } from "./controls.ts"
 
 function submit(): void {
   sendToScenario({ type: "play/submit" })

@@ -1,7 +1,7 @@
 import { CircleCheck, CircleX, Flag } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
 import type { TaskReview, TaskView } from "../../protocol/scenario.ts"
-import { useSavedClusters } from "../keep/keeping.ts"
+import { useSavedClusters } from "../saved-clusters/state.ts"
 import { StepButton } from "../lesson/card.tsx"
 import { Code } from "../lesson/words.tsx"
 import { useText } from "../text.ts"

@@ -6,8 +6,8 @@ import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { scrubTo } from "../timeline/scrub.ts"
-import { RunOptions, titleOf } from "./front.tsx"
-import { newSeed, runAgain } from "./stage-manager.ts"
+import { RunOptions, titleOf } from "./intro.tsx"
+import { newSeed, runAgain } from "./controls.ts"
 
 /** A run's outcome, and the options for running it again. */
 export function Verdict({

@@ -1,7 +1,7 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { run } from "../engine/connection.ts"
-import type { CommandResult } from "../engine/runs.ts"
+import type { CommandResult } from "../engine/pending-requests.ts"
 import { world, worldOpens } from "../engine/world.ts"
 
 /** A kubectl command that ran on the laptop, and its result. */

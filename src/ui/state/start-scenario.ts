@@ -3,8 +3,8 @@ import type { ScenarioInput } from "../../protocol/scenario.ts"
 import { pace, sendToScenario } from "../engine/connection.ts"
 import { world, worldOpens, type World } from "../engine/world.ts"
 import { isEmbedded } from "./is-embedded.ts"
-import { createCluster, canReuseCluster } from "../keep/keeper.ts"
-import { savedClusters } from "../keep/keeping.ts"
+import { createCluster, canReuseCluster } from "../saved-clusters/autosave.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
 
 /** The speed during setup: slow enough to see, but short to wait for. */
 const setupSpeed = 30

@@ -1,4 +1,4 @@
-import { translateMessage } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/format.ts"
 import { refuse } from "../engine/world.ts"
 import { settings } from "./settings.ts"
 

@@ -1,4 +1,4 @@
-import { translateMessage } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/format.ts"
 import { setSelection, settings } from "../state/settings.ts"
 import { world } from "../engine/world.ts"
 import { returnToLesson } from "../lesson/return.ts"

@@ -1,4 +1,4 @@
-import { translateMessage } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/format.ts"
 import { editText } from "../editor/task.ts"
 import { complete, newName, onFrame, startLine, sendToCommand } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"

@@ -1,4 +1,4 @@
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 
 export const Terminal = lazyComponent(async () => (await import("./terminal-view.tsx")).TerminalView, {
   placeholder: "terminal>loading",

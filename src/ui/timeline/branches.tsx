@@ -1,7 +1,7 @@
 import { GitBranch } from "lucide-react"
 import { useState } from "react"
 import { useWorld } from "../engine/world.ts"
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 import { settings, useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { barButton } from "../widgets/bar-button.tsx"

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "react"
 import type { BranchView } from "../../protocol/time.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
-import { showBranch } from "./branch-orders.ts"
+import { showBranch } from "./show-branch.ts"
 
 const shownMillis = 10_000
 

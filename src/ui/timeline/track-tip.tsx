@@ -1,9 +1,9 @@
 import type { Micros } from "../../base/time.ts"
 import { useWorld } from "../engine/world.ts"
-import { lineText } from "../../messages/say.ts"
+import { lineText } from "../../messages/format.ts"
 import { useText } from "../text.ts"
 import { clockText, elapsedText, spanText } from "../time.ts"
-import { MarkIcon } from "./mark-sign.tsx"
+import { MarkIcon } from "./mark-icon.tsx"
 import { categoryOf, type MarkGroup } from "./marks.ts"
 import { timeAt } from "./scale.ts"
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { translateMessage } from "../../messages/say.ts"
+import { translateMessage } from "../../messages/format.ts"
 import { isUndoable, undoName } from "./undo.ts"
 
 openCatalogue()

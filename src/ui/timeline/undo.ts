@@ -1,6 +1,6 @@
 import { micros, type Micros } from "../../base/time.ts"
 import type { EventLogLine } from "../../protocol/protocol.ts"
-import type { Text } from "../../messages/say.ts"
+import type { Text } from "../../messages/format.ts"
 import { fork, pace, seek } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
 

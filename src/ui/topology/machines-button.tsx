@@ -1,5 +1,5 @@
 import { Server } from "lucide-react"
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 import { useText } from "../text.ts"
 import { MenuButton } from "../widgets/menu-button.tsx"
 

@@ -9,7 +9,7 @@ import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { categoryOf } from "../timeline/marks.ts"
 import { spanOf, ticksOf } from "../timeline/scale.ts"
-import { seriesOf, latencyText, type Stats } from "./figures.ts"
+import { seriesOf, latencyText, type Stats } from "./stats.ts"
 
 type ChartType = "requests" | "latency"
 

@@ -1,11 +1,11 @@
 import { useState, type ReactNode } from "react"
 import type { FlowView, PathView } from "../../protocol/traffic.ts"
 import { useWorld } from "../engine/world.ts"
-import type { Text } from "../../messages/say.ts"
+import type { Text } from "../../messages/format.ts"
 import { setSelection } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import { latencyText } from "./figures.ts"
+import { latencyText } from "./stats.ts"
 import { PolicyLinks } from "./policy-links.tsx"
 
 interface Props {

@@ -1,4 +1,4 @@
-import { lazyComponent } from "../late.tsx"
+import { lazyComponent } from "../lazy.tsx"
 
 /** The Traffic tab and its chart library, loaded on demand. */
 export const TrafficTab = lazyComponent(async () => (await import("./traffic.tsx")).Traffic, {

@@ -3,7 +3,7 @@ import type { FlowView } from "../../protocol/traffic.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import { latencyText, rowsOf, type endpointsOf } from "./figures.ts"
+import { latencyText, rowsOf, type endpointsOf } from "./stats.ts"
 
 /** The text alternative to the charts: one row per second, newest first, with failures by kind. */
 export function SeriesTable({ flow }: { readonly flow: FlowView }) {

@@ -1,5 +1,5 @@
 import type { Hop, EventLogLine, PodView } from "../../protocol/protocol.ts"
-import { lineText } from "../../messages/say.ts"
+import { lineText } from "../../messages/format.ts"
 import { world } from "../engine/world.ts"
 import { subjectOf } from "../state/selection.ts"
 import { settings } from "../state/settings.ts"

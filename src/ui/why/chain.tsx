@@ -1,12 +1,12 @@
 import { ChevronUp } from "lucide-react"
-import { formatLine } from "../../messages/say.ts"
+import { formatLine } from "../../messages/format.ts"
 import type { Chain, Sentence } from "../../why/contract.ts"
 import { ToneMark } from "../dock/tone-mark.tsx"
 import { useWorld } from "../engine/world.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
 import { clockText, elapsedText } from "../time.ts"
-import { goToCause, selectSubject } from "./go.ts"
+import { goToCause, selectSubject } from "./navigate.ts"
 
 /** A causal chain from effect to cause, one sentence per row. Each row seeks to its time. */
 export function ChainView({ chain: { sentences } }: { readonly chain: Chain }) {

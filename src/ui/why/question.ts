@@ -1,4 +1,4 @@
-import type { MessageKey } from "../../messages/say.ts"
+import type { MessageKey } from "../../messages/format.ts"
 import type { Question } from "../../why/contract.ts"
 
 /** A question, with the message that is shown as the heading of its explanation. */

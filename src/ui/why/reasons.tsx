@@ -1,10 +1,10 @@
 import type { Reason } from "../../why/contract.ts"
-import { lineText } from "../../messages/say.ts"
+import { lineText } from "../../messages/format.ts"
 import { useWorld } from "../engine/world.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import { goToCause, selectSubject } from "./go.ts"
+import { goToCause, selectSubject } from "./navigate.ts"
 
 /** A tree of reasons. The nodes that rejected a Pod are shown as a table. */
 export function Reasons({ reasons, top = false }: { readonly reasons: readonly Reason[]; readonly top?: boolean }) {

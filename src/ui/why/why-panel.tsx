@@ -1,6 +1,6 @@
 import { ArrowLeft, CircleHelp, RotateCw } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
-import { textOf } from "../../messages/say.ts"
+import { textOf } from "../../messages/format.ts"
 import type { Explanation } from "../../why/contract.ts"
 import { useWorld } from "../engine/world.ts"
 import { settings } from "../state/settings.ts"
@@ -9,7 +9,7 @@ import { clockText } from "../time.ts"
 import type { WhyQuestion } from "./question.ts"
 import { ChainView } from "./chain.tsx"
 import { Reasons } from "./reasons.tsx"
-import { useExplanation } from "./use-story.ts"
+import { useExplanation } from "./use-explanation.ts"
 
 /** The explanation for a question, shown in place of the inspector. */
 export function WhyPanel({ asked }: { readonly asked: WhyQuestion | "nothing" }) {

@@ -1,7 +1,7 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { Check } from "lucide-react"
 import { useState, type ComponentProps, type FocusEvent, type ReactNode } from "react"
-import { ExternalTrigger } from "./borrowed.tsx"
+import { ExternalTrigger } from "./external-trigger.tsx"
 import type { MenuProps } from "./menu-button.tsx"
 
 /** A menu anchored to its button. It is mounted only while open. */

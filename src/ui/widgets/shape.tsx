@@ -1,6 +1,6 @@
 import { memo } from "react"
 import type { Look } from "../../protocol/protocol.ts"
-import type { MessageKey } from "../../messages/say.ts"
+import type { MessageKey } from "../../messages/format.ts"
 
 export type Status = Look
 

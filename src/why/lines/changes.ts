@@ -3,7 +3,7 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import type { ObjectChange } from "../../cluster/observe.ts"
 import { listAt, nameOf, text, textAt } from "../../base/json-path.ts"
 import { linesOfPod } from "./pod.ts"
-import type { Message } from "../said.ts"
+import type { Message } from "../message.ts"
 import { linesOfDeployment, linesOfNamespace, linesOfReplicaSet, linesOfSlice } from "./workloads.ts"
 
 /** The event lines for a change: conditions, phases, taints, leaders and Events. A Lease renewal has none. */

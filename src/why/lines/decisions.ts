@@ -1,6 +1,6 @@
 import { numberAt, textAt } from "../../base/json-path.ts"
 import type { Evidence } from "../../sim/types.ts"
-import type { Message } from "../said.ts"
+import type { Message } from "../message.ts"
 
 /**
  * The event lines for a decision that a component made on its own observation. Most decisions are already reported by

@@ -5,7 +5,7 @@ import type { Rule } from "../../net/places.ts"
 import type { Input } from "../../sim/recording.ts"
 import { hostOf, type HostId } from "../../sim/types.ts"
 import { isTrafficInput, type TrafficInput } from "../../traffic/flows.ts"
-import type { Message } from "../said.ts"
+import type { Message } from "../message.ts"
 
 /** Read-only kubectl commands. */
 const reading: readonly string[] = [

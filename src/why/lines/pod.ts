@@ -1,7 +1,7 @@
 import type { JsonObject } from "../../base/json.ts"
 import { listAt, nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import type { ObjectChange } from "../../cluster/observe.ts"
-import type { Message } from "../said.ts"
+import type { Message } from "../message.ts"
 
 /**
  * The event lines for a change of a Pod. Changes of condition, phase or readiness are interesting, so they stop "Next

@@ -1,5 +1,5 @@
 import { numberAt, textAt } from "../../base/json-path.ts"
-import { conditionOf, isDeleting, reason, sinceOf, type Diagnosis } from "./situation.ts"
+import { conditionOf, isDeleting, reason, sinceOf, type Diagnosis } from "./diagnosis.ts"
 
 /** A HorizontalPodAutoscaler whose conditions show that it cannot scale, or that it is holding back a change. */
 export const autoscaler: Diagnosis = {

@@ -11,7 +11,7 @@ import {
   type DiagnosisContext,
   type Diagnosis,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 import { volumeWaits } from "./storage.ts"
 
 /** A scheduled Pod that is not ready: its kubelet is not reporting, or its containers have problems. */

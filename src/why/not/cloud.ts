@@ -1,7 +1,7 @@
 import { listAt, numberAt, textAt } from "../../base/json-path.ts"
 import { shutdownTaint, uninitializedTaint } from "../../controllers/cloud/nodes.ts"
 import type { Reason } from "../contract.ts"
-import { componentOutage } from "./parts.ts"
+import { componentOutage } from "./components.ts"
 import {
   conditionOf,
   eventsOf,
@@ -11,7 +11,7 @@ import {
   type DiagnosisContext,
   type Diagnosis,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 
 const cloudOf = ({ machines }: DiagnosisContext) => machines.find(({ name }) => name === "cloud")
 

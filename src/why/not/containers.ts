@@ -11,7 +11,7 @@ import {
   type EventSummary,
   type DiagnosisContext,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 
 /** Why a Pod's containers are not ready. Until the init containers are done, only those are examined. */
 export function containerReasons(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {

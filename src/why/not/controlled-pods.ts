@@ -5,7 +5,7 @@ import { nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import { eligibilityOf } from "../../controllers/daemonset/placement.ts"
 import type { Reason } from "../contract.ts"
 import { whyRefused } from "../request.ts"
-import { componentOutage } from "./parts.ts"
+import { componentOutage } from "./components.ts"
 import {
   bounded,
   conditionOf,
@@ -18,7 +18,7 @@ import {
   type DiagnosisContext,
   type Diagnosis,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 
 /** A ReplicaSet or StatefulSet with too few ready Pods: some have not been created, or are not ready. */
 export const replicaSetPods: Diagnosis = {

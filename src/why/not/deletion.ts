@@ -6,7 +6,7 @@ import { cleanupFinalizer } from "../../controllers/cloud/service.ts"
 import { cloudObstacles, lastSyncError } from "./cloud.ts"
 import type { Reason } from "../contract.ts"
 import { missingHeartbeats } from "./node-not-ready.ts"
-import { componentOutage } from "./parts.ts"
+import { componentOutage } from "./components.ts"
 import {
   bounded,
   clockAt,
@@ -17,7 +17,7 @@ import {
   type DiagnosisContext,
   type Diagnosis,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 import { podsUsing } from "./storage.ts"
 
 /** The finalizers that the garbage collector removes. Others belong to their own controllers. */

@@ -14,7 +14,7 @@ import {
 } from "../../api/rbac/policy.ts"
 import { resourcePath, ruleAllows, type Action, type PolicyRule } from "../../api/rbac/rules.ts"
 import type { Reason } from "../contract.ts"
-import { reason } from "./situation.ts"
+import { reason } from "./diagnosis.ts"
 
 const nearMissesMax = 4
 

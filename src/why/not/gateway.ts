@@ -13,7 +13,7 @@ import {
 import { keyOf } from "../../api/meta.ts"
 import { nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
-import { isDeleting, reason, sinceOf, type DiagnosisContext, type Diagnosis, type Subject } from "./situation.ts"
+import { isDeleting, reason, sinceOf, type DiagnosisContext, type Diagnosis, type Subject } from "./diagnosis.ts"
 
 const gatewayKey = (key: string): string => `gateways.${gatewayGroup}/${key}`
 const isOfGatewayApi = (subject: Subject): boolean => subject.kind.group === gatewayGroup && !isDeleting(subject)

@@ -1,7 +1,7 @@
 import { builtinRegistry } from "../../api/kinds/index.ts"
 import { nameOf, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
-import { componentOutage } from "./parts.ts"
+import { componentOutage } from "./components.ts"
 import {
   bounded,
   conditionOf,
@@ -12,7 +12,7 @@ import {
   type DiagnosisContext,
   type Diagnosis,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 
 /** The conditions in which the namespace controller reports failures. */
 const findings: readonly string[] = [

@@ -2,8 +2,8 @@ import { numberAt, textAt } from "../../base/json-path.ts"
 import { runtimeUnits } from "../../config/runtimes.ts"
 import { monitorGrace } from "../../controllers/node-lifecycle/health.ts"
 import type { Reason } from "../contract.ts"
-import type { ProcessState, ClusterSnapshot } from "./seen.ts"
-import { clockOf, conditionOf, isDeleting, reason, sinceOf, type Diagnosis } from "./situation.ts"
+import type { ProcessState, ClusterSnapshot } from "./snapshot.ts"
+import { clockOf, conditionOf, isDeleting, reason, sinceOf, type Diagnosis } from "./diagnosis.ts"
 
 /** A Node that is not ready: what the cluster reports, together with the machine's real state. */
 export const nodeNotReady: Diagnosis = {

@@ -2,7 +2,7 @@ import { listAt, textAt } from "../../base/json-path.ts"
 import type { DecisionRecord } from "../../scheduler/decisions.ts"
 import type { Reason } from "../contract.ts"
 import { whyRefused } from "../request.ts"
-import { componentOutage } from "./parts.ts"
+import { componentOutage } from "./components.ts"
 import {
   bounded,
   conditionOf,
@@ -13,7 +13,7 @@ import {
   type DiagnosisContext,
   type Diagnosis,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 import { claimWaits } from "./storage.ts"
 
 const ownScheduler = "default-scheduler"

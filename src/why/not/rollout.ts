@@ -1,7 +1,7 @@
 import { nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import { isObject, type JsonObject } from "../../base/json.ts"
 import type { Reason } from "../contract.ts"
-import { componentOutage } from "./parts.ts"
+import { componentOutage } from "./components.ts"
 import {
   conditionOf,
   controlledBy,
@@ -12,7 +12,7 @@ import {
   type DiagnosisContext,
   type Diagnosis,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 
 /** A Deployment whose rollout is not complete. */
 export const rollout: Diagnosis = {

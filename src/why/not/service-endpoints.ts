@@ -3,7 +3,7 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import { listAt, nameOf, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
 import { unready } from "./controlled-pods.ts"
-import { componentOutage } from "./parts.ts"
+import { componentOutage } from "./components.ts"
 import {
   conditionOf,
   isDeleting,
@@ -12,7 +12,7 @@ import {
   type DiagnosisContext,
   type Diagnosis,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 
 /** A Service whose selector matches no Pods, or whose Pods are not all ready endpoints. */
 export const serviceEndpoints: Diagnosis = {

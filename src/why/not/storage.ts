@@ -22,7 +22,7 @@ import {
 import type { JsonObject } from "../../base/json.ts"
 import { listAt, textAt } from "../../base/json-path.ts"
 import type { Reason } from "../contract.ts"
-import { componentOutage } from "./parts.ts"
+import { componentOutage } from "./components.ts"
 import {
   bounded,
   conditionOf,
@@ -33,7 +33,7 @@ import {
   type DiagnosisContext,
   type Diagnosis,
   type Subject,
-} from "./situation.ts"
+} from "./diagnosis.ts"
 
 const read = <T>(ctx: DiagnosisContext, key: string): T | undefined => ctx.object(key) as T | undefined
 const listOf = <T>(ctx: DiagnosisContext, plural: string, namespace?: string): readonly T[] =>

@@ -1,4 +1,4 @@
-import { reason, type Diagnosis } from "./situation.ts"
+import { reason, type Diagnosis } from "./diagnosis.ts"
 
 /**
  * A kind that is served and stored, but that no simulated component acts on. Custom kinds are exempt, since they may

@@ -1,6 +1,6 @@
 import type { ApiObject, Status } from "../../../api/meta.ts"
 import { first } from "../../../api/path.ts"
-import { instantNow, type RequestFlow } from "../../asks.ts"
+import { instantNow, type RequestFlow } from "../../server-calls.ts"
 import { attributesOf, type Exchange } from "../../exchange.ts"
 import { subresourceOf } from "../../subresources.ts"
 import { admit } from "../plugin.ts"

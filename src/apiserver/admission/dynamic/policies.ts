@@ -4,7 +4,7 @@ import { parseApiVersion, type ApiObject, type Status } from "../../../api/meta.
 import type { SelectorObject } from "../../../api/selectors.ts"
 import { isFailure } from "../../../api/status.ts"
 import type { Result } from "../../../base/result.ts"
-import { cachedList, type RequestFlow } from "../../asks.ts"
+import { cachedList, type RequestFlow } from "../../server-calls.ts"
 import { collectionKey, serve, type Resource } from "../../resources.ts"
 import type { Attributes } from "../plugin.ts"
 import { matchRules, matchSelectors, selects, type Criteria } from "./match.ts"

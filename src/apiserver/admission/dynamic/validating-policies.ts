@@ -3,7 +3,7 @@ import { evaluateAdmission, failureText, type Variables } from "../../../api/cel
 import type { Status, StatusReason } from "../../../api/meta.ts"
 import { isFailure } from "../../../api/status.ts"
 import type { RequestStep } from "../../access/steps.ts"
-import { recordStep, type RequestFlow } from "../../asks.ts"
+import { recordStep, type RequestFlow } from "../../server-calls.ts"
 import { refuse, type AdmissionPlugin, type Attributes } from "../plugin.ts"
 import { invocationsOf, isExempt, type Invocation, type PolicySpec } from "./policies.ts"
 import { conditionsHold } from "./review.ts"

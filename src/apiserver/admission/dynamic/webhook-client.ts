@@ -7,7 +7,7 @@ import type { Result } from "../../../base/result.ts"
 import { seconds } from "../../../base/time.ts"
 import type { NetError } from "../../../net/sockets.ts"
 import type { WebRequest, WebResponse } from "../../../net/web.ts"
-import { cached, newUid, type RequestFlow } from "../../asks.ts"
+import { cached, newUid, type RequestFlow } from "../../server-calls.ts"
 import { registryRoot } from "../../resources.ts"
 
 export interface ClientConfig {

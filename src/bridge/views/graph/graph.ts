@@ -1,5 +1,5 @@
 import type { ApiObject } from "../../../api/meta.ts"
-import { isCustom } from "../../../cluster/store-keys.ts"
+import { isCustom } from "../../../cluster/etcd-keys.ts"
 import type { GraphEdge, GraphObject, ObjectGraph } from "../../../protocol/diagram.ts"
 import type { ObjectTracker } from "../object-changes.ts"
 import { allocationOf } from "./allocation.ts"

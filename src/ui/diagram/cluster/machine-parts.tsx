@@ -14,7 +14,7 @@ import {
 } from "lucide-react"
 import type { ReactNode } from "react"
 import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
-import type { MessageKey } from "../../../messages/say.ts"
+import type { MessageKey } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
 import { MachineState } from "../machine-state.tsx"
 import { machineSentences } from "../machine-words.ts"

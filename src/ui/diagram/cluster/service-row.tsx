@@ -1,6 +1,6 @@
 import type { HostView } from "../../../protocol/protocol.ts"
 import { useText } from "../../text.ts"
-import { serviceRateText } from "../../traffic/passing.ts"
+import { serviceRateText } from "../../traffic/use-service-rate.ts"
 import type { Appearance } from "../surface/appearance.ts"
 import { ObjectCard } from "../surface/object-card.tsx"
 import type { Requests } from "../surface/requests.ts"

@@ -1,7 +1,7 @@
 import fontUrl from "@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url"
-import { translateMessage } from "../../../messages/say.ts"
+import { translateMessage } from "../../../messages/format.ts"
 import { refuse } from "../../engine/world.ts"
-import { downloadBlob } from "../../keep/download.ts"
+import { downloadBlob } from "../../saved-clusters/download.ts"
 import { diagramView } from "../view.ts"
 import { toSvg } from "./to-svg.ts"
 

@@ -1,7 +1,7 @@
 import type { Micros } from "../../../base/time.ts"
 import type { HostView, PodView, ResourceView } from "../../../protocol/protocol.ts"
 import type { Flows } from "../../engine/flows.ts"
-import { addressesOf } from "../../traffic/figures.ts"
+import { addressesOf } from "../../traffic/stats.ts"
 import { countBehind } from "../door-words.ts"
 
 /** A way that leads nowhere for as long as something lasts, by the ends of its lane. */

@@ -4,12 +4,12 @@ import type { NodeProps } from "reactflow"
 import { useWorld } from "../../engine/world.ts"
 import { useText } from "../../text.ts"
 import { useSettings } from "../../state/settings.ts"
-import type { ServiceRate } from "../../traffic/doors.ts"
-import { serviceRateText, useServiceRate } from "../../traffic/passing.ts"
+import type { ServiceRate } from "../../traffic/service-rates.ts"
+import { serviceRateText, useServiceRate } from "../../traffic/use-service-rate.ts"
 import { StatusShape, type Status } from "../../widgets/shape.tsx"
 import { isDeserted } from "./breaks.ts"
 import { countBehind, doorWords } from "../door-words.ts"
-import { Stop } from "./stop.tsx"
+import { Stop } from "./focus-target.tsx"
 
 /** A Service: the front door to the Pods behind it, with how many of them it sends anything to. */
 export const Door = memo(function Door({ id }: NodeProps) {

@@ -3,7 +3,7 @@ import { useShallow } from "zustand/react/shallow"
 import { litIn, useLit } from "../lit.ts"
 import { usePlacement } from "../placement.ts"
 import { Spotlight } from "../spotlight.tsx"
-import { Wish } from "../wish.tsx"
+import { Wish } from "../suggested-action.tsx"
 import { usePicture } from "./picture.ts"
 
 /** A lesson's spotlight and prompt, placed over the zoomable overview. */

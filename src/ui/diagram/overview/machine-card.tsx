@@ -11,7 +11,7 @@ import { StatusShape, statusMessage } from "../../widgets/shape.tsx"
 import { MachineState } from "../machine-state.tsx"
 import { describeNode } from "../machine-words.ts"
 import { ringPlace } from "./rings.ts"
-import { Stop } from "./stop.tsx"
+import { Stop } from "./focus-target.tsx"
 import { shortTaintText, taintText } from "../taints.ts"
 
 /** A machine of the diagram: on top what the cluster believes about its node, below how the machine really is. */

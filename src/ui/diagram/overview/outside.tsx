@@ -3,11 +3,11 @@ import { memo } from "react"
 import type { NodeProps } from "reactflow"
 import type { HostView } from "../../../protocol/protocol.ts"
 import { useWorld } from "../../engine/world.ts"
-import type { MessageKey } from "../../../messages/say.ts"
+import type { MessageKey } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
 import { MachineState } from "../machine-state.tsx"
 import { machineSentences } from "../machine-words.ts"
-import { Stop } from "./stop.tsx"
+import { Stop } from "./focus-target.tsx"
 
 const signs: Partial<Record<HostView["role"], { readonly icon: LucideIcon; readonly is: MessageKey }>> = {
   laptop: { icon: Laptop, is: "outside>laptop" },

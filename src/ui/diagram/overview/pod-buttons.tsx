@@ -2,7 +2,7 @@ import { memo, use } from "react"
 import { useShallow } from "zustand/react/shallow"
 import type { PodView } from "../../../protocol/protocol.ts"
 import { useWorld } from "../../engine/world.ts"
-import type { Text } from "../../../messages/say.ts"
+import type { Text } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
 import { setSelection, useSettings } from "../../state/settings.ts"
 import { focus, openMenu, useFocus } from "../focus.ts"
@@ -10,7 +10,7 @@ import { cellOf, signIn } from "./grid.ts"
 import { usePicture, useRect } from "./picture.ts"
 import { buttonsBelow, podSlots, usePlacement } from "../placement.ts"
 import { useExpectsManyPods } from "../request.ts"
-import { StopKeys } from "./stop.tsx"
+import { StopKeys } from "./focus-target.tsx"
 
 /** A pixel of border lies between a card's edge and what is placed in it. */
 const border = 1

@@ -13,7 +13,7 @@ import { hasRail } from "./layout.ts"
 import { usePicture } from "./picture.ts"
 import { PodButtons } from "./pod-buttons.tsx"
 import { agents, processCondition, processSign } from "../process-status.ts"
-import { Stop } from "./stop.tsx"
+import { Stop } from "./focus-target.tsx"
 
 /** A machine of the control plane, drawn as the rail that its parts stand on. */
 export const Rail = memo(function Rail({ id }: NodeProps) {

@@ -1,7 +1,7 @@
 import type { PodView, ResourceView } from "../../../protocol/protocol.ts"
 import type { World } from "../../engine/world.ts"
 import { clusterDns } from "./breaks.ts"
-import { flowTo } from "../../traffic/doors.ts"
+import { flowTo } from "../../traffic/service-rates.ts"
 
 /** A line between two things of the picture that belong together. */
 export interface Tie {

@@ -1,5 +1,5 @@
 import { Mail } from "lucide-react"
-import { lazyComponent } from "../../late.tsx"
+import { lazyComponent } from "../../lazy.tsx"
 import { useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { MenuButton } from "../../widgets/menu-button.tsx"

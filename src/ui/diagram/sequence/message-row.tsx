@@ -2,7 +2,7 @@ import { memo } from "react"
 import type { SequenceMessage } from "../../../protocol/diagram.ts"
 import { seek } from "../../engine/connection.ts"
 import { useText } from "../../text.ts"
-import { latencyText } from "../../traffic/figures.ts"
+import { latencyText } from "../../traffic/stats.ts"
 import { focus, useFocus } from "../focus.ts"
 import { participantName } from "./participants.ts"
 

@@ -1,5 +1,5 @@
 import type { SequenceMessage } from "../../../protocol/diagram.ts"
-import type { Text } from "../../../messages/say.ts"
+import type { Text } from "../../../messages/format.ts"
 import { componentName } from "../cluster/machine-parts.tsx"
 
 /** The API server stands between the control plane and the nodes, because nearly every message involves it. */

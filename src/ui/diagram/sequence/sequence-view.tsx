@@ -1,6 +1,6 @@
 import { useState } from "react"
 import type { SequenceMessage } from "../../../protocol/diagram.ts"
-import { lineText } from "../../../messages/say.ts"
+import { lineText } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"
 import { Empty } from "../surface/empty.tsx"

@@ -1,6 +1,6 @@
 import { useMemo } from "react"
 import type { GraphObject, ObjectGraph } from "../../../protocol/diagram.ts"
-import type { Text } from "../../../messages/say.ts"
+import type { Text } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
 import { factText, sentences } from "./scene.ts"
 

@@ -3,7 +3,7 @@ import { use, type CSSProperties, type MouseEvent, type ReactNode } from "react"
 import type { Look } from "../../../protocol/diagram.ts"
 import { setSelection, useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
-import { statusIcon } from "../../widgets/look.tsx"
+import { statusIcon } from "../../widgets/status-icon.tsx"
 import { focus, openMenu, useFocus } from "../focus.ts"
 import { OtherBranchContext } from "./scene.ts"
 

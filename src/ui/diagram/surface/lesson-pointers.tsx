@@ -2,7 +2,7 @@ import { useEffect, type RefObject } from "react"
 import { useWorld } from "../../engine/world.ts"
 import { useLit } from "../lit.ts"
 import { Spotlight } from "../spotlight.tsx"
-import { Wish } from "../wish.tsx"
+import { Wish } from "../suggested-action.tsx"
 import type { Geometry } from "./measure.ts"
 import { meets } from "../rect.ts"
 

@@ -1,8 +1,8 @@
 import { use, useMemo } from "react"
 import type { GraphEdge, ObjectGraph } from "../../../protocol/diagram.ts"
 import { world } from "../../engine/world.ts"
-import { serviceRateOf, secondOf, type ServiceRate } from "../../traffic/doors.ts"
-import { addressesOf } from "../../traffic/figures.ts"
+import { serviceRateOf, secondOf, type ServiceRate } from "../../traffic/service-rates.ts"
+import { addressesOf } from "../../traffic/stats.ts"
 import { OtherBranchContext, useScene } from "./scene.ts"
 import type { Wire } from "./wire.ts"
 

@@ -1,6 +1,6 @@
 import { createContext, use } from "react"
 import type { Fact, ObjectGraph } from "../../../protocol/diagram.ts"
-import type { Text } from "../../../messages/say.ts"
+import type { Text } from "../../../messages/format.ts"
 import type { Scene } from "../../engine/diagram.ts"
 import { useWorld } from "../../engine/world.ts"
 

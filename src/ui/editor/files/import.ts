@@ -1,5 +1,5 @@
 import { decodeText, isDecodable } from "../../../base/decode-text.ts"
-import { translateMessage } from "../../../messages/say.ts"
+import { translateMessage } from "../../../messages/format.ts"
 import { showTab } from "../../state/settings.ts"
 import { bytesMax, documentsMax, megabytes, checkLimits } from "../limits.ts"
 import { openFile } from "./actions.ts"

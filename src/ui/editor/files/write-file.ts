@@ -1,5 +1,5 @@
 import { createStore } from "zustand/vanilla"
-import { translateMessage } from "../../../messages/say.ts"
+import { translateMessage } from "../../../messages/format.ts"
 import { run } from "../../engine/connection.ts"
 import { laptopFiles } from "../../engine/laptop-files.ts"
 import { world, worldOpens } from "../../engine/world.ts"

@@ -9,7 +9,7 @@ import { onReveal } from "../reveal.ts"
 // oxlint-disable-next-line import/no-unassigned-import -- Monaco's features register themselves
 import "./features.ts"
 import { startYaml } from "./language.ts"
-import { startTheme } from "./look.ts"
+import { startTheme } from "./theme.ts"
 import { startOperatorSdk } from "./operator-sdk.ts"
 
 let started = false

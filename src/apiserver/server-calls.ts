@@ -1,0 +1,151 @@
+import type { Instant } from "../base/instant.ts"
+import type { ApiObject, Status, WatchEvent } from "../api/meta.ts"
+import type { RequestInfo } from "../api/path.ts"
+import type { Micros } from "../base/time.ts"
+import type { HttpRequest, HttpResponse } from "../net/http.ts"
+import type { TlsHello, WebRequest } from "../net/web.ts"
+import type { Flow } from "../sim/flows.ts"
+import type { Evidence } from "../sim/types.ts"
+import { isError, type EtcdError } from "../etcd/client.ts"
+import type { LeaseId } from "../etcd/key-value.ts"
+import type { EtcdRequest, EtcdResponses, WatchRequest } from "../etcd/protocol.ts"
+import type { NodeReference } from "./access/node-graph.ts"
+import type { RequestStep } from "./access/steps.ts"
+import { etcdFailure } from "./etcd-failure.ts"
+import type { WatchPlan } from "./cache/watchers.ts"
+
+/** A call that a request's flow yields to the API server. */
+export type ServerCall =
+  | { readonly type: "etcd"; readonly request: UnaryEtcdRequest }
+  /** Returns the object at a key in the watch cache, or null. */
+  | { readonly type: "cached"; readonly key: string }
+  /** Returns the cached objects with this key prefix, in key order. */
+  | { readonly type: "cached list"; readonly from: string }
+  /** Waits until the watch cache is filled and has reached a revision. */
+  | { readonly type: "until"; readonly revision: number }
+  /** Returns the watch cache's current revision. */
+  | { readonly type: "cache revision" }
+  /** Returns the number of Pods and the limit on that number. */
+  | { readonly type: "pod room" }
+  /** The RBAC objects in the watch cache. */
+  | { readonly type: "policy" }
+  /** Whether a Pod on a node refers to an object. */
+  | { readonly type: "used on node"; readonly reference: NodeReference }
+  /** Adds a decision to the request's audit entry. */
+  | { readonly type: "step"; readonly step: RequestStep }
+  /** The text of `/metrics`. */
+  | { readonly type: "metrics" }
+  | { readonly type: "instant" }
+  | { readonly type: "uid" }
+  /** Records the evidence for a decision. It does not affect the request. */
+  | { readonly type: "explain"; readonly evidence: Evidence }
+  /** Returns the etcd lease to attach new Events to. */
+  | { readonly type: "event lease" }
+  /** Deletes each object in a child flow, and returns all results in the same order. */
+  | { readonly type: "remove all"; readonly removals: readonly Removal[] }
+  /** Forwards a request to a kubelet. Returns the response, the head of a stream, or an error. */
+  | {
+      readonly type: "kubelet"
+      readonly address: string
+      readonly port: number
+      readonly method: HttpRequest["method"]
+      readonly path: string
+      readonly timeout?: Micros
+    }
+  /** Sends an HTTP request to a Pod. Returns its response, or `{ error }`. */
+  | {
+      readonly type: "backend"
+      readonly address: string
+      readonly port: number
+      readonly request: WebRequest | TlsHello
+      /** Set where a flow makes several calls, each with its own timeout. */
+      readonly call?: { readonly id: string; readonly timeout: Micros }
+    }
+  /** Reads one path from several kubelets in parallel, and returns all responses in the same order. */
+  | { readonly type: "ask all"; readonly kubelets: readonly KubeletAddress[]; readonly path: string }
+  /** Sends `head` to the client, then connects the client's stream to the kubelet's. */
+  | { readonly type: "join"; readonly head: HttpResponse }
+  | { readonly type: "watch"; readonly plan: WatchPlan; readonly initial: readonly WatchEvent[] }
+
+/** The address of a kubelet's server. */
+export interface KubeletAddress {
+  readonly address: string
+  readonly port: number
+}
+
+/** One object that a deletecollection request deletes. */
+export interface Removal {
+  readonly key: string
+  readonly name: string
+}
+
+export type UnaryEtcdRequest = Exclude<EtcdRequest, WatchRequest>
+export type RequestFlow<T> = Flow<ServerCall, T>
+
+/** A result that is available immediately, or a flow that computes it. */
+export type MaybeFlow<T> = T | RequestFlow<T>
+
+/** Runs the step if it is a flow, and returns its result. */
+export function* runStep<T>(step: MaybeFlow<T>): RequestFlow<T> {
+  return isFlow(step) ? yield* step : step
+}
+
+export const isFlow = <T>(step: MaybeFlow<T>): step is RequestFlow<T> =>
+  typeof step === "object" && step !== null && Symbol.iterator in step
+
+/** The arguments of a request's flow. */
+export interface RequestArgs {
+  readonly request: HttpRequest
+  readonly info: RequestInfo
+}
+
+/** Sends a request to etcd. Errors and timeouts are returned as a Status. */
+export function* callEtcd<R extends UnaryEtcdRequest>(request: R): RequestFlow<EtcdResponses[R["type"]] | Status> {
+  const response = (yield { type: "etcd", request }) as EtcdResponses[R["type"]] | EtcdError
+  return isError(response) ? etcdFailure(response) : response
+}
+
+/** Like {@link callEtcd}, but returns etcd's own error for callers that distinguish errors. */
+export function* callEtcdRaw<R extends UnaryEtcdRequest>(
+  request: R,
+): RequestFlow<EtcdResponses[R["type"]] | EtcdError> {
+  return (yield { type: "etcd", request }) as EtcdResponses[R["type"]] | EtcdError
+}
+
+export function* cached(key: string): RequestFlow<ApiObject | undefined> {
+  return ((yield { type: "cached", key }) as ApiObject | null) ?? undefined
+}
+
+export interface CachedList {
+  readonly revision: number
+  readonly objects: readonly ApiObject[]
+}
+
+export function* cachedList(from: string): RequestFlow<CachedList> {
+  return (yield { type: "cached list", from }) as CachedList
+}
+
+export function* cacheRevision(): RequestFlow<number> {
+  return (yield { type: "cache revision" }) as number
+}
+
+/** Waits for the watch cache to reach a revision. Returns a Status on failure. */
+export function* untilFresh(revision: number): RequestFlow<Status | undefined> {
+  return ((yield { type: "until", revision }) as Status | null) ?? undefined
+}
+
+export function* recordStep(step: RequestStep): RequestFlow<void> {
+  yield { type: "step", step: Object.freeze(step) }
+}
+
+export function* instantNow(): RequestFlow<Instant> {
+  return (yield { type: "instant" }) as Instant
+}
+
+export function* newUid(): RequestFlow<string> {
+  return (yield { type: "uid" }) as string
+}
+
+export function* eventLease(): RequestFlow<LeaseId | Status> {
+  return (yield { type: "event lease" }) as LeaseId | Status
+}

@@ -1,0 +1,45 @@
+import { readOnlyRequests, type WorldRequest } from "./request-categories.ts"
+
+/** The session that receives the requests. */
+interface RequestTarget {
+  /** Whether it is fast-forwarding to a target time, as a new world does for its first minute. */
+  isFastForwarding(): boolean
+  /** Yields, so that the world can run briefly. */
+  soon(): Promise<void>
+  take(request: WorldRequest): void
+}
+
+/**
+ * Holds back actions, and the requests behind them, while the world fast-forwards. Otherwise their effects would be
+ * over before the user could see them.
+ */
+export class RequestQueue {
+  readonly #world: RequestTarget
+  readonly #waiting: WorldRequest[] = []
+
+  constructor(world: RequestTarget) {
+    this.#world = world
+  }
+
+  enqueue(request: WorldRequest): void {
+    const bypassesQueue = request.type === "save" || readOnlyRequests.includes(request.type)
+    if (this.#waiting.length > 0 ? bypassesQueue : !this.#wouldPassUnseen(request)) return this.#world.take(request)
+    this.#waiting.push(request)
+    if (this.#waiting.length === 1) void this.#flush()
+  }
+
+  /** Drops all queued requests without responding. */
+  clear(): void {
+    this.#waiting.length = 0
+  }
+
+  readonly #wouldPassUnseen = ({ type }: WorldRequest): boolean =>
+    (type === "act" || type === "run") && this.#world.isFastForwarding()
+
+  async #flush(): Promise<void> {
+    // A seek supersedes the fast-forward, so stop waiting.
+    while (this.#waiting.some(this.#wouldPassUnseen) && !this.#waiting.some(({ type }) => type === "seek"))
+      await this.#world.soon()
+    for (const request of this.#waiting.splice(0)) this.#world.take(request)
+  }
+}

@@ -1,0 +1,91 @@
+import { customPrefix } from "../apiserver/resources.ts"
+import { objectOf } from "../apiserver/stored.ts"
+import type { Kind } from "../api/kind.ts"
+import type { ApiObject } from "../api/meta.ts"
+import { assert } from "../base/assert.ts"
+import { prefixEnd } from "../base/table.ts"
+import type { Micros } from "../base/time.ts"
+import type { ClusterReader, EtcdReader } from "../scenarios/conditions/cluster-reader.ts"
+import type { AgentResult } from "../scenarios/agent-protocol.ts"
+import type { Kernel } from "../sim/kernel.ts"
+import type { State } from "../sim/types.ts"
+import { type MemberState, nameOf } from "../etcd/member.ts"
+import type { TrafficState } from "../traffic/types.ts"
+import { readOnMachine } from "./scenario-agent.ts"
+import { resources } from "./etcd-keys.ts"
+
+/** Read access to other actors' state, for the scenario runner inside a world or for code outside it. */
+interface StateSource {
+  readonly now: Micros
+  readonly epochMicros: number
+  inspect(program: string): readonly State[]
+}
+
+/** Creates a reader of the cluster's current state. */
+export function readerFrom(source: StateSource): ClusterReader {
+  const members = (source.inspect("etcd") as readonly Partial<MemberState>[])
+    .filter((member): member is MemberState => member.store !== undefined)
+    .filter(({ applied, recovered, last }) => applied >= Math.min(recovered, last))
+  const latest = members.reduce<MemberState | undefined>(
+    (best, member) => (best && best.store.revision >= member.store.revision ? best : member),
+    undefined,
+  )
+  const healthy = members.filter(
+    ({ leader, clusterId, group }) => leader !== "" && group.isVoter && clusterId === latest?.clusterId,
+  )
+  const store = latest && etcdReader(latest, healthy.length)
+  const [users] = source.inspect("traffic") as readonly TrafficState[]
+  return { now: source.now, epochMicros: source.epochMicros, store, traffic: users?.flows }
+}
+
+/** A reader for code outside the simulation, which may also read the machines of this shard directly. */
+export function readerOfKernel(kernel: Kernel): ClusterReader {
+  return {
+    ...readerFrom({
+      now: kernel.now,
+      epochMicros: kernel.setup.epochMicros,
+      inspect: (program) => kernel.inspect(program),
+    }),
+    read(machine, task) {
+      const host = kernel.hosts.find(({ spec, removed }) => spec.name === machine && !removed)
+      if (!host?.actors[0]) return { error: `there is no machine ${machine}` }
+      if (host.condition !== "up") return { error: `${machine} is powered off or frozen` }
+      let result: AgentResult | undefined
+      if (kernel.owns(host.id))
+        kernel.within(host, host.actors[0], (context) => (result = readOnMachine(context, task)))
+      return result
+    },
+  }
+}
+
+/** Reads one etcd member's data. `healthy` is the number of voting members in its cluster that know a leader. */
+const etcdReader = ({ store, term, leader, group }: MemberState, healthy: number): EtcdReader => ({
+  revision: store.revision,
+  keyOf: etcdKeyOf,
+  hasChangesSince: (after, prefixes) =>
+    prefixes.length > 0 &&
+    (store.compacted > after ||
+      store.log
+        .values(after + 1)
+        .some((changes) => changes.some(({ kv }) => prefixes.some((prefix) => kv.key.startsWith(prefix))))),
+  term,
+  leader: nameOf({ group }, leader),
+  members: group.size,
+  healthy,
+  objects: (kind, namespace) => {
+    const prefix = etcdKeyOf(kind, namespace)
+    return store.live.values(prefix, prefixEnd(prefix)).map(objectOf)
+  },
+  object: (kind, name, namespace) => {
+    const kv = store.live.get(etcdKeyOf(kind, namespace, name))
+    return kv && (objectOf(kv) satisfies ApiObject)
+  },
+})
+
+function etcdKeyOf({ group, version, plural, namespaced, defined }: Kind, namespace?: string, name = ""): string {
+  const prefix = defined
+    ? customPrefix(group, plural)
+    : resources.of({ apiGroup: group, apiVersion: version, resource: plural })?.prefix
+  assert(prefix, "there is no place for a kind", plural)
+  return `${prefix}${namespaced && namespace !== undefined ? `${namespace}/` : ""}${name}`
+}

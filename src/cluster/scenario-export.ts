@@ -1,0 +1,371 @@
+import { dump } from "js-yaml"
+import { formatDuration, parseDuration } from "../base/duration.ts"
+import { equalJson, type Json, type JsonObject } from "../base/json.ts"
+import { listAt, text } from "../base/json-path.ts"
+import type { Micros } from "../base/time.ts"
+import type { Rule } from "../net/places.ts"
+import type { FaultKind } from "../scenarios/faults/index.ts"
+import { faults } from "../scenarios/faults/index.ts"
+import { manualStepPrefix } from "../scenarios/fault-injection.ts"
+import { isIncomplete } from "../shell/index.ts"
+import type { TerminalInput } from "../shell/terminal.ts"
+import type { Input, Saved } from "../sim/recording.ts"
+import { hostOf, type HostSpec } from "../sim/types.ts"
+import { isTrafficInput, type TrafficInput } from "../traffic/flows.ts"
+import { headStart } from "./epoch.ts"
+import { hostsOf } from "./hosts.ts"
+import { inputsOf } from "./recording/branch-inputs.ts"
+import { defaultTopology, readTopology, type Topology } from "./topology.ts"
+
+/** The scenario that was last started in a cluster, with everything needed to run it again. */
+export interface StartedScenario {
+  readonly topology: Topology
+  readonly script: JsonObject
+  readonly seed: number
+}
+
+/** The scenario that was running when the world was saved; undefined if there was none. */
+export function startedScenarioIn(saved: Saved): StartedScenario | undefined {
+  const topology = topologyOf(saved)
+  const start = startIn(saved)
+  return (
+    start &&
+    topology && { topology, script: start["script"] as JsonObject, seed: (start["seed"] as number | undefined) ?? 0 }
+  )
+}
+
+const startIn = (saved: Saved): JsonObject | undefined =>
+  inputsUntil(saved).findLast(({ body }) => body.type === "play/start")?.body as JsonObject | undefined
+
+const inputsUntil = (saved: Saved): readonly Input[] =>
+  inputsOf(saved, saved.branch).filter(({ at }) => at <= saved.now)
+
+function topologyOf({ topology, seed }: Saved): Topology | undefined {
+  const read = readTopology({ ...topology, seed })
+  return "error" in read ? undefined : read
+}
+
+interface ExportedScenario {
+  readonly text: string
+  /** The number of actions that a scenario cannot express. The file's header lists them. */
+  readonly omitted: number
+}
+
+/** Limits on the header's list of omitted actions. */
+const listedMax = 100
+const listedLengthMax = 160
+
+/**
+ * Exports a session as a scenario: the script that was running, an instructor's manual faults, and the commands and
+ * faults since its clock started at `begunAt`. Running the result repeats them at the same times.
+ */
+export function writeScenario(saved: Saved, begunAt: Micros = headStart): ExportedScenario {
+  const started = startedScenarioIn(saved)
+  // If faults were injected by hand into an existing cluster, the earlier actions in that cluster are exported too.
+  const startedAt = startIn(saved)?.["seed"] === undefined ? headStart : begunAt
+  const topology = topologyOf(saved) ?? defaultTopology
+  const builder = new TimelineBuilder(startedAt, hostsOf(topology), started?.script ?? {})
+  for (const input of inputsUntil(saved)) if (input.at > startedAt) builder.add(input)
+  const {
+    title = "What happened",
+    description,
+    manifests,
+    timeline: _,
+    lesson: __,
+    goals,
+    stopWhen,
+    ...rest
+  } = builder.script
+  const end = { when: `elapsed > duration('${formatDuration(wholeMillis(saved.now - startedAt))}')`, verdict: "Passed" }
+  const cluster = Object.fromEntries(
+    Object.entries(topology).filter(
+      ([key, value]) => key === "profile" || !equalJson(value as Json, defaultTopology[key as keyof Topology] as Json),
+    ),
+  )
+  const spec = {
+    title,
+    ...nonEmpty({ description }),
+    seed: started?.seed ?? 0,
+    ...nonEmpty({
+      cluster,
+      manifests,
+      ...rest,
+      timeline: builder.timeline,
+      goals,
+      stopWhen: goals === undefined ? (stopWhen ?? [end]) : stopWhen,
+    }),
+  }
+  return {
+    text:
+      omittedHeader(builder.omitted) +
+      dump(
+        { apiVersion: "orrery.dev/v1alpha1", kind: "Scenario", metadata: { name: "what-happened" }, spec },
+        { lineWidth: 140, noRefs: true },
+      ),
+    omitted: builder.omitted.length,
+  }
+}
+
+/** YAML comments that list the omitted actions and their times, so that they can be repeated by hand. */
+function omittedHeader(omitted: readonly string[]): string {
+  if (omitted.length === 0) return ""
+  const more = omitted.length > listedMax ? [`… and ${omitted.length - listedMax} more`] : []
+  // A comment must fit on one line and contain only printable characters.
+  const lines = [...omitted.slice(0, listedMax), ...more].map(
+    (line) => `#   ${line.replace(/[\p{C}\p{Z}]+/gu, " ").slice(0, listedLengthMax)}\n`,
+  )
+  return `# Omitted because a scenario cannot express these actions:\n${lines.join("")}`
+}
+
+/** Drops undefined and empty fields, to keep the file readable. */
+const nonEmpty = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
+  Object.fromEntries(
+    Object.entries(fields).flatMap(([name, value]) =>
+      value === undefined || Object.keys(Object(value)).length === 0 ? [] : [[name, value]],
+    ),
+  )
+
+/** A fault that has begun and not yet ended. */
+interface OpenFault {
+  readonly step: { fault: JsonObject }
+  readonly at: Micros
+}
+
+const stepsMax = 100
+
+/**
+ * Patterns for read-only kubectl commands, lines with a second kubectl command, lines that need a shell, and
+ * interactive commands.
+ */
+const readOnlyKubectl =
+  /^(get|describe|logs|explain|api-resources|api-versions|version|top|events|diff|attach|port-forward)\b/
+const secondKubectl = /[|;&(`].*\b(kubectl|k)\s/
+const needsShell = /[|;&<>$`\\]|\{\{/
+const interactive = /\b(exec|run|debug)\b.*\s(-\w*i\w*|--stdin)\b/
+/** Patterns for shell commands without side effects, output redirection, and commands that open an editor. */
+const readOnlyCommand =
+  /^(ls|ll|cat|less|more|head|tail|grep|wc|diff|tree|find|pwd|echo|date|env|which|type|help|history|clear|watch|ping|dig|nslookup|host)\b[^>;&|(`]*$/
+const redirection = />|\btee\b/
+const editorCommand = /^(?:vi|vim|nano|emacs|code|edit)\s+([\w./~-]+)$/
+
+type Line = Extract<TerminalInput, { readonly type: "terminal/line" }>
+
+/** A command typed on the laptop, as known so far. Continuation lines and standard input may still follow. */
+interface Entry {
+  line: string
+  stdin: string | undefined
+  readonly shell: string
+  /** The file that the command opens in an editor. */
+  readonly edits: string | undefined
+  readonly step: { readonly name: string; at: string; do: JsonObject }
+}
+
+/** Builds a scenario's timeline from recorded inputs. */
+class TimelineBuilder {
+  readonly script: JsonObject
+  readonly timeline: JsonObject[]
+  /** Descriptions of the actions that could not be exported. */
+  readonly omitted: string[] = []
+  readonly #startedAt: Micros
+  readonly #hosts: readonly HostSpec[]
+  readonly #open = new Map<string, OpenFault>()
+  readonly #entries = new Map<string, Entry>()
+  /**
+   * The shells that ran more than plain kubectl commands. Their later lines may depend on the working directory and
+   * variables.
+   */
+  readonly #shells: string[] = []
+  /** The number of steps that the scenario runner knows. It numbers manual faults from this count. */
+  #runnerStepCount: number
+
+  constructor(startedAt: Micros, hosts: readonly HostSpec[], script: JsonObject) {
+    this.#startedAt = startedAt
+    this.#hosts = hosts
+    this.script = script
+    this.timeline = [...listAt(script, "timeline")]
+    this.#runnerStepCount = this.timeline.length
+  }
+
+  add({ at, to, body }: Input): void {
+    const host = this.#hosts[hostOf(to) - 1]
+    const { type, fault, cue: step, process, rule, id } = body as unknown as JsonObject
+    const name = host?.name ?? ""
+    const onLaptop = host?.facts["role"] === "laptop"
+    if (type === "play/fault") {
+      const byHand = `${manualStepPrefix}${++this.#runnerStepCount}`
+      return this.#begin(byHand, at, fault as JsonObject, byHand)
+    }
+    if (type === "play/recover") return this.#end(text(step), at)
+    if (type === "terminal/line" && onLaptop) return this.#enter(at, body as Line)
+    if (text(type).startsWith("terminal/") && onLaptop)
+      return this.#onCommandInput(at, body as Exclude<TerminalInput, Line>)
+    if (type === "net/rule")
+      return this.#addFault(
+        "Partition",
+        String((rule as unknown as Rule).from[0]),
+        at,
+        text(id) || text((rule as JsonObject)["id"]),
+      )
+    if (isTrafficInput(body))
+      return this.#add({
+        name: `users-${this.timeline.length + 1}`,
+        at: this.#since(at),
+        do: { traffic: trafficActionOf(body) },
+      })
+    if (type === "net/unrule") return this.#end(text(id), at)
+    const faultKind = kindOf(text(type), text(process))
+    if (faultKind) return this.#addFault(faultKind, name, at, `${name}/${text(process)}`)
+    if (recoveryInputs.includes(text(type))) return this.#end(`${name}/${text(process)}`, at)
+    if (type === "terminal/line" && !readOnlyCommand.test((body as Line).line.trim()))
+      return this.#omit(at, `on ${name}: ${(body as Line).line}`)
+    // Input to a running command, and a learner's input to the scenario runner, do not affect the cluster.
+    if (!/^(play|terminal)\//.test(text(type))) this.#omit(at, `${text(type)} ${text(process)} ${name}`)
+  }
+
+  #addFault(kind: FaultKind, name: string, at: Micros, key: string): void {
+    const fault = faults[kind]
+    const role = text(this.#hosts.find((host) => host.name === name)?.facts["role"])
+    if (fault.hits !== "machines" || !fault.roles.includes(role)) return this.#omit(at, `${kind} of ${name}`)
+    this.#begin(
+      `${kind.replaceAll(/(?<=[a-z])(?=[A-Z])/g, "-").toLowerCase()}-${this.timeline.length + 1}`,
+      at,
+      { kind, target: { names: [name] } },
+      key,
+    )
+  }
+
+  #begin(name: string, at: Micros, fault: JsonObject, key: string): void {
+    const step = { name, at: this.#since(at), fault }
+    this.#open.set(key, { step, at })
+    this.#add(step)
+  }
+
+  #end(key: string, at: Micros): void {
+    const open = this.#open.get(key)
+    if (open) open.step.fault = { ...open.step.fault, duration: formatDuration(wholeMillis(at - open.at)) }
+    else if (!this.#endScripted(key, at)) this.#omit(at, `the end of ${key}`)
+    this.#open.delete(key)
+  }
+
+  /** Sets the duration of a scripted fault that was ended early. Returns false if the script gives it no start time. */
+  #endScripted(name: string, at: Micros): boolean {
+    const index = this.timeline.findIndex((step) => step["name"] === name)
+    const step = this.timeline[index]
+    const begun = parseDuration(text(step?.["at"]))
+    if (!step || begun === undefined) return false
+    this.timeline[index] = {
+      ...step,
+      fault: { ...(step["fault"] as JsonObject), duration: formatDuration(wholeMillis(at - this.#startedAt - begun)) },
+    }
+    return true
+  }
+
+  #enter(at: Micros, { run, line, stdin, shell = run }: Line): void {
+    const typed = line.trim()
+    const [, words = ""] = /^(?:kubectl|k)\s+(.*)$/s.exec(typed) ?? []
+    const [, edits] = editorCommand.exec(typed) ?? []
+    if (
+      typed === "" ||
+      readOnlyCommand.test(typed) ||
+      (readOnlyKubectl.test(words) && !secondKubectl.test(words) && !redirection.test(words))
+    )
+      return
+    if (interactive.test(typed)) return this.#omit(at, typed)
+    const entry: Entry = { line, stdin, shell, edits, step: { name: this.#newName(), at: this.#since(at), do: {} } }
+    this.#entries.set(run, entry)
+    // An edit is exported when the file is saved.
+    if (edits !== undefined || /^edit\b/.test(words)) return
+    if (stdin !== undefined && words === "apply -f -")
+      entry.step.do = { apply: { name: `${entry.step.name}.yaml`, text: stdin } }
+    else if (stdin === undefined && words !== "" && !needsShell.test(words) && !this.#shells.includes(shell))
+      entry.step.do = { kubectl: words }
+    else entry.step.do = this.#runAction(entry)
+    this.#add(entry.step)
+  }
+
+  readonly #newName = (): string => `line-${this.timeline.length + this.omitted.length + 1}`
+
+  /** Handles input to a running command. */
+  #onCommandInput(at: Micros, input: Exclude<TerminalInput, Line>): void {
+    const entry = this.#entries.get(input.run)
+    if (!entry) return
+    const { step, edits } = entry
+    if (input.type === "terminal/downloaded") return this.#omit(at, entry.line)
+    if (input.type === "terminal/edited") {
+      if (input.text === null) return
+      if (edits === undefined) return this.#omit(at, entry.line)
+      return this.#add({
+        ...step,
+        name: this.#newName(),
+        at: this.#since(at),
+        do: this.#runAction({ ...entry, line: `cat > ${edits}`, stdin: input.text }),
+      })
+    }
+    if (input.type === "terminal/interrupt") {
+      // In a replay, nothing would interrupt the command.
+      const index = "run" in step.do ? this.timeline.indexOf(step) : -1
+      if (index < 0) return
+      this.timeline.splice(index, 1)
+      return this.#omit(at, `${entry.line}, until Ctrl-C`)
+    }
+    if (input.type === "terminal/type" && isIncomplete(entry.line))
+      entry.line = `${entry.line.replace(/\n$/, "")}\n${input.text}`
+    else entry.stdin = (entry.stdin ?? "") + (input.type === "terminal/type" ? input.text : "")
+    // A command that reads all of its input continues only at EOF.
+    if (input.type === "terminal/eof") step.at = this.#since(at)
+    step.do = this.#runAction(entry)
+  }
+
+  /** A `run` action with the line as typed, in its original shell. The first shell needs no name. */
+  #runAction({ line, stdin, shell }: Pick<Entry, "line" | "stdin" | "shell">): JsonObject {
+    if (!this.#shells.includes(shell)) this.#shells.push(shell)
+    const number = this.#shells.indexOf(shell) + 1
+    return {
+      run:
+        number === 1 && stdin === undefined
+          ? line
+          : { line, ...(stdin === undefined ? {} : { stdin }), ...(number === 1 ? {} : { shell: `shell-${number}` }) },
+    }
+  }
+
+  #add(step: JsonObject): void {
+    if (this.timeline.length < stepsMax) this.timeline.push(step)
+    else this.omitted.push(`${text(step["at"])}: ${text(step["name"])}, which exceeds the step limit`)
+  }
+
+  #omit(at: Micros, what: string): void {
+    this.omitted.push(`${this.#since(at)}: ${what}`)
+  }
+
+  readonly #since = (at: Micros): string => formatDuration(wholeMillis(at - this.#startedAt))
+}
+
+/** Converts a traffic input to a script's `traffic` action. */
+function trafficActionOf(input: TrafficInput): JsonObject {
+  if (input.type !== "traffic/start") return { name: input.id, rps: input.type === "traffic/rate" ? input.rate : 0 }
+  const { id: name, target: to, rate: rps, path, from, keepAlive, timeoutMillis } = input
+  return { name, to, rps, path, from, keepAlive, timeout: `${timeoutMillis}ms` }
+}
+
+const recoveryInputs: readonly string[] = ["host/restart", "host/resume", "process/start", "process/resume"]
+
+/** The fault kind that is equivalent to a manual action on a machine or on one of its processes. */
+function kindOf(type: string, process: string): FaultKind | undefined {
+  const key = `${type} ${process}`.trim()
+  return Object.hasOwn(kinds, key) ? kinds[key as keyof typeof kinds] : undefined
+}
+
+const kinds = {
+  "host/crash": "NodeCrash",
+  "host/hang": "KernelHang",
+  "process/stop kubelet": "KubeletDown",
+  "process/stop kube-apiserver": "APIUnavailable",
+  "process/stop kube-scheduler": "SchedulerDown",
+  "process/stop kube-controller-manager": "ControllerManagerDown",
+  "process/stop cloud-controller-manager": "CloudControllerManagerDown",
+  "process/stop cloud-api": "CloudAPIOutage",
+  "process/stop registry": "RegistryOutage",
+  "process/hang kube-proxy": "StaleProxyRules",
+} as const satisfies Readonly<Record<string, FaultKind>>
+
+const wholeMillis = (span: number): Micros => (Math.max(0, Math.floor(span / 1_000)) * 1_000) as Micros

@@ -1,0 +1,24 @@
+// kubectl performs I/O by yielding the same effects as any other terminal command.
+export {
+  printError,
+  instantNow,
+  isUrl,
+  nextOf,
+  print,
+  readFile,
+  readFolder,
+  readVariable,
+  week,
+} from "../terminal/effects.ts"
+export type {
+  Effect as KubectlAsk,
+  Connection,
+  Endpoint,
+  FileEffect,
+  FileContent,
+  FileProblem,
+  Outcome,
+  Request,
+  Run,
+  WatchBatch,
+} from "../terminal/effects.ts"

@@ -1,0 +1,51 @@
+import { printError } from "../../command-kit/effects.ts"
+import type { Command } from "../command.ts"
+import { commandError, type CommandError } from "../../command-kit/errors.ts"
+import type { Flag } from "../../command-kit/flags.ts"
+
+// Commands of the real kubectl that are not simulated. They fail as the real ones would, or else report that they are
+// not simulated.
+
+const notSimulatedError = (what: string, instead: string): CommandError =>
+  commandError(`kubectl ${what} is not simulated: ${instead}`)
+
+/** A command that only reports that it is not simulated. */
+const notSimulatedCommand = (name: string, instead: string, flags: readonly Flag[] = []): Command => ({
+  name,
+  flags,
+  local: true,
+  // eslint-disable-next-line require-yield -- it is not here
+  *run() {
+    throw notSimulatedError(name, instead)
+  },
+})
+
+const alpha: Command = {
+  name: "alpha",
+  flags: [],
+  local: true,
+  *run() {
+    yield* printError("No alpha commands are available in this version of kubectl\n")
+  },
+}
+
+const plugins: Command = {
+  name: "plugin list",
+  flags: [{ name: "name-only", type: "bool" }],
+  local: true,
+  // eslint-disable-next-line require-yield -- there are none
+  *run() {
+    throw commandError("unable to find any kubectl plugins in your PATH")
+  },
+}
+
+export const notSimulatedCommands: readonly Command[] = [
+  notSimulatedCommand("cluster-info dump", "use kubectl get -A -o yaml and kubectl logs", [
+    { name: "output-directory", type: "text" },
+    { name: "all-namespaces", short: "A", type: "bool" },
+    { name: "namespaces", type: "list" },
+  ]),
+  notSimulatedCommand("kuberc", "use shell aliases instead of a preferences file"),
+  plugins,
+  alpha,
+]

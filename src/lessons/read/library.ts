@@ -1,0 +1,111 @@
+import { positionsIn } from "../../api/yaml-positions.ts"
+import { readDocuments } from "../../api/yaml.ts"
+import { listAt, nameOf, numberAt, textAt } from "../../base/json-path.ts"
+import { record } from "../../base/shape/record.ts"
+import { text } from "../../base/shape/scalars.ts"
+import { list, type Shaped } from "../../base/shape/shape.ts"
+import type { DrillTitle, Files, LessonTitle, Library, Problem } from "../contract.ts"
+import { frontMatterOf } from "./split.ts"
+import { lessonReferences, mappingIn, scenarioReferences } from "./references.ts"
+
+/** `index.yaml`: tracks, and the folders of their lessons in order. */
+const index = list(record({ title: text({ max: 100 }), lessons: list(text({ max: 100 }), { max: 100 }) }), { max: 50 })
+
+/**
+ * Finds the lessons and drills in a directory and bundles each with the files that it refers to. An invalid one is
+ * listed too, so that opening it shows its errors.
+ */
+export function readLibrary(files: Files): Library {
+  const bundles = new Map<string, Files>()
+  const missing = new Set<string>()
+  const problems: Problem[] = []
+
+  function bundle(key: string, directory: string, names: readonly string[]): void {
+    const found = new Map<string, string>()
+    for (const name of names) {
+      const path = resolve(directory, name)
+      if (Object.hasOwn(files, path)) found.set(name, files[path] ?? "")
+      else missing.add(path)
+    }
+    bundles.set(key, Object.fromEntries(found))
+  }
+
+  function lessonIn(folder: string): readonly LessonTitle[] {
+    const own = filesBelow(files, folder)
+    if (own["lesson.md"] === undefined) {
+      missing.add(resolve(folder, "lesson.md"))
+      return []
+    }
+    bundle(folder, folder, lessonReferences(own))
+    const head = frontMatterOf(own["lesson.md"])?.head
+    if (!head) return [{ folder, id: folder, title: resolve(folder, "lesson.md"), minutes: 0, needs: [], start: [] }]
+    const { id, title, summary, exam, minutes, start, needs = [] } = head
+    return [{ folder, id, title, summary, exam, minutes, start, needs }]
+  }
+
+  function drillAt(path: string): DrillTitle {
+    const scenario = mappingIn(files[path] ?? "")
+    const file = path.slice(path.lastIndexOf("/") + 1)
+    const name = nameOf(scenario) || file
+    bundle(path, directoryOf(path), [file, ...scenarioReferences(scenario)])
+    const tasks = listAt(scenario, "spec", "tasks").length
+    return {
+      path,
+      file,
+      name,
+      title: textAt(scenario, "spec", "title") || name,
+      description: textAt(scenario, "spec", "description"),
+      minutes: numberAt(scenario, "spec", "minutes"),
+      ...(tasks > 0 && { tasks }),
+    }
+  }
+
+  const courses = tracksIn(files, problems)
+    .map(({ title, lessons }) => ({ title, lessons: lessons.flatMap(lessonIn) }))
+    .filter(({ lessons }) => lessons.length > 0)
+  const drills = Object.keys(files)
+    .toSorted()
+    .filter((path) => isDrill(files, path))
+    .map(drillAt)
+  return { courses, drills, bundles: Object.fromEntries(bundles), missing: [...missing], problems }
+}
+
+/** The tracks of `index.yaml`; without that file, one track of all lessons in the order of their folders. */
+function tracksIn(files: Files, problems: Problem[]): Shaped<typeof index> {
+  const file = "index.yaml"
+  const source = files[file]
+  if (source === undefined || isDrill(files, file)) {
+    const lessons = Object.keys(files).filter((path) => /(^|\/)lesson\.md$/.test(path))
+    return [{ title: "Lessons", lessons: lessons.toSorted().map(directoryOf) }]
+  }
+  const { documents, problem } = readDocuments(source)
+  const value = documents[0]?.value ?? []
+  if (problem) problems.push({ file, line: problem.line, field: "", message: problem.message })
+  for (const { path, message } of index.problems(value, ""))
+    problems.push({ file, line: positionsIn(source)(path).line, field: path, message })
+  return problems.length > 0 ? [] : index.parse(value)
+}
+
+function isDrill(files: Files, path: string): boolean {
+  if (/\.(md|txt)$|\.solution[^/]*$|\.wrong-[^/]*$/.test(path)) return false
+  const isOfLesson =
+    Object.hasOwn(files, path.replace(/scenario\.yaml$/, "lesson.md")) && path.endsWith("scenario.yaml")
+  return !isOfLesson && /\bkind["']?:\s*["']?Scenario\b/.test(files[path] ?? "")
+}
+
+const directoryOf = (path: string): string => path.split("/").slice(0, -1).join("/") || "."
+
+function resolve(directory: string, name: string): string {
+  const parts: string[] = []
+  for (const part of `${directory}/${name}`.split("/")) {
+    if (part === ".." && parts.length > 0 && parts.at(-1) !== "..") parts.pop()
+    else if (part !== "." && part !== "") parts.push(part)
+  }
+  return parts.join("/")
+}
+
+function filesBelow(files: Files, folder: string): Files {
+  const prefix = folder === "." ? "" : `${resolve(".", folder)}/`
+  const below = Object.entries(files).filter(([path]) => path.startsWith(prefix))
+  return Object.fromEntries(below.map(([path, content]) => [path.slice(prefix.length), content]))
+}

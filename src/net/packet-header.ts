@@ -1,0 +1,171 @@
+import type { Micros } from "../base/time.ts"
+import { hostOf, type ActorId, type Body, type Context, type HostId } from "../sim/types.ts"
+import { noteFlow } from "./conntrack.ts"
+import { networkOf, type Endpoint } from "./host-network.ts"
+import { stackOf, type FabricState } from "./places.ts"
+import { isFiltered } from "./policy-filter.ts"
+import type { PolicyDrop } from "./policy-rules.ts"
+import { sampleLink, type Addresses } from "./rules.ts"
+import { isLoopback, routePacket, type RoutingResult } from "./routing.ts"
+
+/** The addressing that travels with a packet, so that hosts can forward it and route the reply back. */
+export interface PacketHeader {
+  readonly to: Endpoint
+  /** The source address that the receiver sees. */
+  readonly client: string
+  /** The flow's number in the connection tracking of the hosts that it passes. */
+  readonly flow: number
+  /** The incarnation of the sending process. */
+  readonly incarnation: number
+  /** The hosts that replies must pass through, nearest to the receiver first. */
+  readonly via: readonly HostId[]
+  /** The hops so far, for a traced request. */
+  readonly steps?: readonly Hop[]
+  /** The packet belongs to an open connection. If its server has exited, no other process may respond. */
+  readonly established?: true
+  /** The receiving host's rules have accepted the packet, so they are not checked again. */
+  readonly admitted?: true
+  /** What its sender needs to retransmit the SYN if a NetworkPolicy drops it on another host. */
+  readonly opening?: Opening
+}
+
+/** One attempt to open a connection, and the route that the sender's host chose for it. */
+interface Opening {
+  readonly source: string
+  readonly to: Endpoint
+  readonly tries: number
+  readonly way: RoutingResult
+}
+
+/** One hop of a traced request: the host, the time, the destination after NAT, and the chains traversed. */
+export interface Hop {
+  readonly host: HostId
+  readonly at: Micros
+  readonly to: Endpoint
+  readonly chains: readonly string[]
+}
+
+/** A reply travelling back through intermediate hosts. */
+export interface Relay extends Body {
+  readonly type: "relay"
+  readonly for: ActorId
+  readonly incarnation: number
+  readonly flow: number
+  readonly via: readonly HostId[]
+  readonly body: Body
+}
+
+export const isRelay = (body: Body): body is Relay => body.type === "relay"
+
+/** The hop limit, which ends routing loops like an IP packet's TTL. */
+const hopsMax = 8
+
+/** The binding names under which a process on this host may be listening for an endpoint. */
+export function bindingNamesOf(
+  { places }: FabricState,
+  host: HostId,
+  { protocol, address, port }: Endpoint,
+): readonly string[] {
+  const own = places[host - 1]?.address
+  if (address !== own && !isLoopback(address)) return [`${protocol}/${address}:${port}`, `${protocol}/${address}:*`]
+  return [
+    `${protocol}/${address}:${port}`,
+    ...(address === own ? [] : [`${protocol}/${own}:${port}`]),
+    `${protocol}/${port}`,
+  ]
+}
+
+/** The forwarding decision for a packet that was not delivered to a local process. */
+export type ForwardingDecision =
+  | { readonly type: "on"; readonly host: HostId; readonly passage: PacketHeader; readonly chains: readonly string[] }
+  /** The packet is for a local process, and has now passed the host's rules. */
+  | { readonly type: "admitted"; readonly passage: PacketHeader }
+  /**
+   * The packet is for this host but has no listener ("refused"), or a rule rejected it. Either way, the sender is
+   * refused.
+   */
+  | { readonly type: "refused" | "rejected" }
+  | { readonly type: "unreachable" }
+  | { readonly type: "lost"; readonly drop?: PolicyDrop }
+
+/**
+ * Runs an incoming packet through a host's rules and routes. If the host rewrites its source or destination, replies
+ * must return through this host.
+ */
+export function decideForwarding(stack: Context, header: PacketHeader): ForwardingDecision {
+  const { to, client, via, flow } = header
+  const route: RoutingResult = routePacket(stack, flow, client, to, { passing: true })
+  if (route.type === "lost" && route.drop) return { type: "lost", drop: route.drop }
+  if (route.type !== "to") return { type: route.type }
+  const isChanged = route.to.address !== to.address || route.to.port !== to.port
+  if (route.host === stack.host && !isChanged)
+    return isFiltered(networkOf(stack), to.address) && !header.admitted
+      ? { type: "admitted", passage: { ...header, admitted: true } }
+      : { type: "refused" }
+  if (via.length >= hopsMax) return { type: "lost" }
+  return {
+    type: "on",
+    host: route.host,
+    chains: route.chains,
+    passage: {
+      ...header,
+      to: route.to,
+      client: route.source,
+      via: route.masqueraded || isChanged ? [stack.host, ...via] : via,
+    },
+  }
+}
+
+/** The addresses of a forwarded packet if NAT changed its destination. Otherwise rules between Pods have seen it already. */
+export const redirected = (before: PacketHeader, after: PacketHeader): Addresses | undefined =>
+  before.to.address === after.to.address ? undefined : [after.client, after.to.address]
+
+/**
+ * Sends a message to a host's network stack, and returns false if the network drops it. It takes `hops` one-way trips,
+ * plus TCP's retransmission delay for each loss.
+ */
+export function sendTo(
+  context: Context,
+  host: HostId,
+  body: Body,
+  hops: number,
+  resendMicros: number,
+  addresses?: Addresses,
+): boolean {
+  const verdict = sampleLink(context, host, addresses)
+  if (verdict.type === "drop" || (verdict.losses > 0 && resendMicros === 0)) {
+    context.lost(stackOf(host), body)
+    return false
+  }
+  const resent = verdict.losses === 0 ? 0 : resendMicros * ((1 << verdict.losses) - 1)
+  context.send(stackOf(host), 0, (context.now + hops * verdict.micros + resent) as Micros, body)
+  if (resendMicros === 0 && verdict.duplicateMicros !== undefined)
+    context.send(stackOf(host), 0, (context.now + verdict.duplicateMicros) as Micros, body)
+  return true
+}
+
+/** Sends a reply to a process through the intermediate hosts. The network may drop it. */
+export function sendBack(
+  context: Context,
+  to: ActorId,
+  { incarnation, flow, via }: Pick<PacketHeader, "incarnation" | "flow" | "via">,
+  body: Body,
+  resendMicros: number,
+  addresses?: Addresses,
+): void {
+  const next = via[0]
+  const verdict = sampleLink(context, next ?? hostOf(to), addresses)
+  if (verdict.type === "drop" || (verdict.losses > 0 && resendMicros === 0)) return context.lost(to, body)
+  const at = (context.now +
+    verdict.micros +
+    (verdict.losses === 0 ? 0 : resendMicros * ((1 << verdict.losses) - 1))) as Micros
+  if (next === undefined) return context.send(to, incarnation, at, body)
+  const relay: Relay = { type: "relay", for: to, incarnation, flow, via: via.slice(1), body }
+  context.send(stackOf(next), 0, at, relay)
+}
+
+/** Forwards a reply on an intermediate host. */
+export function forwardReply(stack: Context, { for: to, incarnation, flow, via, body }: Relay): void {
+  noteFlow(stack, flow, "over")
+  sendBack(stack, to, { incarnation, flow, via }, body, 0)
+}

@@ -1,0 +1,35 @@
+import type { Micros } from "../base/time.ts"
+import type { Finding, Findings } from "../resilience/failure-impact/contract.ts"
+import type { Outage } from "../resilience/failure-impact/outages.ts"
+
+export { capabilities } from "../resilience/failure-impact/contract.ts"
+export type { Finding, Findings }
+
+/** Which capabilities work while a component is down or, without a component, in the cluster's current state. */
+export interface FailureImpact {
+  readonly component: Pick<Outage, "name" | "host" | "how" | "micros"> | undefined
+  readonly findings: Findings
+}
+
+/**
+ * Measures failure impact without affecting the world. "now" measures the current state. "first" and "next" take down
+ * one component at a time, each starting from the time of "first". "none" ends the series. `address` is that of a
+ * Service with Pods.
+ */
+export interface FailureImpactRequest {
+  readonly type: "survey"
+  readonly id: number
+  readonly of: "now" | "first" | "next" | "none"
+  readonly address?: string
+  /** With "first": the name of the only component to take down. */
+  readonly component?: string
+}
+
+/** The result is undefined if no component is left, or if the request was abandoned. */
+export interface FailureImpactResponse {
+  readonly type: "surveyed"
+  readonly id: number
+  /** The simulated time that the measurement started from. */
+  readonly at: Micros
+  readonly impact: FailureImpact | undefined
+}

@@ -1,0 +1,36 @@
+import type { Kind } from "../../api/kind.ts"
+import type { ApiObject } from "../../api/meta.ts"
+import type { Micros } from "../../base/time.ts"
+import type { FlowState } from "../../traffic/types.ts"
+import type { AgentResult, ReadTask } from "../agent-protocol.ts"
+
+/** A global, read-only view of the cluster, which no simulated component has. `cluster/` implements it. */
+export interface ClusterReader {
+  readonly now: Micros
+  readonly epochMicros: number
+  /** Undefined while no etcd member is running with its log replayed. The cluster's objects cannot be read then. */
+  readonly store: EtcdReader | undefined
+  /** The request counts of user traffic, by flow; undefined while the users' machine is down. */
+  readonly traffic: Readonly<Record<string, FlowCounters>> | undefined
+  /** Reads a machine at once. Only observers outside the simulation can, and only within their shard. */
+  readonly read?: (machine: string, task: ReadTask) => AgentResult | undefined
+}
+
+export type FlowCounters = Pick<FlowState, "sent" | "answered" | "failed" | "latencies">
+
+export interface EtcdReader {
+  /** Increases with every write. */
+  readonly revision: number
+  /** The etcd key prefix of a kind or of one of its namespaces, or the key of one object. */
+  keyOf(kind: Kind, namespace?: string, name?: string): string
+  /** Whether anything under these key prefixes was written after the revision `after`. */
+  hasChangesSince(after: number, prefixes: readonly string[]): boolean
+  readonly term: number
+  /** The leader's name; "" while there is none. */
+  readonly leader: string
+  readonly members: number
+  readonly healthy: number
+  /** Objects as the API server serves them, from all namespaces if none is given. */
+  objects(kind: Kind, namespace?: string): readonly ApiObject[]
+  object(kind: Kind, name: string, namespace: string): ApiObject | undefined
+}

@@ -1,0 +1,30 @@
+import type { Json } from "../../base/json.ts"
+import type { Micros } from "../../base/time.ts"
+import type { AgentResult, AgentTask } from "../agent-protocol.ts"
+import type { ClusterReader } from "./cluster-reader.ts"
+
+/** Everything that a condition can read: the cluster, and the state of the scenario run. */
+export interface EvalContext {
+  readonly reader: ClusterReader
+  /** When the scenario's clock started. */
+  readonly startedAt: Micros
+  /** The time of a mark or a timeline step. */
+  readonly timeOf: (name: string) => Micros | undefined
+  readonly answerTo: (id: string) => string | undefined
+  readonly traffic: (flow: string) => TrafficStats | undefined
+  /** Called with a description of each selector, and whether it matched anything. */
+  readonly onSelect?: (sought: string, found: boolean) => void
+  /** The latest result of a task on a machine; undefined while the first one is pending. */
+  readonly sample: (machine: string, task: AgentTask) => AgentResult | undefined
+  /** The scenario's parameter values, fixed or picked at random, by name. */
+  readonly params: Readonly<Record<string, Json>>
+}
+
+/** The request counts of a traffic flow since it began, or since the last mark. */
+export interface TrafficStats {
+  readonly sent: number
+  readonly succeeded: number
+  readonly failed: number
+  /** The response latency at a percentile given in thousandths; 0 without responses. */
+  readonly latencyAt: (permille: number) => Micros
+}

@@ -1,0 +1,416 @@
+import { deepFreeze } from "../base/freeze.ts"
+import type { JsonObject } from "../base/json.ts"
+import { Table } from "../base/table.ts"
+import { millis, nextOnGrid, plus, seconds, type Micros } from "../base/time.ts"
+import type { LineEnded } from "../shell/terminal.ts"
+import type { ReseedInput } from "../sim/inputs.ts"
+import type { ActorId, Context, Program } from "../sim/types.ts"
+import { expireSamples, receiveReply } from "./agent-client.ts"
+import type { AgentReply } from "./agent-protocol.ts"
+import type { ClusterReader } from "./conditions/cluster-reader.ts"
+import { valueIn } from "./conditions/vocabulary.ts"
+import { dueSteps, runStep } from "./timeline.ts"
+import { isDecided, finalizeGoal, advanceGoal, opened, initialGoalState, type GoalState } from "./goals.ts"
+import {
+  sendInput,
+  endRun,
+  startCommand,
+  evaluate,
+  evidenceOf,
+  runContextOf,
+  holds,
+  isPending,
+  lineName,
+  reportProblem,
+  textOf,
+  sendTraffic,
+  type RunContext,
+} from "./run-context.ts"
+import { isScenarioInput, type ScenarioInput } from "./inputs.ts"
+import { countsNow, timeOf, initialRunnerState, type StepState, type RunnerState, type RunState } from "./run-state.ts"
+import { inputOf, touchesCluster } from "./script/actions.ts"
+import type { Goal } from "./script/goal.ts"
+import { readScenario } from "./script/scenario.ts"
+import type { TaskList } from "./script/tasks.ts"
+import { areWorkloadsReady } from "./workload-readiness.ts"
+import { gradeTasks, gradingTime } from "./tasks.ts"
+import { manualStepPrefix, syncPodFaults, recover, reinject, type Reinject } from "./fault-injection.ts"
+
+/** The interval between evaluations of goals and conditions. */
+const period = 100_000 as Micros
+/**
+ * Timeouts for the applied workloads to become ready, and for the first traffic responses. After them the run starts
+ * anyway.
+ */
+const workloadsTimeout = seconds(60)
+const trafficTimeout = seconds(15)
+/** The delay from the last ready Pod to its rules on every node. kube-proxy writes them at most once a second. */
+const rulesDelay = millis(1_500)
+/** How long a run collects requests before an `Always` or `Never` goal judges them. */
+const trafficWarmUp = seconds(2)
+const openingTimeout = seconds(120)
+/**
+ * How long a step's effects are observed: a cluster needs most of this to detect an unresponsive node. The end of a
+ * short fault is observed too.
+ */
+const observationPeriod = seconds(60)
+const shortFaultMax = seconds(300)
+
+/**
+ * The scenario runner: a process on the laptop that reads the whole cluster, executes a scenario's timeline and
+ * evaluates its goals. Its state is part of the world, so a run can be rewound and forked. It costs nothing until a
+ * scenario starts.
+ */
+export function scenarioRunner(readerFrom: (context: Context) => ClusterReader): Program {
+  const runContextFor = (context: Context, runState: RunState): RunContext | undefined => {
+    const read = readScenario(runState.script)
+    if (!("play" in read)) return undefined
+    const reader = readerFrom(context)
+    runState.traffic = countsNow(runState.traffic, reader.traffic)
+    return runContextOf(context, runState, read.play, reader)
+  }
+  const program: Program<RunnerState> = {
+    name: "director",
+    start: initialRunnerState,
+    handle(state, body, context) {
+      if (body.type === "play/start")
+        begin(state, context, body as Extract<ScenarioInput, { readonly type: "play/start" }>, runContextFor)
+      const { runState } = state
+      const ctx = runState && runContextFor(context, runState)
+      if (!ctx) return
+      if (ctx.scenario.taskList && runState.phase === "playing" && isScenarioInput(body)) scheduleTick(context)
+      if (isScenarioInput(body)) onInput(ctx, body)
+      else if (body.type === "line/ended") onCommandEnded(ctx, body as unknown as LineEnded)
+      else if (body.type === "agent/reply") onAgentReply(ctx, body as AgentReply)
+      else if (body.type === "fault/reinject") reinject(ctx, body as Reinject)
+      else if (body.type === "play/turn") tick(ctx)
+    },
+  }
+  return program as Program
+}
+
+function begin(
+  state: RunnerState,
+  context: Context,
+  { script, hides }: Extract<ScenarioInput, { readonly type: "play/start" }>,
+  runContextFor: (context: Context, runState: RunState) => RunContext | undefined,
+): void {
+  const before = state.runState && runContextFor(context, state.runState)
+  if (before) end(before)
+  const runState: RunState = {
+    script: deepFreeze(script),
+    hides: hides === true,
+    number: ++state.runCount,
+    phase: "manifests",
+    why: "",
+    begunAt: context.now,
+    since: context.now,
+    startedAt: undefined,
+    endedAt: undefined,
+    applied: 0,
+    params: Object.freeze({}),
+    version: 0,
+    marks: new Table(),
+    answers: new Table(),
+    steps: new Table(),
+    goals: new Table(),
+    repeats: new Table(),
+    samples: new Table(),
+    suspicions: new Table(),
+    messages: Object.freeze([]),
+    focus: Object.freeze([]),
+    pausedAt: undefined,
+    hints: Object.freeze([]),
+    revealed: false,
+    traffic: Object.freeze({}),
+    trafficAtMark: Object.freeze({}),
+  }
+  state.runState = runState
+  const read = readScenario(runState.script)
+  if ("play" in read) return
+  runState.phase = "broken"
+  runState.why = `${read.problems[0]?.path}: ${read.problems[0]?.message}`
+}
+
+function onInput(ctx: RunContext, input: ScenarioInput): void {
+  const { runState, context } = ctx
+  runState.version++
+  switch (input.type) {
+    case "play/start":
+      if (!input.seed) return advanceSetup(ctx)
+      reseed(ctx, input.seed)
+      return context.backgroundTimer("turn", plus(context.now, millis(2)), { type: "play/turn" })
+    case "play/update":
+      return update(ctx, input.script)
+    case "play/mark":
+      runState.marks.set(input.name, context.now)
+      runState.trafficAtMark = runState.traffic
+      return
+    case "play/answer":
+      return runState.answers.set(input.id, input.answer)
+    case "play/hint":
+      if (!runState.hints.includes(input.hint)) runState.hints = Object.freeze([...runState.hints, input.hint])
+      return
+    case "play/submit":
+      if (ctx.scenario.taskList && runState.phase === "playing") runState.submittedAt ??= context.now
+      return
+    case "play/reveal":
+      return void (runState.revealed = true)
+    case "play/fault":
+      return addManualFault(ctx, input.fault)
+    case "play/recover":
+      // The timer of a fault with a duration sends the same message.
+      return recover(ctx, input.cue, runState.steps.get(input.cue)?.recoversAt !== context.now)
+    case "play/end":
+      return end(ctx)
+  }
+}
+
+function update({ runState, context }: RunContext, script: JsonObject): void {
+  if (!("play" in readScenario(script))) return
+  runState.script = deepFreeze(script)
+  if (runState.phase !== "passed") return
+  // The new version may have further goals.
+  runState.phase = "playing"
+  runState.endedAt = undefined
+  scheduleTick(context)
+}
+
+/** Reseeds the randomness of all actors, from the next instant on. */
+function reseed(ctx: RunContext, seed: number): void {
+  const chance: ReseedInput = { type: "chance/seed", seed }
+  sendInput(ctx, { to: 0 as ActorId, body: chance })
+}
+
+/** Appends an instructor's manual fault to the script's timeline, so that it can be saved and run again. */
+function addManualFault({ runState, context }: RunContext, fault: JsonObject): void {
+  const timeline = (runState.script["timeline"] ?? []) as readonly JsonObject[]
+  const name = `${manualStepPrefix}${timeline.length + 1}`
+  const offset = `${Math.floor((context.now - (runState.startedAt ?? context.now)) / 1_000)}ms`
+  const script = deepFreeze({ ...runState.script, timeline: [...timeline, { name, at: offset, fault }] })
+  if (!("play" in readScenario(script))) return
+  runState.script = script
+  if (context.armed("turn") === undefined)
+    context.backgroundTimer("turn", plus(context.now, 1 as Micros), { type: "play/turn" })
+}
+
+/** Ends the run: undoes its faults and stops its traffic. */
+function end(ctx: RunContext): void {
+  const { runState, scenario, context } = ctx
+  for (const { name } of scenario.steps) recover(ctx, name)
+  for (const id of flowNamesOf(scenario)) sendTraffic(ctx, { type: "traffic/stop", id })
+  context.cancel("turn")
+  if (runState.endedAt !== undefined) return
+  runState.phase = "ended"
+  runState.endedAt = context.now
+}
+
+/** The names of all traffic flows in a scenario, including those that timeline steps start. */
+const flowNamesOf = ({ traffic, steps }: RunContext["scenario"]): readonly string[] => [
+  ...new Set([
+    ...traffic.map(({ name }) => name),
+    ...steps.flatMap(({ action }) => (action.type === "traffic" ? [action.input.id] : [])),
+  ]),
+]
+
+/** Advances the setup by one phase at a time, then starts the clock. */
+function advanceSetup(ctx: RunContext): void {
+  const { runState, scenario, context } = ctx
+  const next = (phase: RunState["phase"]): void => {
+    runState.phase = phase
+    runState.since = context.now
+  }
+  if (runState.phase === "manifests") {
+    const manifest = scenario.manifests[runState.applied]
+    if (manifest)
+      return startCommand(ctx, `manifest-${runState.applied}`, "kubectl apply -f -", { stdin: manifest.text })
+    next("workloads")
+  }
+  const isLate = (timeout: Micros): boolean => context.now >= plus(runState.since, timeout)
+  if (
+    runState.phase === "workloads" &&
+    (scenario.manifests.length === 0 ||
+      isLate(workloadsTimeout) ||
+      (ctx.reader.store && areWorkloadsReady(ctx.reader.store)))
+  )
+    next("services")
+  const waitsForRules = scenario.manifests.length > 0 && scenario.traffic.length > 0
+  if (runState.phase === "services" && (!waitsForRules || isLate(rulesDelay))) {
+    next("traffic")
+    for (const users of scenario.traffic) sendTraffic(ctx, inputOf(users))
+  }
+  if (
+    runState.phase === "traffic" &&
+    (isLate(trafficTimeout) || scenario.traffic.every(({ name }) => (runState.traffic[name]?.answered ?? 0) > 0))
+  )
+    return startClock(ctx)
+  scheduleTick(context)
+}
+
+/** Picks the random parameters and starts the scenario's clock. */
+function startClock(ctx: RunContext): void {
+  const { runState, scenario, context, evalContext } = ctx
+  runState.trafficAtMark = runState.traffic
+  runState.startedAt = context.now
+  const params: Record<string, (typeof runState.params)[string]> = {}
+  for (const param of scenario.params) {
+    const result =
+      "pick" in param
+        ? param.pick.run({ ...evalContext, params }, valueIn({ ...evalContext, params }))
+        : { value: param.value }
+    const value = "value" in result ? result.value : undefined
+    const picked = "pick" in param && Array.isArray(value) ? (value as readonly (typeof value)[]) : undefined
+    if (value === undefined || picked?.length === 0)
+      return endRun(
+        ctx,
+        "broken",
+        `params.${param.name}.pick: ${"error" in result ? result.error : "the list is empty"}`,
+      )
+    params[param.name] = picked ? (picked[context.draw(`param/${param.name}`, picked.length)] as never) : value
+  }
+  runState.params = deepFreeze(params)
+  runState.phase = "playing"
+  if (scenario.openWhen) runState.isOpening = true
+  scheduleTick(context)
+}
+
+/**
+ * Whether the scenario can be shown to the learner. It also opens after a timeout or at a pause, because `openWhen`
+ * might otherwise never hold.
+ */
+function isOpened(ctx: RunContext): boolean {
+  const { runState, scenario, context } = ctx
+  const isLate = context.now >= plus(runState.startedAt ?? context.now, openingTimeout)
+  return isLate || runState.pausedAt !== undefined || !scenario.openWhen || holds(ctx, scenario.openWhen) === true
+}
+
+const scheduleTick = (context: Context): void =>
+  context.backgroundTimer("turn", nextOnGrid(0 as Micros, period, context.now), { type: "play/turn" })
+
+function tick(ctx: RunContext): void {
+  const { runState, scenario, context } = ctx
+  if (runState.startedAt === undefined) return advanceSetup(ctx)
+  expireSamples(context, runState)
+  for (const step of dueSteps(ctx)) runStep(ctx, step)
+  const hasPodFaults = syncPodFaults(ctx)
+  // Faults outlast the run until their duration is over.
+  if (runState.phase !== "playing") return hasPodFaults ? scheduleTick(context) : undefined
+  if (scenario.taskList) return tickWithTasks(ctx, scenario.taskList, hasPodFaults)
+  if (runState.isOpening && isOpened(ctx)) runState.isOpening = false
+  evaluateGoals(ctx)
+  const stop = scenario.stops.find(({ when }) => holds(ctx, when) === true)
+  if (stop) finish(ctx, stop.verdict)
+  else if (isComplete(ctx)) finish(ctx, "Passed")
+  if (runState.endedAt === undefined || hasPodFaults) scheduleTick(context)
+}
+
+/** Once the timeline is finished, the next tick is at the time of grading, or after an input. */
+function tickWithTasks(ctx: RunContext, list: TaskList, hasFaults: boolean): void {
+  const { runState, scenario, context } = ctx
+  gradeTasks(ctx, list)
+  if (runState.endedAt !== undefined && !hasFaults) return
+  const gradedAt = gradingTime(runState, list)
+  const hasSteps = scenario.steps.some(({ name, repeat }) => repeat !== undefined || !runState.steps.has(name))
+  if (hasFaults || hasSteps || context.now >= gradedAt) scheduleTick(context)
+  else context.backgroundTimer("turn", gradedAt, { type: "play/turn" })
+}
+
+/** The success rate of the first one or two requests is 0 or 1, and must not decide a goal for good. */
+const isWarmingUp = ({ runState, context }: RunContext, { mode, expect }: Goal): boolean =>
+  (mode === "Always" || mode === "Never") &&
+  expect.uses.has("traffic") &&
+  context.now < plus(runState.startedAt ?? context.now, trafficWarmUp)
+
+function evaluateGoals(ctx: RunContext): void {
+  const { runState, scenario, context } = ctx
+  for (const goal of scenario.goals) {
+    const before = runState.goals.get(goal.name) ?? initialGoalState
+    const isOpen = goal.since === undefined ? true : timeOf(runState)(goal.since) !== undefined
+    if (!isOpen || isDecided(before)) continue
+    const result = evaluate(ctx, goal.expect)
+    if (isPending(result) || isWarmingUp(ctx, goal)) {
+      runState.goals.set(goal.name, Object.freeze(opened(before, context.now)))
+      continue
+    }
+    const expects = result.holds ?? (ctx.reader.store ? undefined : "blind")
+    const reason = expects === true ? undefined : goal.unless.find(({ when }) => holds(ctx, when) === true)
+    const why = reason ? textOf(ctx, reason.say) : ""
+    const after = advanceGoal(goal, before, expects, context.now)
+    if (after !== before || why !== before.why)
+      runState.goals.set(
+        goal.name,
+        Object.freeze({ ...after, why, evidence: isDecided(after) ? evidenceOf(ctx, goal.expect) : "" }),
+      )
+  }
+}
+
+/**
+ * Whether the run can end: every goal that is `Eventually` or has a deadline is decided, and the timeline is finished.
+ * While other goals could still change the verdict, steps that affect the cluster get time to take effect.
+ */
+function isComplete(ctx: RunContext): boolean {
+  const { runState, scenario, context } = ctx
+  const stateOf = ({ name }: Goal): GoalState => runState.goals.get(name) ?? initialGoalState
+  const boundedGoals = scenario.goals.filter(({ mode, within }) => mode === "Eventually" || within !== undefined)
+  if (boundedGoals.length === 0 || !boundedGoals.map(stateOf).every(isDecided)) return false
+  const states = scenario.goals.map(stateOf)
+  const isOpen = !states.every(isDecided) && !states.some(({ state }) => state === "failed")
+  const isTimelineOver = scenario.steps.every(({ name, trigger, repeat, action }) => {
+    const step = runState.steps.get(name)
+    if (!step) return "when" in trigger
+    const { firstAt = step.at, runs = 1 } = runState.repeats.get(name) ?? {}
+    if (runs < (repeat?.times ?? 1) && !("when" in trigger)) return false
+    const isEndless = repeat !== undefined && repeat.times === undefined
+    return (
+      !isOpen ||
+      !touchesCluster(action) ||
+      context.now >= (isEndless ? plus(firstAt, observationPeriod) : observedUntil(step))
+    )
+  })
+  return (
+    isTimelineOver && !scenario.goals.some((goal) => !isDecided(stateOf(goal)) && isPending(evaluate(ctx, goal.expect)))
+  )
+}
+
+const observedUntil = ({ at: ranAt, recoversAt, recoveredAt }: StepState): Micros =>
+  plus(
+    recoveredAt ?? (recoversAt !== undefined && recoversAt - ranAt <= shortFaultMax ? recoversAt : ranAt),
+    observationPeriod,
+  )
+
+function finish(ctx: RunContext, verdict: "Passed" | "Failed"): void {
+  const { runState, scenario, context } = ctx
+  for (const goal of scenario.goals) {
+    const before = runState.goals.get(goal.name) ?? initialGoalState
+    if (isDecided(before)) continue
+    const result = holds(ctx, goal.expect)
+    // A run that ends during the warm-up is judged on the requests that it has.
+    const judged =
+      before.state === "open" && isWarmingUp(ctx, goal) ? advanceGoal(goal, before, result, context.now) : before
+    const final = isDecided(judged) ? judged : finalizeGoal(goal, judged, result, context.now)
+    runState.goals.set(goal.name, Object.freeze({ ...final, evidence: evidenceOf(ctx, goal.expect) }))
+  }
+  const failed = scenario.goals.find(({ name }) => runState.goals.get(name)?.state === "failed")
+  endRun(ctx, verdict === "Passed" && !failed ? "passed" : "failed", failed?.name ?? "")
+}
+
+/** Handles the end of a command that the scenario started. */
+function onCommandEnded(ctx: RunContext, { run, exit, errors }: LineEnded): void {
+  const { runState, scenario } = ctx
+  const step = stepOf(ctx, run)
+  if (step !== undefined && exit !== 0) return reportProblem(ctx, step, errors || `exit code ${exit}`)
+  if (runState.phase !== "manifests" || run !== lineName(runState, `manifest-${runState.applied}`)) return
+  if (exit !== 0) return endRun(ctx, "broken", `${scenario.manifests[runState.applied]?.name}: ${errors}`)
+  runState.applied++
+  advanceSetup(ctx)
+}
+
+function onAgentReply(ctx: RunContext, reply: AgentReply): void {
+  receiveReply(ctx.context, ctx.runState, reply)
+  const step = stepOf(ctx, reply.id)
+  if (step !== undefined && "error" in reply.result) reportProblem(ctx, step, reply.result.error)
+}
+
+/** The step that started a command or an agent call. */
+const stepOf = ({ runState }: RunContext, id: string): string | undefined =>
+  runState.steps.keys().find((name) => `${id}/`.startsWith(`${lineName(runState, name)}/`))

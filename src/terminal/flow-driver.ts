@@ -1,0 +1,393 @@
+import { instant } from "../base/instant.ts"
+import { unreachable } from "../base/assert.ts"
+import { deepFreeze } from "../base/freeze.ts"
+import type { Json, JsonObject } from "../base/json.ts"
+import { plus, seconds } from "../base/time.ts"
+import type { ExecUp } from "../net/exec.ts"
+import { ownAddress } from "../net/host-network.ts"
+import type { HttpResponse } from "../net/http.ts"
+import { call, cancel, hangUp, stream, upload, type Delivery } from "../net/rpc.ts"
+import { dial } from "../net/sockets.ts"
+import { withDescriptors } from "../shell/index.ts"
+import { resume, type FlowDriver } from "../sim/flows.ts"
+import type { Body } from "../sim/types.ts"
+import { isUrl, type Effect, type Request, type WatchBatch } from "./effects.ts"
+import { isSameEndpoint, updateCall, payloadOf, serverOf, tlsOf } from "./calls.ts"
+import { performFileEffect } from "./files.ts"
+import type { Machine, Terminal } from "./machine.ts"
+import type { CallState, Process, TerminalState } from "./types.ts"
+import { activateSsh, startNetworkRequest } from "./network/driver.ts"
+import type { NetworkEffect } from "./network/effects.ts"
+import { emit } from "./output.ts"
+import { listenOn, reply } from "./ports.ts"
+import { sendRpc } from "./rpc.ts"
+import { add, change, endProcess, processesMax, shellOf, writeOutput, takeInput, wake } from "./processes.ts"
+
+export type CallTimer = Body & { readonly type: "terminal/patience" | "terminal/again"; readonly flow: number }
+
+const requestTimeout = seconds(64)
+/** client-go retries a response with Retry-After at most ten times. */
+const attemptsMax = 11
+/**
+ * Enough for a manifest of 200 documents, deleting and waiting for a thousand Pods, or a watch of several days. Beyond
+ * it the command fails with an error.
+ */
+const resultsMax = 10_000
+
+/** The flow driver for a machine's network programs. */
+export function driverOf(machine: Machine): FlowDriver<Effect | NetworkEffect, TerminalState> {
+  const driver: FlowDriver<Effect | NetworkEffect, TerminalState> = {
+    bodies: Object.fromEntries(Object.entries(machine.programs).map(([name, { run }]) => [name, run])),
+    resultsMax,
+    flows: ({ flows }) => flows,
+    request: (state, context, flow, request) => perform({ state, context, machine, driver }, flow, request),
+    done: (state, context, flow, _record, exit) =>
+      endProcess({ state, context, machine, driver }, state.calls.get(flow)?.process ?? 0, exit as number),
+    onLimitExceeded(state, context, flow) {
+      const terminal: Terminal = { state, context, machine, driver }
+      const process = state.calls.get(flow)?.process ?? 0
+      writeOutput(terminal, process, { fd: 2, text: `error: gave up after ${resultsMax} steps\n` })
+      endProcess(terminal, process, 1)
+    },
+  }
+  return driver
+}
+
+/** Resumes a program with the result that it is waiting for. */
+export const resumeFlow = ({ driver, state, context }: Terminal, flow: number, result: unknown): void =>
+  resume(driver, state, context, flow, result)
+
+function perform(
+  terminal: Terminal,
+  flow: number,
+  request: Effect | NetworkEffect,
+): { readonly now: unknown } | "later" {
+  const callState = terminal.state.calls.get(flow)
+  switch (request.type) {
+    case "http":
+      send(terminal, flow, request.request, "call", 1)
+      return "later"
+    case "watch":
+      send(terminal, flow, request.request, "stream", 1)
+      return "later"
+    case "rpc": {
+      if (callState?.connection) hangUp(terminal.context, terminal.state.net, callState.connection)
+      const handle = sendRpc(terminal.context, terminal.state.net, request, flow)
+      const watch = request.streams ? handle : null
+      updateCall(terminal.state, flow, {
+        connection: handle.connection,
+        awaitsRpc: true,
+        watch,
+        unreadItems: [],
+        watchOver: false,
+      })
+      return "later"
+    }
+    case "next":
+      if (!callState || callState.unreadItems.length === 0) return waitForItems(terminal, flow, request.withinMicros)
+      updateCall(terminal.state, flow, { unreadItems: [] })
+      return { now: callState.unreadItems }
+    case "unwatch":
+      if (callState?.watch) cancel(terminal.context, terminal.state.net, callState.watch)
+      updateCall(terminal.state, flow, { watch: null, unreadItems: [], watchOver: false })
+      return { now: null }
+    case "upload":
+      updateCall(terminal.state, flow, { uploading: request.text === null, tty: request.tty === true })
+      if (request.text === null) sendTyped(terminal, flow)
+      else if (callState?.watch)
+        upload(terminal.context, terminal.state.net, callState.watch, [
+          { type: "stdin", text: request.text },
+          { type: "eof" },
+        ])
+      return { now: null }
+    case "send":
+      if (callState?.watch) upload(terminal.context, terminal.state.net, callState.watch, deepFreeze([request.item]))
+      return { now: null }
+    case "listen":
+      return { now: listenOn(terminal, flow, request.port) }
+    case "reply":
+      reply(terminal, request.connection, request.result)
+      return { now: null }
+    case "activate ssh":
+      activateSsh(terminal.context, request.address)
+      return { now: null }
+    case "operation":
+      return { now: terminal.machine.perform?.(terminal.context, request.operation, request.args) ?? null }
+    case "input":
+      return readInput(terminal, flow)
+    case "exchange":
+    case "echo":
+    case "question":
+      return startNetworkRequest(terminal, flow, request)
+    case "instant":
+      return { now: instant(terminal.context.epochMicros + terminal.context.now) }
+    default:
+      return callState ? performLocally(terminal, flow, callState, request) : { now: null }
+  }
+}
+
+function readInput({ state }: Terminal, flow: number): { readonly now: string | null } | "later" {
+  const process = state.calls.get(flow)?.process ?? 0
+  const text = takeInput(state, process)
+  updateCall(state, flow, { prompting: text === undefined })
+  if (text !== undefined) return { now: text }
+  change(state, process, { needsInput: true })
+  return "later"
+}
+
+/** Forwards a command's available input. The command is woken when there is more. */
+export function sendTyped(terminal: Terminal, flow: number): void {
+  const callState = terminal.state.calls.get(flow)
+  if (callState?.prompting) {
+    const input = readInput(terminal, flow)
+    return input === "later" ? undefined : resumeFlow(terminal, flow, input.now)
+  }
+  if (!callState?.uploading || !callState.watch) return
+  const items: ExecUp[] = []
+  let text = takeInput(terminal.state, callState.process)
+  for (; typeof text === "string"; text = takeInput(terminal.state, callState.process))
+    items.push({ type: "stdin", text })
+  if (text === null) items.push({ type: "eof" })
+  upload(terminal.context, terminal.state.net, callState.watch, Object.freeze(items))
+  if (text === null) updateCall(terminal.state, flow, { uploading: false })
+  else change(terminal.state, callState.process, { needsInput: true })
+}
+
+/**
+ * Forwards Ctrl-C to the remote terminal that a line is connected to. Returns false if there is none, or if the
+ * previous Ctrl-C got no response; the line should then be interrupted locally.
+ */
+export function passInterrupt(terminal: Terminal, run: string): boolean {
+  const [flow, callState] =
+    [...terminal.state.calls.entries()].find(
+      ([, { process, tty, uploading, watch }]) =>
+        tty && uploading && watch !== null && terminal.state.processes.get(process)?.run === run,
+    ) ?? []
+  if (flow === undefined || !callState?.watch || callState.interrupted) return false
+  updateCall(terminal.state, flow, { interrupted: true })
+  upload(
+    terminal.context,
+    terminal.state.net,
+    callState.watch,
+    Object.freeze([Object.freeze({ type: "stdin", text: "\x03" } satisfies ExecUp)]),
+  )
+  return true
+}
+
+/** Handles the requests that the machine serves locally. */
+function performLocally(
+  terminal: Terminal,
+  flow: number,
+  { process: number }: CallState,
+  request: Exclude<
+    Effect,
+    { readonly type: "http" | "watch" | "next" | "unwatch" | "upload" | "instant" | "send" | "listen" | "reply" }
+  >,
+): { readonly now: unknown } | "later" {
+  const process = terminal.state.processes.get(number)
+  const run = process?.run ?? ""
+  switch (request.type) {
+    case "out":
+      writeOutput(terminal, number, { fd: request.stream === "stdout" ? 1 : 2, text: request.text })
+      return { now: null }
+    case "document":
+      emit(terminal, {
+        type: "terminal/document",
+        run,
+        index: request.index,
+        status: request.status as unknown as JsonObject | null,
+      })
+      return { now: null }
+    case "file":
+    case "folder":
+    case "keep": {
+      if (request.type === "file" && isUrl(request.path) && canDownload(terminal, run)) {
+        updateCall(terminal.state, flow, { downloading: true })
+        emit(terminal, { type: "terminal/download", run, url: request.path })
+        return "later"
+      }
+      const shell = shellOf(terminal.state, process?.parent ?? 0)?.state
+      const files = terminal.machine.files(terminal.context, shell?.directory ?? "/")
+      return { now: performFileEffect(request, shell ? withDescriptors(files, shell) : files) }
+    }
+    case "variable": {
+      const variables = process?.activity.type === "flow" ? process.activity.variables : {}
+      return { now: (Object.hasOwn(variables, request.name) ? variables[request.name] : undefined) ?? null }
+    }
+    case "recall":
+      return { now: (terminal.context.disk.read(cacheKey(request.key)) as Json | undefined) ?? null }
+    case "remember":
+      terminal.context.disk.write(cacheKey(request.key), request.value)
+      return { now: null }
+    case "edit":
+      if (
+        process?.activity.type === "flow" &&
+        (process.activity.variables["KUBE_EDITOR"] ?? process.activity.variables["EDITOR"])
+      )
+        writeOutput(terminal, number, { fd: 2, text: "other editors are not simulated: opening the built-in editor\n" })
+      updateCall(terminal.state, flow, { editing: true })
+      emit(terminal, { type: "terminal/edit", run, name: request.name, text: request.text })
+      return "later"
+    case "together":
+      return process ? runTogether(terminal, number, process, request.commands) : { now: null }
+    default:
+      return unreachable(request)
+  }
+}
+
+/** Runs each command as a child process of the requester, with empty input. */
+function runTogether(
+  terminal: Terminal,
+  parent: number,
+  { run, activity }: Process,
+  commands: readonly (readonly string[])[],
+): { readonly now: number } | "later" {
+  if (activity.type !== "flow") return { now: 1 }
+  if (terminal.state.processes.size + commands.length > processesMax) {
+    writeOutput(terminal, parent, { fd: 2, text: "error: too many commands are running\n" })
+    return { now: 1 }
+  }
+  const name = terminal.state.flows.running.get(activity.flow)?.name ?? ""
+  for (const argv of commands)
+    wake(
+      terminal.context,
+      add(terminal.state, {
+        run,
+        parent,
+        out: 0,
+        from: 0,
+        input: "",
+        needsInput: false,
+        activity: { type: "collect", argv: [name, ...argv], variables: activity.variables, text: "" },
+      }),
+    )
+  return "later"
+}
+
+/** kubectl's cache is stored outside the file system, because it is not text and should not be listed. */
+const cacheKey = (key: string): string => `kubectl-cache/${key}`
+
+function send(terminal: Terminal, flow: number, request: Request, how: "call" | "stream", attempts: number): void {
+  const { connection: known = "", endpoint } = terminal.state.calls.get(flow) ?? {}
+  const isOpen = known !== "" && isSameEndpoint(endpoint, request.endpoint)
+  if (known !== "" && !isOpen) hangUp(terminal.context, terminal.state.net, known)
+  const [host, port] = serverOf(request.endpoint)
+  // Without a kubeconfig, kubectl tries localhost.
+  const address = host === "localhost" ? ownAddress(terminal.context) : host
+  const connection = isOpen
+    ? known
+    : dial(terminal.context, terminal.state.net, address, port, undefined, tlsOf(request.endpoint))
+  const within = request.withinMicros ?? requestTimeout
+  const payload = deepFreeze(payloadOf(request))
+  const handle = (how === "call" ? call : stream)(
+    terminal.context,
+    terminal.state.net,
+    connection,
+    payload,
+    flow,
+    within,
+  )
+  updateCall(terminal.state, flow, {
+    connection,
+    endpoint: request.endpoint,
+    request,
+    attempts,
+    ...(how === "stream" ? { watch: handle, unreadItems: [], watchOver: false } : {}),
+  })
+}
+
+export function sendAgain(terminal: Terminal, flow: number): void {
+  const callState = terminal.state.calls.get(flow)
+  if (callState?.request)
+    send(terminal, flow, callState.request, callState.watch ? "stream" : "call", callState.attempts + 1)
+}
+
+function waitForItems(terminal: Terminal, flow: number, within: number): { readonly now: WatchBatch } | "later" {
+  if (terminal.state.calls.get(flow)?.watchOver !== false) return { now: "over" }
+  updateCall(terminal.state, flow, { listening: true })
+  const delay: CallTimer = { type: "terminal/patience", flow }
+  terminal.context.timer(
+    `patience/${flow}`,
+    plus(terminal.context.now, Math.max(1, within) as ReturnType<typeof seconds>),
+    delay,
+  )
+  return "later"
+}
+
+/** Resumes a command that is waiting for its watch with these items. */
+export function resumeWithItems(terminal: Terminal, flow: number, items: WatchBatch): void {
+  terminal.context.cancel(`patience/${flow}`)
+  updateCall(terminal.state, flow, { listening: false })
+  resumeFlow(terminal, flow, items)
+}
+
+/** Delivers stream items to a command, or buffers them until it requests them. */
+export function deliverItems(terminal: Terminal, flow: number, items: readonly unknown[]): void {
+  const callState = terminal.state.calls.get(flow)
+  if (callState?.listening) resumeWithItems(terminal, flow, items as WatchBatch)
+  else if (callState)
+    updateCall(terminal.state, flow, { unreadItems: deepFreeze([...callState.unreadItems, ...items]) })
+}
+
+/** Only a line that a user typed into a shell on the laptop has a page that can download for it. */
+function canDownload({ state, context }: Terminal, name: string): boolean {
+  const run = state.runs.get(name)
+  const isTyped = run?.shell !== undefined && run.by === undefined && !run.closed
+  return !context.firstRelease && context.hostName === "laptop" && isTyped && !state.sessions.has(name)
+}
+
+export function disconnect(state: TerminalState, connection: string): void {
+  for (const [flow, callState] of state.calls.clone().entries())
+    if (callState.connection === connection) updateCall(state, flow, { connection: "" })
+}
+
+export function onReply(
+  terminal: Terminal,
+  flow: number,
+  delivery: Extract<Delivery, { readonly tag: unknown }>,
+): void {
+  const callState = terminal.state.calls.get(flow)
+  if (!callState) return
+  if (callState.awaitsRpc && (delivery.type === "response" || delivery.type === "failed")) {
+    // The connection is not one that a later HTTP request could use.
+    const isOpen = delivery.type === "response" && delivery.more
+    if (!isOpen && callState.connection !== "") hangUp(terminal.context, terminal.state.net, callState.connection)
+    updateCall(terminal.state, flow, { awaitsRpc: false, ...(isOpen ? {} : { connection: "", watch: null }) })
+    return resumeFlow(
+      terminal,
+      flow,
+      delivery.type === "failed" ? { error: delivery.error } : { response: delivery.payload },
+    )
+  }
+  switch (delivery.type) {
+    case "response":
+      return onResponse(terminal, flow, callState, delivery.payload as HttpResponse)
+    case "chunk":
+      if (callState.interrupted) updateCall(terminal.state, flow, { interrupted: false })
+      return deliverItems(terminal, flow, delivery.items)
+    case "ended":
+      return watchEnded(terminal, flow, callState)
+    case "failed":
+      if (callState.watch && callState.request === null) return watchEnded(terminal, flow, callState)
+      updateCall(terminal.state, flow, { request: null, watch: null })
+      return resumeFlow(terminal, flow, { error: delivery.error })
+    default:
+      return unreachable(delivery)
+  }
+}
+
+function onResponse(terminal: Terminal, flow: number, { attempts }: CallState, response: HttpResponse): void {
+  const delay = response.headers["retry-after"]
+  if (delay !== undefined && attempts < attemptsMax && (response.status === 429 || response.status >= 500)) {
+    const again: CallTimer = { type: "terminal/again", flow }
+    terminal.context.timer(`again/${flow}`, plus(terminal.context.now, seconds(Number(delay))), again)
+    return
+  }
+  updateCall(terminal.state, flow, { request: null })
+  resumeFlow(terminal, flow, response)
+}
+
+function watchEnded(terminal: Terminal, flow: number, { listening }: CallState): void {
+  updateCall(terminal.state, flow, { watch: null, watchOver: true })
+  if (listening) resumeWithItems(terminal, flow, "over")
+}

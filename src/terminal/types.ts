@@ -1,0 +1,163 @@
+import type { Table } from "../base/table.ts"
+import type { Handle } from "../net/rpc.ts"
+import type { Sockets } from "../net/sockets.ts"
+import type { Inherited, Script, ShellState, CommandRequest, PipelineRequest } from "../shell/index.ts"
+import type { Flows } from "../sim/flows.ts"
+import type { Endpoint, Request } from "./effects.ts"
+
+/** The state of a terminal. */
+export interface TerminalState {
+  readonly net: Sockets
+  readonly flows: Flows
+  /** The next process or pipe number. */
+  next: number
+  readonly processes: Table<number, Process>
+  readonly pipes: Table<number, Pipe>
+  /** The running lines. */
+  readonly runs: Table<string, Run>
+  /** The call state of commands that use the network, by flow. */
+  readonly calls: Table<number, CallState>
+  /** Recently entered lines, oldest first, for `history`. */
+  entered: readonly string[]
+  /** The open shells by name, as their last lines left them. */
+  readonly shells: Table<string, Shell>
+  /** Background jobs, by their process. */
+  readonly jobs: Table<number, Job>
+  /** Loopback ports that have been listened on, and by which flow last. */
+  readonly ports: Table<number, number>
+  /** ssh sessions, by the name under which their lines run. */
+  readonly sessions: Table<string, SshSession>
+}
+
+export interface Job {
+  readonly owner: string
+  /** The job number, as in `%1`. */
+  readonly number: number
+  readonly text: string
+  /** Null while it runs. */
+  readonly code: number | null
+}
+
+export interface SshSession {
+  readonly handle: Handle
+  readonly tty: boolean
+  /** Unread input lines. Null is the end of the input. */
+  readonly pending: readonly (string | null)[]
+  /** The first lines of an incomplete command. */
+  readonly partialLine: string
+  /** Whether a line is running, and whether the session ends with it. */
+  readonly busy: boolean
+  readonly isLast: boolean
+}
+
+/** The state that a shell keeps between lines. */
+export type Shell = Pick<ShellState, "variables" | "directory" | "functions" | "aliases" | "code"> & Partial<Inherited>
+
+/** A line that was entered and has not ended. */
+export interface Run {
+  readonly shell: string | undefined
+  /** Unread typed input. Null is an end of input (Ctrl-D). */
+  readonly typed: readonly (string | null)[]
+  /** No more input will be typed. */
+  readonly closed: boolean
+  /** The text so far of an incomplete line. */
+  readonly partialLine: string | undefined
+  /** The process that entered it, if not a user, and the standard error to report to that process. */
+  readonly by: number | undefined
+  readonly errors: string
+  /** Hints about pasted characters, printed if the line fails. */
+  readonly hints?: string
+  /** For a background job: the line under whose name it prints. */
+  readonly screen?: string
+}
+
+/** A process of a line: either a shell that runs a script, or a command. Frozen. */
+export interface Process {
+  readonly run: string
+  /** Its parent process, or 0 for the line's top-level shell. */
+  readonly parent: number
+  /** Its output pipe, or 0 if it writes to its shell's sinks. */
+  readonly out: number
+  /** Its input pipe, or 0 if it reads its shell's input. */
+  readonly from: number
+  /** The rest of its redirected input, if any. */
+  readonly input: string | undefined
+  /** Whether it is blocked until more input arrives. */
+  readonly needsInput: boolean
+  /** Its index in a pipeline. */
+  readonly stage?: number
+  readonly activity: Activity
+}
+
+export type Activity =
+  | { readonly type: "shell"; readonly script: Script; readonly state: ShellState; readonly waits: Waits | undefined }
+  /** Reads line by line. */
+  | { readonly type: "filter"; readonly argv: readonly string[]; readonly state: unknown }
+  /** Copies its input to files as well as to its output. */
+  | { readonly type: "tee"; readonly files: readonly string[]; readonly append: boolean; readonly failed?: boolean }
+  /** Collects all of its input before it starts. */
+  | {
+      readonly type: "collect"
+      readonly argv: readonly string[]
+      readonly variables: Readonly<Record<string, string>>
+      readonly text: string
+    }
+  | { readonly type: "flow"; readonly flow: number; readonly variables: Readonly<Record<string, string>> }
+  | { readonly type: "sleep" }
+  /** Continues as this command after a delay. */
+  | { readonly type: "later"; readonly argv: readonly string[]; readonly variables: Readonly<Record<string, string>> }
+  /** Waits for background jobs. `reports`: it ends with the last one's code. `foreground`: Ctrl-C ends them too. */
+  | {
+      readonly type: "wait"
+      readonly processes: readonly number[]
+      readonly reports: boolean
+      readonly foreground: boolean
+    }
+  /** An editor is open on a file. */
+  | { readonly type: "edit"; readonly path: string }
+
+/** The command or pipeline that a shell is waiting for, and how many of its processes are still running. */
+export interface Waits {
+  readonly wants: CommandRequest | PipelineRequest
+  readonly left: number
+  /** The exit codes of the stages that have ended, by index. */
+  readonly codes: readonly number[]
+}
+
+export interface Pipe {
+  readonly text: string
+  /** Whether the write end and the read end are still open. */
+  readonly hasWriter: boolean
+  readonly hasReader: boolean
+}
+
+/** A command's network state. On a real machine it would be a separate process, so it has its own connection. */
+export interface CallState {
+  readonly process: number
+  readonly connection: string
+  /** The last request and its number of attempts, for retrying after Retry-After. */
+  readonly request: Request | null
+  readonly attempts: number
+  readonly watch: Handle | null
+  /** Watch items that the command has not read yet. */
+  readonly unreadItems: readonly unknown[]
+  readonly watchOver: boolean
+  /** Whether it is waiting for the response to an "rpc". */
+  readonly awaitsRpc?: boolean
+  readonly listening: boolean
+  /** An editor is open for it. */
+  readonly editing: boolean
+  /** It waits for the page to download a file. */
+  readonly downloading?: boolean
+  /** It waits for text on its standard input. */
+  readonly prompting?: boolean
+  /** The endpoint and certificates that `connection` was opened with. */
+  readonly endpoint?: Endpoint
+  /** Whether its input is forwarded on its stream. */
+  readonly uploading: boolean
+  /** Whether Ctrl-C is forwarded to the remote process, and whether that has been silent since the last one. */
+  readonly tty: boolean
+  readonly interrupted: boolean
+  /** The number of network requests that it has made. */
+  readonly requestCount: number
+}

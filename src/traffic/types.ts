@@ -1,0 +1,66 @@
+import type { Table } from "../base/table.ts"
+import type { Micros } from "../base/time.ts"
+import type { OpenConnection } from "../net/exchange.ts"
+import type { Hop } from "../net/packet-header.ts"
+import type { PolicyDrop } from "../net/policy-rules.ts"
+import type { OpenBucket, History } from "./buckets.ts"
+import type { FlowSpec, RunningFlows, Target } from "./flows.ts"
+import type { DnsCache } from "./dns-cache.ts"
+import type { Trace } from "./traces.ts"
+
+/** A request in flight. */
+export interface InFlightRequest {
+  readonly at: Micros
+  /** The address and port that this host's rules chose, if known. "" during the DNS lookup. */
+  readonly endpoint: string
+  readonly traced: boolean
+  /** For a traced request, its path through this machine's rules. */
+  readonly steps: readonly Hop[]
+  readonly name: Trace["name"]
+  /** Whether it reused an open connection. */
+  readonly reused: boolean
+  readonly drop?: PolicyDrop
+}
+
+export interface FlowState {
+  spec: FlowSpec
+  readonly target: Target
+  readonly startedAt: Micros
+  stopped: boolean
+  /** The start of the current schedule, the number of requests scheduled since then, and when the next is due. */
+  since: Micros
+  planned: number
+  dueAt: Micros
+  nextNumber: number
+  /** The next node in round-robin order. */
+  nextNode: number
+  readonly open: Table<number, InFlightRequest>
+  /** The numbers of the requests waiting for DNS. */
+  readonly waiting: Table<number, true>
+  /** Idle keep-alive connections, by number. The most recent is reused first, as in Go's client. */
+  readonly idle: Table<number, OpenConnection>
+  nextIdle: number
+  /** Requests that were not sent because too many were in flight. */
+  unsent: number
+  sent: number
+  answered: number
+  failed: number
+  /** All responses by latency slot. */
+  readonly latencies: Record<string, number>
+  now: OpenBucket
+  readonly history: History
+  /** When a request was last traced. */
+  tracedAt: Micros
+  readonly traces: Table<number, Trace>
+  /** The latest trace for each kind of failure. */
+  readonly failing: Table<string, Trace>
+}
+
+export interface TrafficState {
+  /** This machine's own address. */
+  readonly address: string
+  readonly names: DnsCache
+  /** Flows by ID, including stopped ones. */
+  readonly flows: Record<string, FlowState>
+  running: RunningFlows
+}

@@ -1,0 +1,35 @@
+import { expect, test, vi } from "vitest"
+import { seconds } from "../../base/time.ts"
+import type { WorkerResponse } from "../../protocol/protocol.ts"
+import type { Saved } from "../../protocol/time.ts"
+import { connect } from "../engine/connection.ts"
+import { world } from "../engine/world.ts"
+import { FakeEngine } from "../fixtures/fake-engine.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
+import { readAddress } from "./address.ts"
+import { openFromOptions } from "./world.ts"
+
+test("an embed whose engine hung resumes from its last save, and does not apply its manifest twice", async () => {
+  vi.stubGlobal("requestAnimationFrame", () => 0)
+  const engine = new FakeEngine()
+  connect(engine.handle)
+  const tellPage = engine.respond
+  openFromOptions(engine.handle, readAddress("#manifest=kind:%20Namespace"))
+  const respond = (response: WorkerResponse): void => [tellPage, engine.respond].forEach((hear) => hear(response))
+  const booted: WorkerResponse = { type: "booted", seed: 1, epochMicros: 0, engine: "", kinds: [] }
+  const applied = (): number => engine.requests.filter(({ type }) => type === "run").length
+  respond(booted)
+  world.setState({ now: seconds(1), branch: 1 })
+  await expect.poll(() => applied()).toBe(1)
+  const saveRequest = await vi.waitUntil(() => engine.requests.find((request) => request.type === "save"))
+  const saved = { epochMicros: 0, now: seconds(61) } as Saved
+  respond({ type: "saved", id: saveRequest.id, saved })
+  await new Promise((resolve) => setTimeout(resolve))
+  respond({ type: "replaced" })
+  expect(engine.requests.at(-1)).toEqual({ type: "open", from: { type: "saved", saved } })
+  expect(savedClusters.getState().notice).toMatchObject({ say: "stoodStill" })
+  respond({ ...booted, until: saved.now })
+  world.setState({ now: saved.now })
+  await new Promise((resolve) => setTimeout(resolve, 50))
+  expect(applied()).toBe(1)
+})

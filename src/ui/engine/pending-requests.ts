@@ -1,0 +1,161 @@
+import type {
+  Debriefed,
+  FaultsListed,
+  LessonRead,
+  Listed,
+  ScenarioRead,
+  ScenarioWritten,
+} from "../../protocol/lesson.ts"
+import type { Evaluated, Reached } from "../../protocol/scenario.ts"
+import type {
+  Checked,
+  Completed,
+  EngineHandle,
+  WorkerRequest,
+  Output,
+  Peeked,
+  TerminalOutput,
+} from "../../protocol/protocol.ts"
+import type { ResultResponse } from "../../protocol/grading.ts"
+import type { FailureImpactResponse } from "../../protocol/failure-impact.ts"
+import type { Compared, Explained, SaveResponse } from "../../protocol/time.ts"
+import { randomId } from "../platform/random-id.ts"
+
+/** The result of a command on the laptop. */
+export interface CommandResult {
+  readonly line: string
+  readonly stdout: string
+  readonly stderr: string
+  /** The result of each input document, by index: the server's error Status, or null. */
+  readonly documents: readonly Extract<TerminalOutput, { type: "terminal/document" }>[]
+  readonly exit: number
+}
+
+/** Receives a command's output and its end. Called with undefined if the world closes first. */
+export type OutputListener = (output: TerminalOutput | undefined) => void
+
+/** Options for running a command. `shell` and `host` name the session and the machine, by default the laptop. */
+export type RunOptions = Omit<Extract<WorkerRequest, { type: "run" }>, "type" | "run" | "line">
+
+/** The most characters retained per output stream. */
+const outputMax = 1_000_000
+
+/** The response type of each request that has one. */
+interface Replies {
+  readonly check: Checked
+  readonly peek: Peeked
+  readonly complete: Completed
+  readonly compare: Compared
+  readonly survey: FailureImpactResponse
+  readonly why: Explained
+  readonly until: Reached
+  readonly evaluate: Evaluated
+  readonly result: ResultResponse
+  readonly save: SaveResponse
+  readonly "lesson/list": Listed
+  readonly "lesson/read": LessonRead
+  readonly "scenario/read": ScenarioRead
+  readonly "scenario/debrief": Debriefed
+  readonly "scenario/write": ScenarioWritten
+  readonly "scenario/faults": FaultsListed
+}
+type Reply = Replies[keyof Replies]
+
+/** Tracks the page's pending requests to the engine by ID, and its running commands. */
+export class PendingRequests {
+  #next = 1
+  /** A prefix unique to this page load, so that replayed output of earlier loads matches no command here. */
+  readonly #pageLoadId = randomId().slice(0, 8)
+  readonly #running = new Map<string, OutputListener>()
+  readonly #pending = new Map<number, { readonly ofWorld: boolean; readonly end: (reply: Reply | undefined) => void }>()
+
+  /** Starts a command and returns its ID. */
+  start(engine: EngineHandle, line: string, options: RunOptions, listener: OutputListener): string {
+    const run = `${this.#pageLoadId}-${this.#next++}`
+    this.#running.set(run, listener)
+    engine.send({ type: "run", run, line, ...options })
+    return run
+  }
+
+  /** Runs a command and collects its output. Undefined if the world closes first. */
+  run(engine: EngineHandle, line: string, options: RunOptions): Promise<CommandResult | undefined> {
+    return new Promise((end) => {
+      const streams = { stdout: "", stderr: "" }
+      const documents: Extract<TerminalOutput, { type: "terminal/document" }>[] = []
+      this.start(engine, line, options, (output) => {
+        if (output === undefined) return end(undefined)
+        if (output.type === "terminal/out")
+          streams[output.stream] = (streams[output.stream] + output.text).slice(-outputMax)
+        else if (output.type === "terminal/document") documents.push(output)
+        else if (output.type === "terminal/end") end({ line, ...streams, documents, exit: output.exit })
+      })
+    })
+  }
+
+  /** A name that is unique across page loads. */
+  name(): string {
+    return `${this.#pageLoadId}-${this.#next++}`
+  }
+
+  /** Sends a request that has one response. Resolves to undefined if it is refused or the world closes first. */
+  request<O extends Extract<WorkerRequest, { readonly type: keyof Replies }>>(
+    engine: EngineHandle,
+    createRequest: (id: number) => O,
+  ): Promise<Replies[O["type"]] | undefined> {
+    const id = this.#next++
+    return new Promise((end) => {
+      const request = createRequest(id)
+      this.#pending.set(id, {
+        ofWorld: !/^(save$|lesson\/|scenario\/)/.test(request.type),
+        end: end as (reply: Reply | undefined) => void,
+      })
+      engine.send(request)
+    })
+  }
+
+  receive(response: Output | Reply): void {
+    if (response.type === "output") return response.outputs.forEach((output) => this.#take(output))
+    this.#end(response.id, response)
+  }
+
+  /** Resolves a refused request with undefined. */
+  refused(id: number): void {
+    this.#end(id, undefined)
+  }
+
+  /**
+   * Ends pending requests because the world was replaced or stopped. Saves are still answered, and lesson requests need
+   * no world.
+   */
+  abandon(): void {
+    this.#abandon(({ ofWorld }) => ofWorld)
+  }
+
+  /** Ends all pending requests because the engine was replaced. */
+  abandonAll(): void {
+    this.#abandon(() => true)
+  }
+
+  #abandon(isLost: (pending: { readonly ofWorld: boolean }) => boolean): void {
+    const running = [...this.#running.values()]
+    const lost = [...this.#pending].filter(([, pending]) => isLost(pending))
+    this.#running.clear()
+    for (const [id] of lost) this.#pending.delete(id)
+    for (const listener of running) listener(undefined)
+    for (const [, { end }] of lost) end(undefined)
+  }
+
+  #end(id: number, reply: Reply | undefined): void {
+    this.#pending.get(id)?.end(reply)
+    this.#pending.delete(id)
+  }
+
+  #take(output: TerminalOutput): void {
+    const listener = this.#running.get(output.run)
+    if (output.type === "terminal/end") this.#running.delete(output.run)
+    // Its background jobs may print more, but the command itself cannot end again.
+    if (output.type === "terminal/end" && output.jobs)
+      this.#running.set(output.run, (later) => later && listener?.(later))
+    listener?.(output)
+  }
+}

@@ -1,0 +1,110 @@
+import { useEffect, useState, type ReactNode } from "react"
+import type { MessageKey } from "../messages/format.ts"
+import { whenIdle } from "./idle.ts"
+import { useText } from "./text.ts"
+import { useDelayedFlag } from "./use-delayed-flag.ts"
+
+interface LazyOptions {
+  /** The placeholder text while it loads. A component that opens over the page has none. */
+  readonly placeholder?: MessageKey | undefined
+  /** Load only on demand, without prefetching. */
+  readonly heavy?: boolean
+  /** Show neither a loading state nor an error. */
+  readonly silent?: boolean
+  /** Mounted from the start, but not loaded until the cluster's first heartbeat. */
+  readonly deferred?: boolean
+}
+
+type Component<Props> = (props: Props) => ReactNode
+
+const prefetches: (() => Promise<void>)[] = []
+
+/**
+ * A lazily loaded component. It is prefetched soon after the first heartbeat, or loaded earlier on demand, and then
+ * renders synchronously. Browsers cache failed imports, so only a reload can retry.
+ */
+export function lazyComponent<Props extends object>(
+  fetch: () => Promise<Component<Props>>,
+  { placeholder, heavy = false, silent = false, deferred = false }: LazyOptions = {},
+): Component<Props> {
+  let Fetched: Component<Props> | undefined
+  const load = async (): Promise<void> => {
+    const component = await fetch()
+    Fetched ??= component
+  }
+  if (!heavy) prefetches.push(load)
+  return function Late(props: Props) {
+    const [state, setState] = useState<"coming" | "here" | "missing">("coming")
+    useEffect(() => {
+      if (!Fetched)
+        (deferred ? firstHeartbeat().then(load) : load()).then(
+          () => setState("here"),
+          () => setState("missing"),
+        )
+    }, [])
+    if (Fetched) return <Fetched {...props} />
+    if (silent) return null
+    if (state === "missing") return <LoadError over={placeholder === undefined} />
+    return <Loading placeholder={placeholder} />
+  }
+}
+
+/** After the first heartbeat is drawn, prefetches the remaining components one at a time while the browser is idle. */
+export const prefetchComponents = (): void => void firstHeartbeat().then(fetchAll)
+
+const firstHeartbeat = (): Promise<void> =>
+  new Promise((resolve) =>
+    new PerformanceObserver((_, observer) => {
+      observer.disconnect()
+      resolve()
+    }).observe({ type: "mark", buffered: true }),
+  )
+
+async function fetchAll(): Promise<void> {
+  for (const load of prefetches) {
+    await new Promise<void>((resolve) => whenIdle(resolve))
+    // A failure is reported when the component is used.
+    await load().catch(() => {})
+  }
+}
+
+/** A dialog that loads faster than this shows no loading message. */
+const delayMillis = 400
+const over = "floating appear fixed inset-x-3 top-14 z-50 mx-auto w-fit max-w-md px-4 py-3"
+
+function Loading({ placeholder }: Pick<LazyOptions, "placeholder">) {
+  const t = useText()
+  const long = useDelayedFlag(placeholder === undefined, delayMillis)
+  useEffect(() => {
+    if (placeholder !== undefined) return
+    // Keys typed now are meant for the dialog that is loading, so keep them from triggering page shortcuts.
+    const keep = (event: KeyboardEvent): void => event.stopPropagation()
+    addEventListener("keydown", keep, true)
+    return () => removeEventListener("keydown", keep, true)
+  }, [placeholder])
+  if (placeholder !== undefined) return <p className="p-3 text-muted">{t(placeholder)}</p>
+  return long ? <output className={over}>{t("late>coming")}</output> : null
+}
+
+function LoadError({ over: isOverlay }: { readonly over: boolean }) {
+  const t = useText()
+  const [read, setRead] = useState(false)
+  if (read) return null
+  const button = "rounded-card border border-line px-2.5 py-1 text-small hover:bg-hover"
+  return (
+    <div role="alert" className={isOverlay ? over : "p-3"} data-testid="missing">
+      <p className="font-medium">{t("late>missing")}</p>
+      <p className="mt-0.5 text-muted">{t("late>next")}</p>
+      <div className="mt-2.5 flex flex-wrap gap-2">
+        <button type="button" className={button} onClick={() => location.reload()}>
+          {t("failure>again")}
+        </button>
+        {isOverlay && (
+          <button type="button" className={button} onClick={() => setRead(true)}>
+            {t("refused>dismiss")}
+          </button>
+        )}
+      </div>
+    </div>
+  )
+}

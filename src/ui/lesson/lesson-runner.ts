@@ -1,0 +1,437 @@
+import { fingerprint } from "../../base/hash.ts"
+import { micros, millis, minutes, seconds } from "../../base/time.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
+import type { Lesson, Step } from "../../lessons/contract.ts"
+import { valueMax } from "../../lessons/progress.ts"
+import { realign } from "../../lessons/realign.ts"
+import { stepIds } from "../../lessons/step-ids.ts"
+import { firstRecap } from "../../lessons/recap.ts"
+import { requestedLanguage, translateMessage } from "../../messages/format.ts"
+import {
+  begin,
+  guess,
+  isAtEnd,
+  finishStep,
+  resume,
+  withValues,
+  verdictIn,
+  waiting,
+  type Effect,
+  type Transition,
+} from "../../lessons/lesson-state.ts"
+import { draft } from "../editor/draft.ts"
+import { evaluate, fork, pace, readLesson, seek, sendToScenario, until } from "../engine/connection.ts"
+import { inHistory, refuse, world, type World } from "../engine/world.ts"
+import { isUntouched, openSavedCluster } from "../saved-clusters/autosave.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
+import { emitHostEvent } from "../state/host-events.ts"
+import { pageHasCluster, startScenario } from "../state/start-scenario.ts"
+import { isEmbedded } from "../state/is-embedded.ts"
+import { settings } from "../state/settings.ts"
+import { scrubTo } from "../timeline/scrub.ts"
+import { lessonStore, beginLoad } from "./lesson-store.ts"
+import { progressStore, setJourney, notStarted, type Journey } from "./progress.ts"
+import { bundleOf, importedAs, lessonsIn, library, loadLibrary } from "../course/library.ts"
+import type { LessonRead } from "../../protocol/lesson.ts"
+
+/** The speed for fast-forwarding while waiting for a goal. */
+export const goalWaitSpeed = 30
+/** How much simulated time a lesson waits for what it wants to show. */
+export const watchTimeout = minutes(30)
+
+async function loadLesson(folder: string): Promise<LessonRead | undefined> {
+  const [files] = await Promise.all([bundleOf(folder), pageHasCluster()])
+  const read = files && (await readLesson(files, requestedLanguage()))
+  const id = importedAs(folder)?.lesson?.id
+  return read?.lesson && id !== undefined ? { ...read, lesson: { ...read.lesson, id } } : read
+}
+
+/** Resumes a lesson or starts it. `restart` always starts from the beginning, in a new cluster. */
+export async function openLesson(folder: string, restart = false): Promise<void> {
+  const isCurrent = beginLoad()
+  subscribeOnce()
+  settings.setState({ lessonOpen: true })
+  lessonStore.setState({ preparing: true, lesson: undefined, problems: [], watched: undefined })
+  library.setState({ error: undefined })
+  const { lesson, problems = [] } = (await loadLesson(folder)) ?? {}
+  if (!isCurrent()) return
+  if (lesson && progressStore.getState().journeys[lesson.id])
+    setJourney(lesson.id, { ...realign(lesson, journeyOf(lesson)), openedAt: Date.now() })
+  lessonStore.setState({ lesson, problems, preparing: false })
+  if (!lesson) return
+  const journey = progressStore.getState().journeys[lesson.id]
+  // A quick reload may have lost the lesson's setup in its cluster. In that case, start again.
+  const isLost = journey?.cluster === savedClusters.getState().id && isUntouched()
+  const begun = !restart && !isLost && journey !== undefined && journey.walk.open > 0 ? journey.cluster : undefined
+  if (begun !== undefined && (savedClusters.getState().id === begun || (await openSavedCluster(begun)))) {
+    marksMayBeMissing = true
+    return setLostMarks(lesson)
+  }
+  if (!isCurrent()) return
+  // Another tab has its cluster open, and restarting here would take the lesson away from that tab.
+  if (savedClusters.getState().clusters.some(({ id }) => id === begun))
+    refuse({ message: translateMessage("share>busy") })
+  else if (begun !== undefined && !isEmbedded && isHalfDone(lesson)) await resumeInNewCluster(lesson, isCurrent)
+  else await beginLesson(lesson, isCurrent)
+}
+
+function isHalfDone(lesson: Lesson): boolean {
+  const { walk } = journeyOf(lesson)
+  return Object.keys(walk.past).length > 0 && !isAtEnd(lesson, walk)
+}
+
+const scriptId = ({ script }: Lesson): string => fingerprint(JSON.stringify(script), 1)
+
+/** Keeps the learner's place in a lesson whose cluster was deleted, or was not part of an imported file. */
+async function resumeInNewCluster(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
+  const { attempts, walk } = journeyOf(lesson)
+  // The current task must mention the objects of the new cluster. An explanation keeps what was measured.
+  const lastDone = Math.max(...Object.keys(walk.past).map(Number))
+  const values = Object.fromEntries(
+    Object.entries(walk.values).filter(
+      ([step]) => Number(step) <= lastDone || lesson.steps[Number(step)]?.type === "explain",
+    ),
+  )
+  lessonStore.setState({ preparing: true })
+  const start = { type: "play/start", script: lesson.script, seed: attempts } as const
+  const isSet = await startScenario({ seed: 1, cluster: lesson.cluster, start })
+  if (!isCurrent()) return
+  if (!isSet) return closeLesson()
+  resendAnswers(walk)
+  setJourney(lesson.id, {
+    cluster: savedClusters.getState().id,
+    script: scriptId(lesson),
+    walk: { ...walk, values },
+    checkpoint: checkpointNow(),
+  })
+  lessonStore.setState({ preparing: false })
+  savedClusters.setState({ notice: { say: "lessonClusterMissing", values: {} } })
+  marksMayBeMissing = true
+  setLostMarks(lesson)
+}
+
+/** The folder of a lesson; undefined if no lesson has that ID. */
+async function folderOf(id: string): Promise<string | undefined> {
+  await loadLibrary()
+  return lessonsIn(library.getState()).findLast((lesson) => lesson.id === id)?.folder
+}
+
+/**
+ * Opens a lesson by its ID, which is stable even if its folder is renamed. `restart` starts from the beginning. If
+ * there is no such lesson, shows the course page and returns false.
+ */
+export async function openLessonNamed(id: string, restart = false): Promise<boolean> {
+  const isCurrent = beginLoad()
+  const folder = await folderOf(id)
+  if (!isCurrent()) return true
+  if (folder === undefined) closeLesson()
+  else await openLesson(folder, restart)
+  return folder !== undefined
+}
+
+/**
+ * Resumes the unfinished lesson, whether a first or a repeated attempt, that belongs to the open cluster. False if
+ * there is none.
+ */
+export async function resumeLesson(): Promise<boolean> {
+  const isCurrent = beginLoad()
+  // The cluster's ID is known only once it is open. Until then, do not flash the course page at a learner who may be in
+  // a lesson.
+  lessonStore.setState({ preparing: Object.keys(progressStore.getState().journeys).length > 0 })
+  await pageHasCluster()
+  const [id] =
+    Object.entries(progressStore.getState().journeys).find(
+      ([, { cluster }]) => cluster === savedClusters.getState().id,
+    ) ?? []
+  const lesson = id === undefined ? undefined : await lessonOf(id)
+  if (!isCurrent()) return false
+  if (lesson !== undefined && !isAtEnd(lesson, realign(lesson, journeyOf(lesson)).walk))
+    return openLessonNamed(lesson.id)
+  lessonStore.setState({ preparing: false })
+  return false
+}
+
+/** Loads a lesson by its ID without opening it. */
+export async function lessonOf(id: string): Promise<Lesson | undefined> {
+  const folder = await folderOf(id)
+  return folder === undefined ? undefined : (await loadLesson(folder))?.lesson
+}
+
+export function closeLesson(): void {
+  beginLoad()
+  lessonStore.setState({ lesson: undefined, problems: [], preparing: false, watched: undefined })
+}
+
+/** Starts an attempt with its own seed, in a new cluster or in the open one if that is untouched. */
+async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
+  const attempts = (progressStore.getState().journeys[lesson.id]?.attempts ?? 0) + 1
+  // The side panel would show the previous lesson's manifest, and narrow the diagram.
+  if (!isEmbedded) settings.setState({ panelOpen: false })
+  lessonStore.setState({ preparing: true })
+  const start = { type: "play/start", script: lesson.script, seed: attempts } as const
+  const opened = (cluster: string): void =>
+    setJourney(lesson.id, {
+      attempts,
+      cluster,
+      openedAt: Date.now(),
+      hints: {},
+      steps: stepIds(lesson),
+      script: scriptId(lesson),
+      lasted: {},
+      walk: { open: 0, past: {}, guesses: {}, values: {} },
+    })
+  const isSet = await startScenario({ seed: 1, cluster: lesson.cluster, start, opened })
+  if (isCurrent()) lessonStore.setState({ preparing: false })
+  if (isSet) await advance(lesson, begin(lesson))
+  // Opening another cluster in the meantime leaves the lesson.
+  else if (isCurrent()) closeLesson()
+}
+
+/** Submits the learner's prediction. */
+export function submitPrediction(lesson: Lesson, step: number, answer: string): void {
+  const prediction = lesson.steps[step]
+  if (prediction?.type === "predict")
+    emitHostEvent({ type: "predicted", lesson: lesson.id, prediction: prediction.id, guess: answer })
+  void advance(lesson, guess(lesson, journeyOf(lesson).walk, step, answer))
+}
+
+/** Runs until a step's condition is true, at `speed` or else at full speed. */
+export async function watch(lesson: Lesson, step: number, speed?: number): Promise<void> {
+  const lessonStep = lesson.steps[step]
+  if (lessonStep?.type !== "run") return
+  const from = lessonStore.getState().watched?.from ?? world.getState().now
+  lessonStore.setState({ watched: { step, from, late: false } })
+  hideIdleEditor()
+  const { restarts } = lessonStore.getState()
+  const reached = await until(lessonStep.until, watchTimeout, speed)
+  if (lessonStore.getState().lesson !== lesson || lessonStore.getState().restarts !== restarts) return
+  // Another cluster was opened, so stop watching.
+  if (!reached) return lessonStore.setState({ watched: undefined })
+  if (!reached.holds)
+    return lessonStore.setState({ watched: { step, from, late: world.getState().now - from >= watchTimeout } })
+  lessonStore.setState({ watched: undefined })
+  setJourney(lesson.id, { lasted: { ...journeyOf(lesson).lasted, [step]: world.getState().now - from } })
+  await advance(lesson, finishStep(lesson, journeyOf(lesson).walk, step, "done"))
+}
+
+/** Gives the editor's space to the diagram, unless a terminal command waits for an edit. The draft is kept. */
+function hideIdleEditor(): void {
+  if (settings.getState().panel === "editor" && !draft.getState().task) settings.setState({ panelOpen: false })
+}
+
+/** Skips a step. */
+export function skipStep(lesson: Lesson, step: number): void {
+  lessonStore.setState({ watched: undefined })
+  void advance(lesson, finishStep(lesson, journeyOf(lesson).walk, step, "skipped"))
+}
+
+export function takeHint(lesson: Lesson, goal: string): void {
+  const { hints } = journeyOf(lesson)
+  setJourney(lesson.id, { hints: { ...hints, [goal]: (hints[goal] ?? 0) + 1 } })
+}
+
+/** Gives the cluster the predictions made so far, which `answer()` reads. */
+function resendAnswers(walk: Journey["walk"]): void {
+  for (const [id, answer] of Object.entries(walk.guesses)) sendToScenario({ type: "play/answer", id, answer })
+}
+
+function checkpointNow(): NonNullable<Journey["checkpoint"]> {
+  const { now, branch } = world.getState()
+  return { at: now, branch }
+}
+
+/** Returns the cluster and the text to the start of the current step. The attempt so far stays on its own branch. */
+export function restartStep(lesson: Lesson): void {
+  const { checkpoint, hints, walk } = journeyOf(lesson)
+  const step = currentStep(lesson)
+  if (!checkpoint || !step) return
+  const branch = world.getState().timeline?.branches.find(({ id }) => id === checkpoint.branch)
+  seek(micros(checkpoint.at), branch?.id)
+  fork(translateMessage("course>restartBranch"))
+  // The answer that opened this step reached the cluster just after the checkpoint. So did its marks: see setLostMarks.
+  resendAnswers(walk)
+  pace(step.type === "check" && !isTimed(step), 1)
+  if (step.type === "check") setJourney(lesson.id, { hints: { ...hints, [step.goal]: 0 } })
+  lessonStore.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined }))
+}
+
+/** Rewinds to a mark, and pauses. */
+export function rewind(mark: string): void {
+  const at = world.getState().scenarioRun?.marks.find(({ name }) => name === mark)?.at
+  if (at !== undefined) scrubTo(at)
+}
+
+/**
+ * Whether marks may be missing: the lesson was resumed and its last changes may not have been saved, or a new branch
+ * forked before a mark.
+ */
+let marksMayBeMissing = false
+
+/**
+ * Sets the lesson's marks that its cluster lacks, once the cluster is back at its saved time. Later steps may measure
+ * from them.
+ */
+function setLostMarks(lesson: Lesson): void {
+  const state = world.getState()
+  const { scenarioRun } = state
+  // A cluster refuses inputs during its replay, and in the past later marks do not exist yet.
+  if (
+    !marksMayBeMissing ||
+    !isHere(lesson) ||
+    scenarioRun === undefined ||
+    savedClusters.getState().until !== undefined ||
+    inHistory(state)
+  )
+    return
+  marksMayBeMissing = false
+  // A rewind can go back to before an update, so missing goals count too.
+  const lacksGoal = lesson.steps.some(
+    (step) => step.type === "check" && !scenarioRun.goals.some(({ name }) => name === step.goal),
+  )
+  if (scenarioRun.isOfLesson && (lacksGoal || journeyOf(lesson).script !== scriptId(lesson))) {
+    sendToScenario({ type: "play/update", script: lesson.script })
+    setJourney(lesson.id, { script: scriptId(lesson) })
+  }
+  const known = new Set(scenarioRun.marks.map(({ name }) => name))
+  for (const step of lesson.steps.slice(0, journeyOf(lesson).walk.open))
+    if (step.type === "mark" && !known.has(step.id)) sendToScenario({ type: "play/mark", name: step.id })
+  const [walk, effects] = resume(lesson, journeyOf(lesson).walk)
+  if (effects.length > 0 || walk.open > journeyOf(lesson).walk.open) void advance(lesson, [walk, effects])
+}
+
+let isSubscribed = false
+
+/** Subscribes once, so that goals are evaluated in any view and the learner's actions take effect at once. */
+function subscribeOnce(): void {
+  if (isSubscribed) return
+  isSubscribed = true
+  settings.subscribe(({ sheet }) => sheet === "lesson" && lessonStore.setState({ hasUnseenGoal: false }))
+  savedClusters.subscribe(() => {
+    const { lesson } = lessonStore.getState()
+    if (lesson) setLostMarks(lesson)
+  })
+  world.subscribe((state, before) => {
+    const { lesson } = lessonStore.getState()
+    if (!lesson || !isHere(lesson)) return
+    if (state.branch !== before.branch && !before.timeline?.branches.some(({ id }) => id === state.branch))
+      marksMayBeMissing = true
+    setLostMarks(lesson)
+    if (state.scenarioRun !== before.scenarioRun) checkGoal(lesson, before)
+    const action = latestAction(state, before)
+    if (action && isLessonShown() && !state.playing && !state.skipping && !draft.getState().task)
+      resumeAfter(action, currentStep(lesson))
+  })
+  // In a timed step, pause while the learner edits a file for a command.
+  draft.subscribe(({ task }, before) => {
+    const { lesson } = lessonStore.getState()
+    if (task !== before.task && lesson && isHere(lesson) && isLessonShown() && isTimed(currentStep(lesson)))
+      pace(task === undefined, 1)
+  })
+}
+
+/**
+ * Resumes after an action, since the lesson paused for reading or rewinding. In a timed step, a read-only command gets
+ * only the second that it needs.
+ */
+function resumeAfter({ about }: EventLogLine, step: Step | undefined): void {
+  if (isTimed(step) && /^kubectl (?:get|describe|explain|logs|events|top)\b/.test(String(about["line"] ?? "")))
+    void until("false", seconds(1), 1)
+  else if (step?.type === "check") pace(true, 1)
+}
+
+const isTimed = (step: Step | undefined): boolean =>
+  step?.type === "check" &&
+  world.getState().scenarioRun?.goals.find(({ name }) => name === step.goal)?.within !== undefined
+
+/** Whether the lesson pane is shown. While it is hidden, the lesson does not control playback. */
+const isLessonShown = (): boolean => settings.getState().lessonOpen
+
+/** The line of the action that the learner has just performed, if any. */
+function latestAction({ lines, now }: World, before: World): EventLogLine | undefined {
+  if (lines === before.lines || before.lines.length === 0) return undefined
+  const isOwn = ({ say }: EventLogLine): boolean => !say.startsWith("play/")
+  const last = lines.findLast(isOwn)
+  return last?.tone === "learner" && last !== before.lines.findLast(isOwn) && now - last.at < millis(1)
+    ? last
+    : undefined
+}
+
+const currentStep = (lesson: Lesson): Step | undefined => lesson.steps[waiting(lesson, journeyOf(lesson).walk) ?? -1]
+
+/** Checks the current step's goal, which may have been reached before the step opened. */
+function checkGoal(lesson: Lesson, before: Pick<World, "scenarioRun">): void {
+  const step = waiting(lesson, journeyOf(lesson).walk)
+  const lessonStep = step === undefined ? undefined : lesson.steps[step]
+  if (step === undefined || lessonStep?.type !== "check") return
+  const stateIn = ({ scenarioRun }: Pick<World, "scenarioRun">): string | undefined =>
+    scenarioRun?.goals.find(({ name }) => name === lessonStep.goal)?.state
+  const state = stateIn(world.getState())
+  if (state === "failed" && stateIn(before) !== "failed") {
+    emitHostEvent({ type: "check", lesson: lesson.id, goal: lessonStep.goal, passed: false })
+    // Pause after a failure, so that the learner has time to think.
+    if (isLessonShown()) pace(false, 1)
+  } else if (state === "passed") {
+    emitHostEvent({ type: "check", lesson: lesson.id, goal: lessonStep.goal, passed: true })
+    lessonStore.setState({ hasUnseenGoal: settings.getState().sheet !== "lesson" })
+    if (world.getState().speed === goalWaitSpeed) pace(true, 1)
+    void advance(lesson, finishStep(lesson, journeyOf(lesson).walk, step, "done"))
+  }
+}
+
+/** Whether the open cluster is the lesson's. */
+const isHere = (lesson: Lesson): boolean => savedClusters.getState().id === journeyOf(lesson).cluster
+
+const journeyOf = (lesson: Lesson): Journey => progressStore.getState().journeys[lesson.id] ?? notStarted
+
+/** Saves the learner's new position, and applies its effects to the cluster. */
+async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<void> {
+  if (Object.keys(walk.past).length > 0) lessonStore.setState({ isWelcome: false })
+  const isNewStep = walk.open > journeyOf(lesson).walk.open
+  setJourney(lesson.id, isNewStep ? { walk, checkpoint: checkpointNow() } : { walk })
+  const { attempts } = journeyOf(lesson)
+  for (const effect of effects) {
+    await applyEffect(lesson, effect)
+    // Effects for one cluster must not be applied to the next.
+    if (!isHere(lesson) || journeyOf(lesson).attempts !== attempts) return
+  }
+  if (isAtEnd(lesson, walk)) finish(lesson)
+  else checkGoal(lesson, world.getState())
+}
+
+async function applyEffect(lesson: Lesson, effect: Effect): Promise<void> {
+  switch (effect.type) {
+    case "mark":
+      return sendToScenario({ type: "play/mark", name: effect.id })
+    case "answer":
+      return sendToScenario({ type: "play/answer", id: effect.id, answer: effect.guess })
+    case "ask": {
+      const evaluated = await evaluate(effect.expressions)
+      if (!evaluated) return
+      const known = effect.expressions.flatMap((expression, i) => {
+        const value = evaluated.values[i]
+        return value && "text" in value ? [[expression, value.text.slice(0, valueMax)] as const] : []
+      })
+      return setJourney(lesson.id, { walk: withValues(journeyOf(lesson).walk, effect.step, Object.fromEntries(known)) })
+    }
+  }
+}
+
+/** Completes a lesson, and schedules reviews of its recap questions and of wrong predictions. */
+function finish(lesson: Lesson): void {
+  const { walk, doneAt } = journeyOf(lesson)
+  const now = Date.now()
+  const wrong = lesson.steps.flatMap((step) =>
+    step.type === "predict" && verdictIn(lesson, walk, step.id)?.verdict === "wrong" ? [step.id] : [],
+  )
+  if (doneAt === undefined) {
+    setJourney(lesson.id, { doneAt: now })
+    progressStore.setState(({ recaps }) => ({
+      recaps: [...recaps, ...[...new Set([...lesson.recap, ...wrong])].map((id) => firstRecap(lesson.id, id, now))],
+    }))
+  }
+  const tasks = lesson.steps.flatMap((step, i) => (step.type === "check" ? [walk.past[i]] : []))
+  const points = tasks.filter((outcome) => outcome === "done").length
+  const passed = points === tasks.length
+  if (passed) emitHostEvent({ type: "passed", lesson: lesson.id })
+  emitHostEvent({ type: "finished", lesson: lesson.id, passed, points, pointsMax: tasks.length })
+}

@@ -1,0 +1,288 @@
+import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
+import type { Micros } from "../../base/time.ts"
+import type { WorkerResponse, EngineHandle } from "../../protocol/protocol.ts"
+import { firstProfile, latestProfile, type Opened, type Saved, type Source } from "../../protocol/time.ts"
+import { translateMessage } from "../../messages/format.ts"
+import { openSource, openWorld, pace, save } from "../engine/connection.ts"
+import { refuse, world } from "../engine/world.ts"
+import { isEmbedded } from "../state/is-embedded.ts"
+import { setSelection, settings, showTab } from "../state/settings.ts"
+import { storage } from "../state/storage.ts"
+import { whyRefused } from "../text.ts"
+import { isUntouchedSave, saveLastPosition, readLastPosition, resumed, clusterStore } from "./claim.ts"
+import { savedClusters, type Notice } from "./state.ts"
+import { replayNotice } from "./replay-notice.ts"
+import { scheduleSaves } from "./schedule-saves.ts"
+import type { SavedCluster } from "./cluster-store.ts"
+import { restartFromSave } from "./restart.ts"
+import { lockCluster, newId } from "./tab-lock.ts"
+import { diagramView, showView } from "../diagram/view.ts"
+
+/** A world that is being opened. The outcome decides which cluster is saved under which ID. */
+interface PendingOpen {
+  readonly source: Source
+  readonly id: string
+  readonly playing: boolean
+  readonly notice?: Notice
+  /** The stored entry, if it is opened from this browser's storage. */
+  readonly cluster?: SavedCluster
+}
+
+let engine: EngineHandle | undefined
+let pendingOpen: PendingOpen | undefined
+/** The ID of the cluster that this page started with, if that was a new one. */
+let first: string | undefined
+let profileOfFirst: Json = latestProfile
+let saveSoon = (): void => undefined
+
+/** Opens the link in the URL, this tab's previous cluster or a new one, and saves it automatically from then on. */
+export async function startAutosave(
+  handle: EngineHandle,
+  seed: number,
+  claimed: Promise<SavedCluster | undefined>,
+): Promise<void> {
+  engine = handle
+  handle.listen(onResponse)
+  addEventListener("pagehide", onPageHide)
+  document.addEventListener("visibilitychange", onPageHide)
+  addEventListener("hashchange", () => void openAddress())
+  saveSoon = scheduleSaves(() => {
+    if (!pendingOpen && !world.getState().failed) void saved()
+  })
+  const cluster = await claimed
+  if (cluster) resume(cluster)
+  else {
+    // No cluster is open yet, so the engine starts at once instead of waiting for the lock behind the first render.
+    first = newId()
+    savedClusters.setState({ id: first })
+    openWorld(seed, {})
+    await lockCluster(first)
+  }
+  await refresh()
+  if (location.hash.length > 1) await openAddress()
+}
+
+function resume(cluster: SavedCluster): void {
+  const saved = resumed(cluster)
+  const playing = readLastPosition(cluster.id)?.playing ?? true
+  if (!isUntouchedSave(saved)) return open({ source: { type: "saved", saved }, id: cluster.id, playing, cluster })
+  // It has no inputs to replay, so boot it again and run to the saved time.
+  first = cluster.id
+  profileOfFirst = saved.topology["profile"] ?? firstProfile
+  savedClusters.setState({ id: cluster.id })
+  openWorld(saved.seed, { ...saved.topology, profile: profileOfFirst }, { until: saved.now, resume: playing })
+}
+
+/** Starts a new cluster with its own ID. The previous one stays saved. */
+export async function createCluster(seed: number, topology: JsonObject): Promise<void> {
+  const id = newId()
+  await lockCluster(id)
+  // Cancel any restore in progress.
+  pendingOpen = undefined
+  savedClusters.setState({ id })
+  setSelection(undefined)
+  openWorld(seed, topology)
+}
+
+/** Whether the open cluster is the new one that this page started with, and has had no inputs. */
+export const isUntouched = (): boolean =>
+  first !== undefined &&
+  first === savedClusters.getState().id &&
+  (world.getState().timeline?.branches ?? []).every(({ inputs }) => inputs === 0)
+
+/** Whether a lesson that asks for this topology can use the open cluster instead of starting another. */
+export const canReuseCluster = (topology: JsonObject): boolean =>
+  isUntouched() && equalJson(topology, { profile: profileOfFirst })
+
+/** Opens a saved cluster. Returns false if it is missing or another tab has it open. */
+export async function openSavedCluster(id: string): Promise<boolean> {
+  const cluster = await clusterStore.find(id)
+  if (!cluster || !(await lockCluster(id))) return false
+  savedClusters.setState({ notice: undefined })
+  open({ source: { type: "saved", saved: resumed(cluster) }, id, playing: false, cluster })
+  return true
+}
+
+/** Opens a saved cluster at the user's request, and shows an error if that fails. */
+export async function switchToCluster(id: string): Promise<void> {
+  if (!(await openSavedCluster(id))) refuse({ message: translateMessage("share>busy") })
+}
+
+/** Saves an imported cluster under a new id, and returns that id. */
+export async function addCluster(cluster: SavedCluster): Promise<string> {
+  const id = newId()
+  await storeCluster(id, cluster.saved)
+  return id
+}
+
+export async function deleteCluster(id: string): Promise<void> {
+  await clusterStore.remove(id)
+  await refresh()
+}
+
+/** Opens the text of a file as another cluster. */
+export const openText = (text: string): void => open({ source: { type: "file", text }, id: newId(), playing: false })
+
+/** Requests a link to the current time and view. */
+export function share(): void {
+  const { selection, panel, hiddenNamespaces, lessonOpen } = settings.getState()
+  savedClusters.setState({ shareOpen: true, shared: undefined })
+  engine?.send({
+    type: "share",
+    view: {
+      panel,
+      hiddenNamespaces: [...hiddenNamespaces],
+      diagram: diagramView.getState().view,
+      ...(selection === undefined ? {} : { selection }),
+      ...(lessonOpen && world.getState().scenarioRun ? { plays: true } : {}),
+    },
+  })
+}
+
+/**
+ * Saves the open cluster and returns its data. It is stored under the current ID, even if another world opens in the
+ * meantime.
+ */
+export async function saved(): Promise<Saved | undefined> {
+  const { id } = savedClusters.getState()
+  const isOpening = pendingOpen !== undefined
+  const session = await save()
+  if (session && !isOpening) void storeCluster(id, session)
+  return session
+}
+
+function open(pending: PendingOpen): void {
+  pendingOpen = pending
+  openSource(pending.source)
+}
+
+/** Opens a link in the URL's fragment as a separate cluster, and clears the fragment. */
+async function openAddress(): Promise<void> {
+  const link = location.hash
+  if (link.length < 2) return
+  history.replaceState(null, "", location.pathname + location.search)
+  const back = savedClusters.getState().id
+  open({
+    source: { type: "link", link },
+    id: newId(),
+    playing: false,
+    notice: { say: "linked", values: {}, ...(back === "" ? {} : { back }) },
+  })
+}
+
+function onResponse(response: WorkerResponse): void {
+  switch (response.type) {
+    case "booted":
+      return booted(response.until)
+    case "opened":
+      return opened(response)
+    case "shared":
+      return savedClusters.setState({ shared: response })
+    case "refused":
+      if (response.shared) savedClusters.setState({ shared: { refused: whyRefused(response.why) } })
+      if (response.unopened) void refused(whyRefused(response.why))
+      return
+    case "replaced":
+      return void recoverFromHang()
+    default:
+      return
+  }
+}
+
+function booted(until: Micros | undefined): void {
+  savedClusters.setState({ until })
+  if (!pendingOpen) return
+  const { id, notice } = pendingOpen
+  void lockCluster(id)
+  savedClusters.setState({ id, ...(notice ? { notice } : {}) })
+}
+
+function opened(response: Opened): void {
+  savedClusters.setState({ until: undefined })
+  applySharedView(response.view)
+  const isOtherEngine = response.engine !== world.getState().booted?.engine
+  // After an upgrade, the user's own cluster needs a notice only if something turned out differently.
+  if (response.differences?.length || (isOtherEngine && !pendingOpen?.cluster))
+    savedClusters.setState(({ notice }) => ({ notice: { ...notice, ...replayNotice(response) } }))
+  if (pendingOpen?.playing) pace(true, 1)
+  pendingOpen = undefined
+  saveSoon()
+}
+
+/**
+ * Handles a failure to open. The open cluster stays; if there is none, the previous one is reopened or a new one
+ * starts.
+ */
+async function refused(message: string, cluster = pendingOpen?.cluster): Promise<void> {
+  const { back } = pendingOpen?.notice ?? {}
+  pendingOpen = undefined
+  if (cluster) await clusterStore.moveToBackup(cluster)
+  if (!world.getState().booted && (back === undefined || !(await openSavedCluster(back)))) await createCluster(1, {})
+  savedClusters.setState({ notice: { say: cluster ? "damaged" : "unreadable", values: { message } } })
+  await refresh()
+}
+
+/**
+ * Recovers after a hung engine was replaced. A cluster that hung during its replay is not retried, since it might hang
+ * again.
+ */
+async function recoverFromHang(): Promise<void> {
+  const { id, until } = savedClusters.getState()
+  savedClusters.setState({ until: undefined, shareOpen: false })
+  const cluster = await clusterStore.find(id)
+  if (pendingOpen?.cluster || until !== undefined)
+    return refused(translateMessage("share>stoodStill"), pendingOpen?.cluster ?? cluster)
+  // Abandon the source that was still being read, and reopen the previous cluster.
+  pendingOpen = undefined
+  return cluster ? restartFromSave(cluster.saved) : createCluster(1, {})
+}
+
+/** Applies the sender's view settings from a link, ignoring unknown or invalid ones. */
+function applySharedView(view: JsonObject): void {
+  const { selection, panel, hiddenNamespaces, plays } = view
+  if (
+    Array.isArray(hiddenNamespaces) &&
+    hiddenNamespaces.every((name): name is string => typeof name === "string" && name.length < 100)
+  )
+    settings.setState({ hiddenNamespaces: hiddenNamespaces.slice(0, 100) })
+  if (typeof selection === "string" && selection.length < 400) setSelection(selection)
+  if (panel === "details" || panel === "editor" || panel === "objects") settings.setState({ panel })
+  showView(view["diagram"])
+  if (plays === true) showTab("lesson")
+}
+
+async function storeCluster(id: string, session: Saved): Promise<void> {
+  // An embed stores nothing.
+  if (id === "" || isEmbedded) return
+  await clusterStore.put({ id, saved: session, keptAt: Date.now() })
+  await refresh()
+  if (clusterStore.isFull) savedClusters.setState({ notice: { say: "full", values: {} } })
+  if (world.getState().timeline?.branches.some(({ inputs }) => inputs > 0)) requestPersistence()
+  if (
+    !clusterStore.isPersistent &&
+    savedClusters.getState().notice === undefined &&
+    storage.getItem("said-memory") === null
+  ) {
+    storage.setItem("said-memory", "yes")
+    savedClusters.setState({ notice: { say: "memory", values: {} } })
+  }
+}
+
+let hasRequestedPersistence = false
+
+/** Asks the browser not to evict our storage. Firefox prompts for this, so it waits until there is work to lose. */
+function requestPersistence(): void {
+  if (hasRequestedPersistence || !("storage" in navigator)) return
+  hasRequestedPersistence = true
+  navigator.storage.persist().catch(() => undefined)
+}
+
+const refresh = async (): Promise<void> => savedClusters.setState({ clusters: await clusterStore.all() })
+
+function onPageHide(): void {
+  const { branch, now, playing, booted: isOpen } = world.getState()
+  const { id } = savedClusters.getState()
+  if (id === "" || pendingOpen || !isOpen) return
+  saveLastPosition(id, { branch, now, playing })
+  void saved()
+}

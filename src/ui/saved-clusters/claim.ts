@@ -1,0 +1,82 @@
+import { isObject } from "../../base/json.ts"
+import { minutes, type Micros } from "../../base/time.ts"
+import { epochMicros, latestProfile, type Saved, type SavedBranch } from "../../protocol/time.ts"
+import { storage } from "../state/storage.ts"
+import { isListable, ClusterStore, type SavedCluster } from "./cluster-store.ts"
+import { lockCluster, newId, previousClusterId } from "./tab-lock.ts"
+
+/** A tab's position when it closed. It is written synchronously, because the worker can no longer respond. */
+export interface LastPosition {
+  readonly branch: number
+  readonly now: Micros
+  readonly playing: boolean
+}
+
+export const clusterStore = new ClusterStore()
+
+/**
+ * Locks the cluster that this tab continues with: the one it had before a reload, or the most recent one that no tab
+ * has open.
+ */
+export async function claimCluster(): Promise<SavedCluster | undefined> {
+  const previousId = previousClusterId()
+  const previous = previousId === undefined ? undefined : await clusterStore.find(previousId)
+  if (previous && (await lockCluster(previous.id, true))) return previous
+  // A duplicated tab continues with a copy.
+  if (previous) {
+    const copy = { ...previous, saved: resumed(previous), id: newId() }
+    await lockCluster(copy.id)
+    return copy
+  }
+  for (const cluster of await clusterStore.all()) if (await lockCluster(cluster.id)) return cluster
+  return undefined
+}
+
+export const saveLastPosition = (id: string, position: LastPosition): void =>
+  void storage.setItem(`left/${id}`, JSON.stringify(position))
+
+export function readLastPosition(id: string): LastPosition | undefined {
+  try {
+    const value: unknown = JSON.parse(storage.getItem(`left/${id}`) ?? "null")
+    const { branch, now, playing } = isObject(value) ? value : {}
+    return typeof branch === "number" && typeof now === "number" && typeof playing === "boolean"
+      ? { branch, now: now as Micros, playing }
+      : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** A saved cluster, moved to the position where its tab closed, which may be later than the last save. */
+export function resumed({ id, saved: session }: SavedCluster): Saved {
+  const position = readLastPosition(id)
+  if (!position || !isListable(session) || !session.branches.some((branch) => branch.id === position.branch))
+    return session
+  const { hash: _, outcomes, ...rest } = session
+  if (position.branch === session.branch && position.now === session.now) return session
+  // A finished command stays finished as time goes on; the state of the cluster does not.
+  const isLater = position.branch === session.branch && position.now > session.now
+  return {
+    ...rest,
+    ...(outcomes && isLater ? { outcomes: { ...outcomes, state: {} } } : {}),
+    branch: position.branch,
+    now: position.now,
+    branches: session.branches.map((branch) =>
+      branch.id === position.branch ? { ...branch, end: Math.max(branch.end, position.now) as Micros } : branch,
+    ),
+  }
+}
+
+/** Whether a cluster can reach this time before the user is likely to act. */
+const isSoon = (now: unknown): boolean => typeof now === "number" && now < minutes(10)
+
+/**
+ * Whether a saved cluster has no inputs and is quick to rerun. False for damaged data, which the engine must then
+ * validate.
+ */
+export function isUntouchedSave({ version, topology, branches, epochMicros: epoch, now }: Partial<Saved>): boolean {
+  if ((version !== 1 && version !== 2) || !isObject(topology) || Number(topology["profile"]) > latestProfile)
+    return false
+  const inputCounts = (branches as readonly Partial<SavedBranch>[] | undefined)?.map(({ inputs }) => inputs?.length)
+  return inputCounts?.length === 1 && inputCounts[0] === 0 && epoch === epochMicros && isSoon(now)
+}

@@ -1,0 +1,116 @@
+import * as Dropdown from "@radix-ui/react-dropdown-menu"
+import { Download, Trash2 } from "lucide-react"
+import { useEffect, useState } from "react"
+import type { Text } from "../../messages/format.ts"
+import { useText } from "../text.ts"
+import { clockText } from "../time.ts"
+import { Menu, MenuHeading } from "../widgets/menu.tsx"
+import type { MenuProps } from "../widgets/menu-button.tsx"
+import { clusterStore } from "./claim.ts"
+import { download } from "./download.ts"
+import { examTitle } from "./exam-title.ts"
+import { deleteCluster, switchToCluster } from "./autosave.ts"
+import { useSavedClusters } from "./state.ts"
+import type { Backup, SavedCluster } from "./cluster-store.ts"
+import { useWorld } from "../engine/world.ts"
+import { MenuItems } from "../palette/menu-items.tsx"
+import { menuAction, pageActions } from "../palette/of-page.ts"
+
+const item =
+  "flex items-center gap-2 rounded px-2 py-1 outline-none data-disabled:opacity-60 data-highlighted:bg-hover forced-colors:data-highlighted:outline-2"
+
+export function ClustersMenu(props: MenuProps) {
+  const t = useText()
+  const kept = useSavedClusters((state) => state.clusters)
+  const seed = useWorld(({ booted }) => booted?.seed)
+  const here = useSavedClusters(({ id }) => id)
+  return (
+    <Menu {...props} className="w-[min(360px,calc(100vw-16px))]">
+      <MenuItems
+        actions={[
+          menuAction(t, "fresh-cluster", pageActions.fresh),
+          menuAction(t, "open-recording", pageActions.file),
+          menuAction(t, "grade-results", pageActions.grade),
+        ]}
+      />
+      <MenuHeading>{t(kept.length > 0 ? "share>kept" : "share>none")}</MenuHeading>
+      {kept.map((each) => (
+        <Cluster key={each.id} kept={each} isHere={each.id === here} />
+      ))}
+      <Backups />
+      {seed !== undefined && (
+        <MenuHeading>
+          <span data-testid="seed">{t("app>seed", { seed })}</span>. {t("app>seedHint")}
+        </MenuHeading>
+      )}
+    </Menu>
+  )
+}
+
+function Backups() {
+  const t = useText()
+  const kept = useSavedClusters((state) => state.clusters)
+  const [backups, setBackups] = useState<readonly Backup[]>([])
+  useEffect(() => void clusterStore.backups().then(setBackups), [kept])
+  if (backups.length === 0) return null
+  return (
+    <>
+      <Dropdown.Separator className="my-1 h-px bg-line" />
+      <Dropdown.Label className="px-2 py-1 text-tiny text-muted">{t("savedWork>backups")}</Dropdown.Label>
+      {backups.map(({ key, kind, content }) => {
+        const id = key.replace(/^.*\//, "").slice(0, 8)
+        return (
+          <Dropdown.Item
+            key={key}
+            className={item}
+            onSelect={() => download(`orrery-${kind}-${id}.json`, content)}
+            data-testid={`backup-${kind}`}
+          >
+            <Download size={14} aria-hidden="true" className="shrink-0 text-muted" />
+            {t(`savedWork>${kind}`, { id })}
+          </Dropdown.Item>
+        )
+      })}
+    </>
+  )
+}
+
+/** The label of a saved cluster: its exam title or its seed and number of actions, and its simulated time. */
+export function clusterText(t: Text, { saved: { seed, branches, epochMicros, now } }: SavedCluster): string {
+  const inputs = branches.reduce((sum, branch) => sum + branch.inputs.length, 0)
+  const time = clockText(epochMicros, now)
+  const title = examTitle({ branches })
+  return title === "" ? t("share>item", { seed, inputs, time }) : t("exam>saved", { title, time })
+}
+
+function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHere: boolean }) {
+  const t = useText()
+  const { id } = kept
+  const words = clusterText(t, kept)
+  return (
+    <div className="flex items-center">
+      <Dropdown.Item
+        disabled={isHere}
+        className={`${item} min-w-0 flex-1`}
+        onSelect={() => void switchToCluster(id)}
+        data-testid="kept"
+      >
+        <span className="truncate">{words}</span>
+        {isHere && <span className="ml-auto shrink-0 text-tiny text-muted">{t("share>here")}</span>}
+      </Dropdown.Item>
+      {!isHere && (
+        <Dropdown.Item
+          className={item}
+          aria-label={`${t("share>forget")}: ${words}`}
+          title={t("share>forget")}
+          onSelect={(event) => {
+            event.preventDefault()
+            void deleteCluster(id)
+          }}
+        >
+          <Trash2 size={14} aria-hidden="true" className="text-muted" />
+        </Dropdown.Item>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,215 @@
+import type { JsonObject } from "../../base/json.ts"
+import type { ScenarioWritten, ScenarioSetup } from "../../protocol/lesson.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import { listFaults, pace, readScenario, sendToScenario, writeScenario } from "../engine/connection.ts"
+import { translateMessage } from "../../messages/format.ts"
+import { inHistory, world } from "../engine/world.ts"
+import { clearSample, replaceDraft } from "../editor/draft.ts"
+import { isExam } from "../exam/shown-exam.ts"
+import { saved } from "../saved-clusters/autosave.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
+import { addScenarioResult } from "../lesson/progress.ts"
+import { closeLesson } from "../lesson/lesson-runner.ts"
+import { emitHostEvent } from "../state/host-events.ts"
+import { pageHasCluster, startScenario } from "../state/start-scenario.ts"
+import { showTab } from "../state/settings.ts"
+import { scenarioFiles, readWithFiles } from "./scenario-files.ts"
+import { scenarioStore, type Scenario, type ScenarioSource } from "./scenario-store.ts"
+import type { DrillTitle, Files } from "../../lessons/contract.ts"
+import { bundleOf, drillsIn, library, loadLibrary, reportIfUnknown } from "../course/library.ts"
+import { beginLoad } from "../lesson/lesson-store.ts"
+
+/** The speed for running a scenario to its end. */
+export const fastForwardSpeed = 100
+
+/** A seed for another variation of a drill, short enough to read out. */
+export const newSeed = (): number => 1 + Math.floor(Math.random() * 9_999)
+
+/** Reads a scenario. If it is invalid, the pane lists its errors. */
+async function readFile(file: string, files: Files): Promise<ScenarioSource | undefined> {
+  const text = files[file] ?? ""
+  const { scenario, problems = [] } = (await readWithFiles(text, files)) ?? {}
+  if (!scenario) scenarioStore.setState({ chosen: undefined, broken: { file, text, problems } })
+  return scenario && { scenario, text }
+}
+
+async function readDrill(drill: DrillTitle): Promise<ScenarioSource | undefined> {
+  library.setState({ error: undefined })
+  scenarioStore.setState({ drill })
+  const [files] = await Promise.all([bundleOf(drill.path), pageHasCluster()])
+  return files && readFile(drill.file, files)
+}
+
+async function drillNamed(name: string): Promise<DrillTitle | undefined> {
+  await loadLibrary()
+  return drillsIn(library.getState()).find((drill) => drill.name === name)
+}
+
+/** Shows a drill's introduction. `seed` replaces the one in its file. */
+export async function chooseDrill(drill: DrillTitle, seed?: number): Promise<void> {
+  closeLesson()
+  const isCurrent = beginLoad()
+  const read = await readDrill(drill)
+  if (!read || !isCurrent()) return
+  // Grading derives each student's seed from the one in the file.
+  const scenario = isExam(read.scenario) ? read.scenario : { ...read.scenario, seed: seed ?? read.scenario.seed }
+  scenarioStore.setState({ chosen: { ...read, scenario }, broken: undefined })
+}
+
+/** Shows the introduction of the drill that a link names. */
+export async function chooseNamed(name: string): Promise<void> {
+  const drill = await drillNamed(name)
+  if (drill) await chooseDrill(drill)
+  else reportIfUnknown(name)
+}
+
+/** Runs a scenario in its own cluster. `runSeed` varies its random choices. */
+export const runScenario = ({ name, topology, script, seed }: Scenario, runSeed = seed, speed = 1): Promise<void> =>
+  startRun({ name, cluster: topology as unknown as JsonObject, script, seed: runSeed }, speed)
+
+/** Starts a student's exam in a new cluster. */
+export const startExam = ({ name, topology, script, seed }: Scenario, student: string): Promise<void> =>
+  startRun({ name, cluster: topology as unknown as JsonObject, script, seed }, 1, student)
+
+/** Runs a drill at once. False if it cannot be loaded or is invalid. */
+export const runDrill = async (drill: DrillTitle): Promise<boolean> => runIfValid(await readDrill(drill))
+
+/** Runs the drill of that name, or a scenario's text. False if there is no such drill or the text is invalid. */
+export async function runNamed(nameOrText: string): Promise<boolean> {
+  if (!/^[\w-]*$/.test(nameOrText)) return runIfValid(await readFile("scenario", { scenario: nameOrText }))
+  const drill = await drillNamed(nameOrText)
+  return drill !== undefined && runDrill(drill)
+}
+
+async function runIfValid(read: ScenarioSource | undefined): Promise<boolean> {
+  if (read) await runScenario(read.scenario)
+  return read !== undefined
+}
+
+/** Runs the current scenario again from the start. */
+export async function runAgain(seed?: number): Promise<void> {
+  // After a reload, or when opened from a link, the scenario comes from the recording.
+  const last = scenarioStore.getState().lastSetup ?? (await exportScenario())?.setup
+  if (last) await startRun({ ...last, seed: seed ?? last.seed })
+}
+
+/** Exports this cluster's session as a scenario. */
+export async function exportScenario(): Promise<ScenarioWritten | undefined> {
+  const session = await saved()
+  return session && writeScenario(session, world.getState().scenarioRun?.startedAt)
+}
+
+/** Replays the session so far as a scenario, at high speed. */
+export async function previewSession(): Promise<void> {
+  const read = await readScenario((await exportScenario())?.text ?? "", scenarioFiles())
+  if (read?.scenario) await runScenario(read.scenario, undefined, fastForwardSpeed)
+}
+
+/** Opens the instructor tools, with or without a running scenario. */
+export async function openInstructorTools(): Promise<void> {
+  showTab("lesson")
+  scenarioStore.setState({ isInstructorOpen: true, chosen: undefined, broken: undefined, leftClusterId: "" })
+  const { faults = [] } = (await listFaults()) ?? {}
+  scenarioStore.setState({ faults })
+}
+
+/** Injects a fault, and starts an empty scenario first if none is running. */
+export function injectFault(fault: JsonObject): void {
+  if (!world.getState().scenarioRun)
+    sendToScenario({ type: "play/start", script: { title: translateMessage("scenario>direct>untitled") } })
+  sendToScenario({ type: "play/fault", fault })
+}
+
+export const recover = (cue: string): void => sendToScenario({ type: "play/recover", cue })
+
+async function startRun(setup: ScenarioSetup, speed = 1, student?: string): Promise<void> {
+  const { cluster, script, seed } = setup
+  closeLesson()
+  clearSample()
+  showTab("lesson")
+  watchRun()
+  const { hides } = scenarioStore.getState()
+  scenarioStore.setState({
+    lastSetup: setup,
+    chosen: undefined,
+    broken: undefined,
+    preparing: true,
+    latest: undefined,
+    leftClusterId: "",
+  })
+  const isStarted = await startScenario({
+    seed: Number(cluster["seed"] ?? 1),
+    cluster,
+    start: {
+      type: "play/start",
+      script,
+      seed,
+      ...(hides ? { hides } : {}),
+      ...(student === undefined ? {} : { student }),
+    },
+  })
+  if (scenarioStore.getState().lastSetup === setup) scenarioStore.setState({ preparing: false })
+  if (isStarted && speed !== 1) pace(true, speed)
+}
+
+/** Opens a scenario's text in the editor. */
+export function edit(text: string): void {
+  replaceDraft(text)
+  showTab("editor")
+}
+
+/** Returns to the course page. The scenario keeps running. */
+export const leave = (): void =>
+  scenarioStore.setState({
+    chosen: undefined,
+    broken: undefined,
+    isInstructorOpen: false,
+    leftClusterId: savedClusters.getState().id,
+  })
+
+export const reveal = (): void => sendToScenario({ type: "play/reveal" })
+export const takeHint = (hint: number): void => sendToScenario({ type: "play/hint", hint })
+
+let isWatched = false
+
+/**
+ * Subscribes once to track the run's progress, report it to the host page, and pause when it ends so that the user can
+ * read the verdict.
+ */
+export function watchRun(): void {
+  if (isWatched) return
+  isWatched = true
+  world.subscribe((state, before) => {
+    const { scenarioRun: now, branch } = state
+    if (now === before.scenarioRun || now === undefined || inHistory(state)) return
+    const was = before.scenarioRun?.begunAt === now.begunAt ? before.scenarioRun : undefined
+    scenarioStore.setState({ latest: { branch, scenarioRun: now } })
+    if (was) reportToHost(now, was)
+    // Opening a link replays a run that may be another user's.
+    if (was && was.status !== now.status && savedClusters.getState().until === undefined) void recordResult(now)
+    // After a timed exam the cluster keeps running, so that the model solutions can be tried.
+    if (was && now.endedAt !== undefined && was.endedAt === undefined)
+      pace(now.taskList !== undefined && state.playing, 1)
+  })
+}
+
+async function recordResult({ isOfLesson, title, status, points, pointsMax }: ScenarioRunView): Promise<void> {
+  if (isOfLesson || (status !== "passed" && status !== "failed")) return
+  await loadLibrary()
+  // A recording holds the title only, so after a reload the name has to be looked up.
+  const { lastSetup: setup } = scenarioStore.getState()
+  const stagedName = setup?.script["title"] === title ? setup.name : ""
+  const name = stagedName || (drillsIn(library.getState()).find((drill) => drill.title === title)?.name ?? title)
+  addScenarioResult(name, { passed: status === "passed", points, pointsMax, endedAt: Date.now() })
+}
+
+function reportToHost({ goals, status, points, pointsMax, isOfLesson }: ScenarioRunView, was: ScenarioRunView): void {
+  const lesson = scenarioStore.getState().lastSetup?.name ?? ""
+  if (lesson === "" || isOfLesson) return
+  for (const { name, state, decidedAt } of goals)
+    if (decidedAt !== undefined && was.goals.find((goal) => goal.name === name)?.decidedAt === undefined)
+      emitHostEvent({ type: "check", lesson, goal: name, passed: state === "passed" })
+  if (status === "passed" && was.status !== "passed") emitHostEvent({ type: "passed", lesson })
+  if (status !== was.status && (status === "passed" || status === "failed"))
+    emitHostEvent({ type: "finished", lesson, passed: status === "passed", points, pointsMax })
+}

@@ -1,0 +1,105 @@
+import { FastForward, PenLine, Play } from "lucide-react"
+import { useState } from "react"
+import { listAt, textAt } from "../../base/json-path.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
+import { useText } from "../text.ts"
+import { scenarioStore, useScenarioStore, type ScenarioSource } from "./scenario-store.ts"
+import { fastForwardSpeed, edit, newSeed, runScenario } from "./controls.ts"
+import { TextWithCode } from "./text-with-code.tsx"
+
+/** A scenario's introduction, with its run options. */
+export function ScenarioIntro({ written: { scenario, text } }: { readonly written: ScenarioSource }) {
+  const t = useText()
+  const [seed, setSeed] = useState(scenario.seed)
+  const goals = listAt(scenario.script, "goals").map((goal) => textAt(goal, "name"))
+  return (
+    <form
+      className="grid gap-3"
+      data-testid="front"
+      onSubmit={(event) => {
+        event.preventDefault()
+        void runScenario(scenario, seed)
+      }}
+    >
+      {scenario.minutes !== undefined && (
+        <p className="text-small text-muted">{t("lesson>minutes", { minutes: scenario.minutes })}</p>
+      )}
+      <p className="whitespace-pre-line">
+        <TextWithCode text={textAt(scenario.script, "description")} />
+      </p>
+      {goals.length > 0 && (
+        <div className="text-small text-muted">
+          <h3 className="font-medium">{t("scenario>goals>title")}</h3>
+          <ul className="list-disc pl-4.5">
+            {goals.map((name) => (
+              <li key={name}>{titleOf(name)}</li>
+            ))}
+          </ul>
+        </div>
+      )}
+      <p className="text-small text-muted">{t("scenario>notStarted")}</p>
+      <RunOptions seed={seed} onSeed={setSeed} />
+      <StepButtons>
+        <StepButton primary type="submit" data-testid="play-scenario">
+          <Play size={13} aria-hidden="true" />
+          {t("scenario>play")}
+        </StepButton>
+        <StepButton
+          title={t("scenario>rehearseHint", { speed: fastForwardSpeed })}
+          onClick={() => void runScenario(scenario, seed, fastForwardSpeed)}
+          data-testid="rehearse"
+        >
+          <FastForward size={13} aria-hidden="true" />
+          {t("scenario>rehearse", { speed: fastForwardSpeed })}
+        </StepButton>
+        <StepButton onClick={() => edit(text)} data-testid="edit-scenario">
+          <PenLine size={13} aria-hidden="true" />
+          {t("scenario>edit")}
+        </StepButton>
+      </StepButtons>
+    </form>
+  )
+}
+
+const seedMax = 2 ** 31 - 1
+
+/** The run options: the seed, and whether to hide the scenario's actions. */
+export function RunOptions({ seed, onSeed }: { readonly seed: number; readonly onSeed: (seed: number) => void }) {
+  const t = useText()
+  const hides = useScenarioStore((state) => state.hides)
+  return (
+    <div className="grid gap-2 text-small">
+      <StepButtons>
+        <label className="flex items-center gap-2" title={t("scenario>seedHint")}>
+          {t("scenario>seed")}
+          <input
+            type="number"
+            min={0}
+            max={seedMax}
+            required
+            value={seed}
+            onChange={({ currentTarget }) => onSeed(currentTarget.valueAsNumber)}
+            className="w-28 rounded-card border border-line-strong bg-canvas px-2 py-1 text-right tabular-nums"
+            data-testid="scenario-seed"
+          />
+        </label>
+        <StepButton onClick={() => onSeed(newSeed())} data-testid="new-seed">
+          {t("course>newSeed")}
+        </StepButton>
+      </StepButtons>
+      <label className="flex items-center gap-2">
+        <input
+          type="checkbox"
+          checked={hides}
+          onChange={({ currentTarget }) => scenarioStore.setState({ hides: currentTarget.checked })}
+          className="size-3.5 shrink-0 accent-accent"
+          data-testid="hide-causes"
+        />
+        {t("scenario>hides")}
+      </label>
+    </div>
+  )
+}
+
+/** Turns a hyphenated goal name into a title. */
+export const titleOf = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1).replaceAll("-", " ")

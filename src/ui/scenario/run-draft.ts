@@ -1,0 +1,17 @@
+import { draft } from "../editor/draft.ts"
+import { reveal } from "../editor/reveal.ts"
+import { readWithFiles } from "./scenario-files.ts"
+import { runScenario } from "./controls.ts"
+import { scenarioStore } from "./scenario-store.ts"
+
+/** Runs the scenario in the editor, or moves to its first error. */
+export async function runDraft(): Promise<void> {
+  const { text, marks } = draft.getState()
+  const wrong = marks.find(({ severity }) => severity === "error")
+  if (wrong) return reveal(wrong.line, wrong.column)
+  const read = await readWithFiles(text, scenarioStore.getState().files)
+  if (!read?.scenario) return
+  // The last Apply result belongs to the previous world.
+  draft.setState({ applied: undefined })
+  await runScenario(read.scenario)
+}

@@ -1,0 +1,181 @@
+import { EyeOff, FastForward, Lightbulb, Play } from "lucide-react"
+import { useEffect, type ReactNode } from "react"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import { formatLine } from "../../messages/format.ts"
+import { dark, lit } from "../diagram/lit.ts"
+import { pace } from "../engine/connection.ts"
+import { inHistory, useWorld } from "../engine/world.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
+import { useText } from "../text.ts"
+import { spanText } from "../time.ts"
+import { Debrief } from "./debrief.tsx"
+import { Goals } from "./goals.tsx"
+import { TimeLink } from "./time-link.tsx"
+import { fastForwardSpeed, reveal, takeHint } from "./controls.ts"
+import { TaskClock } from "./task-clock.tsx"
+import { TaskList } from "./task-list.tsx"
+import { TextWithCode } from "./text-with-code.tsx"
+import { Verdict } from "./verdict.tsx"
+
+/** A running scenario: its messages, goals, hints and causes. */
+export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
+  const t = useText()
+  const { description, status, said, goals, focus, taskList } = scenarioRun
+  const focusKeys = focus.join("\n")
+  useEffect(() => {
+    lit.setState({ on: focusKeys === "" ? [] : focusKeys.split("\n"), wish: undefined })
+    return () => lit.setState(dark)
+  }, [focusKeys])
+  return (
+    <div className="grid grid-cols-1 gap-4">
+      {status === "setting" ? (
+        <p className="text-muted" data-testid="setting">
+          {t("scenario>preparing")}
+        </p>
+      ) : status === "playing" ? (
+        <Clock scenarioRun={scenarioRun} />
+      ) : (
+        <Verdict scenarioRun={scenarioRun} />
+      )}
+      {description !== "" && (
+        <p className="whitespace-pre-line">
+          <TextWithCode text={description} />
+        </p>
+      )}
+      {(scenarioRun.debrief !== undefined || scenarioRun.endedAt !== undefined) && (
+        <Debrief scenarioRun={scenarioRun} />
+      )}
+      {said.length > 0 && (
+        <Part title={t("scenario>said")}>
+          <ul className="grid gap-2" aria-live="polite">
+            {said.map(({ at, text }) => (
+              <li key={`${at} ${text}`} className="appear border-l-2 border-accent pl-2.5 wrap-anywhere">
+                <TimeLink at={at} /> <TextWithCode text={text} />
+              </li>
+            ))}
+          </ul>
+        </Part>
+      )}
+      {taskList && (
+        <div>
+          {status === "playing" && <TaskClock list={taskList} />}
+          <TaskList tasks={taskList.tasks} />
+        </div>
+      )}
+      {!taskList && goals.length > 0 && (
+        <Part title={t("scenario>goals>title")}>
+          <Goals scenarioRun={scenarioRun} />
+        </Part>
+      )}
+      <Hints scenarioRun={scenarioRun} />
+      <Causes scenarioRun={scenarioRun} />
+    </div>
+  )
+}
+
+const Part = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
+  <section className="grid gap-2">
+    <h3 className="text-small font-semibold text-muted">{title}</h3>
+    {children}
+  </section>
+)
+
+/** The elapsed time, and buttons to resume or fast-forward. */
+function Clock({ scenarioRun: { goals, begunAt, startedAt = begunAt } }: { readonly scenarioRun: ScenarioRunView }) {
+  const t = useText()
+  const running = useWorld(({ playing, skipping }) => playing || skipping)
+  const isPast = useWorld(inHistory)
+  const time = useWorld(({ now }) => spanText(t, Math.max(0, Math.floor((now - startedAt) / 1_000_000) * 1_000_000)))
+  return (
+    <div className="grid gap-2">
+      <p className="text-small text-muted tabular-nums" data-testid="play-clock">
+        {t("scenario>since", { time })}
+        {!running && ` · ${t("scenario>stands")}`}
+      </p>
+      {isPast && <p className="text-small text-muted">{t("scenario>verdict>history")}</p>}
+      <StepButtons>
+        {!running && (
+          <StepButton primary disappears onClick={() => pace(true, 1)} data-testid="go-on">
+            <Play size={13} aria-hidden="true" />
+            {t("scenario>goOn")}
+          </StepButton>
+        )}
+        {goals.length > 0 && (
+          <StepButton
+            className={running ? "-ml-2" : ""}
+            onClick={() => pace(true, fastForwardSpeed)}
+            data-testid="decide"
+          >
+            <FastForward size={13} aria-hidden="true" />
+            {t("scenario>decide")}
+          </StepButton>
+        )}
+      </StepButtons>
+    </div>
+  )
+}
+
+/** The hints that are available now, and those already taken. */
+export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: ScenarioRunView }) {
+  const t = useText()
+  if (hints.length === 0) return null
+  return (
+    <Part title={t("scenario>hints>title")}>
+      {hints.map(({ hint, cost, text }) =>
+        text === undefined ? (
+          <StepButtons key={hint}>
+            <StepButton disappears className="-ml-2" onClick={() => takeHint(hint)} data-testid={`hint-${hint}`}>
+              <Lightbulb size={13} aria-hidden="true" />
+              {cost > 0 ? t("scenario>hints>cost", { count: cost }) : t("scenario>hints>take")}
+            </StepButton>
+          </StepButtons>
+        ) : (
+          <p key={hint} className="appear rounded-card bg-hover px-2.5 py-2 wrap-anywhere" data-testid="hint-text">
+            <TextWithCode text={text} />
+          </p>
+        ),
+      )}
+    </Part>
+  )
+}
+
+/** The scenario's faults and commands, as far as they are revealed. */
+export function Causes({ scenarioRun: { cues: steps, hides, endedAt } }: { readonly scenarioRun: ScenarioRunView }) {
+  const t = useText()
+  const lines = useWorld((state) => state.lines)
+  const causeLines = lines.filter(({ say }) => /^(fault\/|play\/(entered|recovered)$)/.test(say))
+  return (
+    <Part title={t("scenario>causes>title")}>
+      {causeLines.length === 0 && !hides && <p className="text-small text-muted">{t("scenario>causes>none")}</p>}
+      <ul className="grid gap-1.5 text-small" data-testid="causes">
+        {causeLines.map((line) => (
+          <li key={line.id} className="wrap-anywhere">
+            <TimeLink at={line.at} /> {formatLine(line).who} {formatLine(line).what}
+          </li>
+        ))}
+        {steps.flatMap(({ name, problem }) =>
+          problem === ""
+            ? []
+            : [
+                <li key={name} className="text-muted wrap-anywhere">
+                  {t("scenario>causes>problem", { problem })}
+                </li>,
+              ],
+        )}
+      </ul>
+      {hides && (
+        <div className="grid gap-2 rounded-card border border-dashed border-line-strong p-2.5 text-small">
+          <p className="flex gap-1.5 text-muted">
+            <EyeOff size={14} aria-hidden="true" className="mt-0.5 shrink-0" />
+            {t(endedAt === undefined ? "scenario>causes>hidden" : "scenario>causes>unlisted")}
+          </p>
+          <StepButtons>
+            <StepButton disappears className="-ml-2" onClick={reveal} data-testid="reveal">
+              {t("scenario>causes>reveal")}
+            </StepButton>
+          </StepButtons>
+        </div>
+      )}
+    </Part>
+  )
+}

@@ -1,0 +1,27 @@
+import { useText } from "../text.ts"
+import { StepButton, StepButtons } from "../lesson/card.tsx"
+import type { ScenarioState } from "./scenario-store.ts"
+import { edit } from "./controls.ts"
+
+/** The errors in a scenario file, by line and field. */
+export function ScenarioErrors({ file, text, problems }: NonNullable<ScenarioState["broken"]>) {
+  const t = useText()
+  return (
+    <div role="alert" className="grid gap-2.5" data-testid="broken">
+      <p className="font-medium">{t("scenario>broken", { file })}</p>
+      <ul className="grid gap-2 text-small">
+        {problems.map(({ line, path, message }) => (
+          <li key={`${line} ${path} ${message}`} className="wrap-anywhere">
+            <span className="block text-muted">{t("scenario>problem", { line })}</span>
+            {path !== "" && <code>{path}</code>} {message}
+          </li>
+        ))}
+      </ul>
+      <StepButtons>
+        <StepButton primary onClick={() => edit(text)}>
+          {t("scenario>mend")}
+        </StepButton>
+      </StepButtons>
+    </div>
+  )
+}

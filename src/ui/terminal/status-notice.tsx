@@ -1,0 +1,70 @@
+import { GitBranch, PenLine } from "lucide-react"
+import { useStore } from "zustand"
+import { reveal } from "../editor/reveal.ts"
+import { pace } from "../engine/connection.ts"
+import { inHistory, useWorld } from "../engine/world.ts"
+import { showTab } from "../state/settings.ts"
+import { useText } from "../text.ts"
+import { speedText, traceSpeedMin } from "../timeline/speed.ts"
+import { useDelayedFlag } from "../use-delayed-flag.ts"
+import { Press, Strip } from "../widgets/strip.tsx"
+import type { Session } from "./session.ts"
+
+/** The notice is shown only for a wait longer than this. */
+const delayMillis = 400
+
+/** Shows the editor and focuses it, since it may already be visible. */
+function toEditor(): void {
+  showTab("editor")
+  requestAnimationFrame(() => reveal(1, 1))
+}
+
+/**
+ * The notice below the terminal: why a command is stalled, that it waits for the editor, or that a command would fork a
+ * branch.
+ */
+export function StatusNotice({ session }: { readonly session: Session }) {
+  const t = useText()
+  const mode = useStore(session.status, (state) => state.mode)
+  const isPaused = useWorld((state) => !state.playing && !state.skipping)
+  const slow = useWorld(({ playing, speed }) => playing && speed < traceSpeedMin)
+  const speed = useWorld((state) => state.speed)
+  const history = useWorld(inHistory)
+  const hung = useWorld(({ hosts }) => session.host !== undefined && hosts.get(session.host)?.condition === "hung")
+  const waits = useDelayedFlag(mode.type === "running" && (isPaused || slow), delayMillis)
+  if (mode.type === "editing")
+    return (
+      <Strip
+        data-testid="terminal-edge"
+        sign={<PenLine size={13} aria-hidden="true" />}
+        text={t("terminal>editing", { name: mode.name })}
+      >
+        <Press text={t("terminal>toEditor")} press={toEditor} />
+        <Press text={t("terminal>cancelEdit")} press={() => session.cancelEdit()} />
+      </Strip>
+    )
+  if (mode.type === "running" && hung)
+    return <Strip data-testid="terminal-edge" text={t("terminal>hung", { name: session.host ?? "" })} />
+  if (mode.type === "running" && waits)
+    return (
+      <Strip
+        data-testid="terminal-edge"
+        text={isPaused ? t("terminal>paused") : t("terminal>slow", { speed: speedText(speed) })}
+      >
+        <Press
+          text={isPaused ? t("timeline>play") : t("terminal>realTime")}
+          press={() => pace(true, isPaused ? speed : 1)}
+          icon
+        />
+      </Strip>
+    )
+  if (history && mode.type === "ready")
+    return (
+      <Strip
+        data-testid="terminal-edge"
+        sign={<GitBranch size={13} aria-hidden="true" />}
+        text={t("terminal>history")}
+      />
+    )
+  return null
+}

@@ -1,0 +1,91 @@
+import { useShallow } from "zustand/react/shallow"
+import { runLine } from "../state/command-log.ts"
+import { useWorld } from "../engine/world.ts"
+import { setSelection } from "../state/settings.ts"
+import { useText } from "../text.ts"
+import { useDelayedFlag } from "../use-delayed-flag.ts"
+import { StatusShape, statusMessage } from "../widgets/shape.tsx"
+
+/** A newly opened world reports its machines over several frames, so wait this long before treating one as missing. */
+const delayMillis = 1_000
+const shownMax = 3
+
+/** The names of Nodes whose machine has been removed. */
+function useOrphanedNodes(): readonly string[] {
+  const names = useWorld(
+    useShallow(({ hosts, nodes }) =>
+      hosts.size === 0 ? [] : [...nodes.values()].filter(({ host }) => !hosts.has(host)).map(({ name }) => name),
+    ),
+  )
+  return useDelayedFlag(names.length > 0, delayMillis) ? names : []
+}
+
+/** A notice over the diagram that lists Nodes whose machine was removed, and how to delete them. */
+export function OrphanedNodes() {
+  const t = useText()
+  const names = useOrphanedNodes()
+  if (names.length === 0) return null
+  return (
+    <section
+      aria-label={t("topology>left>title")}
+      className="floating appear absolute top-2 left-2 z-20 w-[min(340px,calc(100%-16px))] px-3 py-2 compact:py-1.5"
+      data-testid="left-nodes"
+    >
+      <ul className="grid gap-2">
+        {names.slice(0, shownMax).map((name) => (
+          <li key={name}>
+            <OrphanedNode name={name} />
+          </li>
+        ))}
+      </ul>
+      {names.length > shownMax && (
+        <p className="mt-1.5 text-small text-muted">{t("topology>left>more", { count: names.length - shownMax })}</p>
+      )}
+    </section>
+  )
+}
+
+/** The same Nodes as items of the text outline. */
+export function OrphanedNodeItems() {
+  const names = useOrphanedNodes()
+  return names.map((name) => (
+    <li key={name} className="px-1">
+      <OrphanedNode name={name} />
+    </li>
+  ))
+}
+
+/** A Node whose machine was removed: its reported status, and the command that deletes it. */
+export function OrphanedNode({ name }: { readonly name: string }) {
+  const t = useText()
+  const status = useWorld(({ nodes }) => nodes.get(name)?.status)
+  const pods = useWorld(({ podsOn }) => podsOn.get(name)?.size ?? 0)
+  if (!status) return null
+  const line = `kubectl delete node ${name}`
+  return (
+    <div className="grid gap-1 text-small">
+      <button
+        type="button"
+        className="flex items-start gap-2 rounded text-left hover:bg-hover"
+        onClick={() => setSelection(name)}
+      >
+        <span className="mt-0.5">
+          <StatusShape status={status} size={12} />
+        </span>
+        <span>
+          {t("topology>left>node", { name, status: t(statusMessage(status)) })}{" "}
+          {pods > 0 && t("topology>left>pods", { count: pods })}
+        </span>
+      </button>
+      <button
+        type="button"
+        title={t("topology>left>run")}
+        className="w-fit rounded-card border border-line px-2 py-0.5 font-mono text-tiny hover:bg-hover"
+        data-testid={`delete-${name}`}
+        onClick={() => void runLine(line)}
+      >
+        {line}
+      </button>
+    </div>
+  )
+}

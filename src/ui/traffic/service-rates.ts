@@ -1,0 +1,65 @@
+import { micros, type Micros } from "../../base/time.ts"
+import type { ResourceView } from "../../protocol/protocol.ts"
+import type { FlowView } from "../../protocol/traffic.ts"
+import type { Flows } from "../engine/flows.ts"
+import { recentStatsOf } from "./stats.ts"
+
+/** A Service's recent traffic: requests per second, and how many finished requests succeeded and failed. */
+export interface ServiceRate {
+  readonly rate: number
+  readonly answered: number
+  readonly failed: number
+}
+
+/** The recent traffic to a Service by its name, address or node port; undefined if no flow targets it. */
+export function serviceRateOf(
+  flows: Flows,
+  { name, namespace, summary }: Pick<ResourceView, "name" | "namespace" | "summary">,
+  now: Micros,
+): ServiceRate | undefined {
+  let total: ServiceRate | undefined
+  for (const flow of flows.values()) {
+    if (flow.stopped || !targetsService(flow.target, name, namespace, summary)) continue
+    const { sent, answered, failed, ok } = recentStatsOf(flow, now)
+    // A 4xx is a response, but not a success.
+    const rejected = ok["4xx"] ?? 0
+    const before = total ?? { rate: 0, answered: 0, failed: 0 }
+    const seconds = Math.min(10, Math.max(1, (now - flow.startedAt) / 1_000_000))
+    total = {
+      rate: before.rate + sent / seconds,
+      answered: before.answered + answered - rejected,
+      failed: before.failed + failed + rejected,
+    }
+  }
+  return total
+}
+
+/** The active flow to a Service, or else its last one; undefined if there has been none. */
+export function flowTo(
+  flows: Flows,
+  { name, namespace, summary }: Pick<ResourceView, "name" | "namespace" | "summary">,
+): FlowView | undefined {
+  const found = [...flows.values()].filter((flow) => targetsService(flow.target, name, namespace, summary))
+  return found.find(({ stopped }) => !stopped) ?? found.at(-1)
+}
+
+function targetsService(target: string, name: string, namespace: string, summary: string): boolean {
+  const [host = "", port = "80"] = target.split(":")
+  if (/^(node|node-\d+|control-plane(-\d+)?)$/.test(host)) return new RegExp(`:${port}/`).test(summary)
+  if (/^[\d.]+$/.test(host))
+    return summary.startsWith(`${host}:`) || summary.startsWith(`${host} `) || summary.endsWith(` ${host}`)
+  const [service, space = "default"] = host.split(".")
+  return service === name && space === namespace
+}
+
+/** The Service that a flow targets; undefined if it does not exist. */
+export const serviceOfFlow = (
+  resources: { values(): Iterable<ResourceView> },
+  { target }: Pick<FlowView, "target">,
+): ResourceView | undefined =>
+  [...resources.values()].find(
+    ({ kind, name, namespace, summary }) => kind === "Service" && targetsService(target, name, namespace, summary),
+  )
+
+/** Rounds a time down to the second, so that ten-second statistics update no more often than that. */
+export const secondOf = (now: Micros): Micros => micros(now - (now % 1_000_000))

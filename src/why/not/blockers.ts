@@ -1,0 +1,76 @@
+import { crdLifecycle } from "../../api/custom-resources/definition-lifecycle.ts"
+import { builtinRegistry } from "../../api/kinds/index.ts"
+import type { ApiObject } from "../../api/meta.ts"
+import { nameOf, textAt } from "../../base/json-path.ts"
+import type { Reason } from "../contract.ts"
+import { autoscaler } from "./autoscaler.ts"
+import { boundPod } from "./bound-pod.ts"
+import { awaitedNode, cloudNode, pendingLoadBalancer } from "./cloud.ts"
+import { daemonSetPods, replicaSetPods } from "./controlled-pods.ts"
+import { deletion } from "./deletion.ts"
+import { gatewayNotProgrammed, routeNotAccepted } from "./gateway.ts"
+import { namespaceDeletion } from "./namespace-deletion.ts"
+import { nodeNotReady } from "./node-not-ready.ts"
+import { pendingPod } from "./pending-pod.ts"
+import { rollout } from "./rollout.ts"
+import type { ClusterSnapshot } from "./snapshot.ts"
+import { serviceEndpoints } from "./service-endpoints.ts"
+import type { DiagnosisContext, Diagnosis, Subject } from "./diagnosis.ts"
+import { pendingClaim } from "./storage.ts"
+import { unsimulatedKind } from "./unsimulated-kind.ts"
+
+/** All diagnoses. Each has its own file. */
+const diagnoses: readonly Diagnosis[] = [
+  unsimulatedKind,
+  namespaceDeletion,
+  deletion,
+  nodeNotReady,
+  cloudNode,
+  pendingPod,
+  awaitedNode,
+  boundPod,
+  pendingClaim,
+  pendingLoadBalancer,
+  serviceEndpoints,
+  rollout,
+  autoscaler,
+  gatewayNotProgrammed,
+  routeNotAccepted,
+  replicaSetPods,
+  daemonSetPods,
+]
+
+/**
+ * Finds what keeps an object from its desired state, from the current state alone. Empty if nothing does, or if the
+ * object does not exist. `subject` is an object key. Nested reasons are those of the objects that it waits for.
+ */
+export function blockersOf(subject: string, snapshot: ClusterSnapshot): readonly Reason[] {
+  // Owners and dependents can wait for each other, so guard against cycles.
+  const visiting = new Set<string>()
+  const ctx: DiagnosisContext = {
+    ...snapshot,
+    blockersOf(key) {
+      if (visiting.has(key)) return []
+      visiting.add(key)
+      const found = subjectOf(key, snapshot)
+      const reasons = found
+        ? diagnoses.flatMap((each) =>
+            each.kinds === "all" || each.kinds.includes(found.kind.kind) ? each.reasons(found, ctx) : [],
+          )
+        : []
+      visiting.delete(key)
+      return reasons
+    },
+  }
+  return ctx.blockersOf(subject)
+}
+
+function subjectOf(key: string, snapshot: ClusterSnapshot): Subject | undefined {
+  const plural = key.slice(0, Math.max(0, key.indexOf("/")))
+  const definition = snapshot.object(`customresourcedefinitions/${plural}`) as ApiObject | undefined
+  const kind = (definition ? crdLifecycle.extend(builtinRegistry, [definition]) : builtinRegistry).byName(plural)
+  const object = kind && snapshot.object(key)
+  return kind && object
+    ? { key, kind, object, name: nameOf(object), namespace: textAt(object, "metadata", "namespace") }
+    : undefined
+}

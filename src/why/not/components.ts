@@ -1,0 +1,55 @@
+import { nameOf, textAt } from "../../base/json-path.ts"
+import type { Reason } from "../contract.ts"
+import type { MachineState, ProcessState, ClusterSnapshot } from "./snapshot.ts"
+import { clockOf, reason, sinceOf } from "./diagnosis.ts"
+
+/** Every component needs these to write and to watch. */
+const sharedDependencies = ["etcd", "kube-apiserver"] as const
+
+/** Why a control plane component is not working, or undefined if it is. Its Lease shows when it last worked. */
+export function componentOutage(
+  ctx: ClusterSnapshot,
+  component: "kube-scheduler" | "kube-controller-manager" | "cloud-controller-manager",
+): Reason | undefined {
+  for (const name of [...sharedDependencies, component]) {
+    const instances = ctx.machines.flatMap((machine) =>
+      machine.processes.filter((process) => process.name === name).map((process) => ({ machine, process })),
+    )
+    const works = instances.some(
+      ({ machine, process }) =>
+        machine.condition === "up" &&
+        process.condition === "running" &&
+        !process.leaderless &&
+        (name === component || process.error === undefined) &&
+        (name !== component || process.leads !== false),
+    )
+    const instance = instances.find(({ process }) => process.leaderless) ?? instances[0]
+    if (!works && instance) return outageReason(ctx, instance.machine, instance.process)
+  }
+  return undefined
+}
+
+function outageReason(ctx: ClusterSnapshot, machine: MachineState, process: ProcessState): Reason {
+  const lease = ctx.object(`leases/kube-system/${process.name}`)
+  const renewed = textAt(lease, "spec", "renewTime")
+  const holder = textAt(lease, "spec", "holderIdentity").split("_")[0] ?? ""
+  const about = { part: process.name, host: machine.name, renewed: clockOf(renewed), holder }
+  const since = sinceOf(ctx, renewed)
+  if (machine.condition !== "up")
+    return reason(
+      "not/part",
+      { ...about, context: machine.condition === "hung" ? "machine-hung" : "down" },
+      `hosts/${machine.name}`,
+      { since },
+    )
+  if (process.error !== undefined && process.condition !== "hung") {
+    const context = process.condition === "running" ? "failing" : "failed"
+    return reason("not/part", { ...about, context, error: process.error }, `hosts/${machine.name}`, { since })
+  }
+  if (process.condition !== "running")
+    return reason("not/part", { ...about, context: process.condition }, `hosts/${machine.name}`, { since })
+  if (process.leaderless) return reason("not/part", { ...about, context: "leaderless" }, `hosts/${machine.name}`)
+  // It is running but not the leader. The previous holder is presumed alive until the Lease expires.
+  const context = holder === "" ? "electing" : "waits"
+  return reason("not/part", { ...about, context, name: nameOf(lease) }, `hosts/${machine.name}`, { since })
+}

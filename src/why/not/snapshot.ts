@@ -1,0 +1,93 @@
+import { builtinRegistry } from "../../api/kinds/index.ts"
+import type { JsonObject } from "../../base/json.ts"
+import type { Micros } from "../../base/time.ts"
+import { collectionKey, registryRoot } from "../../apiserver/resources.ts"
+import { servedAt, servedUnder } from "../../cluster/observe.ts"
+import { isCustom, resources, storedKey } from "../../cluster/etcd-keys.ts"
+import type { Decisions, DecisionRecord } from "../../scheduler/decisions.ts"
+import type { Kernel } from "../../sim/kernel.ts"
+import type { AuditEntry } from "../../apiserver/audit.ts"
+import { auditedRequests, isRefused, type AuditedRequest } from "../audit.ts"
+
+/** A read-only view of the cluster at one time, from which reasons are derived. */
+export interface ClusterSnapshot {
+  readonly now: Micros
+  readonly epochMicros: number
+  /** "pods/default/web-5d7f-x2k" */
+  object(key: string): JsonObject | undefined
+  /** Objects of a kind by its plural, in one namespace or in all. */
+  list(plural: string, namespace?: string): readonly JsonObject[]
+  readonly machines: readonly MachineState[]
+  /** Whether the machine of that name has been removed. */
+  isTerminated?(machine: string): boolean
+  /** The scheduler's last decision for a Pod, by the Pod's UID. */
+  decision(uid: string): DecisionRecord | undefined
+  /** Whether a scheduler with a profile of that name is active. */
+  hasScheduler?(name: string): boolean
+  /** The latest request that an API server refused before storage, among those that match a predicate. */
+  refusal(test: (entry: AuditEntry) => boolean): AuditedRequest | undefined
+}
+
+/** A machine's real state, which may differ from what the cluster reports. */
+export interface MachineState {
+  readonly name: string
+  readonly condition: "up" | "down" | "hung"
+  readonly cut: boolean
+  /** It was re-imaged, and kubeadm join has not configured its kubelet yet. */
+  readonly joining?: true
+  readonly processes: readonly ProcessState[]
+}
+
+export interface ProcessState {
+  readonly name: string
+  readonly condition: "starting" | "running" | "hung" | "ended" | "stopped"
+  readonly leads?: boolean
+  /** An etcd member that knows no leader. */
+  readonly leaderless?: true
+  /** From its log: why it has exited, or why it cannot use the API server or etcd. */
+  readonly error?: string
+}
+
+/** Creates a read-only snapshot of the world whose control plane this kernel runs. */
+export function clusterSnapshot(kernel: Kernel, machines: readonly MachineState[]): ClusterSnapshot {
+  return {
+    now: kernel.now,
+    epochMicros: kernel.setup.epochMicros,
+    object: (key) => servedAt(kernel, storedKey(key)),
+    list(plural, namespace = "") {
+      if (isCustom(`${plural}/`)) {
+        const prefix = registryRoot + storedKey(`${plural}/${namespace && `${namespace}/`}`)
+        return servedUnder(kernel, prefix) as unknown as readonly JsonObject[]
+      }
+      const kind = builtinRegistry.byName(plural)
+      const resource = kind && resources.of({ apiGroup: kind.group, apiVersion: kind.version, resource: kind.plural })
+      return resource
+        ? (servedUnder(kernel, collectionKey(resource, namespace)) as unknown as readonly JsonObject[])
+        : []
+    },
+    machines,
+    isTerminated: (machine) => kernel.hosts.some(({ spec, removed }) => removed && spec.name === machine),
+    refusal: (test) => auditedRequests(kernel, (entry) => isRefused(entry) && test(entry)).at(-1),
+    decision: (uid) => schedulersIn(kernel).flatMap(({ decisions }) => decisions.byPod.get(uid) ?? [])[0],
+    hasScheduler: (name) => schedulersIn(kernel).some(({ config }) => config.schedulerNames?.includes(name)),
+  }
+}
+
+interface SchedulerState {
+  readonly decisions: Decisions
+  readonly config: { readonly schedulerNames?: readonly string[] }
+}
+
+/** The active schedulers. A standby has no decisions. */
+const schedulersIn = (kernel: Kernel): readonly SchedulerState[] =>
+  kernel.hosts.flatMap(({ actors }) =>
+    actors.flatMap((actor) =>
+      actor?.program === "kube-scheduler" && actor.condition !== "ended" && "decisions" in actor.state
+        ? (actor.state as SchedulerState)
+        : [],
+    ),
+  )
+
+/** The recent decisions of the first active scheduler that has made any. */
+export const decisionsIn = (kernel: Kernel): Decisions | undefined =>
+  schedulersIn(kernel).find(({ decisions }) => decisions.order.size > 0)?.decisions
