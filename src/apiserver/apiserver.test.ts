@@ -32,21 +32,21 @@ describe("a starting API server", () => {
     expect(lines.join("\n")).toMatchInlineSnapshot(`
       "1.001 delete leases kube-system/apiserver-x 404
       1.002 create leases kube-system/apiserver-x 404
-      1.001 create namespaces kube-system 201 2
-      1.003 create namespaces kube-public 201 3
-      1.004 create namespaces default 201 4
-      1.006 create namespaces kube-node-lease 201 5
-      1.007 create servicecidrs kubernetes 201 6
-      1.009 patch servicecidrs kubernetes 200 7
-      1.010 create priorityclasses system-node-critical 201 8
-      1.012 create priorityclasses system-cluster-critical 201 9
-      1.014 create services default/kubernetes 201 10,11
-      1.016 create endpoints default/kubernetes 201 12
-      1.018 create endpointslices default/kubernetes 201 13
-      1.202 create leases kube-system/apiserver-x 201 14
-      11.604 update leases kube-system/apiserver-x 200 15
-      21.960 update leases kube-system/apiserver-x 200 16
-      32.184 update leases kube-system/apiserver-x 200 17"
+      1.001 create namespaces kube-system 201 4
+      1.003 create namespaces kube-public 201 5
+      1.005 create namespaces default 201 6
+      1.006 create namespaces kube-node-lease 201 7
+      1.008 create servicecidrs kubernetes 201 8
+      1.009 patch servicecidrs kubernetes 200 9
+      1.011 create priorityclasses system-node-critical 201 10
+      1.013 create priorityclasses system-cluster-critical 201 11
+      1.014 create services default/kubernetes 201 12,13
+      1.017 create endpoints default/kubernetes 201 14
+      1.018 create endpointslices default/kubernetes 201 15
+      1.202 create leases kube-system/apiserver-x 201 16
+      11.604 update leases kube-system/apiserver-x 200 17
+      21.960 update leases kube-system/apiserver-x 200 18
+      32.184 update leases kube-system/apiserver-x 200 19"
     `)
   })
 
@@ -115,7 +115,7 @@ describe("writes", () => {
     ]
     expect(responses.map(line).join("\n")).toMatchInlineSnapshot(`
       "404 NotFound leases.coordination.k8s.io "a" not found
-      201 Lease a rv=15
+      201 Lease a rv=17
       409 AlreadyExists leases.coordination.k8s.io "a" already exists
       422 Invalid leases.coordination.k8s.io "a" is invalid: metadata.resourceVersion: Invalid value: 0: must be specified for an update
       409 Conflict Operation cannot be fulfilled on leases.coordination.k8s.io "a": the object has been modified; please apply your changes to the latest version and try again

@@ -174,7 +174,7 @@ export const pods: readonly TraceScenario[] = [
   workload("crash-loop", {
     until: [kubectlMark("crash-loop", "get pods"), 1],
     present: ["nginx:1.27", "busybox:1.37"],
-    actions: crashes.acts,
+    actions: crashes.actions,
     ranges: [...crashes.ranges, repeatedBackOff],
   }),
   workload("image-pull-backoff", { until: [kubectlMark("image-pull-backoff", "get events"), 1] }),
