@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import { expect, test } from "@playwright/test"
 import { examplesIn } from "../src/testing/guide.ts"
 import { EngineDriver, skipSlowMotion } from "./support/engine-driver.ts"
-import { frameOf, defaultScript, openDocumentation, podsIn } from "./support/host-page.ts"
+import { defaultScript, frameOf, openDocumentation, podsIn } from "./support/host-page.ts"
 import { diagramItem } from "./support/page.ts"
 import { timeout } from "./support/timeout.ts"
 

@@ -19,6 +19,7 @@ spec:
     reveal: Never
   goals:
   - {name: noticed, within: 3m, expect: "node('node-2').ready == 'Unknown'", points: 3}
+  cluster: {profile: 3}
 `
 
 test("by keyboard: find a scenario's error by line, fix it, run it, and reveal its hidden fault", async ({ page }) => {
