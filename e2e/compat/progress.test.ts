@@ -23,9 +23,9 @@ function progressIn(text = fixture("orrery-progress.json")): Progress {
 }
 
 function resumed(lesson: Lesson): ReturnType<typeof realign> {
-  const journey = progressIn().journeys[lesson.id]
-  assert(journey)
-  return realign(lesson, journey)
+  const lessonRecord = progressIn().journeys[lesson.id]
+  assert(lessonRecord)
+  return realign(lesson, lessonRecord)
 }
 
 test.each([...version1StepIds])("%s still has its released tasks and marks, in order", (id, released) => {

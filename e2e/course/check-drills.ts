@@ -22,20 +22,20 @@ function load(file: string): ScenarioFile {
 
 /** The drill at the time when its clock starts. */
 function setUp({ topology, script }: ScenarioFile, seed: number): HeadlessCluster {
-  const stage = boot(topology)
-  stage.sendToRunner({ type: "play/start", script, seed })
-  stage.runUntil(() => stage.scenarioRun?.status !== "setting", minutes(2))
-  expect(stage.scenarioRun?.status, stage.scenarioRun?.why).toBe("playing")
-  return stage
+  const cluster = boot(topology)
+  cluster.sendToRunner({ type: "play/start", script, seed })
+  cluster.runUntil(() => cluster.scenarioRun?.status !== "setting", minutes(2))
+  expect(cluster.scenarioRun?.status, cluster.scenarioRun?.why).toBe("playing")
+  return cluster
 }
 
 /** A fork of `start` that also runs the steps in `file`. */
 function attempt(start: HeadlessCluster, scenario: ScenarioFile, file: string): HeadlessCluster {
   const result = readSolution(read(file), read, scenario)
   if ("problems" in result) throw new Error(result.problems.map((each) => problemText(file, each)).join("\n"))
-  const stage = start.fork()
-  stage.sendToRunner({ type: "play/update", script: result.script })
-  return stage
+  const cluster = start.fork()
+  cluster.sendToRunner({ type: "play/update", script: result.script })
+  return cluster
 }
 
 function expectedMessage(file: string): string {
@@ -48,10 +48,10 @@ const feedback = ({ scenarioRun }: HeadlessCluster): string => scenarioRun?.goal
 
 /** Declares the tests of each built-in drill. Failing attempts are cut short unless `toDeadline` is set. */
 export function testDrills({ seeds, toDeadline }: { readonly seeds: number; readonly toDeadline: boolean }): void {
-  function expectNoPass(stage: HeadlessCluster, shortRun: Micros): void {
-    stage.runUntil(() => stage.hasEnded, toDeadline ? wholeRun : shortRun, seconds(2))
-    expect(stage.scenarioRun?.cues.filter(({ problem }) => problem !== "")).toEqual([])
-    expect(toDeadline ? ["failed"] : ["failed", "playing"]).toContain(stage.scenarioRun?.status)
+  function expectNoPass(cluster: HeadlessCluster, shortRun: Micros): void {
+    cluster.runUntil(() => cluster.hasEnded, toDeadline ? wholeRun : shortRun, seconds(2))
+    expect(cluster.scenarioRun?.cues.filter(({ problem }) => problem !== "")).toEqual([])
+    expect(toDeadline ? ["failed"] : ["failed", "playing"]).toContain(cluster.scenarioRun?.status)
   }
 
   const runs = drills.flatMap((name) => Array.from({ length: seeds }, (_, i) => [name, i + 1] as const))
@@ -70,25 +70,25 @@ export function testDrills({ seeds, toDeadline }: { readonly seeds: number; read
     })
 
     test("doing nothing does not pass", () => {
-      const stage = start.fork()
-      expectNoPass(stage, minutes(2))
-      expect(feedback(stage).trim()).not.toBe("")
-      for (const file of mistakes) expect(feedback(stage)).not.toContain(expectedMessage(file))
+      const cluster = start.fork()
+      expectNoPass(cluster, minutes(2))
+      expect(feedback(cluster).trim()).not.toBe("")
+      for (const file of mistakes) expect(feedback(cluster)).not.toContain(expectedMessage(file))
     })
 
     test.each([`${name}.solution.yaml`, `${name}.solution-2.yaml`])("%s passes without warnings", (file) => {
-      const stage = attempt(start, scenario, file)
-      stage.runUntil(() => stage.hasEnded, minutes(10), seconds(2))
-      expect(stage.warnings).toEqual([])
-      expect(stage.scenarioRun?.status, feedback(stage)).toBe("passed")
+      const cluster = attempt(start, scenario, file)
+      cluster.runUntil(() => cluster.hasEnded, minutes(10), seconds(2))
+      expect(cluster.warnings).toEqual([])
+      expect(cluster.scenarioRun?.status, feedback(cluster)).toBe("passed")
     })
 
     test.each(mistakes)("%s gets its message and does not pass", (file) => {
-      const stage = attempt(start, scenario, file)
+      const cluster = attempt(start, scenario, file)
       const message = expectedMessage(file)
-      stage.runUntil(() => stage.hasEnded || feedback(stage).includes(message), minutes(2), seconds(2))
-      expectNoPass(stage, seconds(30))
-      expect(feedback(stage)).toContain(message)
+      cluster.runUntil(() => cluster.hasEnded || feedback(cluster).includes(message), minutes(2), seconds(2))
+      expectNoPass(cluster, seconds(30))
+      expect(feedback(cluster)).toContain(message)
     })
   })
 }

@@ -55,19 +55,19 @@ function commandsOf({ name, solution }: Task, { edit = {}, run }: Answer = {}): 
   return commands
 }
 
-function answer(stage: HeadlessCluster, tasks: readonly Task[], answers: Answers = {}): HeadlessCluster {
+function answer(cluster: HeadlessCluster, tasks: readonly Task[], answers: Answers = {}): HeadlessCluster {
   for (const task of tasks)
     for (const { line, node } of commandsOf(task, answers[task.name]))
-      expect(stage.command(line, { host: node }).problem, line).toBe("")
-  stage.run(seconds(30))
-  return stage
+      expect(cluster.command(line, { host: node }).problem, line).toBe("")
+  cluster.run(seconds(30))
+  return cluster
 }
 
 /** Submits the exam and returns the points of each task. */
-function submit(stage: HeadlessCluster): Readonly<Record<string, number | undefined>> {
-  stage.sendToRunner({ type: "play/submit" })
-  stage.runUntil(() => stage.hasEnded, minutes(1), seconds(2))
-  return Object.fromEntries(stage.scenarioRun?.taskList?.tasks.map(({ name, points }) => [name, points]) ?? [])
+function submit(cluster: HeadlessCluster): Readonly<Record<string, number | undefined>> {
+  cluster.sendToRunner({ type: "play/submit" })
+  cluster.runUntil(() => cluster.hasEnded, minutes(1), seconds(2))
+  return Object.fromEntries(cluster.scenarioRun?.taskList?.tasks.map(({ name, points }) => [name, points]) ?? [])
 }
 
 const maxPoints = ({ checks }: Task): number => checks.reduce((sum, { goal }) => sum + goal.points, 0)
@@ -101,15 +101,15 @@ export function testExams({ seeds, thorough }: { readonly seeds: number; readonl
     })
 
     test("submitting at once scores nothing", () => {
-      const stage = start.fork()
-      expect(submit(stage)).toEqual(points(() => 0))
-      expect(stage.scenarioRun?.status).toBe("failed")
+      const cluster = start.fork()
+      expect(submit(cluster)).toEqual(points(() => 0))
+      expect(cluster.scenarioRun?.status).toBe("failed")
     })
 
     test("the model solutions score full points", () => {
-      const stage = answer(broken.fork(), tasks)
-      expect(submit(stage)).toEqual(points(maxPoints))
-      expect(stage.scenarioRun?.status).toBe("passed")
+      const cluster = answer(broken.fork(), tasks)
+      expect(submit(cluster)).toEqual(points(maxPoints))
+      expect(cluster.scenarioRun?.status).toBe("passed")
     })
 
     if (!thorough) return
@@ -119,9 +119,9 @@ export function testExams({ seeds, thorough }: { readonly seeds: number; readonl
 
     test("a plausible mistake in each task loses its points", () => {
       const { wrong } = answersTo(exam)
-      const stage = answer(broken.fork(), tasks, wrong)
-      expect(submit(stage)).toEqual(points(({ name }) => wrong[name]?.points ?? 0))
-      expect(stage.scenarioRun?.status).toBe("failed")
+      const cluster = answer(broken.fork(), tasks, wrong)
+      expect(submit(cluster)).toEqual(points(({ name }) => wrong[name]?.points ?? 0))
+      expect(cluster.scenarioRun?.status).toBe("failed")
     })
 
     test("a shortcut that only looks like a solution loses points", () => {

@@ -1,7 +1,7 @@
 import type { Micros } from "../base/time.ts"
 import { daysSince1970, type Instant } from "../base/instant.ts"
 
-// oxlint-disable-next-line no-restricted-globals -- the laws of time zones are no ambient locale: a function of name and instant, with the tables of whoever runs this
+// oxlint-disable-next-line no-restricted-globals -- only the runtime's time zone database is read, which depends on no locale.
 const { DateTimeFormat } = Intl
 
 const formats = new Map<string, Intl.DateTimeFormat | undefined>()

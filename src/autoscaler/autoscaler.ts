@@ -80,9 +80,9 @@ export const clusterAutoscaler = managerOf(name, accountUser("kube-system", name
 
 const waitUntil = (until: Micros): Plan => ({ type: "wait", until, why: "cluster-autoscaler/wait", read: [] })
 
-const told = (draft: EventDraft): ControllerEvent => ({ component: name, draft })
+const reported = (draft: EventDraft): ControllerEvent => ({ component: name, draft })
 const podEvent = (pod: Pod, reason: string, message: string): ControllerEvent =>
-  told({ involved: involving({ apiVersion: "v1", kind: "Pod" }, pod.metadata), type: "Normal", reason, message })
+  reported({ involved: involving({ apiVersion: "v1", kind: "Pod" }, pod.metadata), type: "Normal", reason, message })
 
 const instancePath = (group: NodeGroup, instance: string): string =>
   `${cloudPath(nodeGroupCollection, group.name)}/${instance}`
@@ -164,7 +164,7 @@ function markForRemoval(node: Node, view: View): Plan {
   return {
     type: "write",
     writes: [patchNode(node, { taints: [...taintsOf(node), taint] })],
-    events: [told(nodeEvent(node, "Normal", "ScaleDown", "marked the node as toBeDeleted/unschedulable"))],
+    events: [reported(nodeEvent(node, "Normal", "ScaleDown", "marked the node as toBeDeleted/unschedulable"))],
     because: evidence("cluster-autoscaler/unneeded", node),
   }
 }
@@ -181,7 +181,7 @@ function drain(group: NodeGroup, node: Node, view: View): Plan {
     return {
       type: "write",
       writes: [patchNode(node, { taints: taintsWithout(node, toBeDeletedKey) })],
-      events: [told(nodeEvent(node, "Warning", "ScaleDownFailed", "failed to drain the node, aborting ScaleDown"))],
+      events: [reported(nodeEvent(node, "Warning", "ScaleDownFailed", "failed to drain the node, aborting ScaleDown"))],
       because: evidence("cluster-autoscaler/abort", node),
       remember: { [memory.notBefore]: plus(view.now, delayAfterFailure) },
     }

@@ -214,10 +214,10 @@ class Checker {
     return type === "field" ? at - 1 : type === "call" ? this.#text.indexOf("(", at) : at
   }
 
-  #expect(node: Node, wanted: Type, bound: Variables): void {
+  #expect(node: Node, requested: Type, bound: Variables): void {
     const found = this.typeOf(node, bound)
-    if (!fits(found, wanted))
-      this.#fail(this.#position(node), `expected type '${nameOf(wanted)}' but found '${nameOf(found)}'`)
+    if (!fits(found, requested))
+      this.#fail(this.#position(node), `expected type '${nameOf(requested)}' but found '${nameOf(found)}'`)
   }
 
   /** Kubernetes requires the items of a literal to have one type. */

@@ -54,16 +54,16 @@ describe("an informer", () => {
       "?allowWatchBookmarks=true&resourceVersion=7&timeoutSeconds=N&watch=true",
       "?allowWatchBookmarks=true&resourceVersion=12&timeoutSeconds=N&watch=true",
     ])
-    const asked = Array.from({ length: 20 }, (_, seed) =>
+    const requests = Array.from({ length: 20 }, (_, seed) =>
       Number(
         /timeoutSeconds=(\d+)/.exec(
           new FollowerWorld({ seed, server: program([initialList(7)]) }).serverRequests[0]?.request.path ?? "",
         )?.[1],
       ),
     )
-    expect(Math.min(...asked)).toBeGreaterThanOrEqual(300)
-    expect(Math.max(...asked)).toBeLessThan(600)
-    expect(new Set(asked).size).toBeGreaterThan(15)
+    expect(Math.min(...requests)).toBeGreaterThanOrEqual(300)
+    expect(Math.max(...requests)).toBeLessThan(600)
+    expect(new Set(requests).size).toBeGreaterThan(15)
     expect(pausesOf(follower).every((pause) => pause < 0.1)).toBe(true)
     expect(changesOf(follower)).toEqual(["default/a - > 7", "default/a 7 > 9"])
   })

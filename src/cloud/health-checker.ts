@@ -53,13 +53,13 @@ export const healthChecker: Program<HealthCheckerState> = {
 
 /** Starts the checks of new targets at once, and forgets the targets that are gone. */
 function syncChecks(state: HealthCheckerState, context: Context): void {
-  const wanted = new Set(
+  const desired = new Set(
     listLoadBalancers(context.disk).flatMap((balancer) => balancer.targets.map((target) => checkOf(balancer, target))),
   )
-  for (const check of state.checks.keys()) if (!wanted.has(check)) state.checks.delete(check)
+  for (const check of state.checks.keys()) if (!desired.has(check)) state.checks.delete(check)
   for (const { check } of listRecords<{ readonly check: string }>(context.disk, healthyCollection))
-    if (!wanted.has(check)) removeRecord(context.disk, healthyCollection, check)
-  for (const check of wanted) if (!state.checks.has(check)) send(state, context, check)
+    if (!desired.has(check)) removeRecord(context.disk, healthyCollection, check)
+  for (const check of desired) if (!state.checks.has(check)) send(state, context, check)
   if (context.armed("check") === undefined) armNext(state, context)
 }
 

@@ -47,9 +47,9 @@ function ensure(context: Context, name: string, spec: LoadBalancerSpec): CloudRe
       `${address} is not available: choose one of ${addressPool[0]} to ${addressPool.at(-1)} in ${addressBlock}`,
     )
   if (taken.has(address)) return failure(409, "AddressInUse", `another load balancer has the address ${address}`)
-  const wanted = new Set(spec.instances)
+  const desired = new Set(spec.instances)
   const targets = listInstances(context)
-    .filter((instance) => wanted.has(instance.name))
+    .filter((instance) => desired.has(instance.name))
     .map((instance) => ({ instance: instance.name, address: instance.address }))
   const balancer: LoadBalancer = { ...spec, name, address, targets }
   writeRecord(context.disk, collection, name, balancer)

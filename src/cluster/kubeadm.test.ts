@@ -107,29 +107,33 @@ reject Ready .* v1.35
 })
 
 it("rotates a kubelet's client certificate before it expires, and leaves its kubeconfig alone", () => {
-  const stage = boot(topologyOf({ nodes: 1 }))
+  const cluster = boot(topologyOf({ nodes: 1 }))
   const edit = "sed -i 's/- --leader-elect=true/- --cluster-signing-duration=10m/'"
-  stage.command(`${edit} /etc/kubernetes/manifests/kube-controller-manager.yaml`, { host: "control-plane" })
-  stage.sendToHost("node-1", { type: "host/reimage" })
-  stage.run(seconds(120))
-  stage.command("echo '# edited' >> /etc/kubernetes/kubelet.conf", { host: "node-1" })
-  stage.run(seconds(780))
-  expect(stage.command("cat /etc/kubernetes/kubelet.conf", { host: "node-1" }).output).toContain("# edited")
-  expect(stage.command("kubectl get csr").output).toMatch(/system:node:node-1 +<none> +Approved,Issued/)
-  expect(stage.evaluate("node('node-1').ready")).toMatchObject({ value: "True" })
-  const journal = stage.command("systemctl restart kubelet; sleep 5; journalctl -u kubelet", { host: "node-1" }).output
+  cluster.command(`${edit} /etc/kubernetes/manifests/kube-controller-manager.yaml`, { host: "control-plane" })
+  cluster.sendToHost("node-1", { type: "host/reimage" })
+  cluster.run(seconds(120))
+  cluster.command("echo '# edited' >> /etc/kubernetes/kubelet.conf", { host: "node-1" })
+  cluster.run(seconds(780))
+  expect(cluster.command("cat /etc/kubernetes/kubelet.conf", { host: "node-1" }).output).toContain("# edited")
+  expect(cluster.command("kubectl get csr").output).toMatch(/system:node:node-1 +<none> +Approved,Issued/)
+  expect(cluster.evaluate("node('node-1').ready")).toMatchObject({ value: "True" })
+  const journal = cluster.command("systemctl restart kubelet; sleep 5; journalctl -u kubelet", {
+    host: "node-1",
+  }).output
   expect(journal).toMatch(/Certificate rotation detected[^]*Kubelet version/)
   expect(journal).not.toContain("expired")
 })
 
 it("configures a re-imaged worker from the configuration stored in the cluster", () => {
-  const stage = boot(topologyOf({}))
+  const cluster = boot(topologyOf({}))
   const edit = "sed 's/rotateCertificates: true/maxPods: 42/'"
-  expect(stage.enter(`kubectl -n kube-system get cm kubelet-config -o yaml | ${edit} | kubectl replace -f -`)).toBe("")
-  stage.sendToHost("node-1", { type: "host/reimage" })
-  stage.run(seconds(100))
-  expect(stage.command("kubectl get csr").output).toMatch(/system:bootstrap:abcdef +<none> +Approved,Issued/)
-  expect(stage.evaluate("[node('node-1').ready, get('Node', 'node-1').status.capacity.pods]")).toMatchObject({
+  expect(cluster.enter(`kubectl -n kube-system get cm kubelet-config -o yaml | ${edit} | kubectl replace -f -`)).toBe(
+    "",
+  )
+  cluster.sendToHost("node-1", { type: "host/reimage" })
+  cluster.run(seconds(100))
+  expect(cluster.command("kubectl get csr").output).toMatch(/system:bootstrap:abcdef +<none> +Approved,Issued/)
+  expect(cluster.evaluate("[node('node-1').ready, get('Node', 'node-1').status.capacity.pods]")).toMatchObject({
     value: ["True", "42"],
   })
 })

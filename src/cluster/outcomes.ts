@@ -35,8 +35,8 @@ function commandsIn(
 function stateOf(kernel: Kernel): ReadonlyMap<string, string> {
   const state = new Map<string, string>()
   const objects = (plural: string) => servedUnder(kernel, `/registry/${plural}/`) as unknown as readonly JsonObject[]
-  const director = kernel.inspect("director")[0] as RunnerState | undefined
-  for (const [name, goal] of director?.runState?.goals.entries() ?? [])
+  const runner = kernel.inspect("director")[0] as RunnerState | undefined
+  for (const [name, goal] of runner?.runState?.goals.entries() ?? [])
     state.set(`Goal ${name}`, goal.state === "passed" || goal.state === "failed" ? goal.state : "undecided")
   for (const workload of ["deployments", "statefulsets", "daemonsets"].flatMap(objects)) {
     const namespace = textAt(workload, "metadata", "namespace")

@@ -78,19 +78,19 @@ function runTask(state: AgentState, context: Context, call: AgentRequest): void 
       )
       return reply(context, call, { value: true })
     case "fill-etcd":
-      tellEtcd(context, "etcd/fill")
+      sendToEtcd(context, "etcd/fill")
       return reply(context, call, { value: true })
     case "lose-etcd-disk":
       removeBelow(context.disk, defaultDataDirectory)
       context.disk.sync({ type: "agent/synced" })
-      tellEtcd(context, "etcd/lose-disk")
+      sendToEtcd(context, "etcd/lose-disk")
       return reply(context, call, { value: true })
     case "ping":
       return reply(context, call, { value: true })
   }
 }
 
-function tellEtcd(context: Context, type: string): void {
+function sendToEtcd(context: Context, type: string): void {
   const member = context.processes.find(({ name, condition }) => name === "etcd" && condition !== "ended")
   if (member) context.send(member.id, 0, plus(context.now, millis(1)), { type })
 }

@@ -26,12 +26,12 @@ const step = fc.record({
   machine: fc.integer({ min: 1, max: machines }),
   gap: fc.constantFrom(0, 1, 5, 40, 150, 600).map(millis),
 })
-const stories = fc.record({
+const plans = fc.record({
   seed: fc.nat(10_000),
   fsyncMicros: fc.constantFrom(1, 30).map(millis),
   steps: fc.array(step, { minLength: 100, maxLength: 100 }),
 })
-type Story = typeof stories extends fc.Arbitrary<infer T> ? T : never
+type Plan = typeof plans extends fc.Arbitrary<infer T> ? T : never
 
 interface Call {
   readonly n: number
@@ -44,7 +44,7 @@ const machineOf = (peerUrl: string): number => Number(/(\d+):2380$/.exec(peerUrl
 const peerUrlOf = (machine: number): string => `https://10.0.0.${machine}:2380`
 
 /** Runs a fault sequence against a cluster of `program`. Returns the clients' history and the final membership. */
-function play({ seed, fsyncMicros, steps }: Story, program: Program<MemberState>) {
+function play({ seed, fsyncMicros, steps }: Plan, program: Program<MemberState>) {
   let membership: Membership = { members: [], removed: [] }
   // The spare machines keep trying to start, with the flags that `member add` would have printed.
   const start: Program<MemberState>["start"] = (context, config) => {
@@ -133,8 +133,8 @@ function operationOf({ start, expects, writes }: Call, got: { at: number; value:
 test("reads, writes and swaps are linearizable under crashes, partitions and membership changes", () => {
   const reached = { answered: 0, promotions: 0, addedVoters: 0, removals: 0 }
   fc.assert(
-    fc.property(stories, (story) => {
-      const { history, membership, everLearners } = play(story, etcd)
+    fc.property(plans, (plan) => {
+      const { history, membership, everLearners } = play(plan, etcd)
       const joined = membership.members.filter(({ peerUrl, name }) => machineOf(peerUrl) > founders && name !== "")
       reached.answered += history.filter(({ end }) => end < Infinity).length
       reached.promotions += joined.filter(({ id, learner }) => !learner && everLearners.has(id)).length
@@ -184,8 +184,8 @@ describe("the check catches a planted bug:", () => {
   }
   test.each(Object.entries(bugs))("%s", (_name, program) => {
     const found = fc
-      .sample(stories, { numRuns: 200, seed: 1 })
-      .findIndex((story) => !isLinearizable(play(story, program).history))
+      .sample(plans, { numRuns: 200, seed: 1 })
+      .findIndex((plan) => !isLinearizable(play(plan, program).history))
     expect(found).not.toBe(-1)
   })
 })

@@ -125,9 +125,9 @@ export function* logFailure({ endpoints }: Connection, { cause }: Failure): Netw
 /** The same as {@link attempt}, but a failure ends the command. */
 export function* request<R extends EtcdRequest>(
   connection: Connection,
-  asked: R,
+  requested: R,
 ): NetworkRun<EtcdResponses[R["type"]]> {
-  const answer = yield* attempt(connection, asked)
+  const answer = yield* attempt(connection, requested)
   if (!isFailure(answer)) return answer
   yield* logFailure(connection, answer)
   throw new CommandError(answer.error)

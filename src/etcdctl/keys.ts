@@ -192,8 +192,8 @@ function* watch(call: Call): NetworkRun<number> {
       throw new CommandError("watch is canceled by the server", interruptedCode)
     }
     startRevision ||= (head.header.revision + 1) as Revision
-    for (let told = yield* nextOf(week); told !== "over"; told = yield* nextOf(week))
-      for (const { header, events } of told as unknown as readonly WatchMessage[]) {
+    for (let printed = yield* nextOf(week); printed !== "over"; printed = yield* nextOf(week))
+      for (const { header, events } of printed as unknown as readonly WatchMessage[]) {
         startRevision = (header.revision + 1) as Revision
         const changes = events
           .map(({ type, kv, previous }) => ({

@@ -27,20 +27,20 @@ interface Result<R extends EtcdRequest> {
   readonly took: string
 }
 
-function* askEndpoint<R extends EtcdRequest>(call: Call, endpoint: string, asked: R): NetworkRun<Result<R>> {
+function* askEndpoint<R extends EtcdRequest>(call: Call, endpoint: string, requested: R): NetworkRun<Result<R>> {
   const connection = { ...call.connection, endpoints: [endpoint] }
   const start = yield* now()
-  const answer = yield* attempt(connection, asked)
+  const answer = yield* attempt(connection, requested)
   if (isFailure(answer)) yield* logFailure(connection, answer)
   return { endpoint, answer, took: tookText((yield* now()) - start) }
 }
 
 /** The responses of the endpoints that responded, and the exit code. */
-function* askEach<R extends EtcdRequest>(call: Call, asked: R, what: string) {
+function* askEach<R extends EtcdRequest>(call: Call, requested: R, what: string) {
   const endpoints = yield* endpointsOf(call)
   const answers: (readonly [endpoint: string, answer: EtcdResponses[R["type"]]])[] = []
   for (const endpoint of endpoints) {
-    const { answer } = yield* askEndpoint(call, endpoint, asked)
+    const { answer } = yield* askEndpoint(call, endpoint, requested)
     if (isFailure(answer)) yield* printError(`Failed to get the ${what} of endpoint ${endpoint} (${answer.error})\n`)
     else answers.push([endpoint, answer])
   }

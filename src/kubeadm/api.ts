@@ -84,17 +84,17 @@ export class Api {
   }
 }
 
-const isTransient = (trouble: Failure): boolean =>
-  trouble.type === "unreachable" || (trouble.type === "status" && (trouble.status.code ?? 0) >= 500)
+const isTransient = (failure: Failure): boolean =>
+  failure.type === "unreachable" || (failure.type === "status" && (failure.status.code ?? 0) >= 500)
 
 const isTaken = (result: Attempt): boolean =>
   !result.ok && result.failure.type === "status" && result.failure.status.reason === "AlreadyExists"
 
 /** kubeadm prints a network error as Go's HTTP client reports it, without kubectl's advice. */
-function inGoWords(trouble: Failure, method: string, path: string): Failure {
-  if (trouble.type !== "unreachable") return trouble
+function inGoWords(failure: Failure, method: string, path: string): Failure {
+  if (failure.type !== "unreachable") return failure
   const verb = method.charAt(0) + method.slice(1).toLowerCase()
-  return { type: "text", message: `${verb} "${trouble.server}${path}": ${trouble.error.message}` }
+  return { type: "text", message: `${verb} "${failure.server}${path}": ${failure.error.message}` }
 }
 
 function bodyOf(result: Attempt): JsonObject {

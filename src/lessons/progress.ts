@@ -13,7 +13,7 @@ const count = integerShape(0, Number.MAX_SAFE_INTEGER)
 /** The longest value of an expression that is saved. */
 export const valueMax = 2_000
 
-const journey = record({
+const lessonRecord = record({
   /** The id of the saved cluster in which the lesson runs. */
   cluster: text({ max: 100 }),
   /** The id of the step at each position that `walk` and `lasted` mention. */
@@ -50,14 +50,14 @@ const recap = record({
 const scenarioResult = record({ passed: booleanShape, points: count, pointsMax: count, endedAt: wallMillis })
 
 /** A learner's progress in one lesson. */
-export type Journey = Shaped<typeof journey>
+export type LessonRecord = Shaped<typeof lessonRecord>
 /** The result of one run of a scenario. */
 export type ScenarioResult = Shaped<typeof scenarioResult>
 
 /** A learner's progress, as the browser stores it and a file exports it. */
 export interface Progress {
   readonly version: 2
-  readonly journeys: Readonly<Record<string, Journey>>
+  readonly journeys: Readonly<Record<string, LessonRecord>>
   readonly recaps: readonly Recap[]
   /** The best result of each scenario, by name. */
   readonly scenarios: Readonly<Record<string, ScenarioResult>>
@@ -101,7 +101,7 @@ export function readProgress(content: string): ProgressRead | { readonly error: 
         : []
     })
   }
-  const lessons = entries("journeys", journeys, journey).map(([lesson, saved]): [string, Journey] => {
+  const lessons = entries("journeys", journeys, lessonRecord).map(([lesson, saved]): [string, LessonRecord] => {
     const steps = version === 1 ? version1StepIds.get(lesson) : undefined
     return [lesson, steps ? { ...saved, steps } : saved]
   })
@@ -135,7 +135,7 @@ function mergeBy<T>(
   return Object.fromEntries(merged)
 }
 
-function furthest(own: Journey, other: Journey): Journey {
+function furthest(own: LessonRecord, other: LessonRecord): LessonRecord {
   const chosen = Object.keys(other.walk.past).length > Object.keys(own.walk.past).length ? other : own
   const doneAt = own.doneAt ?? other.doneAt
   return doneAt === undefined ? chosen : { ...chosen, doneAt }

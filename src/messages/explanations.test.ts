@@ -11,7 +11,7 @@ openCatalogue()
 const explanationsOf = (manifests: Readonly<Record<string, JsonObject>>, script: string): string =>
   new WhyScript(manifests, viewHosts)
     .execute(script)
-    .map((story) => explanationText(story, (at) => (at / 1e6).toFixed(1).padStart(6)))
+    .map((explanation) => explanationText(explanation, (at) => (at / 1e6).toFixed(1).padStart(6)))
     .join("\n\n")
 
 const container = (more: JsonObject = {}): JsonObject => ({ name: "web", image: "nginx:1.27", ...more })

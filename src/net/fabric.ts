@@ -59,19 +59,19 @@ const localNames = (binding: string): readonly string[] =>
 const noBindings: readonly string[] = Object.freeze([])
 
 function bindingsOf(host: HostId, state: State, body: Body, stack: State): readonly string[] {
-  const passage = isPacket(body)
+  const header = isPacket(body)
     ? body.frame.type === "open"
       ? body.frame.passage
       : undefined
     : isExchange(body) || isDatagram(body)
       ? body.passage
       : undefined
-  if (!passage) return isLocal(body) ? localNames(body.binding) : noBindings
+  if (!header) return isLocal(body) ? localNames(body.binding) : noBindings
   // If the host filters traffic to this address, deliver to its network stack first, so that the rules are applied.
   const { network } = stack as { readonly network?: HostNetwork }
-  return network && !passage.admitted && isFiltered(network, passage.to.address)
+  return network && !header.admitted && isFiltered(network, header.to.address)
     ? noBindings
-    : bindingNamesOf(state as FabricState, host, passage.to)
+    : bindingNamesOf(state as FabricState, host, header.to)
 }
 
 /**

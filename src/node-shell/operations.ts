@@ -89,14 +89,14 @@ const operations = {
   runtimeError: (context: Context): string | null => connectionError(context, endpointInUse(context)) ?? null,
   hasImage: (context: Context, image: string): boolean =>
     imageIn(context.disk, image, runtimeInUse(context)) !== undefined,
-  pullImage: (context: Context, image: string): void => tellRuntime(context, { type: "cri/PullImage", image }),
+  pullImage: (context: Context, image: string): void => sendToRuntime(context, { type: "cri/PullImage", image }),
   removePods(context: Context): void {
     for (const [uid] of podsIn(context.disk, runtimeInUse(context)))
-      tellRuntime(context, { type: "cri/RemovePodSandbox", uid })
+      sendToRuntime(context, { type: "cri/RemovePodSandbox", uid })
   },
 }
 
-function tellRuntime(context: Context, ask: RuntimeRequest): void {
+function sendToRuntime(context: Context, ask: RuntimeRequest): void {
   const call: LocalNotification & RuntimeRequest & { readonly tag: string } = {
     ...ask,
     binding: criSockets[runtimeInUse(context)],

@@ -132,12 +132,14 @@ function images(args: readonly string[], { disk }: Context): CommandResult {
 }
 
 function logs(args: readonly string[], context: Context): CommandResult {
-  const [wanted = ""] = args
-  if (args.length !== 1 || wanted.startsWith("-")) return notSimulated("this form of logs")
-  if (wanted === "") return done(1, "", "invalid container name or ID: value is empty\n")
-  const [found, another] = containersOf(context).filter(({ id, name }) => name === wanted || id.startsWith(wanted))
-  if (another) return done(1, "", `Error response from daemon: multiple IDs found with provided prefix: ${wanted}\n`)
-  if (!found) return done(1, "", `Error response from daemon: No such container: ${wanted}\n`)
+  const [requested = ""] = args
+  if (args.length !== 1 || requested.startsWith("-")) return notSimulated("this form of logs")
+  if (requested === "") return done(1, "", "invalid container name or ID: value is empty\n")
+  const [found, another] = containersOf(context).filter(
+    ({ id, name }) => name === requested || id.startsWith(requested),
+  )
+  if (another) return done(1, "", `Error response from daemon: multiple IDs found with provided prefix: ${requested}\n`)
+  if (!found) return done(1, "", `Error response from daemon: No such container: ${requested}\n`)
   return done(0, readLog(context.disk, `docker://${found.id}`, context.epochMicros, {}).text)
 }
 

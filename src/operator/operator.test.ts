@@ -133,9 +133,9 @@ describe("an operator's history", () => {
     const responses = () => (kernel.inspect("operator")[0] as OperatorState).current?.responses.length
     while (responses() !== 1) expect(world.step(end)).toBeDefined()
     world.run((world.now + 1) as Micros)
-    const moment = world.checkpoint()
+    const checkpoint = world.checkpoint()
     world.run(end)
-    const resumed = new World(setup, { from: moment })
+    const resumed = new World(setup, { from: checkpoint })
     resumed.run(end)
     expect(resumed.hash()).toBe(world.hash())
     expect(JSON.stringify(objectsOf(resumed.kernels[0] as Kernel, "Deployment"))).toContain('"name":"shop"')
@@ -145,9 +145,9 @@ describe("an operator's history", () => {
     const past = new TracedWorld(setup)
     enterLines(past.world)
     past.run(end)
-    const story = JSON.stringify(
+    const transcript = JSON.stringify(
       past.runQuery(explain({ type: "object", key: "deployments/default/shop" }, past.facts)),
     )
-    expect(story).toMatch(/"operator\/write".*"sites.js:11".*"websites.example.com\/default\/shop".*kubectl apply/)
+    expect(transcript).toMatch(/"operator\/write".*"sites.js:11".*"websites.example.com\/default\/shop".*kubectl apply/)
   })
 })

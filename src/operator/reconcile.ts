@@ -101,14 +101,14 @@ export function rejectCall(state: OperatorState, context: Context, { message }: 
 }
 
 function send(state: OperatorState, context: Context, { key, place, read }: Reconcile, call: Call): void {
-  const { net, client, asker } = state
+  const { net, client, asker: requester } = state
   const resource = state.resources.get(typeKey(call.type))
   if (!resource)
     return sendRequest(
       context,
       net,
       client,
-      asker,
+      requester,
       { method: "GET", path: discoveryPath(call.type.apiVersion) },
       callDiscoveryTag,
     )
@@ -130,7 +130,7 @@ function send(state: OperatorState, context: Context, { key, place, read }: Reco
       read: isKnown ? read : [...read, target],
     })
   }
-  sendRequest(context, net, client, asker, requestOf(call, resource, caller), callTag)
+  sendRequest(context, net, client, requester, requestOf(call, resource, caller), callTag)
 }
 
 const isWrite = ({ method }: Call): boolean => method !== "get" && method !== "list" && method !== "event"

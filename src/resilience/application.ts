@@ -30,28 +30,28 @@ export interface Target {
 }
 
 /** The objects of some kinds that do not belong to the cluster itself. */
-export function ownObjects<T extends ApiObject>(stage: HeadlessCluster, ...kinds: readonly string[]): readonly T[] {
-  const { store } = stage.reader
+export function ownObjects<T extends ApiObject>(cluster: HeadlessCluster, ...kinds: readonly string[]): readonly T[] {
+  const { store } = cluster.reader
   return kinds
     .map((name) => builtinRegistry.byName(name))
     .flatMap((kind) => (kind && store?.objects(kind)) ?? [])
     .filter(({ metadata }) => !metadata.namespace?.startsWith("kube-")) as readonly ApiObject[] as readonly T[]
 }
 
-export const podsIn = (stage: HeadlessCluster): readonly Pod[] => ownObjects(stage, "pods")
+export const podsIn = (cluster: HeadlessCluster): readonly Pod[] => ownObjects(cluster, "pods")
 
-export const workloadsIn = (stage: HeadlessCluster): readonly Workload[] =>
-  ownObjects(stage, "deployments.apps", "statefulsets.apps", "daemonsets.apps")
+export const workloadsIn = (cluster: HeadlessCluster): readonly Workload[] =>
+  ownObjects(cluster, "deployments.apps", "statefulsets.apps", "daemonsets.apps")
 
 /** The Services that can be tested, and why the others cannot. */
-export function targetsIn(stage: HeadlessCluster): {
+export function targetsIn(cluster: HeadlessCluster): {
   readonly targets: readonly Target[]
   readonly skipped: readonly string[]
 } {
-  const workloads = workloadsIn(stage)
+  const workloads = workloadsIn(cluster)
   const targets: Target[] = []
   const skipped: string[] = []
-  for (const { metadata, spec } of ownObjects<Service>(stage, "services")) {
+  for (const { metadata, spec } of ownObjects<Service>(cluster, "services")) {
     const name = metadata.namespace === "default" ? metadata.name : `${metadata.name}.${metadata.namespace}`
     if (name === "kubernetes") continue
     const port = spec?.ports?.find(({ protocol }) => protocol === "TCP")?.port
@@ -65,15 +65,15 @@ export function targetsIn(stage: HeadlessCluster): {
     )
     const selects: Target["selects"] = (pod) =>
       pod.metadata.namespace === metadata.namespace && matches(selector, pod.metadata.labels)
-    const disk = workload && diskOf(workload, stage)
+    const disk = workload && diskOf(workload, cluster)
     targets.push({ name, address: `${spec.clusterIP}:${port}`, workload, disk, selects })
   }
   return { targets, skipped }
 }
 
-function diskOf({ metadata: { namespace }, spec }: Workload, stage: HeadlessCluster): Target["disk"] {
+function diskOf({ metadata: { namespace }, spec }: Workload, cluster: HeadlessCluster): Target["disk"] {
   const names = (spec.template.spec.volumes ?? []).map((volume) => volume.persistentVolumeClaim?.claimName)
-  const claims = ownObjects<Claim>(stage, "persistentvolumeclaims").filter(
+  const claims = ownObjects<Claim>(cluster, "persistentvolumeclaims").filter(
     ({ metadata }) => metadata.namespace === namespace && names.includes(metadata.name),
   )
   if (!claims.every(allowsManyNodes)) return "shared"

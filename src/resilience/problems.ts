@@ -18,13 +18,13 @@ interface Outcome {
 
 type Event = ApiObject & { readonly message?: string; readonly involvedObject: { readonly uid?: string } }
 
-export function problemsAfter(stage: HeadlessCluster, outcome: Outcome): readonly string[] {
-  const pods = podsIn(stage)
+export function problemsAfter(cluster: HeadlessCluster, outcome: Outcome): readonly string[] {
+  const pods = podsIn(cluster)
   return [
     ...commandProblems(outcome),
-    ...(outcome.disruption === "rollout" ? rolloutProblems(stage, outcome) : []),
+    ...(outcome.disruption === "rollout" ? rolloutProblems(cluster, outcome) : []),
     ...schedulingProblems(pods),
-    ...attachProblems(pods, stage, outcome),
+    ...attachProblems(pods, cluster, outcome),
     ...statefulSetProblems(pods, outcome),
   ]
 }
@@ -55,9 +55,9 @@ function schedulingProblems(pods: readonly Pod[]): readonly string[] {
   return reasons === undefined ? [] : [`A replacement Pod could not be scheduled: ${reasons}`]
 }
 
-function attachProblems(pods: readonly Pod[], stage: HeadlessCluster, { disruption }: Outcome): readonly string[] {
+function attachProblems(pods: readonly Pod[], cluster: HeadlessCluster, { disruption }: Outcome): readonly string[] {
   const pending = new Set(pods.flatMap(({ metadata, status }) => (status.phase === "Pending" ? [metadata.uid] : [])))
-  const isBlocked = ownObjects<Event>(stage, "events").some(
+  const isBlocked = ownObjects<Event>(cluster, "events").some(
     ({ message, involvedObject }) => message?.startsWith("Multi-Attach error") && pending.has(involvedObject.uid),
   )
   if (!isBlocked) return []

@@ -34,11 +34,11 @@ export function testManifest(manifest: string, { seeds, only, onProgress }: Test
   for (let seed = 1; seed <= seeds; seed++) {
     const serving = deploy(manifest, seed)
     if (!serving.ok) return serving
-    const { stage, targets } = serving.value
+    const { stage: cluster, targets } = serving.value
     for (const { name } of targets.values()) services.add(name)
     for (const limit of serving.value.limits) limits.add(limit)
     for (const [disruption, results] of trials) {
-      results.push(runTrial(stage.fork(), disruption, targets))
+      results.push(runTrial(cluster.fork(), disruption, targets))
       onProgress?.(++done, seeds * chosen.length)
     }
   }
@@ -54,17 +54,17 @@ interface Serving {
 
 /** A cluster in which the manifest runs and answers its traffic. */
 function deploy(manifest: string, seed: number): Result<Serving> {
-  const stage = boot({ ...topology, seed })
-  const { output, problem } = stage.command("kubectl apply -f -", { stdin: manifest })
+  const cluster = boot({ ...topology, seed })
+  const { output, problem } = cluster.command("kubectl apply -f -", { stdin: manifest })
   if (problem !== "") return refusal(`kubectl apply failed:\n${output.trim()}`)
-  const { targets: found, skipped } = targetsIn(stage)
+  const { targets: found, skipped } = targetsIn(cluster)
   if (found.length === 0)
     return refusal(["The manifest needs a Service with a selector, to send the traffic to.", ...skipped].join("\n"))
-  stage.run(seconds(10))
-  if (podsIn(stage).length > podsMax) return refusal(`The test takes at most ${podsMax} Pods. Lower the replicas.`)
-  const isRunning = (): boolean => stage.reader.store !== undefined && areWorkloadsReady(stage.reader.store)
-  if (!stage.runUntil(isRunning, minutes(5), seconds(1))) return refusal(whyNotRunning(stage))
-  stage.run(seconds(10))
+  cluster.run(seconds(10))
+  if (podsIn(cluster).length > podsMax) return refusal(`The test takes at most ${podsMax} Pods. Lower the replicas.`)
+  const isRunning = (): boolean => cluster.reader.store !== undefined && areWorkloadsReady(cluster.reader.store)
+  if (!cluster.runUntil(isRunning, minutes(5), seconds(1))) return refusal(whyNotRunning(cluster))
+  cluster.run(seconds(10))
 
   const targets = new Map(found.slice(0, targetsMax).map((target, i) => [`service-${i + 1}`, target]))
   const untested = [
@@ -74,35 +74,35 @@ function deploy(manifest: string, seed: number): Result<Serving> {
       .map(({ name }) => `Service ${name} was not tested: the limit is ${targetsMax} Services.`),
   ]
   const flow = { rate: requestsPerSecond, path: "/", timeoutMillis: 2_000, from: "inside", keepAlive: false } as const
-  for (const [id, { address }] of targets) stage.sendTraffic({ type: "traffic/start", id, target: address, ...flow })
-  stage.run(seconds(5))
+  for (const [id, { address }] of targets) cluster.sendTraffic({ type: "traffic/start", id, target: address, ...flow })
+  cluster.run(seconds(5))
   for (const [id, { name }] of targets) {
-    const [failure] = stage.flows[id]?.failing.values() ?? []
+    const [failure] = cluster.flows[id]?.failing.values() ?? []
     if (!failure) continue
     const why =
       failure.endpoint === ""
         ? "it has no endpoints; check its selector"
         : `GET / on ${failure.endpoint}: ${failure.outcome}`
     untested.push(`Service ${name} was not tested, because it fails without any disruption (${why}).`)
-    stage.sendTraffic({ type: "traffic/stop", id })
+    cluster.sendTraffic({ type: "traffic/stop", id })
     targets.delete(id)
   }
   if (targets.size === 0) return refusal(untested.join("\n"))
   const warnings = output.split("\n").filter((line) => line.startsWith("Warning:"))
-  return success({ stage, targets, limits: [...untested, ...warnings, ...imageLimits(stage)] })
+  return success({ stage: cluster, targets, limits: [...untested, ...warnings, ...imageLimits(cluster)] })
 }
 
-function whyNotRunning(stage: HeadlessCluster): string {
-  const pod = podsIn(stage).find((each) => !isReady(each) && each.status.phase !== "Succeeded")
+function whyNotRunning(cluster: HeadlessCluster): string {
+  const pod = podsIn(cluster).find((each) => !isReady(each) && each.status.phase !== "Succeeded")
   const scope = pod ? `-n ${pod.metadata.namespace}` : "-A"
-  const { output } = stage.command(
+  const { output } = cluster.command(
     `kubectl get pods ${scope}; kubectl get events ${scope} --field-selector type=Warning | tail -3`,
   )
   return `The application was not ready after five minutes, without any disruption:\n${output.trim()}`
 }
 
-function imageLimits(stage: HeadlessCluster): readonly string[] {
-  const images = podsIn(stage).flatMap(({ spec }) => (spec.containers ?? []).map(({ image = "" }) => image))
+function imageLimits(cluster: HeadlessCluster): readonly string[] {
+  const images = podsIn(cluster).flatMap(({ spec }) => (spec.containers ?? []).map(({ image = "" }) => image))
   return [
     ...[...new Set(images.filter(standIn))].map(
       (image) =>

@@ -23,10 +23,14 @@ const samplePeriod = millis(100)
 const endOfSecond = (at: Micros): Micros => seconds(Math.floor(at / seconds(1)) + 1)
 
 /** Disrupts a cluster that is serving traffic. `targets` are by the id of their flow. */
-export function runTrial(stage: HeadlessCluster, disruption: Disruption, targets: ReadonlyMap<string, Target>): Trial {
-  const original = podsIn(stage)
-  const { command, crashes = [] } = disruption.plan(stage)
-  const flowOf = (id: string): FlowState => stage.flows[id] as FlowState
+export function runTrial(
+  cluster: HeadlessCluster,
+  disruption: Disruption,
+  targets: ReadonlyMap<string, Target>,
+): Trial {
+  const original = podsIn(cluster)
+  const { command, crashes = [] } = disruption.plan(cluster)
+  const flowOf = (id: string): FlowState => cluster.flows[id] as FlowState
   const sum = (count: (flow: FlowState) => number): number =>
     [...targets.keys()].reduce((total, id) => total + count(flowOf(id)), 0)
   const before = { answered: sum(({ answered }) => answered), failed: sum(({ failed }) => failed) }
@@ -40,21 +44,21 @@ export function runTrial(stage: HeadlessCluster, disruption: Disruption, targets
     const [latest] = count > 0 ? failing.values().toSorted((a, b) => b.at + b.micros - (a.at + a.micros)) : []
     if (!latest) return
     counted.set(id, failed)
-    const cause = causeOf(latest, target, podsIn(stage), original, crashes)
+    const cause = causeOf(latest, target, podsIn(cluster), original, crashes)
     const known = losses.get(`${name} ${cause}`) ?? {
       service: name,
       failed: 0,
       ...explain(cause, disruption.name, target),
-      moment: savedAt(stage.recording, endOfSecond(stage.now)),
+      moment: savedAt(cluster.recording, endOfSecond(cluster.now)),
     }
     losses.set(`${name} ${cause}`, { ...known, failed: known.failed + count })
   }
 
-  const end = (stage.now + disruption.duration) as Micros
-  const result = command ? stage.start(command) : undefined
-  for (const node of crashes) stage.sendToHost(node, { type: "host/crash" })
-  while (stage.now < end) {
-    stage.run(samplePeriod)
+  const end = (cluster.now + disruption.duration) as Micros
+  const result = command ? cluster.start(command) : undefined
+  for (const node of crashes) cluster.sendToHost(node, { type: "host/crash" })
+  while (cluster.now < end) {
+    cluster.run(samplePeriod)
     for (const [id, target] of targets) attributeFailures(id, target)
   }
 
@@ -63,7 +67,7 @@ export function runTrial(stage: HeadlessCluster, disruption: Disruption, targets
     requests: sum(({ answered }) => answered) - before.answered + failed,
     failed,
     losses: [...losses.values()],
-    problems: problemsAfter(stage, {
+    problems: problemsAfter(cluster, {
       disruption: disruption.name,
       targets: [...targets.values()],
       crashes,

@@ -13,7 +13,7 @@ import type { FaultAction } from "./script/actions.ts"
 import { podsOf, withReplacements } from "./targets.ts"
 
 /** The maximum number of affected processes that a fault remembers. */
-const struckMax = 500
+const affectedMax = 500
 
 export const nameOf = (pod: JsonObject): string => textAt(pod, "metadata", "name")
 
@@ -50,7 +50,7 @@ export function injectIntoPods(ctx: RunContext, step: string, action: FaultActio
       .flatMap((pod) => running(ctx, pod, fault, settings))
       .filter((process) => !state.affected.includes(process))
     for (const process of fresh) sendInput(ctx, fault.inject(processOf(process), settings))
-    if (fresh.length > 0) remember([...state.affected, ...fresh].slice(-struckMax))
+    if (fresh.length > 0) remember([...state.affected, ...fresh].slice(-affectedMax))
   }
 }
 
@@ -97,7 +97,7 @@ function running(ctx: RunContext, pod: JsonObject, fault: ContainerFault, settin
   })
 }
 
-function processOf(struck: string): Process {
-  const [host = "", name = ""] = struck.split(" ")
+function processOf(affected: string): Process {
+  const [host = "", name = ""] = affected.split(" ")
   return { host: Number(host) as HostId, name }
 }

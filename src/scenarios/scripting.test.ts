@@ -93,8 +93,8 @@ describe("a step", () => {
     [{ when: "elapsed < duration('5s')" }, 3],
   ])("with every and %j runs %i times", (trigger, times) => {
     const step = { ...trigger, every: "2s", do: { run: "echo x >> count; sleep 3" } }
-    const stage = run([step], { expect: "since('step-0') > duration('7s')" })
-    expect(stage.evaluate("file('laptop', 'count').text")).toMatchObject({ value: "x\n".repeat(times) })
+    const cluster = run([step], { expect: "since('step-0') > duration('7s')" })
+    expect(cluster.evaluate("file('laptop', 'count').text")).toMatchObject({ value: "x\n".repeat(times) })
   })
 })
 
@@ -124,34 +124,34 @@ describe("warnings", () => {
 
 describe("the start of a scenario", () => {
   const started = (script: JsonObject): HeadlessCluster => {
-    const stage = cluster.fork()
-    stage.sendToRunner({ type: "play/start", script, seed: 1 })
-    stage.runUntil(() => stage.scenarioRun?.status !== "setting", seconds(200))
-    return stage
+    const headless = cluster.fork()
+    headless.sendToRunner({ type: "play/start", script, seed: 1 })
+    headless.runUntil(() => headless.scenarioRun?.status !== "setting", seconds(200))
+    return headless
   }
 
   test.each([
     ["elapsed >= duration('5s')", 5],
     ["false", 120],
   ])("waits for openWhen: %s", (openWhen, wait) => {
-    const stage = started({ openWhen })
-    expect((stage.now - (stage.scenarioRun?.startedAt ?? 0)) / seconds(1)).toBeCloseTo(wait, 0)
+    const cluster = started({ openWhen })
+    expect((cluster.now - (cluster.scenarioRun?.startedAt ?? 0)) / seconds(1)).toBeCloseTo(wait, 0)
   })
 
   test("opens at a pause, which would otherwise stop the clock behind the notice", () => {
-    const stage = started({ openWhen: "false", timeline: [{ name: "look", at: "3s", do: { pause: true } }] })
-    expect(stage.now - (stage.scenarioRun?.startedAt ?? 0)).toBeLessThan(seconds(4))
+    const cluster = started({ openWhen: "false", timeline: [{ name: "look", at: "3s", do: { pause: true } }] })
+    expect(cluster.now - (cluster.scenarioRun?.startedAt ?? 0)).toBeLessThan(seconds(4))
   })
 
   test("starts each request stream after its Service's rules", () => {
     const text = shop.replaceAll("web", "store")
-    const stage = started({
+    const cluster = started({
       manifests: [{ name: "store.yaml", text }],
       traffic: [
         { name: "many", to: "svc/store", rps: 20 },
         { name: "few", to: "svc/store", rps: 1 },
       ],
     })
-    expect(stage.reader.traffic).toMatchObject({ many: { failed: 0 }, few: { failed: 0 } })
+    expect(cluster.reader.traffic).toMatchObject({ many: { failed: 0 }, few: { failed: 0 } })
   })
 })

@@ -18,30 +18,30 @@ const tasks = [
 const cluster = boot({ ...defaultTopology, nodes: 1 })
 
 function start(): HeadlessCluster {
-  const stage = cluster.fork()
-  stage.sendToRunner({ type: "play/start", script: { minutes: 1, passPercent: 66, tasks } })
-  stage.run(seconds(1))
-  return stage
+  const headless = cluster.fork()
+  headless.sendToRunner({ type: "play/start", script: { minutes: 1, passPercent: 66, tasks } })
+  headless.run(seconds(1))
+  return headless
 }
 
 test("only the state at the time limit counts", () => {
-  const stage = start()
-  stage.enter("kubectl create namespace shop; touch answer")
-  stage.run(seconds(50))
-  expect(stage.scenarioRun?.taskList?.tasks[0]).toMatchObject({ points: undefined, review: undefined })
-  stage.enter("rm answer")
-  stage.run(seconds(15))
-  expect(stage.scenarioRun).toMatchObject({ status: "passed", points: 2, pointsMax: 3 })
+  const cluster = start()
+  cluster.enter("kubectl create namespace shop; touch answer")
+  cluster.run(seconds(50))
+  expect(cluster.scenarioRun?.taskList?.tasks[0]).toMatchObject({ points: undefined, review: undefined })
+  cluster.enter("rm answer")
+  cluster.run(seconds(15))
+  expect(cluster.scenarioRun).toMatchObject({ status: "passed", points: 2, pointsMax: 3 })
 })
 
 test("an early submission is graded after the cluster has settled, and can miss the pass mark", () => {
-  const stage = start()
-  stage.enter("touch answer")
-  stage.sendToRunner({ type: "play/submit" })
-  stage.run(seconds(29))
-  expect(stage.scenarioRun?.status).toBe("playing")
-  stage.run(seconds(5))
-  expect(stage.scenarioRun).toMatchObject({ status: "failed", taskList: { tasks: [{ points: 0 }, { points: 1 }] } })
+  const cluster = start()
+  cluster.enter("touch answer")
+  cluster.sendToRunner({ type: "play/submit" })
+  cluster.run(seconds(29))
+  expect(cluster.scenarioRun?.status).toBe("playing")
+  cluster.run(seconds(5))
+  expect(cluster.scenarioRun).toMatchObject({ status: "failed", taskList: { tasks: [{ points: 0 }, { points: 1 }] } })
 })
 
 test.each<[JsonObject, string]>([

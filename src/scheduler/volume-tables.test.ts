@@ -71,8 +71,8 @@ describeTable("scheduler-cases", (cases) => {
       item.id,
       () => {
         const { preFilter, filter } = item["expected"] as { preFilter: Verdict; filter?: readonly Verdict[] }
-        const wanted = (filter ?? [preFilter]).map(({ reasons = [] }) => reasons)
-        expect(rejections(item, plugin).slice(0, wanted.length), item.case).toEqual(wanted)
+        const requested = (filter ?? [preFilter]).map(({ reasons = [] }) => reasons)
+        expect(rejections(item, plugin).slice(0, requested.length), item.case).toEqual(requested)
       },
     ]),
   )

@@ -13,7 +13,7 @@ export function cloudProblems(kernel: Kernel): readonly string[] {
   const nodes = objectsOf(kernel, "Node")
   const instances = kernel.hosts.filter(({ spec, removed }) => spec.virtual && !removed)
   const workers = instances.filter(({ spec }) => spec.facts["role"] === "worker").map(({ spec }) => spec.name)
-  const wantedBalancers = objectsOf(kernel, "Service")
+  const desiredBalancers = objectsOf(kernel, "Service")
     .filter((service) => textAt(service, "spec", "type") === "LoadBalancer")
     .map((service) => {
       const address = textAt(listAt(service, "status", "loadBalancer", "ingress")[0], "ip")
@@ -32,7 +32,7 @@ export function cloudProblems(kernel: Kernel): readonly string[] {
       nodes.map(nameOf),
       instances.map(({ spec }) => spec.name),
     ),
-    ...differences("load balancer", wantedBalancers, balancers),
+    ...differences("load balancer", desiredBalancers, balancers),
     ...differences(
       "route",
       nodes.map((node) => `${textAt(node, "spec", "podCIDR")} to ${nameOf(node)}`),

@@ -32,11 +32,11 @@ spec: {nodeName: node-${i + 1}, containers: [{name: a, image: nginx}, {name: b, 
 
 /** A cluster with running workloads to inject faults into. */
 export function faultLab(topology: Partial<Topology> = {}): HeadlessCluster {
-  const stage = boot({ ...defaultTopology, ...topology })
-  const problem = stage.enter("kubectl apply -f -", workloads)
+  const cluster = boot({ ...defaultTopology, ...topology })
+  const problem = cluster.enter("kubectl apply -f -", workloads)
   if (problem !== "") throw new Error(problem)
-  stage.run(seconds(30))
-  return stage
+  cluster.run(seconds(30))
+  return cluster
 }
 
 /** Runs steps and goals to their end in a fork of a cluster. They are named step-0, goal-0 and so on. */
@@ -47,10 +47,10 @@ export function runScript(
 ): HeadlessCluster {
   const named = (prefix: string, parts: readonly JsonObject[]): readonly JsonObject[] =>
     parts.map((part, i) => ({ name: `${prefix}-${i}`, ...part }))
-  const stage = cluster.fork()
-  stage.sendToRunner({ type: "play/start", script: { timeline: named("step", steps), goals: named("goal", goals) } })
-  stage.runUntil(() => stage.hasEnded, minutes(15))
-  return stage
+  const headless = cluster.fork()
+  headless.sendToRunner({ type: "play/start", script: { timeline: named("step", steps), goals: named("goal", goals) } })
+  headless.runUntil(() => headless.hasEnded, minutes(15))
+  return headless
 }
 
 /** Injects a fault. Returns "acts" if a symptom is absent before it and present during it, and `healed` follows; otherwise what went wrong. */
@@ -61,7 +61,7 @@ export function outcomeOf(
   healed = `!(${symptom})`,
 ): string {
   const end = typeof fault["duration"] === "string" ? fault["duration"] : "10s"
-  const stage = runScript(
+  const headless = runScript(
     cluster,
     [{ at: "3s", fault }],
     { name: "before", mode: "Never", within: "2s", expect: symptom },
@@ -74,6 +74,6 @@ export function outcomeOf(
       expect: `since('step-0') > duration('${end}') && (${healed})`,
     },
   )
-  const report = stage.warnings.find(({ path }) => path === "timeline[0]")?.message
-  return report ?? (stage.scenarioRun?.status === "passed" ? "acts" : `failed: ${stage.scenarioRun?.why}`)
+  const report = headless.warnings.find(({ path }) => path === "timeline[0]")?.message
+  return report ?? (headless.scenarioRun?.status === "passed" ? "acts" : `failed: ${headless.scenarioRun?.why}`)
 }

@@ -178,9 +178,9 @@ export class FollowerWorld {
   }
 
   /** Makes the writer send a request now. Returns its number. */
-  send(request: RequestOptions, asker: Requester = admin): number {
+  send(request: RequestOptions, requester: Requester = admin): number {
     const n = ++this.#requestCount
-    this.world.input(actorId(writerHost, 1), deepFreeze({ type: "ask", n, ask: request, asker }) as Body)
+    this.world.input(actorId(writerHost, 1), deepFreeze({ type: "ask", n, ask: request, asker: requester }) as Body)
     return n
   }
 

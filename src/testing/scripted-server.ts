@@ -56,7 +56,9 @@ export function scriptedServer(scripts: Readonly<Record<string, readonly Scripte
         if (delivery.type !== "request") continue
         const request = delivery.payload as HttpRequest
         const pathKey = Object.keys(scripts).find((each) => request.path.includes(each)) ?? ""
-        const before = state.serverRequests.values().filter((asked) => asked.request.path.includes(pathKey)).length
+        const before = state.serverRequests
+          .values()
+          .filter((received) => received.request.path.includes(pathKey)).length
         state.serverRequests.set(state.serverRequests.size, deepFreeze({ at: context.now, request }))
         const lines = scripts[pathKey] ?? []
         const line = lines[Math.min(before, lines.length - 1)]

@@ -100,13 +100,13 @@ export class WhyScript {
   }
 
   #why(key: string, condition: string | undefined): readonly Explanation[] {
-    const story = this.past.runQuery(
+    const explanation = this.past.runQuery(
       explain(
         condition === undefined ? { type: "object", key } : { type: "condition", key, condition },
         this.past.facts,
       ),
     )
-    return story ? [story] : []
+    return explanation ? [explanation] : []
   }
 }
 

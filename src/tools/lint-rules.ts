@@ -1,13 +1,6 @@
 // Custom oxlint rules for the modules below bridge/, where a world must be a function of its inputs.
-
-interface Node {
-  readonly type: string
-  readonly [field: string]: unknown
-}
-interface Context {
-  report(problem: { node: Node; message: string }): void
-}
-type Visitor = Record<string, (node: Node) => void>
+import type { Context, Node, Visitor } from "./lint-types.ts"
+import { standardTerms } from "./lint-vocabulary.ts"
 
 /** The browser decides when a promise resumes, so simulated work must wait with messages, timers and flows. */
 function noAsync(context: Context): Visitor {
@@ -75,5 +68,6 @@ export default {
     "no-async": { create: noAsync },
     "no-power": { create: noPower },
     "only-declarations": { create: onlyDeclarations },
+    "standard-terms": { create: standardTerms },
   },
 }

@@ -22,9 +22,9 @@ assert(release, "the first argument names the release")
 const pathOf = (name: string): string => join(import.meta.dirname, release, name)
 
 /** What the page would download: the result file of an exam, or else the recording. */
-async function download(stage: HeadlessCluster): Promise<string> {
+async function download(cluster: HeadlessCluster): Promise<string> {
   const page = new FakePage(1)
-  page.send({ type: "open", from: { type: "saved", saved: writeSaved(savedAt(stage.recording, stage.now)) } })
+  page.send({ type: "open", from: { type: "saved", saved: writeSaved(savedAt(cluster.recording, cluster.now)) } })
   while (!page.last("opened")) await page.advance()
   page.send({ type: "result", id: 1 }, { type: "save", id: 2 })
   while (!page.last("result") || !page.last("saved")) await page.advance()
@@ -34,10 +34,10 @@ async function download(stage: HeadlessCluster): Promise<string> {
 async function record(name: string, solve: () => readonly HeadlessCluster[]): Promise<void> {
   if (existsSync(pathOf(`${name}.json`))) return
   const branches = solve()
-  for (const [index, stage] of branches.entries()) {
+  for (const [index, cluster] of branches.entries()) {
     const path = pathOf(index === branches.length - 1 ? name : `${name}-before-rewind`)
-    stage.run(settlingTime)
-    const text = await download(stage)
+    cluster.run(settlingTime)
+    const text = await download(cluster)
     const { differences, identifiers } = replayFile(text)
     assert(differences.length === 0, `${name} replays`)
     mkdirSync(dirname(path), { recursive: true })

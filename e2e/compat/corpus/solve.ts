@@ -40,36 +40,36 @@ export function solveLesson(folder: string): readonly HeadlessCluster[] {
 
 /** Takes a drill as an exam. It types the commands of the solution file at the times at which that file runs them. */
 export function solveDrill(file: string): HeadlessCluster {
-  const { scenario, stage } = startExam(file)
+  const { scenario, stage: cluster } = startExam(file)
   const solution = readSolution(readFileSync(file.replace(/yaml$/, "solution.yaml"), "utf8"), beside(file), scenario)
   assert("script" in solution, `${file} has a valid solution`)
-  const rehearsal = stage.fork()
+  const rehearsal = cluster.fork()
   rehearsal.sendToRunner({ type: "play/update", script: solution.script })
   rehearsal.runUntil(() => rehearsal.hasEnded, minutes(30), seconds(2))
   for (const step of listAt(solution.script, "timeline").slice(listAt(scenario.script, "timeline").length)) {
     const ran = rehearsal.scenarioRun?.cues.find(({ name }) => name === step["name"])
     assert(ran?.act === "line", `each step of the solution of ${file} runs a command`)
-    if (ran.at > stage.now) stage.run((ran.at - stage.now) as Micros)
+    if (ran.at > cluster.now) cluster.run((ran.at - cluster.now) as Micros)
     const host = textAt(step, "do", "run", "node").replace(/\{\{ *(\w+) *\}\}/, (_, param: string) =>
-      textAt(stage.scenarioRun?.params, param),
+      textAt(cluster.scenarioRun?.params, param),
     )
     const stdin = textAt(step, "do", "run", "stdin")
-    stage.command(ran.line, { stdin: stdin || undefined, host: host || undefined, shell: "learner" })
+    cluster.command(ran.line, { stdin: stdin || undefined, host: host || undefined, shell: "learner" })
   }
-  return finish(stage, file)
+  return finish(cluster, file)
 }
 
 /** Types the model solution of each task of a timed exam, and submits. */
 export function solveExam(file: string): HeadlessCluster {
-  const { scenario, stage } = startExam(file)
+  const { scenario, stage: cluster } = startExam(file)
   const read = readScenario(scenario.script)
   assert("play" in read && read.play.taskList, `${file} has tasks`)
-  stage.run(seconds(70))
+  cluster.run(seconds(70))
   for (const { line, node } of read.play.taskList.tasks.flatMap(({ solution }) => solution))
-    stage.command(line, { host: node })
-  stage.run(seconds(30))
-  stage.sendToRunner({ type: "play/submit" })
-  return finish(stage, file)
+    cluster.command(line, { host: node })
+  cluster.run(seconds(30))
+  cluster.sendToRunner({ type: "play/submit" })
+  return finish(cluster, file)
 }
 
 const beside =
@@ -81,18 +81,18 @@ function startExam(file: string): { readonly scenario: ScenarioFile; readonly st
   const read = readScenarioFile(readFileSync(file, "utf8"), beside(file))
   assert("scenario" in read, `${file} is valid`)
   const { scenario } = read
-  const stage = boot(scenario.topology)
+  const cluster = boot(scenario.topology)
   const seed = studentSeed(student, scenario.seed)
-  stage.sendToRunner({ type: "play/start", script: scenario.script, seed, student, hides: true })
-  stage.runUntil(() => stage.scenarioRun?.status !== "setting", minutes(5))
-  return { scenario, stage }
+  cluster.sendToRunner({ type: "play/start", script: scenario.script, seed, student, hides: true })
+  cluster.runUntil(() => cluster.scenarioRun?.status !== "setting", minutes(5))
+  return { scenario, stage: cluster }
 }
 
-function finish(stage: HeadlessCluster, file: string): HeadlessCluster {
-  stage.runUntil(() => stage.hasEnded, minutes(30), seconds(2))
+function finish(cluster: HeadlessCluster, file: string): HeadlessCluster {
+  cluster.runUntil(() => cluster.hasEnded, minutes(30), seconds(2))
   assert(
-    stage.scenarioRun?.status === "passed" && stage.scenarioRun.points === stage.scenarioRun.pointsMax,
+    cluster.scenarioRun?.status === "passed" && cluster.scenarioRun.points === cluster.scenarioRun.pointsMax,
     `${file} is solved`,
   )
-  return stage
+  return cluster
 }

@@ -20,8 +20,8 @@ export const emptyAnswer = ({ id, name }: DnsQuery, code: DnsResponse["code"], t
   addresses: [],
 })
 
-export function lookUp(server: Server, asked: DnsQuery, records: Records): Step {
-  const question = { ...asked, name: rewritten(normalName(asked.name), server.rewrites ?? []) }
+export function lookUp(server: Server, queried: DnsQuery, records: Records): Step {
+  const question = { ...queried, name: rewritten(normalName(queried.name), server.rewrites ?? []) }
   const answer = fromHosts(server, question) ?? fromCluster(server, question, records)
   if (answer) return { type: "answer", answer }
   const { name } = question

@@ -21,7 +21,7 @@ import type { Context, Program } from "../../sim/types.ts"
 import { fileOf, writeOutput, type ProcessConfig } from "../../containers/programs/contract.ts"
 import type { EndpointSlice, Service } from "../kube-proxy/services.ts"
 import { readCorefile, type Corefile } from "./corefile.ts"
-import { hearQueries, noQueries, probeForLoops, type Queries, type Resolver } from "./queries.ts"
+import { handleQueryEvent, noQueries, probeForLoops, type Queries, type Resolver } from "./queries.ts"
 import { countQuery, newQueryMemory, type QueryMemory } from "./query-memory.ts"
 import { serviceOf, type Zone } from "./records.ts"
 import { corefilePath } from "./syntax.ts"
@@ -93,7 +93,7 @@ export const coreDns: Program<CoreDnsState> = {
     if (body.type === "coredns/exit") return context.exit(1)
     reloadIfDue(state, context)
     if (isDatagram(body) && isDnsQuery(body.payload)) countQuery(state.memory, context)
-    if (hearQueries(resolverOf(state, context), body)) return
+    if (handleQueryEvent(resolverOf(state, context), body)) return
     const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
     for (const own of [state.services, state.slices, state.namespaces])
       for (const each of [...events, body])

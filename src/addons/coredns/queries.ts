@@ -75,7 +75,7 @@ const hopsMax = 30
 export const noQueries = (): Queries => ({ cache: new Table(), forwarded: new Table(), probes: new Table(), nextId: 1 })
 
 /** Handles a question, an upstream's reply or its timeout. False for any other event. */
-export function hearQueries(resolver: Resolver, body: Body): boolean {
+export function handleQueryEvent(resolver: Resolver, body: Body): boolean {
   if (body.type === "coredns/timeout") retry(resolver, (body as UpstreamTimeout).id, "i/o timeout")
   else if (isDatagramRefused(body) && isDnsQuery(body.payload))
     retry(resolver, body.payload.id, "read: connection refused")

@@ -19,7 +19,7 @@ import type { Route } from "../../net/places.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
 import type { Context, Program } from "../../sim/types.ts"
 import { writeCniConfig } from "./cni-config.ts"
-import { hearPolicies, watchPolicies, type PolicyController } from "./policy-controller.ts"
+import { handlePolicyEvent, watchPolicies, type PolicyController } from "./policy-controller.ts"
 
 interface KindnetState {
   readonly net: Sockets
@@ -82,7 +82,7 @@ export const kindnetd: Program<KindnetState> = {
     if (body.type === "kindnet/look") return state.nodes.synced ? setAll(state, context) : undefined
     const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
     for (const each of [...events, body]) {
-      if (state.networkPolicies) hearPolicies(context, state, state.networkPolicies, each)
+      if (state.networkPolicies) handlePolicyEvent(context, state, state.networkPolicies, each)
       if (!isForInformer(state.nodes, each)) continue
       const { synced } = state.nodes
       const changes = onInformerInput(context, state.net, state.client, state.nodes, each)

@@ -32,15 +32,15 @@ const syncTimer = "kindnet/sync-policies"
 /** Changes within this time share one sync. */
 const syncDelay = millis(10)
 
-export function watchPolicies(context: Context, { net, client }: Agent, asker: Requester): PolicyController {
+export function watchPolicies(context: Context, { net, client }: Agent, requester: Requester): PolicyController {
   const plural = "networkpolicies"
-  const policies = informer(plural, { group: "networking.k8s.io", version: "v1", plural, namespaced: true }, asker)
+  const policies = informer(plural, { group: "networking.k8s.io", version: "v1", plural, namespaced: true }, requester)
   startInformer(context, net, client, policies)
   return { policies, selectable: undefined }
 }
 
 /** Handles a watch event or a timer, and ignores those of the rest of the agent. */
-export function hearPolicies(
+export function handlePolicyEvent(
   context: Context,
   agent: Agent,
   controller: PolicyController,

@@ -37,7 +37,7 @@ const documentOf = ({ group, version }: Kind): string => (group === "" ? `api/${
 /** `/openapi/v3`: the index of documents. Their URLs change with their content, because clients cache them forever. */
 export function openApiIndex(registry: Registry): Json {
   return once(registry, "", () => {
-    const { stamp } = schemaTexts()
+    const { contentHash } = schemaTexts()
     const customContent = (name: string): string =>
       registry.kinds
         .flatMap((kind) =>
@@ -47,7 +47,7 @@ export function openApiIndex(registry: Registry): Json {
         )
         .join()
     const pathOf = (name: string): Json => ({
-      serverRelativeURL: `/openapi/v3/${name}?hash=${fingerprint(`${stamp} ${name} ${registry.kinds.length} ${customContent(name)}`, 8).toUpperCase()}`,
+      serverRelativeURL: `/openapi/v3/${name}?hash=${fingerprint(`${contentHash} ${name} ${registry.kinds.length} ${customContent(name)}`, 8).toUpperCase()}`,
     })
     return { paths: Object.fromEntries(namesOf(registry).map((name) => [name, pathOf(name)])) }
   })

@@ -1,5 +1,5 @@
 import type { Json } from "../../base/json.ts"
-import { schemas, stamp } from "./schemas.ts"
+import { schemas, contentHash } from "./schemas.ts"
 
 /** An OpenAPI v3 schema. */
 export interface Schema {
@@ -24,14 +24,14 @@ export interface Schema {
   readonly "x-kubernetes-patch-strategy"?: string
 }
 
-/** The schemas of all types by name, and a stamp that identifies their version. */
+/** The schemas of all types by name, and a hash that identifies their version. */
 export interface SchemaTexts {
   readonly schemas: Readonly<Record<string, Schema>>
-  readonly stamp: string
+  readonly contentHash: string
 }
 
 /** About a megabyte of JSON, parsed on first use. */
 const read: SchemaTexts[] = []
 
 export const schemaTexts = (): SchemaTexts =>
-  (read[0] ??= { schemas: JSON.parse(schemas) as SchemaTexts["schemas"], stamp })
+  (read[0] ??= { schemas: JSON.parse(schemas) as SchemaTexts["schemas"], contentHash })

@@ -9,7 +9,7 @@ const groups = [
   "node.k8s.io",
 ]
 
-/** In cluster profile 1, which has no access control and no NetworkPolicy, warns whoever creates an object that would configure them. */
+/** In cluster profile 1, which has no access control and no NetworkPolicy, returns a warning when an object that would configure them is created. */
 export const notEnforced: AdmissionPlugin = {
   name: "NotEnforced",
   handles: ({ operation, resource: { kind } }) =>

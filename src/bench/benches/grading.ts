@@ -24,10 +24,10 @@ export const grading: Bench = {
     try {
       writeFileSync(join(folder, "exam.yaml"), text)
       for (let student = 1; student <= students; student++) {
-        const result = takeExam(scenarioOf(text), `student-${student}`, (stage) => {
+        const result = takeExam(scenarioOf(text), `student-${student}`, (cluster) => {
           for (let command = 0; command < 30; command++) {
-            stage.run(seconds(20))
-            stage.enter(command % 2 === 0 ? "kubectl get pods -A" : "kubectl describe deployment web")
+            cluster.run(seconds(20))
+            cluster.enter(command % 2 === 0 ? "kubectl get pods -A" : "kubectl describe deployment web")
           }
         })
         writeFileSync(join(folder, `${student}.json`), JSON.stringify(result))

@@ -11,17 +11,17 @@ interface Beating {
   beats: number
 }
 
-const beat = { type: "beat" }
+const tick = { type: "beat" }
 
 const beating: Program<Beating> = {
   name: "beating",
   start(context) {
-    context.timer("beat", (context.now + 1 + context.draw("start", 100)) as Micros, beat)
+    context.timer("beat", (context.now + 1 + context.draw("start", 100)) as Micros, tick)
     return { beats: 0 }
   },
   handle(state, _body, context) {
     state.beats++
-    context.timer("beat", (context.now + 100) as Micros, beat)
+    context.timer("beat", (context.now + 100) as Micros, tick)
   },
 }
 

@@ -14,14 +14,14 @@ import { grade } from "./grade.ts"
 import { gradeAll, notesOf, sheetCsv } from "./sheet.ts"
 
 const quiz = scenarioOf(examText)
-const solve = (stage: HeadlessCluster): void => {
-  stage.run(seconds(2))
-  stage.enter("kubectl create namespace shop")
+const solve = (cluster: HeadlessCluster): void => {
+  cluster.run(seconds(2))
+  cluster.enter("kubectl create namespace shop")
 }
-const honest = takeExam(quiz, "Student A", (stage) => {
-  stage.sendToRunner({ type: "play/hint", hint: 0 })
-  solve(stage)
-  stage.run(seconds(5))
+const honest = takeExam(quiz, "Student A", (cluster) => {
+  cluster.sendToRunner({ type: "play/hint", hint: 0 })
+  solve(cluster)
+  cluster.run(seconds(5))
 })
 
 async function graded(file: object | string, scenario = quiz): Promise<GradedRun> {
@@ -53,12 +53,12 @@ test("a result that is handed in early is run to the end", async () => {
 test("ending faults with the instructor tools earns nothing and is attributed to the student", async () => {
   initMessages(en)
   const drill = scenarioOf(readFileSync(new URL("../../scenarios/fixtures/self-heal.yaml", import.meta.url), "utf8"))
-  const result = takeExam(drill, "c", (stage) => {
-    stage.run(minutes(2))
-    stage.sendToRunner({ type: "play/reveal" })
-    for (const cue of ["c", "d"]) stage.sendToRunner({ type: "play/recover", cue })
-    stage.runUntil(() => stage.hasEnded, minutes(10))
-    const lines = stage.scenarioRun ? linesOfScenarioRun(stage.scenarioRun) : []
+  const result = takeExam(drill, "c", (cluster) => {
+    cluster.run(minutes(2))
+    cluster.sendToRunner({ type: "play/reveal" })
+    for (const step of ["c", "d"]) cluster.sendToRunner({ type: "play/recover", cue: step })
+    cluster.runUntil(() => cluster.hasEnded, minutes(10))
+    const lines = cluster.scenarioRun ? linesOfScenarioRun(cluster.scenarioRun) : []
     expect(lines.map(({ line }) => lineText(line))).toContain('You ended the fault "kubelet down" on node-2.')
   })
   expect(result.points).toBe(10)
@@ -73,10 +73,10 @@ test("ending faults with the instructor tools earns nothing and is attributed to
 
 test("an easier script earns nothing, whether it was started or swapped in", async () => {
   const easy = scenarioOf(examText.replace("'shop'", "'default'"))
-  const started = takeExam(easy, "d", (stage) => stage.run(seconds(25)))
-  const swapped = takeExam(quiz, "d", (stage) => {
-    stage.sendToRunner({ type: "play/update", script: easy.script })
-    stage.run(seconds(25))
+  const started = takeExam(easy, "d", (cluster) => cluster.run(seconds(25)))
+  const swapped = takeExam(quiz, "d", (cluster) => {
+    cluster.sendToRunner({ type: "play/update", script: easy.script })
+    cluster.run(seconds(25))
   })
   expect([started.points, swapped.points]).toEqual([5, 5])
   expect(await graded({ ...started, scenario: honest.scenario })).toMatchObject({
@@ -91,12 +91,12 @@ test.each([
   ["{allow: [machines, rewind]}", []],
 ])("with exam: %s the forbidden actions are %j; what follows the end is free", async (settings, expected) => {
   const scenario = scenarioOf(examText.replace("{}", settings))
-  const { recording } = takeExam(scenario, "e", (stage) => {
-    stage.sendToHost("node-1", { type: "host/crash" })
-    solve(stage)
-    stage.run(seconds(5))
-    stage.sendToRunner({ type: "play/reveal" })
-    stage.sendToRunner({ type: "play/hint", hint: 0 })
+  const { recording } = takeExam(scenario, "e", (cluster) => {
+    cluster.sendToHost("node-1", { type: "host/crash" })
+    solve(cluster)
+    cluster.run(seconds(5))
+    cluster.sendToRunner({ type: "play/reveal" })
+    cluster.sendToRunner({ type: "play/hint", hint: 0 })
   })
   const branches = [{ ...recording.branches[0], id: 2, forkedAt: seconds(61) }]
   const row = await graded({ ...recording, branches, branch: 2 }, scenario)

@@ -27,13 +27,13 @@ export interface Replayed {
 export function replayToEnd(topology: Topology, inputs: readonly Input[], savedAt: Micros): Replayed {
   const world = new World(openCluster(topology, { epochMicros, shards: 1 }).setup)
   world.addInputs(inputs)
-  const director = (): RunnerState | undefined => world.kernels[0]?.inspect("director")[0] as RunnerState | undefined
+  const runner = (): RunnerState | undefined => world.kernels[0]?.inspect("director")[0] as RunnerState | undefined
   const view = (): ScenarioRunView | undefined => {
-    const state = director()
+    const state = runner()
     return state && viewScenarioRun(state, world.now, "lifted")
   }
   const runUntilOver = (limit: number): void => {
-    while (world.now < limit && director()?.runState?.endedAt === undefined) {
+    while (world.now < limit && runner()?.runState?.endedAt === undefined) {
       if (world.now > replayMax) throw new Error("the run is longer than 12 simulated hours")
       world.run(Math.min(limit, plus(world.now, stride)) as Micros)
       world.takeOutputs()

@@ -16,7 +16,7 @@ const archiveOf = ({ topology, script, seed }: ScenarioFile): ScenarioArchive =>
   released: [{ release: "0.1.0", scenario: released }],
 })
 const solve = (scenario: ScenarioFile, student: string, namespace: string): object =>
-  takeExam(scenario, student, (stage) => stage.enter(`sleep 2; kubectl create namespace ${namespace}`))
+  takeExam(scenario, student, (cluster) => cluster.enter(`sleep 2; kubectl create namespace ${namespace}`))
 const graded = (result: object, given = current, archive = archiveOf(current)): Promise<Grade> =>
   grade(given, { file: "r.json", text: JSON.stringify(result) }, archive)
 

@@ -140,7 +140,7 @@ it("traces an evicted Pod to the crash of its machine, however long ago it was",
   // Many controllers react to a Pod that becomes unready. Each line is attributed to the controller that made its
   // write.
   const fewer = linesOf(page).find(
-    ({ say, at: moment }) => say === "service/endpoints" && moment > second(100),
+    ({ say, at: checkpoint }) => say === "service/endpoints" && checkpoint > second(100),
   ) as EventLogLine
   expect(
     explanationLines(

@@ -18,7 +18,7 @@ function play(
   step = 1,
 ): { readonly moments: readonly (readonly [at: number, wallMillis: number])[]; readonly ended: number } {
   const follower = new ChainFollower(1000, speed)
-  const moments: [number, number][] = []
+  const checkpoints: [number, number][] = []
   let now = micros(0)
   for (let wall = 1000; ; wall += step) {
     for (;;) {
@@ -33,10 +33,10 @@ function play(
         flights: earliestPerLane(flying),
       }
       const leg = follower.next(chain, wall, now)
-      if (!leg) return { moments, ended: wall - 1000 }
+      if (!leg) return { moments: checkpoints, ended: wall - 1000 }
       now = Math.max(now, leg.until) as Micros
       if (now < chain.at) break
-      moments.push([now, wall - 1000])
+      checkpoints.push([now, wall - 1000])
     }
   }
 }
@@ -48,31 +48,33 @@ describe("following", () => {
   })
 
   it("gives each of several overlapping hops its full time", () => {
-    const { moments } = play([flight(0, 1_000), flight(100, 120, true), flight(900, 1_900)])
-    const at = (moment: number): number => moments.find(([when]) => when === moment)?.[1] ?? 0
+    const { moments: checkpoints } = play([flight(0, 1_000), flight(100, 120, true), flight(900, 1_900)])
+    const at = (checkpoint: number): number => checkpoints.find(([when]) => when === checkpoint)?.[1] ?? 0
     expect(at(120)).toBeGreaterThanOrEqual(80)
     expect(at(1_000)).toBeGreaterThanOrEqual(350)
     expect(at(1_900)).toBeGreaterThanOrEqual(at(1_000) + 300)
   })
 
   it("takes an eighth of the time for a kind of message already shown, from any machine", () => {
-    const { moments } = play([
+    const { moments: checkpoints } = play([
       flight(0, 1_000, false, "report"),
       flight(1_000, 2_000, false, "report"),
       flight(2_000, 3_000, false, "other"),
     ])
-    expect(moments.map(([, wall], i) => wall - (moments[i - 1]?.[1] ?? 0))).toEqual([350, 44, 350])
+    expect(checkpoints.map(([, wall], i) => wall - (checkpoints[i - 1]?.[1] ?? 0))).toEqual([350, 44, 350])
   })
 
   it("takes barely longer for several equal concurrent messages than for one", () => {
-    const { moments } = play([0, 10, 20, 30].map((sentAt) => flight(sentAt, sentAt + 1_000, false, "bind")))
-    expect(moments.at(-1)?.[1]).toBeLessThan(350 + 10)
+    const { moments: checkpoints } = play(
+      [0, 10, 20, 30].map((sentAt) => flight(sentAt, sentAt + 1_000, false, "bind")),
+    )
+    expect(checkpoints.at(-1)?.[1]).toBeLessThan(350 + 10)
   })
 
   it("speeds up a long chain smoothly", () => {
     const events = Array.from({ length: 200 }, (_, i) => flight(i * 1_000, (i + 1) * 1_000))
-    const { moments, ended } = play(events, 1)
-    const hops = moments.map(([, wall], i) => wall - (moments[i - 1]?.[1] ?? 0))
+    const { moments: checkpoints, ended } = play(events, 1)
+    const hops = checkpoints.map(([, wall], i) => wall - (checkpoints[i - 1]?.[1] ?? 0))
     expect(hops.slice(0, 28)).toEqual(Array(28).fill(350))
     expect(ended).toBeLessThan(15_010)
     for (const [i, hop] of hops.entries()) expect(hop).toBeGreaterThan((hops[i - 1] ?? 0) * 0.7 - 2)

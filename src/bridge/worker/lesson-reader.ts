@@ -27,16 +27,16 @@ export function handleLessonRequest(request: LessonRequest): LessonResponse {
   if (request.type === "scenario/write") {
     const saved = readSaved(request.saved)
     if (!saved.ok) throw new Error(saved.error)
-    const staged = startedScenarioIn(saved.value)
+    const started = startedScenarioIn(saved.value)
     return {
       type: request.type,
       id: request.id,
       ...writeScenario(saved.value, request.from),
-      setup: staged && {
+      setup: started && {
         name: "",
-        cluster: staged.topology as unknown as JsonObject,
-        script: staged.script,
-        seed: staged.seed,
+        cluster: started.topology as unknown as JsonObject,
+        script: started.script,
+        seed: started.seed,
       },
     }
   }

@@ -333,15 +333,15 @@ it("skips the idle toleration period between a node becoming unreachable and the
   const page = await new FakePage().boot(1)
   await run(page, "kubectl apply -f -", web)
   page.send({ type: "act", action: { type: "host/crash", host: "node-2" } })
-  const moments: number[] = []
+  const checkpoints: number[] = []
   const evicted = (response: WorkerResponse): boolean =>
     response.type === "frame" && response.lines.some(({ say }) => say === "taint-eviction/not-tolerated")
   for (let i = 0; i < 16 && !page.responses.some(evicted); i++) {
     page.send({ type: "skip", to: "busy" })
     await page.advance(30)
-    moments.push((await page.frame()).now / 1e6)
+    checkpoints.push((await page.frame()).now / 1e6)
   }
-  const gaps = moments.slice(1).map((at, i) => at - (moments[i] ?? 0))
+  const gaps = checkpoints.slice(1).map((at, i) => at - (checkpoints[i] ?? 0))
   expect(page.responses.some(evicted)).toBe(true)
   expect(Math.max(...gaps)).toBeGreaterThan(295)
   expect(Math.max(...gaps)).toBeLessThan(305)

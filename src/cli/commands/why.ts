@@ -95,18 +95,20 @@ function printExplanation({ recording }: Recorded, at: Micros, { source, subject
   } catch (error) {
     return fail(`${nameOfSource(source)}: can't be run: ${error instanceof Error ? error.message : String(error)}`)
   }
-  const story = past.runQuery(
+  const explanation = past.runQuery(
     explain(
       condition === undefined ? { type: "object", key: subject } : { type: "condition", key: subject, condition },
       past.facts,
     ),
   )
-  if (!story) {
+  if (!explanation) {
     console.error(`orrery why: ${textOf("why>unknown", { subject })}`)
     return 1
   }
   console.log(
-    explanationText(story, (time) => new Date((recording.epochMicros + time) / 1_000).toISOString().slice(11, 23)),
+    explanationText(explanation, (time) =>
+      new Date((recording.epochMicros + time) / 1_000).toISOString().slice(11, 23),
+    ),
   )
   return 0
 }

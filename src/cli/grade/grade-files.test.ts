@@ -16,7 +16,9 @@ test(
       vi.restoreAllMocks()
       rmSync(folder, { recursive: true })
     })
-    const result = takeExam(scenarioOf(examText), "b", (stage) => stage.enter("sleep 2; kubectl create namespace shop"))
+    const result = takeExam(scenarioOf(examText), "b", (cluster) =>
+      cluster.enter("sleep 2; kubectl create namespace shop"),
+    )
     const files = { "quiz.yaml": examText, "a.json": "{", "b.json": JSON.stringify(result), "._b.json": "" }
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
 

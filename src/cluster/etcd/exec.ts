@@ -101,7 +101,7 @@ export const etcdTool: Program<ToolState> = {
     if (body.type === "tool/begin") start(driver, state, context, name, { argv })
     else if (body.type === "tool/exit") context.exit(0)
     else if (body.type === "flow/wake") resume(driver, state, context, (body as FlowTimer).flow, null)
-    else for (const delivery of receive(context, state.net, body) ?? []) hear(state, context, delivery)
+    else for (const delivery of receive(context, state.net, body) ?? []) onEvent(state, context, delivery)
   },
 }
 
@@ -116,11 +116,11 @@ function answerTo(
   context: Context,
   ask: Effect | NetworkEffect,
 ): { readonly now: unknown } | "later" {
-  const { process, asker } = state.config
+  const { process, asker: requester } = state.config
   switch (ask.type) {
     case "out":
-      if (asker.session)
-        respondToRequest(context, asker, {
+      if (requester.session)
+        respondToRequest(context, requester, {
           type: "said",
           text: ask.text,
           ...(ask.stream === "stderr" ? { stderr: true } : {}),
@@ -157,7 +157,7 @@ function takeItems(state: ToolState): readonly unknown[] | "over" {
   return items.length > 0 ? items : "over"
 }
 
-function hear(state: ToolState, context: Context, delivery: Delivery): void {
+function onEvent(state: ToolState, context: Context, delivery: Delivery): void {
   if (!("tag" in delivery)) return
   const answer = (result: unknown): void => {
     state.awaits = "nothing"

@@ -31,17 +31,17 @@ export function versionOf({ series, anyPatch, aliases = {}, variants }: Releases
   const hasVersion = alias !== undefined || /^(0|[1-9]\d*)(\.(0|[1-9]\d*))*$/.test(first)
   const variant = hasVersion ? rest.join("-") : tag
   if ((!hasVersion || rest.length > 0) && !variants.test(variant)) return undefined
-  const wanted = alias ?? (hasVersion ? first : "")
+  const requested = alias ?? (hasVersion ? first : "")
   const names = Object.keys(series).toSorted((a, b) => compareVersions(b, a))
   for (const [age, name] of names.entries()) {
     const last = series[name] ?? 0
-    if (wanted === "" || `${name}.`.startsWith(`${wanted}.`)) return `${name}.${last}${anyPatch ? ".0" : ""}`
-    if (!wanted.startsWith(`${name}.`)) continue
-    const [release = 0, ...more] = numbersOf(wanted.slice(name.length + 1))
+    if (requested === "" || `${name}.`.startsWith(`${requested}.`)) return `${name}.${last}${anyPatch ? ".0" : ""}`
+    if (!requested.startsWith(`${name}.`)) continue
+    const [release = 0, ...more] = numbersOf(requested.slice(name.length + 1))
     if (release <= last + (age < maintainedSeries ? releasesAhead : 0) && more.length <= (anyPatch ? 1 : 0))
-      return anyPatch && more.length === 0 ? `${wanted}.0` : wanted
+      return anyPatch && more.length === 0 ? `${requested}.0` : requested
   }
-  return followsClosely(wanted, names[0] ?? "") ? wanted : undefined
+  return followsClosely(requested, names[0] ?? "") ? requested : undefined
 }
 
 /** Whether a version belongs to one of the next few series, which may have been published since the list was written. */

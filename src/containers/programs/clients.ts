@@ -147,7 +147,7 @@ function send(clients: Clients, context: Context, { address }: ProcessConfig, fl
 }
 
 /** Handles a message for a network client. Returns false for any other message. */
-export function hearClients(runs: Runs, context: Context, config: ProcessConfig, body: Body): boolean {
+export function handleClientEvent(runs: Runs, context: Context, config: ProcessConfig, body: Body): boolean {
   const { clients } = runs
   if (!clients) return false
   const place = { runs, clients, config }
@@ -164,18 +164,18 @@ export function hearClients(runs: Runs, context: Context, config: ProcessConfig,
     return true
   }
   const again = body.type === "exchange/again" ? (body as RetryOpen) : undefined
-  const heard = again ? { id: Number(again.ask.tag), result: null } : resultOf(body)
-  if (!heard || !(heard.id < 0)) return false
-  if ("passed" in heard && heard.passed !== undefined)
-    noteFlow(context, heard.passed, body.type === "exchange/failed" ? "refused" : "over")
-  const flow = Math.floor(-heard.id / stepsMax)
+  const received = again ? { id: Number(again.ask.tag), result: null } : resultOf(body)
+  if (!received || !(received.id < 0)) return false
+  if ("passed" in received && received.passed !== undefined)
+    noteFlow(context, received.passed, body.type === "exchange/failed" ? "refused" : "over")
+  const flow = Math.floor(-received.id / stepsMax)
   const known = clients.calls.get(flow)
-  if (!known || idOf(flow, known.count) !== heard.id) return true
+  if (!known || idOf(flow, known.count) !== received.id) return true
   if (again) retryOpen(context, again)
   else {
     context.cancel(`client/${flow}`)
     clients.calls.set(flow, Object.freeze({ ...known, count: known.count + 1 }))
-    answer(flow, heard.result)
+    answer(flow, received.result)
   }
   return true
 }

@@ -1,7 +1,7 @@
 import type { Micros } from "../../base/time.ts"
 import { newShell, signalNumber, type Script } from "../../shell/index.ts"
 import type { Body, Context } from "../../sim/types.ts"
-import { hearClients } from "./clients.ts"
+import { handleClientEvent } from "./clients.ts"
 import { canRun, shellOptions } from "./commands/index.ts"
 import {
   respondToRequest,
@@ -109,7 +109,7 @@ function timeOut(runs: Runs, context: Context, config: ProcessConfig, number: nu
 
 /** Takes a message that is about a run; false where it is not. */
 export function onRunEvent(runs: Runs, context: Context, config: ProcessConfig, body: Body): boolean {
-  if (hearClients(runs, context, config, body)) return true
+  if (handleClientEvent(runs, context, config, body)) return true
   if (body.type === "run/limit") timeOut(runs, context, config, (body as RunTimer).run)
   else if (body.type === "run/wake") wakened(runs, context, config, body as RunTimer)
   else {

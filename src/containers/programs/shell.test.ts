@@ -9,9 +9,9 @@ const epoch = 1_767_268_800_000_000
 /** Runs a Pod with these containers for some seconds. Returns a function that gives a container's log and exit code. */
 function runPod(containers: readonly object[], seconds: number): (name: string, container?: string) => string {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays: { pull: "500ms" } })
-  const story = new PodTranscript(script)
+  const transcript = new PodTranscript(script)
   const spec = { nodeName: "node-1", restartPolicy: "Never", volumes: [{ name: "shared", emptyDir: {} }], containers }
-  story.execute(
+  transcript.execute(
     `run 12s\nPOST /api/v1/namespaces/default/pods ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "p" }, spec })}\nrun ${seconds}s`,
   )
   return (container) => {

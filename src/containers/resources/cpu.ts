@@ -124,12 +124,12 @@ export function finishAt(
   for (const each of [{ container }, ...others]) threads.set(each.container, (threads.get(each.container) ?? 0) + 1)
   const demands = Array.from(threads, ([id, own]) => demandOf(cgroupOf(disk, id), own))
   const [granted = 0] = shareCpu(demands, nodeResourcesOf(disk)?.cpuMilli ?? 0)
-  const wanted = (threads.get(container) ?? 1) * milliPerThread
-  const isLimited = granted < wanted && granted === group.settings.cpuLimitMilli
+  const requested = (threads.get(container) ?? 1) * milliPerThread
+  const isLimited = granted < requested && granted === group.settings.cpuLimitMilli
   const until = (
     isLimited
       ? throttle(disk, now, container, { start, micros, quota: quotaOf(granted), busyThreads: busy[container] ?? 0 })
-      : start + Math.ceil((micros * wanted) / granted)
+      : start + Math.ceil((micros * requested) / granted)
   ) as Micros
   disk.write(queueKey, { busy, working: [...others, { container, thread, until }] })
   return until

@@ -7,7 +7,7 @@ import { mountAt, type Mount } from "../files/mounts.ts"
 import { remoteOf } from "../files/remote-volumes.ts"
 import { setLoad } from "./accounting.ts"
 import { cgroupOf, nodeResourcesOf } from "./cgroups.ts"
-import { tellUsage } from "./monitor.ts"
+import { reportUsage } from "./monitor.ts"
 import { bytesBelow, nodeStorageOf } from "./storage.ts"
 
 const noSpace = "No space left on device"
@@ -39,7 +39,8 @@ export function metered(files: FileSystem, context: Context, writer: Writer): Fi
       const problem = files.write(path, fits ? text : isLargeFile(text) ? largeFile(room) : text.slice(0, room))
       if (problem !== undefined) return problem
       if (tmpfs) chargeTmpfs(context, writer, tmpfs)
-      else if (isLargeFile(text) || cgroupOf(context.disk, writer.container)?.settings.limitsStorage) tellUsage(context)
+      else if (isLargeFile(text) || cgroupOf(context.disk, writer.container)?.settings.limitsStorage)
+        reportUsage(context)
       return fits ? undefined : noSpace
     },
     remove(path) {

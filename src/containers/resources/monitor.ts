@@ -23,7 +23,7 @@ export interface FillFault extends Body {
 }
 
 /** Tells the kubelet that memory, disk space or process IDs may be short. `oomVictim` is set if the node ran out of memory. */
-export interface UsageNews extends LocalNotification {
+export interface UsageReport extends LocalNotification {
   readonly type: "usage/changed"
   readonly oomVictim?: string
 }
@@ -44,9 +44,9 @@ export const resourceMonitor: Program = {
   },
 }
 
-export function tellUsage(context: Context, details: Pick<UsageNews, "oomVictim"> = {}): void {
-  const news: UsageNews = { type: "usage/changed", binding: processWatch, ...details }
-  notifyLocally(context, news)
+export function reportUsage(context: Context, details: Pick<UsageReport, "oomVictim"> = {}): void {
+  const report: UsageReport = { type: "usage/changed", binding: processWatch, ...details }
+  notifyLocally(context, report)
 }
 
 function injectLoad(context: Context, { process, name, load }: LoadFault): void {
@@ -59,7 +59,7 @@ function fillDisk(context: Context, { name, percent }: FillFault): void {
   const { [name]: _before, ...others } = node.fills
   const bytes = Math.floor((node.diskBytes * percent) / 100) - nodeStorageOf(context.disk, { ...node, fills: others })
   storeNodeResources(context.disk, { ...node, fills: bytes > 0 ? { ...others, [name]: bytes } : others })
-  tellUsage(context)
+  reportUsage(context)
 }
 
 function enforceMemory(context: Context): void {
@@ -72,10 +72,10 @@ function enforceMemory(context: Context): void {
     const victim = oomVictim(node, groups, now)
     if (!victim) break
     oomKill(context, victim)
-    tellUsage(context, { oomVictim: victim.name })
+    reportUsage(context, { oomVictim: victim.name })
     groups = cgroupsOf(disk)
   }
-  if (availableMemory(node, groups, now) < node.notifyBelowBytes || isShortOfPids(node, groups)) tellUsage(context)
+  if (availableMemory(node, groups, now) < node.notifyBelowBytes || isShortOfPids(node, groups)) reportUsage(context)
   // A load may just have stopped growing.
   for (const group of groups) if (Object.keys(group.loads).length > 0) countMemory(context, group)
   const next = nextMemoryEvent(node, groups, now)

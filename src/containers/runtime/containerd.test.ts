@@ -11,9 +11,9 @@ const pod = (name: string): string =>
 function node(): PodTranscript {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays: { pull: "500ms" } })
   script.execute("run 12s")
-  const story = new PodTranscript(script)
-  story.execute(`${pod("web")}\nrun 20s`)
-  return story
+  const transcript = new PodTranscript(script)
+  transcript.execute(`${pod("web")}\nrun 20s`)
+  return transcript
 }
 
 /** The status and message of the node's Ready condition. */
@@ -29,8 +29,8 @@ const servers = ({ script }: PodTranscript): number =>
 
 describe("a node without its container runtime", () => {
   it("keeps containers running but starts and stops none, is NotReady after 30 s, and catches up when the runtime returns", () => {
-    const story = node()
-    expect(story.execute(`stop containerd on node-1\nrun 5s\n${pod("late")}\nDELETE ${path}/web\nrun 40s`))
+    const transcript = node()
+    expect(transcript.execute(`stop containerd on node-1\nrun 5s\n${pod("late")}\nDELETE ${path}/web\nrun 40s`))
       .toMatchInlineSnapshot(`
       "  37.05  late is created
         37.05  web: grace 30
@@ -39,12 +39,12 @@ describe("a node without its container runtime", () => {
         37.15  web FailedKillPod: error killing pod: failed to "KillPodSandbox" with KillPodSandboxError: "rpc error: code = Unavailable desc = connection error: desc = \\"transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused\\""
         37.55  late FailedCreatePodSandBox: Failed to create pod sandbox: rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused""
     `)
-    expect([servers(story), readiness(story)]).toEqual([1, "False: container runtime is down"])
-    story.execute("run 180s")
-    expect(readiness(story)).toMatch(
+    expect([servers(transcript), readiness(transcript)]).toEqual([1, "False: container runtime is down"])
+    transcript.execute("run 180s")
+    expect(readiness(transcript)).toMatch(
       /^False: \[container runtime is down, PLEG is not healthy: pleg was last seen active 3m\d+\.\d+s ago; threshold is 3m0s\]$/,
     )
-    expect(story.execute("start containerd on node-1\nrun 20s")).toMatchInlineSnapshot(`
+    expect(transcript.execute("start containerd on node-1\nrun 20s")).toMatchInlineSnapshot(`
       " 260.65  web/web Killing x2: Stopping container web
        260.75  web: phase Succeeded, PodReadyToStartContainers False, Initialized True(PodCompleted), Ready False(PodCompleted), ContainersReady False(PodCompleted), web ended(0 Completed)
        260.90  web: grace 0
@@ -55,19 +55,19 @@ describe("a node without its container runtime", () => {
        261.15  late/web Started: Container started
        261.20  late: phase Running, Ready True, ContainersReady True, ip 10.244.0.3, web running ready"
     `)
-    expect([servers(story), readiness(story)]).toEqual([1, "True: kubelet is posting ready status"])
+    expect([servers(transcript), readiness(transcript)]).toEqual([1, "True: kubelet is posting ready status"])
   })
 
   it("is unaffected by a quick restart of the runtime", () => {
-    const story = node()
-    expect(story.execute("kill containerd on node-1\nrun 60s")).toBe("")
-    expect(readiness(story)).toBe("True: kubelet is posting ready status")
+    const transcript = node()
+    expect(transcript.execute("kill containerd on node-1\nrun 60s")).toBe("")
+    expect(readiness(transcript)).toBe("True: kubelet is posting ready status")
   })
 
   it("detects afterwards that a container exited in the meantime", () => {
-    const story = node()
-    expect(story.execute("stop containerd on node-1\nrun 1s\nkill web/web on node-1\nrun 20s")).toBe("")
-    expect(story.execute("start containerd on node-1\nrun 5s")).toMatchInlineSnapshot(`
+    const transcript = node()
+    expect(transcript.execute("stop containerd on node-1\nrun 1s\nkill web/web on node-1\nrun 20s")).toBe("")
+    expect(transcript.execute("start containerd on node-1\nrun 5s")).toMatchInlineSnapshot(`
       "  53.85  web/web Pulled: Container image "nginx:1.27" already present on machine and can be accessed by the pod
         53.90  web: Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), web ended(137 Error)
         53.90  web/web Created x2: Container created
@@ -77,14 +77,14 @@ describe("a node without its container runtime", () => {
   })
 
   it("waits two minutes for a runtime that hangs", () => {
-    const story = node()
-    expect(story.execute(`hang containerd on node-1\nrun 1s\n${pod("late")}\nrun 130s`)).toMatchInlineSnapshot(`
+    const transcript = node()
+    expect(transcript.execute(`hang containerd on node-1\nrun 1s\n${pod("late")}\nrun 130s`)).toMatchInlineSnapshot(`
       "  33.05  late is created
         33.05  late: PodReadyToStartContainers False, Initialized True, Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), PodScheduled True, web ContainerCreating
        152.05  late FailedCreatePodSandBox: Failed to create pod sandbox: rpc error: code = DeadlineExceeded desc = context deadline exceeded"
     `)
-    expect(readiness(story)).toBe("False: container runtime is down")
-    expect(story.execute("resume containerd on node-1\nrun 15s")).toMatchInlineSnapshot(`
+    expect(readiness(transcript)).toBe("False: container runtime is down")
+    expect(transcript.execute("resume containerd on node-1\nrun 15s")).toMatchInlineSnapshot(`
       " 165.60  late/web Pulled: Container image "nginx:1.27" already present on machine and can be accessed by the pod
        165.65  late: PodReadyToStartContainers True, ip 10.244.0.3
        165.65  late/web Created: Container created
@@ -94,10 +94,10 @@ describe("a node without its container runtime", () => {
   })
 
   it("cannot start its kubelet either", () => {
-    const story = node()
-    story.execute("stop containerd on node-1\nrun 1s\nkill kubelet on node-1\nrun 35s")
-    expect(story.script.runs("node-1", "kubelet")).toBe(false)
-    story.execute("start containerd on node-1\nrun 15s")
-    expect([story.script.runs("node-1", "kubelet"), servers(story)]).toEqual([true, 1])
+    const transcript = node()
+    transcript.execute("stop containerd on node-1\nrun 1s\nkill kubelet on node-1\nrun 35s")
+    expect(transcript.script.runs("node-1", "kubelet")).toBe(false)
+    transcript.execute("start containerd on node-1\nrun 15s")
+    expect([transcript.script.runs("node-1", "kubelet"), servers(transcript)]).toEqual([true, 1])
   })
 })

@@ -47,7 +47,7 @@ export function createContainer(
   state: RuntimeState,
   context: Context,
   uid: string,
-  { image, ...asked }: NewContainer,
+  { image, ...requested }: NewContainer,
 ): RuntimeContainer {
   const digest = imageIn(context.disk, image, state.name)?.digest ?? ""
   const repository = image.replace(/@.*$/, "").replace(/:[^/:]*$/, "")
@@ -57,15 +57,15 @@ export function createContainer(
     exitCode: 0,
     reason: "",
     message: "",
-    ...asked,
+    ...requested,
     image,
     imageRef: `${state.name === "docker" ? `docker-pullable://${familiarName(repository)}` : repository}@${digest}`,
     createdAt: context.now,
   }
   const { containers } = podIn(context.disk, uid, state.name)
   // Keep the last exited instance and its log, for the container's lastState.
-  const others = containers.filter(({ name }) => name !== asked.name)
-  const [last, ...older] = containers.filter(({ name }) => name === asked.name)
+  const others = containers.filter(({ name }) => name !== requested.name)
+  const [last, ...older] = containers.filter(({ name }) => name === requested.name)
   for (const each of older) wipe(context, each.id)
   store(state, context, uid, { containers: [record, ...(last ? [last] : []), ...others] })
   return record
@@ -75,13 +75,13 @@ export function createContainer(
 export function startContainer(
   state: RuntimeState,
   context: Context,
-  { uid, id, process: asked }: Extract<RuntimeRequest, { type: "cri/StartContainer" }>,
+  { uid, id, process: requested }: Extract<RuntimeRequest, { type: "cri/StartContainer" }>,
 ): string | undefined {
   const { sandboxes, containers } = podIn(context.disk, uid, state.name)
   const container = containers.find((each) => each.id === id)
   const found = pulledImage(context, container?.image ?? "", state.name)
   if (!container || !found) return `container "${id}" in namespace "k8s.io": not found`
-  const process = processOf(container, found.image, sandboxes[0]?.ip ?? "", asked)
+  const process = processOf(container, found.image, sandboxes[0]?.ip ?? "", requested)
   const files = withWorkingDirectory(filesOf(context, process), process.directory)
   const launched = launch(found.image, process, (path) => files.size(path) !== undefined)
   const [executable = ""] = process.argv
@@ -90,14 +90,14 @@ export function startContainer(
     files.size(executable) !== undefined &&
     files.permissions?.allows(executable, "execute") === false
   if (launched.type === "run" && !isDenied) {
-    const { resources } = asked
+    const { resources } = requested
     const restingBytes = launched.program === "shell" ? shellBytes : restingUsage(container.image).bytes
     if (resources)
-      createCgroup(context, { container: id, uid, name: asked.name, settings: resources.cgroup, restingBytes })
+      createCgroup(context, { container: id, uid, name: requested.name, settings: resources.cgroup, restingBytes })
     // A component runs under its binary's name. The alias lets a fault find it by Pod and container like any other.
-    const alias = launched.processName === undefined ? {} : { alias: asked.name }
+    const alias = launched.processName === undefined ? {} : { alias: requested.name }
     const actor = context.spawn(
-      launched.processName ?? asked.name,
+      launched.processName ?? requested.name,
       launched.program,
       deepFreeze(isObject(launched.config) ? { ...launched.config, ...alias } : {}),
     )
@@ -130,13 +130,13 @@ export function startContainer(
 }
 
 const processOf = (
-  { id, asked }: RuntimeContainer,
+  { id, asked: requested }: RuntimeContainer,
   image: Image,
   address: string,
   { command, args, directory, env, ports, mounts, files, reads, security }: NewProcess,
 ): ProcessConfig => ({
   container: id,
-  image: asked,
+  image: requested,
   directory: directory || (image.workingDir ?? "/"),
   argv: argvOf(image, command, args),
   env: { ...image.env, ...env },

@@ -46,9 +46,10 @@ export const upgradeApply: Command = {
   usage: "version",
   flags: [...sharedFlags, { name: "force", short: "f", type: "bool" }, { name: "yes", short: "y", type: "bool" }],
   *run(call) {
-    const [asked] = call.args
-    if (asked === undefined) throw commandError("missing one or more required arguments. Required arguments: [version]")
-    const release = releaseFrom(asked)
+    const [requested] = call.args
+    if (requested === undefined)
+      throw commandError("missing one or more required arguments. Required arguments: [version]")
+    const release = releaseFrom(requested)
     const version = formatRelease(release)
     const api = yield* connect(adminKubeconfig(call.flags))
     const cluster = { ...(yield* wrap("[upgrade] FATAL", storedConfiguration(api, call))), release }

@@ -26,9 +26,9 @@ export const plan: Command = {
   flags: [ignoreErrorsFlag, kubeconfigFlag],
   *run(call) {
     const kubeadm = call.node.packages.kubeadm.release
-    const [asked] = call.args
+    const [requested] = call.args
     // kubeadm never looks beyond its own minor release.
-    const target = asked === undefined ? (latestOf(kubeadm.minor) ?? kubeadm) : releaseFrom(asked)
+    const target = requested === undefined ? (latestOf(kubeadm.minor) ?? kubeadm) : releaseFrom(requested)
     checkPublished(target)
     const path = adminKubeconfig(call.flags)
     const api = yield* wrap(`couldn't create a Kubernetes client from file "${path}"`, apiFrom(path))
@@ -42,7 +42,7 @@ export const plan: Command = {
     yield* say("[upgrade] Fetching available versions to upgrade to")
     const current = yield* announceVersions(api, call)
     const series = `version in the v1.${current.minor} series`
-    const latestPatch = asked === undefined ? (latestOf(current.minor) ?? current) : target
+    const latestPatch = requested === undefined ? (latestOf(current.minor) ?? current) : target
     yield* say(
       `[upgrade/versions] Target version: ${formatRelease(target)}`,
       `[upgrade/versions] Latest ${series}: ${formatRelease(latestPatch)}`,

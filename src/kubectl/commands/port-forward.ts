@@ -127,10 +127,10 @@ function portsOf(spec: string, pod: Pod, service: Service | undefined): readonly
         : `Service '${name}' does not have a named port '${remoteText}'`,
     )
   }
-  const asked = servicePort?.port ?? (isNumber ? Number(remoteText) : containerPort(remoteText))
-  const target = (service?.spec.clusterIP === "None" ? undefined : servicePort?.targetPort) ?? asked
+  const requested = servicePort?.port ?? (isNumber ? Number(remoteText) : containerPort(remoteText))
+  const target = (service?.spec.clusterIP === "None" ? undefined : servicePort?.targetPort) ?? requested
   const remote = typeof target === "string" ? containerPort(target) : target
-  const local = parts.length === 1 ? asked : Number(parts[0])
+  const local = parts.length === 1 ? requested : Number(parts[0])
   if (!Number.isInteger(local) || local < 0 || local > portMax)
     throw commandError(`error parsing local port '${parts[0]}'`)
   if (remote < 1 || remote > portMax)

@@ -4,7 +4,7 @@ import { formatQuantity, milliValue, quantityOf, wholeValue } from "../../base/q
 import { minutes, nextOnGrid, seconds, type Micros } from "../../base/time.ts"
 import { involving } from "../../client/event-correlation.ts"
 import { nodeResourcesOf, storeNodeResources, type NodeResources } from "../../containers/resources/cgroups.ts"
-import type { UsageNews } from "../../containers/resources/monitor.ts"
+import type { UsageReport } from "../../containers/resources/monitor.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import { recordEvent, type KubeletState } from "../kubelet-state.ts"
 import { isCritical } from "../lifecycle/pod-admission.ts"
@@ -82,7 +82,7 @@ export function startEvictionManager(state: KubeletState, context: Context): voi
 export function onEvictionBody(state: KubeletState, context: Context, body: Body): boolean {
   if (body.type === syncTimer) synchronize(state, context)
   else if (body.type === "usage/changed") {
-    const victim = (body as UsageNews).oomVictim
+    const victim = (body as UsageReport).oomVictim
     if (victim !== undefined)
       warnOfNode(state, context, "SystemOOM", `System OOM encountered, victim process: ${victim}`)
     syncAfter(state, context, context.now)

@@ -16,10 +16,10 @@ const exec = (script: string): object => ({ exec: { command: ["sh", "-c", script
 function startPod(spec: object, seconds = 8): { readonly story: PodTranscript; readonly told: string } {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
   script.execute("run 12s")
-  const story = new PodTranscript(script)
+  const transcript = new PodTranscript(script)
   return {
-    story,
-    told: story.execute(
+    story: transcript,
+    told: transcript.execute(
       `POST ${path} ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "web" }, spec: { nodeName: "node-1", ...spec } })}\nrun ${seconds}s`,
     ),
   }
@@ -77,21 +77,21 @@ describe("a preStop hook", () => {
   })
 
   it("can be an HTTP request, which succeeds with any response and fails without one", () => {
-    const { story } = startPod({
+    const { story: transcript } = startPod({
       containers: [
         container("web", { httpGet: { path: "/bye", port: 80 } }),
         container("log", { httpGet: { port: 81 } }, "redis:7"),
       ],
     })
-    const { uid = "" } = (story.script.object("pods/default/web") as unknown as Pod).metadata
-    expect(story.execute(`DELETE ${path}/web\nrun 500ms`)).toMatchInlineSnapshot(`
+    const { uid = "" } = (transcript.script.object("pods/default/web") as unknown as Pod).metadata
+    expect(transcript.execute(`DELETE ${path}/web\nrun 500ms`)).toMatchInlineSnapshot(`
       "  20.05  web: grace 30
         20.05  web/web Killing: Stopping container web
         20.05  web/log Killing: Stopping container log
         20.05  web/log FailedPreStopHook: PreStopHook failed
         20.15  web: phase Succeeded, PodReadyToStartContainers False, Initialized True(PodCompleted), Ready False(PodCompleted), ContainersReady False(PodCompleted), log ended(0 Completed), web ended(0 Completed)"
     `)
-    const host = story.script.world.kernels[0]?.hosts.find(({ spec }) => spec.name === "node-1")
+    const host = transcript.script.world.kernels[0]?.hosts.find(({ spec }) => spec.name === "node-1")
     expect(host && containerLog(host, { uid }, "web", 0)).toContainEqual(
       expect.stringMatching(/"GET \/bye HTTP\/1\.1" 404 .*kube-lifecycle\/1\.36/),
     )
@@ -129,7 +129,7 @@ describe("a postStart hook", () => {
   })
 
   it("kills the container when it fails, and runs again after the restart", () => {
-    const { story, told: transcript } = startPod({
+    const { story: script, told: transcript } = startPod({
       terminationGracePeriodSeconds: 1,
       containers: [{ name: "web", image: "nginx:1.27", lifecycle: { postStart: exec("echo no; exit 3") } }],
     })
@@ -144,7 +144,7 @@ describe("a postStart hook", () => {
         14.85  web/web BackOff: Back-off restarting failed container web in pod web_default(UID)
         14.90  web: web PostStartHookError restarts=1"
     `)
-    const { metadata, status } = story.script.object("pods/default/web") as unknown as Pod
+    const { metadata, status } = script.script.object("pods/default/web") as unknown as Pod
     expect(
       status.containerStatuses?.[0]?.state?.waiting?.message?.replace(metadata.uid ?? "", "UID"),
     ).toMatchInlineSnapshot(

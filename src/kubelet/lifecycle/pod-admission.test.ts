@@ -64,7 +64,7 @@ describe("kubelet admission of a bound Pod", () => {
 it("a rejected Pod gets an Event and the phase Failed, and can be deleted", () => {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
   script.execute("run 12s")
-  const story = new PodTranscript(script)
+  const transcript = new PodTranscript(script)
   const path = "/api/v1/namespaces/default/pods"
   const body = {
     apiVersion: "v1",
@@ -75,7 +75,7 @@ it("a rejected Pod gets an Event and the phase Failed, and can be deleted", () =
       containers: [{ name: "c", image: "nginx:1.27", resources: { requests: { cpu: "100" } } }],
     },
   }
-  expect(story.execute(`POST ${path} ${JSON.stringify(body)}\nrun 2s\nDELETE ${path}/big\nrun 3s`))
+  expect(transcript.execute(`POST ${path} ${JSON.stringify(body)}\nrun 2s\nDELETE ${path}/big\nrun 3s`))
     .toMatchInlineSnapshot(`
     "  12.05  big is created
       12.05  big OutOfcpu: Node didn't have enough resource: cpu, requested: 100000, used: 0, capacity: 4000

@@ -37,15 +37,15 @@ function replay(
     script.execute(`DELETE /api/v1/namespaces/default/pods/before-${i} {"gracePeriodSeconds":0}`),
   )
   script.execute("run 5s")
-  const story = new PodTranscript(script)
+  const transcript = new PodTranscript(script)
   let now = 0
   for (const { t, line } of actions) {
-    if (t - now >= 1) story.execute(`run ${Math.round(t - now)}ms`)
-    story.execute(line)
+    if (t - now >= 1) transcript.execute(`run ${Math.round(t - now)}ms`)
+    transcript.execute(line)
     now = Math.max(now, t)
   }
-  story.execute(`run ${Math.round(Math.min(end, until) - now)}ms`)
-  return story
+  transcript.execute(`run ${Math.round(Math.min(end, until) - now)}ms`)
+  return transcript
 }
 
 /**
@@ -86,9 +86,9 @@ describe("Pod statuses and events match recordings of a real kubelet, in order",
           `needs traces/${recordingCase.name}.jsonl: set ORRERY_SHARED to the folder that holds traces/`,
         )
       const last = Math.max(...recording.actions.map(({ t }) => t))
-      const story = replay(recordingCase, recording.actions, Math.max(last + 3_000, recordingCase.until ?? 0))
+      const transcript = replay(recordingCase, recording.actions, Math.max(last + 3_000, recordingCase.until ?? 0))
       for (const [name, recorded] of recording.updates) {
-        const [simulated, real] = [compared(story.updatesOf(name)), compared(recorded, recordingCase.name)]
+        const [simulated, real] = [compared(transcript.updatesOf(name)), compared(recorded, recordingCase.name)]
         const open = recordingCase.until !== undefined
         expect(common(simulated, real, open), name).toEqual(common(real, simulated, open))
       }

@@ -14,7 +14,11 @@ function node(delays: { readonly pull?: string } = { pull: "500ms" }): PodTransc
 const path = "/api/v1/namespaces/default/pods"
 const pod = (name: string, spec: object): string =>
   `POST ${path} ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name, uid: "" }, spec: { nodeName: "node-1", ...spec } })}`
-const shell = (story: string, name = "main"): object => ({ name, image: "busybox:1.37", command: ["sh", "-c", story] })
+const shell = (transcript: string, name = "main"): object => ({
+  name,
+  image: "busybox:1.37",
+  command: ["sh", "-c", transcript],
+})
 const statusOf = ({ script }: PodTranscript, name: string): PodStatus =>
   (script.object(`pods/default/${name}`)?.["status"] ?? {}) as PodStatus
 /** The delete requests that kubelets made, whether or not they succeeded. */
@@ -38,8 +42,8 @@ const times = (text: string, pattern: RegExp): number[] =>
 
 describe("a Pod on a node", () => {
   it("starts in order: initial status, sandbox, image, container, then Running and Ready with an IP", () => {
-    const story = node()
-    expect(story.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`))
+    const transcript = node()
+    expect(transcript.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`))
       .toMatchInlineSnapshot(`
       "  12.05  web is created
         12.05  web: PodReadyToStartContainers False, Initialized True, Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), PodScheduled True, web ContainerCreating
@@ -50,7 +54,7 @@ describe("a Pod on a node", () => {
         13.10  web/web Started: Container started
         13.10  web: phase Running, Ready True, ContainersReady True, ip 10.244.0.2, web running ready"
     `)
-    expect(statusOf(story, "web").containerStatuses?.[0]).toMatchObject({
+    expect(statusOf(transcript, "web").containerStatuses?.[0]).toMatchObject({
       ready: true,
       started: true,
       restartCount: 0,
@@ -60,22 +64,22 @@ describe("a Pod on a node", () => {
   })
 
   it("stops its containers when deleted, reaches a terminal phase, and is then removed", () => {
-    const story = node()
-    story.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
-    expect(story.execute(`DELETE ${path}/web\nrun 3s`)).toMatchInlineSnapshot(`
+    const transcript = node()
+    transcript.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
+    expect(transcript.execute(`DELETE ${path}/web\nrun 3s`)).toMatchInlineSnapshot(`
       "  17.05  web: grace 30
         17.05  web/web Killing: Stopping container web
         17.15  web: phase Succeeded, PodReadyToStartContainers False, Initialized True(PodCompleted), Ready False(PodCompleted), ContainersReady False(PodCompleted), web ended(0 Completed)
         17.85  web: grace 0
         17.90  web is gone"
     `)
-    expect(story.script.object("pods/default/web")).toBeUndefined()
+    expect(transcript.script.object("pods/default/web")).toBeUndefined()
   })
 
   it("fails after activeDeadlineSeconds, once its containers have stopped", () => {
-    const story = node()
+    const transcript = node()
     expect(
-      story.execute(
+      transcript.execute(
         `${pod("short", { activeDeadlineSeconds: 5, terminationGracePeriodSeconds: 2, containers: [{ name: "main", image: "busybox:1.37", command: ["sleep", "3600"] }] })}\nrun 15s`,
       ),
     ).toMatchInlineSnapshot(`
@@ -95,7 +99,7 @@ describe("a Pod on a node", () => {
         19.90  short: phase Failed, PodReadyToStartContainers False, main ended(137 Error)
         20.85  short DeadlineExceeded x4: Pod was active on the node longer than the specified deadline"
     `)
-    expect(statusOf(story, "short")).toMatchObject({
+    expect(statusOf(transcript, "short")).toMatchObject({
       phase: "Failed",
       reason: "DeadlineExceeded",
       message: "Pod was active on the node longer than the specified deadline",
@@ -103,20 +107,20 @@ describe("a Pod on a node", () => {
   })
 
   it("is removed by the API server without the kubelet if it has already finished", () => {
-    const story = node()
-    story.execute(`${pod("done", { restartPolicy: "Never", containers: [shell("exit 0")] })}\nrun 8s`)
-    expect(statusOf(story, "done").phase).toBe("Succeeded")
-    story.execute(`DELETE ${path}/done\nrun 15s`)
-    expect(story.script.object("pods/default/done")).toBeUndefined()
-    expect(kubeletDeletes(story).filter((line) => line.includes("pods done"))).toEqual([])
+    const transcript = node()
+    transcript.execute(`${pod("done", { restartPolicy: "Never", containers: [shell("exit 0")] })}\nrun 8s`)
+    expect(statusOf(transcript, "done").phase).toBe("Succeeded")
+    transcript.execute(`DELETE ${path}/done\nrun 15s`)
+    expect(transcript.script.object("pods/default/done")).toBeUndefined()
+    expect(kubeletDeletes(transcript).filter((line) => line.includes("pods done"))).toEqual([])
   })
 
   it("is killed after its grace period if it ignores SIGTERM", () => {
-    const story = node()
-    story.execute(
+    const transcript = node()
+    transcript.execute(
       `${pod("stubborn", { terminationGracePeriodSeconds: 8, containers: [{ name: "main", image: "busybox:1.37", command: ["sleep", "3600"] }] })}\nrun 5s`,
     )
-    expect(story.execute(`DELETE ${path}/stubborn\nrun 12s`)).toMatchInlineSnapshot(`
+    expect(transcript.execute(`DELETE ${path}/stubborn\nrun 12s`)).toMatchInlineSnapshot(`
       "  17.05  stubborn: grace 8
         17.05  stubborn/main Killing: Stopping container main
         25.05  stubborn: phase Failed, PodReadyToStartContainers False, Ready False(PodFailed), ContainersReady False(PodFailed), main ended(137 Error)
@@ -126,19 +130,19 @@ describe("a Pod on a node", () => {
   })
 
   it("is still stopped after a force deletion", () => {
-    const story = node()
-    story.execute(
+    const transcript = node()
+    transcript.execute(
       `${pod("forced", { terminationGracePeriodSeconds: 8, containers: [{ name: "main", image: "nginx:1.27" }] })}\nrun 5s`,
     )
-    expect(story.script.runs("node-1", "forced/main")).toBe(true)
-    story.execute(`DELETE ${path}/forced {"gracePeriodSeconds":0}\nrun 3s`)
-    expect(story.script.runs("node-1", "forced/main")).toBe(false)
+    expect(transcript.script.runs("node-1", "forced/main")).toBe(true)
+    transcript.execute(`DELETE ${path}/forced {"gracePeriodSeconds":0}\nrun 3s`)
+    expect(transcript.script.runs("node-1", "forced/main")).toBe(false)
   })
 
   it("completes or fails by the exit code of its container", () => {
-    const story = node()
+    const transcript = node()
     expect(
-      story.execute(
+      transcript.execute(
         `${pod("done", { restartPolicy: "Never", containers: [shell("sleep 2")] })}\nrun 5s\n${pod("bad", { restartPolicy: "Never", containers: [shell("sleep 2; exit 3")] })}\nrun 5s`,
       ),
     ).toMatchInlineSnapshot(`
@@ -162,16 +166,16 @@ describe("a Pod on a node", () => {
         19.90  bad: Ready False(PodFailed), ContainersReady False(PodFailed), main ended(3 Error)
         20.85  bad: phase Failed, PodReadyToStartContainers False"
     `)
-    expect([statusOf(story, "done").phase, statusOf(story, "bad").phase]).toEqual(["Succeeded", "Failed"])
-    expect(statusOf(story, "bad").containerStatuses?.[0]?.state?.terminated).toMatchObject({
+    expect([statusOf(transcript, "done").phase, statusOf(transcript, "bad").phase]).toEqual(["Succeeded", "Failed"])
+    expect(statusOf(transcript, "bad").containerStatuses?.[0]?.state?.terminated).toMatchObject({
       exitCode: 3,
       reason: "Error",
     })
   })
 
   it("is restarted with increasing back-off, which its status shows only at the next sync", () => {
-    const story = node()
-    const first = story.execute(`${pod("crash", { containers: [shell("sleep 1; exit 1")] })}\nrun 6s`)
+    const transcript = node()
+    const first = transcript.execute(`${pod("crash", { containers: [shell("sleep 1; exit 1")] })}\nrun 6s`)
     expect(first).toMatchInlineSnapshot(`
       "  12.05  crash is created
         12.05  crash: PodReadyToStartContainers False, Initialized True, Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), PodScheduled True, main ContainerCreating
@@ -189,7 +193,7 @@ describe("a Pod on a node", () => {
         16.85  crash/main BackOff: Back-off restarting failed container main in pod crash_default(UID)
         16.90  crash: Ready False(ContainersNotReady), ContainersReady False(ContainersNotReady), main ended(1 Error) restarts=1"
     `)
-    const rest = story.execute("run 260s")
+    const rest = transcript.execute("run 260s")
     const starts = times(`${first}\n${rest}`, / Started/)
     const waits = starts.slice(1).map((at, i) => at - (starts[i] ?? 0))
     // Immediately, then 10, 20, 40 and 80 s after the exit, with up to 50% jitter, rounded up to the one-second tick.
@@ -203,14 +207,14 @@ describe("a Pod on a node", () => {
       expect(waits[i]).toBeGreaterThan(min ?? 0)
       expect(waits[i]).toBeLessThan(max ?? 0)
     })
-    expect(statusOf(story, "crash").containerStatuses?.[0]?.restartCount).toBeGreaterThanOrEqual(4)
+    expect(statusOf(transcript, "crash").containerStatuses?.[0]?.restartCount).toBeGreaterThanOrEqual(4)
   })
 
   it("runs init containers in order, and fails if one fails and cannot be restarted", () => {
-    const story = node()
+    const transcript = node()
     const init = [shell("sleep 2", "i0"), shell("sleep 1", "i1")]
     expect(
-      story.execute(
+      transcript.execute(
         `${pod("good", { initContainers: init, containers: [{ name: "main", image: "nginx:1.27" }] })}\nrun 9s`,
       ),
     ).toMatchInlineSnapshot(`
@@ -234,21 +238,21 @@ describe("a Pod on a node", () => {
         18.40  good/main Started: Container started
         18.45  good: phase Running, Ready True, ContainersReady True, main running ready"
     `)
-    story.execute(
+    transcript.execute(
       `${pod("never", { restartPolicy: "Never", initContainers: [shell("sleep 1; exit 2", "i0")], containers: [{ name: "main", image: "nginx:1.27" }] })}\nrun 6s`,
     )
-    expect(statusOf(story, "never")).toMatchObject({
+    expect(statusOf(transcript, "never")).toMatchObject({
       phase: "Failed",
       containerStatuses: [{ state: { waiting: { reason: "PodInitializing" } } }],
     })
   })
 
   it("runs again in a new sandbox after its node restarts, and keeps its restart count", () => {
-    const story = node()
-    story.execute(
+    const transcript = node()
+    transcript.execute(
       `${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s\nrestart node-1\nrun 30s`,
     )
-    expect(statusOf(story, "web")).toMatchObject({
+    expect(statusOf(transcript, "web")).toMatchObject({
       phase: "Running",
       containerStatuses: [
         { ready: true, restartCount: 1, lastState: { terminated: { exitCode: 255, reason: "Unknown" } } },
@@ -257,20 +261,20 @@ describe("a Pod on a node", () => {
   })
 
   it("keeps running while its kubelet is down, with its status unchanged afterwards", () => {
-    const story = node()
-    story.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
-    const before = statusOf(story, "web")
-    expect(story.execute("kill kubelet on node-1\nrun 30s")).toBe("")
-    expect(story.script.runs("node-1", "web/web")).toBe(true)
-    expect(statusOf(story, "web")).toEqual(before)
+    const transcript = node()
+    transcript.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
+    const before = statusOf(transcript, "web")
+    expect(transcript.execute("kill kubelet on node-1\nrun 30s")).toBe("")
+    expect(transcript.script.runs("node-1", "web/web")).toBe(true)
+    expect(statusOf(transcript, "web")).toEqual(before)
   })
 
   it("reports the exit code of a container that exited while the kubelet was down", () => {
-    const story = node()
-    story.execute(
+    const transcript = node()
+    transcript.execute(
       `${pod("done", { restartPolicy: "Never", containers: [shell("sleep 8; exit 4")] })}\nrun 5s\nkill kubelet on node-1\nrun 30s`,
     )
-    expect(statusOf(story, "done")).toMatchObject({
+    expect(statusOf(transcript, "done")).toMatchObject({
       phase: "Failed",
       containerStatuses: [{ state: { terminated: { exitCode: 4, reason: "Error" } } }],
     })
@@ -279,9 +283,9 @@ describe("a Pod on a node", () => {
 
 describe("an image", () => {
   it("that does not exist is retried with back-off until the Pod's image is changed", () => {
-    const story = node()
+    const transcript = node()
     expect(
-      story.execute(
+      transcript.execute(
         `${pod("web", { containers: [{ name: "web", image: "ngnix" }] })}\nrun 40s\nPATCH ${path}/web {"spec":{"containers":[{"name":"web","image":"nginx:1.27"}]}}\nrun 3s`,
       ),
     ).toMatchInlineSnapshot(`
@@ -308,12 +312,12 @@ describe("an image", () => {
         52.60  web/web Started: Container started
         52.60  web: phase Running, Ready True, ContainersReady True, web running ready"
     `)
-    expect(statusOf(story, "web").phase).toBe("Running")
+    expect(statusOf(transcript, "web").phase).toBe("Running")
   })
 
   it("is pulled in a time that depends on its size, one pull at a time", () => {
-    const story = node({})
-    const lines = story.execute(
+    const transcript = node({})
+    const lines = transcript.execute(
       `${pod("two", { containers: [{ name: "a", image: "nginx:1.27" }] })}\n${pod("one", { containers: [{ name: "a", image: "httpd:2.4" }] })}\nrun 5s`,
     )
     expect(lines.split("\n").filter((line) => line.includes("Successfully"))).toMatchInlineSnapshot(`
@@ -325,32 +329,32 @@ describe("an image", () => {
   })
 
   it("from a third party runs as a stand-in", () => {
-    const story = node()
-    story.execute(
+    const transcript = node()
+    transcript.execute(
       `${pod("shop", { containers: [{ name: "shop", image: "example.com/shop:1", ports: [{ containerPort: 8080 }], readinessProbe: { tcpSocket: { port: 8080 } } }] })}\nrun 5s`,
     )
-    expect(statusOf(story, "shop").containerStatuses?.[0]?.ready).toBe(true)
+    expect(statusOf(transcript, "shop").containerStatuses?.[0]?.ready).toBe(true)
   })
 
   it("that lacks the command's executable fails with StartError", () => {
-    const story = node()
-    story.execute(
+    const transcript = node()
+    transcript.execute(
       `${pod("odd", { containers: [{ name: "odd", image: "registry.k8s.io/pause:3.10", command: ["bash"] }] })}\nrun 5s`,
     )
     expect(
-      statusOf(story, "odd").containerStatuses?.[0]?.lastState?.terminated ??
-        statusOf(story, "odd").containerStatuses?.[0]?.state,
+      statusOf(transcript, "odd").containerStatuses?.[0]?.lastState?.terminated ??
+        statusOf(transcript, "odd").containerStatuses?.[0]?.state,
     ).toMatchObject({ exitCode: 128, reason: "StartError" })
   })
 })
 
 describe("a probe", () => {
   it("for readiness makes a Pod ready only when a process responds", () => {
-    const story = node()
+    const transcript = node()
     const probe = (port: number): object => ({ readinessProbe: { httpGet: { path: "/", port }, periodSeconds: 5 } })
-    story.execute(`${pod("ready", { containers: [{ name: "web", image: "nginx:1.27", ...probe(80) }] })}\nrun 5s`)
-    expect(statusOf(story, "ready").containerStatuses?.[0]?.ready).toBe(true)
-    const lines = story.execute(
+    transcript.execute(`${pod("ready", { containers: [{ name: "web", image: "nginx:1.27", ...probe(80) }] })}\nrun 5s`)
+    expect(statusOf(transcript, "ready").containerStatuses?.[0]?.ready).toBe(true)
+    const lines = transcript.execute(
       `${pod("deaf", { containers: [{ name: "web", image: "nginx:1.27", ...probe(81) }] })}\nrun 8s`,
     )
     expect(
@@ -361,18 +365,18 @@ describe("a probe", () => {
     ).toMatchInlineSnapshot(
       `"deaf/web Unhealthy: Readiness probe failed: Get "http://10.244.0.3:81/": dial tcp 10.244.0.3:81: connect: connection refused"`,
     )
-    expect(statusOf(story, "deaf")).toMatchObject({
+    expect(statusOf(transcript, "deaf")).toMatchObject({
       phase: "Running",
       containerStatuses: [{ ready: false, started: true }],
     })
   })
 
   it("for readiness runs on every sync while the Pod is not ready, and restarts its period from there", () => {
-    const story = node()
+    const transcript = node()
     const probe = {
       readinessProbe: { exec: { command: ["cat", "/tmp/ready"] }, periodSeconds: 4, failureThreshold: 2 },
     }
-    const lines = story.execute(
+    const lines = transcript.execute(
       `${pod("late", { terminationGracePeriodSeconds: 1, containers: [{ ...shell("sleep 6; touch /tmp/ready; sleep 6; rm /tmp/ready; sleep 600"), ...probe }] })}\nrun 25s`,
     )
     // It runs when the container is first seen running and again on the next sync, then every 4 s, and immediately
@@ -396,8 +400,8 @@ describe("a probe", () => {
   })
 
   it("for readiness does not run before its initial delay has passed", () => {
-    const story = node()
-    const lines = story.execute(
+    const transcript = node()
+    const lines = transcript.execute(
       `${pod("late", { containers: [{ ...shell("sleep 600"), readinessProbe: { exec: { command: ["false"] }, initialDelaySeconds: 6, periodSeconds: 4 } }] })}\nrun 12s`,
     )
     expect(
@@ -412,11 +416,11 @@ describe("a probe", () => {
   })
 
   it("for liveness kills a failing container, which is then restarted", () => {
-    const story = node()
+    const transcript = node()
     const probe = {
       livenessProbe: { exec: { command: ["cat", "/tmp/healthy"] }, initialDelaySeconds: 5, periodSeconds: 5 },
     }
-    const lines = story.execute(
+    const lines = transcript.execute(
       `${pod("live", { terminationGracePeriodSeconds: 5, containers: [{ ...shell("touch /tmp/healthy; sleep 20; rm -f /tmp/healthy; sleep 600"), ...probe }] })}\nrun 60s`,
     )
     expect(
@@ -432,20 +436,20 @@ describe("a probe", () => {
         47.05  live/main Killing: Container main failed liveness probe, will be restarted
         52.10  live/main Started x2: Container started"
     `)
-    expect(statusOf(story, "live").containerStatuses?.[0]).toMatchObject({
+    expect(statusOf(transcript, "live").containerStatuses?.[0]).toMatchObject({
       restartCount: 1,
       lastState: { terminated: { exitCode: 137 } },
     })
   })
 
   it("for startup blocks the other probes until it succeeds", () => {
-    const story = node()
+    const transcript = node()
     const get = { httpGet: { path: "/", port: 80 } }
-    story.execute(
+    transcript.execute(
       `${pod("slow", { containers: [{ name: "web", image: "nginx:1.27", startupProbe: { ...get, initialDelaySeconds: 5, periodSeconds: 2 }, readinessProbe: get }] })}\nrun 4s`,
     )
-    expect(statusOf(story, "slow").containerStatuses?.[0]).toMatchObject({ started: false, ready: false })
-    story.execute("run 6s")
-    expect(statusOf(story, "slow").containerStatuses?.[0]).toMatchObject({ started: true, ready: true })
+    expect(statusOf(transcript, "slow").containerStatuses?.[0]).toMatchObject({ started: false, ready: false })
+    transcript.execute("run 6s")
+    expect(statusOf(transcript, "slow").containerStatuses?.[0]).toMatchObject({ started: true, ready: true })
   })
 })

@@ -13,7 +13,7 @@ function probed(
 ): { readonly story: PodTranscript; readonly lines: readonly string[] } {
   const cluster = new ClusterScript({ nodes: 1, without: ["scheduler"] })
   cluster.execute("run 12s")
-  const story = new PodTranscript(cluster)
+  const transcript = new PodTranscript(cluster)
   const readinessProbe = { exec: { command: ["sh", "-c", script] }, ...probe }
   const pod = {
     apiVersion: "v1",
@@ -22,8 +22,8 @@ function probed(
     spec: { nodeName: "node-1", containers: [{ name: "web", image: "nginx:1.27", readinessProbe }] },
   }
   return {
-    story,
-    lines: story
+    story: transcript,
+    lines: transcript
       .execute(`POST ${path} ${JSON.stringify(pod)}\nrun ${seconds}s`)
       .split("\n")
       .map((line) => line.trim()),
@@ -33,12 +33,12 @@ const isReady = ({ script }: PodTranscript): boolean =>
   (script.object("pods/default/web")?.["status"] as PodStatus | undefined)?.containerStatuses?.[0]?.ready ?? false
 
 it("an exec probe that exceeds its timeout fails, and its command is killed", () => {
-  const { story, lines } = probed("sleep 3600", { timeoutSeconds: 2, periodSeconds: 5 }, 30)
-  expect(isReady(story)).toBe(false)
+  const { story: transcript, lines } = probed("sleep 3600", { timeoutSeconds: 2, periodSeconds: 5 }, 30)
+  expect(isReady(transcript)).toBe(false)
   expect(lines.filter((line) => line.includes("Unhealthy"))[0]).toMatch(
     /Readiness probe failed: command timed out: "sh -c sleep 3600" timed out after 2s$/,
   )
-  const process = story.script.world.kernels[0]?.hosts
+  const process = transcript.script.world.kernels[0]?.hosts
     .flatMap(({ actors }) => actors)
     .find((actor) => actor?.name === "web/web" && actor.condition !== "ended")
   const state = process?.state as { readonly runs: { readonly active: { readonly size: number } } } | undefined

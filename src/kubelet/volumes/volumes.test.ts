@@ -28,9 +28,9 @@ const statusOf = ({ script }: PodTranscript, name: string): PodStatus =>
 const nodeOf = ({ script }: PodTranscript): Host | undefined =>
   script.world.kernels[0]?.hosts.find(({ spec }) => spec.name === "node-1")
 
-function logOf(story: PodTranscript, name: string, container = "main", previous = false): readonly string[] {
-  const { uid = "" } = (story.script.object(`pods/default/${name}`) as unknown as Pod | undefined)?.metadata ?? {}
-  const host = nodeOf(story)
+function logOf(transcript: PodTranscript, name: string, container = "main", previous = false): readonly string[] {
+  const { uid = "" } = (transcript.script.object(`pods/default/${name}`) as unknown as Pod | undefined)?.metadata ?? {}
+  const host = nodeOf(transcript)
   return (host && containerLog(host, { uid }, container, 0, previous)) ?? []
 }
 
@@ -42,7 +42,7 @@ const linesMatching = (lines: string, pattern: RegExp): string =>
 
 describe("a volume", () => {
   it("of type emptyDir is shared by a Pod's containers, outlives each of them, and is removed with the Pod", () => {
-    const story = node()
+    const transcript = node()
     const mount = { volumeMounts: [{ name: "shared", mountPath: "/pod-data" }] }
     const spec = {
       restartPolicy: "Never",
@@ -52,14 +52,14 @@ describe("a volume", () => {
         { ...shell("sleep 3; cat /pod-data/index.html", mount), name: "reader" },
       ],
     }
-    story.execute(`${pod("two", spec)}\nrun 10s`)
-    expect(logOf(story, "two", "reader")).toEqual(["hello"])
-    const host = nodeOf(story)
+    transcript.execute(`${pod("two", spec)}\nrun 10s`)
+    expect(logOf(transcript, "two", "reader")).toEqual(["hello"])
+    const host = nodeOf(transcript)
     expect([...(host?.disk.view.keys("/var/lib/kubelet/pods/", "/var/lib/kubelet/pods0") ?? [])]).toEqual([])
   })
 
   it("of a missing ConfigMap keeps its Pod waiting, with FailedMount events, until the ConfigMap exists", () => {
-    const story = node()
+    const transcript = node()
     const spec = {
       volumes: [{ name: "config", configMap: { name: "settings", items: [{ key: "colour", path: "keys/colour" }] } }],
       containers: [
@@ -68,23 +68,25 @@ describe("a volume", () => {
         }),
       ],
     }
-    const waiting = story.execute(`${pod("needs", spec)}\nrun 5s`)
+    const waiting = transcript.execute(`${pod("needs", spec)}\nrun 5s`)
     expect(linesMatching(waiting, /FailedMount/)).toMatchInlineSnapshot(`
       "  12.05  needs FailedMount: MountVolume.SetUp failed for volume "config" : configmap "settings" not found
         12.55  needs FailedMount x2: MountVolume.SetUp failed for volume "config" : configmap "settings" not found
         13.55  needs FailedMount x3: MountVolume.SetUp failed for volume "config" : configmap "settings" not found
         15.55  needs FailedMount x4: MountVolume.SetUp failed for volume "config" : configmap "settings" not found"
     `)
-    expect(statusOf(story, "needs").containerStatuses?.[0]?.state).toEqual({ waiting: { reason: "ContainerCreating" } })
-    const later = story.execute(`${post("ConfigMap", "settings", { data: { colour: "blue" } })}\nrun 10s`)
+    expect(statusOf(transcript, "needs").containerStatuses?.[0]?.state).toEqual({
+      waiting: { reason: "ContainerCreating" },
+    })
+    const later = transcript.execute(`${post("ConfigMap", "settings", { data: { colour: "blue" } })}\nrun 10s`)
     expect(linesMatching(later, /FailedMount|Started/)).toMatchInlineSnapshot(
       `"  20.60  needs/main Started: Container started"`,
     )
-    expect(logOf(story, "needs")).toEqual(["blue"])
+    expect(logOf(transcript, "needs")).toEqual(["blue"])
   })
 
   it("that is still unmounted after two minutes is listed in a timeout event", () => {
-    const story = node()
+    const transcript = node()
     const spec = {
       volumes: [
         { name: "config", configMap: { name: "nowhere" } },
@@ -92,14 +94,14 @@ describe("a volume", () => {
       ],
       containers: [shell("sleep 600")],
     }
-    const lines = story.execute(`${pod("needs", spec)}\nrun 130s`)
+    const lines = transcript.execute(`${pod("needs", spec)}\nrun 130s`)
     expect(linesMatching(lines, /Unable/).slice(9)).toBe(
       "needs FailedMount: Unable to attach or mount volumes: unmounted volumes=[config key], unattached volumes=[], failed to process volumes=[]: context deadline exceeded",
     )
   })
 
   it("of a ConfigMap is updated in the running container at the Pod's next sync, but a subPath mount is not", () => {
-    const story = node()
+    const transcript = node()
     const mounts = {
       volumeMounts: [
         { name: "config", mountPath: "/whole" },
@@ -110,33 +112,33 @@ describe("a volume", () => {
       volumes: [{ name: "config", configMap: { name: "settings" } }],
       containers: [shell("while true; do cat /whole/colour /part; sleep 10; done", mounts)],
     }
-    story.execute(
+    transcript.execute(
       `${post("ConfigMap", "settings", { data: { colour: "blue " } })}\n${pod("reader", spec)}\nrun 20s\nPATCH ${base}/configmaps/settings {"data":{"colour":"red "}}\nrun 15s`,
     )
-    expect(logOf(story, "reader").join("")).toMatch(/^(blue blue )+$/)
-    story.execute("run 100s")
-    expect(logOf(story, "reader").join("")).toMatch(/^(blue blue )+(red blue )+$/)
+    expect(logOf(transcript, "reader").join("")).toMatch(/^(blue blue )+$/)
+    transcript.execute("run 100s")
+    expect(logOf(transcript, "reader").join("")).toMatch(/^(blue blue )+(red blue )+$/)
   })
 
   it("of type hostPath must match its declared type", () => {
-    const story = node()
+    const transcript = node()
     const of = (type: string, path: string): object => ({
       restartPolicy: "Never",
       volumes: [{ name: "host", hostPath: { path, type } }],
       containers: [shell("echo kept >> /data/file", { volumeMounts: [{ name: "host", mountPath: "/data" }] })],
     })
-    const lines = story.execute(
+    const lines = transcript.execute(
       `${pod("refused", of("Directory", "/nowhere"))}\nrun 2s\n${pod("writes", of("DirectoryOrCreate", "/data"))}\nrun 5s\n${pod("again", of("Directory", "/data"))}\nrun 5s`,
     )
     expect(linesMatching(lines, /refused FailedMount: /).slice(9)).toBe(
       'refused FailedMount: MountVolume.SetUp failed for volume "host" : hostPath type check failed: /nowhere is not a directory',
     )
-    const host = nodeOf(story)
+    const host = nodeOf(transcript)
     expect(host?.disk.view.get("/data/file")).toBe("kept\nkept\n")
   })
 
   it("is read-only if the kubelet generates it, and gets a warning if its type is not simulated", () => {
-    const story = node()
+    const transcript = node()
     const spec = {
       restartPolicy: "Never",
       volumes: [
@@ -154,10 +156,10 @@ describe("a volume", () => {
         }),
       ],
     }
-    const lines = story.execute(
+    const lines = transcript.execute(
       `${post("ConfigMap", "settings", { data: { a: "x" } })}\nPOST ${base}/pods ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "stranger", labels: { zone: "a" } }, spec: { nodeName: "node-1", ...spec } })}\nrun 6s`,
     )
-    expect(logOf(story, "stranger")).toEqual([
+    expect(logOf(transcript, "stranger")).toEqual([
       "sh: can't create /config/a: Read-only file system",
       'topology.kubernetes.io/region="region-1"',
       'topology.kubernetes.io/zone="zone-a"',
@@ -171,7 +173,7 @@ describe("a volume", () => {
 
 describe("a container's environment", () => {
   it("comes from ConfigMaps, Secrets, the Pod and its container, and from the Services", () => {
-    const story = node()
+    const transcript = node()
     const env = [
       { name: "COLOUR", valueFrom: { configMapKeyRef: { name: "settings", key: "colour" } } },
       { name: "KEY", valueFrom: { secretKeyRef: { name: "secret", key: "key" } } },
@@ -185,40 +187,43 @@ describe("a container's environment", () => {
     ]
     const made = `${post("ConfigMap", "settings", { data: { colour: "blue", size: "9" } })}\n${post("Secret", "secret", { stringData: { key: "s3" } })}`
     const service = `POST ${base}/services ${JSON.stringify({ apiVersion: "v1", kind: "Service", metadata: { name: "web" }, spec: { clusterIP: "10.96.0.50", ports: [{ port: 80 }] } })}`
-    story.execute(
+    transcript.execute(
       `${made}\n${service}\nrun 1s\n${pod("told", { restartPolicy: "Never", containers: [shell("echo $ALL", { env, envFrom: [{ prefix: "IN_", configMapRef: { name: "settings" } }], resources: { limits: { memory: "64Mi" } } })] })}\nrun 5s`,
     )
-    expect(logOf(story, "told")).toEqual(["blue s3 node-1 64 9 $(ABSENT) 10.96.0.50:80"])
+    expect(logOf(transcript, "told")).toEqual(["blue s3 node-1 64 9 $(ABSENT) 10.96.0.50:80"])
   })
 
   it("blocks container creation until a missing ConfigMap and key exist", () => {
-    const story = node()
+    const transcript = node()
     const env = [{ name: "COLOUR", valueFrom: { configMapKeyRef: { name: "settings", key: "colour" } } }]
-    const lines = story.execute(`${pod("needs", { containers: [shell("sleep 600", { env })] })}\nrun 5s`)
+    const lines = transcript.execute(`${pod("needs", { containers: [shell("sleep 600", { env })] })}\nrun 5s`)
     expect(linesMatching(lines, /Error/).replaceAll(/^ *[\d.]+ */gm, "")).toMatchInlineSnapshot(`
       "needs/main Failed: Error: configmap "settings" not found
       needs: ip 10.244.0.2, main CreateContainerConfigError
       needs/main Failed x2: Error: configmap "settings" not found"
     `)
-    expect(statusOf(story, "needs").containerStatuses?.[0]?.state).toEqual({
+    expect(statusOf(transcript, "needs").containerStatuses?.[0]?.state).toEqual({
       waiting: { reason: "CreateContainerConfigError", message: 'configmap "settings" not found' },
     })
-    story.execute(`${post("ConfigMap", "settings", { data: { size: "1" } })}\nrun 32s`)
-    expect(statusOf(story, "needs").containerStatuses?.[0]?.state).toEqual({
+    transcript.execute(`${post("ConfigMap", "settings", { data: { size: "1" } })}\nrun 32s`)
+    expect(statusOf(transcript, "needs").containerStatuses?.[0]?.state).toEqual({
       waiting: {
         reason: "CreateContainerConfigError",
         message: "couldn't find key colour in ConfigMap default/settings",
       },
     })
-    story.execute(`PATCH ${base}/configmaps/settings {"data":{"colour":"red"}}\nrun 32s`)
-    expect(statusOf(story, "needs").phase).toBe("Running")
+    transcript.execute(`PATCH ${base}/configmaps/settings {"data":{"colour":"red"}}\nrun 32s`)
+    expect(statusOf(transcript, "needs").phase).toBe("Running")
   })
 })
 
 describe("a container's log", () => {
   it("has the output of the current and of the previous instance", () => {
-    const story = node()
-    story.execute(`${pod("crash", { containers: [shell("echo begins; sleep 4; echo ends; exit 1")] })}\nrun 8s`)
-    expect([logOf(story, "crash"), logOf(story, "crash", "main", true)]).toEqual([["begins"], ["begins", "ends"]])
+    const transcript = node()
+    transcript.execute(`${pod("crash", { containers: [shell("echo begins; sleep 4; echo ends; exit 1")] })}\nrun 8s`)
+    expect([logOf(transcript, "crash"), logOf(transcript, "crash", "main", true)]).toEqual([
+      ["begins"],
+      ["begins", "ends"],
+    ])
   })
 })

@@ -45,26 +45,26 @@ export function* runAttempts(
   const topology = readTopology(lesson.cluster)
   const booted = "error" in topology ? topology.error : boot(topology)
   for (const seed of seeds) {
-    const stage = typeof booted === "string" ? booted : orFailure(() => setUp(booted, lesson.script, seed))
+    const cluster = typeof booted === "string" ? booted : orFailure(() => setUp(booted, lesson.script, seed))
     yield attempts.map((attempt) =>
-      typeof stage === "string" ? stage : orFailure(() => run(lesson, stage.fork(), attempt, observer)),
+      typeof cluster === "string" ? cluster : orFailure(() => run(lesson, cluster.fork(), attempt, observer)),
     )
   }
 }
 
 /** Applies the lesson's manifests in a copy of the cluster, with randomness drawn from the seed. */
 function setUp(booted: HeadlessCluster, script: JsonObject, seed: number): HeadlessCluster {
-  const stage = booted.fork()
-  stage.sendToRunner({ type: "play/start", script, seed })
-  if (!stage.runUntil(() => stage.scenarioRun?.status !== "setting", setupTimeout))
+  const cluster = booted.fork()
+  cluster.sendToRunner({ type: "play/start", script, seed })
+  if (!cluster.runUntil(() => cluster.scenarioRun?.status !== "setting", setupTimeout))
     throw new CheckFailure("the cluster is not set up after five minutes")
-  if (stage.scenarioRun?.status === "broken") throw new CheckFailure(stage.scenarioRun.why)
-  return stage
+  if (cluster.scenarioRun?.status === "broken") throw new CheckFailure(cluster.scenarioRun.why)
+  return cluster
 }
 
-function run(lesson: Lesson, stage: HeadlessCluster, attempt: Attempt, observer: Observer): string {
+function run(lesson: Lesson, cluster: HeadlessCluster, attempt: Attempt, observer: Observer): string {
   observer.log?.(`--- ${attempt.file || "doing nothing"}`)
-  const learner = new Learner(lesson, stage, attempt.actions, observer)
+  const learner = new Learner(lesson, cluster, attempt.actions, observer)
   for (const action of attempt.actions) learner.do(action)
   if (isSolution(attempt)) learner.wait(solutionTimeout)
   // Waiting cannot complete the lesson after a mistake in an earlier task.

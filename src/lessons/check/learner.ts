@@ -53,11 +53,11 @@ export class Learner {
   #walk: LessonState = { open: 0, past: {}, guesses: {}, values: {} }
 
   /** Answers among the `actions` are given when the lesson asks for them. */
-  constructor(lesson: Lesson, stage: HeadlessCluster, actions: readonly Action[], observer: Observer) {
+  constructor(lesson: Lesson, cluster: HeadlessCluster, actions: readonly Action[], observer: Observer) {
     this.#lesson = lesson
     this.#observer = observer
     this.#answers = new Map(actions.flatMap((action) => (action.type === "answer" ? [[action.id, action.choice]] : [])))
-    this.#stage = stage
+    this.#stage = cluster
     this.#advance(begin(lesson))
   }
 

@@ -69,7 +69,7 @@ function* update(): NetworkRun<number> {
 function* install(operands: readonly string[], options: readonly string[], node: NodeFacts): NetworkRun<number> {
   yield* print(readingState)
   const changes = new Map<PackageName, Change>()
-  const wantedRuntimes: RuntimePackage[] = []
+  const requestedRuntimes: RuntimePackage[] = []
   for (const operand of operands) {
     const [name = "", version] = operand.split("=", 2)
     if (isRuntimePackage(name)) {
@@ -77,7 +77,7 @@ function* install(operands: readonly string[], options: readonly string[], node:
       if (version !== undefined && !matchesVersion(version, only))
         return yield* fail(`version ${version} of ${name} is not simulated; the only one is ${only}`)
       if (node.runtimePackages.includes(name)) yield* print(`${name} is already the newest version (${only}).\n`)
-      wantedRuntimes.push(name)
+      requestedRuntimes.push(name)
       continue
     }
     if (!isPackage(name)) return yield* fail(otherPackage(name))
@@ -91,7 +91,7 @@ function* install(operands: readonly string[], options: readonly string[], node:
     if (compareReleases(from, to) !== 0) changes.set(name, { name, from, to, held })
     else yield* print(`${name} is already the newest version (${packageVersion(to)}).\n`)
   }
-  return yield* commit([...changes.values()], missingPackages(wantedRuntimes, node), options, node)
+  return yield* commit([...changes.values()], missingPackages(requestedRuntimes, node), options, node)
 }
 
 /** A version may end in a wildcard, as in `1.36.3-*`. */

@@ -15,8 +15,8 @@ export const isRuntimePackage = (name: string): name is RuntimePackage =>
   runtimePackageNames.some((known) => known === name)
 
 /** The packages that must be installed for these, dependencies first. */
-export const missingPackages = (wanted: readonly RuntimePackage[], node: NodeFacts): readonly RuntimePackage[] =>
-  [...new Set(wanted.flatMap((name) => [...runtimePackages[name].needs, name]))].filter(
+export const missingPackages = (requested: readonly RuntimePackage[], node: NodeFacts): readonly RuntimePackage[] =>
+  [...new Set(requested.flatMap((name) => [...runtimePackages[name].needs, name]))].filter(
     (name) => !node.runtimePackages.includes(name),
   )
 

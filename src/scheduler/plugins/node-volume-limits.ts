@@ -23,13 +23,13 @@ const volumesOf = (snapshot: Snapshot, pod: Pod): readonly DriverVolume[] =>
 export const nodeVolumeLimits = plugin<{ readonly wanted: readonly DriverVolume[]; readonly snapshot: Snapshot }>({
   name,
   preFilter(pod, snapshot) {
-    const wanted = volumesOf(snapshot, pod)
-    return wanted.length === 0 ? { type: "skip" } : { type: "go", state: { wanted, snapshot } }
+    const requested = volumesOf(snapshot, pod)
+    return requested.length === 0 ? { type: "skip" } : { type: "go", state: { wanted: requested, snapshot } }
   },
-  filter(_pod, node, { wanted, snapshot }) {
+  filter(_pod, node, { wanted: requested, snapshot }) {
     const present = node.pods.flatMap(({ pod }) => volumesOf(snapshot, pod))
     const csiNode: CsiNode | undefined = snapshot.csiNode?.(node.name)
-    const added = wanted.filter(({ id }) => !present.some((each) => each.id === id))
+    const added = requested.filter(({ id }) => !present.some((each) => each.id === id))
     const exceeds = ({ driver }: DriverVolume): boolean => {
       const ids = new Set([...present, ...added].filter((each) => each.driver === driver).map(({ id }) => id))
       return ids.size > (driverOn(csiNode, driver)?.allocatable?.count ?? Infinity)

@@ -110,8 +110,8 @@ it("shows and explains what an API client did, also to a page that takes over la
   await second.sees(JSON.stringify(request.say))
   second.send({ type: "why", id: 1, question: { type: "object", key: "pods/default/web" } })
   await second.sees('"explained"')
-  const story = second.answers.find((response) => response.type === "explained")?.explanation
-  expect(story?.chains[0]?.sentences.at(-1)).toMatchObject(request)
+  const explanation = second.answers.find((response) => response.type === "explained")?.explanation
+  expect(explanation?.chains[0]?.sentences.at(-1)).toMatchObject(request)
 })
 
 it("logs a client's writes, also in a namespace named events, but not those to Events and Leases", async () => {

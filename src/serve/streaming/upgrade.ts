@@ -58,7 +58,7 @@ export function serveUpgrade(
     if (!more) tunnel.onEnd?.()
   }
   let switched = false
-  const hear = (output: GatewayOutput): void => {
+  const onMessage = (output: GatewayOutput): void => {
     if (output.type === "http/chunk") for (const item of output.items) tunnel.onItem?.(item)
     else if (output.type === "http/head" && output.response.status >= 300) refuseUpgrade(socket, output.response)
     else if (output.type === "http/head") {
@@ -74,7 +74,7 @@ export function serveUpgrade(
   const sent = carrier.duplex
     ? { ...apiRequest, method: "POST" as const, headers: { ...headers, upgrade: streamProtocol } }
     : { ...apiRequest, headers }
-  const id = cluster.request(sent, hear)
+  const id = cluster.request(sent, onMessage)
   socket.on("close", () => cluster.cancel(id))
 }
 

@@ -163,9 +163,9 @@ const id: Command = (args, { files }) => {
   const { flags, rest } = optionsOf(args)
   const refused = refuseFlags("id", flags, "ugGnr")
   if (refused) return refused
-  const [asked] = rest
-  const account = accountsOf(files, "passwd").find(({ name }) => name === asked)
-  if (asked !== undefined && !account) return failed("id", `unknown user ${asked}`)
+  const [requested] = rest
+  const account = accountsOf(files, "passwd").find(({ name }) => name === requested)
+  if (requested !== undefined && !account) return failed("id", `unknown user ${requested}`)
   const { uid, gid, groups } = account
     ? { uid: account.id, gid: account.gid, groups: [account.gid] }
     : (files.permissions?.user ?? rootUser)

@@ -5,10 +5,10 @@ import { withOptions } from "./options.ts"
 export const unameOf = (hostName: string): Command =>
   withOptions("uname", { flags: "asnrmo" }, ({ has, given }) => {
     const facts = { s: "Linux", n: hostName, r: "6.12.48+deb13-amd64", m: "x86_64", o: "GNU/Linux" }
-    const asked = Object.entries(facts).filter(
+    const requested = Object.entries(facts).filter(
       ([letter]) => has("a") || has(letter) || (given.length === 0 && letter === "s"),
     )
-    return done(0, `${asked.map(([, fact]) => fact).join(" ")}\n`)
+    return done(0, `${requested.map(([, fact]) => fact).join(" ")}\n`)
   })
 
 /** `hostname`. `fullName` is the first name for its address in /etc/hosts. */

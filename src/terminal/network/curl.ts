@@ -134,14 +134,14 @@ function* fetchOne(
   const first = parseUrl(text)
   if (!first) throw new CurlError(3, "URL rejected: Malformed input to a URL function")
   if (!/^https?$/.test(first.scheme)) throw new CurlError(1, `Protocol "${first.scheme}" is not simulated`)
-  let wanted = yield* transferOf(first, options, stdin)
+  let requested = yield* transferOf(first, options, stdin)
   let heads = ""
   const start = (yield { type: "now" }) as Micros
   for (let redirects = 0; ; redirects++) {
-    const { url } = wanted
+    const { url } = requested
     const pinned = options.values("resolve").find((entry) => entry.startsWith(`${url.host}:${url.port}:`))
-    const outcome = yield* transfer({ ...wanted, address: pinned?.split(":")[2] })
-    if (has("v")) yield* printError(trace(wanted, outcome))
+    const outcome = yield* transfer({ ...requested, address: pinned?.split(":")[2] })
+    if (has("v")) yield* printError(trace(requested, outcome))
     if (outcome.type === "failure")
       throw errorOf(outcome, url, Math.floor((((yield { type: "now" }) as Micros) - start) / 1_000))
     progress.response = outcome
@@ -152,15 +152,15 @@ function* fetchOne(
     const next = has("L") ? redirectOf(url, outcome) : undefined
     if (next && redirects >= redirectsMax) throw new CurlError(47, `Maximum (${redirectsMax}) redirects followed`)
     if (next) {
-      const becomesGet = wanted.method === "POST" && outcome.status < 307
-      wanted = { ...wanted, url: next, ...(becomesGet ? { method: "GET", body: undefined } : {}) }
+      const becomesGet = requested.method === "POST" && outcome.status < 307
+      requested = { ...requested, url: next, ...(becomesGet ? { method: "GET", body: undefined } : {}) }
       continue
     }
     if (has("f") && outcome.status >= 400)
       throw new CurlError(22, `The requested URL returned error: ${outcome.status}`)
     const remoteName = has("O") ? first.path.replace(/\?.*/s, "").replace(/^.*\//, "") || "curl_response" : "-"
     yield* save(heads + (has("I") ? "" : outcome.body), file ?? remoteName)
-    if (outcome.streams) yield* printStream(start, wanted.limit)
+    if (outcome.streams) yield* printStream(start, requested.limit)
     return
   }
 }

@@ -87,15 +87,15 @@ type HandshakeFailure = CertificateProblem | "plain HTTP" | "unknown name"
 /** Linux gives up on a connection after about two minutes. */
 const connectTimeout = seconds(130)
 
-export function* transfer(wanted: Transfer): NetworkRun<Response | Failure> {
-  const { url, limit } = wanted
+export function* transfer(requested: Transfer): NetworkRun<Response | Failure> {
+  const { url, limit } = requested
   const start = (yield { type: "now" }) as Micros
-  const address = wanted.address ?? (yield* addressOf(url.host, limit))
+  const address = requested.address ?? (yield* addressOf(url.host, limit))
   const left = limit === undefined ? undefined : ((limit - (((yield { type: "now" }) as Micros) - start)) as Micros)
   if (left !== undefined && left <= 0) return { type: "failure", address: "", why: "resolving timed out" }
-  if (address === undefined) return (yield* download(wanted)) ?? { type: "failure", address: "", why: "unresolved" }
+  if (address === undefined) return (yield* download(requested)) ?? { type: "failure", address: "", why: "unresolved" }
   const send = url.scheme !== "https" ? plainly : isControlPlane(address, url.port) ? overTls : afterHandshake
-  return yield* send({ ...wanted, limit: left }, address)
+  return yield* send({ ...requested, limit: left }, address)
 }
 
 const controlPlanePorts = [2379, 2380, 6443, 10250, 10257, 10259]
@@ -105,18 +105,18 @@ const isControlPlane = (address: string, port: number): boolean =>
   address === apiService || controlPlanePorts.includes(port)
 
 /** The handshake and the request are one exchange each, so behind a Service they may reach different Pods. */
-function* afterHandshake(wanted: Transfer, address: string): NetworkRun<Response | Failure> {
-  const { url, trusts, authority } = wanted
+function* afterHandshake(requested: Transfer, address: string): NetworkRun<Response | Failure> {
+  const { url, trusts, authority } = requested
   const serverName = parseAddress(url.host) ? "" : url.host.toLowerCase()
-  const reply = yield* exchanged(wanted, address, { type: "container/connect", serverName })
+  const reply = yield* exchanged(requested, address, { type: "container/connect", serverName })
   if ("why" in reply) return reply
   const { tls } = reply
-  if (tls === undefined) return yield* overTls(wanted, address)
+  if (tls === undefined) return yield* overTls(requested, address)
   if (typeof tls === "string") return { type: "failure", address, why: tls }
   const verifies = !trusts || authority !== undefined
   const why = verifies ? problemOf(tls.certificate, url.host, yield* instantNow(), authority) : undefined
   if (why) return { type: "failure", address, why }
-  const outcome = yield* plainly(wanted, address)
+  const outcome = yield* plainly(requested, address)
   return outcome.type === "response" ? { ...outcome, serverCertificate: tls.certificate } : outcome
 }
 
@@ -140,8 +140,8 @@ function* download({ url, method }: Transfer): NetworkRun<Response | undefined> 
   return undefined
 }
 
-function* plainly(wanted: Transfer, address: string): NetworkRun<Response | Failure> {
-  const { url, method, headers, body } = wanted
+function* plainly(requested: Transfer, address: string): NetworkRun<Response | Failure> {
+  const { url, method, headers, body } = requested
   const { "user-agent": agent = "", host = url.host, ...others } = headers
   const words: WebRequest = {
     type: "container/get",
@@ -154,7 +154,7 @@ function* plainly(wanted: Transfer, address: string): NetworkRun<Response | Fail
     ...(body === undefined ? {} : { body }),
     ...(url.scheme === "https" ? { tls: true } : {}),
   }
-  const got = yield* exchanged(wanted, address, words)
+  const got = yield* exchanged(requested, address, words)
   if ("why" in got) return got
   // A server that does not speak HTTP closes the connection.
   if (got.status === undefined) return { type: "failure", address, why: "closed" }

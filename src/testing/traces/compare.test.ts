@@ -35,7 +35,7 @@ const row = (t: number, object: string, more: Partial<Row> = {}): Row => ({
   gap: undefined,
   ...more,
 })
-const beat = (t: number): Row =>
+const heartbeat = (t: number): Row =>
   row(t, "node-1", { resource: "leases", verb: "update", fields: ["spec.renewTime"], gap: 10_200 })
 
 const marks = [
@@ -45,8 +45,8 @@ const marks = [
 const recorded: Trace = {
   marks,
   rows: [
-    beat(3_000),
-    beat(13_200),
+    heartbeat(3_000),
+    heartbeat(13_200),
     row(20_100, "a"),
     row(20_150, "b"),
     row(20_300, "a", { fields: ["spec.colour"] }),
@@ -108,11 +108,11 @@ describe("comparing two traces", () => {
   })
 
   test("allows periodic rows any phase, but checks their interval and when they stop", () => {
-    expect(problems([beat(8_000), ...ours.slice(2)])).toEqual([])
+    expect(problems([heartbeat(8_000), ...ours.slice(2)])).toEqual([])
     expect(problems(ours.slice(2))).toEqual(
       Array.from({ length: 2 }, () => `node-1: 0 times here, 2 times there, before "pulled"`),
     )
-    expect(problems([...ours, beat(30_000)])).toEqual([`node-1: 1 times here, 0 times there, before "end"`])
+    expect(problems([...ours, heartbeat(30_000)])).toEqual([`node-1: 1 times here, 0 times there, before "end"`])
     expect(problems(withChange(0, { gap: 12_000 }))).toEqual(["node-1: only here"])
   })
 })

@@ -1,6 +1,7 @@
 // Writes src/api/openapi/schemas.ts: the OpenAPI v3 schemas of all types, with Kubernetes' own descriptions and merge
 // strategies. The API server's OpenAPI documents and `kubectl explain` are built from it. It is not committed, and the
 // engine loads it only when a document is requested.
+import { createHash } from "node:crypto"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { schemaName } from "../../api/openapi/names.ts"
@@ -14,9 +15,15 @@ const output = fileURLToPath(new URL("../../api/openapi/schemas.ts", import.meta
 
 /** Writes the schemas, unless the existing ones have the same stamp. */
 export function generateOpenApiSchemas(stamp: string): void {
-  const head = `export const stamp = ${JSON.stringify(stamp)}\n`
+  const head = `// ${stamp}\n`
   if (existsSync(output) && readFileSync(output, "utf8").startsWith(head)) return
-  writeFileSync(output, `${head}export const schemas = ${JSON.stringify(JSON.stringify(allSchemas()))}\n`)
+  const schemas = JSON.stringify(allSchemas())
+  // Clients see this hash, so it must not change with the generator's sources as the stamp does.
+  const contentHash = createHash("sha256").update(schemas).digest("hex")
+  writeFileSync(
+    output,
+    `${head}export const contentHash = "${contentHash}"\nexport const schemas = ${JSON.stringify(schemas)}\n`,
+  )
 }
 
 function allSchemas(): Schema {

@@ -97,7 +97,7 @@ function Outcome({ compared, names }: { readonly compared: Compared; readonly na
   )
 }
 
-/** The legend for a branch's curve. The first is solid and the second dashed, so that colour is not the only cue. */
+/** The legend for a branch's curve. The first is solid and the second dashed, so that colour is not the only difference. */
 function LineLegend({ dashed }: { readonly dashed: boolean }) {
   return (
     <svg

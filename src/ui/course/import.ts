@@ -29,9 +29,9 @@ export async function importUrl(
   const added = await add(found, source)
   // A plain scenario file leaves nothing to choose, so its URL may have any fragment.
   if (options.isScenario && added.length === 1 && !/\.zip($|\?)/i.test(source)) return added
-  const wanted = added.filter(({ url }) => hash === "" || url === href)
-  if (wanted.length === 0) throw new Error(translateMessage("course>error>unknown", { name: hash.slice(1) }))
-  return wanted
+  const requested = added.filter(({ url }) => hash === "" || url === href)
+  if (requested.length === 0) throw new Error(translateMessage("course>error>unknown", { name: hash.slice(1) }))
+  return requested
 }
 
 async function list(files: Files): Promise<Library> {
@@ -54,12 +54,12 @@ async function add(found: Library, source?: string): Promise<readonly Imported[]
 
 /** A single lesson or drill opens at once. Several, or an error, appear on the course page. */
 async function open(load: () => Promise<readonly Imported[]>): Promise<void> {
-  const isWanted = beginLoad()
+  const isCurrent = beginLoad()
   showTab("lesson")
   library.setState({ error: undefined })
   lessonStore.setState({ lesson: undefined, preparing: true })
   const [first, ...others] = (await load().catch(showError)) ?? []
-  if (!isWanted()) return
+  if (!isCurrent()) return
   closeLesson()
   leave()
   if (!first || others.length > 0) return

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { Journey } from "../../lessons/progress.ts"
+import type { LessonRecord } from "../../lessons/progress.ts"
 import { coverageOf, lessonToContinue, matches, pickDrill } from "./overview.ts"
 
 const lessons = Object.entries({ pods: ["D1.3"], dns: ["A3.6", "K2.1"], services: ["K2.1"] }).map(([id, exam]) => ({
@@ -10,7 +10,7 @@ const lessons = Object.entries({ pods: ["D1.3"], dns: ["A3.6", "K2.1"], services
   minutes: 5,
   needs: [],
 }))
-const opened = (openedAt: number, doneAt?: number): Journey => ({ openedAt, doneAt }) as Journey
+const opened = (openedAt: number, doneAt?: number): LessonRecord => ({ openedAt, doneAt }) as LessonRecord
 
 test("Continue offers the latest lesson, then the next unfinished one", () => {
   expect(lessonToContinue(lessons, {})?.id).toBe("pods")

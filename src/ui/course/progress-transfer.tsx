@@ -10,12 +10,12 @@ import { unreadableProgress } from "../lesson/progress.ts"
 export function ProgressTransfer() {
   const t = useText()
   const file = useRef<HTMLInputElement>(null)
-  const [said, setSaid] = useState("")
+  const [message, setMessage] = useState("")
   const [unreadable] = useState(unreadableProgress)
-  const load = async (content: string): Promise<void> => setSaid(await importProgress(content))
+  const load = async (content: string): Promise<void> => setMessage(await importProgress(content))
   return (
     <section className="grid gap-1 border-t border-line pt-3 text-small text-muted">
-      <output>{said === "" ? t("lesson>keep>title") : said}</output>
+      <output>{message === "" ? t("lesson>keep>title") : message}</output>
       <StepButtons>
         <StepButton className="-ml-2" onClick={() => void exportProgress()} data-testid="progress-save">
           {t("lesson>keep>save")}

@@ -45,9 +45,9 @@ function unzip(file: string, bytes: Uint8Array): Files {
   try {
     const entries = unzipSync(bytes, {
       filter({ name, size, originalSize }) {
-        const isWanted = isContentFile(pathInZip(name))
-        if (isWanted) spend(name, Math.max(size, originalSize))
-        return isWanted
+        const isContent = isContentFile(pathInZip(name))
+        if (isContent) spend(name, Math.max(size, originalSize))
+        return isContent
       },
     })
     return filesOf(Object.entries(entries).map(([name, content]) => [pathInZip(name), content]))
@@ -66,10 +66,10 @@ export async function readLocal(selection: readonly File[]): Promise<Files> {
     return unzip(first.name, await bytesOf(first))
   }
   const pathOf = (file: File): string => file.webkitRelativePath || file.name
-  const wanted = selection.filter((file) => isContentFile(pathOf(file)))
+  const requested = selection.filter((file) => isContentFile(pathOf(file)))
   const spend = budget()
-  for (const file of wanted) spend(pathOf(file), file.size)
-  return filesOf(await Promise.all(wanted.map(async (file) => [pathOf(file), await bytesOf(file)] as const)))
+  for (const file of requested) spend(pathOf(file), file.size)
+  return filesOf(await Promise.all(requested.map(async (file) => [pathOf(file), await bytesOf(file)] as const)))
 }
 
 /** How {@link readRemote} fetches and parses. */

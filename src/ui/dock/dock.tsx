@@ -48,7 +48,7 @@ function scrollTabIntoView(tab: HTMLElement | null): void {
 /** A tabbed container: beside the diagram, below it, or with all tabs on a small screen. */
 export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; readonly tabs: readonly Tab[] }) {
   const t = useText()
-  const hasNews = useLessonStore((state) => state.hasUnseenGoal)
+  const hasUnread = useLessonStore((state) => state.hasUnseenGoal)
   const tab = useSettings((state) => state[as])
   return (
     <Tabs.Root
@@ -72,7 +72,7 @@ export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; re
               className={`${each === "lesson" ? "sticky -left-1.5 bg-surface" : ""} -mb-px shrink-0 border-b-2 border-surface px-2.5 text-small text-muted hover:text-text data-[state=active]:border-accent data-[state=active]:font-medium data-[state=active]:text-text`}
             >
               {t(`dock>${each}`)}
-              {each === "lesson" && hasNews && (
+              {each === "lesson" && hasUnread && (
                 <CircleCheck
                   size={13}
                   aria-label={t("lesson>news")}

@@ -21,8 +21,11 @@ export function connectToHost(
   handleCommand: (command: ClusterOrder) => void,
   takeSnapshot: (reply: MessagePort) => void,
 ): void {
-  onHostEvent((news) =>
-    parent.postMessage({ orrery: 1, ...news } satisfies Enveloped<ClusterNews>, origin === opaqueOrigin ? "*" : origin),
+  onHostEvent((events) =>
+    parent.postMessage(
+      { orrery: 1, ...events } satisfies Enveloped<ClusterNews>,
+      origin === opaqueOrigin ? "*" : origin,
+    ),
   )
   addEventListener("message", (event) => {
     const command = commandFrom(event, { window: parent, origin })

@@ -13,9 +13,9 @@ test("an embed whose engine hung resumes from its last save, and does not apply 
   vi.stubGlobal("requestAnimationFrame", () => 0)
   const engine = new FakeEngine()
   connect(engine.handle)
-  const tellPage = engine.respond
+  const emit = engine.respond
   openFromOptions(engine.handle, readAddress("#manifest=kind:%20Namespace"))
-  const respond = (response: WorkerResponse): void => [tellPage, engine.respond].forEach((hear) => hear(response))
+  const respond = (response: WorkerResponse): void => [emit, engine.respond].forEach((listener) => listener(response))
   const booted: WorkerResponse = { type: "booted", seed: 1, epochMicros: 0, engine: "", kinds: [] }
   const applied = (): number => engine.requests.filter(({ type }) => type === "run").length
   respond(booted)

@@ -3,7 +3,7 @@ import type { Lesson, Step } from "../../lessons/contract.ts"
 import { verdictIn } from "../../lessons/lesson-state.ts"
 import { useText } from "../text.ts"
 import { StepButton, StepButtons, Card } from "./card.tsx"
-import type { Journey } from "./progress.ts"
+import type { LessonRecord } from "./progress.ts"
 import { openLesson } from "./lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
 import { lessonsIn, useLibrary } from "../course/library.ts"
@@ -12,19 +12,19 @@ import { lessonsIn, useLibrary } from "../course/library.ts"
 export function Debrief({
   lesson,
   debrief,
-  journey,
+  journey: lessonRecord,
   values,
 }: {
   readonly lesson: Lesson
   readonly debrief: Extract<Step, { type: "debrief" }>
-  readonly journey: Journey
+  readonly journey: LessonRecord
   readonly values: Values
 }) {
   const t = useText()
   const verdicts = lesson.steps.flatMap((step) =>
-    step.type === "predict" ? (verdictIn(lesson, journey.walk, step.id)?.verdict ?? []) : [],
+    step.type === "predict" ? (verdictIn(lesson, lessonRecord.walk, step.id)?.verdict ?? []) : [],
   )
-  const hints = Object.values(journey.hints).reduce((sum, count) => sum + count, 0)
+  const hints = Object.values(lessonRecord.hints).reduce((sum, count) => sum + count, 0)
   const fidelity = Object.entries(lesson.fidelity)
   return (
     <Card icon={Telescope} title={t("lesson>debrief>title")} waits={false}>

@@ -8,7 +8,7 @@ import { exploreAlone } from "./initial-content.ts"
 import { StepButton, StepButtons } from "./card.tsx"
 import { useLessonStore } from "./lesson-store.ts"
 import { LessonView } from "./lesson-view.tsx"
-import { notStarted, useProgress, type Journey } from "./progress.ts"
+import { notStarted, useProgress, type LessonRecord } from "./progress.ts"
 import { closeLesson, openLessonNamed } from "./lesson-runner.ts"
 import { Restart } from "./restart.tsx"
 import { CoursePage } from "../course/course-page.tsx"
@@ -19,10 +19,10 @@ import { PaneHeader } from "../course/pane-header.tsx"
 export function LessonPane() {
   const t = useText()
   const { lesson, problems, preparing, isWelcome, restarts } = useLessonStore((state) => state)
-  const journey = useProgress(({ journeys }) => (lesson ? journeys[lesson.id] : undefined)) ?? notStarted
+  const lessonRecord = useProgress(({ journeys }) => (lesson ? journeys[lesson.id] : undefined)) ?? notStarted
   const item = lessonsIn(useLibrary()).findLast(({ id }) => id === lesson?.id)
   const here = useSavedClusters(({ id }) => id)
-  const isElsewhere = journey.cluster !== "" && journey.cluster !== here
+  const isElsewhere = lessonRecord.cluster !== "" && lessonRecord.cluster !== here
   const isOpen = lesson !== undefined || problems.length > 0 || preparing
   return (
     <div className="flex h-full flex-col bg-surface" data-testid="lesson-pane">
@@ -32,8 +32,8 @@ export function LessonPane() {
           exit={isOpen ? { label: t("course>exitLesson"), run: closeLesson } : undefined}
           item={item}
         />
-        {lesson && <ProgressBar lesson={lesson} journey={journey} />}
-        {lesson && !preparing && isElsewhere && <OtherClusterNotice lesson={lesson} journey={journey} />}
+        {lesson && <ProgressBar lesson={lesson} journey={lessonRecord} />}
+        {lesson && !preparing && isElsewhere && <OtherClusterNotice lesson={lesson} journey={lessonRecord} />}
       </header>
       <section
         key={String(isOpen)}
@@ -57,12 +57,12 @@ export function LessonPane() {
           // A lesson's controls act only on its own cluster.
           <fieldset disabled={isElsewhere} className="min-w-0">
             <LessonView
-              key={`${lesson.id} ${journey.attempts} ${restarts}`}
+              key={`${lesson.id} ${lessonRecord.attempts} ${restarts}`}
               lesson={lesson}
-              journey={journey}
+              journey={lessonRecord}
               isElsewhere={isElsewhere}
             />
-            {!isElsewhere && !isAtEnd(lesson, journey.walk) && <Restart lesson={lesson} journey={journey} />}
+            {!isElsewhere && !isAtEnd(lesson, lessonRecord.walk) && <Restart lesson={lesson} journey={lessonRecord} />}
           </fieldset>
         )}
       </section>
@@ -85,7 +85,7 @@ function SkipLesson() {
 }
 
 /** A progress bar with one segment for each step that needs an action. */
-function ProgressBar({ lesson, journey: { walk } }: { readonly lesson: Lesson; readonly journey: Journey }) {
+function ProgressBar({ lesson, journey: { walk } }: { readonly lesson: Lesson; readonly journey: LessonRecord }) {
   const t = useText()
   const segments = lesson.steps.flatMap((step, i) => (waits(step) ? [walk.past[i] !== undefined] : []))
   const done = segments.filter(Boolean).length
@@ -113,7 +113,13 @@ function ProgressBar({ lesson, journey: { walk } }: { readonly lesson: Lesson; r
 }
 
 /** Shown while another cluster is open. It offers to return to the lesson's cluster, or to restart the lesson. */
-function OtherClusterNotice({ lesson, journey: { cluster } }: { readonly lesson: Lesson; readonly journey: Journey }) {
+function OtherClusterNotice({
+  lesson,
+  journey: { cluster },
+}: {
+  readonly lesson: Lesson
+  readonly journey: LessonRecord
+}) {
   const t = useText()
   const isSaved = useSavedClusters(({ clusters }) => clusters.some(({ id }) => id === cluster))
   return (

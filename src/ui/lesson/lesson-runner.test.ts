@@ -12,7 +12,7 @@ import { savedClusters } from "../saved-clusters/state.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { settings } from "../state/settings.ts"
 import { lessonStore } from "./lesson-store.ts"
-import { progressStore, setJourney } from "./progress.ts"
+import { progressStore, setLessonRecord } from "./progress.ts"
 import { closeLesson, skipStep, openLesson, resumeLesson } from "./lesson-runner.ts"
 import { readProgress } from "../../lessons/progress.ts"
 import { courseFiles, libraryIn } from "../../tools/site-course.ts"
@@ -72,7 +72,7 @@ beforeEach(() => {
   world.setState(newWorld({ type: "booted" } as Booted), true)
   savedClusters.setState({ id: "mine", clusters: [] })
   settings.setState({ lessonOpen: false })
-  setJourney("first-minutes", { cluster: "mine", walk: toFirstCheck, doneAt: 1 })
+  setLessonRecord("first-minutes", { cluster: "mine", walk: toFirstCheck, doneAt: 1 })
   requests.length = 0
 })
 
@@ -99,7 +99,7 @@ test("a lesson whose setup is refused closes instead of waiting", async () => {
 
 test("a lesson that resumes in a new cluster keeps the learner's answers", async () => {
   const walk = { ...toFirstCheck, past: { 2: "done" }, guesses: { back: "b" } } as const
-  setJourney("first-minutes", { cluster: "deleted", walk })
+  setLessonRecord("first-minutes", { cluster: "deleted", walk })
   const opening = answered(openLesson("10-first-minutes"))
   await expect.poll(() => requests).toContainEqual(expect.objectContaining({ type: "boot" }))
   world.setState(newWorld({ type: "booted" } as Booted), true)
@@ -119,7 +119,7 @@ test("a lesson whose cluster is open in another tab is not restarted in this one
 })
 
 test("a mark that was lost when the page closed is set again when the lesson resumes", async () => {
-  setJourney("first-minutes", { walk: { ...toFirstCheck, open: 8, past: { 2: "done", 5: "done" } } })
+  setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: 8, past: { 2: "done", 5: "done" } } })
   await answered(openLesson("10-first-minutes"))
   expect(requests).toEqual([])
   world.setState({ scenarioRun: { goals: [], marks: [] } as unknown as ScenarioRunView })
@@ -143,7 +143,7 @@ test("saved progress stays readable even with very long values", async () => {
   await answered(openLesson("10-first-minutes"))
   const { lesson } = lessonStore.getState()
   const run = lesson?.steps.findIndex(({ type }) => type === "run") ?? -1
-  setJourney("first-minutes", { walk: { ...toFirstCheck, open: run + 1 } })
+  setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: run + 1 } })
   if (lesson) skipStep(lesson, run)
   await expect.poll(() => JSON.stringify(progressStore.getState())).toContain("web-5d7f")
   expect(readProgress(JSON.stringify(progressStore.getState()))).toHaveProperty("problems", [])
@@ -154,7 +154,7 @@ test("a reload resumes a repeated lesson, but not a finished one", async () => {
   expect(await answered(resumeLesson())).toBe(true)
   expect(lessonStore.getState().lesson?.id).toBe("first-minutes")
   const { steps = [] } = lessonStore.getState().lesson ?? {}
-  setJourney("first-minutes", { walk: { ...toFirstCheck, open: steps.length } })
+  setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: steps.length } })
   expect(await answered(resumeLesson())).toBe(false)
   expect(lessonStore.getState().preparing).toBe(false)
 })

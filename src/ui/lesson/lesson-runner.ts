@@ -30,7 +30,7 @@ import { isEmbedded } from "../state/is-embedded.ts"
 import { settings } from "../state/settings.ts"
 import { scrubTo } from "../timeline/scrub.ts"
 import { lessonStore, beginLoad } from "./lesson-store.ts"
-import { progressStore, setJourney, notStarted, type Journey } from "./progress.ts"
+import { progressStore, setLessonRecord, notStarted, type LessonRecord } from "./progress.ts"
 import { bundleOf, importedAs, lessonsIn, library, loadLibrary } from "../course/library.ts"
 import type { LessonRead } from "../../protocol/lesson.ts"
 
@@ -56,13 +56,14 @@ export async function openLesson(folder: string, restart = false): Promise<void>
   const { lesson, problems = [] } = (await loadLesson(folder)) ?? {}
   if (!isCurrent()) return
   if (lesson && progressStore.getState().journeys[lesson.id])
-    setJourney(lesson.id, { ...realign(lesson, journeyOf(lesson)), openedAt: Date.now() })
+    setLessonRecord(lesson.id, { ...realign(lesson, lessonRecordOf(lesson)), openedAt: Date.now() })
   lessonStore.setState({ lesson, problems, preparing: false })
   if (!lesson) return
-  const journey = progressStore.getState().journeys[lesson.id]
+  const lessonRecord = progressStore.getState().journeys[lesson.id]
   // A quick reload may have lost the lesson's setup in its cluster. In that case, start again.
-  const isLost = journey?.cluster === savedClusters.getState().id && isUntouched()
-  const begun = !restart && !isLost && journey !== undefined && journey.walk.open > 0 ? journey.cluster : undefined
+  const isLost = lessonRecord?.cluster === savedClusters.getState().id && isUntouched()
+  const begun =
+    !restart && !isLost && lessonRecord !== undefined && lessonRecord.walk.open > 0 ? lessonRecord.cluster : undefined
   if (begun !== undefined && (savedClusters.getState().id === begun || (await openSavedCluster(begun)))) {
     marksMayBeMissing = true
     return setLostMarks(lesson)
@@ -76,7 +77,7 @@ export async function openLesson(folder: string, restart = false): Promise<void>
 }
 
 function isHalfDone(lesson: Lesson): boolean {
-  const { walk } = journeyOf(lesson)
+  const { walk } = lessonRecordOf(lesson)
   return Object.keys(walk.past).length > 0 && !isAtEnd(lesson, walk)
 }
 
@@ -84,7 +85,7 @@ const scriptId = ({ script }: Lesson): string => fingerprint(JSON.stringify(scri
 
 /** Keeps the learner's place in a lesson whose cluster was deleted, or was not part of an imported file. */
 async function resumeInNewCluster(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
-  const { attempts, walk } = journeyOf(lesson)
+  const { attempts, walk } = lessonRecordOf(lesson)
   // The current task must mention the objects of the new cluster. An explanation keeps what was measured.
   const lastDone = Math.max(...Object.keys(walk.past).map(Number))
   const values = Object.fromEntries(
@@ -98,7 +99,7 @@ async function resumeInNewCluster(lesson: Lesson, isCurrent: () => boolean): Pro
   if (!isCurrent()) return
   if (!isSet) return closeLesson()
   resendAnswers(walk)
-  setJourney(lesson.id, {
+  setLessonRecord(lesson.id, {
     cluster: savedClusters.getState().id,
     script: scriptId(lesson),
     walk: { ...walk, values },
@@ -145,7 +146,7 @@ export async function resumeLesson(): Promise<boolean> {
     ) ?? []
   const lesson = id === undefined ? undefined : await lessonOf(id)
   if (!isCurrent()) return false
-  if (lesson !== undefined && !isAtEnd(lesson, realign(lesson, journeyOf(lesson)).walk))
+  if (lesson !== undefined && !isAtEnd(lesson, realign(lesson, lessonRecordOf(lesson)).walk))
     return openLessonNamed(lesson.id)
   lessonStore.setState({ preparing: false })
   return false
@@ -170,7 +171,7 @@ async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<vo
   lessonStore.setState({ preparing: true })
   const start = { type: "play/start", script: lesson.script, seed: attempts } as const
   const opened = (cluster: string): void =>
-    setJourney(lesson.id, {
+    setLessonRecord(lesson.id, {
       attempts,
       cluster,
       openedAt: Date.now(),
@@ -192,7 +193,7 @@ export function submitPrediction(lesson: Lesson, step: number, answer: string): 
   const prediction = lesson.steps[step]
   if (prediction?.type === "predict")
     emitHostEvent({ type: "predicted", lesson: lesson.id, prediction: prediction.id, guess: answer })
-  void advance(lesson, guess(lesson, journeyOf(lesson).walk, step, answer))
+  void advance(lesson, guess(lesson, lessonRecordOf(lesson).walk, step, answer))
 }
 
 /** Runs until a step's condition is true, at `speed` or else at full speed. */
@@ -210,8 +211,8 @@ export async function watch(lesson: Lesson, step: number, speed?: number): Promi
   if (!reached.holds)
     return lessonStore.setState({ watched: { step, from, late: world.getState().now - from >= watchTimeout } })
   lessonStore.setState({ watched: undefined })
-  setJourney(lesson.id, { lasted: { ...journeyOf(lesson).lasted, [step]: world.getState().now - from } })
-  await advance(lesson, finishStep(lesson, journeyOf(lesson).walk, step, "done"))
+  setLessonRecord(lesson.id, { lasted: { ...lessonRecordOf(lesson).lasted, [step]: world.getState().now - from } })
+  await advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
 }
 
 /** Gives the editor's space to the diagram, unless a terminal command waits for an edit. The draft is kept. */
@@ -222,27 +223,27 @@ function hideIdleEditor(): void {
 /** Skips a step. */
 export function skipStep(lesson: Lesson, step: number): void {
   lessonStore.setState({ watched: undefined })
-  void advance(lesson, finishStep(lesson, journeyOf(lesson).walk, step, "skipped"))
+  void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "skipped"))
 }
 
 export function takeHint(lesson: Lesson, goal: string): void {
-  const { hints } = journeyOf(lesson)
-  setJourney(lesson.id, { hints: { ...hints, [goal]: (hints[goal] ?? 0) + 1 } })
+  const { hints } = lessonRecordOf(lesson)
+  setLessonRecord(lesson.id, { hints: { ...hints, [goal]: (hints[goal] ?? 0) + 1 } })
 }
 
 /** Gives the cluster the predictions made so far, which `answer()` reads. */
-function resendAnswers(walk: Journey["walk"]): void {
+function resendAnswers(walk: LessonRecord["walk"]): void {
   for (const [id, answer] of Object.entries(walk.guesses)) sendToScenario({ type: "play/answer", id, answer })
 }
 
-function checkpointNow(): NonNullable<Journey["checkpoint"]> {
+function checkpointNow(): NonNullable<LessonRecord["checkpoint"]> {
   const { now, branch } = world.getState()
   return { at: now, branch }
 }
 
 /** Returns the cluster and the text to the start of the current step. The attempt so far stays on its own branch. */
 export function restartStep(lesson: Lesson): void {
-  const { checkpoint, hints, walk } = journeyOf(lesson)
+  const { checkpoint, hints, walk } = lessonRecordOf(lesson)
   const step = currentStep(lesson)
   if (!checkpoint || !step) return
   const branch = world.getState().timeline?.branches.find(({ id }) => id === checkpoint.branch)
@@ -251,7 +252,7 @@ export function restartStep(lesson: Lesson): void {
   // The answer that opened this step reached the cluster just after the checkpoint. So did its marks: see setLostMarks.
   resendAnswers(walk)
   pace(step.type === "check" && !isTimed(step), 1)
-  if (step.type === "check") setJourney(lesson.id, { hints: { ...hints, [step.goal]: 0 } })
+  if (step.type === "check") setLessonRecord(lesson.id, { hints: { ...hints, [step.goal]: 0 } })
   lessonStore.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined }))
 }
 
@@ -288,15 +289,15 @@ function setLostMarks(lesson: Lesson): void {
   const lacksGoal = lesson.steps.some(
     (step) => step.type === "check" && !scenarioRun.goals.some(({ name }) => name === step.goal),
   )
-  if (scenarioRun.isOfLesson && (lacksGoal || journeyOf(lesson).script !== scriptId(lesson))) {
+  if (scenarioRun.isOfLesson && (lacksGoal || lessonRecordOf(lesson).script !== scriptId(lesson))) {
     sendToScenario({ type: "play/update", script: lesson.script })
-    setJourney(lesson.id, { script: scriptId(lesson) })
+    setLessonRecord(lesson.id, { script: scriptId(lesson) })
   }
   const known = new Set(scenarioRun.marks.map(({ name }) => name))
-  for (const step of lesson.steps.slice(0, journeyOf(lesson).walk.open))
+  for (const step of lesson.steps.slice(0, lessonRecordOf(lesson).walk.open))
     if (step.type === "mark" && !known.has(step.id)) sendToScenario({ type: "play/mark", name: step.id })
-  const [walk, effects] = resume(lesson, journeyOf(lesson).walk)
-  if (effects.length > 0 || walk.open > journeyOf(lesson).walk.open) void advance(lesson, [walk, effects])
+  const [walk, effects] = resume(lesson, lessonRecordOf(lesson).walk)
+  if (effects.length > 0 || walk.open > lessonRecordOf(lesson).walk.open) void advance(lesson, [walk, effects])
 }
 
 let isSubscribed = false
@@ -356,11 +357,12 @@ function latestAction({ lines, now }: World, before: World): EventLogLine | unde
     : undefined
 }
 
-const currentStep = (lesson: Lesson): Step | undefined => lesson.steps[waiting(lesson, journeyOf(lesson).walk) ?? -1]
+const currentStep = (lesson: Lesson): Step | undefined =>
+  lesson.steps[waiting(lesson, lessonRecordOf(lesson).walk) ?? -1]
 
 /** Checks the current step's goal, which may have been reached before the step opened. */
 function checkGoal(lesson: Lesson, before: Pick<World, "scenarioRun">): void {
-  const step = waiting(lesson, journeyOf(lesson).walk)
+  const step = waiting(lesson, lessonRecordOf(lesson).walk)
   const lessonStep = step === undefined ? undefined : lesson.steps[step]
   if (step === undefined || lessonStep?.type !== "check") return
   const stateIn = ({ scenarioRun }: Pick<World, "scenarioRun">): string | undefined =>
@@ -374,25 +376,25 @@ function checkGoal(lesson: Lesson, before: Pick<World, "scenarioRun">): void {
     emitHostEvent({ type: "check", lesson: lesson.id, goal: lessonStep.goal, passed: true })
     lessonStore.setState({ hasUnseenGoal: settings.getState().sheet !== "lesson" })
     if (world.getState().speed === goalWaitSpeed) pace(true, 1)
-    void advance(lesson, finishStep(lesson, journeyOf(lesson).walk, step, "done"))
+    void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
   }
 }
 
 /** Whether the open cluster is the lesson's. */
-const isHere = (lesson: Lesson): boolean => savedClusters.getState().id === journeyOf(lesson).cluster
+const isHere = (lesson: Lesson): boolean => savedClusters.getState().id === lessonRecordOf(lesson).cluster
 
-const journeyOf = (lesson: Lesson): Journey => progressStore.getState().journeys[lesson.id] ?? notStarted
+const lessonRecordOf = (lesson: Lesson): LessonRecord => progressStore.getState().journeys[lesson.id] ?? notStarted
 
 /** Saves the learner's new position, and applies its effects to the cluster. */
 async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<void> {
   if (Object.keys(walk.past).length > 0) lessonStore.setState({ isWelcome: false })
-  const isNewStep = walk.open > journeyOf(lesson).walk.open
-  setJourney(lesson.id, isNewStep ? { walk, checkpoint: checkpointNow() } : { walk })
-  const { attempts } = journeyOf(lesson)
+  const isNewStep = walk.open > lessonRecordOf(lesson).walk.open
+  setLessonRecord(lesson.id, isNewStep ? { walk, checkpoint: checkpointNow() } : { walk })
+  const { attempts } = lessonRecordOf(lesson)
   for (const effect of effects) {
     await applyEffect(lesson, effect)
     // Effects for one cluster must not be applied to the next.
-    if (!isHere(lesson) || journeyOf(lesson).attempts !== attempts) return
+    if (!isHere(lesson) || lessonRecordOf(lesson).attempts !== attempts) return
   }
   if (isAtEnd(lesson, walk)) finish(lesson)
   else checkGoal(lesson, world.getState())
@@ -411,20 +413,22 @@ async function applyEffect(lesson: Lesson, effect: Effect): Promise<void> {
         const value = evaluated.values[i]
         return value && "text" in value ? [[expression, value.text.slice(0, valueMax)] as const] : []
       })
-      return setJourney(lesson.id, { walk: withValues(journeyOf(lesson).walk, effect.step, Object.fromEntries(known)) })
+      return setLessonRecord(lesson.id, {
+        walk: withValues(lessonRecordOf(lesson).walk, effect.step, Object.fromEntries(known)),
+      })
     }
   }
 }
 
 /** Completes a lesson, and schedules reviews of its recap questions and of wrong predictions. */
 function finish(lesson: Lesson): void {
-  const { walk, doneAt } = journeyOf(lesson)
+  const { walk, doneAt } = lessonRecordOf(lesson)
   const now = Date.now()
   const wrong = lesson.steps.flatMap((step) =>
     step.type === "predict" && verdictIn(lesson, walk, step.id)?.verdict === "wrong" ? [step.id] : [],
   )
   if (doneAt === undefined) {
-    setJourney(lesson.id, { doneAt: now })
+    setLessonRecord(lesson.id, { doneAt: now })
     progressStore.setState(({ recaps }) => ({
       recaps: [...recaps, ...[...new Set([...lesson.recap, ...wrong])].map((id) => firstRecap(lesson.id, id, now))],
     }))

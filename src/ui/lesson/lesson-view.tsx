@@ -16,7 +16,7 @@ import { Debrief } from "./debrief.tsx"
 import { Explanation } from "./explanation.tsx"
 import { GoalCheck } from "./goal-check.tsx"
 import { Prediction } from "./prediction.tsx"
-import type { Journey } from "./progress.ts"
+import type { LessonRecord } from "./progress.ts"
 import { rewind } from "./lesson-runner.ts"
 import { Watching } from "./watching.tsx"
 import { Blocks, type Values } from "./words.tsx"
@@ -27,25 +27,25 @@ import { Blocks, type Values } from "./words.tsx"
  */
 export function LessonView({
   lesson,
-  journey,
+  journey: lessonRecord,
   isElsewhere,
 }: {
   readonly lesson: Lesson
-  readonly journey: Journey
+  readonly journey: LessonRecord
   readonly isElsewhere: boolean
 }) {
-  const { open } = journey.walk
+  const { open } = lessonRecord.walk
   const newest = useNewest(open)
-  const wait = waiting(lesson, journey.walk)
+  const wait = waiting(lesson, lessonRecord.walk)
   const text = useRef<HTMLDivElement>(null)
-  const spotlight = useSpotlight(lesson, journey, isElsewhere)
+  const spotlight = useSpotlight(lesson, lessonRecord, isElsewhere)
   // The latest step that names a view selects it once; after that the reader is free to switch.
   const viewSource = lesson.steps.slice(0, open).findLast((step) => step.view) ?? lesson
   useEffect(() => void showView(viewSource.view), [viewSource])
   useEffect(() => {
     if (viewSource.view === "pod" && spotlight?.startsWith("pods/")) settings.setState({ selection: spotlight })
   }, [viewSource, spotlight])
-  const from = useRef(partIn(journey.walk))
+  const from = useRef(partIn(lessonRecord.walk))
   // Scroll to the current part on return. Also focus it if nothing else has focus, as on a page that has just loaded.
   useEffect(() => {
     const part = text.current?.children[from.current]
@@ -62,9 +62,9 @@ export function LessonView({
           tabIndex={-1}
           className={`grid gap-3 outline-none ${i >= newest.from ? "appear" : ""}`}
           data-step={step.type}
-          data-here={i === partIn(journey.walk) || undefined}
+          data-here={i === partIn(lessonRecord.walk) || undefined}
         >
-          <OneStep lesson={lesson} journey={journey} index={i} step={step} waits={i === wait} />
+          <OneStep lesson={lesson} journey={lessonRecord} index={i} step={step} waits={i === wait} />
         </section>
       ))}
     </div>
@@ -72,10 +72,11 @@ export function LessonView({
 }
 
 /** The index where the current part begins: after the last completed or skipped step. */
-const partIn = ({ past }: Journey["walk"]): number => Math.max(0, ...Object.keys(past).map((step) => Number(step) + 1))
+const partIn = ({ past }: LessonRecord["walk"]): number =>
+  Math.max(0, ...Object.keys(past).map((step) => Number(step) + 1))
 
 /** Highlights the current part's spotlight in the diagram, or else the focus of the whole lesson. */
-function useSpotlight(lesson: Lesson, { walk }: Journey, isElsewhere: boolean): string | undefined {
+function useSpotlight(lesson: Lesson, { walk }: LessonRecord, isElsewhere: boolean): string | undefined {
   const shown = useMemo(() => {
     if (isElsewhere) return dark
     const at = lesson.steps.findLastIndex((step, i) => step.type === "spotlight" && i >= partIn(walk) && i < walk.open)
@@ -113,18 +114,18 @@ function useNewest(open: number): { readonly from: number; readonly element: Rea
 
 function OneStep({
   lesson,
-  journey,
+  journey: lessonRecord,
   index,
   step,
   waits,
 }: {
   readonly lesson: Lesson
-  readonly journey: Journey
+  readonly journey: LessonRecord
   readonly index: number
   readonly step: Step
   readonly waits: boolean
 }) {
-  const { walk, hints, lasted } = journey
+  const { walk, hints, lasted } = lessonRecord
   const stepValues = walk.values[index]
   const values: Values = useMemo(() => new Map(Object.entries(stepValues ?? {})), [stepValues])
   if (isHidden(lesson, walk, step)) return null
@@ -174,7 +175,7 @@ function OneStep({
         />
       )
     case "debrief":
-      return <Debrief lesson={lesson} debrief={step} journey={journey} values={values} />
+      return <Debrief lesson={lesson} debrief={step} journey={lessonRecord} values={values} />
     default:
       return unreachable(step)
   }

@@ -5,7 +5,7 @@ import { clusterStore } from "../saved-clusters/claim.ts"
 import { download } from "../saved-clusters/download.ts"
 import { addCluster, saved } from "../saved-clusters/autosave.ts"
 import { asSavedCluster } from "../saved-clusters/cluster-store.ts"
-import { progressStore, setJourney } from "./progress.ts"
+import { progressStore, setLessonRecord } from "./progress.ts"
 
 /** Downloads the learner's progress with each lesson's cluster, so that another browser can resume it. */
 export async function exportProgress(): Promise<void> {
@@ -23,11 +23,11 @@ export async function importProgress(content: string): Promise<string> {
   const merged = mergeProgress(progressStore.getState(), read.progress)
   progressStore.setState(merged, true)
   const clusters = read.clusters.flatMap((entry) => asSavedCluster(entry) ?? [])
-  for (const [lesson, journey] of Object.entries(read.progress.journeys)) {
-    if (merged.journeys[lesson]?.walk !== journey.walk) continue
-    const cluster = clusters.find(({ id }) => id === journey.cluster)
+  for (const [lesson, lessonRecord] of Object.entries(read.progress.journeys)) {
+    if (merged.journeys[lesson]?.walk !== lessonRecord.walk) continue
+    const cluster = clusters.find(({ id }) => id === lessonRecord.cluster)
     // Under a new id: this browser may hold an earlier state of the same cluster.
-    if (cluster) setJourney(lesson, { cluster: await addCluster(cluster) })
+    if (cluster) setLessonRecord(lesson, { cluster: await addCluster(cluster) })
   }
   const [problem] = read.problems
   return problem === undefined

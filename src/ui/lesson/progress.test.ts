@@ -8,7 +8,7 @@ vi.stubGlobal("localStorage", {
   setItem: (key: string, value: string) => void stored.set(key, value),
 })
 vi.stubGlobal("addEventListener", (_: "storage", listener: typeof onStorage) => void (onStorage = listener))
-const { progressStore, setJourney, unreadableProgress, notStarted } = await import("./progress.ts")
+const { progressStore, setJourney: setLessonRecord, unreadableProgress, notStarted } = await import("./progress.ts")
 
 const key = "orrery.progress.v2"
 
@@ -20,14 +20,14 @@ function store(name: string, text: string): void {
 
 test("progress made in another tab is kept", () => {
   store(key, JSON.stringify({ ...noProgress, journeys: { there: { ...notStarted, doneAt: 1 } } }))
-  setJourney("here", { attempts: 1 })
+  setLessonRecord("here", { attempts: 1 })
   expect(JSON.parse(stored.get(key) ?? "")).toMatchObject({ journeys: { there: { doneAt: 1 }, here: { attempts: 1 } } })
 })
 
 test("migration leaves version 1 progress unchanged, and drops only a damaged entry", () => {
   const original = JSON.stringify({ version: 1, journeys: { old: notStarted, damaged: { walk: 7 } }, recaps: [] })
   store("orrery.progress", original)
-  setJourney("here", { attempts: 2 })
+  setLessonRecord("here", { attempts: 2 })
   expect(progressStore.getState().journeys["old"]).toEqual(notStarted)
   expect(stored.get("orrery.progress")).toBe(original)
   expect(unreadableProgress()).toEqual([original])
@@ -35,8 +35,8 @@ test("migration leaves version 1 progress unchanged, and drops only a damaged en
 
 test("unreadable progress is backed up before anything replaces it", () => {
   store(key, '{"version":2,"jour')
-  setJourney("here", { attempts: 1 })
-  setJourney("here", { attempts: 2 })
+  setLessonRecord("here", { attempts: 1 })
+  setLessonRecord("here", { attempts: 2 })
   expect(unreadableProgress()).toEqual(['{"version":2,"jour'])
 })
 

@@ -4,7 +4,7 @@ import {
   mergeProgress,
   noProgress,
   readProgress,
-  type Journey,
+  type LessonRecord,
   type Progress,
   type ScenarioResult,
 } from "../../lessons/progress.ts"
@@ -12,7 +12,7 @@ import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { storage } from "../state/storage.ts"
 
-export type { Journey } from "../../lessons/progress.ts"
+export type { LessonRecord } from "../../lessons/progress.ts"
 
 const key = "progress.v2"
 /** Read but never written: a tab that still runs the first release erases anything here that it does not know. */
@@ -74,12 +74,12 @@ storage.onOtherTab(key, () => {
 
 export const useProgress = <T>(select: (state: Progress) => T): T => useStore(progressStore, select)
 
-export const setJourney = (lesson: string, change: Partial<Journey>): void =>
+export const setLessonRecord = (lesson: string, change: Partial<LessonRecord>): void =>
   progressStore.setState(({ journeys }) => ({
     journeys: { ...journeys, [lesson]: { ...(journeys[lesson] ?? notStarted), ...change } },
   }))
 
-export const notStarted: Journey = {
+export const notStarted: LessonRecord = {
   cluster: "",
   attempts: 0,
   lasted: {},

@@ -3,17 +3,23 @@ import { useState } from "react"
 import type { Lesson } from "../../lessons/contract.ts"
 import { useText } from "../text.ts"
 import { StepButton, StepButtons } from "./card.tsx"
-import type { Journey } from "./progress.ts"
+import type { LessonRecord } from "./progress.ts"
 import { openLessonNamed, restartStep } from "./lesson-runner.ts"
 
 /** The buttons that restart the current step or the whole lesson. */
-export function Restart({ lesson, journey }: { readonly lesson: Lesson; readonly journey: Journey }) {
+export function Restart({
+  lesson,
+  journey: lessonRecord,
+}: {
+  readonly lesson: Lesson
+  readonly journey: LessonRecord
+}) {
   const t = useText()
   const [isAsking, setAsking] = useState(false)
   return (
     <div className="-mt-7 grid gap-1.5 px-2 pb-6 text-small">
       <StepButtons>
-        {journey.checkpoint && (
+        {lessonRecord.checkpoint && (
           <StepButton
             title={t("course>restartStepHint")}
             onClick={() => restartStep(lesson)}

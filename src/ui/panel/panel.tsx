@@ -14,10 +14,10 @@ import { Term } from "../glossary/term.tsx"
 /** The inspector for the current selection. */
 export function Panel() {
   const selection = useSettings((state) => state.selection)
-  const asked = useSettings((state) => state.whyQuestion)
+  const requested = useSettings((state) => state.whyQuestion)
   const hosts = useWorld((state) => state.hosts)
   const subject = selection === undefined ? undefined : subjectOf(selection, hosts)
-  if (asked) return <WhyPanel asked={asked} />
+  if (requested) return <WhyPanel asked={requested} />
   if (!subject) return <EmptyState />
   if (subject.type === "object") return <ObjectDetails key={subject.key} id={subject.key} />
   return <HostDetails hostName={subject.host} processName={subject.type === "process" ? subject.process : undefined} />

@@ -20,12 +20,12 @@ export function startTest(manifest: string): () => void {
   if (last.manifest === manifest && last.answer?.type === "result") return () => {}
   manifestTest.setState({ manifest, answer: undefined })
   const worker = startWorker()
-  const hear = (answer: ManifestTestResponse): void => {
+  const onResponse = (answer: ManifestTestResponse): void => {
     manifestTest.setState({ answer })
     if (answer.type === "result") worker.terminate()
   }
-  worker.onmessage = ({ data }: MessageEvent<ManifestTestResponse>) => hear(data)
-  worker.onerror = ({ message }) => hear({ type: "result", result: { ok: false, error: message } })
+  worker.onmessage = ({ data }: MessageEvent<ManifestTestResponse>) => onResponse(data)
+  worker.onerror = ({ message }) => onResponse({ type: "result", result: { ok: false, error: message } })
   worker.postMessage({ type: "test-manifest", manifest, seeds } satisfies ManifestTestRequest)
   return () => worker.terminate()
 }

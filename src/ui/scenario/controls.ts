@@ -120,7 +120,7 @@ export function injectFault(fault: JsonObject): void {
   sendToScenario({ type: "play/fault", fault })
 }
 
-export const recover = (cue: string): void => sendToScenario({ type: "play/recover", cue })
+export const recover = (step: string): void => sendToScenario({ type: "play/recover", cue: step })
 
 async function startRun(setup: ScenarioSetup, speed = 1, student?: string): Promise<void> {
   const { cluster, script, seed } = setup
@@ -198,8 +198,8 @@ async function recordResult({ isOfLesson, title, status, points, pointsMax }: Sc
   await loadLibrary()
   // A recording holds the title only, so after a reload the name has to be looked up.
   const { lastSetup: setup } = scenarioStore.getState()
-  const stagedName = setup?.script["title"] === title ? setup.name : ""
-  const name = stagedName || (drillsIn(library.getState()).find((drill) => drill.title === title)?.name ?? title)
+  const startedName = setup?.script["title"] === title ? setup.name : ""
+  const name = startedName || (drillsIn(library.getState()).find((drill) => drill.title === title)?.name ?? title)
   addScenarioResult(name, { passed: status === "passed", points, pointsMax, endedAt: Date.now() })
 }
 

@@ -80,7 +80,7 @@ function tableOf(lineAt: (row: number) => string | undefined, row: number, names
     const found = /^(NAMESPACE\s+(?:LAST SEEN\s+)?)?NAME(?=\s|$)/.exec(head)
     if (!found) continue
     return {
-      kind: kindAsked(lineBefore(lineAt, at), names),
+      kind: requestedKind(lineBefore(lineAt, at), names),
       nameAt: (found[1] ?? "").length,
       namespaceColumn: found[1] !== undefined,
     }
@@ -95,7 +95,7 @@ function lineBefore(lineAt: (row: number) => string | undefined, row: number): s
 }
 
 /** The kind in a get command: "po" in "learner@laptop:~$ kubectl get -A po". */
-function kindAsked(line: string, names: Names): string | undefined {
+function requestedKind(line: string, names: Names): string | undefined {
   const words = line.split(/\s+/)
   const get = words.indexOf("get")
   return get < 0 ? undefined : words.slice(get + 1).find((each) => names.isKind(each))

@@ -2,7 +2,7 @@ import type { Micros } from "../../base/time.ts"
 import type { EventLogLine } from "../../protocol/protocol.ts"
 import { positionOf } from "./scale.ts"
 
-/** A mark's category: the user's write, fault or recovery ("mend"), a failure, or another change. */
+/** A mark's category: the user's write, fault or recovery (`mend`), a failure, or another change. */
 export type MarkCategory = "write" | "fault" | "mend" | "failure" | "change"
 
 /** Which mark is shown where several overlap: the highest rank. */

@@ -105,7 +105,7 @@ function LegendItem({
   )
 }
 
-/** Dash patterns, so that colour is not the only cue: the median is solid and the others are dashed. */
+/** Dash patterns, so that colour is not the only difference: the median is solid and the others are dashed. */
 const dashOf = (index: number): number[] => [[], [6, 3], [2, 2]][index] ?? []
 
 const colour = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim()

@@ -73,7 +73,7 @@ function Answer({ asked }: { readonly asked: WhyQuestion }) {
     case "answered":
       return (
         <>
-          <AskedAt at={askedAt} again={again} />
+          <QuestionTime at={askedAt} again={again} />
           {explanation ? <ExplanationView explanation={explanation} /> : <Nothing />}
         </>
       )
@@ -104,7 +104,7 @@ function AskAgain({ again }: { readonly again: () => void }) {
 }
 
 /** The time of the explanation, with a Refresh button once the time has changed. */
-function AskedAt({ at, again }: { readonly at: number; readonly again: () => void }) {
+function QuestionTime({ at, again }: { readonly at: number; readonly again: () => void }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   const elsewhere = useWorld(({ now }) => Math.floor(now / 1_000_000) !== Math.floor(at / 1_000_000))

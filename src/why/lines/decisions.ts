@@ -11,12 +11,12 @@ export function linesOfDecision({ say, about, read }: Evidence): readonly Messag
   const name = textAt(about, "name")
   switch (say) {
     case "replicaset/too-few": {
-      const [wanted, missing] = [numberAt(about, "wanted"), numberAt(about, "missing")]
-      const context = missing >= wanted ? "first" : missing === 1 ? "one" : "more"
+      const [requested, missing] = [numberAt(about, "wanted"), numberAt(about, "missing")]
+      const context = missing >= requested ? "first" : missing === 1 ? "one" : "more"
       return [
         {
           say,
-          about: { name, count: wanted, missing, present: wanted - missing, context },
+          about: { name, count: requested, missing, present: requested - missing, context },
           subject: `replicasets/${namespace}/${name}`,
           tone: "normal",
           interesting: true,

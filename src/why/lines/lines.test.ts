@@ -185,10 +185,10 @@ describe("the event lines of a workload", () => {
 })
 
 it("a ReplicaSet's decision distinguishes having no Pods, missing one and missing several", () => {
-  const contextOf = (wanted: number, missing: number): unknown =>
+  const contextOf = (requested: number, missing: number): unknown =>
     linesOfDecision({
       say: "replicaset/too-few",
-      about: { name: "web-1", wanted, missing },
+      about: { name: "web-1", wanted: requested, missing },
       read: [{ kind: "ReplicaSet", namespace: "b", name: "web-1", revision: "1" }],
     })[0]?.about["context"]
   expect([contextOf(3, 3), contextOf(3, 1), contextOf(3, 2)]).toEqual(["first", "one", "more"])

@@ -269,7 +269,7 @@ function replicationInfo({ settings, replicas, failing }: Memory): readonly stri
   return ["role:slave", `master_host:${master.host}`, `master_port:${master.port}`, link, connected]
 }
 
-function info(server: Redis, wanted: string | undefined): RedisReply {
+function info(server: Redis, requested: string | undefined): RedisReply {
   const { settings, rows, changes } = server.memory
   const keyCount = (database: number): number => rows.filter(([index]) => index === database).length
   const sections = {
@@ -287,7 +287,9 @@ function info(server: Redis, wanted: string | undefined): RedisReply {
     Replication: replicationInfo(server.memory),
     Keyspace: [...new Set(rows.map(([index]) => index))].map((index) => `db${index}:keys=${keyCount(index)}`),
   }
-  const shown = Object.entries(sections).filter(([title]) => wanted === undefined || title.toLowerCase() === wanted)
-  if (shown.length === 0) return error(`ERR the section '${wanted}' is not simulated`)
+  const shown = Object.entries(sections).filter(
+    ([title]) => requested === undefined || title.toLowerCase() === requested,
+  )
+  if (shown.length === 0) return error(`ERR the section '${requested}' is not simulated`)
   return { status: shown.map(([title, lines]) => [`# ${title}`, ...lines].join("\n")).join("\n\n") }
 }

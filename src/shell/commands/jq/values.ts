@@ -100,9 +100,9 @@ export function deletePath(value: Json, [key, ...rest]: readonly Json[]): Json {
 
 export function contains(a: Json, b: Json): boolean {
   if (typeof a === "string" && typeof b === "string") return a.includes(b)
-  if (isArray(a) && isArray(b)) return b.every((wanted) => a.some((item) => contains(item, wanted)))
+  if (isArray(a) && isArray(b)) return b.every((requested) => a.some((item) => contains(item, requested)))
   if (!isObject(a) || !isObject(b)) return compare(a, b) === 0
-  return entriesOf(b).every(([key, wanted]) => Object.hasOwn(a, key) && contains(index(a, key), wanted))
+  return entriesOf(b).every(([key, requested]) => Object.hasOwn(a, key) && contains(index(a, key), requested))
 }
 
 function merged(a: Json, b: Json): Json {

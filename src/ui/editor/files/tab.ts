@@ -24,10 +24,10 @@ export function mergeTabs(
   current: readonly FileTab[],
 ): readonly FileTab[] {
   return [...new Set([...stored, ...current].map(({ path }) => path))].flatMap((path) => {
-    const [theirs, before, ours] = [stored, saved, current].map((tabs) => tabs.find((tab) => tab.path === path))
-    if (!theirs || theirs.text === before?.text) return ours ?? []
-    if (!ours || ours.text === before?.text) return theirs
-    return isEdited(theirs) && !isEdited(ours) ? theirs : ours
+    const [onDisk, before, ours] = [stored, saved, current].map((tabs) => tabs.find((tab) => tab.path === path))
+    if (!onDisk || onDisk.text === before?.text) return ours ?? []
+    if (!ours || ours.text === before?.text) return onDisk
+    return isEdited(onDisk) && !isEdited(ours) ? onDisk : ours
   })
 }
 
