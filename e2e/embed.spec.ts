@@ -123,8 +123,8 @@ test("the embedding guide's example page reveals its next section when the exerc
   const examples = ["embedding", "scenarios"].flatMap((name) =>
     examplesIn(readFileSync(new URL(`../docs/${name}.md`, import.meta.url), "utf8")),
   )
-  const exampleText = (name: string): string =>
-    examples.find(({ language, name }) => name === (name === "" ? language : name))?.text ?? ""
+  const exampleText = (label: string): string =>
+    examples.find(({ language, name }) => label === (name === "" ? language : name))?.text ?? ""
   // With three replicas from the start, the exercise passes without any action.
   const web = exampleText("web.yaml").replace("replicas: 1", "replicas: 3")
   const server = await openDocumentation(

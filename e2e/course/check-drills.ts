@@ -50,7 +50,7 @@ const feedback = ({ scenarioRun }: HeadlessCluster): string => scenarioRun?.goal
 export function testDrills({ seeds, toDeadline }: { readonly seeds: number; readonly toDeadline: boolean }): void {
   function expectNoPass(cluster: HeadlessCluster, shortRun: Micros): void {
     cluster.runUntil(() => cluster.hasEnded, toDeadline ? wholeRun : shortRun, seconds(2))
-    expect(cluster.scenarioRun?.cues.filter(({ problem }) => problem !== "")).toEqual([])
+    expect(cluster.scenarioRun?.steps.filter(({ problem }) => problem !== "")).toEqual([])
     expect(toDeadline ? ["failed"] : ["failed", "playing"]).toContain(cluster.scenarioRun?.status)
   }
 

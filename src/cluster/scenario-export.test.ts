@@ -54,7 +54,7 @@ it("exports a user's actions as a scenario that repeats them at the same times",
   const { scenarioRun: run } = new BatchRunner(defaultTopology).run(script, 1)
   const began = run.startedAt ?? 0
   expect(
-    run.cues.map(({ act, at, recoveredAt, machines, line, problem }) => [
+    run.steps.map(({ act, at, recoveredAt, machines, line, problem }) => [
       act,
       Math.round((at - began) / 1e6),
       recoveredAt && Math.round((recoveredAt - began) / 1e6),
@@ -127,7 +127,7 @@ it("replays interleaved instructor and learner actions with the same result", ()
   const injectFault = (kind: string, node: string): string => {
     cluster.sendToRunner({ type: "play/fault", fault: { kind, target: { names: [node] } } })
     cluster.run(seconds(1))
-    return cluster.scenarioRun?.cues.at(-1)?.name ?? ""
+    return cluster.scenarioRun?.steps.at(-1)?.name ?? ""
   }
   cluster.sendToRunner({
     type: "play/start",
@@ -151,8 +151,8 @@ it("replays interleaved instructor and learner actions with the same result", ()
   cluster.run(seconds(60))
   const { script, left: omitted } = exported(savedAt(cluster.recording, cluster.now), cluster.scenarioRun?.startedAt)
   const again = new BatchRunner(defaultTopology).run(script, 7)
-  const stepsOf = ({ cues, startedAt = 0 as Micros }: ScenarioRunView) =>
-    cues.map(({ act, at, recoveredAt = 0, problem }) => [
+  const stepsOf = ({ steps, startedAt = 0 as Micros }: ScenarioRunView) =>
+    steps.map(({ act, at, recoveredAt = 0, problem }) => [
       act,
       Math.round((at - startedAt) / 1e6),
       Math.round((recoveredAt - startedAt) / 1e6),
@@ -203,7 +203,7 @@ it("replays traffic at its original times, and recreates the files written on th
   again.run(seconds(38))
   expect(evaluate("traffic('visitors').sent")).toMatch(/no traffic named/)
   again.runUntil(() => again.scenarioRun?.endedAt !== undefined, minutes(5))
-  expect(again.scenarioRun?.cues.map(({ problem }) => problem).join("")).toBe("")
+  expect(again.scenarioRun?.steps.map(({ problem }) => problem).join("")).toBe("")
   expect(evaluate("['typed', 'here', 'edited'].filter(name, exists('ConfigMap', name))")).toBe("typed, here, edited")
   expect(evaluate("traffic('visitors').sent")).toBe("700")
 })
@@ -231,7 +231,7 @@ it("includes the actions before the first manual fault, so that Pods get the sam
   const again = boot(defaultTopology)
   again.sendToRunner({ type: "play/start", script: read.scenario.script, seed: read.scenario.seed })
   again.runUntil(() => again.scenarioRun?.endedAt !== undefined, minutes(5))
-  expect({ omitted, problems: again.scenarioRun?.cues.map(({ problem }) => problem) }).toEqual({
+  expect({ omitted, problems: again.scenarioRun?.steps.map(({ problem }) => problem) }).toEqual({
     omitted: 0,
     problems: ["", "", ""],
   })

@@ -9,7 +9,7 @@ const commandNotFound = 127
 export const nodeProgram = (
   name: string,
   run: (args: ProgramArgs, node: NodeFacts) => NetworkRun<number>,
-  absent = "not simulated on this machine: it needs a node of a cluster with profile 2",
+  absent = "not simulated on this machine: it needs a node of a cluster with profile 2 or later",
 ): CallProgram => ({
   *run(args) {
     const node = yield* onNode("facts")

@@ -47,7 +47,7 @@ export const operator: Program<OperatorState> = {
       namespace: fileOf(context, config, `${accountDirectory}/namespace`) ?? "",
       net: noSockets(),
       client: apiClient([`${host}:${port}`], true, config.address),
-      asker: requester({ name, user: noCertificate, ...rateLimit }),
+      requester: requester({ name, user: noCertificate, ...rateLimit }),
       watch: undefined,
       resources: new Table(),
       informers: {},
@@ -83,10 +83,10 @@ export const operator: Program<OperatorState> = {
 /** The kubelet replaces the token before it expires. */
 function reloadToken(state: OperatorState, context: Context): void {
   const token = fileOf(context, state.config, `${accountDirectory}/token`)
-  if (token === undefined || token === state.asker.token) return
-  state.asker = requester({ ...state.asker, token })
+  if (token === undefined || token === state.requester.token) return
+  state.requester = requester({ ...state.requester, token })
   for (const [key, informer] of Object.entries(state.informers))
-    state.informers[key] = { ...informer, requester: state.asker }
+    state.informers[key] = { ...informer, requester: state.requester }
 }
 
 /** Evaluates the file, and starts to watch what it exports as `watch`. */
@@ -94,7 +94,7 @@ function load(state: OperatorState, context: Context): void {
   const path = state.config.argv[1] ?? ""
   if (fileOf(context, state.config, path) === undefined)
     return crash(state, context, `cannot read ${path}; mount the operator's code there from a ConfigMap`)
-  if (state.asker.token === undefined)
+  if (state.requester.token === undefined)
     return crash(state, context, `cannot read ${accountDirectory}/token; is automountServiceAccountToken false?`)
   const { messages, exceeded } = runScript(state.script, { seed: 1, startedAt: clockOf(context), responses: [] })
   for (const message of messages) logConsole(state, context, message)

@@ -101,7 +101,7 @@ export function rejectCall(state: OperatorState, context: Context, { message }: 
 }
 
 function send(state: OperatorState, context: Context, { key, place, read }: Reconcile, call: Call): void {
-  const { net, client, asker: requester } = state
+  const { net, client, requester } = state
   const resource = state.resources.get(typeKey(call.type))
   if (!resource)
     return sendRequest(

@@ -30,7 +30,7 @@ export interface OperatorState {
   readonly namespace: string
   readonly net: Sockets
   readonly client: ApiClient
-  asker: Requester
+  requester: Requester
   watch: WatchSpec | undefined
   /** Both by `typeKey`. */
   readonly resources: Table<string, Resource>

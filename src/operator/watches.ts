@@ -37,7 +37,7 @@ export function discover(state: OperatorState, context: Context): void {
   const type = undiscovered(state)
   if (!type) return
   const request = { method: "GET", path: discoveryPath(type.apiVersion) } as const
-  sendRequest(context, state.net, state.client, state.asker, request, watchDiscoveryTag)
+  sendRequest(context, state.net, state.client, state.requester, request, watchDiscoveryTag)
 }
 
 export function onDiscovery(state: OperatorState, context: Context, event: ApiReply): void {
@@ -56,7 +56,7 @@ export function onDiscovery(state: OperatorState, context: Context, event: ApiRe
   const key = typeKey(type)
   const isScoped = resource.namespaced && !state.watch?.allNamespaces
   const watched = deepFreeze(isScoped ? { ...resource, namespace: state.namespace } : resource)
-  const created = informer(key, watched, state.asker)
+  const created = informer(key, watched, state.requester)
   state.resources.set(key, deepFreeze(resource))
   state.informers[key] = created
   log(state, context, "INFO", `Starting to watch ${type.kind}${isScoped ? ` in namespace ${state.namespace}` : ""}`)

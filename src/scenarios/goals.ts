@@ -84,7 +84,7 @@ export function finalizeGoal({ mode }: Goal, state: GoalState, holds: Holds, now
   const isPassed =
     mode === "AtEnd"
       ? holds === true
-      : mode !== "Eventually" && (typeof holds === "boolean" || state.state === "waiting")
+      : mode !== "Eventually" && (holds === (mode === "Always") || state.state === "waiting")
   return decided(state, isPassed ? "passed" : "failed", now)
 }
 

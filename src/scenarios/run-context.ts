@@ -106,6 +106,15 @@ const timeDependent: readonly string[] = ["elapsed", "since", "lease", "events",
 /** Whether a condition holds; undefined where it has no value. */
 export const holds = (ctx: RunContext, condition: Condition): boolean | undefined => evaluate(ctx, condition).holds
 
+/** Whether a condition holds if a success rate of fewer than ten requests is taken to be 1. */
+export function holdsIgnoringSmallSamples(
+  { evalContext, scenario }: RunContext,
+  condition: Condition,
+): boolean | undefined {
+  const result = condition.run({ ...evalContext, sampleSizeMin: 10 }, valueIn(evalContext), scenario.fuel)
+  return "value" in result ? result.value === true : undefined
+}
+
 /** Whether a result is missing only because a file, log or probe is being read for the first time. */
 export const isPending = ({ error }: Pick<CachedResult, "error">): boolean => error === samplePending
 

@@ -68,14 +68,21 @@ describe("an Always goal on traffic", () => {
       1,
     ).scenarioRun
 
-  test("is not decided by the first few requests", () => {
-    expect(run("traffic('users').succeeded >= 5").status).toBe("passed")
+  // Stands for a rate that is too low over the first few requests, and good afterwards.
+  const lowAtFirst = "traffic('users').sent > 6 || traffic('users').success == 1"
+  const unserved = {
+    manifests: [{ name: "a.yaml", text: shop.replace("selector: {app: web}", "selector: {app: none}") }],
+  }
+
+  test("is not failed by the success rate of the first few requests", () => {
+    expect(run(lowAtFirst, unserved).status).toBe("passed")
+    expect(run("traffic('users').success > 0.5", unserved).status).toBe("failed")
   })
 
-  test("fails once the warm-up is over, or the run is", () => {
-    expect(run("traffic('users').succeeded >= 50").status).toBe("failed")
-    const stopWhen = [{ when: "elapsed > duration('500ms')", verdict: "Passed" }]
-    expect(run("traffic('users').succeeded >= 50", { stopWhen }).goals).toMatchObject([{ state: "failed" }])
+  test("is failed at once by another violation, and by a low rate when the run ends", () => {
+    expect(run("traffic('users').success > 0.5 && elapsed > duration('1s')").status).toBe("failed")
+    const stopWhen = [{ when: "elapsed > duration('1s')", verdict: "Passed" }]
+    expect(run(lowAtFirst, { ...unserved, stopWhen }).goals).toMatchObject([{ state: "failed" }])
   })
 })
 

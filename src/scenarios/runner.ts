@@ -19,6 +19,7 @@ import {
   evidenceOf,
   runContextOf,
   holds,
+  holdsIgnoringSmallSamples,
   isPending,
   lineName,
   reportProblem,
@@ -46,8 +47,6 @@ const workloadsTimeout = seconds(60)
 const trafficTimeout = seconds(15)
 /** The delay from the last ready Pod to its rules on every node. kube-proxy writes them at most once a second. */
 const rulesDelay = millis(1_500)
-/** How long a run collects requests before an `Always` or `Never` goal judges them. */
-const trafficWarmUp = seconds(2)
 const openingTimeout = seconds(120)
 /**
  * How long a step's effects are observed: a cluster needs most of this to detect an unresponsive node. The end of a
@@ -315,11 +314,16 @@ function tickWithTasks(ctx: RunContext, list: TaskList, hasFaults: boolean): voi
   else context.backgroundTimer("turn", gradedAt, { type: "play/turn" })
 }
 
-/** The success rate of the first one or two requests is 0 or 1, and must not decide a goal for good. */
-const isWarmingUp = ({ runState, context }: RunContext, { mode, expect }: Goal): boolean =>
-  (mode === "Always" || mode === "Never") &&
-  expect.uses.has("traffic") &&
-  context.now < plus(runState.startedAt ?? context.now, trafficWarmUp)
+/**
+ * Whether an `Always` or `Never` goal is violated only by the success rate of a few requests. One early failure would
+ * otherwise fail it for good. At its deadline, the goal is judged on the requests that there are.
+ */
+function isViolatedTooEarly(ctx: RunContext, goal: Goal, { openedAt }: GoalState): boolean {
+  const { mode, expect, within } = goal
+  if ((mode !== "Always" && mode !== "Never") || !expect.uses.has("traffic")) return false
+  if (within !== undefined && openedAt !== undefined && ctx.context.now >= plus(openedAt, within)) return false
+  return holds(ctx, expect) === (mode === "Never") && holdsIgnoringSmallSamples(ctx, expect) === (mode === "Always")
+}
 
 function evaluateGoals(ctx: RunContext): void {
   const { runState, scenario, context } = ctx
@@ -328,7 +332,7 @@ function evaluateGoals(ctx: RunContext): void {
     const isOpen = goal.since === undefined ? true : timeOf(runState)(goal.since) !== undefined
     if (!isOpen || isDecided(before)) continue
     const result = evaluate(ctx, goal.expect)
-    if (isPending(result) || isWarmingUp(ctx, goal)) {
+    if (isPending(result) || isViolatedTooEarly(ctx, goal, before)) {
       runState.goals.set(goal.name, Object.freeze(opened(before, context.now)))
       continue
     }
@@ -383,11 +387,7 @@ function finish(ctx: RunContext, verdict: "Passed" | "Failed"): void {
   for (const goal of scenario.goals) {
     const before = runState.goals.get(goal.name) ?? initialGoalState
     if (isDecided(before)) continue
-    const result = holds(ctx, goal.expect)
-    // A run that ends during the warm-up is judged on the requests that it has.
-    const judged =
-      before.state === "open" && isWarmingUp(ctx, goal) ? advanceGoal(goal, before, result, context.now) : before
-    const final = isDecided(judged) ? judged : finalizeGoal(goal, judged, result, context.now)
+    const final = finalizeGoal(goal, before, holds(ctx, goal.expect), context.now)
     runState.goals.set(goal.name, Object.freeze({ ...final, evidence: evidenceOf(ctx, goal.expect) }))
   }
   const failed = scenario.goals.find(({ name }) => runState.goals.get(name)?.state === "failed")

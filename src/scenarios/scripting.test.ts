@@ -58,8 +58,8 @@ describe("a goal", () => {
     [{ kubectl: "scale deployment/web --replicas=0" }, "!reaches('client', 'web')"],
   ])("passes only after step %#", (action, expression) => {
     const { scenarioRun: scenario } = run([{ at: "3s", do: action }], { expect: expression })
-    expect(scenario).toMatchObject({ status: "passed", cues: [{ problem: "" }] })
-    expect(scenario?.goals[0]?.decidedAt).toBeGreaterThan(scenario?.cues[0]?.at ?? Infinity)
+    expect(scenario).toMatchObject({ status: "passed", steps: [{ problem: "" }] })
+    expect(scenario?.goals[0]?.decidedAt).toBeGreaterThan(scenario?.steps[0]?.at ?? Infinity)
   })
 
   test("is not violated while a new Pod is probed for the first time", () => {
@@ -84,7 +84,7 @@ describe("a step", () => {
       { at: "0s", fault: { kind: "NodeCrash", target: { names: ["node-2"] } } },
       { at: "1s", do: { run: { node, line: "cat /no" } } },
     ]
-    expect(run(steps, { expect: "elapsed > duration('5s')" }).scenarioRun?.cues[1]?.problem).toContain(problem)
+    expect(run(steps, { expect: "elapsed > duration('5s')" }).scenarioRun?.steps[1]?.problem).toContain(problem)
   })
 
   test.each([

@@ -37,7 +37,7 @@ export interface ScenarioRunView {
   readonly goals: readonly GoalView[]
   /** Only in a timed scenario, whose `goals` are the checks of these tasks. */
   readonly taskList?: TaskListView
-  readonly cues: readonly StepView[]
+  readonly steps: readonly StepView[]
   /**
    * Whether the script has steps that are currently hidden. It is true even before they run, so it does not give away
    * their timing.
@@ -156,7 +156,7 @@ function viewOf(
     answers: Object.fromEntries(answers.entries()),
     goals,
     ...(scenario.taskList && { taskList: viewTaskList(runState, scenario.taskList) }),
-    cues: visible.flatMap((step) => viewStep(runState, step)),
+    steps: visible.flatMap((step) => viewStep(runState, step)),
     hides: visible.length < scenario.steps.length,
     curtain: revealLevel,
     said: messages,

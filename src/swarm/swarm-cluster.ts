@@ -56,7 +56,7 @@ export class SwarmCluster {
   /** The kinds of the registry's faults that found a target, in order. */
   get injectedFaults(): readonly string[] {
     const state = this.kernel.inspect("director")[0] as RunnerState | undefined
-    const steps = (state && viewScenarioRun(state, this.now, "lifted")?.cues) ?? []
+    const steps = (state && viewScenarioRun(state, this.now, "lifted")?.steps) ?? []
     return steps.filter(({ machines }) => machines.length > 0).map(({ act }) => act)
   }
 

@@ -85,6 +85,26 @@ test("lint rejects clocks, randomness and other ambient state below bridge/, and
   for (const path of Object.keys(allowed)) expect(codes(path)).toEqual([])
 })
 
+test("lint names the standard term for an invented one, except in properties and quoted names", () => {
+  write(
+    "src/ui/terms.test.ts",
+    `// Somebody reads the field \`asker\`.
+    export const mendRoutes = (patienceSeconds: number) => ({ asker: patienceSeconds })
+    declare const it: { each(rows: number[]): (title: string) => void }
+    it.each([1])("runs the cues")`,
+  )
+  const { diagnostics } = JSON.parse(run("oxlint", ["-f", "json", "src/ui/terms.test.ts"])) as {
+    diagnostics: { code: string; message: string }[]
+  }
+  const found = diagnostics.filter(({ code }) => code === "orrery(standard-terms)").map(({ message }) => message)
+  expect(found.toSorted()).toEqual([
+    'Instead of "cues", write: timeline step.',
+    'Instead of "mend", write: fix, repair or reconcile.',
+    'Instead of "patience", write: timeout.',
+    'Instead of "somebody", write: the actor\'s name.',
+  ])
+})
+
 test("the import rules reject upward, sideways, circular and unknown-module imports, including type imports", () => {
   const value = "export const value = 1\nexport type Value = number\n"
   rmSync(join(tree, "src"), { recursive: true, force: true })
@@ -124,25 +144,5 @@ test("the import rules reject upward, sideways, circular and unknown-module impo
     "page-through-bridge: src/ui/c.ts → src/bridge/worker/pacer.ts",
     "page-through-bridge: src/ui/c.ts → src/cluster/world.ts",
     "state-is-private: src/cluster/b.ts → src/kubelet/kubelet-state.ts",
-  ])
-})
-
-test("lint names the standard term for an invented one, except in properties and quoted names", () => {
-  write(
-    "src/ui/terms.test.ts",
-    `// Somebody reads the field \`asker\`.
-    export const mendRoutes = (patienceSeconds: number) => ({ asker: patienceSeconds })
-    declare const it: { each(rows: number[]): (title: string) => void }
-    it.each([1])("runs the cues")`,
-  )
-  const { diagnostics } = JSON.parse(run("oxlint", ["-f", "json", "src/ui/terms.test.ts"])) as {
-    diagnostics: { code: string; message: string }[]
-  }
-  const found = diagnostics.filter(({ code }) => code === "orrery(standard-terms)").map(({ message }) => message)
-  expect(found.toSorted()).toEqual([
-    'Instead of "cues", write: timeline step.',
-    'Instead of "mend", write: fix, repair or reconcile.',
-    'Instead of "patience", write: timeout.',
-    'Instead of "somebody", write: the actor\'s name.',
   ])
 })

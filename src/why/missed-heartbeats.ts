@@ -65,7 +65,7 @@ export function* explainMissedHeartbeat(
 
 /** The scenario fault that made the machine unreachable, or a notice that the scenario hides the cause. */
 function silencedBy(scenarioRun: ScenarioRunView | undefined, host: string, before: Micros): Sentence | undefined {
-  const step = scenarioRun?.cues.findLast(
+  const step = scenarioRun?.steps.findLast(
     ({ act, at, machines, recoveredAt }) =>
       at < before && machines.includes(host) && isSilencing(act) && (recoveredAt ?? before) >= before,
   )

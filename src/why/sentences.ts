@@ -95,7 +95,7 @@ export const sentenceOfStep = (step: StepView): Sentence =>
  * The scenario step that ran at `at`, when the scenario runner sent a message. A hidden step is reported as hidden.
  * Undefined during the scenario's setup.
  */
-export function sentenceOfScenarioRun({ startedAt, cues: steps }: ScenarioRunView, at: Micros): Sentence | undefined {
+export function sentenceOfScenarioRun({ startedAt, steps }: ScenarioRunView, at: Micros): Sentence | undefined {
   if (startedAt === undefined || at < startedAt) return undefined
   const step = steps.find((each) => each.at === at) ?? steps.find(({ recoveredAt }) => recoveredAt === at)
   if (!step) return remark("why/hidden", at)

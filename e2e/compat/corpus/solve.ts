@@ -47,7 +47,7 @@ export function solveDrill(file: string): HeadlessCluster {
   rehearsal.sendToRunner({ type: "play/update", script: solution.script })
   rehearsal.runUntil(() => rehearsal.hasEnded, minutes(30), seconds(2))
   for (const step of listAt(solution.script, "timeline").slice(listAt(scenario.script, "timeline").length)) {
-    const ran = rehearsal.scenarioRun?.cues.find(({ name }) => name === step["name"])
+    const ran = rehearsal.scenarioRun?.steps.find(({ name }) => name === step["name"])
     assert(ran?.act === "line", `each step of the solution of ${file} runs a command`)
     if (ran.at > cluster.now) cluster.run((ran.at - cluster.now) as Micros)
     const host = textAt(step, "do", "run", "node").replace(/\{\{ *(\w+) *\}\}/, (_, param: string) =>

@@ -63,7 +63,7 @@ it("a scenario run is reported as it progresses, runs until an expression is tru
   expect(scenarioRun).toMatchObject({
     title: "A node dies",
     status: "playing",
-    cues: [
+    steps: [
       { name: "outage", act: "NodeCrash" },
       { name: "told", act: "say" },
     ],
@@ -120,7 +120,7 @@ it.each<readonly [who: string, start: Extract<ScenarioInput, { type: "play/start
     page.send({ type: "play", input: { type: "play/reveal" } })
     await drainLines(page)
     const line = linesOf(page).find(({ say }) => say === "fault/NodeCrash")
-    expect(line).toMatchObject({ about: { on: victim }, at: scenarioRunOf(page)?.cues[0]?.at })
+    expect(line).toMatchObject({ about: { on: victim }, at: scenarioRunOf(page)?.steps[0]?.at })
     expect(await why()).toContain("fault/NodeCrash")
   },
 )

@@ -101,7 +101,7 @@ const redactScenario = (
 ): ScenarioRunView => ({
   ...view,
   params: {},
-  cues: [],
+  steps: [],
   focus: [],
   ...(view.taskList &&
     !allowed.includes("solutions") && {

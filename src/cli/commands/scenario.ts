@@ -227,7 +227,7 @@ function warningLines(warnings: readonly Problem[], scenario: string, solution: 
 }
 
 /** The errors of failed steps, each with its position in the file that defines the step. */
-const stepProblems = ({ scenarioRun: { cues: steps } }: RunResult, files: readonly string[]): readonly string[] =>
+const stepProblems = ({ scenarioRun: { steps } }: RunResult, files: readonly string[]): readonly string[] =>
   steps
     .filter(({ problem }) => problem !== "")
     .flatMap(({ name, problem }) =>
@@ -236,8 +236,8 @@ const stepProblems = ({ scenarioRun: { cues: steps } }: RunResult, files: readon
       ),
     )
 
-function verdictOf(seed: number, { scenarioRun: runScenario, until }: RunResult): Verdict {
-  const { status, points, pointsMax, startedAt, begunAt, goals, why } = runScenario
+function verdictOf(seed: number, { scenarioRun, until }: RunResult): Verdict {
+  const { status, points, pointsMax, startedAt, begunAt, goals, why } = scenarioRun
   const began = startedAt ?? begunAt
   const goalResults = goals.map(({ name, state, decidedAt, evidence, why: reason }) => ({
     name,

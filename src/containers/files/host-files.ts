@@ -4,7 +4,7 @@ import { nodeResolver } from "../../net/resolver.ts"
 import type { Context } from "../../sim/types.ts"
 import type { View } from "./filesystem.ts"
 
-/** The nodes' own resolv.conf. It names a datacenter name server, which is not simulated and never responds. */
+/** The nodes' own resolv.conf. */
 export const nodeResolvConf = `nameserver ${nodeResolver}\n`
 
 export const systemFiles = memoised((hostName): Readonly<Record<string, string>> => ({

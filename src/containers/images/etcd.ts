@@ -17,7 +17,7 @@ function othersOf(process: ProcessConfig): Readonly<Record<string, string>> {
   )
 }
 
-/** kubeadm's Pod stays a member if its --initial-cluster is removed. Only profile 2 gives containers a security context. */
+/** kubeadm's Pod stays a member if its --initial-cluster is removed. In profile 1, containers have no security context. */
 const isMember = (process: ProcessConfig): boolean =>
   flagOf(process, "initial-cluster") !== undefined ||
   (process.security !== undefined && flagOf(process, "peer-trusted-ca-file") !== undefined)

@@ -1,4 +1,4 @@
-// The images of cluster profile 1, whose results must not change: which ones existed, and where they behaved differently.
+// The images of cluster profile 1: which ones existed, and where they behaved differently.
 import { agnhostPause } from "./agnhost.ts"
 import { clusterImages } from "./cluster-components.ts"
 import type { Starter } from "./description.ts"

@@ -169,7 +169,7 @@ export class Learner {
 
   #startFault(fault: JsonObject): string {
     const manual = (): readonly StepView[] =>
-      this.#stage.scenarioRun?.cues.filter(({ name }) => name.startsWith(manualStepPrefix)) ?? []
+      this.#stage.scenarioRun?.steps.filter(({ name }) => name.startsWith(manualStepPrefix)) ?? []
     const before = manual().length
     this.#stage.sendToRunner({ type: "play/fault", fault })
     this.#stage.runUntil(() => manual().length > before, seconds(1))

@@ -12,6 +12,8 @@ export interface EvalContext {
   readonly timeOf: (name: string) => Micros | undefined
   readonly answerTo: (id: string) => string | undefined
   readonly traffic: (flow: string) => TrafficStats | undefined
+  /** A success rate is 1 until this many requests have finished. The default is 1. */
+  readonly sampleSizeMin?: number
   /** Called with a description of each selector, and whether it matched anything. */
   readonly onSelect?: (sought: string, found: boolean) => void
   /** The latest result of a task on a machine; undefined while the first one is pending. */

@@ -200,12 +200,12 @@ const functions: Vocabulary<EvalContext>["functions"] = {
   traffic: {
     takes: ["string"],
     gives: trafficType,
-    run: ({ traffic }, flowName = "") => {
+    run: ({ traffic, sampleSizeMin = 1 }, flowName = "") => {
       const name = asText(flowName)
       const flow = traffic(name)
       if (!flow) return new NoValue(`no traffic named ${name} has started`)
       const { sent, succeeded, failed, latencyAt } = flow
-      const success = succeeded + failed === 0 ? 1 : succeeded / (succeeded + failed)
+      const success = succeeded + failed < sampleSizeMin ? 1 : succeeded / (succeeded + failed)
       // Getters, so that percentiles are computed only when they are read.
       return {
         sent,

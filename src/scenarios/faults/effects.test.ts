@@ -151,7 +151,7 @@ test.each([
 ])("with its faults ended by hand after %i s, a stable goal passes in minute %i", (after, minute, warnings) => {
   const file = "self-heal.yaml"
   const { stage: scope, source } = start(file)
-  scope.runUntil(() => scope.scenarioRun?.cues.length === 2, minutes(2))
+  scope.runUntil(() => scope.scenarioRun?.steps.length === 2, minutes(2))
   const opened = scope.now
   scope.run(seconds(after))
   for (const step of ["c", "d"]) scope.sendToRunner({ type: "play/recover", cue: step })

@@ -128,7 +128,7 @@ test.each(cases)("$kind shows its symptom and recovers", ({ kind, fault = {}, me
       },
     ],
   }
-  const { status, why, goals, cues: steps } = runner.run(script, 1).scenarioRun
+  const { status, why, goals, steps } = runner.run(script, 1).scenarioRun
   expect({
     status,
     why,

@@ -34,7 +34,7 @@ export class ObservedCluster implements Observer {
   readonly cluster: LiveCluster
   readonly topology: Topology
   readonly shard: LocalShard
-  readonly journal = new EventFeed(new EventLog())
+  readonly feed = new EventFeed(new EventLog())
   readonly view: ClusterObserver
   /** The page's actions on machines and traffic. */
   readonly actions: Input[] = []
@@ -51,7 +51,7 @@ export class ObservedCluster implements Observer {
     this.topology = topology
     this.shard = new LocalShard(cluster.kernel)
     this.#ledger = recordWrites(this.shard).ledger
-    this.view = new ClusterObserver(this.shard, this.journal)
+    this.view = new ClusterObserver(this.shard, this.feed)
     cluster.observer = this
   }
 
@@ -127,7 +127,7 @@ export class ObservedCluster implements Observer {
   #log(input: Input): void {
     // Log earlier events before the input.
     this.look()
-    this.journal.add(input.at, [lineOfInput(input, this.#hostName)], eventId(outside, input.number))
+    this.feed.add(input.at, [lineOfInput(input, this.#hostName)], eventId(outside, input.number))
   }
 
   readonly #hostName = (host: number): string => this.cluster.kernel.hosts[host - 1]?.spec.name ?? ""

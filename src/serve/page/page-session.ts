@@ -24,22 +24,22 @@ import type { ObservedCluster } from "./observed-cluster.ts"
  */
 export class PageSession {
   readonly #observed: ObservedCluster
-  readonly #answer: (response: WorkerResponse) => void
+  readonly #respond: (response: WorkerResponse) => void
   readonly #diagram: DiagramFeed
   readonly #files = new FileFeed()
   readonly #outbox = new Outbox()
 
   /** The previous session must be closed: frames carry changes, which only one page can take. */
-  constructor(observed: ObservedCluster, response: (response: WorkerResponse) => void) {
+  constructor(observed: ObservedCluster, respond: (response: WorkerResponse) => void) {
     const { shard, view, topology, cluster } = observed
     this.#observed = observed
-    this.#answer = response
+    this.#respond = respond
     this.#diagram = new DiagramFeed({ local: shard }, view.objects, () => Promise.resolve())
     observed.onOutputs = (outputs) => this.#outbox.add(outputs)
     shard.resendAll()
     view.resendAll()
     const { epochMicros } = cluster.kernel.setup
-    response({ type: "booted", seed: topology.seed, epochMicros, engine: engineId, kinds: kindFacts() })
+    respond({ type: "booted", seed: topology.seed, epochMicros, engine: engineId, kinds: kindFacts() })
   }
 
   /** Interrupts the page's commands and the laptop's background jobs. The next page has new shells, which cannot list them. */
@@ -73,16 +73,16 @@ export class PageSession {
         return this.#enter(request)
       case "complete": {
         const terminal = terminalAt(request.host, kernel.hosts, topology)
-        return this.#answer({ type: "completed", id: request.id, ...completeAt(kernel, terminal, request) })
+        return this.#respond({ type: "completed", id: request.id, ...completeAt(kernel, terminal, request) })
       }
       case "check": {
         const { registry } = resourcesIn(kernel)
-        return this.#answer({ type: "checked", id: request.id, ...checkText(request.text, request.files, registry) })
+        return this.#respond({ type: "checked", id: request.id, ...checkText(request.text, request.files, registry) })
       }
       case "peek":
-        return this.#answer({ type: "peeked", id: request.id, ...peekAt(kernel, request.line) })
+        return this.#respond({ type: "peeked", id: request.id, ...peekAt(kernel, request.line) })
       case "why":
-        return this.#answer({
+        return this.#respond({
           type: "explained",
           id: request.id,
           explanation: this.#observed.explain(request.question),
@@ -116,21 +116,21 @@ export class PageSession {
   }
 
   #refuse(why: RefusalReason, request: WorkerRequest, next: ReturnType<typeof nextStepFor> = {}): void {
-    for (const response of refusalResponses({ why, ...next }, request)) this.#answer(response)
+    for (const response of refusalResponses({ why, ...next }, request)) this.#respond(response)
   }
 
   async #frame({ watch, diagram }: Extract<WorkerRequest, { type: "frame" }>): Promise<void> {
-    const { cluster, topology, shard, view, journal, eventsHandled } = this.#observed
+    const { cluster, topology, shard, view, feed, eventsHandled } = this.#observed
     // An idle cluster's clock moves only from event to event, but the page's clock must run smoothly.
     cluster.wake()
     this.#observed.look()
     const views = diagram && (await this.#diagram.take(diagram, performance.now(), true))
     const { hosts, gone, hops, logs, traffic } = shard.takeUpdates(view.logsOf(watch))
     const outputs = this.#outbox.take()
-    if (outputs.length > 0) this.#answer({ type: "output", outputs })
+    if (outputs.length > 0) this.#respond({ type: "output", outputs })
     const changed = view.takeChanged(watch)
     const laptop = cluster.kernel.hosts[laptopOf(topology) - 1]
-    this.#answer({
+    this.#respond({
       type: "frame",
       now: cluster.now,
       end: cluster.now,
@@ -150,7 +150,7 @@ export class PageSession {
       hops,
       ...views,
       traffic,
-      ...journal.take(),
+      ...feed.take(),
     })
   }
 }

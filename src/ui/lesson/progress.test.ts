@@ -8,7 +8,7 @@ vi.stubGlobal("localStorage", {
   setItem: (key: string, value: string) => void stored.set(key, value),
 })
 vi.stubGlobal("addEventListener", (_: "storage", listener: typeof onStorage) => void (onStorage = listener))
-const { progressStore, setJourney: setLessonRecord, unreadableProgress, notStarted } = await import("./progress.ts")
+const { progressStore, setLessonRecord, unreadableProgress, notStarted } = await import("./progress.ts")
 
 const key = "orrery.progress.v2"
 

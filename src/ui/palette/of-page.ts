@@ -46,6 +46,7 @@ import { openTerminal } from "../terminal/tabs.ts"
 import { continueHere, toNext, toPresent, toPrevious } from "../timeline/scrub.ts"
 import { lastUndoable, undo } from "../timeline/undo.ts"
 import { typedAhead } from "../typed-ahead.ts"
+import { siteUrl } from "../state/site-url.ts"
 import { visit } from "../state/visit.ts"
 import { askSelection } from "../why/ask.ts"
 import type { Action } from "./action.ts"
@@ -130,7 +131,7 @@ export const pageActions = {
   },
   theme: { icon: SunMoon, key: "t", does: "help>press>theme", run: nextTheme },
   glossary: { icon: BookA, key: "g", does: "glossary>title", run: () => settings.setState({ open: "glossary" }) },
-  real: { icon: BookOpenCheck, does: "help>real", run: () => visit("real.html") },
+  real: { icon: BookOpenCheck, does: "help>real", run: () => visit(siteUrl("real.html")) },
   help: { icon: CircleQuestionMark, key: "?", does: "help>press>help", run: () => settings.setState({ open: "help" }) },
   close: { icon: CornerUpLeft, key: "escape", shown: "Esc", does: "help>press>close", run: leave },
 } as const satisfies Record<string, PageAction>

@@ -55,7 +55,7 @@ export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunV
 }
 
 /** The active faults, which last until they expire or the user ends them. */
-function ActiveFaults({ scenarioRun: { cues: steps, hides } }: { readonly scenarioRun: ScenarioRunView }) {
+function ActiveFaults({ scenarioRun: { steps, hides } }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
   const kinds = useScenarioStore(({ faults }) => faults)
   const open = steps.filter(

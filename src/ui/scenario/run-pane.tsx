@@ -140,7 +140,7 @@ export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: Scenar
 }
 
 /** The scenario's faults and commands, as far as they are revealed. */
-export function Causes({ scenarioRun: { cues: steps, hides, endedAt } }: { readonly scenarioRun: ScenarioRunView }) {
+export function Causes({ scenarioRun: { steps, hides, endedAt } }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
   const lines = useWorld((state) => state.lines)
   const causeLines = lines.filter(({ say }) => /^(fault\/|play\/(entered|recovered)$)/.test(say))

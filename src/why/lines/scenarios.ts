@@ -10,7 +10,7 @@ export interface TimedMessage {
 }
 
 /** The event lines for a scenario run's steps, messages and goal verdicts, without what is hidden from the player. */
-export const linesOfScenarioRun = ({ cues: steps, said, goals }: ScenarioRunView): readonly TimedMessage[] =>
+export const linesOfScenarioRun = ({ steps, said, goals }: ScenarioRunView): readonly TimedMessage[] =>
   [
     ...steps.flatMap(linesOfStep),
     ...said.map(({ at, text }) => ({ at, line: scenarioLine("play/said", { text }) })),
