@@ -50,14 +50,14 @@ const directions = [
   ...layerRules("src/bridge", bridgeLayers),
   {
     name: "known-modules",
-    comment: "Every folder and file of src/ has a place in the layers (see the top of this file)",
+    comment: "Every folder and file of src/ must belong to a layer (see the top of this file)",
     severity: "error",
     from: {},
     to: { path: "^src/", pathNot: modules([layers, "testing"]) },
   },
   {
     name: "only-apiserver-imports-etcd",
-    comment: "As in Kubernetes, only the API server and etcdctl talk to etcd; cluster/ puts the two together",
+    comment: "As in Kubernetes, only the API server and etcdctl talk to etcd; cluster/ connects them",
     severity: "error",
     from: {
       path: "^src/",
@@ -85,7 +85,7 @@ const directions = [
   },
   {
     name: "tests-stay-below",
-    comment: "A test of the engine may build whole clusters, but needs no bridge and no page",
+    comment: "A test of the engine may build whole clusters, but must not import the bridge or the page",
     severity: "error",
     from: { path: `${engine}.*${test}|^src/testing/` },
     to: { path: "^src/", pathNot: modules([engineLayers, "testing"]) },

@@ -27,7 +27,7 @@ export interface Kind<T extends ApiObject = ApiObject> extends ResourceType {
   readonly what: string
   /** The required format of object names. */
   readonly nameFormat: NameFormat
-  /** What profile 1 accepts instead. */
+  /** The name format that profile 1 accepts instead. */
   readonly lenientNameFormat?: NameFormat
   /**
    * Top-level fields whose change increments metadata.generation, plus "annotations" if those do. Empty for kinds
@@ -125,7 +125,7 @@ export type Reader<T> = { read(object: T): string }["read"]
 export interface RequestContext {
   readonly subresource: string
   readonly now: Instant
-  /** In a profile 1 cluster, which accepts some objects that Kubernetes rejects. */
+  /** Set in a profile 1 cluster, which accepts some objects that Kubernetes rejects. */
   readonly lenient?: boolean
   /** The requesting user. Some objects record their creator. */
   readonly user?: { readonly name: string; readonly uid?: string; readonly groups: readonly string[] }

@@ -67,7 +67,7 @@ export const conflict = (resource: GroupResource, name: string, why = modifiedMe
 
 /** A 422. The causes keep the order of `errors`, and the message lists each distinct text once. */
 export function invalid(kind: GroupKind, name: string, errors: readonly FieldError[]): Status {
-  assert(errors.length > 0, "an object is invalid for a reason")
+  assert(errors.length > 0, "an Invalid status needs at least one field error")
   const texts = [...new Set(errors.map(fieldErrorText))]
   const listed = texts.length === 1 ? texts[0] : `[${texts.join(", ")}]`
   const causes = errors.map(({ type, field, body }) => ({ reason: type, message: body, field: field || "<nil>" }))

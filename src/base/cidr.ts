@@ -78,6 +78,6 @@ export const networkOf = (cidr: Cidr): Cidr => ({
 
 /** The `index`-th address of the block, counted from its network address. */
 export function addressAt(cidr: Cidr, index: number | bigint): Address {
-  assert(BigInt(index) >= 0n && BigInt(index) < sizeOf(cidr), `address ${index} lies in ${formatCidr(cidr)}`)
+  assert(BigInt(index) >= 0n && BigInt(index) < sizeOf(cidr), `address ${index} must be within ${formatCidr(cidr)}`)
   return { family: cidr.family, value: networkOf(cidr).address + BigInt(index) }
 }

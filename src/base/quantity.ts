@@ -104,7 +104,7 @@ function staysAsWritten(text: string): boolean {
 
 function read(quantity: Quantity | string | number): Quantity {
   const found = typeof quantity === "object" ? quantity : parseQuantity(quantity)
-  assert(found, typeof quantity === "object" ? "" : `${quantity} is a quantity`)
+  assert(found, typeof quantity === "object" ? "" : `${quantity} must be a valid quantity`)
   return found
 }
 

@@ -61,7 +61,7 @@ export class BenchCluster {
     while (this.#ready(image) < count) {
       if (this.world.now > end)
         throw new Error(
-          `${this.#ready(image)} of ${count} Pods are ready after ${simulatedSecondsMax} simulated seconds: the figure does not count`,
+          `${this.#ready(image)} of ${count} Pods are ready after ${simulatedSecondsMax} simulated seconds: the measurement is invalid`,
         )
       this.run(1)
     }
@@ -90,7 +90,7 @@ export class BenchCluster {
         if (output.type === "terminal/end" && output.run === run) return { cpu, text }
       }
     }
-    throw new Error(`"${line}" did not end within ten simulated seconds: the figure does not count`)
+    throw new Error(`"${line}" did not end within ten simulated seconds: the measurement is invalid`)
   }
 
   #request(method: "POST" | "PATCH", path: string, body: JsonObject): void {

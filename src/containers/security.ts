@@ -21,7 +21,7 @@ export interface SecurityRequest {
   readonly terminationLog: string
 }
 
-/** What the process gets. Absent in clusters of profile 1, where everything runs as root and modes are not kept. */
+/** The process's security settings. Absent in clusters of profile 1, where everything runs as root and modes are not kept. */
 export type ProcessSecurity = {
   readonly user: User
   /** The bounding set, if it differs from the default. Only root has these capabilities in effect. */

@@ -40,7 +40,7 @@ export function whyFull(
 }
 
 /**
- * For a member that nobody administers, as in profile 1: a deletion during an alarm compacts at once, and the alarm ends
+ * For an unmanaged member, as in profile 1: a deletion during an alarm compacts at once, and the alarm ends
  * when a tenth is free. Otherwise that takes `etcdctl compaction`, `defrag` and `alarm disarm`.
  */
 export function relieve(state: MvccState, quotaBytes: number, done: Proposal): void {

@@ -102,6 +102,6 @@ function versionAt(
 
 function replacedAt(state: MvccState, key: string, at: Revision): KeyValue {
   const change: Change | undefined = state.log.get(at)?.find(({ kv }) => kv.key === key)
-  assert(change?.previous, `the store lost what revision ${at} replaced under ${key}`)
+  assert(change?.previous, `etcd has no previous value of ${key} for revision ${at}`)
   return change.previous
 }

@@ -111,7 +111,7 @@ const tool: Tool<Invocation> = {
     ...Object.fromEntries(otherCommands.map((name) => [name, `etcdutl ${name} is not simulated`])),
     "snapshot save": "etcdutl has no snapshot save: use etcdctl snapshot save",
   },
-  // oxlint-disable-next-line require-yield -- etcdutl reads no variables.
+  // oxlint-disable-next-line require-yield -- etcdutl reads no environment variables.
   *prepare(flags, args) {
     return { flags, args, format: formatOf(flags.text("write-out")) }
   },

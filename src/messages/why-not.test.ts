@@ -312,7 +312,7 @@ const bound: readonly Case[] = [
     ],
   ],
   [
-    "a node that is gone",
+    "a missing node",
     webPod,
     { objects: [pod({ spec: { nodeName: "node-9" } })] },
     ["web-1 is bound to Node node-9, which does not exist."],
@@ -337,7 +337,7 @@ const bound: readonly Case[] = [
     ["Image ngnix for container nginx is unavailable, and the kubelet will not pull it: couldn't parse"],
   ],
   [
-    "a ConfigMap that is not there",
+    "a missing ConfigMap",
     webPod,
     {
       objects: [

@@ -5,7 +5,7 @@ import { onNode, type NodeFacts } from "./operations.ts"
 
 const commandNotFound = 127
 
-/** A program that comes with a kubeadm installation. `absent` is what the shell says on a node of profile 1. */
+/** A program that comes with a kubeadm installation. `absent` is the shell's error on a node of profile 1. */
 export const nodeProgram = (
   name: string,
   run: (args: ProgramArgs, node: NodeFacts) => NetworkRun<number>,

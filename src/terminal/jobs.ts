@@ -37,19 +37,19 @@ import {
 } from "./processes.ts"
 import type { Activity, Process, TerminalState } from "./types.ts"
 
-/** So many commands are run at once; then time passes, as commands take some. */
+/** The number of commands that a shell runs before it pauses to let simulated time pass. */
 const commandsMax = 10
 const pauseMicros = millis(10)
-/** How deep scripts may run scripts. */
+/** The maximum nesting depth of scripts. */
 const depthMax = 16
 
 const reading = { dialect: "bash", pipes: "together", jobs: true } as const
 
-/** Reads a script of a terminal's shell. */
+/** Expands aliases and compiles a script for the terminal's shell. */
 export const compiled = (text: string, aliases: ShellState["aliases"]): Script | { readonly error: string } =>
   compile(expandAliases(text, aliases), reading)
 
-/** A process goes on. */
+/** Resumes a process. */
 export function goOn(terminal: Terminal, number: number): void {
   const process = terminal.state.processes.get(number)
   switch (process?.activity.type) {
@@ -66,14 +66,14 @@ export function goOn(terminal: Terminal, number: number): void {
     case "wait":
       return checkWait(terminal, number, process.activity)
     case "flow":
-      // It goes on when it is answered; but what it reads may go up its stream.
+      // The flow resumes when its response arrives. Until then, its input may be forwarded to its stream.
       return sendTyped(terminal, process.activity.flow)
     default:
-    // An editor goes on when it is closed.
+    // An editor process resumes when the editor is closed.
   }
 }
 
-/** A shell runs until it has to wait for something, or to its end. */
+/** Runs a shell until it blocks or exits. */
 function runShell(terminal: Terminal, number: number): void {
   for (let commands = 0; commands < commandsMax; commands++) {
     const shell = shellOf(terminal.state, number)
@@ -98,7 +98,7 @@ function runShell(terminal: Terminal, number: number): void {
   if (shellOf(terminal.state, number)) wake(terminal.context, number, pauseMicros)
 }
 
-/** A shell that reads lines gets more of them; false where it has to wait. */
+/** Passes pending input to a shell that reads lines. Returns false if the shell must wait. */
 function readLine(state: TerminalState, number: number): boolean {
   const text = takeInput(state, number)
   if (text === undefined) change(state, number, { needsInput: true })
@@ -110,11 +110,11 @@ function readLine(state: TerminalState, number: number): boolean {
   return true
 }
 
-/** A shell that would read what is typed. */
+/** Whether the command starts a nested shell that reads its commands from standard input. */
 const isShellWithin = ([name = "", ...args]: readonly string[]): boolean =>
   ["bash", "sh"].includes(name) && args.every((arg) => arg === "-i" || arg === "-l")
 
-/** Begins a command; false where its shell has to wait for it. */
+/** Starts a command. Returns false if the shell must wait for it. */
 function command(terminal: Terminal, number: number, wants: CommandRequest): boolean {
   const { variables, input } = wants
   const argv = withoutSystemPath(wants.argv)
@@ -172,7 +172,7 @@ function command(terminal: Terminal, number: number, wants: CommandRequest): boo
   return false
 }
 
-/** Runs a command of the terminal itself. Undefined if it needs all of its input first. */
+/** Runs a built-in terminal command. Returns undefined if it needs all of its input first. */
 function attempt(
   terminal: Terminal,
   shell: ShellState,
@@ -191,7 +191,7 @@ function attempt(
   }
 }
 
-/** The process of a command goes on with what that command has come to. */
+/** Continues a command's process according to the command's result. */
 function proceed(
   terminal: Terminal,
   number: number,
@@ -227,7 +227,7 @@ function proceed(
   }
 }
 
-/** A script runs in a shell of its own, which inherits only the environment. */
+/** Starts a script in a new shell, which inherits only the environment. */
 function startScript(
   terminal: Terminal,
   number: number,
@@ -250,7 +250,7 @@ function startScript(
   if (limitMicros !== undefined) context.timer(`limit/${number}`, plus(context.now, limitMicros), limit)
 }
 
-/** Whether what a process reads is typed by someone, and neither piped nor redirected. */
+/** Whether a process reads from the keyboard, rather than from a pipe or a redirection. */
 function isInteractive(state: TerminalState, number: number): boolean {
   const process = state.processes.get(number)
   if (!process || process.input !== undefined || process.from > 0 || shellOf(state, number)?.state.open === false)
@@ -270,7 +270,7 @@ function callOut(terminal: Terminal, number: number, [name = "", ...argv]: reado
   })
 }
 
-/** Each command of a pipe runs in a shell of its own, and reads what the one before it writes. */
+/** Starts a pipeline. Each command runs in its own shell and reads the previous command's output. */
 function pipeline(terminal: Terminal, number: number, wants: PipelineRequest): void {
   const shell = shellOf(terminal.state, number)
   const process = terminal.state.processes.get(number)
@@ -311,7 +311,7 @@ function filterOf([name = "", ...args]: readonly string[]): FilterSetup | undefi
   return read && !("type" in read) ? read : undefined
 }
 
-/** A command that reads takes what there is. */
+/** Passes the available input to a command that is reading. */
 function readOn(terminal: Terminal, number: number): void {
   const text = takeInput(terminal.state, number)
   if (text === undefined) return change(terminal.state, number, { needsInput: true })
@@ -340,7 +340,7 @@ function collected(
   runAgain(terminal, number, argv, variables, text)
 }
 
-/** Runs a command in the process that has waited for it. */
+/** Reruns a command in its existing process, once its input is complete. */
 function runAgain(
   terminal: Terminal,
   number: number,
@@ -352,7 +352,7 @@ function runAgain(
   proceed(terminal, number, (shell && attempt(terminal, shell.state, argv, variables, input)) ?? done(0), variables)
 }
 
-/** Only whole lines are read, but for the last one. */
+/** Feeds input to a filter in complete lines. Only the last line may be unterminated. */
 function filterOn(
   terminal: Terminal,
   number: number,

@@ -57,7 +57,7 @@ function marksOf({ actions, omitted, until, name, setup }: TraceScenario, { mark
   const named = actions.flatMap((action): Mark[] => {
     if (marks.some(({ text }) => text === action.mark)) return []
     const row = "row" in action ? rows.find(action.row) : undefined
-    assert(row, `the recording ${name} has nothing that means: ${action.mark}`)
+    assert(row, `the recording ${name} has no row that matches: ${action.mark}`)
     return [{ t: row.t, text: action.mark }]
   })
   const all = [...marks, ...named].toSorted((a, b) => a.t - b.t)
@@ -68,7 +68,7 @@ function marksOf({ actions, omitted, until, name, setup }: TraceScenario, { mark
     for (const { text } of counted)
       assert(
         isMapped(text, actions) || Object.keys(omitted).some((key) => matchesKey(text, key)),
-        `the scenario ${name} does not say what this means: ${text}`,
+        `the scenario ${name} defines no action for: ${text}`,
       )
   return counted
 }

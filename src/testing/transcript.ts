@@ -200,7 +200,7 @@ function spareOf(setup: Setup, program: string): HostSpec {
 
 function secondsOf(text: string): number {
   const match = /^(\d+(?:\.\d+)?)(ms|s|m)$/.exec(text)
-  assert(match, `${text} is no duration`)
+  assert(match, `${text} is not a duration`)
   return Number(match[1]) * { ms: 0.001, s: 1, m: 60 }[match[2] as "ms" | "s" | "m"]
 }
 

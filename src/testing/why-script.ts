@@ -50,7 +50,7 @@ export class WhyScript {
         const all = kernel && kind ? objectsOf(kernel, kind).filter((object) => nameOf(object).startsWith(prefix)) : []
         const createdAt = (object: JsonObject): string => textAt(object, "metadata", "creationTimestamp")
         const found = all.toSorted((a, b) => (createdAt(a) < createdAt(b) ? -1 : 1)).at(which === "first" ? 0 : -1)
-        assert(found, `nothing is called ${prefix}…`)
+        assert(found, `no name starts with ${prefix}`)
         return nameOf(found)
       },
     )
@@ -95,7 +95,7 @@ export class WhyScript {
 
   #run(span: string): void {
     const [, count = "", unit = ""] = /^(\d+)(s|m)$/.exec(span) ?? []
-    assert(count !== "", `${span} is no span of time`)
+    assert(count !== "", `${span} is not a duration`)
     this.past.run((this.past.world.now + seconds(Number(count) * (unit === "m" ? 60 : 1))) as Micros)
   }
 

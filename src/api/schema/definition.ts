@@ -75,7 +75,7 @@ export const isDefined = (id: string): boolean => numbers.has(id)
 
 export function definitionOf(id: string): Definition {
   const number = numbers.get(id)
-  assert(number !== undefined, `${id} is defined`)
+  assert(number !== undefined, `${id} must be defined`)
   return definitionAt(number)
 }
 
@@ -104,7 +104,7 @@ const fieldShape = /^(!?)([=~?])([^:]+):([[{]*)(@[0-9a-z]+|[a-z])(?:(\*|!)?([\w-
 function parseField(text: string): FieldDefinition {
   const [, required, sign = "", name = "", wraps = "", inner = "", strategy, key = "", retain] =
     fieldShape.exec(text) ?? []
-  assert(name, `${text} is a field`)
+  assert(name, `${text} must be a field`)
   let type: FieldType = inner.startsWith("@")
     ? { is: "ref", number: Number.parseInt(inner.slice(1), 36) }
     : { is: letters[inner] as Scalar }

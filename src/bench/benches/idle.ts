@@ -56,7 +56,7 @@ const idleCluster: Bench = {
     watched.run((watched.now + seconds(span)) as Micros)
     for (const [name, rate] of Object.entries(minimumRates))
       if (activity[name as keyof Activity] / span < rate)
-        throw new Error(`the idle cluster has too few ${name}: the figure does not count`)
+        throw new Error(`the idle cluster has too few ${name}: the measurement is invalid`)
     const rate = (): number => {
       const world = bootedWorld(3)
       return (span * 1000) / timed(() => world.run((world.now + seconds(span)) as Micros))

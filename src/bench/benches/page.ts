@@ -28,7 +28,7 @@ const gzipped = (file: string): number => gzipSync(readFileSync(file), { level: 
 
 const loaderSize: Bench = {
   id: "embed-loader-size",
-  title: "Script that embeds clusters, gzip",
+  title: "Embed script size, gzip",
   unit: "kB",
   aim: { atMost: 5 },
   run() {
@@ -91,7 +91,7 @@ async function firstVisit(browser: Browser, url: string, device: "fast" | "slow"
 
 const firstLesson: Bench = {
   id: "first-lesson",
-  title: "First visit until the first lesson can be acted on",
+  title: "First visit until the first lesson is interactive",
   unit: "ms",
   run: () =>
     withPage(async (_page, browser, url) => {
@@ -172,7 +172,7 @@ interface TraceEvent {
 
 const longestTask: Bench = {
   id: "longest-task",
-  title: "Longest page task that holds our code, while beating",
+  title: "Longest Orrery page task: heartbeats",
   unit: "ms",
   aim: { atMost: 16 },
   run: () =>
@@ -188,7 +188,7 @@ const longestTask: Bench = {
 
 const fortyPods: Bench = {
   id: "page-40-pods",
-  title: "Longest page task of ours: 40 Pods with traffic",
+  title: "Longest Orrery page task: 40 Pods with traffic",
   unit: "ms",
   aim: { atMost: 50 },
   run: () =>
@@ -227,7 +227,7 @@ const thousand = `${JSON.stringify(web(1_000, "nginx:1.27", false))}\n`
 
 const panned: Bench = {
   id: "page-1000-pods",
-  title: "Longest page task of ours: 1,000 Pods applied, panning",
+  title: "Longest Orrery page task: 1,000 Pods applied, panning",
   unit: "ms",
   aim: { atMost: 50 },
   run: () =>
@@ -247,7 +247,7 @@ const panned: Bench = {
       const frames = await panFor(page, 8_000)
       const trace = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: readonly TraceEvent[] }
 
-      if (frames.length === 0) throw new Error("no frame was drawn: the figure does not count")
+      if (frames.length === 0) throw new Error("no frame was drawn: the measurement is invalid")
       const durations = ownTasks(trace.traceEvents, url).map(({ millis }) => millis)
       const percentile = (share: number): number =>
         frames.toSorted((a, b) => a - b)[Math.floor(frames.length * share)] ?? Number.NaN

@@ -86,7 +86,7 @@ const rollout: Bench = {
 
 const largeService: Bench = {
   id: "service-1000",
-  title: "1,000 Pods behind a Service, over none",
+  title: "1,000 Pods with a Service, relative to without",
   unit: "×",
   aim: { atMost: 1.5 },
   long: true,
@@ -106,7 +106,7 @@ const largeService: Bench = {
 
 const workPerPod: Bench = {
   id: "pods-work",
-  title: "Events per Pod at 1,000 Pods, over those at 100",
+  title: "Events per Pod at 1,000 Pods, relative to 100",
   unit: "×",
   aim: { atMost: 1 },
   run() {
@@ -156,7 +156,7 @@ const getPods: Bench = {
     const runs = Array.from({ length: 7 }, () => cluster.line("kubectl get pods"))
     const lines = runs.map(({ text }) => text.split("\n").length - 1)
     if (lines.some((count) => count !== 1_001))
-      throw new Error(`${lines.join(", ")} lines were printed: the figure does not count`)
+      throw new Error(`${lines.join(", ")} lines were printed: the measurement is invalid`)
     const millis = runs.map(({ cpu }) => cpu * 1e3)
     return { value: median(millis), beside: { cold: millis[0] ?? Number.NaN } }
   },

@@ -12,7 +12,7 @@ const textOf = (name: string): string => readFileSync(new URL(name, folder), "ut
  */
 export const scenarios: Bench = {
   id: "scenarios",
-  title: "Five-minute scenarios on 1 + 3, headless, the booted world shared",
+  title: "Five-minute scenarios on 1 + 3, headless, sharing one boot",
   unit: "/CPU s",
   aim: { atLeast: 5 },
   run() {

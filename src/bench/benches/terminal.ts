@@ -40,7 +40,7 @@ const keyToScreen: Bench = {
       await page.keyboard.type(typed)
       const millis = await keysOf(page, typed.repeat(3))
       if (millis.length < typed.length)
-        throw new Error(`${millis.length} of ${typed.length * 3} keys were seen: the figure does not count`)
+        throw new Error(`${millis.length} of ${typed.length * 3} keys were seen: the measurement is invalid`)
       return {
         value: median(millis),
         beside: {

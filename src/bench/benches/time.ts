@@ -55,7 +55,7 @@ const checkpoint: Bench = {
 
 const checkpointBytes: Bench = {
   id: "checkpoint-bytes",
-  title: "Kept by a checkpoint of 1 + 3",
+  title: "Memory retained by a checkpoint of 1 + 3",
   unit: "kB",
   aim: { atMost: 200 },
   run: async () => ({ value: (await checkpoint.run()).beside?.["kB kept each"] ?? Number.NaN }),
@@ -144,7 +144,7 @@ const fork: Bench = {
     const costs: number[] = []
     for (let i = 0; i < 15; i++) costs.push(await forkOnce())
     const bytes = bytesInUse() - before
-    if (history.saved().length <= costs.length) throw new Error("branches are missing: the figure does not count")
+    if (history.saved().length <= costs.length) throw new Error("branches are missing: the measurement is invalid")
     return { value: median(costs), beside: { first, "kB each": bytes / costs.length / 1e3 } }
   },
 }
@@ -166,13 +166,13 @@ async function retainedAfter(
   })()
   const alone = bytesInUse()
   // Keeps the world alive. Otherwise its memory would be counted too.
-  if (kernel.now < until) throw new Error("the world is not where it was run to")
+  if (kernel.now < until) throw new Error("the world did not reach the target time")
   return { bytes: held - alone, moments: checkpoints, alone }
 }
 
 const retainedBytes: Bench = {
   id: "moments-bytes",
-  title: "Kept by moments after 10 h, over that after 1 h",
+  title: "Checkpoint memory after 10 h, relative to 1 h",
   unit: "×",
   aim: { atMost: 1.2 },
   async run() {
@@ -193,7 +193,7 @@ const retainedBytes: Bench = {
 
 const longRun: Bench = {
   id: "memory-week",
-  title: "Most memory in a week of 1 + 3",
+  title: "Peak memory in a week of 1 + 3",
   unit: "MB",
   long: true,
   async run() {

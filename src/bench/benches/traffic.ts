@@ -130,7 +130,7 @@ function speedAt(
   world.run(seconds(2))
   const wall = timed(() => world.run((world.now + seconds(span)) as Micros))
   const { sent, answered } = stateOf(world).flows["f"] ?? { sent: 0, answered: 0 }
-  if (answered < 0.99 * rate * span) throw new Error(`of ${sent} requests ${answered} were answered`)
+  if (answered < 0.99 * rate * span) throw new Error(`only ${answered} of ${sent} requests were answered`)
   return { value: (span * 1_000) / wall, beside: { answered, "requests/s": (span * rate * 1_000) / wall } }
 }
 

@@ -82,7 +82,7 @@ it.each([
   ["another version", { recording: { version: 3 } }, "recording.version: is 3; this release reads versions 1 and 2"],
   ["an invalid topology", { recording: { ...recording, topology: { nodes: -1 } }, now }, "topology.nodes"],
   [
-    "an input for a host that is not there",
+    "an input for an unknown host",
     { recording: { ...recording, inputs: [{ ...crash, to: actorId(99 as HostId, 0) }] }, now },
     "recording.inputs[0].to: is not a valid target for host/crash",
   ],

@@ -3,7 +3,7 @@ import { coredns, corednsImage } from "./coredns.ts"
 import { kubeProxy, kubeProxyImage } from "./kube-proxy.ts"
 import { kindnet, kindnetImage } from "./kindnet.ts"
 
-/** The add-ons of the first cluster profile, in creation order; new ones go into `profiles.ts`. `endpoint` is the address of the API, `clusterCidr` that of Pods. */
+/** The add-ons of the first cluster profile, in creation order; new ones go into `profiles.ts`. `endpoint` is the API server's address, and `clusterCidr` is the Pod CIDR. */
 export const addonsFor = (endpoint: string, clusterCidr: string): readonly JsonObject[] => [
   ...kubeProxy(endpoint, clusterCidr),
   ...kindnet(endpoint),

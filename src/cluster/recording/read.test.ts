@@ -92,7 +92,7 @@ it.each<[string, unknown, string]>([
     "topology.without[0]: must be one of",
   ],
   ["no branch", { ...saved, branches: [] }, "branches: must not be empty"],
-  ["a branch that is not there", { ...saved, branch: 3 }, "branch: there is no branch 3"],
+  ["an unknown branch", { ...saved, branch: 3 }, "branch: there is no branch 3"],
   [
     "a duplicate branch ID",
     { ...saved, branches: [first, { ...second, id: 1 }] },
@@ -131,7 +131,7 @@ it.each<[string, unknown, string]>([
     "branches[0].inputs[0].body.type: is not a known input type",
   ],
   [
-    "an input for a machine that is not there",
+    "an input for an unknown machine",
     withInput(1, { to: host(8) }),
     "branches[0].inputs[0].to: is not a valid target for host/crash",
   ],
@@ -146,7 +146,7 @@ it.each<[string, unknown, string]>([
     "branches[0].inputs[2].to: is not a valid target for terminal/line",
   ],
   [
-    "a process that is not there",
+    "an unknown process",
     withInput(2, { body: { type: "process/kill", process: "init" } }),
     "branches[0].inputs[1].body.process: must be one of etcd, kube-apiserver",
   ],

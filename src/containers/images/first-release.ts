@@ -31,7 +31,7 @@ const tags: Readonly<Record<string, RegExp>> = {
   "registry.k8s.io/echoserver": /^1\.(4|8|9|10)$/,
 }
 
-/** The other repositories that were described. Their tags are the same in every profile. */
+/** The other repositories that profile 1 defines. Their tags are the same in every profile. */
 const unchanged =
   /\/(kubernetes-bootcamp|hello-app|http-echo|library\/perl)$|^registry\.k8s\.io\/(hpa-example|ingress-nginx\/controller|nginx-slim)$|^orrery\.dev\/server$/
 

@@ -36,15 +36,15 @@ import { countJob, spin, startLoad } from "./loads.ts"
 import { dashEcho } from "../../shell/commands/words.ts"
 import { utsNamespaceOf } from "./uts-namespace.ts"
 
-/** So many commands are run at once; then time passes, as commands take some. */
+/** The number of commands that a shell runs before it pauses to let simulated time pass. */
 const commandsMax = 10
 const pauseMicros = millis(10)
-/** How deep scripts may run scripts, and how many runs there may be. */
+/** The maximum nesting depth of scripts, and the maximum number of active runs. */
 const depthMax = 16
 const runsMax = 200
 const cannotFork = "sh: can't fork: Resource temporarily unavailable\n"
 
-/** Runs on until a command takes its time, or to the end. */
+/** Advances a run until a command blocks or the script ends. */
 export function go(runs: Runs, context: Context, config: ProcessConfig, number: number): void {
   const files = filesOf(context, config)
   for (let commands = 0; commands < commandsMax; commands++) {
@@ -65,7 +65,7 @@ export function go(runs: Runs, context: Context, config: ProcessConfig, number: 
   if (runs.active.has(number)) spin(context, config, number, pauseMicros)
 }
 
-/** A shell that reads lines gets more of them; false where it has to wait. */
+/** Passes pending input to a shell that reads lines. Returns false if the shell must wait. */
 function readOn(runs: Runs, number: number): boolean {
   const text = takeInput(runs, number)
   const run = runs.active.get(number)
@@ -78,7 +78,7 @@ function readOn(runs: Runs, number: number): boolean {
   return text !== undefined
 }
 
-/** Begins a command; true where it is over at once and its run has not ended with it. */
+/** Starts a command. Returns true if it completed immediately and its run is still active. */
 function command(runs: Runs, context: Context, config: ProcessConfig, number: number, wants: CommandRequest): boolean {
   change(runs, number, { waits: wants })
   const did = begin(runs, context, config, number, wants, wants.argv)
@@ -90,7 +90,7 @@ function command(runs: Runs, context: Context, config: ProcessConfig, number: nu
   return applyResult(runs, context, config, number, wants, did)
 }
 
-/** Has a command do what it can now; undefined where it waits for something. */
+/** Runs a command as far as possible. Returns undefined if it is blocked. */
 function begin(
   runs: Runs,
   context: Context,
@@ -133,7 +133,7 @@ function begin(
 const isAtTerminal = (runs: Runs, config: ProcessConfig, number: number, wants: CommandRequest): boolean =>
   wants.input === undefined && readsStandardInput(runs, number) && isTerminal({ runs, config, number })
 
-/** A command that reads line by line, and goes on before it has all; `copies`: files that get what it reads. */
+/** A command that processes its input line by line, as it arrives. `copies` are the files that receive a copy. */
 type Reader = FilterSetup & { readonly copies?: Tee }
 
 function readerOf([name = "", ...args]: readonly string[]): Reader | undefined {
@@ -143,7 +143,7 @@ function readerOf([name = "", ...args]: readonly string[]): Reader | undefined {
   return read && !("type" in read) && read.files.length === 0 ? read : undefined
 }
 
-/** A command that reads line by line takes what there is. */
+/** Passes the available input to a command that reads line by line. */
 function filterOn(
   runs: Runs,
   context: Context,
@@ -164,7 +164,7 @@ function filterOn(
     return undefined
   }
   const all = held + (text ?? "")
-  // Only whole lines are read, but for the last one.
+  // Only complete lines are read. The last line may be unterminated.
   const cut = text === null ? all.length : all.lastIndexOf("\n") + 1
   const copied = copies && writeCopies({ ...copies, append: true }, all.slice(0, cut), files)
   if (copied) writeCommandOutput(runs, context, config, number, { fd: 2, text: copied.errors })
@@ -183,7 +183,7 @@ function filterOn(
   return open ? undefined : filterOn(runs, context, config, number, reader)
 }
 
-/** A command goes on, or has come to something that takes its time. */
+/** Resumes a command, which either completes or blocks again. */
 export function resume(
   runs: Runs,
   context: Context,
@@ -239,7 +239,7 @@ function goOn(
   }
 }
 
-/** What a run asks of the network is under way, or has come to something. */
+/** Handles the progress or the result of a run's network request. */
 export function answered(
   runs: Runs,
   context: Context,
@@ -307,7 +307,7 @@ function nested(
   else go(runs, context, config, run)
 }
 
-/** The commands of a pipe run at the same time, each in a shell of its own that reads what the one before it says. */
+/** Starts a pipeline. Its commands run concurrently, each in its own shell, reading the previous command's output. */
 function pipeline(runs: Runs, context: Context, config: ProcessConfig, number: number, wants: PipelineRequest): void {
   const shell = runs.active.get(number)?.shell
   change(runs, number, { waits: wants, pipe: { left: wants.stages.length, codes: {} } })
@@ -333,7 +333,7 @@ function pipeline(runs: Runs, context: Context, config: ProcessConfig, number: n
   )
 }
 
-/** Something goes on beside a run. */
+/** Starts a background job. */
 function job(runs: Runs, context: Context, config: ProcessConfig, number: number, { body, sinks }: JobRequest): void {
   const run = runs.active.get(number)
   if (!run) return
@@ -357,7 +357,7 @@ function job(runs: Runs, context: Context, config: ProcessConfig, number: number
   wake(context, at, forkMicros(runs))
 }
 
-/** What a command has to do with. */
+/** Builds the context in which a command runs. */
 function surroundingsOf(
   runs: Runs,
   context: Context,

@@ -22,7 +22,7 @@ import { isSession, nextLine } from "./sessions.ts"
 import { isListed } from "./tools/listed.ts"
 import { typeInput } from "./tty-input.ts"
 
-/** Takes what a kubelet asks of the runs of a container; false where it asks something else. */
+/** Handles a kubelet's request about a container's runs. Returns false for any other request. */
 export function onExec(runs: Runs, context: Context, config: ProcessConfig, request: ProcessRequest): boolean {
   if (request.type === "container/exec") {
     const { argv, session } = request
@@ -67,7 +67,7 @@ const commandScript = (argv: readonly string[]): Script => [
   },
 ]
 
-/** Runs words as a process. */
+/** Starts `argv` as a process. */
 export function begin(
   runs: Runs,
   context: Context,
@@ -94,20 +94,20 @@ export function begin(
     context.timer(`limit/${number}`, (context.now + caller.timeoutMicros) as Micros, limit)
 }
 
-/** The time that an execution was given is over: it is ended, and what runs for it. */
+/** Ends an exec that has timed out, along with its child runs. */
 function cutShort(runs: Runs, context: Context, number: number): void {
   const caller = runs.active.get(number)?.caller
   remove(runs, context, number)
   if (caller) respondToRequest(context, caller, { type: "late" })
 }
 
-/** The time of a probe is over, or that of `timeout`, which BusyBox ends with SIGTERM. */
+/** Handles the timeout of a probe, or of the `timeout` command, for which BusyBox sends SIGTERM. */
 function timeOut(runs: Runs, context: Context, config: ProcessConfig, number: number): void {
   if (runs.active.get(number)?.caller) cutShort(runs, context, number)
   else endRun(runs, context, config, number, 128 + signalNumber("TERM"))
 }
 
-/** Takes a message that is about a run; false where it is not. */
+/** Handles a message about a run. Returns false for any other message. */
 export function onRunEvent(runs: Runs, context: Context, config: ProcessConfig, body: Body): boolean {
   if (handleClientEvent(runs, context, config, body)) return true
   if (body.type === "run/limit") timeOut(runs, context, config, (body as RunTimer).run)

@@ -39,7 +39,7 @@ const kinds: ReadonlyMap<string, Source> = new Map(
     const kind = builtinRegistry.kinds.find(
       (each) => each.group === group && each.version === version && each.plural === plural,
     )
-    assert(kind, `${source} is no kind`)
+    assert(kind, `unknown kind ${source}`)
     return [`${group}/${kind.kind}`, source]
   }),
 )

@@ -8,7 +8,7 @@ export const claimNamed = (snapshot: Snapshot, { metadata }: Pod, name: string):
     .list("persistentvolumeclaims")
     .find((claim) => claim.metadata.name === name && claim.metadata.namespace === metadata.namespace)
 
-/** Those of a Pod's claims that exist. Empty in cluster profile 1, which has only the VolumeBinding plugin. */
+/** The Pod's existing claims. Empty in cluster profile 1, which has only the VolumeBinding plugin. */
 export const existingClaims = (snapshot: Snapshot, pod: Pod): readonly Claim[] =>
   snapshot.firstRelease ? [] : allClaimsOf(pod).flatMap((name) => claimNamed(snapshot, pod, name) ?? [])
 

@@ -16,8 +16,8 @@ const scenario: TraceScenario = {
   periodicRows: [{ rows: ({ resource }) => resource === "leases", millisMin: 10_000, millisMax: 10_400 }],
   ranges: [{ rows: ({ object }) => object === "open", since: "pulled", secondsMin: 40, secondsMax: 55 }],
   absent: [
-    { name: "status.colour", why: "nobody has seen it" },
-    { rows: ({ object }) => object === "ghost", why: "nobody believes in it" },
+    { name: "status.colour", why: "not simulated" },
+    { rows: ({ object }) => object === "ghost", why: "not compared" },
   ],
   stalls: [],
   deviations: [],
@@ -79,7 +79,7 @@ describe("comparing two traces", () => {
       rows,
       disagreements,
       uncounted.map((each) => `${each.object}: ${exclusionOf(each, scenario)?.why}`),
-    ]).toEqual([6, [], ["paint: nobody has seen it", "ghost: nobody believes in it"]])
+    ]).toEqual([6, [], ["paint: not simulated", "ghost: not compared"]])
   })
 
   test("reports a row that is late, early, missing, extra or from another client", () => {

@@ -17,11 +17,11 @@ const full: ClusterSetup["others"] = ["node-1", "node-2", "node-3"].map((node) =
 const fakeRuntimeFields = (...pods: readonly string[]): readonly NotSimulated[] => [
   ...pods.map((pod) => ({
     name: `status.containerStatuses[${pod}].resources.requests.memory`,
-    why: "the recorded runtime was pretended, and told of a request of memory of 0 for each container that asks for CPU",
+    why: "the recording used a fake runtime, which reported a memory request of 0 for each container that requests CPU",
   })),
   {
     name: "status.resources.requests",
-    why: "the recorded control groups were pretended: what a Pod was given was no longer found at its end",
+    why: "the recording used fake cgroups, so a Pod's resources could not be read after it terminated",
   },
 ]
 
@@ -52,7 +52,7 @@ function restarts(
 
 const tokens: NotSimulated = {
   rows: ({ subresource }) => subresource === "token",
-  why: "a request for a token does not name its Pod, which may be one that is not simulated",
+  why: "a token request does not name its Pod, which may be one that is not simulated",
 }
 const notSimulated: readonly NotSimulated[] = [
   {
@@ -74,7 +74,7 @@ const spreadStalls: readonly Stall[] = [
     process: "kube-scheduler",
     fromMillis: 140,
     toMillis: 165,
-    why: "the first of three Pods was bound 20 ms after the last of them was made",
+    why: "the first of three Pods was bound 20 ms after the last was created",
   },
   {
     mark: spread,
@@ -82,7 +82,7 @@ const spreadStalls: readonly Stall[] = [
     process: "kubelet",
     fromMillis: 2_113,
     toMillis: 2_150,
-    why: "it had not come to the two others when they were deleted",
+    why: "the kubelet had not processed the other two Pods when they were deleted",
   },
 ]
 
@@ -93,26 +93,26 @@ const spreadStalls: readonly Stall[] = [
 const slowBinding: KnownDeviation = {
   rows: ({ object, t }) =>
     object.startsWith("Pod/spread-2 FailedScheduling") || (t > 23_940 && t < 23_960 && /spread-[01]$/.test(object)),
-  why: "the recorded binding of one Pod came after the attempt for the third, which it woke: one more event that says the same, and what counts from it",
+  why: "in the recording, one Pod's binding followed the third Pod's scheduling attempt and requeued it, which adds a duplicate event and affects later counts",
 }
 
 /** One of these Pods is deleted 20 ms after it was bound. */
 const boundLate: KnownDeviation = {
   rows: ({ who, object, subresource }) =>
     who === "kubelet" && subresource === "status" && object.endsWith("/existing-2"),
-  why: "whether its kubelet tells of a Pod before it is deleted is chance",
+  why: "it depends on timing whether the kubelet reports a Pod's status before the Pod is deleted",
 }
 
 /** The real server sends itself a request to count an eviction. Ours counts it while it serves the eviction. */
 const evictionCount: KnownDeviation = {
   rows: ({ who, subresource, t }) => t > 25_000 && (who === "apiserver" || subresource === "eviction"),
-  why: "the budget's count is written by the eviction's own request",
+  why: "the simulated API server updates the PodDisruptionBudget within the eviction request",
 }
 
 /** It depends on timing which of three preempting Pods is tried while its victim still exists. */
 const victimsApart: KnownDeviation = {
   rows: ({ who, object, t }) => who === "scheduler" && /low-hash#1-#3/.test(object) && t > 850 && t < 890,
-  why: "there the victims on three nodes went 20 ms apart, and one Pod was tried in between",
+  why: "in the recording, the victims on three nodes were removed 20 ms apart, and one Pod had a scheduling attempt in between",
 }
 
 /** The back-off is reported again if the kubelet syncs before it is over. */
@@ -132,7 +132,7 @@ const thirdTry: Range = {
 }
 const seesDeletion: KnownDeviation = {
   rows: ({ who, fields }) => who === "kubelet" && fields.join() === "status.observedGeneration",
-  why: "whether a kubelet tells that its Pod is deleted before or after the Job controller has let that go is chance",
+  why: "it depends on timing whether the kubelet reports a Pod's deletion before or after the Job controller removes its finalizer",
 }
 
 const crashes = restarts("crash", [

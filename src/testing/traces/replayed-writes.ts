@@ -141,7 +141,7 @@ export function pathOf(
   defined: readonly Served[],
 ): string {
   const kind = builtinRegistry.byName(resource) ?? defined.find(({ plural }) => plural === resource)
-  assert(kind, `${resource} is no resource`)
+  assert(kind, `unknown resource ${resource}`)
   const own = names.nameOf(name)
   return (
     (name === ""

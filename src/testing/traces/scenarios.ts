@@ -73,13 +73,13 @@ const collected: Range = {
 }
 
 const absent: readonly NotSimulated[] = [
-  { name: "status.images", why: "in the recorded cluster there were images of other scenarios, too" },
+  { name: "status.images", why: "the recorded cluster also had images from other scenarios" },
   {
     rows: ({ resource, subresource, fields }) =>
       resource === "nodes" && subresource === "status" && fields.length === 0,
-    why: "when a report says nothing new hangs on when its kubelet started",
+    why: "the timing of an unchanged status report depends on when the kubelet started",
   },
-  { name: "spec.providerID", why: "the recorded nodes were kubemark's" },
+  { name: "spec.providerID", why: "the recorded nodes were kubemark nodes" },
   { name: "status.declaredFeatures", why: "nodes do not declare features yet" },
 ]
 
@@ -108,7 +108,7 @@ const cleansUp: KnownDeviation = {
     t > 100_300 &&
     t < 100_600 &&
     (subresource === "token" || (who === "kcm:deployment-controller" && object === "node-killed/web")),
-  why: "whether a Pod that is ending still needs its token, and which Pod goes last, is chance",
+  why: "it depends on timing whether a terminating Pod still needs its token, and which Pod is removed last",
 }
 
 export const nodeKilled: TraceScenario = deadNode(
@@ -135,7 +135,7 @@ const lateController: Stall = {
   process: "kube-controller-manager",
   fromMillis: 150,
   toMillis: 250,
-  why: "its first try to taint node-2 was refused: the node had been modified",
+  why: "the first attempt to taint node-2 failed with a conflict",
 }
 
 export const nodeBack: TraceScenario = deadNode(

@@ -229,7 +229,7 @@ class WriteRecorder {
       seen = this.#writes.length
       assert(
         this.#world.now < end,
-        `within ${rowTimeout / 1e6} s after ${(after / 1000).toFixed(1)} s nothing came that means: ${action.mark}`,
+        `within ${rowTimeout / 1e6} s after ${(after / 1000).toFixed(1)} s no row matched: ${action.mark}`,
       )
       this.#runTo((this.#world.now + shortPollInterval) as Micros, shortPollInterval)
     }
@@ -264,7 +264,7 @@ class WriteRecorder {
     this.#entries = audit.total
     return numbers.map((number) => {
       const entry = audit.entries.get(number)
-      assert(entry, `the audit no longer holds entry ${number}`)
+      assert(entry, `the audit log no longer holds entry ${number}`)
       return entry
     })
   }

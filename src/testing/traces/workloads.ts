@@ -124,26 +124,26 @@ export const kubectlMark = (name: string, rest: string): string => `$ kubectl -n
 export const delayedKubelet: KnownDeviation = {
   rows: ({ who, fields }) =>
     who === "kubelet" && fields.join() === "status.conditions[PodReadyToStartContainers]=True()",
-  why: "the recorded kubelet came late and told two steps in one write",
+  why: "the recorded kubelet was delayed and reported two steps in one write",
 }
 
 /** An event recorder remembers an arbitrary ten of a set of similar events, so which ones it aggregates varies. */
 const similarEvents: KnownDeviation = {
   rows: ({ who, resource, verb, t }) =>
     who === "kcm:deployment-controller" && resource === "events" && verb === "patch" && t > 16_000,
-  why: "which of more than ten similar events is known again is chance upstream",
+  why: "upstream, it is arbitrary which of more than ten similar events are remembered",
 }
 
 const maskedClaim: KnownDeviation = {
   rows: ({ text }) => text.includes("Create Claim data-db-"),
-  why: "of a Pod that is made anew the recording masks the name, and with it that of its claim",
+  why: "the recording masks the name of a recreated Pod, and therefore the name of its claim",
 }
 
 /** The gap between a Pod's end and its replacement. */
 const dip: KnownDeviation = {
   rows: ({ resource, subresource, fields }) =>
     resource === "daemonsets" && subresource === "status" && fields.includes("status.currentNumberScheduled"),
-  why: "whether the count is told while a node is between two Pods is chance upstream; here it is told when the next one is seen",
+  why: "upstream, it depends on timing whether the count is reported while a node's Pod is being replaced; here it is reported when the replacement is observed",
 }
 
 const joins: MarkAction = {
@@ -172,7 +172,7 @@ const lateMount: Stall = {
   process: "kubelet",
   fromMillis: 135,
   toMillis: 1_600,
-  why: "the recorded kubelet of the second Pod came late",
+  why: "in the recording, the second Pod's kubelet was delayed",
 }
 
 const lateToken: Range = {
@@ -184,7 +184,7 @@ const lateToken: Range = {
 }
 const failedMount: KnownDeviation = {
   rows: ({ object }) => object.endsWith(" FailedMount"),
-  why: "the recorded kubelet was told of a ConfigMap too late; here it is only late itself",
+  why: "the recorded kubelet received a ConfigMap too late; the simulated kubelet is only delayed",
 }
 
 /**
@@ -208,7 +208,7 @@ const latePodUpdate: Stall = {
   process: "kube-apiserver",
   fromMillis: 2_780,
   toMillis: 2_840,
-  why: "both Pods of the first round had ended when the Job controller looked",
+  why: "both Pods of the first round had finished when the Job controller synced",
 }
 
 /**
@@ -220,16 +220,16 @@ const isNoEndpoint = ({ resource }: Row): boolean => !resource.startsWith("endpo
 const cronJobs: readonly KnownDeviation[] = [
   {
     rows: ({ object }) => /JobAlreadyActive|SawCompletedJob/.test(object),
-    why: "how many looks a Job's end costs is chance upstream, and each says the same again",
+    why: "upstream, the number of syncs when a Job finishes varies, and each repeats the same event",
   },
   {
     rows: ({ who, object, fields }) =>
       who === "kcm:job-controller" && object.startsWith("cronjob/replace-") && fields.includes("-metadata.finalizers"),
-    why: "whether a Pod is let go before or after its Job is gone is chance",
+    why: "it depends on timing whether a Pod's finalizer is removed before or after its Job is deleted",
   },
   {
     rows: ({ object, text, t }) => t > 113_000 && t < 114_200 && /allow-#1|allow$/.test(object + text),
-    why: "of two Jobs that end in the same second the Job controller comes to either first",
+    why: "the Job controller handles two Jobs that finish in the same second in either order",
   },
 ]
 
@@ -244,17 +244,17 @@ const nextTry: Range = {
 const quotaExcuses: readonly KnownDeviation[] = [
   {
     rows: ({ who, t }) => who === "kcm:replicaset-controller" && t > 3_330 && t < 3_345,
-    why: "how often a ReplicaSet is refused at first hangs on how much news of its Pods comes at one time",
+    why: "the number of initial rejections for a ReplicaSet depends on how many Pod updates arrive together",
   },
   {
     rows: ({ who, verb }) => who.startsWith("kcm:endpoint") && verb === "create",
-    why: "Pods are told in the order of their made-up names",
+    why: "Pods are reported in the order of their generated names",
   },
 ]
 const endedContainerResources: readonly NotSimulated[] = [
   "status.containerStatuses[web].resources.requests.memory",
   "status.resources",
-].map((name) => ({ name, why: "the recorded kubelet no longer says what a container was given once it has ended" }))
+].map((name) => ({ name, why: "the recorded kubelet stops reporting a container's resources once it has terminated" }))
 
 /** A real server deletes a CRD's objects without a request. */
 const isOfDefinitions = ({ who, verb, resource }: Row): boolean =>
@@ -262,7 +262,7 @@ const isOfDefinitions = ({ who, verb, resource }: Row): boolean =>
   (resource === "widgets" && !(who === "apiserver" && verb === "deletecollection"))
 const triedTwice: KnownDeviation = {
   rows: ({ who, fields }) => who === "apiserver" && fields.includes("(refused: 404)"),
-  why: "the recorded server had not heard yet that the definition was gone",
+  why: "the recorded API server had not yet observed the CRD's deletion",
 }
 
 export const workloads: readonly TraceScenario[] = [

@@ -148,7 +148,7 @@ function Row({
     <div
       ref={element}
       id={id}
-      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- the field above has the focus and the keys
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- the search field has the focus and handles the keys
       role="option"
       aria-selected={isAt}
       className={`flex cursor-pointer items-center gap-2.5 rounded px-2.5 py-1.5 ${isAt ? "bg-hover outline-2 outline-transparent forced-colors:outline-[Highlight]" : ""}`}

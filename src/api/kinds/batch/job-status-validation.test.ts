@@ -67,7 +67,7 @@ const cases: readonly (readonly [
     ],
   ],
   [
-    "an end without what leads to it",
+    "completion without its preceding condition",
     {},
     {},
     { ...done, conditions: is("Complete") },
@@ -76,7 +76,7 @@ const cases: readonly (readonly [
     ],
   ],
   [
-    "a failure without what leads to it",
+    "failure without its preceding condition",
     {},
     {},
     { conditions: is("Failed"), startTime: early },
