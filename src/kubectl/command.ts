@@ -80,7 +80,6 @@ export const flagsNotSimulated: readonly string[] = [
 
 /** Hints that are appended to the error for some of the flags that are not simulated. */
 export const flagHints: Readonly<Record<string, string>> = {
-  as: "RBAC is not enforced, so every authenticated user has full access",
   applyset: "use --prune with a label selector",
 }
 

@@ -213,14 +213,14 @@ export class LocalShard implements Shard {
 
   fork(id: number): LocalShard {
     const checkpoint = this.#checkpoints.get(id)
-    assert(checkpoint, `no moment ${id} is kept`)
+    assert(checkpoint, `there is no checkpoint ${id}`)
     return new LocalShard(new Kernel(this.kernel.setup, checkpoint), this.#checkpoints)
   }
 
-  #hasChanged({ name, condition, cut, processes, loadBalancers }: HostView): boolean {
-    const now = `${condition} ${String(cut)} ${processes.map((each) => `${each.name}=${each.condition}${each.leads ? "*" : ""}${each.leaderless ? "?" : ""}`).join(" ")} ${JSON.stringify(loadBalancers ?? "")}`
-    if (this.#reported.get(name) === now) return false
-    this.#reported.set(name, now)
+  #hasChanged(host: HostView): boolean {
+    const text = JSON.stringify(host)
+    if (this.#reported.get(host.name) === text) return false
+    this.#reported.set(host.name, text)
     return true
   }
 }

@@ -1,4 +1,5 @@
 import type { Container, Pod, Volume } from "../../api/kinds/core/pod/types.ts"
+import { containerFieldPath } from "../container-field-path.ts"
 import { formatDuration } from "../../base/duration.ts"
 import type { Result } from "../../base/result.ts"
 import { never, type Micros } from "../../base/time.ts"
@@ -24,10 +25,10 @@ interface Started {
 /** Starts the planned containers one at a time: ephemeral containers, init containers, then regular containers. */
 export function* startContainers({ pod, actions }: SyncView, delays: Delays): SyncFlow<Started> {
   const { spec } = pod
-  const view = (container: Container | undefined, list: string): Starting => ({
+  const view = (container: Container | undefined): Starting => ({
     pod,
     container: container as Container,
-    path: `spec.${list}{${container?.name ?? ""}}`,
+    path: containerFieldPath(pod, container?.name ?? ""),
   })
   let changed = false
   let failure: SyncFailure | undefined
@@ -38,14 +39,14 @@ export function* startContainers({ pod, actions }: SyncView, delays: Delays): Sy
     return false
   }
   for (const i of actions.ephemeralToStart)
-    note(yield* startOne(view(spec.ephemeralContainers?.[i] as Container | undefined, "ephemeralContainers"), delays))
+    note(yield* startOne(view(spec.ephemeralContainers?.[i] as Container | undefined), delays))
   for (const i of actions.initToStart) {
     const container = spec.initContainers?.[i]
-    const ok = note(yield* startOne(view(container, "initContainers"), delays))
+    const ok = note(yield* startOne(view(container), delays))
     // An init container that fails to start blocks the later ones. A restarting sidecar does not.
     if (!ok && container?.restartPolicy !== "Always") return { changed, failure }
   }
-  for (const i of actions.toStart) note(yield* startOne(view(spec.containers[i], "containers"), delays))
+  for (const i of actions.toStart) note(yield* startOne(view(spec.containers[i]), delays))
   return { changed, failure }
 }
 

@@ -1,6 +1,7 @@
 import { isSidecar, type Container, type Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Result } from "../../base/result.ts"
 import { seconds, type Micros } from "../../base/time.ts"
+import { containerFieldPath } from "../container-field-path.ts"
 import { killGraceSeconds } from "../lifecycle/grace-period.ts"
 import { request, readSyncView, unchangedResult, sleep, type SyncFlow } from "../pod-workers/sync-requests.ts"
 import type { Kill } from "./pod-plan.ts"
@@ -71,27 +72,33 @@ export function* stopContainers(pod: Pod, runtime: RuntimePod, delays: Delays, g
     const now = yield* request<Micros>({ type: "now" })
     const first = group[0] as Kill
     const grace = seconds(graceSeconds ?? killGraceSeconds(pod, first))
-    yield* stopGroup(group, Math.max(0, grace - (now - startedAt)) as Micros, delays)
+    yield* stopGroup(pod, group, Math.max(0, grace - (now - startedAt)) as Micros, delays)
   }
 }
 
 /** Stops a single container. */
 export function* stopContainer(pod: Pod, kill: Kill, delays: Delays): SyncFlow<void> {
-  yield* stopGroup([kill], seconds(killGraceSeconds(pod, kill)), delays)
+  yield* stopGroup(pod, [kill], seconds(killGraceSeconds(pod, kill)), delays)
 }
 
 /**
  * Signals the containers to stop, each after its preStop hook, and kills those still running when the grace period
  * expires.
  */
-function* stopGroup(kills: readonly Kill[], graceMicros: Micros, delays: Delays): SyncFlow<void> {
+function* stopGroup(pod: Pod, kills: readonly Kill[], graceMicros: Micros, delays: Delays): SyncFlow<void> {
   const startedAt = yield* request<Micros>({ type: "now" })
   for (const { container, message } of kills)
-    yield* request({ type: "event", kind: "Normal", reason: "Killing", message, container: pathOf(container) })
+    yield* request({
+      type: "event",
+      kind: "Normal",
+      reason: "Killing",
+      message,
+      container: containerFieldPath(pod, container.name),
+    })
   const hooked = graceMicros > 0 ? kills.filter(({ container }) => container.lifecycle?.preStop) : []
   const others = kills.filter((kill) => !hooked.includes(kill))
   if (others.length > 0) yield* request({ type: "signal", ids: idsOf(others) })
-  if (hooked.length > 0) yield* runPreStopHooks(hooked, graceMicros)
+  if (hooked.length > 0) yield* runPreStopHooks(pod, hooked, graceMicros)
   const now = yield* request<Micros>({ type: "now" })
   const ids = idsOf(kills)
   const all = yield* request<boolean>({
@@ -112,10 +119,9 @@ function* stopGroup(kills: readonly Kill[], graceMicros: Micros, delays: Delays)
 const shutdownMicrosMin = seconds(2)
 
 const idsOf = (kills: readonly Kill[]): readonly string[] => kills.map(({ id }) => id)
-const pathOf = ({ name }: Container): string => `spec.containers{${name}}`
 
 /** Runs preStop hooks within the grace period. Each container is signalled as soon as its own hook finishes. */
-function* runPreStopHooks(kills: readonly Kill[], graceMicros: Micros): SyncFlow<void> {
+function* runPreStopHooks(pod: Pod, kills: readonly Kill[], graceMicros: Micros): SyncFlow<void> {
   const hooks = kills.map(({ id, container }) => ({ id, container, handler: container.lifecycle?.preStop ?? {} }))
   const failed = yield* request<readonly FailedHook[]>({ type: "hooks", hooks, micros: graceMicros, last: true })
   for (const { container } of kills.filter((kill) => failed.some(({ id }) => id === kill.id)))
@@ -124,6 +130,6 @@ function* runPreStopHooks(kills: readonly Kill[], graceMicros: Micros): SyncFlow
       kind: "Warning",
       reason: "FailedPreStopHook",
       message: "PreStopHook failed",
-      container: pathOf(container),
+      container: containerFieldPath(pod, container.name),
     })
 }

@@ -16,6 +16,7 @@ import {
   isHookOutcome,
   type HooksDone,
 } from "../lifecycle/hooks.ts"
+import { containerFieldPath } from "../container-field-path.ts"
 import { recordEvent, type KubeletState } from "../kubelet-state.ts"
 import { explain } from "./evidence.ts"
 import { newPodsState, putWorker, type PodsState, type Worker } from "./state.ts"
@@ -309,7 +310,7 @@ function onProbeUpdate(state: KubeletState, context: Context, update: ProbeUpdat
   if (update.event) {
     const involved = {
       ...involving({ apiVersion: "v1", kind: "Pod" }, worker.pod.metadata),
-      fieldPath: `spec.containers{${update.event.container}}`,
+      fieldPath: containerFieldPath(worker.pod, update.event.container),
     }
     recordEvent(state, context, { involved, type: "Warning", reason: "Unhealthy", message: update.event.message })
   }

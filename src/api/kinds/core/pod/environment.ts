@@ -93,12 +93,7 @@ export function validateFieldRef(
   if (ref.apiVersion !== "v1") return wrong(`unsupported pod version: ${ref.apiVersion}`)
   const [, field = ref.fieldPath, key] = /^(.*)\['(.*)'\]$/s.exec(ref.fieldPath) ?? []
   if (key !== undefined) {
-    if (!subscripted.includes(field))
-      return wrong(
-        convertible.has(field)
-          ? `field label does not support subscript: ${ref.fieldPath}`
-          : `field label does not support subscript: ${ref.fieldPath}`,
-      )
+    if (!subscripted.includes(field)) return wrong(`field label does not support subscript: ${ref.fieldPath}`)
     return malformed(path, field === "metadata.annotations" ? key.toLowerCase() : key, isQualifiedName)
   }
   const known = field === "spec.host" ? "spec.nodeName" : field
