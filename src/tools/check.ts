@@ -7,7 +7,7 @@ import { generate } from "./generate/generate.ts"
 const checks = [
   { title: "formatting", command: "oxfmt", options: ["--check"] },
   { title: "types", command: "tsc", options: ["-b", "--pretty"] },
-  { title: "lint, and no ambient world below bridge/", command: "oxlint", options: [] },
+  { title: "lint", command: "oxlint", options: [] },
   { title: "import directions", command: "depcruise", options: ["src", "e2e", "--config", ".dependency-cruiser.js"] },
   { title: "dead code", command: "knip", options: ["--treat-config-hints-as-errors"] },
 ]
