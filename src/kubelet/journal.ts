@@ -10,7 +10,7 @@ export interface JournalLine {
   readonly at: Micros
   /** "systemd" for a line that systemd writes about the service, and "plain" for one that is not in klog's format. */
   readonly level: Level | "systemd" | "plain"
-  /** The incarnation of the process that wrote the line. */
+  /** Which run of the service wrote the line: the process's `incarnation`, which changes on each restart. */
   readonly life: number
   readonly text: string
 }

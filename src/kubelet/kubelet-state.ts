@@ -36,7 +36,7 @@ export interface KubeletState {
   pressures: Readonly<Partial<Record<Pressure, Micros>>>
   /** When each eviction threshold was first met, by its index. Frozen. */
   thresholdsMetSince: Readonly<Record<number, Micros>>
-  /** Set until the kubelet has a client certificate. Frozen. */
+  /** The state of TLS bootstrapping. Present only until the kubelet has a client certificate. Frozen. */
   bootstrap?: TlsBootstrap | undefined
   /** Set while the kubelet waits for its next client certificate. */
   rotation?: PendingCertificate | undefined
@@ -60,9 +60,11 @@ export interface LeaseLoop {
   lease: ApiObject | undefined
   /** The request in flight, if any. */
   call: "get" | "node" | "create" | "update" | undefined
-  /** The event that started the loop, recorded as the cause of every renewal. */
+  /** The ID of the simulation event that started the loop. It is recorded as the cause of every renewal. */
   cause: EventId
-  /** Update attempts in this renewal, and (`waits`) back-offs before reading the Lease again. */
+  /**
+   * `tries` counts the update attempts in this renewal. `waits` counts the back-offs before reading the Lease again.
+   */
   tries: number
   waits: number
 }
@@ -91,7 +93,10 @@ export interface StatusLoop {
 
 /** The state of the kubelet's connection to its container runtime. */
 export interface RuntimeLink {
-  /** Calls in flight: the waiting flow, by tag. */
+  /**
+   * The runtime calls in flight. Maps each call's tag to the ID of the generator flow (see `sim/flows.ts`) that waits
+   * for its response.
+   */
   readonly calls: Table<string, number>
   nextCall: number
   /** When the runtime stopped responding; undefined while it responds. */
@@ -100,7 +105,10 @@ export interface RuntimeLink {
   readonly origin: Micros
 }
 
-/** Records an Event about the kubelet's own Node. It has no uid, because the Node may not exist yet. */
+/**
+ * Records an Event about the kubelet's own Node. The reference to the Node has no UID, because the Node may not exist
+ * yet.
+ */
 export function recordNodeEvent(
   state: KubeletState,
   context: Context,

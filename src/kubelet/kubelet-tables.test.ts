@@ -43,12 +43,15 @@ interface ActionCase {
   readonly results: readonly [Record<string, unknown>]
 }
 
-/** The container hashes of upstream's test Pods, inferred from the rows in which nothing changed. */
+/**
+ * The hash of each container in upstream's test Pods, by container name. It is inferred as the most frequent hash among
+ * the running containers in the rows.
+ */
 const inferredHashes = new Map<string, number>()
 
 /**
- * The rows have no probe results. Failures are inferred from the expected kill messages; other probes count as
- * successful.
+ * Runs a row of upstream's `computePodActions` tables. The rows have no probe results, so failures are inferred from
+ * the expected kill messages, and other results come from `defaultProbeResult`.
  */
 function actionsCase(value: Record<string, never>): Pair {
   const { arguments: given, results } = value as unknown as ActionCase
@@ -75,7 +78,10 @@ function actionsCase(value: Record<string, never>): Pair {
   return { actual: comparable(actions), expected: comparable(fromTable(expected, kills)) }
 }
 
-/** If a sidecar with a startup probe is running and the row expects nothing to start, the probe has no result yet. */
+/**
+ * The result to assume for a probe that did not fail. It is "success", except that a startup probe has no result yet if
+ * only sidecars exist and the row expects nothing to be started or killed.
+ */
 function defaultProbeResult(
   expected: Record<string, unknown>,
   given: ActionCase["arguments"],
@@ -200,7 +206,10 @@ const quiet = {
   probes: { started: () => undefined, ready: () => undefined },
 }
 
-/** Compares the whole status, except the fixture's probe results (all ready) and its second IP. */
+/**
+ * Runs a row of `Test_generateAPIPodStatus`. Compares the phase, reason, message, allocated resources, container states
+ * and the PodReadyToStartContainers condition. Probe results and IPs are not compared.
+ */
 function wholeStatusCase(value: Record<string, never>): Pair {
   const row = value as unknown as {
     pod: Partial<Pod>
@@ -317,7 +326,10 @@ const targetCase: Runner = (value) => {
   }
 }
 
-/** Upstream's fixture: two containers that have each exited twice, and whose next start failed. */
+/**
+ * Runs a row of upstream's restart policy tables. It rebuilds their fixture: two containers that have each exited
+ * twice, and whose next start failed.
+ */
 const restartPolicyCase: Runner = (value) => {
   type States = Record<string, ContainerStatus["state"]>
   const row = value as unknown as Pick<PodSpec, "restartPolicy"> & {

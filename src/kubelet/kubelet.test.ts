@@ -37,7 +37,7 @@ function values(script: ClusterScript, forSeconds: number, of: (script: ClusterS
 const gaps = (times: readonly number[]): readonly number[] => times.slice(1).map((time, i) => time - (times[i] ?? 0))
 
 describe("a kubelet", () => {
-  it("registers its node with events, the Node and the CSINode, and is ready once it has both objects and a network", () => {
+  it("records its startup events, creates the Node and the CSINode, and becomes Ready once both exist and the network is ready", () => {
     expect(cluster().execute("run 12s")).toMatchInlineSnapshot(`
       "   1.9  kubelet:node-1     create events Starting: Starting kubelet.
          1.9  kubelet:node-1     create events NodeHasSufficientMemory: Node node-1 status is now: NodeHasSufficientMemory

@@ -68,7 +68,7 @@ export const kubelet: Program<KubeletState> = {
   name: "kubelet",
   start(context, machine) {
     const config = startService(context, machine as unknown as KubeletConfig)
-    // The process has exited, so this state is never used.
+    // `startService` failed and has exited the process, so this state is never used.
     if (!config) return {} as KubeletState
     const version = formatRelease(installedPackage(context.disk, "kubelet").release)
     log(context, "I", `server.go:467] "Kubelet version" kubeletVersion="${version}"`)

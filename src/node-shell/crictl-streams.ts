@@ -3,8 +3,8 @@ import { streamExecOutput } from "../terminal/execution.ts"
 import type { CallProgram } from "../terminal/machine.ts"
 
 /**
- * The helper program for crictl's streaming commands: `_crictl exec|logs PATH [-i|-it]`. Unlike real crictl, it streams
- * through the kubelet instead of the runtime.
+ * The name of the internal program that runs crictl's streaming commands: `_crictl exec|logs PATH [-i|-it]`. Unlike
+ * real crictl, it streams through the kubelet instead of the runtime.
  */
 export const streamProgram = "_crictl"
 

@@ -72,7 +72,7 @@ const failed = (why: string): CommandResult => done(1, "", `FATA[0000] ${why}\n`
 const shortId = (id: string): string => withoutScheme(id).slice(0, 13)
 const withoutScheme = (id: string): string => id.replace(/^.*:\/\//, "")
 
-/** Newest first. */
+/** All of a runtime's containers on this node, newest first. */
 const containersOn = ({ disk }: Context, runtime: RuntimeName): readonly PodContainer[] =>
   podsIn(disk, runtime)
     .flatMap(([uid, { containers, sandboxes }]) =>
@@ -124,7 +124,10 @@ const states: Readonly<Record<RuntimeContainer["state"], string>> = {
   unknown: "Unknown",
 }
 
-/** The filters on names are regular expressions. An invalid one matches nothing. */
+/**
+ * Whether `text` matches a filter such as `--name`, which is a regular expression. An absent filter matches everything,
+ * and an invalid one nothing.
+ */
 const matches = (text: string, pattern: string | undefined): boolean =>
   pattern === undefined || (compiled(pattern, 0)?.matcher(text).find() ?? false)
 
@@ -273,10 +276,16 @@ function sendToRuntime(context: Context, runtime: RuntimeName, request: RuntimeR
   context.send(actorId(context.host, 0), 0, (context.now + afterMicros) as Micros, call)
 }
 
-/** Enough time for the runtime to report the exit of the containers that it stopped. */
+/**
+ * The delay between stopping a sandbox's containers and stopping the sandbox. It lets the runtime report the
+ * containers' exits first.
+ */
 const stopMicros = 10
 
-/** `stopp` and `rmp`. A kubelet that uses this runtime creates the sandboxes of its Pods again. */
+/**
+ * Implements `crictl stopp` or, if `removes` is true, `crictl rmp`. A kubelet that uses this runtime then recreates the
+ * sandboxes of its Pods.
+ */
 const endSandboxes =
   (removes: boolean): Subcommand =>
   (args, context, runtime) => {
@@ -317,7 +326,10 @@ const sandboxNotFound = (id: string): CommandResult =>
       : `getting the status of the pod sandbox "${id}": rpc error: code = NotFound desc = an error occurred when try to find sandbox: not found`,
   )
 
-/** Streams go through the kubelet here, so they reach only the containers of its runtime. */
+/**
+ * The error for streaming from a runtime that the kubelet does not use. The simulated crictl streams through the
+ * kubelet, which reaches only its own runtime's containers.
+ */
 const noStream = (): CommandResult => failed("streaming from a runtime that the kubelet does not use is not simulated")
 
 function logs(args: readonly string[], context: Context, runtime: RuntimeName): CommandResult {
@@ -346,7 +358,7 @@ function logs(args: readonly string[], context: Context, runtime: RuntimeName): 
 const containerPathOf = ({ sandbox, container }: PodContainer): string =>
   `${sandbox?.namespace ?? ""}/${sandbox?.name ?? ""}/${container.name}`
 
-/** Hands over to the streaming helper, which keeps running. */
+/** Returns a shell script that runs the long-running helper program in `crictl-streams.ts` with these arguments. */
 const runStream = (...words: readonly string[]): CommandResult => ({
   type: "script",
   text: quoted([streamProgram, ...words]),

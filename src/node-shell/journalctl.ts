@@ -17,7 +17,8 @@ interface Entry {
 const ignoredFlags = "exbaq"
 
 /**
- * Prints the logs of the machine's services, and systemd's last action on each. `-f` polls every second from a cursor.
+ * The `journalctl` command. Prints the logs of the machine's services, and systemd's last action on each. `-f` runs a
+ * shell loop that prints the new lines every second, using `--cursor-file`.
  */
 export const journalctl: TerminalCommand = (args, here) => {
   const given = parseOptions(args)

@@ -43,7 +43,7 @@ const unitFiles: Readonly<Record<string, UnitFile>> = {
   },
 }
 
-/** The default unit file for a service that only runs the program of the same name. */
+/** The default unit file, for a service that is not in `unitFiles`. It runs the binary with the service's name. */
 const plainUnit = (name: string): UnitFile => ({
   description: name,
   docs: "https://github.com/kubernetes/kubernetes",
@@ -53,7 +53,10 @@ const plainUnit = (name: string): UnitFile => ({
 export const unitFileOf = (name: string): UnitFile =>
   (Object.hasOwn(unitFiles, name) ? unitFiles[name] : undefined) ?? plainUnit(name)
 
-/** Whether a process is hidden from listings: this console, and the agents that set up the cluster and scenarios. */
+/**
+ * Whether a process is hidden from listings because it only exists in the simulator: the node shell itself, and the
+ * agents that set up the cluster and scenarios.
+ */
 const isHidden = ({ name }: ProcessFacts): boolean => ["node-shell", "scenario-agent", "kubeadm"].includes(name)
 
 /** The machine's systemd units, including those that are installed but were never started. */
@@ -80,7 +83,10 @@ export function unitsOf({ processes, machines, host, disk }: Context): readonly 
 export const runningOn = ({ processes }: Pick<Context, "processes">): readonly ProcessFacts[] =>
   processes.filter((process) => process.condition !== "ended" && !isHidden(process))
 
-/** A restarted unit gets a new PID. */
+/**
+ * A process's PID, derived from its slot on the host and from `life`, the number of times it has been started. A
+ * restarted service therefore gets a new PID.
+ */
 export const pidOf = ({ id, life }: Pick<ProcessFacts, "id" | "life">): number =>
   600 + slotOf(id) + (life - 1) * 2 ** 16
 

@@ -137,7 +137,10 @@ function sendToInit(context: Context, type: string, process: string, after = 1):
   context.send(actorId(context.host, 0), 0, (context.now + after) as Context["now"], { type, process } as Body)
 }
 
-/** A service that exited without being stopped is waiting for its automatic restart. */
+/**
+ * A service's active state and sub-state, as systemd reports them. A service that exited without being stopped is
+ * waiting for its automatic restart.
+ */
 const stateOf = ({ condition, stopped }: ProcessFacts): { readonly active: string; readonly sub: string } =>
   condition !== "ended"
     ? { active: "active", sub: "running" }
@@ -147,7 +150,7 @@ const stateOf = ({ condition, stopped }: ProcessFacts): { readonly active: strin
 
 const unitPathOf = (name: string): string => `/usr/lib/systemd/system/${name}.service`
 
-/** As `systemctl status` prints it, without the figures that are not simulated: tasks, memory and CPU. */
+/** The output of `systemctl status`, without the figures that are not simulated: tasks, memory and CPU. */
 function statusOf(unit: ProcessFacts, context: Context): string {
   const { name, since } = unit
   const { description, docs, dropIn } = unitFileOf(name)

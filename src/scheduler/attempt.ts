@@ -10,7 +10,10 @@ export interface Attempt {
   readonly states: ReadonlyMap<string, unknown>
 }
 
-/** The outcome of the PreFilter phase: the filter state and any restriction on nodes, or a rejection for all nodes. */
+/**
+ * The outcome of the PreFilter phase. "attempt" has the state for the filters, and `nodes` if the plugins in
+ * `narrowedBy` restricted the candidate nodes. "rejected" applies to all nodes, and `by` names the plugins responsible.
+ */
 export type PreFilterOutcome =
   | {
       readonly type: "attempt"
@@ -77,7 +80,10 @@ export function runFilters(attempt: Attempt, node: NodeInfo, snapshot: Snapshot)
 
 export const priorityOf = ({ spec }: Pod): number => spec.priority ?? 0
 
-/** A copy of a node on which to try adding and removing Pods. With a snapshot, nominated Pods count too. */
+/**
+ * A copy of a node on which to try adding and removing Pods. If `snapshot` is given, the filters also take the node's
+ * nominated Pods into account.
+ */
 export function whatIf(attempt: Attempt, from: NodeInfo, snapshot?: Snapshot): WhatIf {
   let node = from
   let states = attempt.states

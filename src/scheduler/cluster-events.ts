@@ -6,7 +6,9 @@ import type { ActionType, ClusterEvent, Plugin, Snapshot } from "./framework.ts"
 
 const same = (a: unknown, b: unknown): boolean => a === b || equalJson((a ?? null) as Json, (b ?? null) as Json)
 
-/** The action types of a node update. A heartbeat has none. */
+/**
+ * Classifies a Node update by what changed, for matching against queueing hints. Returns an empty list for a heartbeat.
+ */
 export function nodeActions(before: Node, after: Node): readonly ActionType[] {
   const conditions = ({ status }: Node): unknown => (status?.conditions ?? []).map(({ type, status: is }) => [type, is])
   const found: ActionType[] = []
@@ -22,7 +24,10 @@ export function nodeActions(before: Node, after: Node): readonly ActionType[] {
   return found
 }
 
-/** The action types of a Pod update; "update" if no specific type applies. */
+/**
+ * Classifies a Pod update by what changed, for matching against queueing hints. Returns "update" if no more specific
+ * type applies.
+ */
 export function podActions(before: Pod, after: Pod): readonly ActionType[] {
   const found: ActionType[] = []
   if (!same(before.metadata.labels, after.metadata.labels)) found.push("pod labels")

@@ -6,7 +6,10 @@ import type { ApiObject } from "../api/meta.ts"
 import type { Snapshot, Source } from "./framework.ts"
 import { emptyNode, podInfo, withNode, withPod, withoutPod, type NodeInfo } from "./node-info.ts"
 
-/** The scheduler's cache: nodes with their Pods, including assumed Pods. */
+/**
+ * The scheduler's cache: nodes with their Pods, including assumed Pods (those for which a node was chosen, but whose
+ * binding has not been observed yet).
+ */
 export interface Cluster {
   readonly infos: Table<string, NodeInfo>
   /** The names of existing nodes, by zone, in the order they were added. */
@@ -15,7 +18,10 @@ export interface Cluster {
   readonly placed: Table<string, string>
   /** Assumed Pods, by uid: assigned to a node, but not yet seen as bound. */
   readonly assumed: Table<string, string>
-  /** Nominated Pods by "node/uid", and their nominated nodes by uid. */
+  /**
+   * `nominated` has the Pods that are nominated to a node, keyed by "node/uid". `nominations` maps a Pod's UID to its
+   * nominated node.
+   */
   readonly nominated: Table<string, Pod>
   readonly nominations: Table<string, string>
   /** The number of nodes that have each image. */

@@ -5,7 +5,8 @@ import { fitMessage, type Diagnosis } from "./messages.ts"
 import type { NodeInfo } from "./node-info.ts"
 
 /**
- * A plugin's scores for the feasible nodes, in the order of {@link Decision.feasible}: raw, and normalized to 0…100.
+ * A plugin's scores for the feasible nodes, in the order of {@link Decision.feasible}. `raw` has them before
+ * normalization, and `scores` after normalization to 0…100.
  */
 export interface PluginScores {
   readonly plugin: string
@@ -17,13 +18,19 @@ export interface PluginScores {
 /** The result of a scheduling cycle with all its reasons: the chosen node, or why there is none. */
 export interface Decision {
   readonly node: string | undefined
-  /** The feasible nodes, their scores by plugin, and their totals. There are no scores if only one node is feasible. */
+  /**
+   * The names of the nodes that passed the filters. `scores` has each plugin's scores for them, and `totals` each
+   * node's weighted sum. Both are empty if only one node is feasible.
+   */
   readonly feasible: readonly string[]
   readonly scores: readonly PluginScores[]
   readonly totals: readonly number[]
-  /** Why each other node was rejected. Nodes that were not evaluated are in neither list. */
+  /**
+   * Why each rejected node failed the filters, by node name. Nodes that were not evaluated are neither here nor in
+   * `feasible`.
+   */
   readonly rejections: ReadonlyMap<string, Rejection>
-  /** The plugins that rejected the Pod. The events that they register for requeue it. */
+  /** The plugins that rejected the Pod. Their queueing hints decide which cluster events requeue it. */
   readonly rejectedBy: readonly string[]
   /** The FailedScheduling message, if no node was chosen. */
   readonly message: string
@@ -40,15 +47,18 @@ export interface RandomSource {
 }
 
 /**
- * After a PreFilter rejection, upstream's first PostFilter plugin fails to find its cycle state, and the cycle ends
- * with this error.
+ * The text that ends the FailedScheduling message after a PreFilter rejection. Upstream's first PostFilter plugin then
+ * fails to find its cycle state, and returns this error.
  */
 const missingStateError = "not found"
 const noNodes = "no nodes available to schedule pods"
 const feasibleMin = 100
 const percentageMin = 5
 
-/** How many feasible nodes to find before stopping: all up to 100 nodes, then a share that falls from 50% to 5%. */
+/**
+ * How many feasible nodes to find before the search stops (`percentageOfNodesToScore`). Below 100 nodes, all of them.
+ * Otherwise a share that by default falls from 50% to 5% as the cluster grows, but at least 100.
+ */
 export function feasibleNodesToFind(nodes: number, percentage = 0): number {
   if (nodes < feasibleMin) return nodes
   const share = percentage || Math.max(percentageMin, 50 - Math.trunc(nodes / 125))

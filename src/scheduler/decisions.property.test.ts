@@ -110,7 +110,7 @@ function schedule(cluster: Cluster, pod: Pod, draw = (below: number): number => 
 }
 
 describe("for any cluster and Pods", () => {
-  test("no node is overcommitted, gets an intolerant Pod or has a port conflict, and every node gives a reason for an unschedulable Pod", () => {
+  test("no node is overcommitted, gets a Pod that does not tolerate its taints or has a port conflict, and an unschedulable Pod has a rejection from every node", () => {
     fc.assert(
       fc.property(several(nodeArbitrary, 1, 7), several(podArbitrary, 1, 20), (nodes, pods) => {
         const cluster = emptyCluster()

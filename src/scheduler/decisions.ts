@@ -14,7 +14,7 @@ export interface Decisions {
 export interface DecisionRecord {
   readonly number: number
   readonly at: Micros
-  /** "namespace/name" */
+  /** The Pod's "namespace/name". */
   readonly pod: string
   readonly node: string
   readonly message: string

@@ -20,7 +20,7 @@ export const rules: QueueRules = {
 }
 
 const watched: Readonly<Record<"pods" | "nodes" | "csinodes" | Source, Watched>> = {
-  // Terminated Pods use no resources.
+  // The field selector leaves out terminated Pods, because they use no resources.
   pods: {
     group: "",
     version: "v1",
@@ -41,7 +41,10 @@ const watched: Readonly<Record<"pods" | "nodes" | "csinodes" | Source, Watched>>
   poddisruptionbudgets: { group: "policy", version: "v1", plural: "poddisruptionbudgets", namespaced: true },
 }
 
-/** Informers for the resources that the scheduler reads, if the cluster serves them. */
+/**
+ * Informers for the resources that the scheduler reads, if the cluster serves them. Clusters that keep the first Orrery
+ * release's behaviour (`firstRelease`) do not watch CSINodes.
+ */
 export function newInformers(firstRelease: boolean): Readonly<Record<string, Informer>> {
   const served = Object.entries(watched).filter(
     ([name, { group, version, plural }]) =>

@@ -22,14 +22,17 @@ export interface Snapshot {
   nominatedOn(node: string): readonly PodInfo[]
   /** The cached objects of another kind that plugins read. */
   list(source: Source): readonly ApiObject[]
-  /** See `Setup.firstRelease`. There is no CSI storage then, and no CSINode objects. */
+  /**
+   * Set in clusters that keep the first Orrery release's behaviour (`Setup.firstRelease`). They have no CSI storage and
+   * no CSINode objects.
+   */
   readonly firstRelease?: boolean
   csiNode?(name: string): ApiObject | undefined
 }
 
 /**
- * The other kinds that plugins read: those whose selectors define default spreading, namespaces for Pod affinity,
- * storage objects, and disruption budgets for preemption.
+ * The resources other than Pods and Nodes that plugins read: Services and workload controllers, whose selectors define
+ * default spreading; namespaces, for Pod affinity; storage objects; and PodDisruptionBudgets, for preemption.
  */
 export type Source =
   | "services"
@@ -42,7 +45,11 @@ export type Source =
   | "storageclasses"
   | "poddisruptionbudgets"
 
-/** The action type of a cluster event. One update may have several. */
+/**
+ * What changed in a cluster event (upstream: ActionType). One update may have several. "scaled down" means that a Pod's
+ * requests were lowered, "gates eliminated" that its last scheduling gate was removed, and "claims" that its
+ * `resourceClaimStatuses` changed.
+ */
 export type ActionType =
   | "add"
   | "delete"
@@ -58,11 +65,14 @@ export type ActionType =
   | "gates eliminated"
   | "claims"
 
-/** A change in the cluster that may make a pending Pod schedulable. "any" matches every change. */
+/**
+ * A change in the cluster that may make a pending Pod schedulable. An event on "anything" requeues a Pod whichever
+ * plugin rejected it.
+ */
 export type ClusterEvent =
   | { readonly on: "pods"; readonly action: ActionType; readonly before?: Pod; readonly after?: Pod }
   | { readonly on: "nodes"; readonly action: ActionType; readonly before?: Node; readonly after?: Node }
-  /** PersistentVolumes and their claims. */
+  /** A change to a PersistentVolume, a PersistentVolumeClaim, a StorageClass or a CSINode. */
   | { readonly on: "storage"; readonly action: "add" | "update" }
   | { readonly on: "anything"; readonly action: "any" }
 
@@ -80,7 +90,10 @@ export type QueueingHint =
     }
   | { readonly on: "storage"; readonly actions: readonly ActionType[]; readonly helps?: undefined }
 
-/** The result of PreFilter: the state for Filter and optionally a subset of nodes, a skip, or a rejection. */
+/**
+ * The result of PreFilter. "go" has the state for Filter, and optionally the only nodes to consider. "skip" skips this
+ * plugin's Filter. "reject" rejects the Pod for all nodes.
+ */
 export type PreFilterResult<State> =
   | { readonly type: "go"; readonly state: State; readonly nodes?: readonly string[] }
   | { readonly type: "skip" }
@@ -123,7 +136,7 @@ export interface Write {
 /** The fields of a queued Pod that determine its order. */
 export interface QueuedPodInfo {
   readonly priority: number
-  /** When it was added, in microseconds. */
+  /** When the Pod was added to the queue, in microseconds. */
   readonly since: number
 }
 
@@ -147,10 +160,13 @@ export interface Plugin<Filtering = unknown, Scoring = unknown> {
   score?(pod: Pod, node: NodeInfo, state: Scoring, snapshot: Snapshot): number
   /** Scales the scores of all nodes to 0…100. */
   normalise?(scores: readonly number[], nodes: readonly NodeInfo[], state: Scoring): readonly number[]
-  /** The writes needed before the Pod is bound to the chosen node, and whether they have taken effect. */
+  /**
+   * `preBind` returns the API writes that are needed before the Pod is bound to the chosen node. `isPrepared` returns
+   * whether they have taken effect.
+   */
   preBind?(pod: Pod, node: string, snapshot: Snapshot): readonly Write[]
   isPrepared?(pod: Pod, snapshot: Snapshot): boolean
-  /** Why the preparation can no longer succeed on that node. */
+  /** Why the writes of `preBind` can no longer succeed on this node; undefined if they still can. */
   preBindError?(pod: Pod, node: string, snapshot: Snapshot): string | undefined
   bind?(pod: Pod, node: string): Write
   /** The events that may make a Pod schedulable after this plugin rejected it. */

@@ -15,8 +15,8 @@ import { isSchedulerTimer, onSchedulerTimer, onWriteResponse, scheduleNext } fro
 import { newInformers, onChanges } from "./event-handlers.ts"
 
 /**
- * While it is the leader, the scheduler watches Pods and Nodes and schedules one Pod at a time. Binding is
- * asynchronous: the Pod is assumed on its node immediately.
+ * The scheduler's handlers for the time that it is the elected leader. It then watches Pods and Nodes and schedules one
+ * Pod at a time. Binding is asynchronous: the Pod counts against its node immediately (it is "assumed").
  */
 export const leaderCallbacks: LeaderCallbacks<SchedulerState> = {
   begin(elected, context) {

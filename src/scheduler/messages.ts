@@ -12,7 +12,10 @@ export interface Diagnosis {
   readonly postFilterMessage?: string
 }
 
-/** "0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable. …" Upstream: framework.FitError. */
+/**
+ * Builds the FailedScheduling message, such as "0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were
+ * unschedulable. …". Upstream: framework.FitError.
+ */
 export function fitMessage({ nodes, rejections, others, preFilterMessage, postFilterMessage }: Diagnosis): string {
   const head = `0/${nodes} nodes are available:`
   const after = postFilterMessage ? ` ${postFilterMessage}` : ""
@@ -37,7 +40,7 @@ export function nodesOfCode(
 
 const noteBytesMax = 1_024
 
-/** Truncates a note to an Event's size limit. */
+/** Truncates the `note` (message) of an Event to the API's size limit. */
 export function truncated(note: string): string {
   return note.length <= noteBytesMax ? note : `${note.slice(0, noteBytesMax - 4)} ...`
 }

@@ -33,7 +33,10 @@ export interface NodeInfo {
   readonly images: Readonly<Record<string, number>>
 }
 
-/** 0.1 CPU and 200 MiB (upstream: DefaultMilliCPURequest, DefaultMemoryRequest). */
+/**
+ * The requests that scoring assumes for a container that has none: 0.1 CPU and 200 MiB. Upstream:
+ * DefaultMilliCPURequest, DefaultMemoryRequest.
+ */
 const assumed: Amounts = { cpu: 100, memory: 200 * 1024 * 1024 }
 
 // Pods are frozen and are read again for every node, so their PodInfo is memoized.

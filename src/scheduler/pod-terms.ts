@@ -7,7 +7,7 @@ import type { NodeInfo, PodInfo } from "./node-info.ts"
 /** A compiled Pod affinity or anti-affinity term. */
 export interface PodTerm {
   readonly topologyKey: string
-  /** Undefined selects nothing. */
+  /** The term's label selector. If it is undefined, the term matches no Pods. */
   readonly selector: LabelSelector | undefined
   readonly namespaces: readonly string[]
   /** Selects namespaces in addition to the listed ones; undefined selects none. */

@@ -8,7 +8,11 @@ import type { Context } from "../sim/types.ts"
 import { schedulerRequester } from "./requester.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
 
-/** Identifies the request that a response belongs to. */
+/**
+ * Identifies the request that a response belongs to. "bind" is a Binding and "prepare" a PreBind write. "report" is the
+ * status patch of an unschedulable Pod, which the next cycle waits for, and "status" is a status patch that nothing
+ * waits for. "disrupt" sets a preemption victim's DisruptionTarget condition, and "evict" deletes the victim.
+ */
 export type WriteTag =
   | { readonly scheduling: "bind"; readonly uid: string; readonly key: string; readonly node: string }
   | { readonly scheduling: "status" }
@@ -28,7 +32,7 @@ export function recordEvent(
   context: Context,
   draft: SeriesDraft,
 ): void {
-  // Each profile reports under its own name.
+  // The Event's reporting controller is the Pod's `schedulerName`, if that is one of this scheduler's profiles.
   const { schedulerName: controller = series.controller } = (draft.regarding as Pod).spec
   const instance = `${controller}-${context.hostName}`
   const isOwn = config.schedulerNames?.includes(controller) ?? false
@@ -38,8 +42,8 @@ export function recordEvent(
 const pathOf = ({ metadata: { namespace, name } }: Pod): string => `/api/v1/namespaces/${namespace}/pods/${name}`
 
 /**
- * Sets the Pod's PodScheduled condition and nominatedNodeName ("" clears it, undefined leaves it). Returns false if
- * nothing needed to change.
+ * Sets the Pod's PodScheduled condition to False, and its `nominatedNodeName` to `nominated` ("" clears the field, and
+ * undefined leaves it unchanged). Returns false if nothing needed to change.
  */
 export function markUnscheduled(
   state: SchedulerState,

@@ -10,8 +10,8 @@ import type { SchedulerState } from "./scheduler-state.ts"
 type VictimTag = Extract<WriteTag, { scheduling: "disrupt" | "evict" }>
 
 /**
- * Preempts the victims on a node: marks each one, deletes it and records an Event. Lower-priority Pods nominated to the
- * node lose their nomination.
+ * Preempts the victims on a node: sets each one's DisruptionTarget condition, deletes it and records an Event.
+ * Lower-priority Pods nominated to the node lose their nomination.
  */
 export function preemptVictims(
   state: SchedulerState,
@@ -43,8 +43,9 @@ export function preemptVictims(
 }
 
 /**
- * Handles a response about a victim. After the last one, the preemptor is "released" to retry once the victims are
- * gone, or retried at once ("again") if they already are or a request failed.
+ * Handles the response to a request about a victim, and returns what to do with the preempting Pod. "wait" means that
+ * requests are still outstanding. "released" means that it should be retried once the victims are gone. "again" means
+ * that it should be retried now, because they are already gone or a request failed.
  */
 export function onVictimResponse(
   state: SchedulerState,
@@ -60,8 +61,8 @@ export function onVictimResponse(
   }
   if (done) {
     const { preemptor, victim, node } = tag
-    // In 1.36 the Event has no reference to the preemptor, because the recorder cannot determine the kind of the object
-    // that it is given.
+    // In Kubernetes 1.36 this Event has no `related` reference to the preemptor, because upstream's recorder cannot
+    // determine that object's kind.
     recordEvent(state, context, {
       regarding: victim,
       type: "Normal",

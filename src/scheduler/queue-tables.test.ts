@@ -75,7 +75,7 @@ const bits: Readonly<Record<number, ActionType>> = {
 const actionsOf = (events: readonly { readonly ActionType: number }[] = []): (ActionType | undefined)[] =>
   events.map(({ ActionType }) => bits[ActionType])
 
-/** Nanoseconds. */
+/** Parses a Go duration into nanoseconds. */
 const duration = (text: string): number => {
   const units: Record<string, number> = { ns: 1, µs: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 }
   return [...text.matchAll(/([\d.]+)(ns|µs|ms|s|m|h)/g)].reduce(
@@ -234,7 +234,8 @@ const checks: Readonly<Record<string, (row: Any, item: Case) => readonly [got: u
   TestUpdateUsedPorts_PodRemove: (row: { pod?: object; ports: Any; want: Any }) => {
     const removed = podInfo(podOf(row.pod))
     const taken = goPorts(row.ports)
-    // Here ports belong to Pods, so the ports that the removed Pod does not hold go to a second Pod.
+    // Upstream's row lists the node's ports without Pods. In our NodeInfo every port belongs to a Pod, so give the
+    // ports that the removed Pod does not hold to a second Pod.
     const left = podInfo(
       podOf(
         {
@@ -310,14 +311,17 @@ const skippedTests: Readonly<Record<string, string>> = {
   Test_As_Pod: "a cast of Go's types",
 }
 
-/** Rows about DRA claims that raise requests, which are feature-gated and not simulated. */
+/**
+ * Rows in which Dynamic Resource Allocation (DRA) claims raise a Pod's requests. That feature is gated and not
+ * simulated.
+ */
 const knownFailures: readonly string[] = [
   "scheduler_framework/TestPodInfoCalculateResources/12",
   "scheduler/TestAdmissionCheck/7",
 ]
 
 describeTable("scheduler-queue-and-messages", (cases) => {
-  // The rows of the named table resizeStatus are parts of other rows.
+  // Leave out the rows of the named helper table `resizeStatus`, which are parts of other rows rather than test cases.
   const rows = cases.filter((item) => item.table === undefined)
 
   test("every upstream test is either run or skipped with a reason", () => {

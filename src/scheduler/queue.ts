@@ -20,9 +20,12 @@ export interface Queue {
   arrivals: number
 }
 
-/** A Pod in the queue, by uid. */
+/**
+ * A Pod in the queue. `where` is "line" for the active queue, "backoff" or "unschedulable" for the other two, and
+ * "taken" once the Pod has been popped for scheduling.
+ */
 export interface Entry extends QueuedPodInfo {
-  /** "namespace/name" */
+  /** The Pod's "namespace/name". */
   readonly key: string
   readonly uid: string
   readonly where: "line" | "backoff" | "unschedulable" | "taken"
@@ -37,7 +40,7 @@ export interface Entry extends QueuedPodInfo {
   /** The time of its last attempt, or when it was added. */
   readonly at: Micros
   readonly rejectedBy: readonly string[]
-  /** The plugin that keeps it out of the active queue. */
+  /** The name of the plugin that keeps the Pod out of the active queue; empty if none does. */
   readonly gatedBy: string
   /** The event that moved it to its current queue. */
   readonly trigger: EventId
@@ -49,7 +52,7 @@ export interface QueueRules {
 
 const backoffFirst = seconds(1)
 const backoffMax = seconds(10)
-/** The longest that a Pod stays unschedulable without a retry. Checked every 30 s. */
+/** The longest that a Pod stays unschedulable without a retry. It is checked every `flushPeriod`. */
 const unschedulableMax = minutes(5)
 export const flushPeriod = seconds(30)
 
@@ -166,8 +169,8 @@ function withdraw(queue: Queue, { where, order, uid }: Entry): void {
 }
 
 /**
- * Marks a popped Pod as unschedulable, until an event that is relevant to the plugins that rejected it. While `gatedBy`
- * is set, it ignores events.
+ * Marks a popped Pod as unschedulable, until a cluster event that is relevant to the plugins that rejected it. While
+ * `gatedBy` is set, no event requeues the Pod.
  */
 export function markRejected(
   queue: Queue,
@@ -243,7 +246,10 @@ export function endBackoffs(queue: Queue, rules: QueueRules, now: Micros): void 
   }
 }
 
-/** When the next error back-off ends. Those cannot be skipped. */
+/**
+ * When the earliest back-off after an error ends. Unlike back-offs after a rejection, these are not skipped when the
+ * active queue is empty.
+ */
 export function nextBackoff({ backoff }: Queue): Micros | undefined {
   for (const [order] of backoff.entries("1/")) return Number(order.split("/")[1]) as Micros
   return undefined

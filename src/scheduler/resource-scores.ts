@@ -17,7 +17,7 @@ export interface ScoringStrategy {
 
 export interface Point {
   readonly utilization: number
-  /** 0…10 in a shape. */
+  /** The score at this utilization. In a configured `shape` it ranges from 0 to 10. */
   readonly score: number
 }
 
@@ -42,7 +42,10 @@ export interface Allocation {
 export const requestsFor = (requests: Amounts, resources: readonly WeightedResource[]): readonly number[] =>
   resources.map(({ name }) => requests[name] ?? 0)
 
-/** `used` is the total of the node's other Pods. */
+/**
+ * The {@link Allocation} of each scored resource on a node. `requests` are the Pod's, in the order of `resources`, and
+ * `used` is the total of the node's other Pods.
+ */
 export function allocationOf(
   { allocatable }: NodeInfo,
   requests: readonly number[],
@@ -95,7 +98,10 @@ function weightedMean(
   }
 }
 
-/** A resource with a score of zero is left out of the weighted mean. */
+/**
+ * The scorer of the RequestedToCapacityRatio strategy. A resource with a score of zero is left out of the weighted
+ * mean.
+ */
 function ratioScorer(
   resources: readonly WeightedResource[],
   shape: readonly Point[],

@@ -50,8 +50,9 @@ import { taintToleration } from "./plugins/taint-toleration.ts"
 import { brokenLinear, type Point, type WeightedResource } from "./resource-scores.ts"
 import { builtInDefaults, type Constraint } from "./spread-constraints.ts"
 
-// The volume plugins are in volume-tables.test.ts. GetAvoidPodsFromNode reads an obsolete annotation, and the stateless
-// rows only check that the Go function does not mutate its argument.
+// Upstream cases that this file skips. The volume plugins are tested in volume-tables.test.ts. GetAvoidPodsFromNode
+// reads an obsolete annotation, and MatchNodeSelectorTermsStateless only checks that the Go function does not mutate
+// its argument.
 const volumePlugins = ["NodeVolumeLimits", "VolumeBinding", "VolumeRestrictions", "VolumeZone"]
 const skippedExtensionPoints = ["GetAvoidPodsFromNode", "MatchNodeSelectorTermsStateless"]
 const concerns = (item: Case): boolean =>
@@ -107,7 +108,10 @@ function given(item: Case): Given {
   return { pod: podFrom(item["pod"]), nodes, snapshot, plugin: pluginFor(item) }
 }
 
-/** The rows do not name the kinds: a Service has a plain selector, a ReplicaSet a template. */
+/**
+ * A row's objects of one resource. The rows do not name their kinds, so a Service is recognized by
+ * `status.loadBalancer`, a ReplicationController by a plain map selector, and anything else is a ReplicaSet.
+ */
 function objectsIn(item: Case, source: Source): readonly ApiObject[] {
   if (source === "namespaces") return (item["namespaces"] ?? []) as readonly ApiObject[]
   const kindOf = ({
@@ -194,7 +198,8 @@ function filterResult(item: Case): unknown {
       return rejection && !expectedValues[i]?.reasons ? { code: rejection.code } : statusOf(rejection)
     })
   }
-  // This repeats the result as numbers that only upstream's internal callers use, so it is not compared.
+  // `insufficient` repeats the result as numbers that only upstream's internal callers use, so it is copied rather than
+  // compared.
   if ("insufficient" in expected) result["insufficient"] = expected["insufficient"]
   return result
 }
@@ -215,7 +220,10 @@ function scoreResult(item: Case): unknown {
   return { ...result, scores: nodes.map(({ metadata }, i) => ({ node: metadata.name, score: scores[i] })) }
 }
 
-/** Upstream's tests call one queueing hint function by name. */
+/**
+ * Runs a queueing hint row. Upstream's tests call one hint function by name, so the matching hints are picked from the
+ * row's `event`.
+ */
 function hintResult(item: Case): unknown {
   const { pod, snapshot, plugin } = given(item)
   const onPods = /Pod/.test(item["event"] as string)
@@ -252,7 +260,8 @@ function spreadState(item: Case): unknown {
   const result = plugin.preFilter?.(pod, snapshot)
   if (result?.type !== "go") return { preFilter: { code: "Skip" } }
   const { constraints, domains, least } = result.state as Spread
-  // Upstream tracks two critical paths; here only the minimum count is kept.
+  // Upstream tracks the two domains with the fewest Pods (`CriticalPaths`). We keep only the minimum count, so only
+  // that is compared.
   const critical = (item["expected"] as { state: { CriticalPaths: { MatchNum: number }[][] } }).state.CriticalPaths
   const agree = critical.every(([first], i) => first?.MatchNum === least[i] || domains[i]?.size === 0)
   return {

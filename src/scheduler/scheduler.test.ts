@@ -71,7 +71,7 @@ describe("the scheduler on a real API server", () => {
     expect(record?.scores.map(({ plugin }) => plugin)).toContain("NodeResourcesFit")
   })
 
-  test("leaves an unschedulable Pod pending with upstream's message, and binds it milliseconds after a node gets the label", () => {
+  test("leaves an unschedulable Pod pending with upstream's message, and binds it milliseconds after a node gets the label that it selects", () => {
     const world = openScheduler()
     addZonedNodes(world)
     addPod(world, "wants", { nodeSelector: { disk: "fast" } })

@@ -36,7 +36,10 @@ import { checkPlacement, checkQueue } from "./invariants.ts"
  */
 const decisionMicros = millis(0.5)
 
-/** The polling interval and the timeout for PreBind. Upstream: the VolumeBinding plugin. */
+/**
+ * How often to check whether the PreBind writes have taken effect (`preparedPeriod`), and when to give up
+ * (`preparedMax`). Upstream: the VolumeBinding plugin.
+ */
 const preparedPeriod = seconds(1)
 const preparedMax = minutes(10)
 
@@ -50,8 +53,8 @@ export const isSchedulerTimer = (body: Body): body is SchedulerTimer =>
   ["scheduler/turn", "scheduler/flush", "scheduler/prepared"].includes(body.type)
 
 /**
- * Handles a timer: the next cycle can start, a back-off has ended, a PreBind poll is due, or a Pod has been
- * unschedulable for five minutes.
+ * Handles a timer. "scheduler/turn" fires when the next cycle can start or a back-off has ended, "scheduler/prepared"
+ * when a PreBind check is due, and "scheduler/flush" when a Pod has been unschedulable for five minutes.
  */
 export function onSchedulerTimer(state: SchedulerState, context: Context, body: SchedulerTimer): void {
   if (body.type === "scheduler/prepared") return onPrepared(state, context, body.uid)
@@ -171,7 +174,10 @@ function sendBinding(
   if (write) send(state, context, write, { scheduling: "bind", uid: pod.metadata.uid ?? "", key, node })
 }
 
-/** Polls PreBind: binds the Pod if it is done, polls again later, or unreserves the node. */
+/**
+ * Checks whether the Pod's PreBind writes have taken effect. Binds the Pod if they have, and otherwise checks again
+ * later or, after an error or the timeout, releases its reservation on the node.
+ */
 function onPrepared(state: SchedulerState, context: Context, uid: string): void {
   const { preparing } = state
   const waiting = preparing.get(uid)
@@ -202,8 +208,8 @@ function onPrepared(state: SchedulerState, context: Context, uid: string): void 
 }
 
 /**
- * PreBind failed, for example because another Pod took the volume. Unreserves the node and retries the Pod after a
- * back-off.
+ * Called when PreBind has failed, for example because another Pod took the volume. Releases the Pod's reservation on
+ * the node and retries the Pod after a back-off.
  */
 function unreserve(state: SchedulerState, context: Context, uid: string): void {
   const { preparing, cluster, queue } = state
@@ -229,7 +235,8 @@ function handleFailure(
   const leaving = victims.filter(({ metadata }) => !metadata.deletionTimestamp)
   if (rejectedBy.length === 0) markFailed(queue, rules, entry.uid, context.now, context.cause)
   else markRejected(queue, entry.uid, rejectedBy, context.now, leaving.length > 0 ? "DefaultPreemption" : "")
-  // Upstream writes this synchronously in the scheduling loop, unlike bindings and victim deletions.
+  // The next cycle waits for this status update, because upstream writes it synchronously in the scheduling loop,
+  // unlike bindings and victim deletions.
   state.isReporting = markUnscheduled(state, context, pod, "Unschedulable", message, nominated, {
     scheduling: "report",
   })

@@ -20,7 +20,7 @@ import type { NodeInfo } from "./node-info.ts"
 export interface Constraint {
   readonly maxSkew: number
   readonly topologyKey: string
-  /** Undefined selects nothing. */
+  /** The constraint's label selector. If it is undefined, no Pods match. */
   readonly selector: LabelSelector | undefined
   readonly minDomains: number
   readonly honoursAffinity: boolean
@@ -45,8 +45,8 @@ export const builtInDefaults: SpreadDefaults = {
 }
 
 /**
- * The Pod's hard or soft constraints. If it has none of either, the defaults apply to the Pods of the same Service or
- * owner.
+ * The Pod's constraints whose `whenUnsatisfiable` equals `sort`. A Pod with no constraints at all gets the defaults,
+ * with a selector for the Pods of the same Service or owner.
  */
 export function constraintsOf(
   pod: Pod,

@@ -32,7 +32,10 @@ export function dnsFilesOf(pod: Pod, address: string, dns = defaultDns): Readonl
   }
 }
 
-/** A Pod on the host's network also shares the host's name. */
+/**
+ * The hostname inside a Pod's containers: the node's name with `hostNetwork`, otherwise `spec.hostname`. Defaults to
+ * the Pod's name.
+ */
 export const hostNameOf = ({ spec, metadata }: Pod): string =>
   (spec.hostNetwork ? spec.nodeName : spec.hostname) ?? metadata.name
 
@@ -40,7 +43,8 @@ function resolvConf({ spec, metadata }: Pod, { servers: clusterServers, domain }
   const { dnsPolicy = "ClusterFirst", hostNetwork = false } = spec
   const config = spec.dnsConfig as DnsConfig | undefined
   const wantsCluster = dnsPolicy === "ClusterFirstWithHostNet" || (dnsPolicy === "ClusterFirst" && !hostNetwork)
-  // Without clusterDNS the kubelet falls back on the policy Default.
+  // If no `clusterDNS` servers are configured, the kubelet falls back to `dnsPolicy: Default`, which uses the node's
+  // resolver.
   const isCluster = wantsCluster && clusterServers.length > 0
   if (!isCluster && dnsPolicy !== "None" && !config) return nodeResolvConf
   const servers = isCluster ? clusterServers : dnsPolicy === "None" ? [] : [nodeResolver]

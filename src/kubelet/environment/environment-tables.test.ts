@@ -5,7 +5,10 @@ import { environmentOf } from "./environment.ts"
 import { expand, expandAll } from "./expansion.ts"
 import { formatMap, metadataAt, splitSubscript } from "./downward-api.ts"
 
-/** Each runner returns the actual and the expected value for a row. */
+/**
+ * One runner per upstream Go test, by test name. Each returns the actual and the expected value for a row of that
+ * test's table.
+ */
 const runners: Readonly<
   Record<string, (row: Record<string, never>) => { readonly actual: unknown; readonly expected: unknown }>
 > = {

@@ -12,7 +12,10 @@ export type Environment = Readonly<Record<string, string>>
 type Variable = NonNullable<Container["env"]>[number]
 type Reference = { readonly name?: string; readonly optional?: boolean }
 
-/** Linux's error. A real container is created and then fails to start with it. */
+/**
+ * The error for a command or environment that exceeds ARG_MAX (Linux's E2BIG). On a real node the container is created
+ * first, and then fails to start with this error.
+ */
 export const tooLong = refusal("argument list too long")
 
 /** The runtime's default PATH. */

@@ -1,6 +1,6 @@
 /**
- * Linux's limit on the size of arguments and environment (ARG_MAX), in characters. A few variables that double each
- * other exceed it.
+ * Linux's limit on the size of arguments and environment (ARG_MAX), in characters. Expansion needs a limit because it
+ * can grow exponentially: `B=$(A)$(A)`, `C=$(B)$(B)` and so on.
  */
 export const expandedMax = 2 * 1024 * 1024
 

@@ -3,12 +3,12 @@ import type { IService } from "kubernetes-models/v1"
 
 type Service = ApiObject & Pick<IService, "spec">
 
-/** The API server's Service, which is exposed to Pods in every namespace. */
+/** The name of the API server's Service in the `default` namespace. Pods in every namespace get its variables. */
 const masterName = "kubernetes"
 
 /**
- * The environment variables for the Services in a Pod's namespace, and for the API server's Service. Upstream:
- * pkg/kubelet/envvars.
+ * The environment variables for the API server's Service and, if `links` (the Pod's `enableServiceLinks`) is true, for
+ * the Services in `namespace`. Upstream: pkg/kubelet/envvars.
  */
 export function serviceEnvironment(
   services: readonly ApiObject[],

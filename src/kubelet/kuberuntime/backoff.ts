@@ -14,7 +14,10 @@ export type Backoffs = Table<string, BackoffEntry>
 export const backoffKeyPrefix = ({ metadata: { name, namespace = "", uid = "" } }: Pod): string =>
   `${name}_${namespace}(${uid})/`
 
-/** The back-off starts at 10 s and doubles up to 5 minutes. It resets after twice the maximum without a failure. */
+/**
+ * The back-off starts at 10 s (`backoffInitial`) and doubles up to 5 minutes (`backoffMax`). It resets after 10 minutes
+ * without a failure.
+ */
 const backoffInitial = seconds(10)
 export const backoffMax = seconds(300)
 

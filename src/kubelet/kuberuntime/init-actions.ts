@@ -11,7 +11,7 @@ interface InitScan {
   /** Whether a container later than the current one has already started. */
   laterStarted: boolean
   hasInitialized: boolean
-  /** Initialization has failed permanently. */
+  /** Whether initialization has failed permanently: an init container failed and will not be restarted. */
   failed: boolean
 }
 
@@ -87,7 +87,10 @@ function sidecar(scan: InitScan, container: Container, record: RuntimeContainer,
   else if (container.livenessProbe && facts.liveness(record.id) === "failure") restart(failed("liveness"))
 }
 
-/** The container has succeeded (or, for a sidecar, started): starts the next one unless it has already started. */
+/**
+ * Called when the init container at `index` has succeeded (or, for a sidecar, started). Plans the start of the next one
+ * unless it has already started. After the last one, marks the Pod as initialized.
+ */
 function startNext(scan: InitScan, index: number): void {
   if (index === scan.inits.length - 1) scan.hasInitialized = true
   else if (!scan.laterStarted) scan.actions.initToStart.push(index + 1)

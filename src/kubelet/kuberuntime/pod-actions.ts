@@ -13,7 +13,10 @@ import {
 import { latest, type RuntimePod } from "../../containers/runtime/records.ts"
 import { addResizeActions } from "./resize-actions.ts"
 
-/** Kubernetes hashes only the name and image, because nothing else in a running container's spec can change. */
+/**
+ * Whether a container's image differs from the one that its instance was created with (`asked`). Upstream compares a
+ * hash of only the name and image, because no other change to the spec replaces a running container.
+ */
 export const imageChanged: ContainerFacts["changed"] = ({ image }, { asked }) => asked !== (image ?? "")
 
 /**

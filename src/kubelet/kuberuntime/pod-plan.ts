@@ -21,7 +21,7 @@ export interface PodActions {
   toStart: number[]
   ephemeralToStart: number[]
   toKill: Kill[]
-  /** Running containers get new requests or limits. */
+  /** Set if running containers must be given new requests or limits (an in-place resize). */
   resize?: true
   /** Instances to remove for RestartAllContainers. Those that triggered it come last. */
   toReset: { readonly id: string; readonly container: Container; readonly kill: boolean }[]
@@ -29,7 +29,9 @@ export interface PodActions {
 
 /** The inputs to `podActions` other than the Pod and its runtime state. */
 export interface ContainerFacts {
-  /** The probe results of a container instance; undefined until there is a result. */
+  /**
+   * The liveness and startup probe results of the container instance with this ID; undefined until there is a result.
+   */
   readonly liveness: (id: string) => "success" | "failure" | undefined
   readonly startup: (id: string) => "success" | "failure" | undefined
   /** Whether the instance differs from the container's current spec. */

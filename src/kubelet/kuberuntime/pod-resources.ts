@@ -9,8 +9,9 @@ type Lists = NonNullable<PodStatus["resources"]>
 const leastMilliCpu = 2
 
 /**
- * A Pod's allocated and actual resources. Until it runs, these are the sums over its containers; after that, CPU and
- * memory come from its cgroup. Upstream: convertToAPIPodLevelResourcesStatus. The cgroup's rounding is not simulated.
+ * The `allocatedResources` and `resources` of a Pod's status. Both are the Pod's totals, except that while the Pod is
+ * Running, the CPU and memory in `resources` are those of its cgroup. Upstream: convertToAPIPodLevelResourcesStatus.
+ * The cgroup's rounding is not simulated.
  */
 export function podResources({ spec, status }: Pod): Pick<PodStatus, "allocatedResources" | "resources"> {
   const [requests, limits] = [podTotal(spec, "requests"), podTotal(spec, "limits")]
@@ -21,7 +22,10 @@ export function podResources({ spec, status }: Pod): Pick<PodStatus, "allocatedR
   return { ...(isEmpty(requests) ? {} : { allocatedResources: requests }), resources }
 }
 
-/** The Pod's cgroup has a limit only if the Pod or every container has one. */
+/**
+ * The requests and limits of a running Pod's cgroup. It has a CPU or memory limit only if the Pod or every container
+ * sets that limit.
+ */
 function cgroupResources(spec: PodSpec, requests: ResourceList, limits: ResourceList): Lists {
   const cpu = requests["cpu"] !== undefined && milliValue(requests["cpu"]) > leastMilliCpu
   const isLimited = (name: string): boolean =>

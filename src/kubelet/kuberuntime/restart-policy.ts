@@ -68,8 +68,8 @@ export const restartsAll = (container: Container, exitCode: number): boolean =>
   ruleFor(container, exitCode)?.action === "RestartAllContainers"
 
 /**
- * Whether all of the Pod's containers are being restarted: its condition is set, or a container's exit has triggered
- * the rule.
+ * Whether all of the Pod's containers are being restarted: the Pod's `AllContainersRestarting` condition is true, or a
+ * container's exit code matches a `RestartAllContainers` rule.
  */
 export function allContainersRestart(
   { spec }: Pod,

@@ -16,14 +16,14 @@ import {
 } from "../../containers/runtime/cri.ts"
 
 /**
- * The interval between runtime health checks, and the timeout after which the runtime counts as down. Upstream:
- * updateRuntimeUp, maxWaitForContainerRuntime.
+ * The kubelet checks the container runtime's health every `healthCheckPeriod`. The runtime counts as down once no check
+ * has succeeded for `runtimeDownTimeout`. Upstream: updateRuntimeUp, maxWaitForContainerRuntime.
  */
 const healthCheckPeriod = seconds(5)
 const runtimeDownTimeout = seconds(30)
 /**
- * The PLEG relists containers every second, and is unhealthy once relisting has failed for the threshold. Upstream:
- * relistThreshold.
+ * The Pod Lifecycle Event Generator (PLEG) lists the runtime's containers every `relistPeriod`. It is unhealthy once
+ * listing has failed for `relistThreshold`. Upstream: relistThreshold.
  */
 const relistPeriod = seconds(1)
 const relistThreshold = minutes(3)
@@ -37,7 +37,7 @@ const socketOf = ({ disk }: Context): string => runtimes[kubeletRuntime(disk)].s
 /** Why the kubelet's runtime cannot be called now; undefined if it can. */
 export const runtimeError = (context: Context): string | undefined => connectionError(context, socketOf(context))
 
-/** The error of a call that no runtime accepted. */
+/** The error message for a call that was refused because no runtime is listening on the socket. */
 export const refusedCall = (context: Context): string => runtimeError(context) ?? dialError(socketOf(context))
 
 export const newRuntimeLink = (origin: Micros): RuntimeLink => ({
@@ -49,7 +49,10 @@ export const newRuntimeLink = (origin: Micros): RuntimeLink => ({
 
 const versionTag = "version"
 
-/** Checks for the runtime at startup. Without one, the kubelet exits and is restarted. */
+/**
+ * Sends a CRI Version call at startup to check that the runtime is there. If none responds, the kubelet exits and is
+ * restarted.
+ */
 export function findRuntime(context: Context): void {
   sendToRuntime(context, { type: "cri/Version" }, versionTag)
   context.timer("kubelet/begin", (context.now + callTimeout) as Micros, { type: "kubelet/no runtime" })
@@ -61,7 +64,10 @@ export const isVersion = (body: Body): boolean => "tag" in body && body.tag === 
 const tagPrefix = "cri/"
 export const isRuntimeTag = (tag: string): boolean => tag.startsWith(tagPrefix)
 
-/** Makes a runtime call that takes `micros`. The flow resumes with a {@link Result}. */
+/**
+ * Makes a runtime call that takes `micros`, on behalf of `flow`, the ID of a suspended generator (see `sim/flows.ts`).
+ * Returns "later", which means that the flow is resumed with a {@link Result} when the response arrives.
+ */
 export function callRuntime(
   { runtime }: KubeletState,
   context: Context,
@@ -83,14 +89,20 @@ export function sendToRuntime(context: Context, request: RuntimeRequest, tag = "
 
 const stopTagPrefix = "stop/"
 
-/** Has the runtime signal or kill containers. The flow waits for them to exit; see {@link stopRefused}. */
+/**
+ * Asks the runtime to signal or kill containers. `flow` waits for them to exit, not for a response. Its ID goes into
+ * the call's tag so that {@link stopRefused} can find it if the call is refused.
+ */
 export const stopByRuntime = (
   context: Context,
   flow: number,
   stop: Omit<Extract<RuntimeRequest, { type: "cri/StopContainer" }>, "type">,
 ): void => sendToRuntime(context, { type: "cri/StopContainer", ...stop }, `${stopTagPrefix}${flow}`)
 
-/** For a StopContainer call that no runtime accepted, the flow that is waiting for the containers to exit. */
+/**
+ * Given the tag of a refused call, returns the flow that is waiting for the containers to exit if it was a
+ * StopContainer call, and otherwise undefined.
+ */
 export const stopRefused = (tag: string): number | undefined =>
   tag.startsWith(stopTagPrefix) ? Number(tag.slice(stopTagPrefix.length)) : undefined
 
@@ -111,7 +123,10 @@ export function completeRuntimeCall(
   return { flow, result }
 }
 
-/** Records that the runtime has exited or hangs. Returns the calls that fail as a result. */
+/**
+ * Records that the runtime has exited ("ended") or hangs ("hung"). After an exit, returns all calls in flight as
+ * failed. After a hang, returns none and sets the "runtime/late" timer, which times them out.
+ */
 export function onRuntimeLost(
   { runtime }: KubeletState,
   context: Context,
@@ -134,8 +149,8 @@ function failCalls({ calls }: RuntimeLink, error: string): readonly CallResult[]
 }
 
 /**
- * The runtime responds again. The kubelet notices at the next relist or, if it had marked the runtime as down, at the
- * next health check.
+ * Called when the runtime responds again. Sets the "runtime/back" timer for when the kubelet notices: the next relist
+ * or, if it had marked the runtime as down, the next health check.
  */
 export function onRuntimeRecovered({ runtime, pods }: KubeletState, context: Context): void {
   context.cancel("runtime/late")

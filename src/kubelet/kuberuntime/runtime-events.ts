@@ -23,7 +23,9 @@ import { structured } from "../../config/klog.ts"
 import { log } from "../journal.ts"
 import { resumeSync, resumeBlockedWorkers, finishExitWait, removePodFromNode } from "../pleg/pleg.ts"
 
-/** Handles an event about the runtime or the processes that it started. Returns false for any other event. */
+/**
+ * Handles a message or timer about the container runtime or the processes that it started. Returns false for any other.
+ */
 export function onRuntimeBody(state: KubeletState, context: Context, body: Body): boolean {
   switch (body.type) {
     case "cri/answer":
@@ -68,7 +70,7 @@ function onProcessStateChange(state: KubeletState, context: Context, { type, nam
   scheduleStatusCheck(state, context)
 }
 
-/** The kubelet has noticed that the runtime is back: resumes everything that was blocked on it. */
+/** Called when the kubelet notices that the runtime responds again. Resumes everything that was blocked on it. */
 function onRuntimeBack(state: KubeletState, context: Context): void {
   state.runtime.lostAt = undefined
   scheduleStatusCheck(state, context)

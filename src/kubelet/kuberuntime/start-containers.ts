@@ -22,7 +22,10 @@ interface Started {
   readonly failure: SyncFailure | undefined
 }
 
-/** Starts the planned containers one at a time: ephemeral containers, init containers, then regular containers. */
+/**
+ * Starts the planned containers one at a time: ephemeral containers, init containers, then regular containers. Like the
+ * other generators here, it acts by yielding requests to the kubelet (see `pod-workers/sync-requests.ts`).
+ */
 export function* startContainers({ pod, actions }: SyncView, delays: Delays): SyncFlow<Started> {
   const { spec } = pod
   const view = (container: Container | undefined): Starting => ({

@@ -11,7 +11,10 @@ import { everyContainer } from "./restart-policy.ts"
 import type { SyncFailure } from "../pod-workers/resync.ts"
 import type { RuntimePod } from "../../containers/runtime/records.ts"
 
-/** Syncs a terminating Pod: stops its containers and reports their final status. Upstream: SyncTerminatingPod. */
+/**
+ * Syncs a terminating Pod: stops its containers and reports their final status. It acts by yielding requests to the
+ * kubelet (see `pod-workers/sync-requests.ts`). Upstream: SyncTerminatingPod.
+ */
 export function* syncTerminatingPod({
   delays,
   graceSeconds,
@@ -42,8 +45,8 @@ function* stopSandbox(): SyncFlow<SyncFailure | undefined> {
 }
 
 /**
- * Syncs a Pod whose containers have all stopped: removes its volumes and reports its final status. Upstream:
- * SyncTerminatedPod.
+ * Syncs a Pod whose containers have all stopped: removes its volumes and reports its final status (the "last words"
+ * request). Upstream: SyncTerminatedPod.
  */
 export function* syncTerminatedPod(): SyncFlow {
   yield* request({ type: "remove volumes" })
@@ -76,7 +79,6 @@ export function* stopContainers(pod: Pod, runtime: RuntimePod, delays: Delays, g
   }
 }
 
-/** Stops a single container. */
 export function* stopContainer(pod: Pod, kill: Kill, delays: Delays): SyncFlow<void> {
   yield* stopGroup(pod, [kill], seconds(killGraceSeconds(pod, kill)), delays)
 }

@@ -1,7 +1,10 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { Kill } from "../kuberuntime/pod-plan.ts"
 
-/** A container's grace period in seconds: the deletion's if set, else the failed probe's, else the Pod's. */
+/**
+ * A container's grace period in seconds. The Pod's `deletionGracePeriodSeconds` takes precedence, then the
+ * `terminationGracePeriodSeconds` of the probe that failed, then that of the Pod.
+ */
 export function killGraceSeconds(
   { metadata, spec }: Pod,
   { container, reason }: Pick<Kill, "container" | "reason">,

@@ -12,7 +12,10 @@ const container = (name: string, preStop: object, image = "nginx:1.27"): object 
 })
 const exec = (script: string): object => ({ exec: { command: ["sh", "-c", script] } })
 
-/** Starts a node and a Pod with this spec, and returns the transcript of the Pod's startup. */
+/**
+ * Starts a node and a Pod with this spec. Returns the transcript, for running more commands (`story`), and the text
+ * that it recorded during the Pod's startup (`told`).
+ */
 function startPod(spec: object, seconds = 8): { readonly story: PodTranscript; readonly told: string } {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
   script.execute("run 12s")

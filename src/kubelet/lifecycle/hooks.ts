@@ -9,7 +9,8 @@ import { portBinding, type Outcome } from "../../containers/programs/contract.ts
 import { sendToRuntime } from "../kuberuntime/runtime-client.ts"
 import { podIn, processIn } from "../../containers/runtime/records.ts"
 
-// The postStart and preStop lifecycle hooks. Upstream: pkg/kubelet/lifecycle/handlers.go.
+// The postStart and preStop lifecycle hooks. In this file, `flow` is the ID of the Pod sync (a suspended generator, see
+// `sim/flows.ts`) that waits for the hooks. Upstream: pkg/kubelet/lifecycle/handlers.go.
 
 /** A container's hook: an exec, httpGet or sleep handler. */
 export interface Hook {
@@ -31,8 +32,8 @@ const sleepOf = (flow: number, id: string): string => `hooks/${flow}/${id}`
 export const isHookOutcome = ({ tag }: Outcome): boolean => tag.startsWith(tagPrefix)
 
 /**
- * Hooks of one Pod, with their timeout. `last` marks preStop hooks: each container is signalled as soon as its own hook
- * finishes.
+ * Hooks of one Pod that run together, with their timeout (`micros`). `last` is true for preStop hooks: each container
+ * then gets its stop signal as soon as its own hook finishes.
  */
 export interface Hooks {
   readonly hooks: readonly Hook[]
@@ -155,8 +156,8 @@ export function hooksEndedWith(state: KubeletState, context: Context, id: string
 }
 
 /**
- * Handles the timeout of a flow's hooks. Hooks still running do not count as failed, and after preStop their containers
- * are signalled.
+ * Handles the timeout of a flow's hooks. Hooks that are still running do not count as failed. If they are preStop
+ * hooks, their containers now get the stop signal.
  */
 export function onHooksTimeout(state: KubeletState, context: Context, flow: number): HooksDone | undefined {
   const wait = state.pods.hooks.get(flow)

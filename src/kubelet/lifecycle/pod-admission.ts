@@ -34,7 +34,10 @@ export function whyRefused(pod: Pod, others: readonly Pod[], node: Node): Refusa
     : undefined
 }
 
-/** Under memory pressure alone, only BestEffort Pods are refused. Upstream: Admit of the eviction manager. */
+/**
+ * Rejects a Pod while the node has a pressure condition, unless the Pod is critical. If MemoryPressure is the only
+ * condition, only BestEffort Pods that do not tolerate its taint are rejected. Upstream: Admit of the eviction manager.
+ */
 export function whyRefusedUnderPressure(pod: Pod, pressures: readonly string[]): Refusal | undefined {
   if (pressures.length === 0 || isCritical(pod)) return undefined
   const taint = { key: "node.kubernetes.io/memory-pressure", effect: "NoSchedule" }
@@ -44,7 +47,10 @@ export function whyRefusedUnderPressure(pod: Pod, pressures: readonly string[]):
   return { reason: "Evicted", message: `The node had condition: [${pressures.join(" ")}]. ` }
 }
 
-/** The kubelets allow no unsafe sysctls. Upstream: Admit of pkg/kubelet/sysctl. */
+/**
+ * Rejects a Pod that sets an unsafe sysctl, since the simulated kubelets allow none. Upstream: Admit of
+ * pkg/kubelet/sysctl.
+ */
 export function whySysctlForbidden({ spec }: Pod): Refusal | undefined {
   const names = (spec.securityContext?.sysctls ?? []).map(({ name }) => dottedSysctl(name))
   const unsafe = names.find((name) => !safeSysctls.has(name))
@@ -52,7 +58,10 @@ export function whySysctlForbidden({ spec }: Pod): Refusal | undefined {
   return { reason: "SysctlForbidden", message: `forbidden sysctl: "${unsafe}" not allowlisted` }
 }
 
-/** The nodes run Linux. Upstream: rejectPodAdmissionBasedOnOSSelector and …OSField. */
+/**
+ * Rejects a Pod whose `kubernetes.io/os` label or `spec.os` is not Linux, which all simulated nodes run. Upstream:
+ * rejectPodAdmissionBasedOnOSSelector and rejectPodAdmissionBasedOnOSField.
+ */
 export function whyWrongOs({ metadata, spec }: Pod): Refusal | undefined {
   if ((metadata.labels?.["kubernetes.io/os"] ?? "linux") !== "linux")
     return {
@@ -64,8 +73,8 @@ export function whyWrongOs({ metadata, spec }: Pod): Refusal | undefined {
 }
 
 /**
- * Only a Pod that bypassed the scheduler can have a hostPort conflict. Static Pods are exempt, as one may replace its
- * own earlier version.
+ * Rejects a Pod whose `hostPort` is already in use on the node, which can happen if it bypassed the scheduler. Static
+ * Pods are exempt, as one may be replacing its own earlier version.
  */
 export function whyPortTaken(pod: Pod, others: readonly Pod[]): Refusal | undefined {
   const hostPorts = ({ spec }: Pod) =>

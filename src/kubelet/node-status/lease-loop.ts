@@ -80,8 +80,8 @@ function afterUpdate(state: KubeletState, context: Context, status: number, body
     loop.lease = body as unknown as ApiObject
     return scheduleRenewal(state, context)
   }
-  // On Conflict or NotFound, read it again. On any other error, try up to five times, then read it and try five more
-  // times.
+  // On Conflict or NotFound, read the Lease again. On any other error, try the update up to five times, then read the
+  // Lease and try five more times.
   if (status === 409 || status === 404) {
     loop.lease = undefined
     return send(state, context, "get")

@@ -26,17 +26,19 @@ export interface KubeletConfig {
   readonly checksCni?: boolean
   /** The version of the binary that was started. */
   readonly version?: string
-  /** registerWithTaints */
+  /** The taints that the Node is registered with (`registerWithTaints`). */
   readonly taints?: readonly JsonObject[]
-  /** Overrides for the durations of runtime operations. */
+  /** Overrides for the durations of container runtime operations. */
   readonly delays?: Partial<Delays>
-  /** These fields come from the kubelet's files, if it reads them. See configuration.ts. */
+  /**
+   * This field and the ones below come from the kubelet's configuration files, if it reads them. See configuration.ts.
+   */
   readonly credentials?: Credentials
   readonly runtimeEndpoint?: string
   /** Set if the credentials are those of the bootstrap kubeconfig. */
   readonly bootstraps?: true
   readonly rotatesCertificate?: boolean
-  /** Empty if it runs no static Pods. */
+  /** The directory of static Pod manifests. Empty if the kubelet runs no static Pods. */
   readonly staticPodPath?: string
   readonly dns?: ClusterDns
 }
@@ -47,7 +49,10 @@ export interface Readiness {
   readonly network: boolean
   /** Whether the CSINode object exists. */
   readonly csiNode: boolean
-  /** Whether the container runtime responds, and the errors to report once it has been unresponsive for a while. */
+  /**
+   * `answers` is whether the container runtime responds. `errors` has the messages for the Ready condition once it has
+   * been unresponsive for a while.
+   */
   readonly runtime: { readonly answers: boolean; readonly errors: readonly string[] }
   readonly pressures?: readonly string[]
 }
@@ -233,7 +238,7 @@ const conditionsWithoutTimes = (status: JsonObject): Json =>
     message: message ?? null,
   }))
 
-/** The CSINode object of a node without drivers. */
+/** The CSINode object of a node without CSI drivers. */
 export function csiNodeOf(node: JsonObject): JsonObject {
   const { name, uid } = node["metadata"] as JsonObject
   const plugins = ["aws-ebs", "azure-disk", "azure-file", "cinder", "gce-pd", "portworx-volume", "vsphere-volume"]

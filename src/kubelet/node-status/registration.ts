@@ -22,7 +22,7 @@ interface RegistrationTimer extends Body {
   readonly node?: JsonObject
 }
 
-/** The first attempt comes after 100 ms. The wait doubles up to 7 s. */
+/** The first registration attempt comes after `waitFirst`. The wait doubles after each failure, up to `waitMax`. */
 const waitFirst = millis(100)
 const waitMax = seconds(7)
 /** The CSINode is created after the plugin manager has run, 150 to 250 ms after the Node. */

@@ -14,7 +14,7 @@ import { runtimeErrors } from "../kuberuntime/runtime-client.ts"
  * here the offset is chosen once.
  */
 const updatePeriod = seconds(10)
-/** nodeStatusReportFrequency: how often it reports an unchanged status. */
+/** nodeStatusReportFrequency: how often the kubelet reports an unchanged status. */
 const reportPeriod = minutes(5)
 /** Until the node is first ready, the kubelet checks its status every 100 ms. */
 const fastPeriod = millis(100)
@@ -36,8 +36,9 @@ export const newStatusLoop = (): StatusLoop => ({
 })
 
 /**
- * An input of the status has changed. During startup the kubelet checks at once or on the next fast tick; later, on the
- * next regular tick.
+ * Called when an input of the node's status has changed. Sends the first report if there has been none. Later, provided
+ * that the network and the CSINode are ready, schedules a status check: after `fastPeriod` if the last report said that
+ * the CSINode was missing, otherwise at once.
  */
 export function statusChanged(state: KubeletState, context: Context): void {
   const { status } = state
@@ -49,7 +50,10 @@ export function statusChanged(state: KubeletState, context: Context): void {
   }
 }
 
-/** The Node changed in the API server. If its status differs from the kubelet's, the next tick restores it. */
+/**
+ * Called when the Node has changed in the API server. If its status differs from the kubelet's, schedules a check for
+ * the next 10 s tick, which restores the status.
+ */
 export function nodeChanged(state: KubeletState, context: Context): void {
   const { status } = state
   const node = state.nodes.cache.get(context.hostName) as unknown as JsonObject | undefined
@@ -121,7 +125,7 @@ function statusNow(state: KubeletState, context: Context): JsonObject {
   )
   const inUse = volumesInUse(state, context)
   if (inUse.length > 0) return { ...status, volumesInUse: inUse }
-  // Null removes the list from the Node.
+  // In the status patch, null removes `volumesInUse` from the Node.
   const known = state.status.node?.["status"]
   return isObject(known) && known["volumesInUse"] ? { ...status, volumesInUse: null } : status
 }
@@ -132,7 +136,8 @@ function report(state: KubeletState, context: Context): void {
   const changed = statusDiffers(next, status.node)
   recordTransitionEvents(state, context, next)
   status.busy = true
-  // The real kubelet draws this delay between -50 and +50 % of the period after a report that changed something.
+  // After a report that changed something, shift the next periodic report by a random -50% to +50% of the period, as
+  // the real kubelet does.
   status.delay = changed ? context.draw("report delay", reportPeriod) - reportPeriod / 2 : 0
   const body = patchOf(next, status.node)
   sendRequest(

@@ -33,22 +33,28 @@ export interface StaticTimer extends Body {
 }
 
 /**
- * Every second the kubelet relists containers (PLEG) and checks for Pods that are due for a sync. Ticks that would find
- * nothing are not simulated.
+ * Every second, the kubelet's Pod Lifecycle Event Generator (PLEG) lists the runtime's containers, and the kubelet
+ * checks for Pods that are due for a sync. Ticks that would find nothing are not simulated.
  */
 const relistPeriod = seconds(1)
-/** After a sync has changed something, the runtime is inspected again almost immediately. */
+/**
+ * The delay before the next sync when a sync has changed something. The runtime is then inspected almost immediately,
+ * without waiting for a relist.
+ */
 const inspectMicros = millis(5)
 
 /**
- * A back-off lasts at most five minutes, so anything later, such as a token renewal after most of an hour, is periodic
- * work.
+ * A sync that is due further ahead than this is treated as periodic work, such as a token renewal. The value is just
+ * above the longest back-off, five minutes.
  */
 const periodicThresholdMicros = minutes(6)
 
 export const isSyncTimer = (body: Body): body is SyncTimer => body.type === "pod/turn"
 
-/** Enough flow results for the largest Pod that fits in an API request. */
+/**
+ * A sync runs as a generator flow (see `sim/flows.ts`), which stores the result of each of its requests. This limit on
+ * the number of results is enough for the largest Pod that fits in an API request.
+ */
 const resultsMax = 100_000
 
 const podDriver: FlowDriver<SyncRequest, KubeletState> = {
@@ -73,7 +79,7 @@ export function finishExitWait(state: KubeletState, context: Context, flow: numb
 
 /**
  * Schedules a sync of the Pod at `at` or as soon as possible after it, but never before the runtime has been inspected
- * again.
+ * since the last sync. Records the current event as the sync's cause, unless it already has one.
  */
 export function scheduleSync(
   state: KubeletState,
@@ -114,8 +120,8 @@ export function syncAtRelist(state: KubeletState, context: Context, uid: string)
 }
 
 /**
- * Schedules the Pod's periodic resync, 60 to 90 s after its last sync. Used for changes that the kubelet only notices
- * then.
+ * Schedules the Pod's periodic resync, which recurs every 60 to 90 s after its last sync. Used for changes that the
+ * kubelet only notices at a resync, such as an updated ConfigMap.
  */
 export function syncAtResync(state: KubeletState, context: Context, worker: Worker): void {
   const period = (resyncWait(undefined) + context.draw("resync", resyncWait(undefined) / 2)) as Micros
@@ -175,11 +181,12 @@ function onSyncDone(state: KubeletState, context: Context, uid: string, result: 
   const deadline = worker.stage === "sync" ? deadlineOf(state, context, worker.pod) : undefined
   if (deadline !== undefined)
     requeue(state, context, next, nextOnGrid(state.pods.workOrigin, relistPeriod, (deadline - 1) as Micros))
-  // The next relist notices a new sandbox, or a container that exited during the sync.
+  // After a failed sync, sync again at the next relist if there may be something new to report, such as a new sandbox
+  // or a container that exited during the sync.
   if (result.failure && (result.changed || isStatusStale(state, worker))) syncAtRelist(state, context, worker.uid)
 }
 
-/** Whether the reported status may lag behind the runtime. It does while it has no Pod IP. */
+/** Whether the Pod's status may lag behind the runtime, which is assumed for as long as the status has no Pod IP. */
 function isStatusStale({ pods }: KubeletState, { uid }: Worker): boolean {
   return pods.statuses.get(uid)?.status.podIP === undefined
 }
@@ -211,7 +218,7 @@ export function terminatePod(state: KubeletState, context: Context, worker: Work
   scheduleSync(state, context, flow === 0 ? next : putWorker(state.pods, next, { inspected: true }))
 }
 
-/** The worker has finished. Its state is kept until the Pod object is deleted. */
+/** Cleans up after a worker's last sync. The worker's state is kept until the Pod object is deleted. */
 function finishWorker(state: KubeletState, context: Context, worker: Worker): void {
   unregisterPod(state, context, worker.pod)
   if (worker.deleted) return forgetPod(state, context, worker)

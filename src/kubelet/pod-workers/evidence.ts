@@ -2,7 +2,10 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Context } from "../../sim/types.ts"
 
-/** Records the reason for a kubelet's decision about a Pod, with the Pod revision that it read. */
+/**
+ * Records the reason for a kubelet's decision about a Pod, for the "Why?" explanations. `say` is the key of the message
+ * and `about` has its parameters. The Pod's `resourceVersion` is recorded as the revision that was read.
+ */
 export function explain(
   context: Context,
   { metadata: { name, namespace = "", resourceVersion = "" } }: Pod,

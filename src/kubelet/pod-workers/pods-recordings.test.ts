@@ -7,7 +7,10 @@ interface RecordingCase {
   readonly name: string
   /** Images to pull beforehand, as "image on node". */
   readonly present: readonly string[]
-  /** Back-off jitter makes the runs diverge after this time, so only their common prefix is compared. */
+  /**
+   * Back-off jitter makes the simulated and the real run diverge after this time (in ms), so only the part before it is
+   * compared.
+   */
   readonly until?: number
 }
 
@@ -49,8 +52,8 @@ function replay(
 }
 
 /**
- * Masks Pod IPs and the namespace, which differ between runs, and PodScheduled, because Pods are created already bound
- * here.
+ * Masks what differs between the simulated and the real run: Pod IPs, the namespace, and the PodScheduled condition
+ * (the simulated Pods are created already bound).
  */
 function masked(lines: readonly string[], namespace: string): string[] {
   return lines.map((line) =>
@@ -61,7 +64,10 @@ function masked(lines: readonly string[], namespace: string): string[] {
   )
 }
 
-/** If the runs may end at different points (`open`), truncates the lists to the length that both reached. */
+/**
+ * If the runs may end at different points (`open`), truncates each list of `history` to the length that both runs
+ * reached, but to no less than half the length of the list in `other`.
+ */
 function common(history: PodUpdates, other: PodUpdates, open: boolean): PodUpdates {
   if (!open) return history
   const cut = (kind: keyof PodUpdates): readonly string[] =>

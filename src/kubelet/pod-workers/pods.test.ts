@@ -4,7 +4,10 @@ import type { PodStatus } from "../../api/kinds/core/pod/types.ts"
 import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 
-/** A node that is ready, on which every pull takes half a second. */
+/**
+ * Starts a cluster with one ready node, and returns a transcript of its Pods. By default, every image pull takes half a
+ * second.
+ */
 function node(delays: { readonly pull?: string } = { pull: "500ms" }): PodTranscript {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays })
   script.execute("run 12s")
@@ -173,7 +176,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("is restarted with increasing back-off, which its status shows only at the next sync", () => {
+  it("is restarted with increasing back-off after each exit", () => {
     const transcript = node()
     const first = transcript.execute(`${pod("crash", { containers: [shell("sleep 1; exit 1")] })}\nrun 6s`)
     expect(first).toMatchInlineSnapshot(`
@@ -196,7 +199,8 @@ describe("a Pod on a node", () => {
     const rest = transcript.execute("run 260s")
     const starts = times(`${first}\n${rest}`, / Started/)
     const waits = starts.slice(1).map((at, i) => at - (starts[i] ?? 0))
-    // Immediately, then 10, 20, 40 and 80 s after the exit, with up to 50% jitter, rounded up to the one-second tick.
+    // The first restart is immediate. The later ones come 10, 20, 40 and 80 s after the exit, with up to 50% jitter,
+    // rounded up to the kubelet's one-second tick.
     ;[
       [1, 2.2],
       [11, 17.5],
@@ -328,7 +332,7 @@ describe("an image", () => {
     `)
   })
 
-  it("from a third party runs as a stand-in", () => {
+  it("from a third party runs as a generic placeholder program that listens on the container's ports", () => {
     const transcript = node()
     transcript.execute(
       `${pod("shop", { containers: [{ name: "shop", image: "example.com/shop:1", ports: [{ containerPort: 8080 }], readinessProbe: { tcpSocket: { port: 8080 } } }] })}\nrun 5s`,
@@ -379,8 +383,8 @@ describe("a probe", () => {
     const lines = transcript.execute(
       `${pod("late", { terminationGracePeriodSeconds: 1, containers: [{ ...shell("sleep 6; touch /tmp/ready; sleep 6; rm /tmp/ready; sleep 600"), ...probe }] })}\nrun 25s`,
     )
-    // It runs when the container is first seen running and again on the next sync, then every 4 s, and immediately
-    // after its result changes.
+    // The probe runs when the container is first seen running and again on the next sync, then every 4 s, and
+    // immediately after its result changes.
     expect(
       lines
         .split("\n")

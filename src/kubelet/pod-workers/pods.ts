@@ -158,8 +158,9 @@ export function onPodsApiEvent(state: KubeletState, context: Context, event: Api
 }
 
 /**
- * An object that Pods reference was first read or has changed. Syncs waiting for it resume, and volumes are updated at
- * the Pod's next resync.
+ * Handles a watch update for an object that Pods reference, such as a ConfigMap. When the object is first read, the
+ * syncs that wait for it resume. When it changes, the Pods' volumes are updated at their next resync. Returns false if
+ * `update` is undefined.
  */
 function onObject(state: KubeletState, context: Context, update: ReturnType<typeof onObjectWatchEvent>): boolean {
   if (!update) return false
@@ -175,8 +176,8 @@ function onObject(state: KubeletState, context: Context, update: ReturnType<type
 }
 
 /**
- * The Pod informer has synced. Anything still running that belongs to no API Pod or static Pod was deleted while the
- * kubelet was down.
+ * Called once the Pod informer has synced. A Pod in the runtime that is neither in the API server nor a static Pod was
+ * deleted while the kubelet was down, and is removed.
  */
 function onPodsSynced(state: KubeletState, context: Context): void {
   removeOrphanedPods(state, context)
@@ -249,7 +250,11 @@ function onPodAdded(state: KubeletState, context: Context, uid: string, pod: Pod
   setRejectedStatus(state, context, putWorker(state.pods, { ...worker, stage: "over" }), refusal)
 }
 
-/** Why a new Pod is rejected, if it is. A Pod that already has a sandbox was admitted earlier. */
+/**
+ * Why the kubelet rejects a new Pod; undefined if it admits the Pod. A Pod that already has a sandbox was admitted
+ * earlier. Clusters that keep the first Orrery release's behaviour (`firstRelease`) skip the sysctl, OS and hostPort
+ * checks.
+ */
 function refusalOf(state: KubeletState, context: Context, uid: string, pod: Pod): Refusal | undefined {
   const node = state.nodes.cache.get(context.hostName) as Node | undefined
   if (!node || podIn(context.disk, uid).sandboxes.length > 0) return undefined
@@ -268,7 +273,7 @@ function retryResizes(state: KubeletState, context: Context): void {
       scheduleSync(state, context, worker)
 }
 
-/** The Pod object was deleted. Its running containers are still terminated. */
+/** Handles the deletion of the Pod object. Any containers that are still running are terminated first. */
 function onPodDeleted(state: KubeletState, context: Context, worker: Worker): void {
   const next = putWorker(state.pods, worker, { deleted: true })
   if (next.stage === "over") forgetPod(state, context, next)

@@ -6,7 +6,7 @@ export type SyncFailure =
   | { readonly type: "network" }
   | { readonly type: "backoff"; readonly leftMicros: number }
 
-/** A healthy Pod is resynced after a minute. The kubelet is notified of relevant changes in between. */
+/** The interval between periodic syncs of a healthy Pod. Relevant changes trigger a sync in between. */
 const resyncInterval = seconds(60)
 const errorWait = seconds(10)
 const networkWait = seconds(1)

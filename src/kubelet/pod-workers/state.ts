@@ -15,30 +15,39 @@ export interface Worker {
   /** The Pod as last seen. It is kept after the object is deleted. */
   readonly pod: Pod
   readonly stage: WorkerStage
-  /** The flow of the sync in progress (0 if none), and whether another sync is queued after it. */
+  /**
+   * `flow` is the ID of the generator flow (see `sim/flows.ts`) that runs the current sync, or 0 if none is running.
+   * `syncQueued` is whether another sync is waiting to run.
+   */
   readonly flow: number
   readonly syncQueued: boolean
   /**
    * The first event that affected the Pod since its last sync started. It is recorded as the cause of the next sync.
    */
   readonly cause: EventId
-  /** When the last sync ended, and whether the runtime has been inspected since. */
+  /** `turnedAt` is when the last sync ended. `inspected` is whether the runtime has been inspected since. */
   readonly turnedAt: Micros | undefined
   readonly inspected: boolean
   /** Whether the API object is gone. */
   readonly deleted: boolean
   readonly eviction?: Eviction
-  /** A resize that does not fit on the node. `pod` keeps the old sizes until it does. */
+  /**
+   * An in-place resize that does not fit on the node yet: the Pod with the new sizes, and the reason. The worker's own
+   * `pod` keeps the old sizes until the resize fits.
+   */
   readonly deferred?: { readonly pod: Pod; readonly message: string } | undefined
   /** Set from when a resize is accepted until the running containers have their new sizes. */
   readonly resizing?: { readonly error?: string } | undefined
 }
 
-/** Why the kubelet evicts a Pod. It is a disruption if the cause is the node's pressure and not the Pod's own limit. */
+/**
+ * Why the kubelet evicts a Pod. `isDisruption` is true if the cause is node pressure rather than the Pod's own limit,
+ * and gives the Pod a DisruptionTarget condition.
+ */
 export interface Eviction {
   readonly message: string
   readonly isDisruption: boolean
-  /** Only a soft threshold grants a grace period. */
+  /** The grace period of the eviction. Only a soft eviction threshold grants one. */
   readonly graceSeconds?: number
 }
 
@@ -58,7 +67,10 @@ export interface StatusRecord {
   readonly writtenRevision: string
 }
 
-/** The containers whose hooks a flow is still waiting for, and the failures so far; see {@link Hooks}. Frozen. */
+/**
+ * The lifecycle hooks that a sync is waiting for. `left` has the IDs of the containers whose hooks are still running,
+ * and `failed` the failures so far. `last` is true for preStop hooks (see {@link Hooks}). Frozen.
+ */
 export interface HookWait {
   readonly uid: string
   readonly left: readonly string[]
@@ -76,8 +88,8 @@ export interface PodsState {
   readonly informer: Informer
   readonly workers: Table<string, Worker>
   /**
-   * The static Pods from the manifests on disk, and those with a mirror Pod request in flight. Both are keyed by
-   * "namespace/name".
+   * `statics` has the static Pods from the manifests on disk. `mirrors` marks those with a mirror Pod request in
+   * flight. Both are keyed by "namespace/name".
    */
   readonly statics: Table<string, Pod>
   readonly mirrors: Table<string, true>
@@ -91,7 +103,8 @@ export interface PodsState {
   readonly pullErrors: Table<string, string>
   readonly statuses: Table<string, StatusRecord>
   /**
-   * The queue of Pods whose status must be written, each with the cause of its change. `writing` is the one in flight.
+   * The queue of Pods whose status must be written, each with the cause of its change. `writing` below is the UID of
+   * the Pod whose write is in flight, or empty.
    */
   readonly unwritten: Table<number, { readonly uid: string; readonly cause: EventId }>
   nextUnwritten: number
@@ -101,13 +114,16 @@ export interface PodsState {
   /** Flows that are waiting for lifecycle hooks. */
   readonly hooks: Table<number, HookWait>
   readonly probes: ProbeState
-  /** The objects that Pods reference, and their service account tokens. Tokens are keyed by "uid/audience/seconds". */
+  /**
+   * The watches of the objects that Pods reference. `tokens` and `tokenErrors` below hold the Pods' service account
+   * tokens and the errors from requesting them, keyed by "uid/audience/seconds".
+   */
   readonly objects: ObjectWatches
   readonly tokens: Table<string, Token>
   readonly tokenErrors: Table<string, string>
   /**
-   * The times from which the ticks of two loops are counted: the PLEG relist, and the check for Pods that are due for a
-   * sync.
+   * The times from which the ticks of two loops are counted: `relistOrigin` for listing the runtime's containers
+   * (PLEG), and `workOrigin` for the check for Pods that are due for a sync.
    */
   relistOrigin: Micros
   workOrigin: Micros

@@ -34,7 +34,10 @@ import { checkContainerStart } from "../invariants.ts"
 
 type RequestResult = { readonly now: unknown } | "later"
 
-/** The flow driver for Pod syncs, without the completion handler. */
+/**
+ * Runs Pod syncs, which are generator flows (see `sim/flows.ts`): one generator per worker stage, and the handler of
+ * the requests that they yield (described in `sync-requests.ts`). `pleg/pleg.ts` adds the `done` handler.
+ */
 export const syncDriver: Omit<FlowDriver<SyncRequest, KubeletState>, "done"> = {
   bodies: { sync: syncPod, ending: (given) => syncTerminatingPod(given), cleaning: () => syncTerminatedPod() },
   flows: ({ pods }) => pods.flows,
@@ -200,7 +203,9 @@ function onContainer(
   }
 }
 
-/** The details of a container start, for explanations. */
+/**
+ * The parameters of the "Why?" explanation of a container start. `context: "again"` selects the wording for a restart.
+ */
 function startOf({ disk }: Context, { uid }: Worker, container: string): JsonObject {
   const restarts = latest(podIn(disk, uid), container)?.restartCount ?? 0
   return { container, restarts, ...(restarts > 0 ? { context: "again" } : {}) }

@@ -12,7 +12,8 @@ const networkMessage =
 
 /**
  * One sync of a Pod that should be running. Reports its status, then creates whatever is missing: the sandbox, init
- * containers, containers. Later work needs another sync. Upstream: SyncPod of the kubelet and of its runtime manager.
+ * containers, containers. It does not wait for an init container to finish; a later sync starts the next one. Upstream:
+ * SyncPod of the kubelet and of its runtime manager.
  */
 export function* syncPod({ delays }: { readonly delays: Delays }): SyncFlow {
   const { phase } = yield* request<{ phase: string }>({ type: "status", ended: false })

@@ -10,13 +10,22 @@ import type { PulledImage } from "../../containers/runtime/cri.ts"
 import type { RuntimePod } from "../../containers/runtime/records.ts"
 
 /**
- * A request from a Pod's sync flow to its kubelet. Requests that call the runtime take the given time and can fail, so
- * they return a Result.
+ * A request that a Pod's sync, a generator flow (see `sim/flows.ts`), yields to its kubelet. Requests that call the
+ * runtime take time and can fail, so they return a Result. The less obvious types are:
+ * - "look": returns a {@link SyncView}.
+ * - "status": updates the Pod's status. `ended` means that no container will be started again.
+ * - "last words": sets the final status of a terminated Pod.
+ * - "image": returns an {@link ImageView}.
+ * - "pull trouble": records a failed image pull and increases its back-off.
+ * - "failure": records why a container could not start, for its status.
+ * - "hold off": returns the container's remaining restart back-off, if any.
+ * - "reset": removes container instances for RestartAllContainers.
+ * - "until ended": waits up to `micros` for containers to exit, and returns whether all did.
  */
 export type SyncRequest =
   | { readonly type: "look" }
   | { readonly type: "status"; readonly ended: boolean }
-  /** The sandbox is ready. Updates only the PodReadyToStartContainers condition. */
+  /** Reports that the sandbox is ready. Updates only the PodReadyToStartContainers condition. */
   | { readonly type: "sandbox status" }
   | { readonly type: "last words" }
   | {
@@ -68,7 +77,10 @@ export type SyncRequest =
 
 export type SyncFlow<Result = SyncResult> = Flow<SyncRequest, Result>
 
-/** The result of a sync: whether it changed anything, whether the Pod has terminated, and why it failed. */
+/**
+ * The result of a sync: whether it changed anything (`changed`), whether the Pod has terminated (`ended`), and why the
+ * sync failed, if it did (`failure`).
+ */
 export interface SyncResult {
   readonly changed: boolean
   readonly ended: boolean
@@ -88,7 +100,10 @@ export interface SyncView {
 /** An image that a container runs or mounts. */
 export type ImageSource = Pick<Container, "image" | "imagePullPolicy">
 
-/** The state of a container's image on this node. */
+/**
+ * The state of a container's image on this node. `full` is its fully qualified name. "absent" means that it must be
+ * pulled, and "never" that it is missing but `imagePullPolicy` is Never.
+ */
 export type ImageView =
   | { readonly type: "invalid"; readonly error: string }
   | { readonly type: "present"; readonly full: string; readonly sizeBytes: number }

@@ -5,7 +5,10 @@ import { ClusterScript } from "../../testing/transcript.ts"
 
 const path = "/api/v1/namespaces/default/pods"
 
-/** Runs a Pod whose readiness probe is the given shell script, and returns its transcript. */
+/**
+ * Runs a Pod whose readiness probe is the given shell script. Returns its transcript (`story`) and the lines recorded
+ * so far.
+ */
 function probed(
   script: string,
   probe: object,

@@ -14,7 +14,10 @@ import { everyContainer } from "../kuberuntime/restart-policy.ts"
 import { refusedCall, sendToRuntime } from "../kuberuntime/runtime-client.ts"
 import { latest, podIn, processIn } from "../../containers/runtime/records.ts"
 
-/** Timer for a periodic probe, a probe triggered by a Pod sync, or a probe's timeout. */
+/**
+ * Timer for a periodic probe ("probe/turn"), a probe triggered by a Pod sync ("probe/prompted"), or a probe's timeout
+ * ("probe/late").
+ */
 interface ProbeTimer extends Body {
   readonly type: "probe/turn" | "probe/prompted" | "probe/late"
   readonly key: string
@@ -121,7 +124,10 @@ export function triggerReadinessProbes(state: KubeletState, context: Context, { 
 
 const periodOf = ({ periodSeconds }: Probe): Micros => seconds(periodSeconds ?? 10)
 
-/** Schedules the next probe. After a success it is periodic work and records no cause. */
+/**
+ * Schedules the next probe. If the current `result` is "success", uses a background timer, so that the routine probe is
+ * not traced back to the current event as its cause.
+ */
 function arm(context: Context, key: string, at: Micros, result?: ProbeWorker["result"]): void {
   const timer: ProbeTimer = { type: "probe/turn", key }
   if (result === "success") context.backgroundTimer(`probe/${key}`, at, timer)
@@ -176,7 +182,8 @@ export function onProbeTimer(
   if (worker.onHold || (worker.kind === "startup" && worker.result === "success")) return undefined
   // A triggered probe restarts the period.
   const own = isTriggered ? put(state, key, { ...worker, isNew: false, origin: context.now }) : worker
-  // The initial not-ready result also counts as a change, so the Pod is synced once more.
+  // The first triggered probe of a container instance reports its initial not-ready result as a change, so the Pod is
+  // synced once more.
   const update = isTriggered && worker.isNew ? { uid: worker.uid, changed: true, event: undefined } : undefined
   arm(context, key, nextOnGrid(own.origin, periodOf(probe), context.now), worker.result)
   if (worker.kind !== "startup" && startup && startup.result !== "success") return update
@@ -273,15 +280,16 @@ export function onProbeOutcome(
     }
   const { ok, words: message } = evaluate(result, target, probe)
   const update = recordResult(state, context, key, worker, probe, ok, message)
-  // The probe will keep succeeding, so stop probing until the process reports a change, exits or is frozen.
+  // `steady` means that the probe will keep succeeding, so stop probing until the process reports a change, exits or is
+  // frozen.
   if (ok && steady && probeResult(state, worker.uid, worker.id, worker.kind) === "success")
     context.cancel(`probe/${key}`)
   return update
 }
 
 /**
- * Restarts the probes of a process whose responses changed, or that was frozen or thawed. After a thaw, a pending probe
- * runs immediately.
+ * Reschedules the probes of a container process (`actor`) whose responses have changed, or that was frozen or resumed.
+ * If it was resumed (`isThawed`), a probe that was waiting for it runs again immediately.
  */
 export function wakeProbes(state: KubeletState, context: Context, actor: number, isThawed: boolean): void {
   for (const [key, worker] of state.pods.probes.workers.entries()) {
@@ -300,7 +308,7 @@ export function wakeProbes(state: KubeletState, context: Context, actor: number,
 
 const timeoutOf = ({ timeoutSeconds }: Probe): Micros => seconds(timeoutSeconds ?? 1)
 
-/** The host's kernel accepts TCP connections even for a frozen process. */
+/** A `tcpSocket` probe never times out, because the host's kernel accepts connections even for a frozen process. */
 const neverTimesOut = (target: ProbeTarget): boolean => target.type === "connect"
 
 function timeoutMessage(target: ProbeTarget, probe: Probe): string {

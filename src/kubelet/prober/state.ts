@@ -12,12 +12,15 @@ export interface ProbeWorker {
   readonly id: string
   /** The current result; undefined until there is one. */
   readonly result: "success" | "failure" | undefined
-  /** The last outcome, and how many times in a row it has occurred. */
+  /** `last` is the outcome of the latest probe, and `inARow` is how many consecutive probes had that outcome. */
   readonly last: "success" | "failure" | undefined
   readonly inARow: number
-  /** The probe has failed, and is paused until the container is replaced. */
+  /**
+   * Whether a liveness or startup probe has reached its failure threshold. Probing is then paused until the container
+   * is replaced.
+   */
   readonly onHold: boolean
-  /** No sync has triggered the probe since the container instance changed. */
+  /** True until a Pod sync has triggered the probe for the current container instance. */
   readonly isNew: boolean
   /** The time from which periods are counted: when the Pod arrived on the node, or the last triggered probe. */
   readonly origin: Micros
@@ -27,7 +30,7 @@ export interface ProbeWorker {
   readonly inFlight: boolean
 }
 
-/** By "uid/container/kind". */
+/** The probe workers, keyed by "uid/container/kind". */
 export interface ProbeState {
   readonly workers: Table<string, ProbeWorker>
 }

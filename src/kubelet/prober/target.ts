@@ -1,7 +1,10 @@
 import type { Container, Probe } from "../../api/kinds/core/pod/types.ts"
 import type { WebRequest } from "../../net/web.ts"
 
-/** A probe's handler, with its address and port resolved. */
+/**
+ * A probe's handler, with its address and port resolved. "get" is `httpGet`, "connect" is `tcpSocket` and "health" is
+ * `grpc`.
+ */
 export type ProbeTarget =
   | { readonly type: "exec"; readonly argv: readonly string[] }
   | {

@@ -23,8 +23,8 @@ export function containerLogs(state: KubeletState, context: Context, stream: Han
   const { uid, container } = found
   const part = partOf(request, context)
   const running = processIn(context.disk, uid, container) !== undefined
-  // The runtime writes whole lines. An unfinished line, such as a prompt, is not in the log until its newline or the
-  // process exits.
+  // The runtime writes whole lines. An unfinished line, such as a prompt, is not in the log until the process writes
+  // the newline or exits.
   const written = running ? { ...part, until: plus(context.now, micros(1)) } : part
   if (!isSet(request, "follow"))
     return respond(
@@ -45,10 +45,10 @@ export function containerLogs(state: KubeletState, context: Context, stream: Han
   state.server.followers.set(streamKey(stream), follower)
   sendLog(state, context, follower, running ? { ...part, until: context.now } : part)
   if (!running) return stop(state, context, follower)
-  // The follower has already reached limitBytes.
+  // `sendLog` has already closed the stream if it reached `limitBytes`.
   if (!state.server.followers.has(streamKey(stream))) return
   context.disk.write(followersKey(container), true)
-  // Output written in this same microsecond is sent in the next.
+  // Check the log again one microsecond from now, to send any output that is written in the current microsecond.
   const grown: LogGrown = { type: "log/grown", binding: processWatch, container }
   context.timer(`log/${container}`, plus(context.now, micros(1)), grown)
 }
@@ -79,7 +79,10 @@ export function unfollow(state: KubeletState, context: Context, stream: Handle):
   if (follower) forget(state, context, follower)
 }
 
-/** Clears the follower markers on disk, since a newly started kubelet has no open streams. */
+/**
+ * Clears the disk entries that mark which containers' logs are being followed, since a newly started kubelet has no
+ * open streams.
+ */
 export function forgetFollowers({ disk }: Context): void {
   for (const key of Array.from(disk.entries(followersRoot, `${followersRoot}~`), ([each]) => each)) disk.remove(key)
 }

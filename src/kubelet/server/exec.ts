@@ -40,7 +40,9 @@ export function attach(state: KubeletState, context: Context, stream: Handle, re
   openSession(state, context, stream, request, { type: "container/attach" }, 0)
 }
 
-/** `code` is the exit code to report if the container exits first. */
+/**
+ * Opens an exec or attach session. `code` is the exit code to report if the container exits before the session ends.
+ */
 function openSession(
   state: KubeletState,
   context: Context,
@@ -106,7 +108,7 @@ export function execInput({ server }: KubeletState, context: Context, stream: Ha
     sendToProcess(context, execution, { type: "container/input", text, over: items.some(({ type }) => type === "eof") })
 }
 
-/** The client has disconnected: hangs up its command. */
+/** Called when the client has disconnected. Sends a hangup to its command. */
 export function hangUpExec(state: KubeletState, context: Context, stream: Handle): void {
   const execution = state.server.executions.get(state.server.executionOf.get(streamKey(stream)) ?? "")
   if (!execution) return

@@ -21,7 +21,10 @@ export function openServer(context: Context): void {
   forgetFollowers(context)
 }
 
-/** Handles a delivery on a connection to the kubelet's port. Returns false for any other connection. */
+/**
+ * Handles a request, uploaded data or a cancellation on a connection to the kubelet's port. Returns false for any other
+ * type of delivery.
+ */
 export function onServed(state: KubeletState, context: Context, delivery: Delivery): boolean {
   if (delivery.type === "request") serve(state, context, delivery.handle, delivery.payload as HttpRequest)
   else if (delivery.type === "upload") {
@@ -60,7 +63,8 @@ function serve(state: KubeletState, context: Context, stream: Handle, { method, 
 }
 
 /**
- * Invalid escapes are left as they are, so the path matches nothing. Any client that reaches the port can send them.
+ * Decodes a URL path segment. A segment with invalid percent-escapes is returned unchanged, so it matches nothing. It
+ * must not throw, because any client that reaches the port can send such a path.
  */
 function unescaped(text: string): string {
   try {

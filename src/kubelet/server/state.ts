@@ -6,7 +6,10 @@ import type { Handle } from "../../net/rpc.ts"
 export interface KubeletServer {
   /** Clients that follow logs, by connection and stream. */
   readonly followers: Table<string, Follower>
-  /** Exec sessions by the tag of their runtime call, and the tags by connection and stream. */
+  /**
+   * `executions` has the exec and attach sessions, by the tag of their runtime call. `executionOf` maps a `streamKey`
+   * to that tag.
+   */
   readonly executions: Table<string, Execution>
   readonly executionOf: Table<string, string>
   nextExecution: number
@@ -22,7 +25,7 @@ export interface Follower {
   /** Lines completed before this time have been sent. */
   readonly from: Micros
   readonly timestamps: boolean
-  /** The remainder of limitBytes. */
+  /** How many more bytes may be sent under the request's `limitBytes`; undefined if it has no limit. */
   readonly bytesLeft: number | undefined
 }
 

@@ -13,7 +13,8 @@ const nanosPerMilli = 1_000_000
 
 interface Usage {
   /**
-   * CPU usage in nanocores over the last sample period, and (`coreNanos`) in total core-nanoseconds since the start.
+   * `nanos` is the CPU usage in nanocores over the last sample period. `coreNanos` is the total CPU time since the
+   * start, in core-nanoseconds.
    */
   readonly nanos: number
   readonly coreNanos: number
@@ -68,7 +69,7 @@ export function summaryOf({ config }: KubeletState, context: Context): Json {
   }
 }
 
-/** Undefined for a container that started after the last sample. */
+/** A container's usage at the sample taken at time `at`. Undefined if the container started after that sample. */
 function usedBy(
   context: Context,
   { id, image, startedAt = 0 as Micros }: RuntimeContainer,
@@ -81,7 +82,8 @@ function usedBy(
   const { micros, microsBefore, bytes } = lastSample(context.disk, id, context.now)
   const nanos = Math.round(((micros - microsBefore) * 1e9) / (at - since)) + resting.milli * nanosPerMilli
   return {
-    // Work is counted when it ends, which may be after the period in which most of it was done.
+    // Cap the usage at the container's CPU limit. Work is counted when it ends, so one period can include work that was
+    // mostly done in an earlier one.
     nanos: Math.min(nanos, (group?.settings.cpuLimitMilli ?? Infinity) * nanosPerMilli),
     coreNanos: micros * 1_000 + resting.milli * (at - startedAt),
     bytes: (group?.restingBytes ?? resting.bytes) + bytes,
@@ -90,8 +92,8 @@ function usedBy(
 }
 
 /**
- * Busy-looping threads are counted as if they had the whole node, so they are scaled down to the CPU that the others
- * leave.
+ * Returns a function that scales down the CPU usage of busy-looping containers to what the other containers leave free.
+ * This is needed because their threads are counted as if they had the whole node.
  */
 function fitToNode(all: readonly Usage[], cpuNanos: number): (used: Usage) => Usage {
   const busy = sumOf(all, ({ nanos, isBusy }) => (isBusy ? nanos : 0))

@@ -2,7 +2,10 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { keyOf, type ApiObject } from "../../api/meta.ts"
 import type { PodsState, Worker } from "../pod-workers/state.ts"
 
-/** Annotations for a Pod's source, when its manifest was read, the manifest's hash, and the marker of a mirror Pod. */
+/**
+ * The annotations of static Pods, in order: the Pod's source ("file"), when its manifest was read, the manifest's hash,
+ * and the marker of a mirror Pod, which holds the static Pod's UID.
+ */
 export const sourceAnnotation = "kubernetes.io/config.source"
 export const seenAnnotation = "kubernetes.io/config.seen"
 export const hashAnnotation = "kubernetes.io/config.hash"

@@ -81,7 +81,10 @@ function send(state: KubeletState, context: Context, tag: MirrorTag, request: Pa
   sendRequest(context, state.net, state.client, state.requester, request, Object.freeze(tag))
 }
 
-/** Handles the response to a write. The result arrives through the watch, possibly before this response. */
+/**
+ * Handles the response to the creation or deletion of a mirror Pod. The cache is updated by the watch event, which may
+ * arrive before or after this response.
+ */
 export function onMirrorResponse(
   state: KubeletState,
   context: Context,

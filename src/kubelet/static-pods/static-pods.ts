@@ -32,8 +32,8 @@ const watchedKey = "kubelet/staticPodPath"
 export const watchedFolder = (disk: Disk): string => (disk.read(watchedKey) as string | undefined) ?? manifestsFolder
 
 /**
- * Starts watching the manifest directory (inotify). The real kubelet also rescans it every 20 s. That is not simulated,
- * because the watch sees every write.
+ * Starts watching the manifest directory, as inotify does. The real kubelet also rescans it every 20 s. That is not
+ * simulated, because the watch sees every write.
  */
 export function openManifests(state: KubeletState, context: Context): void {
   const folder = folderOf(state)
@@ -57,9 +57,10 @@ function readManifests(state: KubeletState, context: Context): void {
   const found = new Map<string, Pod>()
   const folder = folderOf(state)
   for (const [file, text] of context.disk.entries(`${folder}/`, `${folder}0`)) {
-    // The kubelet skips subdirectories, and names that begin with a dot.
+    // The kubelet skips subdirectories, and names that begin with a dot. Clusters that keep the first Orrery release's
+    // behaviour (`firstRelease`) do not.
     const isSkipped = !context.firstRelease && /^\.|\//.test(file.slice(folder.length + 1))
-    // A shell empties a file before it writes it.
+    // Ignore empty files, because a shell redirection empties a file before it writes the new content.
     if (typeof text !== "string" || text === "" || isSkipped) continue
     const pod = staticPod(text, file, context)
     noteError({ disk: context.disk, name: file }, pod.ok ? undefined : pod.error)

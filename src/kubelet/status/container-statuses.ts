@@ -13,7 +13,10 @@ export interface StartFailure {
 
 /** A container's probe results so far. */
 export interface ProbeView {
-  /** Undefined if the container has no such probe, in which case running is enough. */
+  /**
+   * Whether the startup probe (`started`) or the readiness probe (`ready`) has succeeded. Undefined if the container
+   * has no such probe, in which case running is enough.
+   */
   readonly started: (container: Container, id: string) => boolean | undefined
   readonly ready: (container: Container, id: string) => boolean | undefined
 }
@@ -29,7 +32,10 @@ export interface StatusInput {
 const unseenMessage = "The container could not be located when the pod was terminated"
 const lostMessage = "The container could not be located when the pod was deleted.  The container used to be Running"
 
-/** The statuses of some containers of a Pod, by name; init containers in the order of the spec. Upstream: convertToAPIContainerStatuses. */
+/**
+ * The statuses of the given containers of a Pod. They are sorted by name, except that init containers keep the order of
+ * the spec. Upstream: convertToAPIContainerStatuses.
+ */
 export function containerStatuses(
   input: StatusInput,
   containers: readonly Container[],
@@ -47,7 +53,10 @@ export function containerStatuses(
   return areInits ? statuses : statuses.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0))
 }
 
-/** Ephemeral containers are never restarted, and never count as ready. */
+/**
+ * The statuses of a Pod's ephemeral containers, sorted by name. These containers are never restarted, and never count
+ * as ready.
+ */
 export function ephemeralStatuses(input: StatusInput, previous: readonly ContainerStatus[]): ContainerStatus[] {
   const containers = (input.pod.spec.ephemeralContainers ?? []) as readonly Container[]
   const failureOf = (name: string): StartFailure | undefined =>
@@ -169,8 +178,8 @@ function carriedLastState({ id }: RuntimeContainer, before: ContainerStatus | un
 }
 
 /**
- * The count never decreases, even if a runtime that lost its containers starts from zero. An instance whose exit was
- * not observed counts too.
+ * A container's `restartCount`. It never decreases, even if a runtime that lost its containers counts from zero again.
+ * An instance whose exit was not observed counts too.
  */
 function restartCount({ state, restartCount: count }: RuntimeContainer, before: ContainerStatus | undefined): number {
   if (!before) return count

@@ -99,7 +99,10 @@ export function initialized({ spec }: Pick<Pod, "spec">, statuses: Statuses | un
     : { type, status: "False", reason: "ContainersNotInitialized", message }
 }
 
-/** Whether the Pod needs a new sandbox, its attempt number, and the current sandbox. */
+/**
+ * Returns whether the Pod needs a new sandbox (`changed`), the attempt number of the new or current sandbox, and the
+ * current sandbox.
+ */
 export function sandboxChange(
   pod: Pod,
   { sandboxes }: RuntimePod,

@@ -70,7 +70,10 @@ function countInit(count: Count, spec: PodSpec, container: Container, status: Co
   else if (ended.exitCode !== 0 && container.restartPolicy !== undefined) count.pending++
 }
 
-/** Sidecars that have ended do not count: they neither keep a Pod running nor end it. */
+/**
+ * Adds a sidecar to the counts. A sidecar that has terminated is not counted: it neither keeps a Pod running nor ends
+ * it.
+ */
 function countSidecar(count: Count, status: ContainerStatus | undefined): void {
   const { running, terminated, waiting } = status?.state ?? {}
   if (!status) count.unknown++

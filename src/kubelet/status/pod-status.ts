@@ -77,7 +77,10 @@ export function podStatus(input: PodStatusInput): PodStatus {
   }
 }
 
-/** A Pod never leaves a terminal phase. */
+/**
+ * The phase to report, given the newly computed one (`next`). A Pod that has reached a terminal phase never returns to
+ * Pending or Running, and a terminal phase in the API server is final.
+ */
 function lastingPhase(next: Phase, before: PodStatus, apiStatus: PodStatus): Phase {
   const ended = [apiStatus.phase, before.phase].find(isTerminalPhase) as Phase | undefined
   return isTerminalPhase(apiStatus.phase) || !isTerminalPhase(next) ? (ended ?? next) : next

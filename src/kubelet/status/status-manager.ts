@@ -32,8 +32,8 @@ interface WriteTag {
 }
 
 /**
- * The real kubelet reads the Pod before writing its status. This one uses its watch cache, but waits as long as the
- * read would take.
+ * The delay before a status write. The real kubelet first reads the Pod from the API server. The simulated one uses its
+ * watch cache, but waits as long as the read would take.
  */
 const readMicros = millis(1)
 /** The status manager's sync period. It retries failed writes and reverts changes by other clients. */
@@ -123,8 +123,8 @@ function setStatus({ pods }: KubeletState, context: Context, uid: string, status
 export const queueWrite = ({ pods }: KubeletState, context: Context, uid: string): void => queue(pods, context, uid)
 
 /**
- * Queues the Pod for the next periodic sync. A Pod that had already terminated when deleted is normally removed by the
- * API server before then.
+ * Queues the Pod for the status manager's next periodic sync, instead of writing at once. For a Pod that was deleted
+ * after it had terminated, the API server normally removes the object before then.
  */
 export const queuePeriodicWrite = ({ pods }: KubeletState, context: Context, uid: string): void =>
   queue(pods, context, uid, nextOnGrid(pods.workOrigin, statusPeriod, context.now))
@@ -144,7 +144,10 @@ function queue(
 const isUnwritten = ({ unwritten }: KubeletState["pods"], uid: string): boolean =>
   unwritten.values().some((each) => each.uid === uid)
 
-/** Writes the queued statuses one Pod at a time, each with the cause that queued it. */
+/**
+ * Sends the next write that a queued Pod needs: a status patch, or the deletion of its object. Only one is in flight at
+ * a time, and it is attributed to the event that queued the Pod.
+ */
 export function writeNextStatus(state: KubeletState, context: Context): void {
   const { pods } = state
   if (pods.writing !== "") return
@@ -214,7 +217,7 @@ const others = (apiStatus: PodStatus): object =>
 
 /** Keeps the conditions that other components own as the API server has them. */
 function withForeignConditions(status: PodStatus, apiStatus: PodStatus): PodStatus {
-  // An eviction's condition is written together with the final phase.
+  // The DisruptionTarget condition of an evicted Pod is written only together with the terminal phase.
   const own = (status.conditions ?? []).filter(
     ({ type, reason }) => isOwnCondition(type) || (reason === terminationByKubelet && isTerminalPhase(status.phase)),
   )
@@ -247,8 +250,8 @@ function send(
 }
 
 /**
- * Handles the response to a write. It is dropped if the Pod is gone or was replaced, and retried after any other
- * failure.
+ * Handles the response to a status patch or a deletion. A failed write is dropped if the Pod is gone or was replaced
+ * (404, 409 or 422), and otherwise retried at the next periodic sync.
  */
 export function onWriteResponse(
   state: KubeletState,
@@ -264,7 +267,8 @@ export function onWriteResponse(
     if (podWrite === "status" && cached) pods.statuses.set(uid, Object.freeze({ ...cached, ...writtenBy(body) }))
     const worker = pods.workers.get(uid)
     if (podWrite === "status" && worker && removeObject(state, context, worker)) return
-    // A delayed patch may be applied to a different status than it was computed from, leaving a mix of both.
+    // Check the result later. A delayed patch may have been applied to a different status than it was computed from,
+    // leaving a mix of both.
     if (worker) reconcileLater(state, context, worker)
   } else if (event.type !== "answer" || ![404, 409, 422].includes(event.response.status))
     queuePeriodicWrite(state, context, uid)
@@ -278,9 +282,9 @@ function writtenBy(body: JsonObject): Pick<StatusRecord, "written" | "writtenRev
 }
 
 /**
- * Handles a watch event for the Pod. Once the watch has caught up with the last write, its copy is trusted again. If
- * another client changed the status (as the node lifecycle controller does for an unreachable node), the next periodic
- * sync restores it.
+ * Handles a watch event for the Pod. Once the watch has caught up with the last write, the cached Pod is again used as
+ * the API server's status. If another client changed the status (as the node lifecycle controller does for an
+ * unreachable node), the next periodic sync restores it.
  */
 export function onPodWatchEvent(state: KubeletState, context: Context, worker: Worker, revision: string): void {
   const { pods } = state

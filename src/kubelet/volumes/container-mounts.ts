@@ -58,7 +58,7 @@ function subPathOf({ subPath = "", subPathExpr }: VolumeMount, env: Environment)
   return success(expanded)
 }
 
-/** A subPath that does not exist becomes a directory, with the mode of the volume. */
+/** Creates a missing `subPath` as a directory, with the owner and mode of the volume's root. */
 function makeSubPath(disk: Disk, path: string, subPath: string): void {
   const files = fileSystem({ disk, mounts: [], layer: "", image: {} })
   if (files.read(path) !== undefined || files.makeDirectory(path) !== undefined) return
@@ -92,7 +92,8 @@ function mountOf(
     return { type: "disk", path, readOnly, from: below(directoryOf(uid, volume), subPath), ...tmpfs }
   }
   const medium = volume.configMap ? ({ onDisk: true } as const) : {}
-  // A subPath of such a volume is a snapshot: it is not updated when the volume's files change.
+  // A `subPath` of a configMap, secret, downwardAPI or projected volume is a snapshot: it is not updated when the
+  // volume's files change.
   return subPath === ""
     ? { type: "tree", path, readOnly: true, from, ...medium }
     : { type: "files", path, readOnly: true, files: partOf(tree.files, subPath), ...medium }

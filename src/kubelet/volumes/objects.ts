@@ -13,8 +13,8 @@ import { referencesOf, type SourcePlural } from "./references.ts"
 const syncTimeout = seconds(1)
 
 /**
- * The keys of the objects that the Pod references, including the volumes bound to its claims once known:
- * "configmaps/NAMESPACE/NAME", "persistentvolumes//NAME".
+ * The keys of the objects that the Pod references, such as "configmaps/NAMESPACE/NAME" or "persistentvolumes//NAME".
+ * The PersistentVolumes bound to its claims, and their CSIDrivers, are included once they are known.
  */
 function keysOf({ pods, volumes }: Pick<KubeletState, "pods" | "volumes">, pod: Pod): readonly string[] {
   const ephemeral = volumes.isEnabled ? (pod.spec.volumes ?? []).filter((volume) => volume.ephemeral) : []
@@ -95,7 +95,10 @@ export function objectOf(
 export const areObjectsSynced = (state: KubeletState, pod: Pod): boolean =>
   keysOf(state, pod).every((key) => state.pods.objects.informers[key]?.synced)
 
-/** Suspends a sync until its Pod's watches have synced, or for one second. Returns true if it need not wait. */
+/**
+ * Suspends a Pod sync until the watches of the Pod's objects have synced, or for one second. `flow` is the ID of the
+ * sync's generator (see `sim/flows.ts`). Returns true if it need not wait.
+ */
 export function waitForObjects(state: KubeletState, context: Context, flow: number, pod: Pod): boolean {
   if (areObjectsSynced(state, pod)) return true
   context.timer(`objects/${flow}`, (context.now + syncTimeout) as Micros, { type: "flow/wake", flow } as Body)
@@ -108,8 +111,8 @@ export function waitForObjects(state: KubeletState, context: Context, flow: numb
 export const isWaiting = (context: Context, flow: number): boolean => context.armed(`objects/${flow}`) !== undefined
 
 /**
- * Ends a flow's wait and returns its original cause. The watch event that ended the wait is not the cause, since it may
- * belong to another Pod.
+ * Ends a flow's wait, and returns the ID of the event that originally caused the sync. The watch event that ended the
+ * wait is not used as the cause, since it may belong to another Pod.
  */
 export function stopWaiting({ pods }: KubeletState, context: Context, flow: number): EventId {
   const cause = pods.objects.waiting.get(flow) ?? nothing
@@ -119,8 +122,8 @@ export function stopWaiting({ pods }: KubeletState, context: Context, flow: numb
 }
 
 /**
- * Handles a message or timer for one of these watches. Returns whether the watch has just synced or the object changed;
- * undefined for any other event.
+ * Handles an API reply or timer for the watch of a referenced object. Returns the object's key, whether the watch has
+ * just synced (`first`) and whether the object changed. Returns undefined for any other event.
  */
 export function onObjectWatchEvent(
   state: KubeletState,
@@ -145,7 +148,9 @@ export function onObjectWatchEvent(
   return { key, first: !wasSynced && own.synced, changed: wasSynced && changes.length > 0 }
 }
 
-/** The node's Pods that reference an object. */
+/**
+ * The UIDs of the node's Pods that reference the object with this key, except those that are terminating or finished.
+ */
 export const podsWith = (state: KubeletState, key: string): readonly string[] =>
   state.pods.workers
     .values()

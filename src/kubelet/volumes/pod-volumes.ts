@@ -101,7 +101,10 @@ export function linkAt(disk: Disk, key: string): Link | undefined {
   return entry?.type === "link" ? entry : undefined
 }
 
-/** No NFS server can run in the simulation. The node resolves names without the cluster's DNS. */
+/**
+ * The mount error for an NFS volume, which always fails because NFS servers are not simulated. A server's name does not
+ * resolve, since the node does not use the cluster's DNS.
+ */
 function nfsError(uid: string, name: string, { server, path }: NonNullable<Volume["nfs"]>): string {
   const isAddress = /^[\d.]+$/.test(server)
   const output = isAddress ? "Connection timed out" : `Failed to resolve server ${server}: Name or service not known`
@@ -110,7 +113,8 @@ function nfsError(uid: string, name: string, { server, path }: NonNullable<Volum
 }
 
 /**
- * Links to the volume bound to a claim. Network storage of a type that is not simulated is a directory on this node.
+ * Mounts a claim by linking the Pod's volume directory to the bound PersistentVolume. Returns the failure, if any.
+ * Network storage of a type that is not simulated becomes a directory on this node.
  */
 function mountClaim(
   state: KubeletState,
@@ -165,7 +169,10 @@ function publish(context: Context, key: string, link: Link, fsGroup: number | un
   if (fsGroup !== undefined) applyFsGroup(writingThrough(context), normalizePath(link.path), fsGroup)
 }
 
-/** Replaces all files atomically, and writes nothing if they are unchanged. */
+/**
+ * Writes the files of a generated volume, such as a configMap volume, replacing them all atomically. Writes nothing if
+ * they are unchanged.
+ */
 function writeTree(disk: Disk, key: string, files: Files): void {
   const before = disk.read(key)
   const tree: Tree = { type: "tree", files }
@@ -173,7 +180,7 @@ function writeTree(disk: Disk, key: string, files: Files): void {
     disk.write(key, deepFreeze(tree))
 }
 
-/** The kind of a volume, by its field: "emptyDir", "persistentVolumeClaim". */
+/** The type of a volume, which is the name of its source field, such as "emptyDir" or "persistentVolumeClaim". */
 export const typeOfVolume = (volume: Volume): string => Object.keys(volume).find((key) => key !== "name") ?? "emptyDir"
 
 const plugins: Readonly<Record<string, string>> = {

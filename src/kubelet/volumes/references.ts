@@ -5,7 +5,7 @@ import { everyContainer } from "../kuberuntime/restart-policy.ts"
 export type SourcePlural = "configmaps" | "secrets" | "persistentvolumeclaims" | "persistentvolumes" | "csidrivers"
 
 /**
- * The distinct objects that a Pod references in its namespace: "configmaps/NAME", "secrets/NAME",
+ * The distinct objects that a Pod references in its namespace, as "configmaps/NAME", "secrets/NAME" or
  * "persistentvolumeclaims/NAME".
  */
 export const referencesOf = ({ spec }: Pod): readonly string[] => referencesIn(spec)

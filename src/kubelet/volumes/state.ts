@@ -6,13 +6,17 @@ import type { Informer } from "../../client/informer.ts"
 import type { EventId } from "../../sim/types.ts"
 
 /**
- * The ConfigMaps and Secrets that this node's Pods reference. Each has its own watch for as long as a Pod needs it,
- * because a node may not read any others. Upstream: pkg/kubelet/util/manager, the watch-based manager.
+ * The watches of the objects that this node's Pods reference, such as ConfigMaps and Secrets. Each object has its own
+ * watch for as long as a Pod needs it, because a node is not authorized to read any others. Upstream:
+ * pkg/kubelet/util/manager, the watch-based manager.
  */
 export interface ObjectWatches {
-  /** By "plural/namespace/name". */
+  /** One informer per object, keyed by "plural/namespace/name". */
   readonly informers: Record<string, Informer>
-  /** The sync flows that wait for one of these watches, with the cause of each sync. */
+  /**
+   * The Pod syncs that wait for one of these watches. Maps the ID of each sync's generator flow (see `sim/flows.ts`) to
+   * the event that caused the sync.
+   */
   readonly waiting: Table<number, EventId>
 }
 
@@ -37,11 +41,16 @@ export interface CsiUse {
 }
 
 export interface VolumeManager {
-  /** False under `Setup.firstRelease`, which has no CSI storage. */
+  /**
+   * False in clusters that keep the first Orrery release's behaviour (`Setup.firstRelease`), which have no CSI storage.
+   */
   readonly isEnabled: boolean
-  /** By "POD UID/VOLUME". */
+  /** The CSI volumes that Pods need, keyed by "POD UID/VOLUME". */
   readonly uses: Table<string, CsiUse>
-  /** By staging path: the call to a node plugin that is under way, and a mount error that is not reported yet. */
+  /**
+   * `calls` has the calls to CSI node plugins that are in flight, and `errors` the mount errors that are not reported
+   * yet. Both are keyed by the volume's staging path.
+   */
   readonly calls: Table<string, CsiCall>
   readonly errors: Table<string, string>
   /** The drivers that the CSINode object lists; undefined after a failed write. */
@@ -56,7 +65,10 @@ export const newVolumeManager = (isEnabled: boolean): VolumeManager => ({
   reportedDrivers: "",
 })
 
-/** Why a volume is not mounted: the text of a FailedMount Event, or none while an attach or a mount is under way. */
+/**
+ * Why a volume is not mounted. `message` is the text of a FailedMount Event, and is absent while an attach or a mount
+ * is in progress.
+ */
 export interface MountFailure {
   readonly message?: string
 }

@@ -37,8 +37,8 @@ export function tokenOf({ pods }: KubeletState, pod: Pod, source: TokenSource): 
 }
 
 /**
- * Requests the Pod's first missing or expiring token. The flow resumes with the response. Returns false if no token is
- * needed. Upstream: pkg/kubelet/token.
+ * Requests the Pod's first missing or expiring token. The Pod's sync (`flow`, see `sim/flows.ts`) resumes when the
+ * response arrives. Returns false if no token is needed. Upstream: pkg/kubelet/token.
  */
 export function fetchTokens(state: KubeletState, context: Context, flow: number, pod: Pod): boolean {
   const source = sourcesOf(pod).find(
@@ -106,7 +106,7 @@ function errorMessageOf(event: ApiReply): string {
   return typeof message === "string" ? message : "the server has not answered"
 }
 
-/** When the Pod's first token is due for renewal. */
+/** The earliest time at which one of the Pod's tokens is due for renewal; undefined if it has none. */
 export function tokensDue({ pods }: KubeletState, pod: Pod): Micros | undefined {
   const due = sourcesOf(pod).flatMap((source) => pods.tokens.get(keyOf(pod, source))?.renewAt ?? [])
   return due.length === 0 ? undefined : (Math.min(...due) as Micros)

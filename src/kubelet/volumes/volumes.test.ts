@@ -5,7 +5,10 @@ import { PodTranscript } from "../../testing/pod-transcript.ts"
 import { ClusterScript } from "../../testing/transcript.ts"
 import { containerLog } from "../../containers/log-lines.ts"
 
-/** A node that is ready, on which every pull takes half a second. */
+/**
+ * Starts a cluster with one ready node, on which every image pull takes half a second, and returns a transcript of its
+ * Pods.
+ */
 function node(): PodTranscript {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"], delays: { pull: "500ms" } })
   script.execute("run 12s")

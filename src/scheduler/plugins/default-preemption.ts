@@ -98,8 +98,9 @@ export function findCandidates(
 }
 
 /**
- * The minimal set of victims on a node. Removes all lower-priority Pods in a dry run, then reprieves as many as
- * possible: first those protected by a disruption budget, and in each group the most important first.
+ * The minimal set of victims on a node, or why preemption does not help there. Removes all lower-priority Pods in a dry
+ * run, then adds back ("reprieves") as many as possible: first those protected by a disruption budget, and in each
+ * group the most important first.
  */
 function victimsOn(
   failed: FailedAttempt,

@@ -2,7 +2,10 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { plugin, scoreMax } from "../framework.ts"
 
 const mebibyte = 1024 * 1024
-/** Image sizes are clamped to this range. The maximum is per container. */
+/**
+ * The total size of a Pod's images on a node is clamped between `minThreshold` and `maxContainerThreshold` times the
+ * number of images.
+ */
 const minThreshold = 23 * mebibyte
 const maxContainerThreshold = 1_000 * mebibyte
 

@@ -27,8 +27,9 @@ type Domains = ReadonlyMap<string, number>
 export interface AffinityState {
   readonly namespaces: Namespaces
   /**
-   * Existing Pods whose anti-affinity matches the incoming Pod, Pods that match all its affinity terms, and Pods that
-   * match its anti-affinity.
+   * Three counts by topology domain. `existingAntiAffinityCounts` counts the existing Pods whose anti-affinity matches
+   * the incoming Pod. `affinityCounts` counts those that match all of its affinity terms, and `antiAffinityCounts`
+   * those that match one of its anti-affinity terms.
    */
   readonly existingAntiAffinityCounts: Domains
   readonly affinityCounts: Domains
@@ -42,9 +43,9 @@ interface AffinityArgs {
 }
 
 /**
- * Places Pods near or away from other Pods, within a topology domain such as a host or a zone. Required terms filter,
- * preferred terms score, and the terms of existing Pods apply too. Requeues when a Pod is added, relabelled or deleted,
- * and when a node changes the domains.
+ * Places Pods near or away from other Pods, within a topology domain such as a host or a zone. Required terms filter
+ * nodes, preferred terms score them, and the terms of existing Pods apply too. A rejected Pod is requeued when another
+ * Pod is added, relabelled or deleted, and when a node changes the domains.
  */
 export const interPodAffinity = ({
   hardPodAffinityWeight = 1,

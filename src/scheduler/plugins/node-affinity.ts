@@ -19,8 +19,8 @@ const unmetAdded = reject(name, "UnschedulableAndUnresolvable", "node(s) didn't 
 const conflict = reject(name, "UnschedulableAndUnresolvable", "pod affinity terms conflict")
 
 /**
- * Enforces a Pod's node selector and node affinity, plus `addedAffinity` for every Pod. Requeues when a new or
- * relabelled node now matches.
+ * Enforces a Pod's node selector and node affinity, plus `addedAffinity` for every Pod. A rejected Pod is requeued when
+ * a new or relabelled node matches.
  */
 export function nodeAffinity({ addedAffinity }: { readonly addedAffinity?: INodeAffinity } = {}): Plugin {
   const required = addedAffinity?.requiredDuringSchedulingIgnoredDuringExecution

@@ -2,8 +2,8 @@ import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { counts, type DisruptionBudget } from "../../api/rules/disruption-budgets.ts"
 
 /**
- * The Pods whose eviction, in this order, would violate a disruption budget. Here an empty selector matches nothing.
- * Upstream: filterPodsWithPDBViolation.
+ * The Pods whose eviction, in this order, would violate a PodDisruptionBudget. As in upstream's preemption, a budget
+ * with an empty selector matches no Pods. Upstream: filterPodsWithPDBViolation.
  */
 export function podsViolatingPdbs(pods: readonly Pod[], budgets: readonly DisruptionBudget[]): ReadonlySet<Pod> {
   const left = new Map(budgets.filter(selects).map((budget) => [budget, budget.status?.disruptionsAllowed ?? 0]))

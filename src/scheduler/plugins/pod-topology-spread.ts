@@ -26,7 +26,10 @@ const unlabelled = reject(
 )
 const hostname = "kubernetes.io/hostname"
 
-/** How many Pods there are in each domain, by constraint. */
+/**
+ * The PreFilter state. For each constraint, `domains` has the number of matching Pods in each topology domain, and
+ * `least` the global minimum from which skew is measured.
+ */
 export interface Spread {
   readonly constraints: readonly Constraint[]
   readonly domains: readonly ReadonlyMap<string, number>[]
@@ -35,20 +38,21 @@ export interface Spread {
 
 export interface SpreadScores extends Omit<Spread, "least"> {
   /**
-   * Weights each topology's counts by its number of domains, so that many small domains and a few large ones score
-   * comparably.
+   * For each constraint, the factor for its Pod counts. It grows with the number of domains, so that many small domains
+   * and a few large ones score comparably.
    */
   readonly weights: readonly number[]
   /** The cache key of each constraint's per-node counts. */
   readonly keys: readonly string[]
-  /** Nodes that lack a topology label. */
+  /** The names of the nodes that lack a constraint's topology label. They score 0. */
   readonly ignored: ReadonlySet<string>
 }
 
 /**
- * Spreads Pods over topology domains. Hard constraints filter and soft ones score. Pods without constraints get soft
- * defaults for hosts and zones. Requeues when a Pod starts or stops matching, when a node's labels, taints or presence
- * change the domains, and when the Pod's own tolerations change.
+ * Spreads Pods over topology domains. Hard constraints (DoNotSchedule) filter nodes, and soft ones (ScheduleAnyway)
+ * score them. Pods without constraints get soft defaults for hosts and zones. A rejected Pod is requeued when another
+ * Pod starts or stops matching, when a node is added or deleted or its labels or taints change the domains, and when
+ * its own tolerations change.
  */
 export function podTopologySpread(defaults: SpreadDefaults = builtInDefaults): Plugin {
   const hard = (pod: Pod, snapshot: Snapshot): readonly Constraint[] =>

@@ -39,9 +39,12 @@ const volumeMissing = reject(
 const volumes = { group: "", version: "v1", plural: "persistentvolumes", namespaced: false }
 const claims = { ...volumes, plural: "persistentvolumeclaims", namespaced: true }
 
-/** A Pod's bound volumes and its claims that wait for a node, or why the Pod cannot be scheduled yet. */
+/**
+ * A Pod's volumes: the PersistentVolumes of its bound claims (`bound`), and its unbound WaitForFirstConsumer claims
+ * (`waiting`). `why` is set if the Pod cannot be scheduled yet.
+ */
 interface PodVolumes {
-  /** Undefined stands for a volume that does not exist. */
+  /** An undefined entry stands for a claim whose PersistentVolume does not exist. */
   readonly bound: readonly (Volume | undefined)[]
   readonly waiting: readonly Claim[]
   readonly why: ReturnType<typeof reject> | undefined
@@ -77,7 +80,8 @@ export const volumeBinding = plugin<PodVolumes & { readonly snapshot: Snapshot }
   },
   isPrepared(pod, snapshot) {
     const { waiting, why } = podVolumesOf(pod, snapshot)
-    // A claim has its volume's name for a moment before it is Bound.
+    // A claim has its `volumeName` briefly before its phase becomes Bound. It is then no longer in `waiting` but counts
+    // as `unbound`, so keep waiting.
     return waiting.length === 0 && (snapshot.firstRelease || why !== unbound)
   },
   preBindError,
@@ -121,7 +125,10 @@ function whyUnusable(
   return isEphemeral ? whyNotOwned(pod, claim) : undefined
 }
 
-/** Whether the claim's class can create a volume for that node. A claim stays with the first node that was selected for it. */
+/**
+ * Whether the claim's StorageClass can provision a volume for this node. Once a node has been selected for a claim, no
+ * other node qualifies.
+ */
 function canProvision(claim: Claim, node: Node, snapshot: Snapshot): boolean {
   const own = classOf(snapshot, claim)
   if (!own?.provisioner || own.provisioner === noProvisioner) return false
@@ -129,7 +136,10 @@ function canProvision(claim: Claim, node: Node, snapshot: Snapshot): boolean {
   return snapshot.firstRelease || (selected === node.metadata.name && allowsTopology(own, node))
 }
 
-/** A provisioner gives up on a node by removing the annotation, and another Pod may have had the claim bound elsewhere. */
+/**
+ * Why binding the Pod's volumes can no longer succeed on this node. Another Pod may have had a claim bound to a volume
+ * elsewhere, or the provisioner may have given up on the node by removing the claim's selected-node annotation.
+ */
 function preBindError(pod: Pod, nodeName: string, snapshot: Snapshot): string | undefined {
   if (snapshot.firstRelease) return undefined
   const node = snapshot.node(nodeName)?.node
@@ -165,7 +175,8 @@ function choose(
 }
 
 /**
- * Reserves the volume for the claim. If there is none, annotates the claim with the selected node for the provisioner.
+ * The API write that reserves `volume` for the claim. If `volume` is undefined, the write instead annotates the claim
+ * with the selected node, so that the provisioner creates one.
  */
 function bindingWrite(claim: Claim, volume: Volume | undefined, node: string): Write {
   if (volume)
