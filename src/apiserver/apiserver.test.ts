@@ -261,7 +261,7 @@ describe("writes", () => {
   it("get a 429 if too many are in flight and a 413 if too large", () => {
     const world = new ApiWorld({ config: { writingMax: 2, bodyBytesMax: 1_000 } })
     const at = (world.world.now + 10) as never
-    // Members of system:masters are exempt from the limit.
+    // Send as an ordinary user, because members of `system:masters` are exempt from the in-flight limit.
     const user = { name: "system:kube-controller-manager", groups: ["system:authenticated"] }
     const sent = [1, 2, 3].map((i) => world.send("POST", leases, lease(`a${i}`), { at, user }))
     world.run(1)

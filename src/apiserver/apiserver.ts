@@ -62,8 +62,8 @@ type TimerBody =
     }
 
 /**
- * Creates the API server program for the given kinds and admission plugins. Its config is a partial {@link
- * ApiServerConfig}. It needs etcd on its own host, or `config.etcd`.
+ * Creates the API server program for the given kinds and admission plugins. The program's config is a partial
+ * `ApiServerConfig`. It connects to the etcd members in `config.etcd`, or by default to the one on its own host.
  */
 function createApiServer({
   registry,
@@ -220,7 +220,8 @@ function onLoopbackResponse(
     return onDefinitionResponse(driver, state, context, task.slice(definitionTask.length), code)
   if (task !== identityTask) return onSystemObjectResponse(driver, state, context, Number(task.split("/")[1]), code)
   onIdentityResponse(driver, state, context, code)
-  // Real servers also run these every ten seconds, on a separate timer.
+  // Run the other periodic tasks along with each renewal of the server's identity Lease. A real server also runs them
+  // every ten seconds, but on separate timers.
   if (state.upkeep.step !== "renew") return
   ensureSystemObjects(driver, state, context)
   repairAddresses(driver, state, context)

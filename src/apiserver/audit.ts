@@ -7,14 +7,14 @@ import type { RequestStep } from "./access/steps.ts"
 export interface AuditEntry {
   /** When the request arrived. */
   readonly at: Micros
-  /** The simulation event that delivered it. */
+  /** The ID of the simulation event that delivered the request. */
   readonly event: EventId
   /** When the response was sent. */
   readonly answeredAt: Micros
   readonly user: string
   readonly groups: readonly string[]
   readonly verb: string
-  /** "events.k8s.io", "" for the core group. */
+  /** The API group, such as "events.k8s.io". Empty for the core group. */
   readonly group: string
   readonly resource: string
   readonly subresource: string
@@ -24,15 +24,18 @@ export interface AuditEntry {
   readonly code: number
   readonly reason: string
   readonly message: string
-  /** Revisions that it wrote, in order. */
+  /** The etcd revisions that the request wrote, in order. */
   readonly revisions: readonly number[]
   /** The decisions of authorizers and admission. */
   readonly steps: readonly RequestStep[]
-  /** Whether it came from the server itself. */
+  /** Whether the API server sent the request to itself (a loopback request). */
   readonly own: boolean
 }
 
-/** The most recent entries, numbered from 1. `total` is the number of the latest. */
+/**
+ * The audit log. It keeps only the most recent entries, which are numbered from 1. `total` is the number of the latest
+ * entry.
+ */
 export interface Audit {
   total: number
   /** The number of requests received over the network, completed or not. */

@@ -21,9 +21,9 @@ import { log } from "./log.ts"
 export const anonymous: User = deepFreeze({ name: anonymousName, groups: ["system:unauthenticated"] })
 
 /**
- * The authentication stage: the user of a client certificate or a bearer token. Invalid credentials get a 401, and a
- * request without any is anonymous. Cluster components state their `user`, which counts if the certificate of
- * their connection is valid.
+ * The authentication stage. Returns the user identified by a client certificate or a bearer token. Invalid credentials
+ * get a 401, and a request without any is anonymous. Simulated cluster components put their identity in `request.user`,
+ * which is trusted unless their connection's certificate is invalid or ignored.
  * https://kubernetes.io/docs/reference/access-authn-authz/authentication/
  */
 export function authenticate(
@@ -57,7 +57,10 @@ export function authenticate(
   return isAnonymous ? anonymous : user
 }
 
-/** A server that reads no files trusts the built-in authority. */
+/**
+ * Why a client certificate is not accepted, or undefined if it is. A server without certificate files (`certificate` is
+ * empty) trusts the simulator's built-in certificate authority.
+ */
 function certificateError(
   { certificate, clientAuthority }: ApiServerConfig,
   pem: string,

@@ -6,11 +6,14 @@ import { decide, denial, type Decision } from "./access/authorizer.ts"
 import { recordStep, untilFresh, type RequestFlow } from "./server-calls.ts"
 import type { ServedArgs } from "./exchange.ts"
 
-/** The policy that an API server enforces; undefined in cluster profile 1, which has no RBAC, and with AlwaysAllow. */
+/**
+ * The RBAC policy that an API server enforces. Undefined if it enforces none: with the AlwaysAllow authorizer, and in
+ * clusters of the first Orrery release, which had no RBAC.
+ */
 export const enforcedPolicy = ({ config, access }: Pick<ServedArgs, "config" | "access">): Policy | undefined =>
   !config.firstRelease && !config.authorizers.includes("AlwaysAllow") ? access.policy : undefined
 
-/** These run commands or open connections in a Pod, so even a GET needs the verb `create` as well. */
+/** Pod subresources that run commands or open connections. Even a GET of one of them also needs the verb `create`. */
 const streams = ["exec", "attach", "portforward"]
 
 /** The authorization stage: a 403 unless an authorizer allows the request. */
@@ -19,7 +22,8 @@ export function* authorize(served: ServedArgs): RequestFlow<Status | undefined> 
   const policy = enforcedPolicy(served)
   let verdict = yield* decideRequest(policy, request.user, info, config.authorizers)
   if (!verdict.decision.allowed && policy === bootstrapPolicy) {
-    // The server has just started, and etcd may hold more grants than the default ones.
+    // The server has just started and knows only the default roles. Wait for the watch cache to load the roles in etcd,
+    // then decide again.
     const unavailable = yield* untilFresh(0)
     if (unavailable) return unavailable
     verdict = yield* decideRequest((yield { type: "policy" }) as Policy, request.user, info, config.authorizers)

@@ -11,7 +11,10 @@ import type { HttpRequest } from "../net/http.ts"
  */
 export interface Body {
   readonly value: Json | undefined
-  /** Duplicate fields, worded as warnings. The next field words them as strict decoding errors. */
+  /**
+   * `duplicates` has a warning for each duplicate field. `strictErrors` has the same findings, worded as errors for
+   * `fieldValidation=Strict`.
+   */
   readonly duplicates: readonly string[]
   readonly strictErrors: readonly string[]
   /** The parse error, in Go's wording. */

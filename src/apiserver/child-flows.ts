@@ -4,15 +4,19 @@ import type { Context } from "../sim/types.ts"
 import type { ServerCall } from "./server-calls.ts"
 import type { ApiServerState, ChildFlows } from "./state.ts"
 
-// A flow can receive only a limited number of results and has one call outstanding at a time. Work on many items
-// therefore runs one child flow per item.
+// Each request is served by a flow: a generator that yields calls to the server (see `sim/flows.ts`). A flow can make
+// only a limited number of calls, one at a time. Work on many items, such as deleting a collection or querying many
+// kubelets, therefore runs one child flow per item.
 
 export const removalFlow = "removal"
 export const kubeletFlow = "kubelet"
 
 type Driver = FlowDriver<ServerCall, ApiServerState>
 
-/** Starts a child flow with this name for each item of a flow's work. */
+/**
+ * Starts one flow of the type `name` for each item of `children`, as children of `flow`. Returns "later" if the parent
+ * must wait for them.
+ */
 export function startChildFlows(
   driver: Driver,
   state: ApiServerState,

@@ -17,24 +17,30 @@ export interface ApiServerConfig {
   readonly handlingMicros: Micros
   /** Maximum number of audit entries to keep. */
   readonly auditMax: number
-  /** `--max-requests-inflight` and `--max-mutating-requests-inflight`. */
+  /** `readingMax` is `--max-requests-inflight`, and `writingMax` is `--max-mutating-requests-inflight`. */
   readonly readingMax: number
   readonly writingMax: number
   readonly bodyBytesMax: number
-  /** How long the watch cache keeps changes for resuming watches, and how many it keeps per resource. */
+  /**
+   * The watch cache keeps changes for `historyMicros`, so that watches can resume. Regardless of age, it keeps at least
+   * `historyMin` and at most `historyMax` revisions per resource.
+   */
   readonly historyMicros: Micros
   readonly historyMin: number
   readonly historyMax: number
   readonly bookmarkMicros: Micros
   /** `--etcd-compaction-interval` */
   readonly compactionMicros: Micros
-  /** Whether the server serves metrics.k8s.io. Nothing else does. */
+  /** Whether the API server serves metrics.k8s.io itself. There is no separate metrics-server process to do so. */
   readonly metrics: boolean
-  /** A copy of `Setup.firstRelease`: no access control, lenient validation, and warnings about what is not enforced. */
+  /**
+   * Whether the cluster behaves as in the first Orrery release (`Setup.firstRelease`): no access control, lenient
+   * validation, and warnings about what is not enforced.
+   */
   readonly firstRelease: boolean
   /** From `--admission-control-config-file`. */
   readonly podSecurity: PodSecurityConfiguration
-  /** The version that the server reports. It always behaves like the simulated release. */
+  /** The Kubernetes version that the server reports. Its behaviour is always that of `simulatedRelease`. */
   readonly release: Release
   /** `--event-ttl` */
   readonly eventTtlSeconds: number
@@ -50,15 +56,18 @@ export interface ApiServerConfig {
   readonly anonymousAuth: boolean
   /** `--enable-bootstrap-token-auth` */
   readonly bootstrapTokens: boolean
-  /** Null selects the plugins that kubeadm enables. */
+  /** The admission plugins and their settings. Null selects the plugins that kubeadm enables. */
   readonly admission: AdmissionSettings | null
-  /** `--tls-cert-file`. Empty if the server reads no files: then it makes no TLS handshakes and writes no log. */
+  /**
+   * The content of `--tls-cert-file`. Empty if the server was not configured from files, in which case it makes no TLS
+   * handshakes and writes no log.
+   */
   readonly certificate: string
-  /** `--client-ca-file` */
+  /** The content of `--client-ca-file`. */
   readonly clientAuthority: string
   /** TLS settings for each member in `etcd`. */
   readonly etcdTls: readonly ClientTls[]
-  /** The container that it runs in, if any. */
+  /** The container that the server runs in, or empty if none. */
   readonly container: string
 }
 
@@ -110,7 +119,10 @@ export const freshnessTimeout = seconds(3)
 /** Delay before retrying an unreachable etcd: gRPC's initial backoff. */
 export const etcdRetryDelay = seconds(1)
 
-/** Reads a unit's configuration and fills in defaults. `ownAddress` is the address of its host. */
+/**
+ * Reads the config that the server process was started with, and fills in defaults. `ownAddress` is the address of its
+ * host.
+ */
 export function readConfig(config: Json, ownAddress: string, firstRelease = false): ApiServerConfig {
   const own = { ...defaults, firstRelease, advertiseAddress: `${ownAddress}:${securePort}` }
   const known = isObject(config) ? Object.entries(config).filter(([key]) => Object.hasOwn(defaults, key)) : []

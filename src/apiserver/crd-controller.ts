@@ -23,8 +23,8 @@ const nowOf = (context: Context): ReturnType<typeof instant> => instant(context.
 const timerOf = (name: string): string => `definition/${name}`
 
 /**
- * A fingerprint of the inputs to the next step. It includes the condition reasons, which can change when another CRD
- * releases a name.
+ * Identifies the state of a CRD and its planned status update (`step`), so that the same work is not started twice. It
+ * includes the condition reasons, which can change when another CRD releases a name.
  */
 const fingerprintOf = ({ metadata, status }: Definition, step: Definition | undefined): string =>
   `${metadata.resourceVersion} ${[...(status?.conditions ?? []), ...(step?.status?.conditions ?? [])].map(({ reason }) => reason).join()}`
@@ -145,8 +145,9 @@ export function onDefinitionTimer(driver: ApiDriver, state: ApiServerState, cont
 }
 
 /**
- * Waits for objects that have finalizers. Right after the deletion (`isFresh`), the others may still be in the cache
- * and are ignored.
+ * Finishes a CRD's deletion if none of its custom objects remain, and otherwise checks again later. Right after the
+ * delete requests (`isFresh`), only objects with finalizers count, because the others are deleted but may still be in
+ * the cache.
  */
 function awaitObjectsDeleted(
   driver: ApiDriver,

@@ -97,7 +97,7 @@ export function decodeObject(exchange: Exchange): ApiObject | Status {
   return refuse(`converting (${version}.${name}) to (${goPackage(kind)}.${kind.kind}): unknown conversion`)
 }
 
-/** Upstream's message names the source line that creates its scheme. */
+/** The error for an unknown kind. Like upstream's message, it includes a Go source location. */
 export const notRegistered = (kind: Json, apiVersion: Json): string =>
   `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/runtime/scheme.go:111"`
 
@@ -139,7 +139,10 @@ export function decodeWithSchema(
   return value
 }
 
-/** Go decodes JSON into a built-in type in one pass, so it reports unknown and duplicate fields in text order. */
+/**
+ * The messages for unknown and duplicate fields, in the order of the body's text, as Go's single-pass JSON decoder
+ * reports them. Returns undefined unless the body is JSON text with duplicate fields.
+ */
 function inTextOrder({ request, body }: Exchange, unknownFields: readonly string[]): string[] | undefined {
   if (body.duplicates.length === 0 || typeof request.body !== "string" || mediaType(request) === yamlType)
     return undefined

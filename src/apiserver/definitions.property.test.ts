@@ -69,7 +69,7 @@ const plain = {
   ),
 }
 
-/** Each schema gets few keywords, because a schema with many is almost always rejected. */
+/** Generates OpenAPI schemas. Each gets only a few keywords, because a schema with many is almost always rejected. */
 function schemaOf(depth: number): fc.Arbitrary<JsonObject> {
   const inner = depth > 0 ? schemaOf(depth - 1) : fc.constant<JsonObject>({ type: "string" })
   const all = {

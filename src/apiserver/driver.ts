@@ -35,11 +35,14 @@ import { selectedPlugins } from "./admission/selection.ts"
 
 export type ApiDriver = FlowDriver<ServerCall, ApiServerState>
 
-/** Routes an etcd response to the flow that made the request. */
+/**
+ * Routes an etcd response to the flow that made the request. A flow is the generator that serves one API request (see
+ * `sim/flows.ts`).
+ */
 export interface EtcdTag {
   readonly type: "store"
   readonly flow: number
-  /** Whether the request was to grant an Event lease. */
+  /** Whether the request was for an etcd lease, which makes Event objects expire. */
   readonly lease: boolean
 }
 
@@ -49,7 +52,8 @@ export const requestFlow = "request"
 export type OnLoopbackResponse = (state: ApiServerState, context: Context, task: string, code: number) => void
 
 /**
- * Maximum call results per flow. It is high because a Service with thousands of node ports draws each one separately.
+ * Maximum number of calls that one flow may make. It is high because a Service with thousands of node ports makes a
+ * call to pick each one at random.
  */
 const resultsMax = 5_000
 
@@ -210,7 +214,10 @@ export function onEtcdResponse(
   resume(driver, state, context, tag.flow, id)
 }
 
-/** A write that is retried or covers a collection may make any number of decisions; the audit entry keeps the newest. */
+/**
+ * Maximum number of authorization and admission decisions in an audit entry. A write that is retried or covers a
+ * collection can produce any number, and the newest are kept.
+ */
 const stepsMax = 40
 
 function noteStep({ origins, parentOf }: ApiServerState, child: number, step: RequestStep): void {
@@ -236,7 +243,10 @@ function noteRevision(
   origins.set(flow, { ...origin, revisions: [...origin.revisions, response.header.revision] })
 }
 
-/** Events share one etcd lease for a minute, up to a thousand per lease (upstream's lease manager). */
+/**
+ * Event objects expire through an etcd lease. One lease is reused for `leaseReuseMicros`, for at most
+ * `leaseAttachedMax` Events (upstream's lease manager).
+ */
 const leaseReuseMicros = seconds(60)
 const leaseAttachedMax = 1_000
 
@@ -280,7 +290,7 @@ export function onProgress(driver: ApiDriver, state: ApiServerState, context: Co
   }
 }
 
-/** Attributes a flow's actions to its request, not to the watch event that resumed it. */
+/** Runs `act` with the flow's request recorded as its cause, instead of the etcd watch event that is being handled. */
 function onBehalfOfRequest(
   { origins, parentOf }: ApiServerState,
   context: Context,

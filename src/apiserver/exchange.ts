@@ -18,7 +18,7 @@ export interface Server {
   readonly admission: readonly AdmissionPlugin[]
 }
 
-/** The arguments of a flow that serves a request. */
+/** The arguments of the generator (a flow, see `sim/flows.ts`) that serves a request. */
 export interface ServedArgs extends RequestArgs {
   readonly config: ApiServerConfig
   /** The CustomResourceDefinitions at the time the request arrived. */
@@ -67,7 +67,7 @@ export const ok = (body: Json | object, { warnings }: Exchange, code = 200): Han
   warnings: [...new Set(warnings)],
 })
 
-/** Responses that are not API objects: JSON here, plain text below. */
+/** Responses that are not API objects: `json` returns JSON, and `text` returns plain text. */
 export const json = (body: Json, headers: Readonly<Record<string, string>> = {}): HandlerResult => ({
   type: "answer",
   code: 200,
@@ -114,8 +114,8 @@ export function attributesOf(
 }
 
 /**
- * The namespace and name of the object in the path. A Namespace's path has its name in both fields, so only the name is
- * kept.
+ * The namespace and name of the object in the request path. The namespace is empty for cluster-scoped kinds, even for a
+ * Namespace, whose name the path parser puts in both fields.
  */
 export const targetOf = ({ resource, info }: Exchange): { namespace: string; name: string } => ({
   namespace: resource.kind.namespaced ? info.namespace : "",

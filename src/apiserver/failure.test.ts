@@ -15,7 +15,10 @@ const lease = (name: string): object => ({
   spec: {},
 })
 
-/** Sends 30 creates, updates and reads over half a second, from `from` on. */
+/**
+ * Sends 10 creates, 10 patches and 10 reads, starting at `from` and `spread` microseconds apart. Returns their request
+ * numbers.
+ */
 function traffic(world: ApiWorld, from: Micros, spread: number): number[] {
   return Array.from({ length: 30 }, (_, i) => {
     const at = (from + 1 + i * spread) as Micros
@@ -35,7 +38,7 @@ function traffic(world: ApiWorld, from: Micros, spread: number): number[] {
 const bodyOf = (world: ApiWorld, n: number): ApiObject =>
   (world.response(n) as HttpResponse).body as unknown as ApiObject
 
-describe("a world with an API server", () => {
+describe("a simulation with an API server", () => {
   it("resumes identically from a checkpoint taken during requests", () => {
     let inFlight = 0
     fc.assert(
@@ -136,7 +139,7 @@ describe("when etcd is unavailable", () => {
   const statusLine = (response: HttpResponse | undefined): string =>
     response ? `${response.status} ${(response.body as unknown as Status).message}` : "none"
 
-  it("requests fail with etcd's error, cached reads continue, and no flow leaks", () => {
+  it("requests fail with etcd's error, cached reads continue, and no request is left running", () => {
     const world = new ApiWorld()
     world.object("POST", leases, lease("a"))
     world.fault("etcd", "process/stop")

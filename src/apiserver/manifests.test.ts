@@ -13,7 +13,9 @@ import { sharedFolder } from "../testing/tables.ts"
 /** A manifest that a real 1.36 server rejected in a dry run in the namespace `default`, with its error. */
 interface Refusal {
   readonly file: string
-  /** "2", or "2.5" for an item of a list. */
+  /**
+   * The index of the document in its file, such as "2". For an item of a List, the item's index follows, as in "2.5".
+   */
   readonly document: string
   readonly code: number
   readonly message: string
@@ -56,7 +58,8 @@ function refusalOf(world: ApiWorld, kind: Kind, object: JsonObject): string {
     kind.namespaced && isObject(metadata) ? { ...object, metadata: { ...metadata, namespace: "default" } } : object
   const { body } = world.request("POST", `${collectionPath(kind, "default")}?dryRun=All&fieldValidation=Strict`, placed)
   const { kind: responseKind, code, message } = body as unknown as Status
-  // Some objects already exist. That is checked last, so a 409 counts as accepted.
+  // A 409 AlreadyExists counts as accepted, because the server checks for an existing object only after all validation
+  // has passed.
   return responseKind === "Status" && code !== 409 ? `${code} ${message}` : ""
 }
 

@@ -3,7 +3,7 @@ import { notAcceptable, routeNotAcceptable } from "../api/status.ts"
 
 /** The negotiated media type and conversion of a response. */
 export interface Media {
-  /** One of the route's types. */
+  /** One of the media types that the path supports (`Route.types`). */
   readonly type: string
   /** The kind to convert the object to, or undefined for no conversion. */
   readonly as?: GroupVersionKind

@@ -31,7 +31,7 @@ describe("malformed input", () => {
     }
   })
 
-  it("gets a normal API response for any value at any path of an example", () => {
+  it("gets a normal API response when any field of an example object is replaced by an arbitrary value", () => {
     const world = new ApiWorld()
     world.account()
     fc.assert(

@@ -7,7 +7,7 @@ import type { RequestStep } from "./access/steps.ts"
 
 /** The source of a request, and the data for its audit entry. */
 export interface Origin {
-  /** Null for a loopback request. */
+  /** The client's stream. Null for a loopback request, which the server sends to itself. */
   readonly stream: Handle | null
   /** The background task that sent a loopback request. */
   readonly task: string
@@ -17,7 +17,7 @@ export interface Origin {
   readonly limit: "reading" | "writing" | "none"
   readonly revisions: readonly number[]
   readonly steps: readonly RequestStep[]
-  /** The event that delivered the request, or that triggered a loopback request. */
+  /** The simulation event that delivered the request, or that triggered a loopback request. */
   readonly cause: EventId
 }
 

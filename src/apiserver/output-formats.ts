@@ -166,7 +166,7 @@ function rowOf(kind: Kind, format: OutputFormat, object: ApiObject, now: Instant
         ? (object as unknown as Json)
         : partial(format, object)
   const conditions = kind.kind === "Pod" ? completion(object) : undefined
-  // A bookmark is an empty object, but its row still needs cells.
+  // A bookmark's object has only a resourceVersion, so compute its row's cells from an empty object of the kind.
   const printed = object.metadata.name === undefined ? emptyOf(kind) : object
   return {
     cells: kind.columns.map((column) => column.of(printed, now)),

@@ -43,14 +43,14 @@ import { update } from "./verbs/update.ts"
 import { watch } from "./verbs/watch.ts"
 
 /**
- * A step that every request passes before it is served. It returns a Status to reject the request, and may yield server
- * calls, as an authorization webhook would need to.
+ * A step that every request passes before it is served. It returns a Status to reject the request. It may be a
+ * generator (a flow, see `sim/flows.ts`) that yields calls to the server, for example to wait or to read the cache.
  */
 type Stage = (args: ServedArgs) => MaybeFlow<Status | undefined>
 
 /**
- * In upstream's order (DefaultBuildHandlerChain). Authentication, path parsing and the in-flight limits run before the
- * flow starts.
+ * The stages in upstream's order (DefaultBuildHandlerChain). Authentication, path parsing and the in-flight limits run
+ * before `serveRequest` starts.
  */
 const stages: readonly Stage[] = [processingDelay, limitBody, authorize]
 
@@ -66,16 +66,17 @@ export function* serveRequest(given: Server, served: ServedArgs): RequestFlow<Ha
   if (!config.firstRelease && isUnavailable(served)) return text("service unavailable\n", 503)
   if (!info.isResourceRequest) return yield* serveNonResource(server, served)
   const resource = server.resources.of(info)
-  // Custom resources have no routes of their own, so an unknown one gets the plain "page not found".
+  // As upstream, an unknown resource gets a NotFound Status in a built-in API group, and the plain "404 page not found"
+  // in any other group.
   if (!resource)
     return server.resources.registry.kinds.some(({ group, defined }) => group === info.apiGroup && !defined)
       ? noSuchResource()
       : pageNotFound
   if (info.namespace !== "" && !resource.kind.namespaced && info.resource !== "namespaces")
     return resource.kind.defined ? pageNotFound : noSuchResource()
-  // A HEAD is authorised like a GET, but has no route.
+  // A HEAD request is authorized like a GET, but is then rejected with a 405.
   const routed = request.method === "HEAD" ? methodNotAllowed() : handlerOf(served, resource)
-  // A proxy forwards every method and media type.
+  // The `proxy` subresource forwards every method and media type.
   const isProxy = info.subresource === "proxy" && resource.kind.subresources.includes("proxy")
   const handler = isProxy ? proxy : routed
   if (isFailure(handler)) return handler
@@ -109,8 +110,8 @@ const listTypes = [...objectTypes, "application/json;stream=watch"]
 const watchTypes = ["application/json", "application/json;stream=watch"]
 
 /**
- * The output format that the Accept header requests. Subresources that are not part of an object, such as a token,
- * cannot be converted.
+ * The output format that the Accept header requests. Subresources that are not part of an object, such as a
+ * ServiceAccount's `token`, cannot be converted.
  */
 function requestedFormat({ request, info }: ServedArgs, { kind }: Resource): OutputFormat | undefined | Status {
   const sub = info.subresource === "" ? undefined : subresourceOf(kind, info.subresource)
@@ -153,7 +154,7 @@ const verbs: Readonly<Record<string, Handler>> = {
   deletecollection: (exchange) => removeCollection(exchange),
 }
 
-/** Verbs that require an object name in the path. Without one there is no route. */
+/** Verbs that require an object name in the path. Without one they get a 405. */
 const namedVerbs: readonly string[] = ["update", "patch"]
 
 /** Verbs that work across all namespaces. */

@@ -13,7 +13,10 @@ export interface Resource {
   readonly id: string
   readonly kind: Kind
   readonly name: GroupResource
-  /** The etcd key prefix of its objects, such as "/registry/pods/". They are saved as the storage kind. */
+  /**
+   * The etcd key prefix of its objects, such as "/registry/pods/". A kind that is stored as another kind uses that
+   * kind's prefix.
+   */
   readonly prefix: string
 }
 
@@ -23,7 +26,10 @@ export interface Resources {
   of(info: Pick<RequestInfo, "apiGroup" | "apiVersion" | "resource">): Resource | undefined
   byId(id: string): Resource
   has(id: string): boolean
-  /** The resources stored under a prefix. There are several if a kind has views. */
+  /**
+   * The resources stored under a prefix. There are several if the same objects are served as more than one kind or
+   * version (views), as Events are.
+   */
   under(prefix: string): readonly Resource[]
 }
 
@@ -82,8 +88,8 @@ function storedKind(registry: Registry, kind: Kind): Kind {
 }
 
 /**
- * Groups whose resources are stored without the group in their key. Upstream stores a few under legacy names, such as
- * nodes under "minions".
+ * API groups whose resources are stored without the group in their etcd key. Unlike upstream, which keeps a few legacy
+ * names such as "minions" for nodes, the key always uses the plural.
  */
 const bareGroups = [
   "",

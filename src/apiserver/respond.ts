@@ -20,8 +20,8 @@ const jsonHeaders = Object.freeze({ "content-type": "application/json" })
 export const streamHead: HttpResponse = Object.freeze({ status: 200, headers: jsonHeaders, body: null })
 
 /**
- * Completes a request: sends the response and writes the audit entry. For a loopback request, returns its task and
- * status code instead of responding.
+ * Completes a request: sends the response and writes the audit entry. For a loopback request, which the server sent to
+ * itself, it instead returns the status code and the name of the background task that sent it.
  */
 export function completeRequest(
   state: ApiServerState,
@@ -78,7 +78,10 @@ function errorResponse(status: Status, warnings: readonly string[]): HttpRespons
   })
 }
 
-/** Adds Warning headers in the RFC 7234 format: code 299 (persistent), no agent, and the text. */
+/**
+ * Builds the response headers: the JSON content type, `own`, and any warnings in the RFC 7234 format (code 299, no
+ * agent, and the text).
+ */
 function headersOf(
   warnings: readonly string[],
   own: Readonly<Record<string, string>>,
@@ -130,7 +133,7 @@ export function recordAudit(
 /** The name in the request body, for creates that were rejected. */
 const nameIn = ({ request }: Origin): string => (request.body as Partial<ApiObject> | undefined)?.metadata?.name ?? ""
 
-/** Records a rejection as a decision, with its request and reason. */
+/** Records a rejected request and its reason, so that the interface's "Why?" explanations can cite it. */
 function explain(context: Context, { request, info }: Origin, { code = 500, reason, message = "" }: Status): void {
   context.because({
     say: "apiserver/refused",

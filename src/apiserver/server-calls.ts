@@ -14,7 +14,10 @@ import type { RequestStep } from "./access/steps.ts"
 import { etcdFailure } from "./etcd-failure.ts"
 import type { WatchPlan } from "./cache/watchers.ts"
 
-/** A call that a request's flow yields to the API server. */
+/**
+ * A call to the API server, yielded by the generator that serves a request. Such a generator is called a flow (see
+ * `sim/flows.ts`), and it is resumed with the call's result.
+ */
 export type ServerCall =
   | { readonly type: "etcd"; readonly request: UnaryEtcdRequest }
   /** Returns the object at a key in the watch cache, or null. */
@@ -25,7 +28,7 @@ export type ServerCall =
   | { readonly type: "until"; readonly revision: number }
   /** Returns the watch cache's current revision. */
   | { readonly type: "cache revision" }
-  /** Returns the number of Pods and the limit on that number. */
+  /** Returns the number of Pods in the cluster and the maximum that the simulation allows. */
   | { readonly type: "pod room" }
   /** The RBAC objects in the watch cache. */
   | { readonly type: "policy" }
@@ -37,7 +40,7 @@ export type ServerCall =
   | { readonly type: "metrics" }
   | { readonly type: "instant" }
   | { readonly type: "uid" }
-  /** Records the evidence for a decision. It does not affect the request. */
+  /** Records why a decision was made, for the interface's "Why?" explanations. It does not affect the request. */
   | { readonly type: "explain"; readonly evidence: Evidence }
   /** Returns the etcd lease to attach new Events to. */
   | { readonly type: "event lease" }
@@ -58,7 +61,7 @@ export type ServerCall =
       readonly address: string
       readonly port: number
       readonly request: WebRequest | TlsHello
-      /** Set where a flow makes several calls, each with its own timeout. */
+      /** An ID and a timeout for this call. Set if one flow makes several such calls. */
       readonly call?: { readonly id: string; readonly timeout: Micros }
     }
   /** Reads one path from several kubelets in parallel, and returns all responses in the same order. */

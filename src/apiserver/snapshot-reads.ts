@@ -12,11 +12,11 @@ import { convertBody, outputFormatOf, isOutputFormat } from "./output-formats.ts
 import { negotiate } from "./negotiate.ts"
 import type { Resource, Resources } from "./resources.ts"
 
-/** A fixed set of objects: etcd's contents between two events, or a test fixture. */
+/** A fixed set of objects: etcd's contents at one moment of the simulation, or a test fixture. */
 export interface ObjectSnapshot {
-  /** "" if there is none. */
+  /** The etcd revision of the snapshot, or "" if it has none. */
   readonly revision: string
-  /** In key order. An empty namespace means all namespaces. */
+  /** The objects of a resource, in key order. An empty namespace means all namespaces. */
   under(resource: Resource, namespace: string): readonly ApiObject[]
   at(resource: Resource, namespace: string, name: string): ApiObject | undefined
 }

@@ -22,7 +22,10 @@ export interface ApiServerState {
   readonly flows: Flows
   readonly etcd: EtcdClient
   readonly feed: Feed
-  /** Keyed by the resource's etcd prefix. Checkpoints clone the Tables inside a record. */
+  /**
+   * The watch caches, keyed by the resource's etcd prefix. A plain record is safe here, because checkpoints also clone
+   * the `Table`s inside records.
+   */
   readonly caches: Record<string, ResourceCache>
   /** The cached CustomResourceDefinitions. */
   definitions: readonly ApiObject[]
@@ -31,12 +34,15 @@ export interface ApiServerState {
   readonly podsByNode: PodsByNode
   readonly watchers: Watchers
   readonly audit: Audit
-  /** The origin of each flow's request. */
+  /** The origin of each request, by flow ID. A flow is the generator that serves one request (see `sim/flows.ts`). */
   readonly origins: Table<number, Origin>
   /** The flow of each request that is being served, by connection and stream. */
   readonly flowOfStream: Table<string, number>
   readonly inFlight: { reading: number; writing: number }
-  /** The parent of each child flow. The next two fields hold each parent's children and their results so far. */
+  /**
+   * `parentOf` maps each child flow to its parent, `childFlows` lists each parent's children, and `childResults` holds
+   * the results of the children that have finished.
+   */
   readonly parentOf: Table<number, number>
   readonly childFlows: Table<number, ChildFlows>
   readonly childResults: Table<number, unknown>
@@ -64,12 +70,18 @@ export interface EventLease {
 
 /** The state of the server's background tasks. */
 export interface Upkeep {
-  /** The server's identity Lease: its name, its holder and the current step. */
+  /**
+   * `identity` is the name of the server's identity Lease, and `holder` is its `holderIdentity`. `step` is the current
+   * action on it, where "release" deletes the Lease of a previous process. `failures` counts consecutive failed writes.
+   */
   readonly identity: string
   readonly holder: string
   step: "none" | "release" | "create" | "renew"
   failures: number
-  /** The version of the etcd key that API servers use to take turns compacting, and the revision at that turn. */
+  /**
+   * API servers take turns compacting etcd by updating one key. `compactionTurn` is the last known version of that key,
+   * and `compactionRevision` is etcd's revision at the last attempt.
+   */
   compactionTurn: number
   compactionRevision: number
   /** Queued requests that repair IPAddress objects. The first is in flight. */
@@ -80,7 +92,10 @@ export interface Upkeep {
   unusedPorts: Readonly<Record<string, number>>
 }
 
-/** The work for one observed state of a CRD. It is done once per state. */
+/**
+ * The requests to send for one observed state of a CRD. `fingerprint` identifies that state, so that they are sent only
+ * once.
+ */
 export interface DefinitionWork {
   readonly fingerprint: string
   /** Queued requests. The first is in flight. */

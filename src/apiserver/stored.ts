@@ -3,8 +3,8 @@ import type { Json } from "../base/json.ts"
 import type { KeyValue } from "../etcd/key-value.ts"
 
 /**
- * etcd stores objects without their resourceVersion, which is the revision of their key. Adding it back allocates two
- * small records, so it is done once per version and the result is shared.
+ * Caches each stored value with its `resourceVersion` added. etcd stores objects without that field, because it is the
+ * revision of their key. Adding it means copying the object and its metadata, so it is done once per version.
  */
 const objects = new WeakMap<object, ApiObject>()
 

@@ -71,7 +71,10 @@ const impersonation = "Impersonation"
 const authenticationStep = (by: string, outcome: RequestStep["outcome"], detail: string): RequestStep =>
   Object.freeze({ stage: "authentication", by, outcome, detail })
 
-/** Sends a loopback request. The response goes to the named task. */
+/**
+ * Sends a request from the API server to itself (a loopback request). The response goes to the background task named
+ * `task`.
+ */
 export function submitLoopback(
   driver: ApiDriver,
   state: ApiServerState,
@@ -119,7 +122,7 @@ function readInfo({ method, path }: HttpRequest): RequestInfo | Status {
 /** Subresources whose requests are long-running, like watches. */
 const longRunning: readonly string[] = ["attach", "exec", "log", "portforward", "proxy"]
 
-/** Long-running requests count towards no in-flight limit. */
+/** The in-flight limit that a request counts towards. Long-running requests count towards none. */
 function limitOf({ verb, subresource, isResourceRequest }: RequestInfo): Origin["limit"] {
   if (verb === "watch" || verb === "proxy" || longRunning.includes(subresource)) return "none"
   return !isResourceRequest || verb === "get" || verb === "list" ? "reading" : "writing"

@@ -41,8 +41,8 @@ export function fillForCreate({ metadata }: ApiObject, uid: string, now: Instant
 const preservedFields = ["uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds"] as const
 
 /**
- * Copies the system fields that an update may omit or, like timestamps, cannot change (rest.BeforeUpdate,
- * ValidateObjectMetaUpdate).
+ * Copies the system fields that an update may omit or, like timestamps, cannot change. Upstream: rest.BeforeUpdate and
+ * ValidateObjectMetaUpdate.
  */
 export function fillForUpdate({ metadata }: ApiObject, { metadata: old }: ApiObject): void {
   metadata.resourceVersion = old.resourceVersion as string

@@ -16,7 +16,7 @@ const line = ({ type, object }: WatchEvent): string =>
 const lines = (world: ApiWorld, n: number): string[] => world.events(n).map(line)
 const revision = (object: ApiObject): number => Number(object.metadata.resourceVersion)
 
-/** A world with Leases a and b at revisions 17 and 18. */
+/** A simulated API server with the Leases "a" and "b", at revisions 17 and 18. */
 function world(config = {}): ApiWorld {
   const made = new ApiWorld({ config })
   made.object("POST", leases, lease("a"))
@@ -239,7 +239,7 @@ describe("a watch", () => {
     const messages = api.received
       .filter((got) => got.n === n && got.what === "events")
       .map(({ value }) => (value as WatchEvent[]).length)
-    // The first write is synced alone, and those that arrive meanwhile share the next sync.
+    // etcd syncs the first write to disk alone, and the writes that arrive meanwhile share the next sync.
     expect(messages).toEqual([1, 2])
   })
 

@@ -21,8 +21,8 @@ import { fillForUpdate } from "./system-fields.ts"
 import { podLimitWarnings } from "./pod-limit.ts"
 
 /**
- * The change to make to an object. `after: "remove"` deletes it right after writing it. `last` is the version returned
- * to a client whose update removes the object.
+ * The change to make to an object. For "put", `after: "remove"` deletes the object right after writing it. For
+ * "remove", `last` is the version to return to the client, if its update caused the removal.
  */
 export type Change =
   | { readonly type: "put"; readonly draft: ApiObject; readonly after?: "remove" }
@@ -35,15 +35,16 @@ export interface Outcome {
   readonly done: "created" | "updated" | "removed" | "kept"
 }
 
-/** Decides on a change from the current object, in its served form. It is called again if that object was stale. */
+/** Decides on a change, given the current object as clients see it. It is called again if that object was stale. */
 export type Decide = (current: ApiObject | undefined) => MaybeFlow<Change | Status>
 
 /** Maximum attempts of a write that keeps conflicting. Upstream has no limit and relies on the client's timeout. */
 const triesMax = 20
 
 /**
- * Reads, decides and writes with compare-and-swap (upstream's GuaranteedUpdate). The cached version is tried first,
- * which saves a read. A rejection or no-op based on the cache is decided again on etcd's version.
+ * Reads an object, decides on a change and writes it with compare-and-swap (upstream's GuaranteedUpdate). The cached
+ * version is tried first, which saves a read. If that leads to a rejection or to no change, the decision is checked
+ * against etcd's version.
  */
 export function* write(exchange: Exchange, key: string, decide: Decide): RequestFlow<Outcome | Status> {
   const outcome = yield* tryToWrite(exchange, key, decide)
@@ -79,7 +80,7 @@ function* tryToWrite(exchange: Exchange, key: string, decide: Decide): RequestFl
   return conflict(resource.name, exchange.info.name)
 }
 
-/** A write that changes nothing is skipped and keeps the resourceVersion. */
+/** Whether a put would change nothing. Such a write is skipped, and the object keeps its resourceVersion. */
 function isUnchanged({ resource }: Exchange, change: Change, current: ApiObject | undefined): boolean {
   return (
     change.type === "put" &&

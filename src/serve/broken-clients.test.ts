@@ -52,7 +52,10 @@ async function readUntilClosed(socket: Socket): Promise<string> {
 const head = (method: string, path: string, ...more: readonly string[]): string =>
   [`${method} ${path} HTTP/1.1`, "Host: x", "Authorization: Bearer admin-token", ...more, "", ""].join("\r\n")
 
-/** The parts of the gateway's and the API server's state that these tests inspect. */
+/**
+ * The parts of the API server's and the gateway's state that these tests inspect. The gateway is the simulated process
+ * that passes real clients' requests to the API server.
+ */
 interface InspectedState {
   readonly net: { readonly calls: Sized }
   readonly open: Sized

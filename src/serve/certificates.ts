@@ -45,7 +45,7 @@ export async function makeCertificates(now = Date.now()): Promise<Certificates> 
   return { authority: authority.cert, key: server.private, certificate: server.cert }
 }
 
-/** localhost, and the names that kubeadm uses. */
+/** The DNS names in the serving certificate: localhost, and those that kubeadm uses. */
 const names = [
   "localhost",
   "kubernetes",

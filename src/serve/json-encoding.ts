@@ -34,7 +34,7 @@ function textOf(value: Json, typeId?: string): string {
 
 const written = (value: Json): string => escaped(JSON.stringify(value))
 
-/** Go escapes these characters so that a browser cannot mistake them for markup. */
+/** Escapes the characters that Go's JSON encoder escapes so that a browser cannot mistake them for markup. */
 const escaped = (text: string): string =>
   /[<>&\u2028\u2029]/.test(text)
     ? text.replaceAll(

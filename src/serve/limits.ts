@@ -3,26 +3,35 @@
  * wall-clock milliseconds.
  */
 export interface Limits {
-  /** Size of a request body: 413. The API server, which has the same limit, sends that response. */
+  /**
+   * Maximum size of a request body. A larger one gets a 413 from the simulated API server, which has the same limit.
+   */
   readonly bodyBytes: number
-  /** Unread data of one stream: the stream is closed. */
+  /** Maximum unread data of one stream, such as a watch. Beyond it, the stream is closed. */
   readonly backlogBytes: number
   /**
-   * Total of bodies being read and responses not yet read: 429. The same limit applies to all streams together, and
-   * closes those with more than an equal share.
+   * Maximum total size of the buffered request bodies and responses. Beyond it, requests get a 429. The same limit
+   * applies separately to the unread data of all streams. Beyond it, streams that hold more than an equal share are
+   * closed.
    */
   readonly heldBytes: number
-  /** Requests and streams that are open at once: 429. */
+  /** Maximum number of open requests and streams. Further requests get a 429. */
   readonly open: number
-  /** Further connections are closed immediately. */
+  /** Maximum number of connections. Further ones are closed immediately. */
   readonly connections: number
-  /** Request line and headers together: 431. */
+  /** Maximum size of the request line and headers together. A larger request gets a 431. */
   readonly headerBytes: number
   readonly handshakeMillis: number
-  /** Time to receive the headers, and the whole request: 408. */
+  /**
+   * `headersMillis` is the time allowed for receiving the headers, and `requestMillis` for the whole request. A slower
+   * request gets a 408.
+   */
   readonly headersMillis: number
   readonly requestMillis: number
-  /** Idle connections are closed after this time. It exceeds the 90 s of Go's clients, so that they close first. */
+  /**
+   * Idle connections are closed after this time. It exceeds the 90 s idle timeout of Go's clients, so that they close
+   * first.
+   */
   readonly idleMillis: number
 }
 

@@ -11,10 +11,10 @@ import { Pacer } from "../bridge/worker/pacer.ts"
 /** Simulated seconds per wall-clock second, or "max" for as fast as possible while a request is open. */
 export type Speed = number | "max"
 
-/** Receives the outputs for one request. */
+/** Receives the simulation's outputs for one request: the response head, any chunks, and the end or a failure. */
 export type Listener = (output: GatewayOutput) => void
 
-/** Observes the cluster for the page of `--ui`. */
+/** Observes the cluster for the web page that `orrery serve --ui` shows. */
 export interface Observer {
   /** The cluster handled the events of one instant, and its programs produced these outputs. */
   ran(events: number, outputs: readonly Json[]): void
@@ -25,8 +25,8 @@ export interface Observer {
 /** How long the simulation runs before it yields to socket I/O. */
 const turnMillis = 8
 /**
- * How far the simulation may run ahead of the wall clock while a request waits. A Go client shows ages of up to two
- * seconds in the future as 0 s.
+ * How far, in microseconds, the simulation may run ahead of the wall clock while a request waits. Users do not notice,
+ * because a Go client shows a timestamp up to two seconds in the future as an age of 0 s.
  */
 const aheadMax = 1_000_000
 /** The largest lag that the simulation catches up on. A longer one, as after the computer slept, is not made up. */
@@ -39,7 +39,7 @@ const sleepMillisMax = 1_000
  * cluster's own state, so it can run for days.
  */
 export class LiveCluster {
-  /** Callers must only read it. */
+  /** The simulation's event loop. Callers must only read it. */
   readonly kernel: Kernel
   observer: Observer | undefined
   readonly #gateway: ActorId
@@ -58,7 +58,8 @@ export class LiveCluster {
   constructor(cluster: Setup, speed: Speed, failed: (error: unknown) => void) {
     const { setup, gateway } = withGateway(cluster)
     this.kernel = new Kernel(setup)
-    // Run until the gateway has started, because earlier inputs would be lost.
+    // Run until the gateway has started, because earlier inputs would be lost. The gateway is the simulated process
+    // that passes external requests to the API server.
     this.kernel.run(millis(1))
     this.#gateway = gateway
     this.#speed = speed
@@ -132,7 +133,7 @@ export class LiveCluster {
     if (this.#listeners.delete(id)) this.#toGateway({ type: "http/cancel", id })
   }
 
-  /** Gives the cluster an input, which takes effect in the next instant. */
+  /** Queues a message to an actor in the simulation, to be delivered one simulated microsecond from now. */
   input(to: ActorId, body: Body): Input {
     const input = { at: (this.kernel.now + 1) as Micros, number: this.#next++, to, body }
     this.kernel.input(input.at, input.number, to, body)
@@ -176,8 +177,8 @@ export class LiveCluster {
     for (;;) {
       const limit = limitOf()
       if (this.kernel.now >= limit && this.kernel.nextAt > limit) return true
-      // Advance one instant at a time. Otherwise a run with no further events would jump to the limit, past the
-      // response.
+      // Advance only to the next event's time. A run straight to `limit` would move the clock further than is needed to
+      // produce the response.
       const events = this.kernel.run((Math.min(limit, this.kernel.nextAt) + 1) as Micros)
       const outputs = this.kernel.takeOutputs()
       this.observer?.ran(events, outputs)

@@ -6,7 +6,8 @@ import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, it } from "vitest"
 import { Serving } from "./fixtures/serving.ts"
 
-// Uses the reference cluster's kubectl if it is built, and otherwise the one on the PATH.
+// Uses the kubectl that was built for Orrery's reference cluster (a real Kubernetes to compare against) if it is in the
+// cache, and otherwise the one on the PATH.
 const reference = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "orrery-reference/bin/kubectl")
 const program = [reference, "kubectl"].find((path) => spawnSync(path, ["version", "--client"]).status === 0)
 if (program === undefined)

@@ -1,8 +1,8 @@
 import type { IncomingMessage } from "node:http"
 
 /**
- * A request body: all its bytes, or the size reached when it exceeded the limit, or "no room" if all clients together
- * sent too much.
+ * The result of reading a request body: all its `bytes`, or `bytesAtLeast` if it exceeded the size limit, or "no room"
+ * if the memory limit shared by all clients was reached.
  */
 export type RequestBody = { readonly bytes: Buffer } | { readonly bytesAtLeast: number } | "no room"
 

@@ -80,7 +80,10 @@ export class RequestHandler {
     serveUpgrade(this.#cluster, this.#limits, upgrade, requestOf(request, { bytes: Buffer.alloc(0) }))
   }
 
-  /** Replaces the client's token with the one that the cluster knows; false if it is not accepted. */
+  /**
+   * Replaces the client's bearer token with the one that the simulated API server knows. Returns false if the client's
+   * token is not accepted.
+   */
   #admitToken({ headers }: IncomingMessage): boolean {
     if (headers.authorization === undefined) return true
     headers.authorization = clusterAuthorization(headers.authorization, this.#token)
@@ -222,8 +225,8 @@ const refusalFor = ({ code, message }: NetError): HttpResponse =>
   )
 
 /**
- * Disconnects a client that sent too much after responding. Its remaining upload is discarded meanwhile, because it
- * would otherwise not read the error.
+ * Disconnects a client that sent too much, shortly after its response has been sent. Until then the rest of its upload
+ * is read and discarded, because a client that is blocked on sending would not read the error.
  */
 function hangUpAfter(request: IncomingMessage, response: ServerResponse): void {
   response.setHeader("connection", "close")

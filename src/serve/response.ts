@@ -6,7 +6,7 @@ import type { HttpResponse } from "../net/http.ts"
 import { documentHeaders, documentInProtobuf, wantsDocument } from "./protobuf/openapi.ts"
 import { jsonText, prettyText } from "./json-encoding.ts"
 
-/** Real servers compress responses above this size, at the fastest level. */
+/** Responses larger than this are compressed with gzip at the fastest level, as a real server does. */
 const compressedFrom = 128 * 1024
 
 const compress = promisify(gzip)
@@ -34,7 +34,8 @@ export async function sendResponse(
 }
 
 /**
- * Bodies that are not API objects, such as the version, are pretty-printed for every client. Upstream: WriteRawJSON.
+ * The text of a response body. The version and the list of paths are pretty-printed for every client, as by upstream's
+ * WriteRawJSON.
  */
 function textOf(request: IncomingMessage, body: Json): string {
   if (typeof body === "string") return body

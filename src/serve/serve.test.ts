@@ -26,7 +26,7 @@ it("is serving once its kubeconfig exists, and removes the file when it stops", 
   ).rejects.toThrow("ECONNREFUSED")
 })
 
-it("has no Node and no Pod without workers", async () => {
+it("has no Node and no Pod if the topology has no worker nodes", async () => {
   serving = await Serving.start({ topology: { nodes: 0 } })
   expect((await serving.request("/api/v1/nodes")).body["items"]).toEqual([])
   expect((await serving.request("/api/v1/pods")).body["items"]).toEqual([])

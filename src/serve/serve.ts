@@ -35,8 +35,8 @@ export interface Served {
 }
 
 /**
- * How much simulated time passes before serving starts, as on the page, so that the Nodes are Ready. The clock starts
- * this far in the past and runs at full speed until it matches the wall clock.
+ * The simulated time that passes before serving starts, so that the Nodes are Ready. The web page boots its clusters
+ * for the same time. The clock starts this far in the past and runs at full speed until it matches the wall clock.
  */
 const bootMicros = seconds(60)
 /** Startup fails if the server is not ready after this long. */
@@ -76,7 +76,7 @@ export async function serve(
   }
 }
 
-/** The largest lag behind the wall clock that startup aims for. */
+/** Startup is complete once the simulated clock is less than this far behind the wall clock. */
 const behindMicrosMax = seconds(1)
 
 /**

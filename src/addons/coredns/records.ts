@@ -5,7 +5,7 @@ import type { EndpointSlice, Service } from "../kube-proxy/services.ts"
 
 /** The data from which cluster DNS answers. */
 export interface Zone {
-  /** "cluster.local" */
+  /** The cluster domain, such as "cluster.local". */
   readonly domain: string
   /** TTL of answers, in seconds. */
   readonly ttl: number
@@ -23,7 +23,10 @@ const cnameChainMax = 8
 
 type Found = readonly string[] | "no such name" | { readonly name: string }
 
-/** Answers a question about the cluster; undefined where the name lies outside it. Upstream: the DNS specification of kubernetes/dns, version 1.1.0. */
+/**
+ * Answers a DNS query for a cluster name, or returns undefined if the name lies outside the cluster. `leads` holds the
+ * CNAME targets followed so far. Upstream: the DNS specification of kubernetes/dns, version 1.1.0.
+ */
 export function answerOf(question: DnsQuery, zone: Zone, leads: readonly string[] = []): DnsResponse | undefined {
   const name = question.name.toLowerCase()
   if (name.endsWith(reverse)) return reverseLookup(question, zone)
@@ -90,7 +93,10 @@ function reverseLookup({ id, name }: DnsQuery, zone: Zone): DnsResponse | undefi
   )
 }
 
-/** `name` holds the labels before the namespace. They identify a Service, or one of its hosts or ports. */
+/**
+ * Resolves a name under "NAMESPACE.svc". `name` holds the DNS labels before the namespace, which identify a Service or
+ * one of its hosts or ports.
+ */
 function inService(zone: Zone, namespace: string, name: readonly string[]): Found {
   if (name.length === 0) return zone.namespaceExists(namespace) ? [] : "no such name"
   const service = zone.service(namespace, name.at(-1) ?? "")

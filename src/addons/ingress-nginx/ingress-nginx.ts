@@ -48,7 +48,7 @@ type Get = ProcessRequest & Extract<PortRequest, { readonly type: "container/get
 interface ProxiedRequest {
   readonly request: Get
   readonly route: Route
-  /** Endpoints that did not respond. */
+  /** The endpoints ("address:port") that the request has been sent to so far. */
   readonly tried: readonly string[]
 }
 
@@ -73,9 +73,12 @@ interface IngressState {
 
 const httpPort = 80
 const httpsPort = 443
-/** `--healthz-port` */
+/** The port of the health check (`--healthz-port`). */
 const healthPort = 10254
-/** nginx's `proxy_connect_timeout`, and the maximum number of endpoints to try. */
+/**
+ * `connectMax` is how long to wait for an endpoint (nginx's `proxy_connect_timeout`). When it passes, the
+ * "ingress/late" timer fires. `triesMax` is the maximum number of endpoints to try.
+ */
 const connectMax = seconds(5)
 const triesMax = 3
 /** Interval between updates of the addresses in each Ingress's status. */

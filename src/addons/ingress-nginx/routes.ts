@@ -37,7 +37,10 @@ interface Found {
   readonly path: Path
 }
 
-/** The annotations that have an effect are listed in api/kinds/networking/ingress-not-simulated.ts. */
+/**
+ * Reads an ingress-nginx annotation. Those that have an effect are listed in
+ * api/kinds/networking/ingress-not-simulated.ts.
+ */
 export const annotationOf = ({ metadata }: Ingress, name: string): string | undefined =>
   metadata.annotations?.[`nginx.ingress.kubernetes.io/${name}`]
 

@@ -26,14 +26,23 @@ interface KindnetState {
   readonly client: ApiClient
   readonly nodes: Informer
   readonly origin: Micros
-  /** Absent in cluster profile 1. The fabric removes the policy filter when a process with this field ends. */
+  /**
+   * Enforces NetworkPolicies. Absent in clusters of the first Orrery release. When a process that has this field exits,
+   * the simulated network removes the machine's NetworkPolicy filter.
+   */
   networkPolicies?: PolicyController
 }
 
-/** Interval between checks that the routes still exist. */
+/**
+ * Interval between checks that the routes still exist. A check (the "kindnet/look" timer) is only scheduled after the
+ * routing table has changed.
+ */
 const checkPeriod = seconds(10)
 
-/** Every node's agent watches every Node, so sending each heartbeat to all of them would cost the square of their number. */
+/**
+ * Watches Nodes, but only for changes to the fields in `reads`. Every node's agent watches every Node, so delivering
+ * each heartbeat to every agent would cost time quadratic in the number of nodes.
+ */
 const nodeRoutes: Watched = deepFreeze({
   group: "",
   version: "v1",

@@ -16,9 +16,9 @@ const alwaysWritten: readonly string[] = [
 ]
 
 /**
- * Merges kube-proxy's desired rules into tables that were edited by hand, keeping the chains that it does not own. Only
- * a full sync restores the jumps from the built-in chains and the chains of unchanged Services. Upstream:
- * syncProxyRules.
+ * Merges kube-proxy's desired rules into tables that were edited by hand, keeping the chains that kube-proxy does not
+ * own. The jumps from the built-in chains, and the chains of unchanged Services, are restored only if `full` is set.
+ * Upstream: syncProxyRules.
  */
 export function mergeTables(
   found: Tables,
@@ -43,7 +43,7 @@ export function mergeTables(
     mangle: merged(found.mangle, desired.mangle, previousDesired?.mangle),
     ...(policies ? { policies } : {}),
   }
-  // Without foreign rules, return the desired tables so that machines share one object again.
+  // If the merge equals `desired`, return that object itself, so that machines share one copy again.
   return same(left, desired) ? desired : deepFreeze(left)
 }
 

@@ -37,8 +37,8 @@ interface KubeProxyState {
   /** When the rules were last written; undefined until they have been. */
   syncedAt: Micros | undefined
   /**
-   * The desired tables of the last sync. The next two fields are the time of the last full sync and the start of the
-   * canary check interval.
+   * `desired` holds the tables that the last sync computed. `fullAt` is the time of the last full sync. `origin` is the
+   * process's start time, from which the periodic checks for flushed tables are counted.
    */
   desired: Tables | undefined
   fullAt: Micros
@@ -47,8 +47,8 @@ interface KubeProxyState {
 }
 
 /**
- * The settings of a kube-proxy that runs directly on a machine, without a container. Otherwise they come from its
- * ConfigMap files.
+ * The settings that kube-proxy needs. They are passed in directly when it runs on a machine without a container, and
+ * are otherwise read from its mounted ConfigMap.
  */
 interface ProxySettings {
   readonly server: string
@@ -56,9 +56,12 @@ interface ProxySettings {
   readonly credentials?: Credentials
 }
 
-/** iptables.minSyncPeriod of its configuration. */
+/** Minimum interval between syncs (`iptables.minSyncPeriod` in kube-proxy's configuration). */
 const minSync = seconds(1)
-/** Intervals between checks for flushed tables (iptables.syncPeriod) and between unconditional full syncs. */
+/**
+ * `checkPeriod` is the interval between checks for flushed tables (`iptables.syncPeriod`, the "proxy/look" timer).
+ * `fullPeriod` is the interval between full syncs (the "proxy/full" timer).
+ */
 const checkPeriod = seconds(30)
 const fullPeriod = minutes(60)
 /** The duration of iptables-restore for a small table. */
@@ -170,8 +173,8 @@ function syncSoon(state: KubeProxyState, context: Context): void {
 }
 
 /**
- * Handles an external change to the rules. The next check detects a missing canary chain. Other changes are repaired
- * only when a sync rewrites them.
+ * Handles an external change to the rules. If the canary chain is gone, the tables were flushed, and the next periodic
+ * check restores them. Any other change lasts until a sync rewrites that chain, at the latest the hourly full sync.
  */
 function onTablesChanged(state: KubeProxyState, context: Context): void {
   if (state.syncedAt === undefined) return

@@ -90,7 +90,7 @@ export function portsOf(service: Service, slices: readonly EndpointSlice[]): rea
         port: port.port,
         nodePort: port.nodePort ?? 0,
         externalIPs: spec.externalIPs ?? [],
-        // A load balancer in mode Proxy must see the traffic for its address, so that gets no rule.
+        // An address with `ipMode: Proxy` gets no rule, because its traffic must pass through the load balancer.
         loadBalancerIPs: (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, ipMode }) =>
           ip && ipMode !== "Proxy" ? [ip] : [],
         ),

@@ -78,7 +78,7 @@ describe("chains", () => {
     })
   })
 
-  it("depend on a Service's content, not its revision, which another branch may reuse", () => {
+  it("depend on a Service's content, even if two versions have the same resourceVersion", () => {
     const web = service()
     const moved = { ...web, spec: { ...web.spec, clusterIP: "10.96.0.10" } }
     const destinations = [web, moved].map(

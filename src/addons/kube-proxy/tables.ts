@@ -128,7 +128,8 @@ export function tablesFor(services: readonly ServiceWithSlices[], place: Place):
 function keyOf({ service, slices }: ServiceWithSlices, { node, clusterCidr }: Place): string {
   const { spec } = service
   const isLocal = spec?.externalTrafficPolicy === "Local" || spec?.internalTrafficPolicy === "Local"
-  // Two branches of a world may have different objects at the same revision.
+  // Include a hash of the content, because two branches of a simulation's history may have different objects with the
+  // same `resourceVersion`.
   const read = [service, ...slices].map(
     (object) => `${object.metadata.uid}@${object.metadata.resourceVersion} ${hashValue(object)}`,
   )
@@ -156,7 +157,8 @@ const rulesOfService = ({ service, slices }: ServiceWithSlices, place: Place): S
 }
 
 /**
- * The verdict for packets without an endpoint: the Service has none at all, or none on this node under a Local policy.
+ * What to do with a packet that has no endpoint to go to. It is rejected if the Service has no endpoints at all, and
+ * dropped if it has some (`hasAny`) but none on this node under a Local traffic policy.
  */
 const refusal = (hasAny: boolean): { readonly target: Target; readonly why: string } =>
   hasAny

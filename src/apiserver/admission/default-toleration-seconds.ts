@@ -12,7 +12,7 @@ interface Tolerant extends ApiObject {
   spec?: { tolerations?: Toleration[] }
 }
 
-/** `--default-not-ready-toleration-seconds` and `--default-unreachable-toleration-seconds` */
+/** The default of `--default-not-ready-toleration-seconds` and `--default-unreachable-toleration-seconds`. */
 export const tolerationSeconds = 300
 const keys = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]
 

@@ -58,7 +58,10 @@ const accessControlPlugins: readonly AdmissionPlugin[] = [
   rbacEscalation,
 ]
 
-/** The plugins of cluster profile 1. */
+/**
+ * Adapts a plugin list for clusters of the first Orrery release (profile 1): removes `accessControlPlugins` and appends
+ * `notEnforced`.
+ */
 export const withoutAccessControl = derived((plugins: readonly AdmissionPlugin[]): readonly AdmissionPlugin[] => [
   ...plugins.filter((plugin) => !accessControlPlugins.includes(plugin)),
   notEnforced,

@@ -33,14 +33,16 @@ export interface Attributes {
 export interface Reinvocation {
   isNeeded: boolean
   isSecondPass: boolean
-  /** The object as each mutator with `reinvocationPolicy: IfNeeded` left it. */
+  /**
+   * For each webhook or policy with `reinvocationPolicy: IfNeeded`, the serialized object as it was after that one ran.
+   */
   readonly outputs: Map<string, string>
 }
 
 /**
  * An admission plugin. `mutate` runs before the kind's own preparation and validation, and `validate` after them.
- * Either rejects the write by returning a Status. Both run inside the request's flow, so they yield server calls for
- * any other data they need.
+ * Either rejects the write by returning a Status. Both may be generators (flows, see `sim/flows.ts`) that yield calls
+ * to the API server for any other data they need.
  */
 export interface AdmissionPlugin {
   readonly name: string
@@ -52,7 +54,10 @@ export interface AdmissionPlugin {
   validate?(attributes: Attributes): MaybeFlow<Status | undefined>
 }
 
-/** Runs one phase of all plugins in order, until one rejects the write. */
+/**
+ * Runs one phase of all plugins in order, until one rejects the write. The mutating phase runs a second time if a
+ * plugin asked for reinvocation.
+ */
 export function* admit(
   plugins: readonly AdmissionPlugin[],
   phase: "mutate" | "validate",
@@ -87,10 +92,13 @@ export function* admitBothPhases(
   return (yield* admit(plugins, "mutate", attributes)) ?? (yield* admit(plugins, "validate", attributes))
 }
 
-/** A plugin's 403. An object without a name is identified by its generateName (upstream's admission.NewForbidden). */
+/**
+ * The 403 Forbidden with which a plugin rejects a write. An object without a name is identified by its `generateName`
+ * (upstream's admission.NewForbidden).
+ */
 export const refuse = ({ resource, name, object }: Attributes, why: string): Status =>
   forbidden(resource.name, name || object.metadata.name || object.metadata.generateName || "Unknown", why)
 
-/** Whether a write targets Pods, or the given subresource of Pods. */
+/** Whether a write targets the Pod subresource named `part`, or the Pod itself if `part` is empty. */
 export const isPodWrite = ({ resource: { kind }, subresource }: Attributes, part = ""): boolean =>
   kind.kind === "Pod" && kind.group === "" && subresource === part

@@ -38,8 +38,9 @@ export const resourceQuota: AdmissionPlugin = {
 }
 
 /**
- * Checks all quotas before charging any, and retries after a conflict. One of the concurrent writers always succeeds,
- * so the loop terminates.
+ * Charges the write to every ResourceQuota under the etcd prefix `from`. Each pass checks all quotas that are not yet
+ * charged and then updates one, so nothing is charged if the first check fails. A conflict repeats the pass. One of the
+ * concurrent writers always succeeds, so the loop terminates.
  */
 function* chargeAll(attributes: Attributes, counter: Counter, from: string): RequestFlow<Status | undefined> {
   const charged = new Set<string>()

@@ -15,7 +15,8 @@ const volumePrefix = "kube-api-access-"
 const mountPath = "/var/run/secrets/kubernetes.io/serviceaccount"
 const mirrorAnnotation = "kubernetes.io/config.mirror"
 /**
- * An hour and seven seconds. The kubelet uses this value to distinguish injected tokens from explicitly requested ones.
+ * The lifetime of the injected token: an hour and seven seconds. Kubernetes uses this odd value to distinguish injected
+ * tokens from explicitly requested ones.
  */
 const tokenSeconds = 3_607
 
@@ -50,7 +51,10 @@ export const serviceAccount: AdmissionPlugin = {
   },
 }
 
-/** Maximum lookups of the default account. In a new namespace, the controller may not have created it yet. */
+/**
+ * Maximum attempts to read the `default` ServiceAccount. In a new namespace, the ServiceAccount controller may not have
+ * created it yet.
+ */
 const attemptsMax = 10
 const pauseMin = millis(100)
 
@@ -98,7 +102,10 @@ const tokenVolume = (name: string): Volume => ({
   },
 })
 
-/** A mirror Pod only represents a static Pod, so it may not reference other API objects. */
+/**
+ * Why a mirror Pod is invalid, or undefined if it is valid. It only represents a static Pod, so it may not reference
+ * ServiceAccounts, Secrets or tokens.
+ */
 function mirrorPodError(spec: PodSpec): string | undefined {
   if (spec.serviceAccountName) return "a mirror pod may not reference service accounts"
   if (secretsOf(spec).length > 0) return "a mirror pod may not reference secrets"

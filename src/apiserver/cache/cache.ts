@@ -20,7 +20,7 @@ export interface CacheEvent {
 export interface ResourceCache {
   readonly objects: Table<string, ApiObject>
   readonly history: Table<number, readonly CacheEvent[]>
-  /** Every change after this revision is in the history. */
+  /** The oldest revision from which a watch can resume: every later change is in `history`. */
   floor: number
 }
 
@@ -55,7 +55,7 @@ function remove(
   return { type: "DELETED", at, revision, key, object: atRevision(previous, String(revision)), previous }
 }
 
-/** Drops changes beyond the age or size limit. As upstream, the floor rises to the last dropped revision. */
+/** Drops changes beyond the age or size limit. As upstream, `cache.floor` rises to the last dropped revision. */
 export function trimHistory(cache: ResourceCache, now: Micros, config: ApiServerConfig): void {
   const { history } = cache
   // Drop up to two changes per change added, so that the history shrinks when writes slow down.

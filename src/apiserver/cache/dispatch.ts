@@ -10,7 +10,10 @@ import type { CacheEvent } from "./cache.ts"
 import { sendWatchEvents } from "./send-watch-events.ts"
 import { watchersOf, type WatchPlan } from "./watchers.ts"
 
-/** The pending events of each watcher, in order, with the cause of each. Watchers of the same change share an entry. */
+/**
+ * The events waiting to be sent, by watcher ID. Each watch event is paired with the simulation event that caused it.
+ * Watchers that get the same single event share an entry.
+ */
 export type Outbox = Map<number, PendingEvents>
 
 interface PendingEvents {
@@ -54,8 +57,8 @@ export function deliver(outbox: Outbox, state: ApiServerState, context: Context,
 }
 
 /**
- * The event for a watcher with selectors. An object that starts to match is ADDED. One that stops matching is DELETED,
- * with its previous content. Returns undefined if it matches neither before nor after.
+ * The event to send to a watcher, given its selectors. An object that starts to match is ADDED. One that stops matching
+ * is DELETED, with its previous content. Returns undefined if the object matches neither before nor after the change.
  */
 export function eventFor(
   plan: WatchPlan,

@@ -8,7 +8,7 @@ export interface Feed {
   filled: boolean
   /** The caches include every change up to this revision. */
   revision: number
-  /** The revision at which they were filled. */
+  /** The revision of the list that filled the caches. */
   floor: number
   /** The etcd watch stream, kept so that it can be cancelled. */
   stream: Handle | undefined

@@ -17,10 +17,10 @@ import { applyChange, emptyCache, objectsFrom, trimHistory, type CacheEvent, typ
 import { collect, deliver, type Outbox } from "./dispatch.ts"
 import { removeWatcher } from "./watchers.ts"
 
-// A real server lists and watches each resource separately, and requests a progress notification when it needs the
-// current revision.
-// One stream over all keys delivers the same changes in the same order, and each message advances the revision of all
-// caches.
+// The feed is a single etcd watch over all keys, which keeps the API server's watch caches up to date. A real server
+// instead lists and watches each resource separately, and requests a progress notification when it needs the current
+// revision. The single stream delivers the same changes in the same order, and each message advances the revision of
+// all caches.
 
 const allKeys = Object.freeze({ key: "\0", rangeEnd: everyKeyAfter })
 

@@ -62,7 +62,10 @@ function missedBy(
   return found
 }
 
-/** After a watch has been accepted, failures are sent as ERROR events. */
+/**
+ * Sends a failure as an ERROR event and ends the stream. The response head has already been sent, so an error status
+ * code is not possible.
+ */
 function refuse({ net }: ApiServerState, context: Context, stream: Handle, status: Status): void {
   push(context, net, stream, deepFreeze([{ type: "ERROR", object: status }]))
   end(context, net, stream)

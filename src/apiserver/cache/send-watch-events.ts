@@ -8,8 +8,8 @@ import type { ApiServerState } from "../state.ts"
 import type { Watcher } from "./watchers.ts"
 
 /**
- * Sends events to a watcher in its requested output format. Plain objects, which components request, are shared without
- * copying.
+ * Sends events to a watcher, converted to its requested output format, such as a Table. If it requested none, as
+ * cluster components do, the events are sent without copying.
  */
 export function sendWatchEvents(
   { watchers, net }: ApiServerState,

@@ -10,7 +10,7 @@ import { serve, type Resource } from "../resources.ts"
 
 /** The parameters of a watch. */
 export interface WatchPlan {
-  /** {@link Resource.id} */
+  /** The ID of the watched resource, such as "apps/v1/deployments". */
   readonly resource: string
   readonly prefix: string
   readonly namespace: string
@@ -22,7 +22,10 @@ export interface WatchPlan {
   readonly timeoutMicros: number
   /** The output format that the client requested instead of plain objects. */
   readonly format: OutputFormat | null
-  /** The fields that the client reads, separated by commas; empty if it reads all. */
+  /**
+   * The field paths that the client reads, separated by commas, or empty if it reads all. This Orrery extension lets
+   * the server skip updates that change none of them.
+   */
   readonly reads: string
 }
 
@@ -58,8 +61,9 @@ const indexedFields: Readonly<Record<string, string>> = {
 }
 
 /**
- * The narrowest scope that applies: one object, one value of an indexed field, a namespace, some fields of all objects,
- * or everything. {@link hasNarrowScopes} relies on the separator characters.
+ * The key under which a watcher is indexed. It names the narrowest scope that applies: one object ("="), one value of
+ * an indexed field (">"), a namespace ("@"), some fields of all objects ("!"), or the whole resource. {@link
+ * hasNarrowScopes} relies on how these separators sort.
  */
 function scopeOf({ resource, namespace, fields, labels, reads }: WatchPlan): string {
   const name = exactField(fields, "metadata.name")
@@ -131,7 +135,10 @@ const differsIn = (fields: string, a: unknown, b: unknown): boolean =>
     return !equalJson(valueAt(a as JsonObject, path), valueAt(b as JsonObject | undefined, path))
   })
 
-/** Whether any watcher covers only part of a resource. The separators of such scopes sort before "A". */
+/**
+ * Whether any watcher covers only part of the resource `id`. The key of such a watcher is `id` followed by a separator
+ * that sorts before "A", so one lookup in the ordered table answers this.
+ */
 function hasNarrowScopes({ byScope }: Watchers, id: string): boolean {
   return (byScope.atOrBelow(`${id}A`)?.[0] ?? id) > id
 }

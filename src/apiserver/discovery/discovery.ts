@@ -6,8 +6,9 @@ import { derived } from "../../base/memo.ts"
 import { groupsOf, resourcesIn, type SubresourceInfo, type Group } from "./groups.ts"
 
 /**
- * The discovery documents by path, computed once per registry. `aggregated` has the same data in a single document for
- * `/api` and one for `/apis` (KEP-3352). https://kubernetes.io/docs/concepts/overview/kubernetes-api/#discovery-api
+ * The discovery documents by path, computed once per registry of kinds. `legacy` has a document for each group and
+ * version. `aggregated` has the same data in one document for `/api` and one for `/apis` (KEP-3352).
+ * https://kubernetes.io/docs/concepts/overview/kubernetes-api/#discovery-api
  */
 export interface Discovery {
   readonly legacy: ReadonlyMap<string, Json>
@@ -130,5 +131,8 @@ const aggregatedResources = (registry: Registry, group: string, version: string)
       : {}),
   }))
 
-/** An empty group and version mean those in the path. */
+/**
+ * The `responseKind` of a discovery entry. Its group and version are empty, which means the same as the enclosing
+ * resource's, unless `elsewhere` overrides them.
+ */
 const responseKind = (kind: string, elsewhere: object = {}): Json => ({ group: "", version: "", ...elsewhere, kind })

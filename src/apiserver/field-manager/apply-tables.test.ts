@@ -18,7 +18,10 @@ interface Conversation {
 const unrecorded = new Set(["uid", "resourceVersion", "creationTimestamp", "time", "lastTransitionTime"])
 const byJson = (a: Json, b: Json): number => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)
 
-/** Leaves out what differs between two runs, and orders what the table compares as a set. */
+/**
+ * Normalizes a response for comparison with the recorded one: removes or masks values that differ between runs, and
+ * sorts object keys, `managedFields` and `causes`.
+ */
 function comparable(value: Json, name = ""): Json {
   if (typeof value === "string" && /^10(\.\d+){3}$/.test(value)) return "<assigned>"
   // The rest of this message is a dump of Go values.

@@ -16,9 +16,9 @@ import { addressOf } from "../nodes/kubelet.ts"
 import { collectionKey, resourcesOf, type Resource, type Resources } from "../resources.ts"
 import { listOptions } from "../verbs/list-options.ts"
 
-// metrics.k8s.io, as metrics-server serves it: https://github.com/kubernetes-sigs/metrics-server. metrics-server
-// scrapes every kubelet every 15 s.
-// Here the API server queries the kubelets on demand, and they return the values that the last scrape would have seen.
+// Serves metrics.k8s.io, which in a real cluster comes from metrics-server
+// (https://github.com/kubernetes-sigs/metrics-server). The real one scrapes every kubelet every 15 s. Here the API
+// server queries the kubelets on demand, and they return the values that the last scrape would have seen.
 
 /** Containers younger than this have no metrics. */
 const ageMin = seconds(10)
@@ -109,7 +109,7 @@ function* nodesMeasured({ resource }: Exchange, nodes: readonly Node[]): Request
   })
 }
 
-/** Queries only the nodes that run these Pods. */
+/** The metrics of these Pods. Queries only the nodes that run them. */
 function* podsMeasured({ resource, server }: Exchange, pods: readonly Pod[]): RequestFlow<readonly PodMetrics[]> {
   const hosts = new Set(pods.map(({ spec }) => spec.nodeName))
   const { objects } = yield* cachedList(collectionKey(server.resources.byId("/v1/nodes"), ""))
@@ -137,7 +137,7 @@ function* podsMeasured({ resource, server }: Exchange, pods: readonly Pod[]): Re
   })
 }
 
-/** The measurement window of a container. */
+/** The period that a container's metrics cover: its age, up to `windowMax`. */
 function windowOf({ cpu, startTime }: Summary["pods"][number]["containers"][number]): Micros {
   const age = cpu ? (parseInstant(cpu.time) as Instant) - (parseInstant(startTime) as Instant) : 0
   return Math.min(windowMax, age) as Micros

@@ -58,7 +58,10 @@ export function* callKubelet(
 /** metrics-server's timeout for scraping a kubelet. */
 const scrapeTimeout = seconds(10)
 
-/** The child flow that queries one of several kubelets in parallel. */
+/**
+ * Queries one kubelet for metrics. The API server runs one of these generators per kubelet, in parallel (see
+ * `../child-flows.ts`).
+ */
 export const scrapeKubelet = ({
   kubelet,
   path,

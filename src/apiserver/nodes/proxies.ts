@@ -3,13 +3,15 @@ import type { Handle } from "../../net/rpc.ts"
 
 /** Requests that are being forwarded to kubelets. */
 export interface Proxies {
-  /** Keyed by the requesting flow. */
+  /**
+   * The forwarded requests, by the ID of the flow (the generator that serves the client's request, see `sim/flows.ts`).
+   */
   readonly open: Table<number, Proxy>
-  /** The flow for each client stream. */
+  /** The flow ID for each client stream. */
   readonly byStream: Table<string, number>
 }
 
-/** Frozen. */
+/** One forwarded request: the client's stream and the stream to the kubelet. Immutable. */
 export interface Proxy {
   readonly client: Handle
   readonly kubelet: Handle

@@ -25,7 +25,10 @@ const user: User = deepFreeze({
 /** The default timeout, long enough that in practice only a closed connection ends the request. */
 const defaultTimeout = seconds(30 * 24 * 3_600)
 
-/** Sends a flow's request to a kubelet. A real server reuses connections, but here each request has its own. */
+/**
+ * Sends a request to a kubelet for `flow`, the generator that serves a client's request (see `sim/flows.ts`). A real
+ * server reuses connections, but here each request has its own.
+ */
 export function toKubelet(
   { net, origins, parentOf, proxies }: ApiServerState,
   context: Context,
@@ -51,8 +54,8 @@ export function join({ net, proxies }: ApiServerState, context: Context, flow: n
 }
 
 /**
- * Handles a reply from a kubelet. An interrupted log or command stream simply ends, because real servers only copy
- * bytes.
+ * Handles a reply from a kubelet. If a log or command stream breaks, the client's stream ends without an error, as with
+ * a real server, which only copies bytes.
  */
 export function onKubelet(
   driver: FlowDriver<ServerCall, ApiServerState>,

@@ -18,8 +18,8 @@ import { addressesIn, blocksOf, chooseFree, isServiceAddress, serviceAddress } f
 import { formatCidr, type Cidr } from "../../base/cidr.ts"
 
 // Allocates cluster IPs, each recorded by an IPAddress object, and node ports for Services. As in a real server, they
-// are allocated before the Service is written and released if the write fails.
-// If the client disconnects in between, they leak until upkeep/repair-addresses.ts and repair-ports.ts find them.
+// are allocated before the Service is written and released if the write fails. If the client disconnects in between,
+// they leak until `upkeep/repair-addresses.ts` and `upkeep/repair-ports.ts` find them.
 
 /**
  * Fills in a Service's missing cluster IP and node ports in place, on create, update and patch. Returns a Status on
@@ -43,7 +43,10 @@ export function* allocate(
   )
 }
 
-/** Ends a request's allocations: releases what it allocated if it failed, and what it freed if it succeeded. */
+/**
+ * Releases cluster IPs and node ports at the end of a request. If the request `failed`, these are the ones that it
+ * allocated. Otherwise they are the ones that the Service no longer uses.
+ */
 export function* settleClaims(
   { claims, dryRun }: Pick<Exchange, "claims" | "dryRun">,
   failed: boolean,
@@ -103,7 +106,10 @@ function* allocateAddress(
   }
 }
 
-/** Addresses come from the ServiceCIDR objects. A server that reads no flags uses only the default range. */
+/**
+ * The CIDR blocks for cluster IPs, from the ServiceCIDR objects. Uses `config.serviceCidr` if there are none, or if the
+ * server was not configured from flags and files (`config.certificate` is empty).
+ */
 function* serviceBlocks({ config }: Exchange): RequestFlow<readonly Cidr[]> {
   const { objects } = config.certificate === "" ? { objects: [] } : yield* cachedList(`${registryRoot}servicecidrs/`)
   const ranges = objects.flatMap((object) => (object as { spec?: { cidrs?: string[] } }).spec?.cidrs ?? [])
@@ -180,7 +186,8 @@ function* allocatePorts(
 }
 
 /**
- * The etcd key of the allocated node ports. Upstream stores a bitmap under /registry/ranges. Neither can be watched.
+ * The etcd key of the list of allocated node ports. Upstream stores a bitmap under /registry/ranges instead. As
+ * upstream, the data is not an API object and cannot be watched.
  */
 export const portsKey = "ranges/servicenodeports"
 

@@ -2,8 +2,9 @@ import type { ApiObject } from "../../api/meta.ts"
 import type { Service, ServiceSpec } from "../../api/kinds/core/service/service.ts"
 
 /**
- * The addresses and ports that a request allocated (released if it fails) and those that it freed (released if it
- * succeeds).
+ * The cluster IPs and node ports that one request affects. `addresses` and `ports` were allocated by it, and are
+ * released if it fails. `freedAddresses` and `freedPorts` are no longer needed by the Service, and are released if it
+ * succeeds.
  */
 export interface Claims {
   addresses: readonly string[]

@@ -18,8 +18,8 @@ const hasNodePorts = ({ type }: ServiceSpec | Record<string, never>): boolean =>
 const needsHealthCheck = ({ type, externalTrafficPolicy }: ServiceSpec): boolean =>
   type === "LoadBalancer" && externalTrafficPolicy === "Local"
 /**
- * Whether node ports are allocated automatically. A load balancer that reaches Pods directly gets only those it
- * specifies.
+ * Whether node ports are allocated automatically. A LoadBalancer Service with `allocateLoadBalancerNodePorts: false`
+ * gets only the node ports that it specifies.
  */
 const allocatesAutomatically = ({ type, allocateLoadBalancerNodePorts: allocate }: ServiceSpec): boolean =>
   type === "NodePort" || (type === "LoadBalancer" && allocate !== false)
@@ -33,7 +33,7 @@ export function needsPorts(spec: ServiceSpec, old: ServiceSpec | undefined, had:
 
 /**
  * Assigns node ports in place: the requested ones, or else random ones. One port with several protocols gets one node
- * port. `had` lists the ports that the Service already holds. Upstream: the service registry's initNodePorts,
+ * port. `had` lists the node ports that the Service already holds. Upstream: the service registry's initNodePorts,
  * updateNodePorts and healthCheckNodePort.
  */
 export function* assignPorts(

@@ -1,7 +1,7 @@
 import { addressAt, formatAddress, networkOf, parseAddress, parseCidr, sizeOf, type Cidr } from "../../base/cidr.ts"
 
-// The ranges of cluster IPs and node ports. The low part of each is reserved for explicit requests until the rest is
-// exhausted (KEP-3070, KEP-3668).
+// The ranges of cluster IPs and node ports. The low part of each, called the static band, is reserved for explicit
+// requests until the rest is exhausted (KEP-3070, KEP-3668).
 
 /** The addresses of Services: `--service-cluster-ip-range`. */
 export const serviceCidr = "10.96.0.0/12"
@@ -24,8 +24,8 @@ function staticPart(size: number, step: number, max: number): number {
 }
 
 /**
- * Finds a free index below `size`. The search starts at a random position above the offset, and tries the indexes below
- * the offset last. `drawn` must be less than `size - offset`. Returns undefined if none is free.
+ * Finds a free index below `size`, or returns undefined. The search starts at `offset + drawn`, where `drawn` is a
+ * random number less than `size - offset`. The indexes below `offset` (the static band) are tried last.
  */
 export function chooseFree(
   size: number,
@@ -44,14 +44,17 @@ export function chooseFree(
 
 const defaultBlock = parseCidr(serviceCidr) as Cidr
 
-/** The IPv4 blocks among some ranges. */
+/** Parses CIDR strings and keeps the IPv4 ones. */
 export const blocksOf = (ranges: readonly string[]): readonly Cidr[] =>
   ranges
     .flatMap((range) => parseCidr(range) ?? [])
     .filter(({ family }) => family === 4)
     .map(networkOf)
 
-/** The number of addresses available to Services, which excludes the network address and the last one. */
+/**
+ * `size` is the number of a block's addresses that are available to Services: all but the first and the last. `offset`
+ * is the size of its static band.
+ */
 export const addressesIn = (block = defaultBlock): { readonly size: number; readonly offset: number } => ({
   size: Math.max(0, Number(sizeOf(block)) - 2),
   offset: addressOffset(block),

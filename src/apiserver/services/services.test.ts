@@ -178,7 +178,7 @@ describe("a Service's node port", () => {
   })
 })
 
-test("a range is searched from a random position above its static band, and the band comes last", () => {
+test("a range is searched from a random position, and its reserved low part (the static band) is tried last", () => {
   const taken = new Set([5, 6])
   expect(chooseFree(8, 3, 2, (i) => !taken.has(i))).toBe(7)
   expect(chooseFree(8, 3, 2, (i) => i < 3)).toBe(0)

@@ -23,7 +23,10 @@ const collection = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"
 export const identityTask = "identity"
 const identityTimer = "identity"
 
-/** "apiserver-" and 26 characters derived from the host name. Upstream uses a prefix of its SHA-256. */
+/**
+ * The name of a server's identity Lease: "apiserver-" and 26 characters hashed from the host name. Upstream derives
+ * them from the host name's SHA-256.
+ */
 export function identityOf(hostName: string): string {
   const letters = "abcdefghijklmnopqrstuvwxyz234567"
   let text = ""

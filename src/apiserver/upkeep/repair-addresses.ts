@@ -16,15 +16,17 @@ import { submitLoopback } from "../submit.ts"
 
 export const repairTask = "repair"
 
-/** A request lasts at most a minute, so an older address whose Service does not exist has leaked. */
+/**
+ * The maximum duration of a request. An IPAddress that is older than this and whose Service does not exist has leaked.
+ */
 const requestMicros = seconds(60)
 const component = "ipallocator-repair-controller"
 const collection = "/apis/networking.k8s.io/v1/ipaddresses"
 
 /**
  * Reconciles IPAddress objects with Services: deletes leaked addresses and recreates missing ones. It runs with each
- * renewal of the server's Lease, every ten seconds, and writes only if something is wrong. Upstream, the repair loop of
- * ipallocator, runs on every change and checks all Services every three minutes.
+ * renewal of the server's Lease, every ten seconds, and writes only if something is wrong. Upstream's equivalent, the
+ * repair loop of `ipallocator`, runs on every change and checks all Services every three minutes.
  */
 export function repairAddresses(driver: ApiDriver, state: ApiServerState, context: Context): void {
   if (state.upkeep.repairs.length > 0) return
@@ -32,7 +34,10 @@ export function repairAddresses(driver: ApiDriver, state: ApiServerState, contex
   next(driver, state, context)
 }
 
-/** Sends the next queued request. The next check finds any repair that failed. */
+/**
+ * Sends the next queued repair request. A failed request is not retried, because the next check finds the problem
+ * again.
+ */
 export function onRepairResponse(driver: ApiDriver, state: ApiServerState, context: Context): void {
   state.upkeep.repairs = Object.freeze(state.upkeep.repairs.slice(1))
   next(driver, state, context)

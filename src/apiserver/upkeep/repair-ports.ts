@@ -9,7 +9,10 @@ import { portsKey } from "../services/allocate.ts"
 import { portsOf } from "../services/claims.ts"
 import type { ApiServerState } from "../state.ts"
 
-/** The check interval, and how many checks a port may stay unused, because its Service may be about to be written. */
+/**
+ * `period` is the interval between checks. An allocated port is released only after `unusedChecksMax` checks have found
+ * it unused, because its Service may be about to be written.
+ */
 const period = minutes(3)
 const unusedChecksMax = 3
 
@@ -19,9 +22,9 @@ export interface PortsTag {
 }
 
 /**
- * Releases leaked node ports. It reads the list of allocated ports every three minutes, and writes only if the list is
- * wrong. As in upstream's repair loop of portallocator, the list is authoritative, so a port that a Service uses but
- * the list lacks is added. Upstream also records an Event for that.
+ * Repairs the list of allocated node ports in etcd. Every three minutes it reads the list, removes leaked ports, and
+ * adds ports that a Service uses but the list lacks. It writes only if the list is wrong. Upstream's repair loop in
+ * `portallocator` also records an Event for a missing port.
  */
 export function repairPorts(state: ApiServerState, context: Context): void {
   const tag: PortsTag = { type: "ports", step: "read" }
@@ -36,7 +39,7 @@ export function onPortsResponse(
   delivery: Extract<Delivery, { type: "response" | "failed" }>,
 ): void {
   const response = etcdResponseOf<"range">(delivery)
-  // If the write conflicted, the next check handles it.
+  // Ignore the response to the write. If it conflicted, the next check tries again.
   if (step === "write" || isError(response)) return
   const stored = response.kvs[0]
   const listed = (stored?.value ?? []) as readonly number[]
@@ -58,7 +61,10 @@ export function onPortsResponse(
   )
 }
 
-/** The ports that the list should contain, and how many checks have found each unused port unused. */
+/**
+ * Returns the `ports` that the list should contain. `unused` counts, for each port that no Service uses, the checks
+ * that have found it so.
+ */
 function reconcilePorts(
   listed: readonly number[],
   used: ReadonlySet<number>,

@@ -87,7 +87,7 @@ describe("a Service", () => {
 })
 
 describe("the Service kubernetes", () => {
-  it("still points to the API server after that restarts", () => {
+  it("still points to the API server after the server restarts", () => {
     const world = new ApiWorld()
     const facts = (): readonly unknown[] => [
       (world.object("GET", "/api/v1/namespaces/default/endpoints/kubernetes") as unknown as { subsets: unknown })

@@ -22,8 +22,8 @@ const systemTimer = "system-objects"
 const retry = seconds(1)
 
 /**
- * Checks the objects in order, starting at index `from`, and repairs the first that is wrong. The response continues
- * the pass.
+ * Runs `checks` in order from index `from`, and sends the repair request for the first object that is wrong.
+ * `onSystemObjectResponse` then continues with the next check.
  */
 export function ensureSystemObjects(driver: ApiDriver, state: ApiServerState, context: Context, from = 0): void {
   for (let i = from; i < checks.length; i++) {
@@ -33,8 +33,8 @@ export function ensureSystemObjects(driver: ApiDriver, state: ApiServerState, co
 }
 
 /**
- * Continues the pass, or retries it after a failure. On a conflict, the other writer's version stands until the next
- * pass.
+ * Continues with the next check, or schedules all checks again after a failure. On a conflict, the other writer's
+ * version stands until the checks next run.
  */
 export function onSystemObjectResponse(
   driver: ApiDriver,
@@ -111,7 +111,10 @@ function cidrReady(state: ApiServerState, context: Context): LoopbackRequest | u
   }
 }
 
-/** Logs a mismatch between the flag and an existing default ServiceCIDR. The flag never changes that object. */
+/**
+ * Logs a mismatch between `--service-cluster-ip-range` and an existing default ServiceCIDR. The flag never changes an
+ * existing ServiceCIDR.
+ */
 export function checkDefaultCidr(state: ApiServerState, context: Context): void {
   const cidr = cachedObject(state, "/registry/servicecidrs/", "kubernetes") as
     | { spec?: { cidrs?: string[] } }
@@ -211,7 +214,7 @@ const endpointSlice = reconciled(
   }),
 )
 
-/** In the order in which a real server creates them. */
+/** The checks, in the order in which a real server creates the objects. */
 const checks: readonly SystemObjectCheck[] = [
   ...["kube-system", "kube-public", "default", "kube-node-lease"].map(namespace),
   createdIfMissing("/registry/servicecidrs/", "kubernetes", cidrs, ({ serviceCidr }) => ({

@@ -25,7 +25,8 @@ const namesMax = 8
 export function* create(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { resource } = exchange
   const { defined } = resource.kind
-  // A real server also waits two seconds, so that other servers learn of the new kind.
+  // Like a real server, delay a create by two seconds if its CRD was only just established, so that other API servers
+  // learn of the new kind.
   if (defined && (yield* instantNow()) < defined.delayCreatesUntil) yield { type: "sleep", micros: seconds(2) }
   const body = decodeObject(exchange)
   if (isFailure(body)) return body
@@ -111,7 +112,7 @@ export function* newObject(
     ...(yield* podLimitWarnings(exchange, draft)),
     ...notSimulatedWarnings(kind, draft, undefined, exchange.config.firstRelease),
   )
-  // Upstream's storage layer raises this error, and a dry run never reaches it.
+  // A dry run skips this check, because upstream makes it in the storage layer, which a dry run never reaches.
   if (metadata.resourceVersion && !exchange.dryRun)
     return failure(500, undefined, "resourceVersion should not be set on objects to be created")
   return draft

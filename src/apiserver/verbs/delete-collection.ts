@@ -47,7 +47,7 @@ export function* removeCollection(exchange: Exchange): RequestFlow<HandlerResult
   )
 }
 
-/** The arguments of the child flow for one deletion. */
+/** The arguments of `removeOne`, which runs once per object as a child of the request (see `../child-flows.ts`). */
 export interface RemovalArgs {
   readonly served: ServedArgs
   readonly removal: Removal

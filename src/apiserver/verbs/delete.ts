@@ -56,7 +56,10 @@ export function* removeObject(
   })
 }
 
-/** Upstream: rest.BeforeDelete, whose messages name the kind instead of the resource. */
+/**
+ * A 409 if the UID or resourceVersion precondition does not match. As in upstream's rest.BeforeDelete, the message
+ * names the kind instead of the resource.
+ */
 function whyPreconditionFails(
   {
     resource: {
@@ -83,7 +86,10 @@ function whyPreconditionFails(
   )
 }
 
-/** Upstream: registry.Store's Delete with rest.BeforeDelete. */
+/**
+ * Decides whether a deletion removes the object, marks it as terminating, or leaves it unchanged. Upstream:
+ * registry.Store's Delete with rest.BeforeDelete.
+ */
 function changeOf({ resource, config }: Exchange, options: DeleteOptions, current: ApiObject, now: Instant): Change {
   if (holdsContent(current)) {
     const closed = markTerminating(current, now)
@@ -95,11 +101,11 @@ function changeOf({ resource, config }: Exchange, options: DeleteOptions, curren
   const finalizers = finalizersFor(options, current.metadata.finalizers ?? [])
   const pending = finalizers.length > 0
   if (pending || current.metadata.finalizers) draft.metadata.finalizers = finalizers
-  // In profile 1, a request cannot lengthen a terminationGracePeriodSeconds of 0.
+  // In clusters of the first Orrery release, a request cannot lengthen a `terminationGracePeriodSeconds` of 0.
   const requested = config.firstRelease ? undefined : options.gracePeriodSeconds
   const grace = markGraceful(draft, options, resource.kind.gracePeriodSeconds(current, requested), now)
-  // With no finalizers and a grace period of 0, the object should be gone: its server died between marking and removing
-  // it. Upstream waits for the next update.
+  // If the object is already marked, with no finalizers and a grace period of 0, an API server died between marking and
+  // removing it. Remove it now. Upstream waits for the next update.
   if (grace === "pending")
     return pending || current.metadata.deletionGracePeriodSeconds !== 0 ? { type: "keep" } : { type: "remove" }
   if (grace === "marked")
@@ -114,8 +120,8 @@ function changeOf({ resource, config }: Exchange, options: DeleteOptions, curren
 const isDefinition = ({ prefix }: Resource): boolean => prefix === definitionsPrefix
 
 /**
- * Marks an object for graceful deletion. The grace period of a terminating object can only be shortened. Returns "none"
- * if no grace period applies.
+ * Marks an object for graceful deletion, and returns "marked". The grace period of a terminating object can only be
+ * shortened, so otherwise it is left alone and the result is "pending". Returns "none" if no grace period applies.
  */
 function markGraceful(
   { metadata }: ApiObject,
@@ -138,8 +144,8 @@ function markGraceful(
     return "marked"
   }
   if (defaultSeconds === undefined) return "none"
-  // The kind returns 0 for objects that never wait, whatever was requested: a Pod that was never scheduled or has
-  // finished.
+  // `defaultSeconds` is 0 for objects that are deleted at once whatever was requested, such as a Pod that was never
+  // scheduled or has finished.
   const seconds = defaultSeconds === 0 ? 0 : (requestedSeconds ?? defaultSeconds)
   metadata.deletionTimestamp = later(now, seconds)
   metadata.deletionGracePeriodSeconds = seconds
@@ -161,8 +167,8 @@ const orphan = "orphan"
 const foreground = "foregroundDeletion"
 
 /**
- * The finalizers that tell the garbage collector what to do with dependents. Without a propagation policy they are
- * unchanged.
+ * The object's finalizers after adding or removing `orphan` and `foregroundDeletion`, which tell the garbage collector
+ * what to do with dependents. Without a propagation policy they are unchanged.
  */
 function finalizersFor({ propagationPolicy, orphanDependents }: DeleteOptions, old: readonly string[]): string[] {
   const others = old.filter((finalizer) => finalizer !== orphan && finalizer !== foreground)

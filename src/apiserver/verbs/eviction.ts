@@ -58,7 +58,7 @@ export function* evict(exchange: Exchange): RequestFlow<HandlerResult | Status> 
     return marked.code === 409 && permit.unreadyUnderBudget !== undefined && !preconditions?.resourceVersion
       ? budgetStillProcessing(permit.unreadyUnderBudget)
       : marked
-  // The resourceVersion precondition referred to the Pod before the condition was added, so update it.
+  // Adding the DisruptionTarget condition changed the Pod's resourceVersion, so update the precondition to match.
   const updatedPreconditions =
     marked && preconditions?.resourceVersion
       ? { preconditions: { ...preconditions, resourceVersion: marked.object.metadata.resourceVersion ?? "" } }

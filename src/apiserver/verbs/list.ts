@@ -64,7 +64,8 @@ export function* find(
 ): RequestFlow<Found | Status> {
   const from = searchedKey(exchange, options)
   if (revision !== 0) return yield* atRevision(exchange, from, { revision, key })
-  // A limit without resourceVersionMatch means exactly that revision, as it did before that parameter existed.
+  // With a `limit` and no `resourceVersionMatch`, Kubernetes reads at exactly the given revision, for compatibility
+  // with older clients.
   const isExact = options.match === "Exact" || (options.match === "" && options.limit > 0)
   if (isExact && Number(options.version) > 0)
     return yield* atRevision(exchange, from, { revision: Number(options.version), key: "" })
@@ -111,7 +112,10 @@ interface Start {
   readonly key: string
 }
 
-/** The revision in a continue token that reads current data, because the revision of the first page was compacted. */
+/**
+ * A special revision in a continue token, meaning "continue with current data". It is issued when the revision of the
+ * first page has been compacted.
+ */
 const newest = -1
 
 export const fromTheBeginning: Start = Object.freeze({ revision: 0, key: "" })

@@ -105,7 +105,7 @@ export function containerOf({ metadata, spec }: Pod, requested: string): string 
   )
 }
 
-/** The parameters are sorted by name, as Go encodes a query. */
+/** The query string for the kubelet. Its parameters are sorted by name, as Go sorts them. */
 function queryOf({ follow, limitBytes, previous, sinceSeconds, sinceTime, tailLines, timestamps }: LogOptions): string {
   const on = (is: boolean): true | undefined => is || undefined
   return queryText({

@@ -89,7 +89,8 @@ export function patchTypeOf({ request, resource }: Exchange): string | Status {
   const type = mediaType(request)
   const patchTypes = patchTypesOf(resource.kind)
   if (patchTypes.includes(type)) return type
-  // Upstream's router rejects unknown patch types, while the handler rejects those that a kind does not support.
+  // The two 415 errors differ, as upstream: the handler rejects a known patch type that the kind does not support, and
+  // the router rejects an unknown type.
   return type === strategicPatch ? unsupportedMediaType(patchTypes) : routeUnsupported()
 }
 
@@ -111,8 +112,9 @@ export function patchedDraft(exchange: Exchange, type: string, current: ApiObjec
 }
 
 /**
- * Skips decoding a Pod's spec in a status patch. A status write keeps the old spec anyway, the spec is most of the
- * object, and neither other defaults nor status admission depend on it.
+ * For a status patch that leaves a Pod's spec alone, empties the spec so that it need not be decoded. This saves most
+ * of the work and is safe: a status write keeps the stored spec, and neither defaulting nor admission of the status
+ * depends on it.
  */
 function withoutKeptSpec({ resource, info }: Exchange, patched: JsonObject, current: ApiObject): JsonObject {
   return info.subresource === "status" &&
@@ -122,7 +124,10 @@ function withoutKeptSpec({ resource, info }: Exchange, patched: JsonObject, curr
     : patched
 }
 
-/** Entries of `managedFields` that a patch leaves alone need no decoding: a draft without any keeps the stored ones. */
+/**
+ * Removes `managedFields` if the patch left it alone, so that it need not be decoded. A write without `managedFields`
+ * keeps the stored entries.
+ */
 function withoutKeptOwners(patched: JsonObject, current: ApiObject): JsonObject {
   const { managedFields, ...metadata } = patched["metadata"] as JsonObject
   return managedFields === (current.metadata.managedFields as unknown) ? { ...patched, metadata } : patched

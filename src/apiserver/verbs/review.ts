@@ -1,4 +1,5 @@
-// The review kinds of the authentication and authorization groups. They are evaluated but never stored.
+// Serves TokenReview, SubjectAccessReview and the other review kinds of the authentication and authorization groups.
+// They are evaluated but never stored.
 import { draftOf } from "../../api/draft.ts"
 import { invalid as invalidField, type FieldError } from "../../api/field-error.ts"
 import type { ApiObject, Status } from "../../api/meta.ts"

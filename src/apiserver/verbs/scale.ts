@@ -51,7 +51,9 @@ export function* patchScale(exchange: Exchange): RequestFlow<HandlerResult | Sta
   return yield* rescale(exchange, (old) => patchedDraft(ofScale(exchange), type, old))
 }
 
-/** The exchange as if the scale were a resource of its own. */
+/**
+ * A copy of the request context (`Exchange`) whose kind is Scale, so that the body is decoded and patched as a Scale.
+ */
 const ofScale = (exchange: Exchange): Exchange => ({ ...exchange, resource: { ...exchange.resource, kind: scale } })
 
 function* rescale(

@@ -15,15 +15,16 @@ import { objectKey, registryRoot } from "../resources.ts"
 import { draftFrom } from "../system-fields.ts"
 
 /**
- * The lifetime that kubelets request for Pod tokens. Such tokens stay valid for a year, in case a client never reloads
- * them, and their `warnafter` claim is set to this time.
+ * `boundSeconds` is the lifetime that kubelets request for Pod tokens. Such a token actually stays valid for
+ * `extendedSeconds`, in case a client never reloads it, and its `warnafter` claim marks the end of the requested
+ * lifetime.
  */
 const boundSeconds = 3_607
 const extendedSeconds = 365 * 24 * 3_600
 
 /**
- * POST to a ServiceAccount's token. The result is shaped like a JSON web token, with claims, but is unsigned, and its
- * third part says so. Upstream: the service account registry's TokenREST.
+ * POST to a ServiceAccount's `token` subresource. The result is shaped like a JSON Web Token but is unsigned: a note
+ * takes the place of the signature. Upstream: the service account registry's TokenREST.
  * https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-request-v1/
  */
 export function* requestToken(exchange: Exchange): RequestFlow<HandlerResult | Status> {

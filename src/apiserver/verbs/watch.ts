@@ -10,14 +10,13 @@ import { serve } from "../resources.ts"
 import { searchedKey, etcdRevision } from "./list.ts"
 import { listOptions, type ListOptions } from "./list-options.ts"
 
-/** `--min-request-timeout`. A watch without a timeout lasts up to twice as long. */
+/** `--min-request-timeout`. A watch without `timeoutSeconds` lasts a random time between this and twice this. */
 const timeoutSecondsMin = 1_800
 
 /**
- * GET of a collection with `watch`. Without a resourceVersion, or from "0", it starts with all existing objects. From N
- * it starts with the changes after N. With `sendInitialEvents` it sends all objects and then a bookmark that marks
- * their end.
- * https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-watch
+ * GET of a collection with `watch`. If `resourceVersion` is absent or "0", the watch starts with all existing objects.
+ * Otherwise it starts with the changes after that revision. With `sendInitialEvents` it sends all objects and then a
+ * bookmark that marks their end. https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-watch
  */
 export function* watch(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const options = listOptions(exchange)
@@ -29,7 +28,8 @@ export function* watch(exchange: Exchange): RequestFlow<HandlerResult | Status> 
     timeoutSeconds > 0 ? 0 : ((yield { type: "draw", purpose: "watch", below: timeoutSecondsMin }) as number)
   const timeoutMicros = seconds(timeoutSeconds > 0 ? timeoutSeconds : timeoutSecondsMin + drawn)
   const opened = yield* initialEvents(exchange, options)
-  // A watch whose revision does not arrive in time is accepted, and gets the error in its stream.
+  // If the cache does not reach the requested revision in time, the watch is still accepted, and the timeout is sent as
+  // an ERROR event.
   if (isFailure(opened) && opened.reason !== "Timeout") return opened
   const { from, events } = isFailure(opened)
     ? { from: 0, events: [{ type: "ERROR", object: opened } as unknown as WatchEvent] }

@@ -9,7 +9,10 @@ const listed: ReadonlyMap<string, string> = new Map(
 
 const read = new Map<string, ReadonlyMap<number, string>>()
 
-/** A message's field names by number: "v1/PodSpec" → 2: "containers". Undefined for an unknown message. */
+/**
+ * A protobuf message's field names by field number, or undefined for an unknown message. For example, field 2 of
+ * "v1/PodSpec" is "containers".
+ */
 export function fieldNames(message: string): ReadonlyMap<number, string> | undefined {
   const known = read.get(message)
   const line = listed.get(message)

@@ -7,7 +7,10 @@ import type { Json } from "../../base/json.ts"
 import { fieldNames } from "./messages.ts"
 import { jsonOfProtobuf } from "./object.ts"
 
-/** Objects as Go's 1.36 serializers write them: as base64-encoded protobuf, and as JSON. */
+/**
+ * Pairs of encodings of the same object, written by the Go serializers of Kubernetes 1.36: base64-encoded protobuf, and
+ * JSON.
+ */
 const written = readFileSync(new URL("objects.txt", import.meta.url), "utf8")
   .trim()
   .split("\n")

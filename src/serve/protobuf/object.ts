@@ -26,7 +26,8 @@ export function jsonOfProtobuf(body: Buffer): string | undefined {
   try {
     const [type, raw] = firstThree(body.subarray(prefix.length))
     const [apiVersion, kind] = firstThree(bytesOf(type)).map(textOf)
-    // Options carry the apiVersion of their target group, but all groups share one type.
+    // Fall back to meta/v1 for kinds such as DeleteOptions. They carry the apiVersion of the target's group, but all
+    // groups share one message type.
     const message = [`${apiVersion}/${kind}`, `meta/v1/${kind}`].find((each) => fieldNames(each) !== undefined)
     if (message === undefined) return undefined
     return JSON.stringify({
@@ -60,7 +61,10 @@ function readMessage(bytes: Uint8Array, message: string, definition: Definition,
 
 const schemaOfSchemas = "apiextensions.k8s.io/v1/JSONSchemaProps"
 const schema: FieldType = definitionOf(schemaOfSchemas).fields.get("not")?.type ?? { is: "any" }
-/** Fields that have one of two types in JSON, and are a message with a field for each type in protobuf. */
+/**
+ * Fields of JSONSchemaProps that may have either of two types in JSON. In protobuf, each is a message with one field
+ * per type.
+ */
 const choices: Readonly<Record<string, readonly FieldType[]>> = {
   items: [schema, { is: "list", of: schema }],
   additionalItems: [{ is: "bool" }, schema],

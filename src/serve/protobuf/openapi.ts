@@ -93,7 +93,7 @@ const schema = (item: Json): Pieces => [
   ...extensions(31, item),
 ]
 
-/** Arbitrary values are stored as YAML, of which JSON is a subset. */
+/** Encodes an arbitrary value as gnostic's `Any`, which holds YAML text. JSON is valid YAML. */
 const any = (value: Json): Pieces => [text(2, JSON.stringify(value))]
 
 const extensions = (number: number, item: Json): Pieces =>

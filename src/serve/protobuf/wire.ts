@@ -57,7 +57,9 @@ class WireReader {
     return this.#at >= this.#bytes.length
   }
 
-  /** Seven bits per byte, least significant first, at most ten bytes. Negative numbers use all 64 bits. */
+  /**
+   * Reads a varint: seven bits per byte, least significant first, at most ten bytes. Negative numbers use all 64 bits.
+   */
   varint(): bigint {
     let value = 0n
     for (let shift = 0n; shift < 70n; shift += 7n) {
