@@ -46,7 +46,7 @@ export function fromBase64Url(text: string): string | undefined {
 /** Decodes base64 as UTF-8 text. If the bytes are not valid UTF-8, each becomes one character. */
 export const fromBase64 = (text: string): string => textOfBytes(bytesIn(text))
 
-/** Decodes base64 to bytes, one character per byte. */
+/** Decodes base64 to bytes, one character per byte. Returns "" for invalid input. */
 export const bytesIn = (text: string): string =>
   fromBase64Url(text.replaceAll(/[\s=]/g, "").replaceAll("+", "-").replaceAll("/", "_")) ?? ""
 

@@ -17,13 +17,16 @@ export function deepFreeze<T>(value: T): T {
 
 const longList = 16
 
-/** Whether a list item is worth caching results for. Versions of a long list share its frozen items. */
+/**
+ * Whether to cache results computed from `item`. This pays off for a frozen object in a long list, because successive
+ * versions of the list share their unchanged items.
+ */
 export const isSharedItem = (item: unknown, list: readonly unknown[]): item is object =>
   list.length >= longList && typeof item === "object" && item !== null && Object.isFrozen(item)
 
 /**
- * A separate function because V8 collects no type feedback for a keyed read inside `for...in`, and would deoptimize the
- * loop repeatedly.
+ * Deep-freezes one field. This is a separate function because V8 collects no type feedback for a keyed read inside
+ * `for...in`, and would deoptimize the loop in `deepFreeze` repeatedly.
  */
 function freezeField<T extends object>(value: T, key: keyof T): void {
   const item = value[key]

@@ -37,7 +37,8 @@ export function hashString(text: string): number {
 }
 
 /**
- * A 32-bit hash of UTF-16 code units. It reads four at a time, because strings dominate the cost of hashing a history.
+ * A 32-bit hash of UTF-16 code units. It reads four at a time, because strings dominate the cost of hashing the
+ * simulation's events.
  */
 function hashText(text: string): number {
   const { length } = text
@@ -87,8 +88,8 @@ export function hashValue(value: unknown): number {
 
 function hashNumber(value: number): number {
   if ((value | 0) === value) return Math.imul(value ^ 0x27d4eb2f, 0x165667b1)
-  // Simulated time exceeds 32 bits after half an hour, as do actor addresses in a cluster of thousands. Avoid
-  // converting these to strings.
+  // Hash large integers as two words, because converting them to strings is slow and they are common: simulated time
+  // exceeds 32 bits after half an hour, as do actor addresses in a cluster of thousands of nodes.
   return Number.isSafeInteger(value)
     ? Math.imul(value ^ 0x27d4eb2f, 0x165667b1) ^ Math.imul(upperHalf(value), 0x85ebca77)
     : hashText(String(value))

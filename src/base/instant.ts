@@ -2,14 +2,14 @@ import type { Brand } from "./brand.ts"
 import type { Micros } from "./time.ts"
 
 /**
- * A wall-clock time in whole microseconds since 1970-01-01T00:00:00Z, exact from 1684 to 2255. It is a recording's
- * epoch plus the simulated time.
+ * A wall-clock time in whole microseconds since 1970-01-01T00:00:00Z, exact from 1684 to 2255. It is the time at which
+ * the simulation starts (the epoch) plus the simulated time.
  */
 export type Instant = Brand<number, "Instant">
 
 export const instant = (microsSince1970: number): Instant => microsSince1970 as Instant
 
-/** The wall-clock time at simulated time `now`, in a world that started at `epoch`. */
+/** The wall-clock time at simulated time `now`, in a simulation that started at `epoch`. */
 export const instantAt = (epoch: Instant, now: Micros): Instant => (epoch + now) as Instant
 
 const second = 1_000_000

@@ -2,10 +2,13 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { Table } from "./table.ts"
 
-/** Enough for three levels of nodes. */
+/** Enough keys for the table's B+ tree to grow three levels deep. */
 const keyCount = 3_000
 const place = fc.integer({ min: 0, max: keyCount })
-/** Keys are added and deleted in ascending and descending runs, so that whole nodes fill and empty. */
+/**
+ * One random operation. Keys are added and deleted in ascending and descending runs, so that whole tree nodes fill and
+ * empty.
+ */
 const step = fc.record({
   does: fc.constantFrom("set", "set", "delete", "clone"),
   table: fc.nat(),

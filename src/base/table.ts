@@ -17,14 +17,14 @@ interface Node {
 const itemsMax = 32
 
 /**
- * An ordered, copy-on-write map with O(1) `clone`. It is the only mutable collection allowed in an actor's state, so a
- * checkpoint copies only roots. Keys are all strings (ordered by code unit) or all numbers. Clones share values, so
- * replace a value instead of mutating it.
+ * An ordered, copy-on-write map with O(1) `clone`. It is the only mutable collection allowed in the state of a
+ * simulated process, so a checkpoint of the simulation copies only the roots of the trees. Keys are all strings
+ * (ordered by code unit) or all numbers. Clones share values, so replace a value instead of mutating it.
  * Nodes split when full and are removed when empty, but never merged. The height is logarithmic in the number of
  * insertions (Sen and Tarjan, "Deletion without rebalancing in multiway search trees").
  */
 export class Table<K extends Key, V> {
-  // Both are created on the first write, because a process has a dozen tables and most stay empty.
+  // `#root` and `#token` are created on the first write, because a process has a dozen tables and most stay empty.
   #root: Node | undefined
   #token: object | undefined
   #size = 0
@@ -164,7 +164,7 @@ function overflowOf(node: Node): Node | undefined {
   const { owner, isLeaf, keys, items } = node
   if (keys.length <= itemsMax) return undefined
   const half = itemsMax / 2
-  // Copies, because a shortened array keeps its capacity.
+  // Copy the lower half instead of truncating the arrays, because a truncated array keeps its capacity.
   node.keys = keys.slice(0, half)
   node.items = items.slice(0, half)
   return { owner, isLeaf, keys: keys.slice(half), items: items.slice(half) }
@@ -181,7 +181,8 @@ function without(node: Node, key: Key, owner: object): Node | undefined {
   return own
 }
 
-// An array that grows in place reserves room for 16 more items, which would double the memory of most tables.
+// Replaces the arrays with copies. An array that grows in place reserves room for 16 more items, which would double the
+// memory of most tables.
 function insert(node: Node, index: number, key: Key, item: unknown): void {
   node.keys = node.keys.toSpliced(index, 0, key)
   node.items = node.items.toSpliced(index, 0, item)

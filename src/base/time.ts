@@ -1,6 +1,6 @@
 import type { Brand } from "./brand.ts"
 
-/** Simulated time or a duration, in whole microseconds. Times are relative to the recording's epoch. */
+/** Simulated time or a duration, in whole microseconds. Times count from the start of the simulation. */
 export type Micros = Brand<number, "Micros">
 
 /** Marks a whole number as microseconds. */

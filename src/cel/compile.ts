@@ -1,4 +1,5 @@
-// Expressions in lessons and scenarios: lenient CEL over JSON, with a cost limit because the files are untrusted.
+// Compiles the expressions in lessons and scenarios. They are CEL over JSON values, in the lenient mode of
+// `lenient.ts`, and have a cost limit because the files are untrusted.
 import type { Json } from "../base/json.ts"
 import { check } from "./check.ts"
 import { evaluate } from "./evaluate.ts"
@@ -30,18 +31,24 @@ export interface Expression<S> {
   run(state: S, variables: Variables, fuel?: number): { readonly value: Json } | { readonly error: string }
   /** Formats a result of `run` for display. */
   text(value: Json): string
-  /** Its comparisons with their current operands, such as "2 >= 3"; "" if it has none, or if it fails for another reason. */
+  /**
+   * Shows the expression's comparisons with their current operands, such as "2 >= 3". Returns "" if there are no
+   * comparisons, or if they all hold and the expression still does not.
+   */
   evidence(state: S, variables: Variables, fuel?: number): string
 }
 
-/** The default budget of one evaluation. */
+/** The default cost budget (fuel) of one evaluation. */
 export const fuelMax = 100_000
 
-/** The evaluator charges a tenth of a step per item or character, so the default budget covers 250,000 of them. */
+/**
+ * The fuel that one evaluation step uses. The evaluator charges a tenth of a step per list item or character, so the
+ * default budget covers 250,000 items or characters.
+ */
 const fuelPerStep = 4
 const stepsPerCall = 5
 
-/** A string argument of a vocabulary function. */
+/** Returns the argument of a vocabulary function as a string, or throws an evaluation error if it has another type. */
 export function asText(value: Json): string {
   if (typeof value !== "string") throw new NoValue(`${JSON.stringify(value).slice(0, 40)} is not a string`)
   return value
@@ -111,7 +118,7 @@ function attempt<T, E>(action: () => T, expected: new (...args: never[]) => E): 
   }
 }
 
-/** The comparisons of a condition that joins them with `&&` alone. */
+/** The comparisons in a condition of the form `a && b && ...`. Comparisons under `||` or `!` are left out. */
 function comparisonsIn(node: Node): readonly Extract<Node, { type: "operator" }>[] {
   if (node.type === "both") return [...comparisonsIn(node.left), ...comparisonsIn(node.right)]
   return node.type === "operator" ? [node] : []

@@ -99,11 +99,14 @@ function find(name: string, names: Bindings | undefined): Bindings | undefined {
   return found
 }
 
-/** How a host program extends evaluation. */
+/** Hooks with which the caller of `evaluate` (the host) adds its own variables and functions. */
 export interface Host {
-  /** See lenient.ts. */
+  /** Enables the relaxed CEL rules that lessons and scenarios use. See `lenient.ts`. */
   readonly lenient?: boolean
-  /** The checked type of each subexpression, to which lenient mode widens ints. */
+  /**
+   * The type that the checker inferred for each subexpression. Lenient mode uses it to convert an int where a double or
+   * duration is expected.
+   */
   readonly types?: ReadonlyMap<Node, Type>
   /** Reads a variable that is not among the bound names; undefined if the host has no such variable. */
   readonly variable?: (name: string) => Value | undefined
@@ -132,7 +135,8 @@ class Evaluator {
   }
 
   run(node: Node, names: Bindings | undefined): Value {
-    // Lenient mode charges per item visited, not per node. The parser limits the number of nodes.
+    // Lenient mode charges for the items that it visits, but not for each syntax node. That is safe because the parser
+    // limits the number of nodes.
     if (this.#host.lenient) return widened(this.#value(node, names), this.#host.types?.get(node))
     this.#spend(1)
     return this.#value(node, names)
@@ -200,7 +204,10 @@ class Evaluator {
     )
   }
 
-  /** Whether the predicate holds for any item. An error is thrown only if it holds for none. */
+  /**
+   * Whether `holds` is true for any item. An evaluation error from one item is rethrown only if `holds` is true for no
+   * other item.
+   */
   #any<T>(all: Iterable<T>, holds: (one: T) => boolean): boolean {
     let failed: NoValue | undefined
     for (const one of all) {
@@ -234,7 +241,8 @@ class Evaluator {
     if (!on && name === "has") return this.#has(args[0], names)
     if (on && macros.has(name)) return this.#macro(name, this.run(on, names), args, names)
     const given = [...(on && name === node.name ? [on] : []), ...args].map((part) => this.run(part, names))
-    // These read no more of their receiver than the length of their argument.
+    // `startsWith` and `endsWith` read only as many characters as their argument has, so charge for the argument and
+    // not for the receiver.
     const read = name === "startsWith" || name === "endsWith" ? given.slice(1) : given
     for (const value of read) this.#spend(sizeOf(value))
     const hosted = on ? undefined : this.#host.call?.(name, given)

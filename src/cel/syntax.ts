@@ -2,11 +2,12 @@
 export type Node = { readonly at: number } & (
   | { readonly type: "value"; readonly value: string | number | boolean | null; readonly whole: boolean }
   | { readonly type: "name"; readonly name: string }
-  // `optional`: "a.?b" and "a[?b]", which yield an empty optional if the field or index is absent.
+  // On "field" and "index" nodes, `optional` stands for "a.?b" and "a[?b]", which yield an empty optional if the field
+  // or index is absent.
   | { readonly type: "field"; readonly of: Node; readonly field: string; readonly optional?: true }
   | { readonly type: "index"; readonly of: Node; readonly index: Node; readonly optional?: true }
   | { readonly type: "call"; readonly name: string; readonly on: Node | undefined; readonly args: readonly Node[] }
-  // `optional`: "[?a]", which omits the item if it is an empty optional.
+  // A "list" node can hold "optional" nodes, as in "[?a]". Such an item is omitted if it is an empty optional.
   | { readonly type: "list"; readonly items: readonly Node[] }
   | { readonly type: "optional"; readonly of: Node }
   // `message`: the type name of an object such as `Object.spec{replicas: 1}`, whose keys are field names.

@@ -2,11 +2,11 @@ import type { Json } from "../base/json.ts"
 import { compile, fuelMax, type Vocabulary } from "./compile.ts"
 import { ExpressionError } from "./syntax.ts"
 
-/** A string with embedded expressions: "{{ victim }} went silent". */
+/** A string with embedded CEL expressions, such as "Node {{ name }} is not ready". */
 export interface Template<S> {
   /** Renders the template with the current values. An expression that fails is shown as "…". */
   text(state: S, variables: (name: string) => Json | undefined, fuel?: number): string
-  /** The vocabulary variables and functions that it uses. */
+  /** The names of the variables and functions from the `Vocabulary` that the expressions use. */
   readonly uses: ReadonlySet<string>
 }
 

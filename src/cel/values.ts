@@ -12,7 +12,10 @@ export interface Fields extends Iterable<readonly [Key, Value]> {
 }
 export type Key = string | bigint | boolean
 
-/** `kind` is the schema's list type. Set and map lists are compared without regard to order. */
+/**
+ * A CEL list. `kind` is the schema's `x-kubernetes-list-type`, and `keys` are the fields that identify an item of a map
+ * list. Set and map lists are compared without regard to order.
+ */
 export interface List {
   readonly is: "list"
   readonly items: readonly Value[]
@@ -22,7 +25,7 @@ export interface List {
 
 export interface Specials {
   readonly uint: bigint
-  /** Microseconds. Timestamps count from 1970. */
+  /** `duration` and `timestamp` are in microseconds. Timestamps count from 1970. */
   readonly duration: bigint
   readonly timestamp: bigint
   /** One character per byte. */

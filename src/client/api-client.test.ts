@@ -96,7 +96,7 @@ describe("the API client", () => {
     expect(world.response(refused)?.status).toBe("refused")
     world.fault("process/start", "kube-apiserver")
     world.run(seconds(1))
-    // The scripted server restarts its script.
+    // After the restart, the mock server replays its responses from the start, so this first request gets no answer.
     world.send({ method: "GET", path })
     const answered = world.send({ method: "GET", path })
     world.run(seconds(1))

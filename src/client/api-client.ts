@@ -10,7 +10,10 @@ import { userOfCertificate, type Credentials } from "../config/kubeconfig.ts"
 import type { ClientTls } from "../net/tls.ts"
 import { denialIn, type RequestFailure } from "./failures.ts"
 
-/** The identity and rate limit for API requests. Each controller has its own, and shares its process's connection. */
+/**
+ * The identity and rate limit for API requests. Each controller has its own requester, but all requesters in a process
+ * share one connection.
+ */
 export interface Requester {
   /** The User-Agent, which also names the field manager. Defaults to `name`. */
   readonly program?: string
@@ -35,12 +38,15 @@ export interface ApiClient {
   readonly source: string | undefined
   /** Whether client-side rate limits apply. */
   readonly limited: boolean
-  /** From its kubeconfig, if it has read one. Frozen. */
+  /** The credentials from the component's kubeconfig, if it has read one. The object is frozen. */
   identity?: Identity
-  /** The latest request that failed or was denied, until one succeeds. Kept only with an identity. */
+  /**
+   * The latest request that failed or was denied. It is cleared when a request succeeds, and tracked only if `identity`
+   * is set.
+   */
   failure?: RequestFailure | undefined
   tried: number
-  /** The open connection, or empty. */
+  /** The ID of the open connection to the API server, or "" if there is none. */
   connection: string
   /** The open connections to other servers, by `RequestOptions.server`. */
   otherConnections?: Table<string, string>
@@ -52,15 +58,24 @@ export interface ApiClient {
 }
 
 export interface Identity extends Credentials {
-  /** The user name in the component's requesters, which the kubeconfig's user replaces. */
+  /**
+   * The user name that the component's requesters have by default. Requests with this name are sent as the kubeconfig's
+   * user instead.
+   */
   readonly replaces: string
 }
 
-/** A client that connects and authenticates as its kubeconfig says, if it has read one. */
+/**
+ * Returns the client set up to connect and authenticate with `credentials` from a kubeconfig. If there are none,
+ * returns it unchanged.
+ */
 export const withCredentials = (client: ApiClient, credentials: Credentials | undefined, { name }: User): ApiClient =>
   credentials ? { ...client, identity: Object.freeze({ ...credentials, replaces: name }) } : client
 
-/** From now on the client authenticates with this certificate, on a new connection. */
+/**
+ * Makes the client authenticate with `certificate` instead of a token. Closes its connection, so that the next request
+ * opens a new one.
+ */
 export function switchToCertificate(context: Context, net: Sockets, client: ApiClient, certificate: string): void {
   if (!client.identity) return
   const { token: _replaced, ...identity } = client.identity
@@ -87,7 +102,7 @@ interface PendingRequest {
   readonly timeout: Micros
   readonly streaming: boolean
   readonly attempt: number
-  /** Whether it has its rate-limit token. Each attempt needs one. */
+  /** Whether a rate-limit token has been reserved for this attempt. Each attempt needs one. */
   readonly paid: boolean
   readonly server?: string
 }
@@ -115,7 +130,10 @@ interface ClientTimer extends Body {
 }
 
 const apiServerPort = 6443
-/** client-go sets no request deadline. The server's handlers time out after 60 s. */
+/**
+ * The default request timeout. client-go sets none, so this is a little longer than the 60 s after which the API
+ * server's handlers time out.
+ */
 const timeoutDefault = seconds(64)
 /** client-go retries a response with Retry-After at most ten times. */
 const attemptsMax = 11
@@ -174,7 +192,9 @@ function dialServer(context: Context, net: Sockets, client: ApiClient, server: s
   return dial(context, net, address, Number(port), client.source, tls)
 }
 
-/** The open connection to that server, or to the API server; a new one if there is none. */
+/**
+ * Returns the open connection to `server`, or to the API server if `server` is undefined. Opens one if there is none.
+ */
 function connectionTo(context: Context, net: Sockets, client: ApiClient, server: string | undefined): string {
   if (server === undefined) {
     client.connection ||= dialServer(
@@ -332,7 +352,8 @@ function sendWaiting(context: Context, net: Sockets, client: ApiClient, number: 
   if (!waiting) return
   const { pending, cause } = waiting
   client.waiting.delete(number)
-  // Attribute the request to its original cause or the response being retried, not to the timer.
+  // Record the request's cause as the event that first issued it, or the response that is being retried, and not as
+  // this timer.
   context.onBehalf(cause, () => (pending.paid ? send : throttle)(context, net, client, pending))
 }
 

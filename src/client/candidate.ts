@@ -31,7 +31,7 @@ export interface CandidateConfig {
   readonly limited?: boolean
   /** The address of its Pod, if that is not on the host's network. */
   readonly source?: string
-  /** False for `--leader-elect=false`: it starts working at once and holds no Lease. */
+  /** False for `--leader-elect=false`: the component starts working at once and holds no Lease. */
   readonly leaderElect?: boolean
   readonly election?: ElectionSettings
   readonly credentials?: Credentials
@@ -45,13 +45,16 @@ export interface Candidate<C extends CandidateConfig = CandidateConfig> {
   readonly election: Election
   /** Records the LeaderElection Event. */
   readonly events: Recorder
-  /** Shown in process listings. */
+  /** Whether this process is the leader. Process listings show it. */
   leads: boolean
 }
 
 /** The callbacks that run while a component is the leader. */
 export interface LeaderCallbacks<S extends Candidate = Candidate> {
-  /** Adds the leader's state to the elected candidate, and starts its work. */
+  /**
+   * Called when the candidate is elected. It adds the fields that only a leader needs to `elected`, and starts the
+   * component's work.
+   */
   begin(elected: Candidate, context: Context): void
   onTimer(state: S, context: Context, body: Body): void
   onReply(state: S, context: Context, reply: ApiReply): void

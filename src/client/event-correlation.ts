@@ -39,7 +39,8 @@ export interface Correlation {
 }
 
 /**
- * An Event's name, count and first timestamp. A `count` above one means that it was recorded before under this name.
+ * An Event's name, count and first timestamp. A `count` above one means that the same event has occurred before, so the
+ * existing Event is updated.
  */
 export interface Observed {
   readonly name: string

@@ -56,7 +56,10 @@ export const isRecorderTag = (tag: unknown): tag is RecorderTag =>
   typeof tag === "object" && tag !== null && "recorder" in tag
 export const isRecorderTimer = (body: Body): body is RecorderTimer => body.type === "recorder/again"
 
-/** Queues an event. If an identical one exists, its count is incremented instead. */
+/**
+ * Queues an event, or drops it if the queue is full. If it repeats an earlier event, sending it increments that Event's
+ * count instead of creating a new one.
+ */
 export function record(context: Context, net: Sockets, client: ApiClient, self: Recorder, draft: EventDraft): void {
   if (self.waiting.size >= waitingMax) return
   const at = formatTime(instantAt(context.epochMicros as Instant, context.now))

@@ -43,7 +43,7 @@ export function reindex(
   if (now) for (const each of indexKeys) indexed.set(each, now)
 }
 
-/** The objects with that value, in the order of their keys. */
+/** The objects that the index `name` lists under `value`, ordered by object key. */
 export function objectsBy(indexed: Indexed, name: IndexName, value: string): readonly ApiObject[] {
   const prefix = indexPrefix(name, value)
   return indexed.values(prefix, prefixEnd(prefix))

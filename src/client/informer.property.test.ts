@@ -9,7 +9,10 @@ interface Write {
   readonly name: string
 }
 
-/** An outage partitions the informer during writes, for longer than the server may keep its history. */
+/**
+ * One step of a test run. "cut" partitions the informer from the API server, and "heal" ends the partition. An "outage"
+ * makes writes during a partition, which may last longer than the server keeps its watch history.
+ */
 type Step =
   | Write
   | { readonly type: "outage"; readonly writes: readonly Write[] }
@@ -104,7 +107,8 @@ describe("an informer", () => {
         follower.run(seconds(1))
         const held = new Map<string, ApiObject>()
         for (const { key, before, object } of follower.state.changes.values()) {
-          // Each change starts from the previous one's result, so none is lost or duplicated.
+          // Each change's `before` must be the object that the previous change produced, which shows that no change was
+          // lost or duplicated.
           expect(revisionOf(before)).toBe(revisionOf(held.get(key)))
           expect(revisionOf(object)).not.toBe(revisionOf(before))
           if (object && before && before.metadata.uid === object.metadata.uid)

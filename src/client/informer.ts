@@ -17,7 +17,10 @@ export interface Watched {
   readonly namespace?: string
   readonly fieldSelector?: string
   readonly labelSelector?: string
-  /** The only fields that are read, such as "spec.podCIDR". Other fields of the cached objects may be out of date. */
+  /**
+   * The only fields that the informer's user reads, such as "spec.podCIDR". The server skips updates that change none
+   * of them, so other fields of the cached objects may be out of date.
+   */
   readonly reads?: readonly string[]
   /** The secondary indexes to maintain. */
   readonly indexes?: readonly IndexName[]
@@ -44,9 +47,9 @@ export interface Informer {
   /** Identifies the current watch, so that replies to earlier ones are ignored. */
   attempt: number
   failures: number
-  /** The time of the first of those failures. */
+  /** When the first of the consecutive failures counted in `failures` happened. */
   failingSince: Micros
-  /** When the current watch was requested, and whether it has delivered any event. */
+  /** When the current watch was requested. `hasEvents` is whether it has delivered any event. */
   openedAt: Micros
   hasEvents: boolean
 }
@@ -55,7 +58,10 @@ export interface Change {
   readonly key: string
   readonly object: ApiObject | undefined
   readonly before: ApiObject | undefined
-  /** The message that delivered this change. If the message carried several, the cause of this one. */
+  /**
+   * The simulation event to record as the cause of this change: the message that delivered it or, if the message
+   * carried several changes, the cause of this particular one.
+   */
   readonly cause: EventId
 }
 
@@ -69,14 +75,14 @@ interface InformerTimer extends Body {
   readonly informer: string
 }
 
-/** client-go's reflector: 800 ms after a failure, doubling up to 30 s, with jitter. */
+/** The backoff of client-go's reflector: 800 ms after a failure, doubling up to 30 s, with jitter. */
 const backoffFirst = millis(800)
 const backoffMax = seconds(30)
 /** The backoff starts over after this long, even if every attempt has failed. */
 const backoffReset = minutes(2)
 /** A watch that ends sooner than this without any event counts as a failure. */
 const healthyDurationMin = seconds(1)
-/** Watches last five to ten minutes. */
+/** The minimum `timeoutSeconds` of a watch. Each watch picks a random timeout of five to ten minutes. */
 const watchSecondsMin = 300
 
 export const informer = (name: string, watched: Watched, requester: Requester): Informer => ({

@@ -8,9 +8,10 @@ import { sendRequest, type ApiClient, type Requester, type ApiReply } from "./ap
 import { defaultElection, jitterFactor, type ElectionSettings } from "../config/leader-election.ts"
 
 /**
- * One candidate in a leader election, following client-go. The Lease lasts 15 s and is renewed every 2 s. A leader
- * steps down if a renewal fails for 10 s. A candidate trusts only its own clock: it takes the Lease after seeing it
- * unchanged for the full duration. Since 12 s is less than 15 s, leaders overlap only if a process is frozen.
+ * One candidate in a leader election, following client-go. By default, the Lease lasts 15 s and is renewed every 2 s,
+ * and a leader steps down if a renewal keeps failing for 10 s. A candidate trusts only its own clock: it takes the
+ * Lease after seeing it unchanged for the full 15 s. A leader steps down at most 12 s (2 + 10) after its last renewal,
+ * so two leaders overlap only if a process is frozen.
  */
 export interface Election {
   readonly component: string
@@ -18,15 +19,18 @@ export interface Election {
   readonly requester: Requester
   readonly settings: ElectionSettings
   state: "idle" | "candidate" | "leader" | "releasing" | "released"
-  /** The Lease as it was last read or written, and when its record was last seen to change. */
+  /** The Lease as it was last read or written. `observedAt` is when this candidate last saw its spec change. */
   lease: ApiObject | undefined
   observedAt: Micros
-  /** The response that showed that change, and the event that started this candidate's retry loop. */
+  /**
+   * Simulation events, used to record causes. `observedBy` is the response that showed the Lease's last change, and
+   * `loopCause` is the event that started this candidate's retry loop.
+   */
   observedBy: EventId
   loopCause: EventId
   /**
-   * When the current request was sent, and when the last successful acquire or renew was sent. Send times are used
-   * because a response may be delayed.
+   * `sentAt` is when the current request was sent, and `renewedAt` is when the last successful acquire or renew was
+   * sent. Send times are used because a response may be delayed.
    */
   sentAt: Micros
   renewedAt: Micros
@@ -132,8 +136,8 @@ export function onElectionReply(
     return "none"
   }
   if (status !== 200 && status !== 201) {
-    // The write's outcome is unknown, so the Lease must be read again. A leader, which wrote without reading, does so
-    // immediately.
+    // The request failed, so the state of the Lease is unknown and it must be read again. After a failed renewal, the
+    // leader reads it immediately. Any other request is retried after the retry period.
     if (call !== "renew") return pause(context, self)
     send(context, net, client, self, "get", undefined)
     return "none"
@@ -152,7 +156,8 @@ function held(context: Context, self: Election, lease: ApiObject): ElectionOutco
   const deadline = (self.renewedAt + self.settings.retryPeriod + self.settings.renewDeadline) as Micros
   const elected = self.state === "leader" ? "none" : "elected"
   if (elected === "elected") self.loopCause = context.cause
-  // After a freeze, the Lease may already belong to another process. A candidate retries, and a leader exits.
+  // If this process was frozen until past the deadline, the Lease may already belong to another process. A candidate
+  // then stays a candidate and retries. A leader exits, because the deadline timer below fires at once.
   if (elected === "elected" && context.now >= deadline) return "none"
   self.state = "leader"
   context.backgroundTimer("election/deadline", Math.max(context.now + 1, deadline) as Micros, {
@@ -174,8 +179,8 @@ export function release(context: Context, net: Sockets, client: ApiClient, self:
 }
 
 /**
- * Acquires a free Lease. The write is attributed to the last observed change of the Lease: its release or its final
- * renewal.
+ * Acquires a free Lease. The recorded cause of the write is the last observed change of the Lease: its release or its
+ * final renewal.
  */
 function takeOver(context: Context, net: Sockets, client: ApiClient, self: Election): void {
   const { holderIdentity = "", leaseDurationSeconds: duration = leaseDurationSeconds } = specOf(self.lease)
@@ -279,7 +284,8 @@ function isFree(self: Election, now: Micros): boolean {
 function pause(context: Context, self: Election): ElectionOutcome {
   const { retryPeriod } = self.settings
   const jitter = self.state === "leader" ? 0 : context.draw("election", Math.round(retryPeriod * jitterFactor))
-  // Attribute each retry to the event that started the loop, not to the previous retry.
+  // Record the event that started the retry loop as the cause of each retry, so that retries do not form a long chain
+  // of causes.
   context.onBehalf(self.loopCause, () =>
     context.backgroundTimer("election/turn", (context.now + retryPeriod + jitter) as Micros, { type: "election/turn" }),
   )

@@ -33,7 +33,7 @@ describe("the work queue", () => {
 
   it("backs a failing key off from 5 ms, doubling up to 1,000 s, until it succeeds", () => {
     const queue = emptyQueue()
-    // Minutes apart, so that the overall token bucket is full each time.
+    // Fail the key once a minute, so that the token bucket that all keys share is full each time and adds no delay.
     const waits = Array.from({ length: 22 }, (_, n) => backOff(queue, "a", minutes(n)) - minutes(n))
     expect(waits.slice(0, 4)).toEqual([millis(5), millis(10), millis(20), millis(40)])
     expect(waits[17]).toBe(millis(5) * 131_072)

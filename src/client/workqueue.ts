@@ -2,7 +2,10 @@ import { Table } from "../base/table.ts"
 import { millis, seconds, type Micros } from "../base/time.ts"
 import type { EventId } from "../sim/types.ts"
 
-/** The events that caused a key to be queued. A coalesced key keeps the first four. */
+/**
+ * The simulation events that caused a key to be queued. If a key is added repeatedly while it waits, only the first
+ * four are kept.
+ */
 export type Triggers = readonly EventId[]
 
 const triggersMax = 4
@@ -102,7 +105,7 @@ export function addLater(queue: Workqueue, key: string, at: Micros, trigger: Eve
   queue.later.set(key, Object.freeze({ at, trigger }))
 }
 
-/** Adds the key at `at` at the latest. */
+/** Schedules the key for `at`, unless it is already scheduled for that time or earlier. */
 export function addWithin(queue: Workqueue, key: string, at: Micros, trigger: EventId): void {
   if ((queue.later.get(key)?.at ?? Infinity) > at) addLater(queue, key, at, trigger)
 }

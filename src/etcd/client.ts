@@ -12,15 +12,18 @@ import {
 } from "./protocol.ts"
 import type { ClientTls } from "../net/tls.ts"
 
-/** A process's etcd client, stored as plain data in its state. Responses arrive as network deliveries. */
+/**
+ * A process's etcd client, stored as plain data in the process's state. Responses arrive as `Delivery` values from the
+ * simulated network.
+ */
 export interface EtcdClient {
   /** Member addresses, in the order in which they are tried. The port defaults to 2379. */
   readonly endpoints: readonly string[]
-  /** For each endpoint, if the client uses TLS. */
+  /** The TLS settings for each of `endpoints`, in the same order. Absent if the client does not use TLS. */
   readonly tls?: readonly ClientTls[]
   /** The number of connection attempts so far, which selects the next endpoint. */
   tried: number
-  /** The open connection, or empty. */
+  /** The ID of the open connection, or "" if there is none. */
   connection: string
 }
 
@@ -35,8 +38,8 @@ export const etcdClient = (endpoints: readonly string[], tls: readonly ClientTls
 })
 
 /**
- * The API server's timeout for etcd requests, unless its own client sets a shorter one. etcd itself times out after 7
- * s.
+ * The default timeout for the API server's requests to etcd. A caller can pass a shorter one. etcd itself gives up on a
+ * request after seven seconds.
  */
 const responseTimeout = seconds(10)
 

@@ -20,10 +20,16 @@ export interface EtcdConfig {
   readonly clientUrl: string
   /** The ports that it listens on. */
   readonly ports: readonly number[]
-  /** The data directory's path on the host, and as the process sees it. */
+  /**
+   * `dataDirectory` is the data directory's path on the host, and `shownDirectory` is its path as the etcd process sees
+   * it.
+   */
   readonly dataDirectory: string
   readonly shownDirectory: string
-  /** Used only if the data directory is empty: the members, or why the flags that list them are wrong. */
+  /**
+   * The cluster's initial members, or an error message if the flags that list them are invalid. Used only if the data
+   * directory is empty.
+   */
   readonly initialMembers: readonly Member[] | string
   readonly initialState: "new" | "existing"
   readonly forceNewCluster: boolean
@@ -32,13 +38,19 @@ export interface EtcdConfig {
   /** Entries before the snapshot that are kept for members that are behind. */
   readonly catchUpEntries: number
   readonly quotaBytes: number
-  /** As with real etcd, freeing space takes `defrag` and `alarm disarm`, and losing the data directory is fatal. */
+  /**
+   * Whether the member needs an administrator, as real etcd does: freeing space takes `etcdctl defrag` and `etcdctl
+   * alarm disarm`, and losing the data directory is fatal. If false, deleting keys frees space automatically.
+   */
   readonly administered: boolean
   /** TLS settings for the peer connections that it opens at startup. */
   readonly peerTls?: ClientTls
 }
 
-/** Fills in defaults. A member without flags is given `others`, its peers' addresses by name; names then serve as IDs. */
+/**
+ * Fills in defaults. For a member that is not configured by command-line flags, `config.others` gives its peers'
+ * addresses by name, and the names also serve as member IDs.
+ */
 export function configOf(context: Context, config: Json): EtcdConfig {
   const { others = {}, ...given } = (isObject(config) ? config : {}) as Partial<EtcdConfig> & {
     readonly others?: Readonly<Record<string, string>>

@@ -127,7 +127,7 @@ class FaultRun {
     })
   }
 
-  /** The revision up to which the successive watches have delivered every change. */
+  /** The highest revision up to which the watches, taken together, have delivered every change. */
   seen(): Revision {
     const last = this.watches.at(-1)
     if (!last) return 1 as Revision
@@ -143,7 +143,7 @@ class FaultRun {
     )
   }
 
-  /** Writes followed by a crash before any fsync could have covered them. */
+  /** The writes that arrived less than one fsync before a host crash, and so cannot have reached the disk. */
   unsynced(): number[] {
     return [...this.arrivals]
       .filter(([, at]) => this.crashes.some((crash) => at < crash && crash <= at + fsync))
@@ -157,7 +157,7 @@ function runPlan({ seed, steps }: { seed: number; steps: readonly Step[] }): Fau
   const faultRun = new FaultRun(seed)
   faultRun.watch()
   for (const one of steps) faultRun.run(one)
-  // Long enough for clients to detect connections that a crash has broken.
+  // Wait 90 s, which is long enough for clients to detect connections that a crash has broken.
   faultRun.world.run(90)
   faultRun.watch()
   return faultRun
@@ -191,7 +191,7 @@ test("after kills, hangs and crashes, every acknowledged write exists once and n
   )
 })
 
-test("resuming from a checkpoint gives the same history", () => {
+test("a simulation resumed from a checkpoint produces the same events as an uninterrupted one", () => {
   fc.assert(
     fc.property(plans, fc.nat(100), (plan, percent) => {
       const whole = runPlan(plan).world.world

@@ -77,7 +77,8 @@ function handle(state: MemberState, body: Body, context: Context): void {
 /** Runs after every event, and resumes any work that the event has unblocked. */
 function resumePendingWork(state: MemberState, context: Context): void {
   const { group, early } = state
-  // The leader has applied an entry of its own term, so it has all previously committed entries and can serve requests.
+  // Once a new leader has applied an entry of its own term, it has also applied every entry committed before. Only then
+  // does it set `state.leader`, which lets it serve requests.
   if (group.role === "leader" && state.leader === "" && state.appliedTerm === state.term) {
     state.leader = state.id
     state.lessor = promote(state.store, context.now, electionTimeout)
@@ -222,7 +223,9 @@ function whyRejected(
 
 function onClientRequest(state: MemberState, context: Context, client: Handle, request: EtcdRequest): void {
   const isLocal = isMaintenance(request) || ("serializable" in request && request.serializable === true)
-  // A member opens its client port to requests once it has joined a quorum. Local ones then work without a leader.
+  // Requests wait in a queue while there is no leader. Maintenance requests and serializable reads need no leader, but
+  // etcd serves even those only after the member has joined a quorum and published its client URL (`publishAt` is then
+  // `never`).
   if (state.leader === "" && !(isLocal && state.publishAt === never)) queue(state, context, client, request)
   else serve(state, context, client, request)
 }
@@ -309,7 +312,10 @@ function serve(state: MemberState, context: Context, client: Handle, request: Qu
 const servesAsLearner = (request: QueuedRequest): boolean =>
   request.type === "status" || (request.type === "range" && request.serializable === true)
 
-/** The leader of a single-member cluster needs no quorum check: its applied state is already linearizable. */
+/**
+ * Serves a read. A serializable read is answered at once, as is any read on the leader of a single-member cluster,
+ * whose applied state is already linearizable. Other reads wait for Raft's ReadIndex check.
+ */
 function read(state: MemberState, context: Context, client: Handle, request: ReadOnlyRequest): void {
   const isLoneLeader = isAlone(state.group) && state.group.role === "leader"
   if (isLoneLeader || (request.type !== "txn" && request.serializable)) serveRead(state, context, client, request)

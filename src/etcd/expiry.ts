@@ -10,8 +10,8 @@ const checkInterval = millis(500)
 const revokedMax = 500
 
 /**
- * Sets the timer for the first check that will find an expired lease, skipping the others. Checks are aligned to the
- * process's start time.
+ * Sets the timer for the first periodic check that will find an expired lease. Earlier checks would find nothing, so
+ * they are not simulated. Checks fall on multiples of `checkInterval` after the process's start.
  */
 export function armExpiry(state: MemberState, context: Context): void {
   if (state.group.role !== "leader") return

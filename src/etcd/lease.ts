@@ -20,7 +20,8 @@ export function grant(
   return lease
 }
 
-// etcd derives the ID from the member ID and the clock. A counter is equally unique and needs neither.
+// Generates an unused lease ID from a counter. Real etcd derives it from the member ID and the clock, but a counter is
+// equally unique and needs neither.
 function freeLease(state: MvccState): LeaseId {
   do state.lastLease = (state.lastLease + 1) as LeaseId
   while (state.leases.has(state.lastLease))

@@ -47,6 +47,6 @@ export function forget(lessor: Lessor, id: LeaseId): void {
 /** When the next lease expires, or `never`. */
 export const nextExpiry = (lessor: Lessor): Micros => lessor.expiring.first()?.[0] ?? never
 
-/** The leases that have expired by `now`, the earliest first. They stay until they are revoked. */
+/** The leases that have expired by `now`, earliest first. They remain in the lessor until {@link forget} is called. */
 export const expired = (lessor: Lessor, now: Micros): LeaseId[] =>
   lessor.expiring.values(undefined, plus(now, 1 as Micros)).flat()

@@ -17,18 +17,18 @@ export interface LogSynced extends Body {
   readonly sync: number
 }
 
-/** Fires when the oldest pending proposal may have timed out. */
+/** The name of the timer that fires when the oldest pending proposal may have timed out. */
 const requestTimer = "request"
 
-/** etcd's request timeout: 5 s and two election timeouts of 1 s. */
+/** etcd's request timeout: 5 s plus two election timeouts of 1 s each. */
 const requestTimeout = seconds(7)
 /** The number of unapplied entries at which etcd rejects new proposals. */
 const pendingMax = 5_000
 
 /**
- * Appends a proposal to the leader's log. The client gets its response when the entry is applied, which needs a quorum
- * to have synced it: one fsync, or two if one is already running. If too many entries are pending, responds with an
- * error and returns false.
+ * Appends a proposal to the leader's log. The client gets its response when the entry is applied, which requires a
+ * quorum to have synced it to disk. On each member that takes one fsync, or two if one is already running. If too many
+ * entries are pending, responds with an error and returns false.
  */
 export function propose(state: MemberState, context: Context, proposal: Proposal, client: Handle | undefined): boolean {
   if (state.pending.size >= pendingMax) {
@@ -89,8 +89,9 @@ export function flush(state: MemberState, context: Context): void {
   const unwritten = state.pending.values(state.written + 1)
   const [first] = unwritten
   for (const { entry } of unwritten) state.wal.set(entry.index, entry)
-  // No fsync is running, so the last snapshot is durable. Trim up to twice as many entries as are written, so the log
-  // shrinks without a pause.
+  // Trim the entries that the last snapshot covers. This is safe because no fsync is running, so that snapshot is
+  // durable. Trim at most twice as many entries as are being written, so that the log shrinks gradually instead of in
+  // one long step.
   const through = state.snapshot - (isAlone(state.group) ? 0 : state.config.catchUpEntries)
   trim(state, through, 2 * (state.last - state.written))
   state.written = state.last

@@ -27,8 +27,8 @@ export interface Pending {
   readonly client: Handle | undefined
   readonly since: Micros
   /**
-   * The request that proposed the entry. Its effects are attributed to this request, even if it shares an fsync with
-   * others.
+   * The simulation event of the request that proposed the entry. It is recorded as the cause of the entry's effects,
+   * even if the entry shares an fsync with others.
    */
   readonly cause: EventId
 }
@@ -51,14 +51,17 @@ export interface Watch {
 export interface MemberState {
   readonly net: Sockets
   readonly name: string
-  /** Both are fixed when the member first starts, and kept in its log. */
+  /** The member ID and `clusterId` are fixed when the member first starts, and stored in its write-ahead log (WAL). */
   id: string
   clusterId: string
   readonly config: EtcdConfig
   readonly walPath: string
-  /** The entries that were written and are not trimmed yet. */
+  /** The entries that were written to the WAL and are not trimmed yet, by log index. */
   readonly wal: Table<number, Entry>
-  /** The number of peers that a member without data has asked for the member list, and is still waiting for. */
+  /**
+   * A member that starts without data asks its peers for the member list. This is the number of replies that are still
+   * outstanding.
+   */
   probes: number
   /** When the member next checks that the cluster knows its name and client URL; `never` once it does. */
   publishAt: Micros
@@ -67,18 +70,21 @@ export interface MemberState {
   logLines: readonly LogLine[]
   /** Until when each recurring warning is suppressed. */
   readonly quietUntil: Table<string, Micros>
-  /** Set if the process exits after the current event. */
+  /** If set, the process exits with this code after handling the current event. */
   exitCode: number | undefined
   store: MvccState
   readonly group: RaftState
-  /** Empty until the member leads. */
+  /** The expiry times of leases. Empty unless this member is the leader. */
   lessor: Lessor
   /** When this process started. The leader's lease expiry checks are aligned to it. */
   readonly startedAt: Micros
   term: number
   /** The leader's ID, or empty if unknown. */
   leader: string
-  /** The last log index that is applied, synced to disk, written to the WAL, and appended, respectively. */
+  /**
+   * Log indexes: the last entry applied to the store (`applied`), synced to disk (`synced`), written to the WAL
+   * (`written`) and appended in memory (`last`).
+   */
   applied: number
   synced: number
   written: number
@@ -87,13 +93,19 @@ export interface MemberState {
   readonly recovered: number
   /** The term of the entry that was applied last. */
   appliedTerm: number
-  /** The number of fsyncs started and completed, whether one is running, and whether another is needed after it. */
+  /**
+   * `syncs` and `syncsDone` count the fsyncs started and completed. `syncing` is whether one is running, and `unsynced`
+   * is whether another is needed after it.
+   */
   syncs: number
   syncsDone: number
   syncing: boolean
   unsynced: boolean
   readonly pending: Table<number, Pending>
-  /** The index of the last snapshot, and of the last entry trimmed from the WAL. */
+  /**
+   * `snapshot` is the log index of the last snapshot, and `trimmed` is the index of the last entry trimmed from the
+   * WAL.
+   */
   snapshot: number
   trimmed: number
   /** Requests queued while there is no leader, in arrival order. */

@@ -311,7 +311,8 @@ class Pair {
       return
     }
     expect(missed).toEqual(this.model.changesFrom(from, keys))
-    // Ignore watches from a future revision. Skipping earlier changes is the sender's job, not the index's.
+    // Do not add a watch that starts at a future revision. The index knows only keys, and it is the code that sends
+    // events, not tested here, that skips changes before the start revision.
     if (from > this.store.revision + 1) return
     addWatcher(this.index, keys, this.watchers.length)
     this.watchers.push({ keys, from, received: [...(missed as readonly Change[])], open: true })

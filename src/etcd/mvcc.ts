@@ -25,15 +25,18 @@ export interface MvccState {
   /** The changes of each revision from `compacted` on, in the order in which the transaction made them. */
   log: Table<number, readonly Change[]>
   leases: Table<LeaseId, Lease>
-  /** The keys that are attached to a lease, under {@link attachment}. */
+  /** The keys that are attached to leases. Each entry's table key is built by {@link attachment}. */
   attached: Table<string, string>
   /** The highest automatically generated lease ID. */
   lastLease: LeaseId
   /** The approximate size of all readable versions. See `quota.ts`. */
   bytes: number
-  /** The peak of `bytes` before compaction. The database file shrinks only when it is defragmented. */
+  /**
+   * The highest value that `bytes` had at any compaction. It models the size of the database file, which shrinks only
+   * when it is defragmented.
+   */
   allocatedBytes: number
-  /** The member that raised the NOSPACE alarm; empty without one. */
+  /** The ID of the member that raised the NOSPACE alarm, or "" if there is no alarm. */
   alarm: string
 }
 

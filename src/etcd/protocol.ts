@@ -47,8 +47,9 @@ export interface LeaseKeepAliveRequest {
 }
 
 /**
- * Opens a watch stream. Its head is {@link Watching} or an error, and its chunks are {@link WatchMessage}s. It delivers
- * every change from `startRevision` (default: from now) once and in order. End the stream to cancel it.
+ * Opens a watch stream. The first response is {@link Watching} or an error, and {@link WatchMessage}s follow. The
+ * stream delivers every change from `startRevision` (default: from now) once and in order. End the stream to cancel the
+ * watch.
  */
 export interface WatchRequest extends KeyRange {
   readonly type: "watch"
@@ -80,7 +81,7 @@ export interface MemberListRequest {
   readonly serializable?: boolean
 }
 
-/** The members after a request. */
+/** The response to a request that lists or changes members: the membership after the request. */
 export interface MemberList {
   readonly header: Header
   readonly members: readonly Member[]
@@ -139,7 +140,8 @@ export interface Watching {
 }
 
 /**
- * One message of a watch: all changes of one instant. A progress notification has no events, only the current revision.
+ * One message of a watch, with all the matching changes that were applied together. A progress notification has no
+ * events, only the current revision.
  */
 export interface WatchMessage {
   readonly header: Header

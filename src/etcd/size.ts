@@ -23,7 +23,10 @@ function bytesOf(value: Json): number {
 /** Cached, because the size is needed when a value is proposed, written by each member, and compacted. */
 const bytesOfObject = derived((value: object): number => bytesOf(value as Json))
 
-/** A string may be a placeholder for a large file, such as one written by `dd`. */
+/**
+ * The size of a value that is not an object. A string may be a short placeholder for a large file, such as one written
+ * by `dd`, and then counts with that file's size.
+ */
 const bytesOfPlain = (value: Json): number => (typeof value === "string" ? 16 + sizeOfText(value) : bytesOf(value))
 
 /** The space that a version uses until it is compacted. */

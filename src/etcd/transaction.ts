@@ -61,7 +61,7 @@ export interface TransactionResult {
 
 export type TransactionError = RangeError | typeof leaseNotFoundError
 
-/** Whether a transaction can change the store. One that cannot needs no proposal. */
+/** Whether a transaction only reads. If so, it does not need to go through the Raft log. */
 export const isReadOnly = ({ success, failure }: TransactionRequest): boolean =>
   success.every(isRead) && failure.every(isRead)
 const isRead = ({ type }: Operation): boolean => type === "range"
@@ -77,7 +77,7 @@ export function transact(state: MvccState, request: TransactionRequest): Transac
     const refused = whyRefused(state, operation)
     if (refused) return refused
   }
-  // A read at a given revision must not see this transaction's own steps, so it is done before them.
+  // A read at an explicit revision must not see this transaction's own writes, so it is done before them.
   const snapshots = operations.map((operation) =>
     operation.type === "range" && operation.revision ? read(state, operation) : undefined,
   )

@@ -16,7 +16,9 @@ export interface ProgressTimer extends Body {
 /** The changes to send, by watch ID, and the request that caused each one. */
 export type Outbox = Map<number, { readonly changes: Change[]; readonly causes: EventId[] }>
 
-/** etcd's `--watch-progress-notify-interval`, to which it adds up to a tenth for each stream. */
+/**
+ * etcd's `--watch-progress-notify-interval`. Each watch adds a random jitter of up to a tenth of it (`progressJitter`).
+ */
 const progressInterval = minutes(10)
 const progressJitter = seconds(60)
 

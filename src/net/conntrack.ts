@@ -2,12 +2,15 @@ import type { Table } from "../base/table.ts"
 import type { Context } from "../sim/types.ts"
 import { networkOf, type FlowState, type TrackedFlow } from "./host-network.ts"
 
-/** Linux tracks 262,144 flows. A learner only looks at the most recent. */
+/**
+ * The number of connection tracking (conntrack) entries to keep. Linux keeps 262,144, but a learner only looks at the
+ * most recent.
+ */
 const trackedMax = 1_000
 
 /**
- * Tracks a flow. When the table is full, evicts the oldest flows, and open connections last, as Linux spares "assured"
- * flows.
+ * Adds the conntrack entry for a flow (a TCP connection or UDP exchange). When the table exceeds twice `trackedMax`, it
+ * is cut back to `trackedMax`. The oldest entries go first and open connections last, as Linux spares "assured" flows.
  */
 export function track(tracked: Table<number, TrackedFlow>, flow: number, entry: TrackedFlow): void {
   tracked.set(flow, entry)
@@ -31,7 +34,7 @@ const timeouts: Readonly<Record<TrackedFlow["protocol"], Readonly<Record<FlowSta
   udp: { asked: 30, open: 120, over: 30, refused: 30 },
 }
 
-/** An open connection has traffic at least this often, in seconds, which resets its timeout. */
+/** An open connection is assumed to have traffic at least this often, in seconds. Traffic resets its timeout. */
 const silenceMax = 30
 
 /** The flows that have not timed out, with their remaining seconds. */

@@ -10,9 +10,9 @@ export interface Datagram extends Body {
   readonly source: ActorId
   readonly port: number
   readonly payload: Json
-  /** The flow's number; see {@link PacketHeader}. */
+  /** The number that identifies this UDP flow in connection tracking. See {@link PacketHeader}. */
   readonly flow: number
-  /** Absent in a reply, which is addressed directly to the sending process. */
+  /** The packet's addresses and return path. Absent in a reply, which is addressed directly to the sending process. */
   readonly passage?: PacketHeader
 }
 
@@ -21,14 +21,17 @@ export interface DatagramRefused extends Body {
   readonly type: "datagram/refused"
   readonly port: number
   readonly payload: Json
-  /** True if a rule rejected the datagram, and false if it reached the host. */
+  /** True if a netfilter rule rejected the datagram, and false if it reached a host with no listener on the port. */
   readonly rejected: boolean
 }
 
 export const isDatagram = (body: Body): body is Datagram => body.type === "datagram"
 export const isDatagramRefused = (body: Body): body is DatagramRefused => body.type === "datagram/refused"
 
-/** Sends a datagram to a port of an address, through this host's rules and routes. `from` is the sender's own address where it is not the host's. */
+/**
+ * Sends a datagram to an address and port, through this host's netfilter rules and routes. `from` is the source
+ * address, such as a Pod IP, and defaults to the host's.
+ */
 export const sendDatagram = (
   context: Context,
   address: string,
@@ -38,8 +41,8 @@ export const sendDatagram = (
 ): RoutingResult => send(context, { protocol: "udp", address, port }, payload, from)
 
 /**
- * Sends an ICMP echo, as ping does. No process listens for it, so a "refused" reply means that the address is
- * reachable.
+ * Sends an ICMP echo request, as ping does. No process listens for it, so the target host answers with {@link
+ * DatagramRefused}, which here means that the address is reachable.
  */
 export const sendEcho = (context: Context, address: string, payload: Json, from?: string): RoutingResult =>
   send(context, { protocol: "icmp", address, port: 0 }, payload, from)

@@ -8,9 +8,9 @@ import type { NetError } from "./sockets.ts"
 import { routePacket, type RoutingResult } from "./routing.ts"
 
 /**
- * A short TCP exchange, with the handshake and the request modelled as one message and the response as another. The
- * request takes three one-way trips, and the response one. It reaches the port's listener like a {@link LocalRequest},
- * and the listener replies with {@link respondToExchange}.
+ * An exchange is a short TCP connection with one request and one response. The handshake and the request are modelled
+ * as one message that takes three one-way trips, and the response as another that takes one. The request reaches the
+ * port's listener like a {@link LocalRequest}, and the listener replies with {@link respondToExchange}.
  */
 export interface Exchange extends LocalRequest {
   readonly passage: PacketHeader
@@ -29,7 +29,10 @@ export interface ExchangeFailed extends Body {
 
 /** The path that a request took, included in every response. `steps` is present only for traced requests. */
 export interface RequestPath extends Pick<PacketHeader, "to" | "client" | "flow" | "via" | "steps"> {
-  /** The responding process and its incarnation. Undefined if the host's network stack responded. */
+  /**
+   * The responding process and its incarnation, which changes whenever it restarts. Undefined if the host's network
+   * stack responded.
+   */
   readonly server?: { readonly actor: ActorId; readonly incarnation: number }
 }
 
@@ -45,9 +48,15 @@ export interface RetryOpen extends Body {
   readonly flow: number
   readonly tries: number
   readonly traced: boolean
-  /** Set if a NetworkPolicy dropped the last attempt. It is for explanations: a real client only sees a timeout. */
+  /**
+   * Set if a NetworkPolicy dropped the last attempt. It is used only to explain the failure to the learner: a real
+   * client sees just a timeout.
+   */
   readonly dropped?: { readonly at: Micros; readonly by: PolicyDrop }
-  /** The route of the last attempt, if it left this host. Connection tracking keeps its endpoint. */
+  /**
+   * The route of the last attempt, if its SYN left this host. The retry reuses it, because connection tracking keeps
+   * the destination that NAT chose.
+   */
   readonly way?: RoutingResult
 }
 
@@ -141,7 +150,10 @@ function open(
   return route
 }
 
-/** Has the client send its SYN again after TCP's backoff. The host that dropped it schedules this, which saves a timer for every connection. */
+/**
+ * Tells the client to send its SYN again after TCP's backoff, when a NetworkPolicy has dropped it. The host that
+ * dropped the SYN schedules this, so that clients need no retransmission timer for every connection.
+ */
 function retransmit(
   context: Context,
   client: ActorId,

@@ -20,13 +20,17 @@ import {
 import { isFiltered, setPolicyFilter } from "./policy-filter.ts"
 import { closeAll, isPacket, sendClose, type Sockets } from "./sockets.ts"
 
-/** Adds or removes a network fault, at the same instant in every shard. */
+/**
+ * Adds ("net/rule") or removes ("net/unrule") a network fault. If the simulation is split across workers (shards), all
+ * of them apply it at the same simulated time.
+ */
 export type FabricInput =
   | { readonly type: "net/rule"; readonly rule: Rule }
   | { readonly type: "net/unrule"; readonly id: string }
 
 /**
- * The network between hosts. It reads each host's `address` and `zone` facts, and derives latency from their distance.
+ * Creates the simulated network between hosts (the fabric). It reads `address` and `zone` from each host's `facts`, and
+ * derives the latency between two hosts from their zones.
  */
 export function fabric(latencies: Latencies = defaultLatencies): Fabric {
   return {
@@ -52,7 +56,10 @@ function applyInput(state: State, body: Body): boolean {
   return true
 }
 
-/** A process can bind all unbound ports of an address with "*". */
+/**
+ * The binding names that can receive a local request, most specific first. A process that binds port "*" of a TCP
+ * address gets the requests for all ports that nothing else has bound.
+ */
 const localNames = (binding: string): readonly string[] =>
   binding.startsWith("tcp/") ? [binding, binding.replace(/:\d+$/, ":*")] : [binding]
 
@@ -99,7 +106,8 @@ const placeOf = (stack: Context): Place => fabricOf(stack).places[stack.host - 1
 function ended(stack: Context, state: State): void {
   const { net, unanswered } = state as { readonly net?: Sockets; readonly unanswered?: Table<number, Body> }
   if (net) closeAll(stack, net)
-  // kindnet fails open: while its agent is not running, packets bypass the policies.
+  // The process with `networkPolicies` is the kindnet agent. It fails open: while it is not running, packets bypass the
+  // NetworkPolicies.
   if ("networkPolicies" in state) setPolicyFilter(stack, undefined)
   for (const request of unanswered?.values() ?? []) if (isExchange(request)) resetExchange(stack, request)
 }

@@ -35,7 +35,7 @@ export function forwardOpen(stack: Context, packet: Packet, header: PacketHeader
   const passed: Packet = { ...packet, frame: { ...packet.frame, type: "open", passage: decision.passage } }
   if (decision.type === "admitted") return stack.send(stack.self, 0, (stack.now + 1) as Micros, passed)
   const verdict = sampleLink(stack, decision.host)
-  // The client will retry.
+  // The SYN is lost. It is not resent from here, because the client retransmits it.
   if (verdict.type === "drop" || verdict.losses > 0) return stack.lost(packet.source, packet)
   stack.send(stackOf(decision.host), 0, (stack.now + verdict.micros) as Micros, passed)
 }

@@ -31,12 +31,15 @@ export interface PortMapping {
 
 type SocketAddress = Pick<Endpoint, "address" | "port">
 
-/** In order: waiting for a reply, established, finished, and refused. */
+/**
+ * The state of a tracked connection: waiting for a reply ("asked"), established ("open"), finished ("over") or
+ * "refused".
+ */
 export type FlowState = "asked" | "open" | "over" | "refused"
 
 /**
- * A conntrack entry for a flow that started on this host or was forwarded by it. `to` is the original destination, and
- * `target` the destination after NAT.
+ * A conntrack entry for a flow (a TCP connection or UDP exchange) that started on this host or was forwarded by it.
+ * `to` is the original destination, and `target` the destination after NAT.
  */
 export interface TrackedFlow {
   readonly protocol: Exclude<Protocol, "icmp">
@@ -57,13 +60,15 @@ export interface HostNetwork {
   readonly interfaces: Table<string, Interface>
   /** The routing table, with one route per CIDR. See {@link routeKeyOf}. */
   readonly routes: Table<number, Route>
-  /** Frozen; replaced as a whole. */
+  /** The netfilter (iptables) rules. The object is frozen, and replaced as a whole. */
   tables: Tables
   /** Whether the rules may block packets to local processes. See {@link isGuarded}. */
   guarded: boolean
-  /** Frozen. Absent unless a NetworkPolicy selects a Pod of this host. */
+  /**
+   * The NetworkPolicy rules that this host enforces. Frozen. Absent unless a NetworkPolicy selects a Pod on this host.
+   */
   policyFilter?: PolicyFilter
-  /** Frozen, newest first. */
+  /** The connections that NetworkPolicies recently dropped, newest first. Frozen. */
   policyDrops?: readonly DroppedConnection[]
   /** When each source was last added to an iptables `recent` list, by "NAME SOURCE". */
   readonly recent: Table<string, Micros>

@@ -22,12 +22,13 @@ export interface HttpRequest {
 }
 
 /**
- * A header of the simulator's own, on a watch of a whole resource: the fields that the client reads, such as
- * "spec.podCIDR,status.addresses". Updates that change none of them are not sent, since the client would ignore them.
+ * An Orrery-only request header for a watch of a whole resource. It lists the fields that the client reads, such as
+ * "spec.podCIDR,status.addresses". The server does not send updates that change none of them, since the client would
+ * ignore those.
  */
 export const readFieldsHeader = "x-orrery-read-fields"
 
-/** A response. For a watch this is the head, and the events follow as stream chunks. */
+/** An HTTP response. For a watch, this is only the initial response, and the events follow as stream chunks. */
 export interface HttpResponse {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>

@@ -39,7 +39,7 @@ interface LoadBalancerState {
   readonly clientOf: Table<string, string>
   /** Requests in flight, by client connection and stream. */
   readonly open: Table<string, Relayed>
-  /** The server being checked, by health check connection. */
+  /** The index of the server being checked, by the ID of the health check's connection. */
   readonly checks: Table<string, number>
 }
 
@@ -65,15 +65,18 @@ type TimerBody =
   | { readonly type: "balancer/check-connect"; readonly connection: string }
   | { readonly type: "balancer/connect"; readonly client: string }
 
-// HAProxy's defaults for `inter`, `rise` and `fall`, which kubeadm's high availability guide keeps. The other values
-// come from that guide.
+// `checkEvery`, `rise` and `fall` are HAProxy's defaults for `inter`, `rise` and `fall`, which kubeadm's high
+// availability guide keeps. The timeouts and `triesMax` come from that guide.
 const checkEvery = seconds(2)
 const rise = 2
 const fall = 3
 const checkTimeout = seconds(10)
 const connectTimeout = seconds(5)
 const triesMax = 2
-/** The load balancer effectively has no request timeout. Clients and servers have their own. */
+/**
+ * The timeout for the start of a backend's response. It is so long that it has no effect, because clients and servers
+ * have their own timeouts.
+ */
 const headTimeout = minutes(60)
 
 const check: HttpRequest = deepFreeze({
@@ -147,7 +150,7 @@ function beginCheck(state: LoadBalancerState, context: Context, server: number):
   state.checks.set(connection, server)
   const tag: Tag = { type: "check", connection }
   call(context, state.net, connection, check, Object.freeze(tag), checkTimeout)
-  // A check that cannot connect fails at the end of its interval.
+  // If the connection is still not open after one check interval, the check fails.
   context.backgroundTimer(`check-connect/${server}`, plus(context.now, checkEvery), {
     type: "balancer/check-connect",
     connection,

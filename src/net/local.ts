@@ -2,8 +2,9 @@ import type { Micros } from "../base/time.ts"
 import { actorId, type ActorId, type Body, type Context } from "../sim/types.ts"
 
 /**
- * A request to the process on the same host that has bound a name, such as a Pod's address and port. It stays on the
- * host and takes one event. If the name is not bound, the sender gets {@link LocalRefused}.
+ * A request to the process on the same host that has bound the name `binding`, such as a Pod's address and port. It
+ * does not cross the network, and is delivered in a single simulation event. If the name is not bound, the sender gets
+ * {@link LocalRefused}.
  */
 export interface LocalRequest extends Body {
   readonly binding: string

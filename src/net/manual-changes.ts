@@ -5,9 +5,9 @@ import type { Tables } from "./netfilter.ts"
 import type { Route } from "./places.ts"
 
 /**
- * Bindings for change notifications. Instead of polling, a process that maintains a host's rules or routes binds one of
- * these names. It then receives "tables/changed" or "routes/changed" after a manual change, and can schedule its next
- * sync.
+ * Names that a process can bind to be notified of manual changes, such as those made with `iptables` or `ip route`. A
+ * process that maintains a host's rules or routes binds one instead of polling. It then receives "tables/changed" or
+ * "routes/changed", and can schedule its next sync.
  */
 export const tablesNotice = "notice/netfilter"
 export const routesNotice = "notice/routes"

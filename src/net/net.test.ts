@@ -155,7 +155,7 @@ describe("a connection", () => {
     ).toEqual([1, 2])
   })
 
-  it("applies a stream's timeout only to its head", () => {
+  it("applies a stream's timeout only to its first response", () => {
     const net = connected()
     net.send(clientHost, { type: "stream", n: 1, timeout: seconds(10) })
     net.world.run(seconds(30))
@@ -183,7 +183,7 @@ describe("a connection", () => {
     }
   })
 
-  it("with total loss resumes soon after it heals, without waiting out every retransmission", () => {
+  it("resumes soon after 100% packet loss ends, without waiting out every retransmission", () => {
     const net = connected()
     net.send(clientHost, { type: "stream", n: 1 })
     net.world.run(seconds(2))

@@ -4,10 +4,13 @@ import type { Micros } from "../base/time.ts"
 
 export type Protocol = "tcp" | "udp" | "icmp"
 
-/** A rule's iptables conditions on the first packet of a flow. All that are present must hold. */
+/**
+ * The conditions of an iptables rule. All that are present must hold. Rules normally see only the first packet of a
+ * connection (flow).
+ */
 export interface Match {
   readonly protocol?: Protocol
-  /** A CIDR. `notSource` matches addresses outside it. */
+  /** `source`, `notSource` and `destination` are CIDRs. `notSource` matches source addresses outside its CIDR. */
   readonly source?: string
   readonly notSource?: string
   readonly destination?: string
@@ -33,7 +36,7 @@ export interface Match {
 export type Target =
   | { readonly type: "jump"; readonly chain: string }
   | { readonly type: "dnat"; readonly address: string; readonly port: number }
-  /** `MARK --or-mark 0x4000`: to be masqueraded when it leaves. */
+  /** `MARK --or-mark 0x4000`: marks the packet to be masqueraded when it leaves the host. */
   | { readonly type: "mark" }
   /** `MARK --xor-mark 0x4000` */
   | { readonly type: "unmark" }
@@ -67,7 +70,7 @@ export const noTables: Tables = Object.freeze({ nat: Object.freeze({}), filter: 
 
 /** The packet fields that rules can match. */
 export interface Packet {
-  /** The packet belongs to an open flow and is not its first. */
+  /** Set if the packet is a later packet of an open connection, and not its first. */
   readonly established?: true
   readonly protocol: Protocol
   readonly source: string
@@ -81,7 +84,7 @@ export interface HostEnvironment {
   readonly isLocal: (address: string) => boolean
   /** Returns true with the given probability. */
   readonly chance: (probability: number) => boolean
-  /** Read and update the `-m recent` lists. */
+  /** `remembered` returns when a source was last added to an `-m recent` list, and `remember` adds it now. */
   readonly remembered: (name: string, source: string) => Micros | undefined
   readonly remember: (name: string, source: string) => void
 }
@@ -99,7 +102,8 @@ const blockingTargets: readonly Target["type"][] = ["drop", "reject"]
 
 /**
  * Whether user-written rules may block packets to this host's processes. Only then is every packet checked, including
- * those of open flows. kube-proxy's chains are ignored, because they only reject addresses that no process has.
+ * those of open connections. kube-proxy's chains are ignored, because they only reject addresses on which no process
+ * listens.
  */
 export function isGuarded({ filter, policies = {} }: Tables): boolean {
   const own = Object.entries(filter).filter(([chain]) => !chain.startsWith("KUBE-"))
@@ -236,8 +240,8 @@ interface Chain {
   readonly name: string
   readonly table: Chains
   /**
-   * The rules that could match each single destination address named in a rule, in order, and the rules for all other
-   * addresses. Built on first use.
+   * An index that avoids testing every rule, built on first use. For each single (/32) destination that a rule names,
+   * `byAddress` lists the rules that could match it, in order. `others` lists the rules for any other destination.
    */
   index:
     | {

@@ -13,9 +13,9 @@ export interface PacketHeader {
   readonly to: Endpoint
   /** The source address that the receiver sees. */
   readonly client: string
-  /** The flow's number in the connection tracking of the hosts that it passes. */
+  /** The number that identifies this connection (flow) in the conntrack table of every host that it passes. */
   readonly flow: number
-  /** The incarnation of the sending process. */
+  /** The incarnation of the sending process, which changes whenever it restarts. Replies are addressed to it. */
   readonly incarnation: number
   /** The hosts that replies must pass through, nearest to the receiver first. */
   readonly via: readonly HostId[]
@@ -75,7 +75,10 @@ export function bindingNamesOf(
   ]
 }
 
-/** The forwarding decision for a packet that was not delivered to a local process. */
+/**
+ * What a host does with a packet that was not delivered to a local process. "on" means that it forwards the packet to
+ * `host`, with the header `passage`.
+ */
 export type ForwardingDecision =
   | { readonly type: "on"; readonly host: HostId; readonly passage: PacketHeader; readonly chains: readonly string[] }
   /** The packet is for a local process, and has now passed the host's rules. */
@@ -116,13 +119,16 @@ export function decideForwarding(stack: Context, header: PacketHeader): Forwardi
   }
 }
 
-/** The addresses of a forwarded packet if NAT changed its destination. Otherwise rules between Pods have seen it already. */
+/**
+ * The source and destination to check against network faults between Pods, when a packet is forwarded. Undefined if NAT
+ * did not change the destination, because the faults were then already applied on the previous hop.
+ */
 export const redirected = (before: PacketHeader, after: PacketHeader): Addresses | undefined =>
   before.to.address === after.to.address ? undefined : [after.client, after.to.address]
 
 /**
  * Sends a message to a host's network stack, and returns false if the network drops it. It takes `hops` one-way trips,
- * plus TCP's retransmission delay for each loss.
+ * plus TCP's retransmission delay for each loss. If `resendMicros` is 0, as for UDP, a lost message is not resent.
  */
 export function sendTo(
   context: Context,

@@ -42,7 +42,7 @@ export interface Rule {
   readonly from: readonly string[]
   readonly to: readonly string[]
   readonly oneWay?: boolean
-  /** The ends are Pod IPs instead of hosts, as with tc or iptables in a Pod's network namespace. */
+  /** If set, `from` and `to` are Pod IPs instead of hosts, as with tc or iptables in a Pod's network namespace. */
   readonly pods?: true
   readonly effect: Effect
 }
@@ -52,7 +52,7 @@ export interface Rule {
  * unreachable.
  */
 export interface Route {
-  /** CIDR */
+  /** The destination CIDR. */
   readonly to: string
   /** The address of the host that is the next hop. */
   readonly via?: string
@@ -66,20 +66,29 @@ export interface Place {
   readonly zone: string
 }
 
-/** The network's state. It is identical in every shard, and only inputs change it. */
+/**
+ * The state of the simulated network (the fabric). Only the simulation's inputs change it, so it is identical in every
+ * worker (shard) that runs part of the cluster.
+ */
 export interface FabricState {
   /** Every host that has ever existed, indexed by host number minus one. */
   places: readonly Place[]
   readonly addresses: Table<string, HostId>
   rules: readonly Rule[]
-  /** The virtual machines that are switched off. Only the cloud may read this. */
+  /**
+   * The virtual machines that are switched off. Only the simulated cloud provider may read this; Kubernetes components
+   * must not.
+   */
   poweredOff?: readonly HostId[]
   readonly latencies: Latencies
 }
 
 export const fabricOf = (context: Context): FabricState => context.fabric as FabricState
 
-/** The host that has this address, or whose `block` fact is the /24 that contains it. */
+/**
+ * The host that has this address. Failing that, the host that owns the address's /24, as declared by `block` in its
+ * `facts`.
+ */
 export const hostAt = (context: Context, address: string): HostId | undefined =>
   fabricOf(context).addresses.get(address) ?? fabricOf(context).addresses.get(address.replace(/\d+$/, "0/24"))
 
@@ -93,13 +102,14 @@ export function latencyBetween(state: FabricState, from: HostId, to: HostId): La
 }
 
 /**
- * The minimum latency between any two hosts, which is how far shards may run ahead of each other. It also holds for
- * hosts added later, because {@link latencyBetween} has only these three classes and faults only add latency.
+ * The minimum latency between any two hosts, which is how far the workers that share a simulation (shards) may run
+ * ahead of each other. It also holds for hosts added later, because every pair of hosts has `rack`, `zone` or `edge`
+ * latency, and faults only add to it.
  */
 export const floorBetweenHosts = ({ rack, zone, edge }: Latencies): Micros =>
   Math.min(rack.floor, zone.floor, edge.floor) as Micros
 
-/** The network before any input. */
+/** The initial state of the network: the given hosts, and no faults. */
 export function initialState(hosts: readonly HostSpec[], latencies: Latencies): FabricState {
   const places = hosts.map(placeOf)
   const addresses = new Table(places.map((place, i) => [place.address, (i + 1) as HostId]))

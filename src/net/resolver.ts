@@ -47,7 +47,7 @@ export function inHosts(text: string, name: string): string | undefined {
   return undefined
 }
 
-/** The cluster has no IPv6 addresses, so AAAA finds none. */
+/** The DNS record types that clients look up. The cluster has no IPv6 addresses, so an AAAA query finds no records. */
 export type RecordType = "A" | "AAAA" | "CNAME" | "SRV"
 
 /** A DNS query, sent as a datagram's payload. */
@@ -59,14 +59,14 @@ export interface DnsQuery extends JsonObject {
   readonly hops?: number
 }
 
-/** A DNS response. An existing name with no matching records is also NOERROR. */
+/** A DNS response. If the name exists but has no records of the requested type, `code` is still NOERROR. */
 export interface DnsResponse extends JsonObject {
   readonly id: number
   readonly name: string
   readonly code: "NOERROR" | "NXDOMAIN" | "SERVFAIL" | "REFUSED"
-  /** Seconds. */
+  /** The time to live, in seconds. */
   readonly ttl: number
-  /** The target names in order, of CNAME or PTR records. */
+  /** The names that CNAME or PTR records point to, in order. */
   readonly leads?: readonly string[]
   readonly addresses: readonly string[]
   /** SRV records, each as "PRIORITY WEIGHT PORT TARGET" without the final dot. */
@@ -86,9 +86,12 @@ export const isDnsQuery = (payload: Json): payload is DnsQuery =>
   typeof payload["type"] === "string" &&
   payload["code"] === undefined
 
-/** The name server in the nodes' /etc/resolv.conf. The host `internet` answers at this address. */
+/** The name server in the nodes' /etc/resolv.conf. The simulated host named `internet` answers at this address. */
 export const nodeResolver = "10.0.0.2"
 
-/** Names under the usual top-level domains, except those reserved for examples, which lessons give to their Ingresses. */
+/**
+ * Whether a name is on the public internet, judged by its top-level domain. Names such as "shop.example.com" are
+ * excluded, because lessons use them for Ingresses.
+ */
 export const isPublicName = (host: string): boolean =>
   /\.(com|org|net|io|edu|gov|sh|ch|de|uk)\.?$/.test(host) && !/(^|\.)example\./.test(host)

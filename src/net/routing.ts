@@ -6,7 +6,7 @@ import { hostAt } from "./places.ts"
 import { policyDropOf } from "./policy-filter.ts"
 import type { PolicyDrop } from "./policy-rules.ts"
 
-/** The result of routing the first packet of a flow on this host. */
+/** The result of routing the first packet of a flow (a TCP connection or UDP exchange) on this host. */
 export type RoutingResult =
   | {
       readonly type: "to"
@@ -30,8 +30,9 @@ export type RoutingResult =
 
 /**
  * Routes the first packet of a flow through this host's nat table, filter table and routing table, in netfilter's
- * order, and tracks the flow. `passing` means that it comes from another host. Packets from a Pod sandbox enter the
- * same way; all others originate on the host.
+ * order, and adds the flow to connection tracking. `passing` means that the packet comes from another host. Such
+ * packets, and those from a local Pod, start at the PREROUTING chain. All others originate on the host and start at
+ * OUTPUT.
  */
 export function routePacket(
   context: Context,
@@ -123,7 +124,10 @@ export function acceptsEstablished(
   )
 }
 
-/** The CNI plugin portmap forwards a node's port to the Pod that claims it with `hostPort`. */
+/**
+ * The Pod address and container port for a packet to this node, if a Pod claims that port with `hostPort`. This models
+ * the portmap CNI plugin.
+ */
 function hostPortTarget({ interfaces }: HostNetwork, to: Endpoint): Endpoint | undefined {
   for (const [address, { portMappings }] of interfaces.entries()) {
     const mapping = portMappings?.find(

@@ -33,7 +33,7 @@ export interface Handle {
 /** A network event for a process. A reply carries the caller's tag rather than a callback. */
 export type Delivery =
   | { readonly type: "request"; readonly handle: Handle; readonly payload: unknown; readonly peer: ActorId }
-  /** `more` means that this is the head of a stream, which stays open. */
+  /** `more` means that this is the first response (the head) of a stream, which stays open. */
   | { readonly type: "response"; readonly tag: unknown; readonly payload: unknown; readonly more: boolean }
   | { readonly type: "chunk"; readonly tag: unknown; readonly items: readonly unknown[] }
   | { readonly type: "ended"; readonly tag: unknown }
@@ -128,7 +128,7 @@ export function respond(
   })
 }
 
-/** Sends one chunk of a stream, such as all the changes of one instant. */
+/** Sends one chunk of a stream, such as a batch of watch events. */
 export function push(context: Context, net: Sockets, handle: Handle, items: readonly unknown[]): void {
   if (net.serving.has(keyOf(handle)))
     transmit(context, net, handle.connection, { type: "chunk", stream: handle.stream, items })
@@ -369,8 +369,8 @@ function onDeadline(context: Context, net: Sockets, timer: NetTimer): readonly D
 function onIdle(context: Context, net: Sockets, connection: Connection): readonly Delivery[] {
   const { id, role, lastReadAt, lastSentAt } = connection
   if (context.now < lastReadAt + (role === "client" ? pingAfter : serverIdleMax)) {
-    // A client that only receives still sends acknowledgements (HTTP/2 window updates), so its server knows that it is
-    // alive.
+    // The client has received frames recently, but it still pings if it has sent nothing, so that the server knows that
+    // it is alive. This stands in for HTTP/2 window updates.
     if (role === "client" && context.now >= lastSentAt + pingAfter) transmit(context, net, id, { type: "ping" })
     return rearm(context, connection)
   }

@@ -7,7 +7,7 @@ export type LinkOutcome =
   | { readonly type: "pass"; readonly micros: Micros; readonly losses: number; readonly duplicateMicros?: Micros }
   | { readonly type: "drop"; readonly rule: string }
 
-/** The source and destination IP of a packet, for rules between Pods. */
+/** The source and destination IP of a packet, which are matched against network faults between Pods. */
 export type Addresses = readonly [source: string, destination: string]
 
 /**
@@ -17,8 +17,9 @@ export type Addresses = readonly [source: string, destination: string]
 const lossesMax = 10
 
 /**
- * Decides a message's fate when it is sent, using the sender's random streams. Returns the hop's latency and the number
- * of lost attempts, or that it is dropped. Connections retransmit after a loss; datagrams do not.
+ * Decides whether and when a message arrives, by applying the network faults (rules) at the time of sending. Random
+ * numbers come from the sender's streams. Returns the hop's latency and the number of lost attempts, or that the
+ * message is dropped. Connections retransmit after a loss; datagrams do not.
  */
 export function sampleLink(context: Context, to: HostId, addresses?: Addresses): LinkOutcome {
   const state = fabricOf(context)

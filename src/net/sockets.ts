@@ -55,10 +55,16 @@ export interface Connection {
   /** The client's address and the destination after NAT, as seen from this end. */
   readonly client: SocketAddress
   readonly target: SocketAddress
-  /** The intermediate hosts that apply NAT, nearest first, and the connection's flow number on those hosts. */
+  /**
+   * `via` lists the intermediate hosts that apply NAT, nearest first. `forwardedFlow` is the connection's conntrack
+   * flow number on those hosts.
+   */
   readonly via: readonly HostId[]
   readonly forwardedFlow: number
-  /** A rule has dropped an incoming frame. Later frames are dropped too, because TCP delivers in order. */
+  /**
+   * Set once a netfilter rule has dropped an incoming frame. Later frames are dropped too, because TCP delivers in
+   * order.
+   */
   readonly inputDropped?: true
   /** The client's TLS settings from the handshake. */
   readonly tls?: ClientTls
@@ -69,7 +75,10 @@ export interface Connection {
   readonly lastSentAt: Micros
   /** Later frames must arrive after this time, because TCP preserves order despite jitter. */
   readonly arrivalFloor: Micros
-  /** Frames blocked by a partition, with their causes, and the number of retransmissions so far. */
+  /**
+   * The frames that wait because the connection is still opening or the network drops them, each with the events that
+   * caused it. `retries` is the number of retransmissions so far.
+   */
   readonly blocked: readonly Blocked[]
   readonly retries: number
 }
@@ -115,8 +124,8 @@ export interface Sockets {
 }
 
 /**
- * Makes a port check new connections with a TLS handshake. When one fails, the client's calls fail with the code "tls",
- * and the server gets a "broken" delivery with that code and its own side's message.
+ * Makes a port check new connections with a TLS handshake. When a handshake fails, the client's calls fail with the
+ * code "tls". The server gets a "broken" delivery with the same code and the server-side error message.
  */
 export function serveTls(net: Sockets, port: number, tls: ServerTls): void {
   net.tls = Object.freeze({ ...net.tls, [port]: Object.freeze(tls) })
@@ -131,8 +140,8 @@ export const noSockets = (): Sockets => ({
 })
 
 /**
- * The error for a dial timeout. The machines' name server never responds, so a name that is not a machine's also times
- * out.
+ * The error for a dial timeout. If `address` is a host name instead of an IP address, the error is a DNS timeout,
+ * because `dial` gets no answer for a name that is not a machine's.
  */
 export const dialTimeoutOf = ({ address, port }: Pick<Connection, "address" | "port">): NetError => ({
   code: "timeout",
@@ -143,16 +152,22 @@ export const dialTimeoutOf = ({ address, port }: Pick<Connection, "address" | "p
 
 export const isPacket = (body: Body): body is Packet => body.type === "packet"
 
-/** Go's dialer: 30 s. */
+/** The connect timeout of Go's default HTTP transport. */
 const dialTimeout = seconds(30)
 /** client-go's HTTP/2 health check: a ping after 30 s without a frame, with a 15 s timeout. */
 export const pingAfter = seconds(30)
 export const pingTimeout = seconds(15)
 /** The precision of a connection's activity timestamps, so that its record is not replaced for every frame. */
 export const activityPrecision = millis(500)
-/** Go's server-side TCP keep-alive: 15 s idle and 9 probes of 15 s; live clients send a ping long before. */
+/**
+ * How long a server keeps a silent connection. It matches Go's TCP keep-alive: 15 s idle, then 9 probes 15 s apart. A
+ * live client sends a ping long before that.
+ */
 export const serverIdleMax = seconds(150)
-/** A local rule rejects almost immediately. An unused on-link address is reported after three seconds. */
+/**
+ * How long a dial takes to fail: `rejectedMicros` if a local netfilter rule rejects it, and `unreachableMicros` if the
+ * address is on-link but unused.
+ */
 const rejectedMicros = 40
 const unreachableMicros = seconds(3)
 /** TCP's initial retransmission timeout. It doubles up to `retryMax`. */
@@ -249,7 +264,8 @@ export function transmit(context: Context, net: Sockets, id: string, frame: Fram
   if (connection.blocked.length > 0 || connection.state === "opening") return holdBack(context, net, connection, frame)
   const arrival = post(context, connection, frame)
   if (arrival !== undefined) {
-    // Latency within a host is constant, so frames cannot be reordered.
+    // Skip updating the record for most frames within one host. Latency there is constant, so frames cannot be
+    // reordered and `arrivalFloor` is not needed.
     const isSameHost = connection.via.length === 0 && hostOf(connection.peer) === context.host
     if (!isSameHost || context.now >= connection.lastSentAt + activityPrecision)
       put(net, { ...connection, arrivalFloor: arrival, lastSentAt: context.now })

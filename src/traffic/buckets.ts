@@ -7,20 +7,21 @@ export type Failure = "refused" | "timeout" | "reset" | "unreachable" | "dns" | 
 type Counts = Readonly<Record<string, number>>
 
 /**
- * A flow's counts for one time span. As on a dashboard, requests are counted when sent, and responses and errors when
- * they arrive. In total, sent equals succeeded plus failed plus in flight.
+ * The counts for one time span of a traffic flow (a steady stream of simulated requests). As on a dashboard, requests
+ * are counted when sent, and responses and errors when they arrive. Over all buckets, sent equals succeeded plus failed
+ * plus in flight.
  */
 export interface Bucket {
   readonly at: Micros
   readonly span: Micros
   readonly sent: number
-  /** Responses by status class. */
+  /** Responses below 500, by status class such as "2xx". */
   readonly ok: Counts
-  /** By {@link Failure}. */
+  /** Failed requests, by {@link Failure}. */
   readonly errors: Counts
   /** Responses by {@link latencySlot}. */
   readonly latency: Readonly<Record<number, number>>
-  /** Responses and failures by endpoint address and port, if known. */
+  /** `endpoints` counts responses, and `failing` counts failures, by the endpoint's address and port if known. */
   readonly endpoints: Counts
   readonly failing: Counts
 }
@@ -58,8 +59,8 @@ export function addTo(counts: Record<string, number>, key: string, by = 1): void
 }
 
 /**
- * Separate from {@link addTo}, because JavaScript engines store numeric keys differently and a function that sees both
- * kinds is slow.
+ * Adds to a count with a numeric key. It is separate from {@link addTo}, because JavaScript engines store numeric keys
+ * differently and a function that sees both kinds of key is slow.
  */
 export function addToSlot(counts: Record<number, number>, slot: number, by = 1): void {
   counts[slot] = (counts[slot] ?? 0) + by
@@ -157,7 +158,7 @@ export const bucketsOf = ({ tens, seconds, tenths }: History): readonly Bucket[]
   ...tenths.values(),
 ]
 
-/** The total responses and failures in a bucket. */
+/** The total number of successful responses in a bucket. `failuresOf` gives the number of failures. */
 export const responsesOf = ({ ok }: Bucket): number => sumOf(ok)
 export const failuresOf = ({ errors }: Bucket): number => sumOf(errors)
 

@@ -58,7 +58,7 @@ class Net {
   }
 }
 
-describe("a flow", () => {
+describe("a traffic flow (a steady stream of requests)", () => {
   it("sends at its rate, evenly, to all endpoints of a Service, and counts every request once", () => {
     const net = new Net()
     net.traffic(start({ rate: 100 }))
@@ -239,8 +239,8 @@ describe("inputs", () => {
   })
 })
 
-describe("history", () => {
-  it("gets coarser with age and preserves its totals", () => {
+describe("a flow's request statistics", () => {
+  it("get coarser with age and preserve their totals", () => {
     const net = new Net()
     net.traffic(start({ rate: 20 }))
     net.run(1_200)
@@ -252,7 +252,7 @@ describe("history", () => {
     expect(net.sums.ok + net.sums.errors + net.sums.open).toBe(net.sums.sent)
   })
 
-  it("reports percentiles to within 25%", () => {
+  it("report percentiles to within 25%", () => {
     for (const micros of [0, 1, 3, 4, 7, 8, 1_000, 65_535, 2_000_000]) {
       expect(slotEnd(latencySlot(micros as Micros))).toBeGreaterThanOrEqual(micros)
       expect(slotEnd(latencySlot(micros as Micros))).toBeLessThanOrEqual(micros * 1.25 + 1)

@@ -44,13 +44,18 @@ import type { FlowState, InFlightRequest, TrafficState } from "./types.ts"
 import { cacheResponse, lookUp, failQuery, type DnsEntry } from "./dns-cache.ts"
 import { keepTrace, type Trace } from "./traces.ts"
 
-/** The limit on requests in flight per flow. Further requests are not sent. */
+/**
+ * The limit on requests in flight per flow (a steady stream of requests to one target). Further requests are not sent.
+ */
 const openMax = 50_000
 /** The limit on idle keep-alive connections per flow. */
 const idleMax = 100
 /** Requests due within this many microseconds of each other are sent together. */
 const paceMin = 1_000
-/** A flow that falls this far behind, for example after a hang, restarts its schedule. */
+/**
+ * If a flow falls this many microseconds behind, for example after a hang, it restarts its schedule instead of catching
+ * up.
+ */
 const behindMax = 1_000_000
 const agent = "orrery-traffic/1.0"
 
@@ -342,7 +347,8 @@ function onExchangeFailed(state: TrafficState, context: Context, { tag, error, p
   const found = openOf(state, tag)
   if (!found) return
   const { flow, number, open } = found
-  // An idle connection was closed. Go's client retries an idempotent request on a new one.
+  // The reused keep-alive connection had been closed by the server. Retry on another connection, as Go's client does
+  // for an idempotent request.
   if (error.code === "reset" && open.reused) return attempt(state, context, flow, number, open)
   fail(flow, context, number, error.code === "refused" || error.code === "unreachable" ? error.code : "reset", passed)
 }

@@ -1,7 +1,7 @@
 import type { HostEntry } from "../sim/kernel-api.ts"
 import { actorId, type ActorId, type HostId } from "../sim/types.ts"
 
-/** The traffic client's process on the users' machine, if there is one. */
+/** The actor ID of the process that sends simulated user traffic, or undefined if no host has the role "users". */
 export function trafficOf(hosts: readonly HostEntry[]): ActorId | undefined {
   const index = hosts.findIndex(({ spec, removed }) => spec.facts["role"] === "users" && !removed)
   const slot = hosts[index]?.spec.units.findIndex(({ program }) => program === "traffic") ?? -1

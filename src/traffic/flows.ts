@@ -4,10 +4,16 @@ import { addressPool } from "../cloud/load-balancer.ts"
 import { clusterDns } from "../net/resolver.ts"
 import type { Body } from "../sim/types.ts"
 
-/** Requests sent at a steady rate regardless of their outcomes: an open load model, as in `hey -q` and vegeta. */
+/**
+ * A traffic flow: requests sent at a steady rate regardless of their outcomes. This is an open load model, as in `hey
+ * -q` and vegeta.
+ */
 export interface FlowSpec {
   readonly id: string
-  /** "web", "web.shop", "web.shop.svc.cluster.local:8080", "10.96.0.7:80", "node:30080" (each node in its turn) or "node-2:30080". */
+  /**
+   * Where to send the requests: a Service ("web", "web.shop", "web.shop.svc.cluster.local:8080"), an address
+   * ("10.96.0.7:80"), one node ("node-2:30080"), or each node in turn ("node:30080").
+   */
   readonly target: string
   /** Requests per second. */
   readonly rate: number
@@ -20,7 +26,7 @@ export interface FlowSpec {
   readonly keepAlive: boolean
 }
 
-/** Commands for the traffic client. They are recorded as inputs. */
+/** Commands for the traffic client. They are recorded as simulation inputs, so that they can be replayed. */
 export type TrafficInput =
   | ({ readonly type: "traffic/start" } & FlowSpec)
   | { readonly type: "traffic/stop"; readonly id: string }

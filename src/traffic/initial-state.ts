@@ -4,7 +4,10 @@ import type { Context } from "../sim/types.ts"
 import type { TrafficState } from "./types.ts"
 import { emptyDnsCache } from "./dns-cache.ts"
 
-/** The initial state of a traffic client, with no flows. */
+/**
+ * The initial state of the client that sends simulated user requests. It sends nothing until it gets a "traffic/start"
+ * input.
+ */
 export const initialTrafficState = (_: Context, config: Json): TrafficState => ({
   address: textAt(isObject(config) ? config : {}, "address"),
   names: emptyDnsCache(),

@@ -30,7 +30,10 @@ export interface Trace {
         readonly silent?: true
       }
     | undefined
-  /** The hosts that it passed, with their netfilter chains. The last one responded. */
+  /**
+   * The hosts that the request passed, with the netfilter chains that it traversed on each. If it got a response, the
+   * last host sent it.
+   */
   readonly steps: readonly Hop[]
   readonly server: ActorId | undefined
   /** Set if it timed out because a NetworkPolicy dropped it. */

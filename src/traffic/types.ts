@@ -27,7 +27,10 @@ export interface FlowState {
   readonly target: Target
   readonly startedAt: Micros
   stopped: boolean
-  /** The start of the current schedule, the number of requests scheduled since then, and when the next is due. */
+  /**
+   * The flow's send schedule: `planned` requests have been scheduled since the time `since`, and the next is due at
+   * `dueAt`.
+   */
   since: Micros
   planned: number
   dueAt: Micros
@@ -45,7 +48,7 @@ export interface FlowState {
   sent: number
   answered: number
   failed: number
-  /** All responses by latency slot. */
+  /** A histogram of the latencies of all successful responses, keyed by `latencySlot`. */
   readonly latencies: Record<string, number>
   now: OpenBucket
   readonly history: History
@@ -60,7 +63,7 @@ export interface TrafficState {
   /** This machine's own address. */
   readonly address: string
   readonly names: DnsCache
-  /** Flows by ID, including stopped ones. */
+  /** The flows (steady streams of requests to one target) by ID, including stopped ones. */
   readonly flows: Record<string, FlowState>
   running: RunningFlows
 }

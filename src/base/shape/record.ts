@@ -17,7 +17,7 @@ type Read<F extends Fields> = {
 export const optional = <T>(shape: Shape<T>): Optional<T> => ({ optional: shape })
 
 interface Choice {
-  /** Exactly one of these fields must be present. With `none`, at most one. */
+  /** Exactly one of the fields named in `one` must be present. If `none` is set, they may also all be absent. */
   readonly one: readonly string[]
   readonly none?: true
 }

@@ -38,7 +38,7 @@ export const booleanShape: Shape<boolean> = scalar(
   "true or false",
 )
 
-/** "90s", "2m", "1h30m": at most a day. */
+/** A duration of at most one day, such as "90s", "2m" or "1h30m". */
 export const duration: Shape<Micros> = scalar(
   {
     type: "string",

@@ -8,7 +8,7 @@ export interface Shape<T> {
   /** JSON Schema draft 7, which editors support. */
   readonly schema: JsonObject
   problems(value: Json, path: string): readonly Problem[]
-  /** Converts a value that has passed `problems`. */
+  /** Converts a value for which `problems` has reported nothing. */
   parse(value: Json): T
 }
 
@@ -102,7 +102,10 @@ export function dictionary<T>(
   }
 }
 
-/** One of two shapes, chosen by the value's type: string, list or mapping. */
+/**
+ * Uses `first` if the value has the JSON type that its schema declares (such as string, array or object), and `second`
+ * otherwise.
+ */
 export function either<T, U>(first: Shape<T>, second: Shape<U>): Shape<T | U> {
   const choose = (value: Json): Shape<T | U> => (typeOf(value) === first.schema["type"] ? first : second)
   return {

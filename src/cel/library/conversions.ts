@@ -84,8 +84,8 @@ function size([value]: readonly Value[]): Value {
 }
 
 /**
- * A getter for one component of a timestamp, in UTC or at an offset ("-08:00"). For a duration it returns the total in
- * that unit.
+ * Builds a getter such as `getHours`. For a timestamp, the getter returns that component, in UTC or at an offset
+ * ("-08:00"). For a duration, it returns the whole duration in `unit`s.
  */
 const part =
   (unit: bigint, within: bigint): LibraryFunction =>

@@ -2,7 +2,10 @@ import { celString } from "./conversions.ts"
 import { textOf, type LibraryFunction } from "./strings.ts"
 import { isFields, isList, noOverload, NoValue, typeName, type Value } from "../values.ts"
 
-/** "%s and %d".format([…]). https://pkg.go.dev/github.com/google/cel-go/ext#Strings */
+/**
+ * Implements CEL's `format` method, as in `"%s and %d".format(["a", 1])`.
+ * https://pkg.go.dev/github.com/google/cel-go/ext#Strings
+ */
 export const format: LibraryFunction = ([pattern, list = null], spend) => {
   const items = isList(list) ? [...list.items] : []
   return textOf(pattern).replaceAll(

@@ -49,7 +49,10 @@ export function checked(value: bigint): bigint {
   return value
 }
 
-/** Concatenates lists. Sets gain only new items. In map lists, an item replaces the earlier one with the same keys. */
+/**
+ * Concatenates lists according to the `x-kubernetes-list-type` of `a`. A set gains only new items. In a map list, an
+ * item of `b` replaces the item of `a` that has the same keys.
+ */
 function joined(a: List, b: List, spend: Spend): List {
   if (a.kind === "atomic") return { ...a, items: [...a.items, ...b.items] }
   const isSame = (one: Value, other: Value): boolean =>

@@ -22,7 +22,10 @@ const within = (index: number, length: number): number => {
   return index
 }
 
-/** Cached, because goals and policies evaluate the same few patterns repeatedly. */
+/**
+ * Compiles a regular expression. Results are cached, because scenario goals and admission policies evaluate the same
+ * few patterns repeatedly.
+ */
 const compiled = memoised((pattern) => RE2JS.compile(pattern), 100)
 
 function regexOf(pattern: string): RE2JS {

@@ -16,9 +16,9 @@ import {
 export interface ManifestSettings {
   readonly cluster: ClusterSettings
   readonly node: NodeSettings
-  /** etcd's `--initial-cluster`: the members' addresses by name. Only this node unless given. */
+  /** etcd's `--initial-cluster`: the members' addresses by name. Defaults to this node alone. */
   readonly members?: Readonly<Record<string, string>>
-  /** If given, all other flags are left out. */
+  /** If set, the manifest's command has only the flags with these names. */
   readonly onlyFlags?: readonly string[]
 }
 

@@ -22,7 +22,8 @@ const leaderlessMax = seconds(3)
 /** Handles the election timeout by starting a pre-vote. A single member skips the pre-vote. */
 export function campaign(state: MemberState, context: Context): void {
   const { group } = state
-  // Its configuration may be out of date by more than one member.
+  // Do not campaign while a committed membership change is not applied yet, because this member's view of the
+  // membership could be wrong by more than one member.
   const mustWait = hasPendingChange(state, group.commit)
   if (isAlone(group) && !mustWait) return becomeCandidate(state, context)
   const deadline = plus(group.lastContactAt, group.randomizedTimeout)
@@ -42,7 +43,10 @@ export function campaign(state: MemberState, context: Context): void {
   requestVotes(state, context)
 }
 
-/** Records once that there is no leader. After quorum loss, nothing else would explain why the cluster has stalled. */
+/**
+ * Records, once per outage, that there is no leader and which voters did not answer. Without this record, the "Why?"
+ * explanation could not say why a cluster that has lost quorum has stalled.
+ */
 function recordLeaderLost(state: MemberState, context: Context): void {
   const { group } = state
   group.leaderless = true
@@ -57,7 +61,7 @@ function recordLeaderLost(state: MemberState, context: Context): void {
   })
 }
 
-/** Records that there is a leader again. */
+/** Records, for the "Why?" explanation, that there is a leader again. */
 export function recordLeaderRestored({ group, leader }: MemberState, context: Context): void {
   group.leaderless = false
   context.because({ say: "etcd/led", about: { host: context.hostName, leader: nameOf({ group }, leader) }, read: [] })
@@ -152,7 +156,10 @@ export function onVoteReply(
   if (isMajority(group, group.votes.size)) win(state, context)
 }
 
-/** A quorum has granted its pre-votes or its votes. */
+/**
+ * Called when a quorum has voted for this member. Winning the pre-vote starts the real election, and winning that makes
+ * it the leader.
+ */
 function win(state: MemberState, context: Context): void {
   const { group } = state
   if (group.isPreVote) return becomeCandidate(state, context)

@@ -22,12 +22,15 @@ export interface Envelope {
   readonly to: string
 }
 
-/** The response to a message from a removed member, for another member or cluster, or before Raft has started. */
+/**
+ * The response to a peer message that is not accepted. The sender has been removed ("removed"), the message is for
+ * another cluster ("cluster") or member ("member"), or the receiver has not started Raft yet ("starting").
+ */
 export interface Rejection {
   readonly rejected: "removed" | "cluster" | "member" | "starting"
 }
 
-/** Sent by a member that starts without data. */
+/** Asks a peer for the member list. A member that starts without data sends it. */
 export interface MembersRequest {
   readonly type: "peer/members"
 }
@@ -64,7 +67,7 @@ export interface AppendRequest {
   readonly previous: LogPosition
   readonly entries: readonly Entry[]
   readonly commit: number
-  /** How much of the log the receiver has acknowledged before. */
+  /** The last log index that the receiver has acknowledged so far. A receiver whose log is shorter has lost data. */
   readonly acknowledged: number
   /** The leader's latest ReadIndex round, which confirms that it is still the leader. */
   readonly round: number
@@ -72,7 +75,10 @@ export interface AppendRequest {
 
 export interface AppendReply {
   readonly term: number
-  /** Whether the logs agree up to `match`. If not, the leader retries after `match`. */
+  /**
+   * Whether the follower's log agrees with the leader's up to index `match`. If not, the leader resends the entries
+   * after `match`.
+   */
   readonly matches: boolean
   readonly match: number
   readonly round: number

@@ -53,7 +53,7 @@ test("under any faults, there is one leader per term, no acknowledged write is l
     fc.property(plans, ({ seed, fsync, members, steps }) => {
       const leaders = new Map<number, string>()
       let committed: LogPosition = { index: 0, term: 0 }
-      /** Whether the predicate holds for the durable files of a majority, as after a power loss. */
+      /** Whether `holds` is true on a majority of members, for the files that would survive a power loss. */
       const isDurable = (holds: (files: Recovered) => boolean): boolean =>
         world.disks
           .map((disk) => recover(disk, defaultDataDirectory))

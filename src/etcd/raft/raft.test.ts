@@ -111,7 +111,8 @@ it("a leader commits entries of earlier terms only together with one of its own 
   const world: EtcdWorld = new EtcdWorld({ members: 3, booted: false, observer: { handled: noteLeaders } })
   for (const other of [2, 3]) world.fault("host/crash", undefined, other)
   world.run(0.1)
-  // More than fit in one message, so the old entries reach a majority before the new one does.
+  // Use more entries than fit in one message, so that the old term's entries reach a majority before the new leader's
+  // own entry does.
   const entries = Array.from({ length: 600 }, (_, i) => ({ index: i + 1, term: 9, proposal: null }))
   const append: AppendRequest = {
     type: "peer/append",

@@ -27,7 +27,6 @@ export interface Progress {
 export const newProgress = (next: number, now: Micros, learner: boolean): Progress =>
   Object.freeze({ match: 0, next, sending: false, lastContactAt: now, round: 0, learner })
 
-/** A read-only request. */
 export type ReadOnlyRequest = ReadRequest | MemberListRequest | ({ readonly type: "txn" } & TransactionRequest)
 
 /** A linearizable read. It waits until a quorum has confirmed the leader in `round`, and entry `index` is applied. */
@@ -42,7 +41,10 @@ export interface WaitingRead {
 
 /** A Raft message held back until the WAL is synced. */
 export interface HeldMessage {
-  /** The fsync that covers the member's term and vote, and the log index that must be synced. */
+  /**
+   * The message is sent once fsync number `sync`, which covers the member's term and vote, has completed, and the log
+   * is synced up to `index`.
+   */
   readonly sync: number
   readonly index: number
   /** A response to a peer. If undefined, vote requests are sent instead. */
@@ -55,7 +57,9 @@ export interface HeldMessage {
  * https://raft.github.io/raft.pdf
  */
 export interface RaftState {
-  /** The configuration as of the last applied entry. The next four fields are derived from it. */
+  /**
+   * The cluster's members as of the last applied entry. `others`, `size`, `isVoter` and `alone` are derived from it.
+   */
   membership: Membership
   /** The peer URLs of the other members, by ID. */
   others: Readonly<Record<string, string>>
@@ -68,18 +72,23 @@ export interface RaftState {
   vote: string
   /** The commit index. A majority has the entries up to here, and no future leader can replace them. */
   commit: number
-  /** When the election timer was last reset, and its current timeout. */
+  /** When the election timer was last reset. `randomizedTimeout` is its current duration. */
   lastContactAt: Micros
   randomizedTimeout: Micros
   /** When it last had a leader. */
   leaderSeenAt: Micros
-  /** Whether the loss of the leader has been recorded. */
+  /**
+   * Whether this member has recorded the loss of the leader for the "Why?" explanation, so that it does so only once.
+   */
   leaderless: boolean
   /** Whether a candidate is in the pre-vote phase. It starts a real election only if a majority would vote for it. */
   isPreVote: boolean
   readonly votes: Table<string, true>
   readonly progress: Table<string, Progress>
-  /** The latest ReadIndex round that the leader started, and the latest that a quorum confirmed. */
+  /**
+   * `round` is the latest ReadIndex round (a round of heartbeats that confirms leadership) that the leader started.
+   * `confirmed` is the latest that a quorum answered.
+   */
   round: number
   confirmed: number
   nextRead: number
@@ -137,7 +146,10 @@ export const majorityOf = ({ size }: RaftState): number => quorumOf(size)
 /** Whether this many members, including this one, form a quorum. */
 export const isMajority = (group: RaftState, members: number): boolean => members >= majorityOf(group)
 
-/** The greatest value that a quorum has reached, given the leader's own. Learners do not count. */
+/**
+ * The greatest value of the `Progress` field `field` that a quorum has reached. `own` is the leader's value. Learners
+ * do not count.
+ */
 export function reachedByQuorum(group: RaftState, own: number, field: "match" | "round"): number {
   if (group.alone) return own
   const values = [own]

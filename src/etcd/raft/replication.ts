@@ -99,7 +99,8 @@ export function onAppend(state: MemberState, context: Context, from: Handle, req
   if (term < state.term) return reply(state, context, from, { matches: false, match: 0, round: 0 })
   const hardState = becomeFollower(state, context, term, request.leader)
   if (request.acknowledged > state.last) return panicOverLostLog(state, request.acknowledged)
-  // The founding configuration is in no entry, so a member that has just joined needs a snapshot.
+  // A member that has just joined knows no members, and the initial membership is not in any log entry. Reply with
+  // `match: -1`, which makes the leader send a snapshot.
   if (group.membership.members.length === 0)
     return reply(state, context, from, { matches: false, match: -1, round }, hardState)
   // Committed entries are identical on all members, so they need no check.
@@ -116,7 +117,10 @@ export function onAppend(state: MemberState, context: Context, from: Handle, req
   applyCommitted(state, context)
 }
 
-/** The member lacks entries that it has acknowledged, so Raft's guarantees no longer hold for it. */
+/**
+ * Exits with etcd's panic message. The member lacks entries that it has acknowledged, so Raft's guarantees no longer
+ * hold for it.
+ */
 function panicOverLostLog(state: MemberState, acknowledged: number): void {
   const problem = `tocommit(${acknowledged}) is out of range [lastIndex(${state.last})]`
   log(state, "panic", `${problem}. Was the raft log corrupted, truncated, or lost?`, { logger: "raft" })
@@ -195,7 +199,8 @@ export function advanceCommit(state: MemberState, context: Context): void {
   const { membership } = group
   applyCommitted(state, context)
   if (group.membership === membership || group.role !== "leader") return
-  // The leader has removed itself, or has another set of members to send heartbeats to and to count.
+  // A membership change was just applied. A leader that is no longer a voter steps down. Otherwise, start heartbeats if
+  // needed, and compute the commit index again for the new quorum.
   if (!group.isVoter) return void becomeFollower(state, context, state.term, "")
   if (context.armed(heartbeatTimer) === undefined) heartbeat(state, context)
   advanceCommit(state, context)

@@ -16,7 +16,7 @@ export type PeerTag = { readonly peer: string } & (
   | { readonly ask: "members" }
 )
 
-/** The timeouts for a peer's response and for connecting to it. */
+/** `responseTimeout` limits the wait for a peer's response, and `dialTimeout` the wait for a connection to it. */
 const responseTimeout = seconds(1)
 const dialTimeout = seconds(5)
 /** A forwarded client request gets etcd's full request timeout. */
