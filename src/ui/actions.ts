@@ -7,7 +7,8 @@ export function hostActions({ name, condition, cut }: Pick<HostView, "name" | "c
     hung: ["host/resume", "host/crash", "host/restart"],
     down: ["host/restart"],
   } as const
-  // The cloud's host also stores the disks, whose failure is not simulated.
+  // A running `cloud` host cannot be crashed, frozen or restarted, because it also stores the cloud's disks, whose
+  // failure is not simulated.
   const power = name === "cloud" && condition === "up" ? [] : types[condition]
   return [
     ...power.map((type): MachineAction => ({ type, host: name })),

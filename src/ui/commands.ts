@@ -9,7 +9,7 @@ export interface Commandable {
   readonly name: string
   /** The desired replicas, if the object has them. */
   readonly replicas?: number | undefined
-  /** The revision of its template, if it tracks one. */
+  /** The object's current rollout revision, if its kind has revisions. */
   readonly revision?: number | undefined
   /** For a Node, whether it is cordoned. */
   readonly unschedulable?: boolean | undefined
@@ -80,7 +80,7 @@ function target({ kind, apiVersion, namespace, name }: Commandable): string {
 const isShared = (kind: string, group: string): boolean =>
   (kind === "Event" && group !== "") || (group.includes(".") && !group.endsWith(".k8s.io"))
 
-/** The engine's facts about an object's kind. */
+/** Finds what the simulator reports about an object's kind, such as whether it can be scaled or restarted. */
 function factsOf(
   { kind, apiVersion }: Pick<Commandable, "kind" | "apiVersion">,
   kinds: readonly KindFacts[],

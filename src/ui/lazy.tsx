@@ -11,7 +11,10 @@ interface LazyOptions {
   readonly heavy?: boolean
   /** Show neither a loading state nor an error. */
   readonly silent?: boolean
-  /** Mounted from the start, but not loaded until the cluster's first heartbeat. */
+  /**
+   * For a component that is mounted from the start: do not load it until the page has drawn the cluster's first node
+   * heartbeat.
+   */
   readonly deferred?: boolean
 }
 
@@ -20,8 +23,9 @@ type Component<Props> = (props: Props) => ReactNode
 const prefetches: (() => Promise<void>)[] = []
 
 /**
- * A lazily loaded component. It is prefetched soon after the first heartbeat, or loaded earlier on demand, and then
- * renders synchronously. Browsers cache failed imports, so only a reload can retry.
+ * Creates a lazily loaded component. Unless it is `heavy`, it is prefetched soon after the first node heartbeat is
+ * drawn. It loads earlier on demand, and renders synchronously once loaded. Browsers cache failed imports, so only a
+ * reload can retry.
  */
 export function lazyComponent<Props extends object>(
   fetch: () => Promise<Component<Props>>,

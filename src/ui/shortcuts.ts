@@ -16,7 +16,10 @@ export function listenForShortcuts(): void {
   })
 }
 
-/** Runs in the capture phase, before the editor. The terminal keeps Ctrl-K, as any shell does. */
+/**
+ * Opens the command palette on Ctrl-K or Cmd-K. It listens in the capture phase, to get the key before the editor does.
+ * In the terminal, Ctrl-K is left to the shell.
+ */
 function openPalette(event: KeyboardEvent): void {
   if (event.key.toLowerCase() !== "k" || event.altKey || event.shiftKey || event.ctrlKey === event.metaKey) return
   if (event.ctrlKey && event.target instanceof Element && event.target.closest("[data-testid=terminal]")) return

@@ -4,8 +4,11 @@ import { initMessages, translateMessage, type Text } from "../messages/format.ts
 
 export const startMessages = (): void => initMessages(en)
 
-/** The message for an engine refusal. */
+/** The text that explains why the engine refused a request. */
 export const whyRefused = ({ say, about }: RefusalReason): string => translateMessage(`refused>why>${say}`, about)
 
-/** The text for a component. The language is chosen before the first render, so there is nothing to subscribe to. */
+/**
+ * Returns the translation function, for use in a React component. The language is chosen before the first render, so
+ * there is nothing to subscribe to.
+ */
 export const useText = (): Text => translateMessage

@@ -18,7 +18,10 @@ interface Props {
 /** The user's actions on each branch, which are marked below its curve. */
 type BranchActions = readonly [readonly EventLogLine[], readonly EventLogLine[]]
 
-/** Plots the ready Pods of two branches on one time axis, with the fork point and the user's actions on each. */
+/**
+ * Plots the number of ready Pods on two branches of the simulation's history, on one time axis. It marks the point
+ * where they fork and the user's actions on each.
+ */
 export function Chart({ compared, names }: Props) {
   const t = useText()
   const box = useRef<HTMLDivElement>(null)

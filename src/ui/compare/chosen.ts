@@ -3,7 +3,7 @@ import { createStore } from "zustand/vanilla"
 import type { BranchView } from "../../protocol/time.ts"
 import { useWorld } from "../engine/world.ts"
 
-/** The branch that the user chose to compare with the current one. */
+/** The branch of the simulation's history that the user chose to compare with the current one. */
 const chosen = createStore<{ readonly branch: number | undefined }>()(() => ({ branch: undefined }))
 
 export const compareWith = (branch: number): void => chosen.setState({ branch })
@@ -11,8 +11,8 @@ export const compareWith = (branch: number): void => chosen.setState({ branch })
 const noBranches: readonly BranchView[] = []
 
 /**
- * The current branch, the others, and the one to compare with: the user's choice, or else the parent, a child or any
- * other.
+ * Returns the current branch (`first`), all other branches (`others`), and the one to compare with (`second`). That is
+ * the user's choice, or else the current branch's parent, one of its children, or any other branch.
  */
 export function usePair(): {
   readonly first: BranchView | undefined

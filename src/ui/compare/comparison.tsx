@@ -15,8 +15,8 @@ import { trendOf } from "./curves.ts"
 import { Differences } from "./differences.tsx"
 
 /**
- * Compares the current branch with another at the same simulated time: their ready Pods over time, and the objects that
- * differ.
+ * Compares the current branch of the simulation's history with another at the same simulated time: their ready Pods
+ * over time, and the objects that differ.
  */
 export function Comparison() {
   const t = useText()
@@ -97,7 +97,10 @@ function Outcome({ compared, names }: { readonly compared: Compared; readonly na
   )
 }
 
-/** The legend for a branch's curve. The first is solid and the second dashed, so that colour is not the only difference. */
+/**
+ * The legend for a branch's curve. The first branch's curve is solid and the second's is dashed, so that colour is not
+ * the only difference.
+ */
 function LineLegend({ dashed }: { readonly dashed: boolean }) {
   return (
     <svg

@@ -1,7 +1,10 @@
 import { micros, type Micros } from "../../base/time.ts"
 import type { Compared, Curve } from "../../protocol/time.ts"
 
-/** How much time before the fork is shown for context, as a fraction of the time after it. */
+/**
+ * The chart also shows some time before the two compared branches fork. This is its length, as a fraction of the time
+ * after the fork.
+ */
 const before = 0.25
 
 /** The value of a curve at a time; undefined before its first point. */
@@ -45,7 +48,8 @@ export function timeRangeOf({
 export type Trend =
   | { readonly type: "steady"; readonly from: number }
   /**
-   * It fell to `to` and stayed below its initial value for `micros`. `recovered` means that it is back at that value.
+   * The number fell from `from` to a minimum of `to`, and was below `from` for `micros` in total. `recovered` means
+   * that it ended at `from` or higher.
    */
   | {
       readonly type: "dip"

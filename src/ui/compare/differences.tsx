@@ -7,8 +7,8 @@ import { useText } from "../text.ts"
 const shownMax = 200
 
 /**
- * A searchable list of the objects and fields that differ, from the other branch to the current one. Each row opens its
- * object.
+ * A searchable list of the objects and fields that differ between two branches of the history. A field shows the other
+ * branch's value, then the current branch's. Each row opens its object.
  */
 export function Differences({
   compared: { differences, more },

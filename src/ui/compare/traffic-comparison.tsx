@@ -12,8 +12,8 @@ const width = 400
 const height = 34
 
 /**
- * User traffic on both branches: totals as text, and failures per second on one time axis. Hidden if neither has
- * traffic.
+ * Compares the simulated users' requests on two branches of the history: totals as text, and failures per second on one
+ * time axis. Hidden if neither branch has traffic.
  */
 export function TrafficComparison({ compared, names }: Props) {
   const t = useText()

@@ -3,7 +3,7 @@ import type { ComponentProps } from "react"
 
 interface Props extends ComponentProps<"button"> {
   readonly icon: LucideIcon
-  /** Whether the user has already been through it. */
+  /** Whether the user has already been through this lesson or scenario. If so, the icon has the accent colour. */
   readonly isKnown?: boolean
   readonly title: string
 }

@@ -4,7 +4,7 @@ import { pageActions } from "../palette/of-page.ts"
 import { PageOffer } from "../palette/page-button.tsx"
 import { useText } from "../text.ts"
 
-/** A read-only terminal with the kubectl commands that ran on the laptop, and their output. */
+/** A read-only log of the kubectl commands that ran on the user's simulated laptop, with their output. */
 export function Commands() {
   const t = useText()
   const commands = useCommands()

@@ -45,7 +45,10 @@ function scrollTabIntoView(tab: HTMLElement | null): void {
   row.scrollLeft = Math.max(Math.min(row.scrollLeft, most), tab.offsetLeft + tab.offsetWidth - row.clientWidth)
 }
 
-/** A tabbed container: beside the diagram, below it, or with all tabs on a small screen. */
+/**
+ * A tabbed container. `as` says where it is: "panel" is beside the diagram, "dock" is below it, and "sheet" holds all
+ * tabs on a small screen.
+ */
 export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; readonly tabs: readonly Tab[] }) {
   const t = useText()
   const hasUnread = useLessonStore((state) => state.hasUnseenGoal)

@@ -166,8 +166,8 @@ function chooseSubject(subject: string): void {
 }
 
 /**
- * The selection ID for a line's subject: a Node's machine, the process that uses a leader Lease, or else the object
- * itself while it exists.
+ * The ID to select in the diagram for the subject of an event log line. A Node selects its machine, a leader election
+ * Lease selects the process that uses it, and another object selects itself while it exists.
  */
 export function selectionIdOf(subject: string): string | undefined {
   const { hosts, nodes, pods, resources } = world.getState()

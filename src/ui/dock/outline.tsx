@@ -133,7 +133,7 @@ function Machine({ host }: { readonly host: HostView }) {
 /** The most Pods listed per machine. The search finds the rest. */
 const podsMax = 40
 
-/** The Pods that the diagram shows on a machine, or as unscheduled. */
+/** Lists the Pods on the machine named `room`, or the unscheduled Pods if `room` is `pendingRoom`. */
 function PodItems({ room }: { readonly room: string }) {
   const t = useText()
   const keys = usePlacement(useShallow(({ rooms }) => (rooms.get(room) ?? []).filter((key) => key !== undefined)))

@@ -1,6 +1,9 @@
 import type { EventLogLine } from "../../protocol/protocol.ts"
 
-/** A line's tone as a small shape: a diamond for the user's actions, a triangle for a warning, and otherwise a dot. */
+/**
+ * The icon of an event log line, chosen by its `tone`: a diamond for the user's actions, a triangle for a warning, and
+ * otherwise a dot.
+ */
 export function ToneMark({ tone }: { readonly tone: EventLogLine["tone"] }) {
   return (
     <svg

@@ -19,15 +19,18 @@ export interface EmbedOptions {
   readonly recording?: string | undefined
   /** Whether to show only the diagram, and play the link or recording in a loop. */
   readonly loop?: true | undefined
-  /** The cluster profile of a new cluster, if not the latest. */
+  /**
+   * For a new cluster, the number of its profile (the versioned set of initial data in `cluster/profiles.ts`).
+   * Undefined means the latest.
+   */
   readonly profile?: number | undefined
-  /** Whether the element holds the state of a frame that it unloaded. */
+  /** Whether to restore a snapshot. The embed's custom element on the host page keeps one when it unloads the frame. */
   readonly restore?: true | undefined
   /** The name of a lesson. */
   readonly lesson: string | undefined
   /** The name of a built-in scenario, or a scenario's text. */
   readonly scenario: string | undefined
-  /** The URL of the lesson or scenario, whose files the element fetches for the frame. */
+  /** The URL of the lesson or scenario. The embed's custom element on the host page fetches its files for the frame. */
   readonly source?: string | undefined
   /** The ID of the diagram view to open with. */
   readonly view?: ClusterView | undefined

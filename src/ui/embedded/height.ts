@@ -5,8 +5,8 @@ const narrow = 560
 const heights = { usual: 480, high: 680 } as const
 
 /**
- * Reports the embed's preferred height to the host page. `hasLongText` means that the pane below the diagram needs more
- * room.
+ * Reports the embed's preferred height to the host page, now and whenever a resize changes it. `hasLongText` means that
+ * the pane below the diagram shows a lesson or scenario, and needs more room.
  */
 export function reportHeight(hasLongText: boolean): void {
   let reported = 0

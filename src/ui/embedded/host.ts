@@ -4,7 +4,10 @@ import type { SnapshotMessage } from "../../protocol/embed-snapshot.ts"
 import { onHostEvent } from "../state/host-events.ts"
 import { readCommand } from "./commands.ts"
 
-/** The origin of a sandboxed page. It cannot be targeted by name, so such a host is identified only by its window. */
+/**
+ * The origin of a sandboxed page. `postMessage` cannot use it as a target origin, so such a host page is identified
+ * only by its window.
+ */
 const opaqueOrigin = "null"
 
 type IncomingMessage = Pick<MessageEvent<unknown>, "source" | "origin" | "data">
@@ -36,7 +39,7 @@ export function connectToHost(
   })
 }
 
-/** Sends a request to the element around this frame, and resolves to its reply. */
+/** Sends a request to the custom element that contains this frame on the host page, and resolves to its reply. */
 export function requestFromElement<Reply>(origin: string, request: FileRequest | SnapshotMessage): Promise<Reply> {
   const { port1, port2 } = new MessageChannel()
   parent.postMessage({ orrery: 1, ...request }, origin === opaqueOrigin ? "*" : origin, [port2])

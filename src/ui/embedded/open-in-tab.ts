@@ -4,8 +4,8 @@ import { whyRefused } from "../text.ts"
 import { isSandboxed, visit } from "../state/visit.ts"
 
 /**
- * Returns a function that opens the current state in a new tab with the full page. Undefined in a sandbox, which cannot
- * open tabs.
+ * Returns a function that opens the embed's current state in the full Orrery page, in a new tab. Returns undefined in a
+ * sandboxed iframe, which cannot open tabs.
  */
 export function createTabOpener(engine: EngineHandle): (() => void) | undefined {
   if (isSandboxed()) return undefined

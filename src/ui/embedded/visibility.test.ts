@@ -4,7 +4,7 @@ import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { pauseWhileHidden } from "./visibility.ts"
 
-test("pauses while the embed is out of sight, then resumes with the same speed and following", () => {
+test("pauses while the embed is out of sight, then resumes at the same speed and follows the last action again", () => {
   const requests: WorkerRequest[] = []
   let onIntersect: (entries: readonly { readonly isIntersecting: boolean }[]) => void = () => undefined
   let onVisibilityChange = (): void => undefined

@@ -1,7 +1,10 @@
 import { follow, pace } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 
-/** Set while time is paused only because the embed is out of sight. */
+/**
+ * Set while time is paused only because the embed is out of sight. `following` records whether the diagram was
+ * following an action in slow motion.
+ */
 let held: { readonly following: boolean } | undefined
 
 export const playsWhenVisible = (): boolean => held !== undefined || world.getState().playing
@@ -27,7 +30,8 @@ export function pauseWhileHidden(): void {
     update()
   }).observe(document.documentElement)
   document.addEventListener("visibilitychange", update)
-  // Playback may start while the embed is hidden, when a world boots or a manifest arrives.
+  // Playback may start while the embed is hidden, when a cluster boots or the host page sends a manifest. Pause it then
+  // too.
   world.subscribe(({ playing }, before) => {
     if (playing !== before.playing) update()
   })

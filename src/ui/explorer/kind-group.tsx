@@ -20,7 +20,7 @@ interface Props {
   readonly searching: boolean
 }
 
-/** A kind, and its objects. */
+/** A collapsible section that lists the objects of one kind. */
 export function KindGroup({ kind, roots, searching }: Props) {
   const t = useText()
   const [toggled, setToggled] = useState<boolean>()

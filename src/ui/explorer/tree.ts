@@ -16,7 +16,7 @@ export interface Filter {
 
 export const kindOf = (view: PodView | ResourceView): string => ("kind" in view ? view.kind : "Pod")
 
-/** Workloads first, then the kinds they depend on. Other kinds follow by name. */
+/** The kinds that are listed first, in order: workloads, then the kinds they depend on. Other kinds follow by name. */
 const first: readonly string[] = [
   "Deployment",
   "StatefulSet",
@@ -33,7 +33,7 @@ const first: readonly string[] = [
 ]
 const rankOf = (kind: string): number => (first.includes(kind) ? first.indexOf(kind) : first.length)
 
-/** Whether a kind starts expanded. The kinds that a learner needs first do. */
+/** Whether a kind's section starts expanded, which is true of the kinds in `first`. */
 export const isExpandedByDefault = (kind: string): boolean => first.includes(kind)
 
 /** Groups the objects by kind. During a search, every match is listed at the top level, even if it has an owner. */

@@ -21,8 +21,8 @@ interface Measurement {
 const close = (): void => showFailureImpact(false)
 
 /**
- * The dialog that shows what works now and, below that, what works while each component is down. A requested component
- * is shown first.
+ * The dialog that shows which cluster functions work now and, below that, which work while each component is down. If
+ * `component` is given, its results come first.
  */
 export function FailureImpactDialog({ component }: { readonly component: string | undefined }) {
   const t = useText()
@@ -70,7 +70,7 @@ export function FailureImpactDialog({ component }: { readonly component: string 
   )
 }
 
-/** Tests the cluster's current state, again whenever `tried` changes. */
+/** Tests what works in the cluster's current state, and repeats the test whenever the counter `tried` changes. */
 function useNow(tried: number): Measurement | undefined {
   const [measurement, setMeasurement] = useState<Measurement & { readonly tried: number }>()
   useEffect(() => {

@@ -7,8 +7,8 @@ import { StatusShape } from "../widgets/shape.tsx"
 import { statusOfResult } from "./status.ts"
 
 /**
- * A table of what still works while each component is down, filled in as the tests run. With `only`, it tests that one
- * component at once.
+ * A table of what still works while each component is down, filled in as the tests run. If `only` names a component,
+ * just that one is tested, without waiting for a button press.
  */
 export function ImpactTable({ only }: { readonly only?: string }) {
   const t = useText()

@@ -6,7 +6,10 @@ const gapMillis = 2_000
 /** The most lines announced at once. More would overlap, so only the newest are read. */
 const announcedMax = 3
 
-/** Announces interesting event lines to screen readers in a polite live region, at most every two seconds. */
+/**
+ * Announces the notable lines of the event log (`marks`) to screen readers in a polite live region, at most every two
+ * seconds.
+ */
 export function Announcer() {
   const [announcement, setAnnouncement] = useState("")
   useEffect(() => {
@@ -18,14 +21,15 @@ export function Announcer() {
       const { marks } = world.getState()
       const newest = seen.at(-1)
       const lastIndex = newest ? marks.indexOf(newest) : 0
-      // After a branch switch, the other branch's marks are not new.
+      // If the last line seen is no longer in the list, the user has switched to another branch of the history. Its
+      // lines are not new, so announce none.
       const fresh = lastIndex < 0 ? [] : marks.slice(newest ? lastIndex + 1 : 0)
       seen = marks
       last = performance.now()
       if (fresh.length > 0) setAnnouncement(fresh.slice(-announcedMax).map(lineText).join(" "))
     }
     const stop = world.subscribe(({ marks, booted }, before) => {
-      // The last announcement was about the previous cluster.
+      // When another cluster opens, clear the announcement, which was about the previous one.
       if (booted !== before.booted) setAnnouncement("")
       if (marks !== seen) timer ??= setTimeout(announce, Math.max(0, last + gapMillis - performance.now()))
     })

@@ -3,7 +3,10 @@ import { Dock } from "../dock/dock.tsx"
 import { useSettings, type Tab } from "../state/settings.ts"
 import { DiagramArea } from "./diagram-area.tsx"
 
-/** Editing, charts and explanations need more height than lists. */
+/**
+ * The height classes of the tabbed pane below the diagram (the sheet). `writing` is for the editor, charts and
+ * explanations, which need more height than lists do.
+ */
 const sheetHeights = {
   usual: "h-32 [@media(min-height:560px)]:h-[32%]",
   terminal: "h-[42%] [@media(min-height:560px)]:h-[38%]",

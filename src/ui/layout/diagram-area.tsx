@@ -10,7 +10,10 @@ import { HistoryBanner, HistoryFrame } from "../timeline/history.tsx"
 import { UndoToast } from "../timeline/undo-toast.tsx"
 import { Waiting } from "../widgets/waiting.tsx"
 
-/** In a wide pane, notices cover the free end of the dock's tab bar, so that they hide none of the diagram. */
+/**
+ * Classes that move the notices, in a wide pane, onto the empty end of the tab bar below the diagram, so that they hide
+ * none of the diagram.
+ */
 const onDockTabs = "@min-[620px]:right-11 @min-[620px]:-bottom-9 @min-[620px]:left-[336px]"
 
 /** The diagram, with its banners and notices. */

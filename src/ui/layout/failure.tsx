@@ -54,7 +54,10 @@ function FailedDownload({ failed }: { readonly failed: Failed }) {
   )
 }
 
-/** Offers the recording that reproduces the error. */
+/**
+ * Shows an internal error of the simulator, and offers to download the recording that reproduces it or to continue from
+ * before it.
+ */
 function InternalError({ failed }: { readonly failed: Failed }) {
   const t = useText()
   const { seed, eventsHandled, message } = failed

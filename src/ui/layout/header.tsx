@@ -73,7 +73,7 @@ export function Clock() {
       <span>
         {clock} <span className="text-tiny text-muted max-[560px]:hidden">{t("app>utc")}</span>
       </span>
-      {/* Without the rule, "UTC +02:00" reads as a time zone. */}
+      {/* The left border separates the elapsed time from the clock. Without it, "UTC +02:00" reads as a time zone. */}
       <span className="border-l border-line pl-2 text-muted max-[560px]:hidden">{elapsed}</span>
     </span>
   )

@@ -1,7 +1,10 @@
 import type { LucideIcon } from "lucide-react"
 import type { ComponentProps, MouseEvent, ReactNode } from "react"
 
-/** A step that needs the learner to act. `waits` marks the current one. */
+/**
+ * The card around a lesson step that needs the learner to act. `waits` is true for the step that the lesson is waiting
+ * on.
+ */
 export function Card({
   icon: Icon,
   title,
@@ -33,7 +36,8 @@ function staysInView(card: HTMLElement | null): (() => void) | undefined {
   let height = card.offsetHeight
   const watcher = new ResizeObserver(() => {
     const growth = card.offsetHeight - height
-    // A card also grows when its values arrive. That must not scroll away the explanation above it.
+    // Scroll only if the buttons were in view before. A card also grows when the values in its text are filled in, and
+    // that must not scroll away the explanation above it.
     const buttons = card.lastElementChild ?? card
     const wereInView = buttons.getBoundingClientRect().top - growth < window.innerHeight
     if (growth > 0 && wereInView) card.scrollIntoView({ block: "nearest", behavior: "smooth" })

@@ -117,7 +117,10 @@ function whyNot(t: Text, goal: Goal | undefined): string {
   return goal.why === "" ? t("lesson>check>whyUnknown") : t("lesson>check>why", { why: goal.why })
 }
 
-/** A completed task stays done, even in a cluster that has not seen it completed. */
+/**
+ * Returns the goal as passed. A task that the learner has completed stays done, even if the open cluster has no record
+ * of that.
+ */
 const asPassed = (goal: Goal): Goal =>
   goal.state === "passed" ? goal : { ...goal, state: "passed", within: undefined }
 

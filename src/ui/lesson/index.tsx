@@ -1,6 +1,6 @@
 import { lazyComponent } from "../lazy.tsx"
 
-/** Lessons and scenarios. */
+/** The tab for lessons and scenarios, loaded on demand. */
 export const LessonTab = lazyComponent(async () => (await import("./learning-pane.tsx")).LearningPane, {
   placeholder: "lesson>reading",
   heavy: true,

@@ -8,14 +8,18 @@ import { useLessonStore } from "./lesson-store.ts"
 import { LessonPane } from "./lesson-pane.tsx"
 import { useProgress } from "./progress.ts"
 
-/** The pane next to the diagram. It shows an exam, a scenario from any source, or lessons. */
+/**
+ * The pane next to the diagram. It shows the exam if there is one, else a scenario that is chosen or running, else the
+ * open lesson or the course page.
+ */
 export function LearningPane() {
   const here = useSavedClusters(({ id }) => id)
   const hasScenarioRun = useWorld(({ scenarioRun }) => scenarioRun !== undefined)
   const isLesson = useLessonStore(
     ({ lesson, preparing, problems }) => lesson !== undefined || preparing || problems.length > 0,
   )
-  // A link may open the cluster of another user's lesson.
+  // Ask the running scenario too, because a shared link may open the cluster of another user's lesson, which is not in
+  // this user's progress.
   const playsLesson = useWorld(({ scenarioRun }) => scenarioRun?.isOfLesson === true)
   const isOfLesson =
     useProgress(({ journeys }) => Object.values(journeys).some(({ cluster }) => cluster !== "" && cluster === here)) ||

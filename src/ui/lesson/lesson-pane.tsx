@@ -54,7 +54,8 @@ export function LessonPane() {
         )}
         {!isOpen && <CoursePage />}
         {lesson && !preparing && (
-          // A lesson's controls act only on its own cluster.
+          // Disable the lesson's controls while another cluster is open, because they must act only on the lesson's own
+          // cluster.
           <fieldset disabled={isElsewhere} className="min-w-0">
             <LessonView
               key={`${lesson.id} ${lessonRecord.attempts} ${restarts}`}

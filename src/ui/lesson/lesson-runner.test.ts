@@ -26,7 +26,10 @@ vi.mock("../course/site-data.ts", () => ({
   },
 }))
 
-/** The requests sent to the engine, and the lesson requests still to be answered. */
+/**
+ * `requests` collects the requests sent to the fake engine. Lesson requests go to `reading` instead, as functions that
+ * answer them.
+ */
 const requests: WorkerRequest[] = []
 const reading: (() => Promise<void>)[] = []
 let respond: (answer: WorkerResponse) => void = () => undefined
@@ -118,7 +121,7 @@ test("a lesson whose cluster is open in another tab is not restarted in this one
   expect(requests).toEqual([])
 })
 
-test("a mark that was lost when the page closed is set again when the lesson resumes", async () => {
+test("a lesson's bookmark in time (a mark) that was lost when the page closed is set again when the lesson resumes", async () => {
   setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: 8, past: { 2: "done", 5: "done" } } })
   await answered(openLesson("10-first-minutes"))
   expect(requests).toEqual([])
@@ -127,7 +130,7 @@ test("a mark that was lost when the page closed is set again when the lesson res
   expect(requests).toEqual([{ type: "play", input: { type: "play/mark", name: "before" } }])
 })
 
-test("a goal is evaluated in any view, and failing it pauses the simulation unless the lesson is hidden", async () => {
+test("a goal is evaluated whichever pane is open, and failing it pauses the simulation unless the lesson pane is hidden", async () => {
   await answered(openLesson("10-first-minutes"))
   world.setState({ scenarioRun: runWith("replaced", "failed") })
   expect(requests).toEqual([{ type: "pace", playing: false, speed: 1 }])

@@ -36,7 +36,7 @@ import type { LessonRead } from "../../protocol/lesson.ts"
 
 /** The speed for fast-forwarding while waiting for a goal. */
 export const goalWaitSpeed = 30
-/** How much simulated time a lesson waits for what it wants to show. */
+/** The most simulated time that a `run` step waits for its condition to become true. */
 export const watchTimeout = minutes(30)
 
 async function loadLesson(folder: string): Promise<LessonRead | undefined> {
@@ -60,7 +60,8 @@ export async function openLesson(folder: string, restart = false): Promise<void>
   lessonStore.setState({ lesson, problems, preparing: false })
   if (!lesson) return
   const lessonRecord = progressStore.getState().journeys[lesson.id]
-  // A quick reload may have lost the lesson's setup in its cluster. In that case, start again.
+  // After a quick reload, the lesson's cluster may have been saved without the lesson's setup. In that case, start
+  // again.
   const isLost = lessonRecord?.cluster === savedClusters.getState().id && isUntouched()
   const begun =
     !restart && !isLost && lessonRecord !== undefined && lessonRecord.walk.open > 0 ? lessonRecord.cluster : undefined
@@ -69,7 +70,8 @@ export async function openLesson(folder: string, restart = false): Promise<void>
     return setLostMarks(lesson)
   }
   if (!isCurrent()) return
-  // Another tab has its cluster open, and restarting here would take the lesson away from that tab.
+  // If the lesson's cluster exists but could not be opened, another tab has it open. Refuse, because restarting here
+  // would take the lesson away from that tab.
   if (savedClusters.getState().clusters.some(({ id }) => id === begun))
     refuse({ message: translateMessage("share>busy") })
   else if (begun !== undefined && !isEmbedded && isHalfDone(lesson)) await resumeInNewCluster(lesson, isCurrent)
@@ -86,7 +88,8 @@ const scriptId = ({ script }: Lesson): string => fingerprint(JSON.stringify(scri
 /** Keeps the learner's place in a lesson whose cluster was deleted, or was not part of an imported file. */
 async function resumeInNewCluster(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
   const { attempts, walk } = lessonRecordOf(lesson)
-  // The current task must mention the objects of the new cluster. An explanation keeps what was measured.
+  // Drop the values filled into the steps after the last completed one, so that the current task names the new
+  // cluster's objects. `explain` steps keep the values that were measured.
   const lastDone = Math.max(...Object.keys(walk.past).map(Number))
   const values = Object.fromEntries(
     Object.entries(walk.values).filter(
@@ -166,7 +169,7 @@ export function closeLesson(): void {
 /** Starts an attempt with its own seed, in a new cluster or in the open one if that is untouched. */
 async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
   const attempts = (progressStore.getState().journeys[lesson.id]?.attempts ?? 0) + 1
-  // The side panel would show the previous lesson's manifest, and narrow the diagram.
+  // Close the side panel, which would show the previous lesson's manifest and narrow the diagram.
   if (!isEmbedded) settings.setState({ panelOpen: false })
   lessonStore.setState({ preparing: true })
   const start = { type: "play/start", script: lesson.script, seed: attempts } as const
@@ -184,7 +187,7 @@ async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<vo
   const isSet = await startScenario({ seed: 1, cluster: lesson.cluster, start, opened })
   if (isCurrent()) lessonStore.setState({ preparing: false })
   if (isSet) await advance(lesson, begin(lesson))
-  // Opening another cluster in the meantime leaves the lesson.
+  // The setup was refused, or the user opened another cluster in the meantime, so close the lesson.
   else if (isCurrent()) closeLesson()
 }
 
@@ -196,7 +199,7 @@ export function submitPrediction(lesson: Lesson, step: number, answer: string): 
   void advance(lesson, guess(lesson, lessonRecordOf(lesson).walk, step, answer))
 }
 
-/** Runs until a step's condition is true, at `speed` or else at full speed. */
+/** Runs the simulation until the condition of a `run` step is true. If `speed` is undefined, it runs at full speed. */
 export async function watch(lesson: Lesson, step: number, speed?: number): Promise<void> {
   const lessonStep = lesson.steps[step]
   if (lessonStep?.type !== "run") return
@@ -231,7 +234,10 @@ export function takeHint(lesson: Lesson, goal: string): void {
   setLessonRecord(lesson.id, { hints: { ...hints, [goal]: (hints[goal] ?? 0) + 1 } })
 }
 
-/** Gives the cluster the predictions made so far, which `answer()` reads. */
+/**
+ * Sends the learner's predictions so far to the scenario runner, where a lesson's expressions read them with
+ * `answer()`.
+ */
 function resendAnswers(walk: LessonRecord["walk"]): void {
   for (const [id, answer] of Object.entries(walk.guesses)) sendToScenario({ type: "play/answer", id, answer })
 }
@@ -249,14 +255,15 @@ export function restartStep(lesson: Lesson): void {
   const branch = world.getState().timeline?.branches.find(({ id }) => id === checkpoint.branch)
   seek(micros(checkpoint.at), branch?.id)
   fork(translateMessage("course>restartBranch"))
-  // The answer that opened this step reached the cluster just after the checkpoint. So did its marks: see setLostMarks.
+  // Send the answers again, because the one that opened this step reached the cluster just after the checkpoint and is
+  // not on the new branch. `setLostMarks` does the same for the step's marks.
   resendAnswers(walk)
   pace(step.type === "check" && !isTimed(step), 1)
   if (step.type === "check") setLessonRecord(lesson.id, { hints: { ...hints, [step.goal]: 0 } })
   lessonStore.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined }))
 }
 
-/** Rewinds to a mark, and pauses. */
+/** Rewinds to a mark (a named point in time that a lesson's `mark` step recorded), and pauses. */
 export function rewind(mark: string): void {
   const at = world.getState().scenarioRun?.marks.find(({ name }) => name === mark)?.at
   if (at !== undefined) scrubTo(at)
@@ -269,13 +276,15 @@ export function rewind(mark: string): void {
 let marksMayBeMissing = false
 
 /**
- * Sets the lesson's marks that its cluster lacks, once the cluster is back at its saved time. Later steps may measure
- * from them.
+ * Sets again the marks of earlier steps that the cluster lacks, because later steps may measure time from them. It also
+ * updates an outdated lesson script in the cluster, and resumes the lesson's pending effects. It waits until the
+ * cluster is back at its saved time.
  */
 function setLostMarks(lesson: Lesson): void {
   const state = world.getState()
   const { scenarioRun } = state
-  // A cluster refuses inputs during its replay, and in the past later marks do not exist yet.
+  // Wait while the cluster is being replayed, when it refuses inputs, and while the page shows the past, where later
+  // marks do not exist yet.
   if (
     !marksMayBeMissing ||
     !isHere(lesson) ||
@@ -285,7 +294,8 @@ function setLostMarks(lesson: Lesson): void {
   )
     return
   marksMayBeMissing = false
-  // A rewind can go back to before an update, so missing goals count too.
+  // Send the lesson's script again if it has changed. Do so also if a goal is missing, because a rewind can go back to
+  // before the script was updated.
   const lacksGoal = lesson.steps.some(
     (step) => step.type === "check" && !scenarioRun.goals.some(({ name }) => name === step.goal),
   )
@@ -302,7 +312,10 @@ function setLostMarks(lesson: Lesson): void {
 
 let isSubscribed = false
 
-/** Subscribes once, so that goals are evaluated in any view and the learner's actions take effect at once. */
+/**
+ * Subscribes to the stores on the first call, so that goals are evaluated whichever pane is open, and a paused lesson
+ * resumes when the learner acts.
+ */
 function subscribeOnce(): void {
   if (isSubscribed) return
   isSubscribed = true
@@ -322,7 +335,7 @@ function subscribeOnce(): void {
     if (action && isLessonShown() && !state.playing && !state.skipping && !draft.getState().task)
       resumeAfter(action, currentStep(lesson))
   })
-  // In a timed step, pause while the learner edits a file for a command.
+  // In a step whose goal has a time limit, pause while the learner edits a file for a command such as `kubectl edit`.
   draft.subscribe(({ task }, before) => {
     const { lesson } = lessonStore.getState()
     if (task !== before.task && lesson && isHere(lesson) && isLessonShown() && isTimed(currentStep(lesson)))
@@ -331,8 +344,8 @@ function subscribeOnce(): void {
 }
 
 /**
- * Resumes after an action, since the lesson paused for reading or rewinding. In a timed step, a read-only command gets
- * only the second that it needs.
+ * Resumes the simulation after the learner's action, since the lesson paused it for reading or rewinding. In a step
+ * with a time limit, a read-only kubectl command runs it for only one second.
  */
 function resumeAfter({ about }: EventLogLine, step: Step | undefined): void {
   if (isTimed(step) && /^kubectl (?:get|describe|explain|logs|events|top)\b/.test(String(about["line"] ?? "")))
@@ -347,7 +360,7 @@ const isTimed = (step: Step | undefined): boolean =>
 /** Whether the lesson pane is shown. While it is hidden, the lesson does not control playback. */
 const isLessonShown = (): boolean => settings.getState().lessonOpen
 
-/** The line of the action that the learner has just performed, if any. */
+/** The event log line of the action that the learner has just performed, if any. */
 function latestAction({ lines, now }: World, before: World): EventLogLine | undefined {
   if (lines === before.lines || before.lines.length === 0) return undefined
   const isOwn = ({ say }: EventLogLine): boolean => !say.startsWith("play/")
@@ -385,7 +398,10 @@ const isHere = (lesson: Lesson): boolean => savedClusters.getState().id === less
 
 const lessonRecordOf = (lesson: Lesson): LessonRecord => progressStore.getState().journeys[lesson.id] ?? notStarted
 
-/** Saves the learner's new position, and applies its effects to the cluster. */
+/**
+ * Saves the learner's new position in the lesson (`walk`), and applies the effects of the newly opened steps to the
+ * cluster.
+ */
 async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<void> {
   if (Object.keys(walk.past).length > 0) lessonStore.setState({ isWelcome: false })
   const isNewStep = walk.open > lessonRecordOf(lesson).walk.open
@@ -393,7 +409,8 @@ async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<voi
   const { attempts } = lessonRecordOf(lesson)
   for (const effect of effects) {
     await applyEffect(lesson, effect)
-    // Effects for one cluster must not be applied to the next.
+    // Stop if another cluster was opened or the lesson was restarted in the meantime. The remaining effects were meant
+    // for the old cluster.
     if (!isHere(lesson) || lessonRecordOf(lesson).attempts !== attempts) return
   }
   if (isAtEnd(lesson, walk)) finish(lesson)

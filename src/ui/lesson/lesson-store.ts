@@ -5,18 +5,24 @@ import type { Lesson, Problem } from "../../lessons/contract.ts"
 
 /** The lesson pane's state, apart from the learner's saved progress. */
 export interface LessonState {
-  /** The open lesson, or the problems that keep it from loading. */
+  /** `lesson` is the open lesson. If it could not be loaded, `problems` lists the errors in its files. */
   readonly lesson: Lesson | undefined
   readonly problems: readonly Problem[]
   /** Whether the lesson's files, cluster or workloads are still being set up. */
   readonly preparing: boolean
-  /** Counts restarts of a step, which clear the unsaved state of its form. */
+  /**
+   * The number of times that the learner has restarted a step. A change clears the unsubmitted input in the step's
+   * form.
+   */
   readonly restarts: number
   /** Whether the lesson was opened automatically for a newcomer, who is offered a way to skip it. */
   readonly isWelcome: boolean
   /** A goal was reached while a small screen showed another tab. */
   readonly hasUnseenGoal: boolean
-  /** The `run` step being watched: its index, its start time, and whether it has timed out. */
+  /**
+   * The step that is running the simulation until a condition is true (a `run` step): its index, its start time, and
+   * whether it has timed out (`late`).
+   */
   readonly watched: { readonly step: number; readonly from: Micros; readonly late: boolean } | undefined
 }
 

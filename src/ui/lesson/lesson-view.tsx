@@ -22,8 +22,8 @@ import { Watching } from "./watching.tsx"
 import { Blocks, type Values } from "./words.tsx"
 
 /**
- * The steps of a lesson up to the current one; the next appear when it is done. In another cluster, nothing is
- * highlighted.
+ * The steps of a lesson up to the current one; the next appear when it is done. If `isElsewhere`, the open cluster is
+ * not the lesson's, and nothing is highlighted in the diagram.
  */
 export function LessonView({
   lesson,
@@ -39,14 +39,16 @@ export function LessonView({
   const wait = waiting(lesson, lessonRecord.walk)
   const text = useRef<HTMLDivElement>(null)
   const spotlight = useSpotlight(lesson, lessonRecord, isElsewhere)
-  // The latest step that names a view selects it once; after that the reader is free to switch.
+  // Switch to the diagram view named by the latest step that names one, or else by the lesson. This happens once, so
+  // the reader is then free to switch.
   const viewSource = lesson.steps.slice(0, open).findLast((step) => step.view) ?? lesson
   useEffect(() => void showView(viewSource.view), [viewSource])
   useEffect(() => {
     if (viewSource.view === "pod" && spotlight?.startsWith("pods/")) settings.setState({ selection: spotlight })
   }, [viewSource, spotlight])
   const from = useRef(partIn(lessonRecord.walk))
-  // Scroll to the current part on return. Also focus it if nothing else has focus, as on a page that has just loaded.
+  // On mount, scroll to the first step after those already done. Also focus it if nothing else has focus, as on a page
+  // that has just loaded.
   useEffect(() => {
     const part = text.current?.children[from.current]
     if (!(part instanceof HTMLElement)) return
@@ -75,14 +77,18 @@ export function LessonView({
 const partIn = ({ past }: LessonRecord["walk"]): number =>
   Math.max(0, ...Object.keys(past).map((step) => Number(step) + 1))
 
-/** Highlights the current part's spotlight in the diagram, or else the focus of the whole lesson. */
+/**
+ * Highlights the target of the current part's `spotlight` step in the diagram, or else the lesson's `focus`. Returns
+ * the first highlighted ID.
+ */
 function useSpotlight(lesson: Lesson, { walk }: LessonRecord, isElsewhere: boolean): string | undefined {
   const shown = useMemo(() => {
     if (isElsewhere) return dark
     const at = lesson.steps.findLastIndex((step, i) => step.type === "spotlight" && i >= partIn(walk) && i < walk.open)
     const step = lesson.steps[at]
     const values = new Map(Object.entries(walk.values[at] ?? {}))
-    // After a skipped step, the spotlight's target may not exist.
+    // Fall back to the lesson's `focus` also if a value in the spotlight's target is unknown, as can happen after a
+    // skipped step.
     if (step?.type !== "spotlight" || step.on.some((part) => typeof part === "object" && !values.has(part.value)))
       return { on: lesson.focus, wish: undefined }
     return {

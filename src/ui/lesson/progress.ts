@@ -15,7 +15,10 @@ import { storage } from "../state/storage.ts"
 export type { LessonRecord } from "../../lessons/progress.ts"
 
 const key = "progress.v2"
-/** Read but never written: a tab that still runs the first release erases anything here that it does not know. */
+/**
+ * The storage key that the first Orrery release used. It is read but never written, because a tab that still runs that
+ * release would erase any fields there that it does not know.
+ */
 const version1Key = "progress"
 const backupKey = (index: number): string => `progress.backup/${index}`
 

@@ -16,7 +16,7 @@ const keyOf = ({ lesson, prediction }: Recap): string => `${lesson}/${prediction
 export function RecapCard() {
   const t = useText()
   const [now] = useState(Date.now)
-  // A copy, so that an answered question stays until the learner dismisses it.
+  // Copy the due questions once, so that an answered question stays until the learner dismisses it.
   const [queue, setQueue] = useState(() => progressStore.getState().recaps.filter(({ dueAt }) => dueAt <= now))
   const due = dueRecap(queue, now)
   if (!due) return null

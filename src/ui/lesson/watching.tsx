@@ -16,7 +16,7 @@ interface Props {
   readonly run: Extract<Step, { type: "run" }>
   readonly values: Values
   readonly waits: boolean
-  /** The simulated time that it took; undefined if the step was skipped. */
+  /** The simulated time until the step's condition became true; undefined if the step was skipped. */
   readonly lasted: number | undefined
 }
 

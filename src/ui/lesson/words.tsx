@@ -15,12 +15,15 @@ import { rewind } from "./lesson-runner.ts"
 import { copyText } from "../platform/clipboard.ts"
 import { Term } from "../glossary/term.tsx"
 
-/** This run's value for each expression. Unknown ones are shown as a placeholder. */
+/**
+ * The value of each expression in a lesson's text, as evaluated in the learner's cluster. An expression without a value
+ * is shown as a placeholder.
+ */
 export type Values = ReadonlyMap<string, string>
 
 const unknown = "…"
 
-/** Renders a lesson's text with this run's values filled in. */
+/** Renders a lesson's text with the values of its expressions filled in. */
 export function Blocks({ blocks, values }: { readonly blocks: readonly Block[]; readonly values: Values }) {
   return blocks.map((block, i) => <OneBlock key={i} block={block} values={values} />)
 }
@@ -161,7 +164,7 @@ function OneWord({ word, values }: { readonly word: Inline; readonly values: Val
   }
 }
 
-/** The characters that fit on one line of the narrowest pane. */
+/** The number of characters that fit on one line of the narrowest pane. A longer word may break anywhere. */
 const wordMax = 24
 
 /** Text that wraps at spaces, but not at the hyphens in a name or flag. */
@@ -176,7 +179,9 @@ const Unbroken = ({ text }: { readonly text: string }): ReactNode =>
     ),
   )
 
-/** A wrapped line is indented, so that it does not look like another command. */
+/**
+ * Renders code whose lines wrap. The continuation of a line is indented, so that it does not look like another command.
+ */
 const WrappedLines = ({ text }: { readonly text: string }): ReactNode =>
   text.split(/(?<=\n)/).map((line, i) => (
     <span key={i} className="block pl-[2ch] -indent-[2ch]">
@@ -197,14 +202,17 @@ function PageLink({ to, children }: { readonly to: string; readonly children: Re
   )
 }
 
-/** Opens one pane and closes the other, so that the diagram stays as large as possible. */
+/**
+ * Shows a tab in its pane, either the side panel or the dock below the diagram, and closes the other pane so that the
+ * diagram stays as large as possible.
+ */
 export function showBeside(tab: Tab): void {
   const isBelow = dockTabs.includes(tab)
   settings.setState({ panelOpen: !isBelow, dockOpen: isBelow })
   showTab(tab)
 }
 
-/** A link that rewinds to a mark. */
+/** A link that rewinds the simulation to a point in time that the lesson has named (a mark). */
 function Rewind({ mark, children }: { readonly mark: string; readonly children: ReactNode }) {
   const t = useText()
   return (
@@ -290,6 +298,6 @@ function openInEditor(text: string, file: string | undefined): void {
   if (file === undefined) replaceDraft(text)
   else replaceFile(file, `${text}\n`)
   showBeside("editor")
-  // On a touch screen, focusing would open the keyboard over the text.
+  // Focus the editor, except on a touch screen, where that would open the keyboard over the text.
   if (matchMedia("(pointer: fine)").matches) requestAnimationFrame(() => reveal(1, 1))
 }

@@ -1,4 +1,4 @@
-/** The delay before registering, so that its downloads do not slow the cluster's start. */
+/** The delay before registering the service worker, so that its downloads do not slow the cluster's start. */
 const quietMillis = 5_000
 
 /** Registers the service worker that makes the page work offline. It does nothing in development. */

@@ -12,7 +12,10 @@ declare const site: {
 declare const self: ServiceWorkerGlobalScope
 
 const { scope } = self.registration
-/** Other builds may be served from other folders of this origin. */
+/**
+ * The prefix of this site's cache names. It includes the scope, because other copies of Orrery may be served from other
+ * folders of this origin.
+ */
 const cachePrefix = `orrery ${scope} `
 const cacheName = cachePrefix + site.version
 /** After this long without a response, the network counts as unavailable. */
@@ -26,7 +29,10 @@ self.addEventListener("fetch", (event) => {
     event.respondWith(url.startsWith(`${scope}assets/`) ? cacheFirst(event.request) : networkFirst(event.request))
 })
 
-/** Caches all files or none. A file from another build, as during a deployment, fails the attempt. */
+/**
+ * Caches all files or none. If the server returns a file from another build, as during a deployment, its integrity
+ * check fails the attempt.
+ */
 async function cacheAll(): Promise<void> {
   const cache = await caches.open(cacheName)
   try {

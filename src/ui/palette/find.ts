@@ -1,6 +1,8 @@
 import type { Action } from "./action.ts"
 
-/** A palette entry: an action with its target and shortcut. */
+/**
+ * An entry in the command palette: an action, with the name of its target (`of`) and its keyboard shortcut (`press`).
+ */
 export interface Entry extends Action {
   readonly of?: string
   readonly press?: string | undefined
@@ -19,8 +21,8 @@ const shownMax = 60
 const targetsMax = 500
 
 /**
- * The actions that match every word of a query, starting with those whose name begins with it. An empty query lists the
- * page's actions.
+ * The actions that match every word of a query. Those whose name begins with the first word come first. An empty query
+ * returns `entries`, the page's own actions.
  */
 export function find(entries: readonly Entry[], targets: readonly Target[], query: string): readonly Entry[] {
   const words = query

@@ -9,7 +9,10 @@ import { showFailureImpact } from "../failure-impact/dialog-state.ts"
 import { confirmRemoval, type Zone } from "../topology/removal.ts"
 import type { Action } from "./action.ts"
 
-/** The actions on the whole cluster, in menu groups. They make the zone frames' actions available from the keyboard. */
+/**
+ * The actions on the whole cluster, in menu groups. They include the actions on the diagram's zone boxes, so that those
+ * are available from the keyboard.
+ */
 export const actionsOfCluster = (t: Text, zones: readonly Zone[]): readonly (readonly Action[])[] => [
   isLive
     ? []
@@ -50,7 +53,10 @@ export const actionsOfCluster = (t: Text, zones: readonly Zone[]): readonly (rea
     })),
 ]
 
-/** Clusters of profile 1 have no add-on manifests. */
+/**
+ * The actions that install each add-on whose manifest is on the simulated laptop. Clusters of the first Orrery release
+ * (profile 1) have no such manifests.
+ */
 const addonActions = (t: Text): readonly Action[] =>
   addonNames
     .filter((name) => laptopFiles.getState().has(addonPath(name)))

@@ -136,7 +136,10 @@ export const pageActions = {
   close: { icon: CornerUpLeft, key: "escape", shown: "Esc", does: "help>press>close", run: leave },
 } as const satisfies Record<string, PageAction>
 
-/** The actions that work on a served cluster. The others need a recording, control of time or another cluster. */
+/**
+ * The actions that work when the page is connected to a cluster run by `orrery serve` (`isLive`). The others need a
+ * recording, control of time or another cluster.
+ */
 const liveActions: readonly string[] = [
   "palette",
   "diagram",

@@ -2,7 +2,7 @@ import type { MachineAction } from "../../protocol/protocol.ts"
 import { machineActions } from "../palette/of-machines.ts"
 import { useText } from "../text.ts"
 
-/** The menu's actions as buttons in the inspector. */
+/** The actions on a machine or process, as buttons in the inspector. */
 export function ActionButtons({ actions }: { readonly actions: readonly MachineAction[] }) {
   const t = useText()
   if (actions.length === 0) return <p className="text-muted">{t("action>nothing")}</p>

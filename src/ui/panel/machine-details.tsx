@@ -20,7 +20,7 @@ import { askCondition } from "../why/ask.ts"
 import { WhyButton } from "../why/why-button.tsx"
 import { YamlView } from "./yaml-view.tsx"
 
-/** A machine's real state, and its Node object. */
+/** The inspector for a machine. It shows the machine's actual state next to what its Node object reports. */
 export function MachineDetails({ host }: { readonly host: HostView }) {
   const t = useText()
   const node = useWorld(({ nodes }) => [...nodes.values()].find((each) => each.host === host.name))

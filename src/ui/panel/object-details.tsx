@@ -86,7 +86,10 @@ function Shown({ view, id, pod, resource, object, commandable }: ShownProps): Re
   }
 }
 
-/** The fields that determine an object's commands: from its view or, for Events and Leases, from the object itself. */
+/**
+ * The fields that determine an object's commands. They come from the page's summary of it (`seen`), or from the full
+ * object for kinds that have no summary, such as Events and Leases.
+ */
 function commandableOf(seen: PodView | ResourceView | undefined, object: JsonObject | undefined): Commandable {
   const spec = object?.["spec"] as { readonly replicas?: number } | undefined
   const kind = seen && "kind" in seen ? seen : undefined

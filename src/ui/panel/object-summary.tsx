@@ -51,7 +51,7 @@ export function ObjectSummary({ id, pod, resource, object }: Props) {
   )
 }
 
-/** The path of a recent user request to a Service, from DNS lookup to container. */
+/** The network path of a recent request from a simulated user to a Service, from DNS lookup to container. */
 function LastRequest({ service }: { readonly service: ResourceView }) {
   const t = useText()
   const flow = useWorld(({ traffic }) => flowTo(traffic, service))
@@ -68,7 +68,7 @@ function Reasons({ object }: { readonly object: JsonObject }) {
   const problems = listAt(object, "status", "conditions").filter(
     (condition) => textAt(condition, "message") !== "" && reportsProblem(condition),
   )
-  // A Pod's Ready and ContainersReady conditions often have the same message.
+  // Show each message once, because a Pod's Ready and ContainersReady conditions often have the same one.
   const distinctProblems = [...new Map(problems.map((condition) => [textAt(condition, "message"), condition])).values()]
   if (distinctProblems.length === 0) return null
   return (
@@ -251,7 +251,7 @@ function Conditions({ id, object }: { readonly id: string; readonly object: Json
   )
 }
 
-/** The event lines about this object, newest first. */
+/** The lines of Orrery's event log that are about this object, newest first. */
 function ObjectEvents({ id }: { readonly id: string }) {
   const t = useText()
   const all = useWorld(({ lines }) => lines)

@@ -41,7 +41,7 @@ export const YamlView = memo(function YamlView({
         <Icon size={13} aria-hidden="true" />
         {t(copied ? "panel>copied" : "panel>copy")}
       </button>
-      {/* Long lines scroll, so the box takes the focus. */}
+      {/* Long lines scroll horizontally, so the box is focusable for keyboard users. */}
       <pre
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
         tabIndex={0}

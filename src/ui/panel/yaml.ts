@@ -1,6 +1,9 @@
 import { isObject, type Json } from "../../base/json.ts"
 
-/** A part of a line, with the type that determines its colour. */
+/**
+ * A part of a line. `type` determines its colour: "word" is a boolean or null, "mark" is punctuation or white space,
+ * and "text" is a string.
+ */
 export interface Token {
   readonly type: "key" | "text" | "number" | "word" | "mark"
   readonly text: string

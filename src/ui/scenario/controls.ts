@@ -45,13 +45,16 @@ async function drillNamed(name: string): Promise<DrillTitle | undefined> {
   return drillsIn(library.getState()).find((drill) => drill.name === name)
 }
 
-/** Shows a drill's introduction. `seed` replaces the one in its file. */
+/**
+ * Shows the introduction of a drill (a scenario in the course). `seed` replaces the seed in its file, except in an
+ * exam.
+ */
 export async function chooseDrill(drill: DrillTitle, seed?: number): Promise<void> {
   closeLesson()
   const isCurrent = beginLoad()
   const read = await readDrill(drill)
   if (!read || !isCurrent()) return
-  // Grading derives each student's seed from the one in the file.
+  // An exam keeps the seed in its file, because grading derives each student's seed from it.
   const scenario = isExam(read.scenario) ? read.scenario : { ...read.scenario, seed: seed ?? read.scenario.seed }
   scenarioStore.setState({ chosen: { ...read, scenario }, broken: undefined })
 }
@@ -185,9 +188,10 @@ export function watchRun(): void {
     const was = before.scenarioRun?.begunAt === now.begunAt ? before.scenarioRun : undefined
     scenarioStore.setState({ latest: { branch, scenarioRun: now } })
     if (was) reportToHost(now, was)
-    // Opening a link replays a run that may be another user's.
+    // Record the result, but not during a replay (`until` is set), because an opened link may hold another user's run.
     if (was && was.status !== now.status && savedClusters.getState().until === undefined) void recordResult(now)
-    // After a timed exam the cluster keeps running, so that the model solutions can be tried.
+    // Pause when the run ends. After a timed exam (one with a `taskList`) the cluster keeps running, so that the model
+    // solutions can be tried.
     if (was && now.endedAt !== undefined && was.endedAt === undefined)
       pace(now.taskList !== undefined && state.playing, 1)
   })
@@ -196,7 +200,8 @@ export function watchRun(): void {
 async function recordResult({ isOfLesson, title, status, points, pointsMax }: ScenarioRunView): Promise<void> {
   if (isOfLesson || (status !== "passed" && status !== "failed")) return
   await loadLibrary()
-  // A recording holds the title only, so after a reload the name has to be looked up.
+  // A recording holds only the scenario's title, so after a reload its name has to be looked up in the course's list of
+  // drills.
   const { lastSetup: setup } = scenarioStore.getState()
   const startedName = setup?.script["title"] === title ? setup.name : ""
   const name = startedName || (drillsIn(library.getState()).find((drill) => drill.title === title)?.name ?? title)

@@ -148,7 +148,10 @@ function targetsOf(
   return [...new Set(found)].filter((each) => each !== "").toSorted()
 }
 
-/** Hash labels are skipped, because they select only one revision of a template. */
+/**
+ * Turns each label into a selector. Labels such as `pod-template-hash` are skipped, because they select only one
+ * revision of a template.
+ */
 const selectorsOf = (labels: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(labels).flatMap(([name, value]) => (name.endsWith("-hash") ? [] : [`${name}=${value}`]))
 

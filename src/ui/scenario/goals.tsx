@@ -14,7 +14,10 @@ type Goal = ScenarioRunView["goals"][number]
 const icons = { waiting: CircleDashed, open: Circle, passed: CircleCheck, failed: CircleX } as const
 const colours = { waiting: "text-muted", open: "text-muted", passed: "text-ready", failed: "text-failed" } as const
 
-/** The goals and their live status. An expression may reveal the cause, so it is hidden as long as the cause is. */
+/**
+ * A scenario's goals and their live status. A goal's expression may reveal the cause of the fault, so while the
+ * scenario hides its causes (`hides`), the expression is shown only once the goal is decided.
+ */
 export const Goals = ({ scenarioRun: { goals, hides, description } }: { readonly scenarioRun: ScenarioRunView }) => (
   <ul className="grid gap-3">
     {goals.map((goal) => (

@@ -11,7 +11,7 @@ export async function runDraft(): Promise<void> {
   if (wrong) return reveal(wrong.line, wrong.column)
   const read = await readWithFiles(text, scenarioStore.getState().files)
   if (!read?.scenario) return
-  // The last Apply result belongs to the previous world.
+  // Clear the last Apply result, because the scenario runs in a new cluster.
   draft.setState({ applied: undefined })
   await runScenario(read.scenario)
 }

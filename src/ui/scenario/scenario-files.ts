@@ -4,13 +4,18 @@ import type { Files } from "../../lessons/contract.ts"
 import { readScenario } from "../engine/connection.ts"
 import { scenarioStore, titleIn } from "./scenario-store.ts"
 
-/** Scenarios written for the first release may name this manifest without supplying it. */
+/**
+ * The built-in `shop.yaml`. Scenarios written for the first Orrery release may name this manifest without supplying it.
+ */
 const fallback: Files = { "shop.yaml": shop }
 
 /** The files that a scenario in the editor may refer to. */
 export const scenarioFiles = (): Files => ({ ...fallback, ...scenarioStore.getState().files })
 
-/** Reads a scenario with its own files. If it needs the built-in manifest, the scenario pane says so. */
+/**
+ * Parses a scenario with its own files. If that fails, tries again with the built-in `shop.yaml`, and sets
+ * `usesBuiltinShop` so that the scenario pane says so.
+ */
 export async function readWithFiles(text: string, files: Files): Promise<ScenarioRead | undefined> {
   const own = await readScenario(text, files)
   const retried = own?.scenario ? undefined : await readScenario(text, { ...fallback, ...files })

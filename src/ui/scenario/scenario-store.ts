@@ -35,11 +35,14 @@ export interface ScenarioState {
   /** Whether the instructor tools are open, and the faults that they offer. */
   readonly isInstructorOpen: boolean
   readonly faults: readonly FaultFacts[]
-  /** Whether its cluster and setup are still being prepared. */
+  /** Whether the scenario's cluster and setup are still being prepared. */
   readonly preparing: boolean
   /** Whether to hide the scenario's actions until it ends. */
   readonly hides: boolean
-  /** The furthest state of the run on a branch, so that its outcome stays visible after a rewind. */
+  /**
+   * The most recent state of the run, and the branch of the history that it is on. It keeps the run's outcome visible
+   * after a rewind.
+   */
   readonly latest: { readonly branch: number; readonly scenarioRun: ScenarioRunView } | undefined
   /** The ID of the cluster whose scenario pane the user has left. */
   readonly leftClusterId: string

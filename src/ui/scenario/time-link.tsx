@@ -4,7 +4,7 @@ import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { scrubTo } from "../timeline/scrub.ts"
 
-/** A time of day that seeks there when clicked. */
+/** Shows a simulated time of day. Clicking it moves the simulation to that time, unless an exam forbids rewinding. */
 export function TimeLink({ at }: { readonly at: Micros }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)

@@ -19,7 +19,7 @@ export function Verdict({
   const isPast = useWorld(inHistory)
   const [seed, setSeed] = useState(1)
   const failed = goals.find(({ name }) => name === why)
-  // A scenario without goals just ends; it is not passed.
+  // Show a scenario without goals as "ended" rather than "passed".
   const outcome =
     status === "setting" || status === "playing" || (goals.length === 0 && status === "passed") ? "ended" : status
   const Icon = outcome === "passed" ? CircleCheck : outcome === "ended" ? Flag : CircleX

@@ -23,7 +23,10 @@ export const useCommands = (): readonly LoggedCommand[] => useStore(log, ({ comm
 
 let count = 0
 
-/** Runs a command on the laptop, follows its effects and logs its output. Undefined if the world closes first. */
+/**
+ * Runs a command on the simulated laptop, shows its effects in slow motion and logs its output. Undefined if the
+ * cluster is closed first.
+ */
 export async function runLine(line: string, stdin?: string): Promise<CommandResult | undefined> {
   const id = ++count
   const stdinLines = stdin === undefined ? 0 : stdin.replace(/\n$/, "").split("\n").length
@@ -40,7 +43,7 @@ export async function runLine(line: string, stdin?: string): Promise<CommandResu
   return finished
 }
 
-// A new world starts with an empty command log.
+// Empty the command log when another cluster is opened.
 world.subscribe((state, before) => {
   if (state.booted !== before.booted && before.booted) log.setState({ commands: [] })
 })

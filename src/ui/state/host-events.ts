@@ -1,6 +1,9 @@
 import type { ClusterNews } from "../../protocol/embed.ts"
 
-/** Listeners for the events that lessons and scenarios emit for a host page. Only an embed forwards them. */
+/**
+ * Listeners for the events that lessons and scenarios emit for the page that embeds Orrery (the host page). Only an
+ * embed forwards them.
+ */
 const listeners = new Set<(event: ClusterNews) => void>()
 
 export function emitHostEvent(event: ClusterNews): void {

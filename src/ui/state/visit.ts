@@ -14,7 +14,7 @@ export function visit(address: string): void {
   refuse({ message: translateMessage("embedded>closed", { address: href }) })
 }
 
-/** Handles a click on a link in the same way, since a sandbox would ignore it silently. */
+/** Opens a clicked `target="_blank"` link with `visit`, since a sandboxed frame would silently ignore the click. */
 export function visitLink(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest<HTMLAnchorElement>("a[target=_blank]") : null
   if (!link) return

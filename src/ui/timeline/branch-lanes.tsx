@@ -7,7 +7,9 @@ export const rowPixels = 44
 const width = 120
 const inset = 8
 
-/** Draws the branches as lanes on one time axis, each leaving its parent at its fork point. */
+/**
+ * Draws the branches of the simulation's history as lanes on one time axis, each leaving its parent at its fork point.
+ */
 export function BranchLanes({ rows }: { readonly rows: readonly BranchRow[] }) {
   const t = useText()
   const shown = useWorld((state) => state.branch)

@@ -1,10 +1,10 @@
 import type { BranchView } from "../../protocol/time.ts"
 
-/** A branch and its depth in the tree. */
+/** A branch of the simulation's history, and its depth in the tree of branches. */
 export interface BranchRow {
   readonly branch: BranchView
   readonly depth: number
-  /** The row of its parent; undefined if it has none or that was deleted. */
+  /** The index of its parent's row; undefined if it has no parent or the parent was deleted. */
   readonly parent: number | undefined
 }
 

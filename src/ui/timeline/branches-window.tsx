@@ -175,7 +175,7 @@ function RowButtons({
           autoFocus
           className="rounded px-1.5 py-1 text-small font-medium text-failed hover:bg-hover"
           onClick={({ currentTarget }) => {
-            // This row is about to disappear, and the focus would be lost with it.
+            // Move the focus to the dialog first, because it would be lost when this row disappears.
             currentTarget.closest<HTMLElement>("[role=dialog]")?.focus()
             deleteBranch(id)
           }}

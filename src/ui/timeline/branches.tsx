@@ -8,7 +8,7 @@ import { barButton } from "../widgets/bar-button.tsx"
 
 const BranchesWindow = lazyComponent(async () => (await import("./branches-window.tsx")).BranchesWindow)
 
-/** The button that shows the current branch and opens the list of all. */
+/** The button that shows the name of the history's current branch, and opens the list of all branches. */
 export function Branches() {
   const t = useText()
   const [button, setButton] = useState<HTMLElement | null>(null)

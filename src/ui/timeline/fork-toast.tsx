@@ -45,7 +45,10 @@ export function ForkToast() {
   )
 }
 
-/** The current branch, for a while after the user created it. Branches of a newly opened world do not count. */
+/**
+ * The current branch, for `shownMillis` after the user created it. Branches that a newly opened cluster already has do
+ * not count.
+ */
 function useFreshBranch(): [fresh: BranchView | undefined, dismiss: () => void] {
   const shown = useWorld(({ timeline, branch }) => timeline?.branches.find(({ id }) => id === branch))
   const booted = useWorld((state) => state.booted)

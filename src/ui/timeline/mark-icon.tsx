@@ -9,8 +9,8 @@ const colours: Readonly<Record<MarkCategory, string>> = {
 }
 
 /**
- * A mark's shape: a disc for the user's write, a diamond for a fault, a hollow diamond for a recovery, a triangle for a
- * failure, and otherwise a tick.
+ * The icon of a marker on the timeline: a disc for the user's write, a diamond for a fault, a hollow diamond for a
+ * recovery (`mend`), a triangle for a failure, and otherwise a tick.
  */
 export function MarkIcon({ sort, className = "" }: { readonly sort: MarkCategory; readonly className?: string }) {
   return (

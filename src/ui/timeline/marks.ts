@@ -2,7 +2,11 @@ import type { Micros } from "../../base/time.ts"
 import type { EventLogLine } from "../../protocol/protocol.ts"
 import { positionOf } from "./scale.ts"
 
-/** A mark's category: the user's write, fault or recovery (`mend`), a failure, or another change. */
+/**
+ * The category of a mark, which is a notable line of the event log shown on the timeline. The user's own actions are a
+ * "write" such as a command, an injected "fault" or a recovery from one ("mend"). Otherwise a warning is a "failure"
+ * and anything else is a "change".
+ */
 export type MarkCategory = "write" | "fault" | "mend" | "failure" | "change"
 
 /** Which mark is shown where several overlap: the highest rank. */

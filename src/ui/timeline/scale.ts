@@ -1,6 +1,9 @@
 import { micros, minutes, seconds, type Micros } from "../../base/time.ts"
 
-/** The track's range grows in steps of this factor, so that it stays still while the present moves along it. */
+/**
+ * The time range of the timeline's track grows in steps of this factor, so that its scale stays still while the present
+ * moves along it.
+ */
 const growth = 1.25
 const spanMin = minutes(1)
 /** The least distance between two tick labels. */
@@ -22,7 +25,10 @@ const tickSteps: readonly Micros[] = [
   minutes(7_200),
 ]
 
-/** The track's time range for a branch that has run until `end`. The present lies in its last fifth. */
+/**
+ * The track's time range for a history that has run until `end`. It is at least a minute. Beyond that, `end` lies in
+ * about its last fifth.
+ */
 export function spanOf(end: Micros): Micros {
   let span: number = spanMin
   while (span < end * 1.02) span *= growth

@@ -106,7 +106,7 @@ test("returning to the present resumes playback only if it was playing before", 
   expect(playbackRequests().map(({ type }) => type)).toEqual(["seek", "seek"])
 })
 
-test("previous and next seek to marks in the past; after the last mark, next skips ahead", () => {
+test("previous and next seek to the timeline's marks; after the last mark, next fast-forwards to the next interesting event", () => {
   toPrevious()
   runAnimationFrame()
   respond({ ...emptyFrame, playing: false, now: seconds(90) })

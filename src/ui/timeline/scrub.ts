@@ -5,7 +5,7 @@ import { fork, onFrame, pace, seek, skip } from "../engine/connection.ts"
 import { inHistory, world } from "../engine/world.ts"
 import { markAfter, markBefore } from "./marks.ts"
 
-/** The position of the playhead while scrubbing. The diagram follows it slightly later. */
+/** The state of the timeline's playhead while the user moves it (scrubbing). The diagram follows it slightly later. */
 interface Scrub {
   /** The time requested last; undefined once it is shown. */
   readonly target: Micros | undefined
@@ -14,7 +14,9 @@ interface Scrub {
   readonly fixedSpan: Micros | undefined
 }
 
-/** The most frames to wait for a seek: one that was already in flight, and the next. */
+/**
+ * The most updates from the engine (frames) to wait for a seek to show: one that was already in flight, and the next.
+ */
 const framesMost = 2
 
 export const scrub = createStore<Scrub>()(() => ({ target: undefined, dragging: false, fixedSpan: undefined }))
@@ -23,7 +25,7 @@ export const useScrub = <T>(select: (state: Scrub) => T): T => useStore(scrub, s
 
 let isScheduled = false
 let framesLeft = 0
-/** Whether it was playing when the user left the present. */
+/** Whether the simulation was playing when the user left the present. */
 let wasPlaying = false
 
 /** Seeks to a time, at most once per animation frame. The latest call wins. */
@@ -73,7 +75,10 @@ export function toPrevious(): void {
   scrubTo(mark?.at ?? micros(0))
 }
 
-/** Seeks to the next mark. After the last one, or in the present, skips to the next interesting event. */
+/**
+ * Seeks to the next marker on the timeline. After the last one, or in the present, fast-forwards to the next
+ * interesting event.
+ */
 export function toNext(): void {
   const mark = inHistory(world.getState()) ? markAfter(world.getState().marks, playheadTime()) : undefined
   if (mark) scrubTo(mark.at)

@@ -1,4 +1,7 @@
-/** Speeds in simulated seconds per wall second, slowest first. There are three per decade, so the steps feel even. */
+/**
+ * The playback speeds, in simulated seconds per real second, slowest first. There are three for each power of ten, so
+ * the steps feel even.
+ */
 export const speeds: readonly number[] = [
   1 / 1000,
   1 / 500,
@@ -23,10 +26,13 @@ export const speeds: readonly number[] = [
 
 export const realTime = speeds.indexOf(1)
 
-/** From this speed up, packets are too fast to see, so finished hops leave a trace. */
+/**
+ * From this speed up, packets are too fast to see in the diagram, so each one briefly highlights the link that it
+ * crossed.
+ */
 export const traceSpeedMin = 0.05
 
-/** "1/1,000×", "1/20×", "5×", "1,000×". */
+/** Formats a speed: "1/1,000×", "1/20×", "5×", "1,000×". */
 export function speedText(speed: number): string {
   return speed < 1 ? `1/${grouped(Math.round(1 / speed))}×` : `${grouped(Math.round(speed))}×`
 }

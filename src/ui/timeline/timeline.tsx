@@ -106,7 +106,8 @@ function Speed({ ready }: { readonly ready: boolean }) {
   const follows = useWorld(({ following }) => following.on)
   const shown = speedText(speed)
   return (
-    // A narrow row has no room for both this and the following badge, which has its own speed.
+    // On a narrow screen, hide the speed menu during slow motion. There is no room for both it and the `Follow` badge,
+    // which shows its own speed.
     <div className={`flex items-center ${follows ? "max-[560px]:hidden" : ""}`}>
       <BarMenu menu={SpeedMenu} disabled={!ready} data-testid="speed-menu">
         {t("timeline>speed")}{" "}
@@ -118,7 +119,10 @@ function Speed({ ready }: { readonly ready: boolean }) {
   )
 }
 
-/** Shown only while skipping, or if the engine cannot reach the selected speed. */
+/**
+ * Shows that the simulation is fast-forwarding (`skipping`), or its actual speed if the engine cannot reach the
+ * selected one. Otherwise it renders nothing.
+ */
 function ActualSpeed() {
   const t = useText()
   const words = useWorld(({ skipping, playing, following, actualSpeed, speed }) => {

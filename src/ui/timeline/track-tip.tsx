@@ -7,7 +7,7 @@ import { MarkIcon } from "./mark-icon.tsx"
 import { categoryOf, type MarkGroup } from "./marks.ts"
 import { timeAt } from "./scale.ts"
 
-/** Marks within this distance of the pointer are listed. */
+/** The timeline's markers within this distance of the pointer are listed in the tooltip. */
 const nearPixels = 9
 const listedMax = 4
 

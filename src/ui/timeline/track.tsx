@@ -18,7 +18,7 @@ import { timeAt, timeOfKey, positionOf, spanOf, ticksOf } from "./scale.ts"
 import { startDrag, endDrag, scrub, scrubTo, playheadTime, useScrub } from "./scrub.ts"
 import { TrackTip } from "./track-tip.tsx"
 
-/** A click within this distance of a mark snaps to it. */
+/** A click within this distance of a mark (the icon of a notable event) snaps to it. */
 const nearPixels = 7
 /** A pointer that moves less than this counts as a click. */
 const dragPixels = 3
@@ -184,7 +184,10 @@ function nearestMark(places: readonly MarkGroup[], place: number, pixels: number
   return nearest && distance(nearest) <= nearPixels ? nearest : undefined
 }
 
-/** The track's background: the past, the future, the range with dropped lines, the fork point and the tick labels. */
+/**
+ * The track's background: the past, the future, the range whose event log lines were dropped, the point where this
+ * branch forked, and the tick labels.
+ */
 function Background({ span, pixels }: { readonly span: Micros; readonly pixels: number }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)

@@ -13,7 +13,8 @@ const shownMillis = 12_000
 /** Shows the last action with an Undo button. Commands that have their own toast offer Undo there instead. */
 export function UndoToast() {
   const line = useRecentUndoable()
-  // In an embed, commands may come from the author rather than the reader.
+  // Of the commands ("terminal/line"), only `kubectl apply` gets this toast. In an embed none does, because a command
+  // may come from the host page's author rather than the reader.
   if (!line || (line.say === "terminal/line" && (isEmbedded || !isApply(line)))) return null
   return (
     <output
@@ -28,7 +29,10 @@ export function UndoToast() {
   )
 }
 
-/** The editor shows its own Apply results, so these commands have no command toast. */
+/**
+ * Whether a log line reports a `kubectl apply`. Such a command has no toast of its own in which to offer Undo, because
+ * the editor shows Apply results.
+ */
 const isApply = ({ about }: EventLogLine): boolean => String(about["line"]).startsWith("kubectl apply")
 
 /** The Undo button for the last command, next to its output. */
@@ -63,7 +67,8 @@ function useRecentUndoable(): EventLogLine | undefined {
     const before = previousLines.current.at(-1)
     previousLines.current = lines
     const place = before ? lines.lastIndexOf(before) : -1
-    // The lines were reset for another branch, so there is no new action.
+    // If the last line seen is gone, the event log was replaced with that of another branch of the history, so there is
+    // no new action.
     if (before && place < 0) return setFresh(undefined)
     const done = lines.slice(place + 1).findLast(isUndoable)
     if (done) setFresh(done)

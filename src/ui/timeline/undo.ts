@@ -4,7 +4,7 @@ import type { Text } from "../../messages/format.ts"
 import { fork, pace, seek } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
 
-/** The keys of the user's destructive machine actions. */
+/** The message keys (`say`) of the event log lines that report the user's destructive actions on machines. */
 const destroying = [
   "host/crash",
   "host/hang",
@@ -34,15 +34,17 @@ const changing: readonly string[] = [
 ]
 const onlyReads = /\brollout (status|history)\b|--dry-run=(client|server)/
 
-/** Branch names are kept short, because they appear in menus. */
+/**
+ * The longest name for the branch of history that an undo creates. Names are kept short because they appear in menus.
+ */
 const nameMax = 40
 
-/** Whether a line reports an action that can be undone. */
+/** Whether a line of the event log reports an action that can be undone. */
 export function isUndoable({ tone, say, about }: Pick<EventLogLine, "tone" | "say" | "about">): boolean {
   if (tone !== "learner") return false
   if (say !== "terminal/line") return destroying.some((each) => each === say)
   const line = String(about["line"] ?? "")
-  // Flags may come before the verb.
+  // Remove `-n <namespace>`, which may come before the verb, so that its value is not taken for the verb.
   const [command, ...words] = line
     .trim()
     .replace(/ (-n|--namespace) \S+/g, "")
@@ -73,5 +75,8 @@ export function undo(t: Text, line: EventLogLine): void {
   pace(playing || skipping || following.on, speed)
 }
 
-/** Every input has its own instant, so one microsecond earlier it has not happened. */
+/**
+ * The last time at which an input recorded at `at` has not happened yet. No two inputs share a microsecond, so this
+ * excludes only that input.
+ */
 const justBefore = (at: Micros): Micros => micros(Math.max(0, at - 1))

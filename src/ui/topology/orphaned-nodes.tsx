@@ -6,7 +6,9 @@ import { useText } from "../text.ts"
 import { useDelayedFlag } from "../use-delayed-flag.ts"
 import { StatusShape, statusMessage } from "../widgets/shape.tsx"
 
-/** A newly opened world reports its machines over several frames, so wait this long before treating one as missing. */
+/**
+ * A newly opened cluster reports its machines over several updates, so wait this long before treating one as missing.
+ */
 const delayMillis = 1_000
 const shownMax = 3
 
@@ -45,7 +47,7 @@ export function OrphanedNodes() {
   )
 }
 
-/** The same Nodes as items of the text outline. */
+/** The Nodes whose machine was removed, as items of the outline (the diagram's text alternative). */
 export function OrphanedNodeItems() {
   const names = useOrphanedNodes()
   return names.map((name) => (

@@ -14,7 +14,7 @@ export const useRemoval = (): Removal | undefined => useStore(removalStore, ({ r
 /** Opens the confirmation dialog for a removal, or closes it. */
 export const confirmRemoval = (removal: Removal | undefined): void => removalStore.setState({ removal })
 
-/** A zone, and whether it can be removed. One with a control plane machine cannot. */
+/** A zone, and whether it can be removed. That is possible only if all its machines are workers. */
 export interface Zone {
   readonly zone: string
   readonly removable: boolean

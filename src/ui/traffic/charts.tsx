@@ -116,8 +116,8 @@ const sizeOf = (element: HTMLElement): { width: number; height: number } => ({
 })
 
 /**
- * The chart data up to the current time. Requests are stacked, so the highest series is drawn first and the others over
- * it.
+ * The chart data up to the current time. Request counts are stacked, so the highest series is drawn first and the
+ * others over it.
  */
 function dataOf(id: string, sort: ChartType): uPlot.AlignedData {
   const { traffic, now, end } = world.getState()

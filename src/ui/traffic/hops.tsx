@@ -10,13 +10,16 @@ import { PolicyLinks } from "./policy-links.tsx"
 
 interface Props {
   readonly flow: FlowView
-  /** The request shown until the user chooses one: the latest, or the latest failure if there is one. */
+  /**
+   * Which request is shown until the user chooses one. "last" is the latest request; "failed" is the latest failure, or
+   * the latest request if none has failed.
+   */
   readonly first: "last" | "failed"
 }
 
 /**
- * One request's path, hop by hop, with links to the objects on it. It offers the latest requests, and the last failure
- * of each kind.
+ * The network path of one simulated user request, hop by hop, with links to the objects on it. A menu offers the latest
+ * requests, and the last failure of each kind.
  */
 export function Hops({ flow, first }: Props) {
   const t = useText()

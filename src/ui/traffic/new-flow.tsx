@@ -40,7 +40,10 @@ export function Offer() {
 
 const useOffered = (): string | undefined => useWorld(({ resources }) => offeredTarget(resources))
 
-/** The form for a new traffic flow. The engine validates it and reports errors in a notice. */
+/**
+ * The form that starts a stream of simulated user requests (a flow). The engine validates it and reports errors in a
+ * notice.
+ */
 export function NewFlow({ onStarted }: { readonly onStarted?: (id: string) => void }) {
   const t = useText()
   const hint = useId()

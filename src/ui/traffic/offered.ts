@@ -9,8 +9,8 @@ interface Resources {
 }
 
 /**
- * The suggested target: the first user-created Service with ready Pods, or else the first one; undefined if there is
- * none.
+ * The suggested target for simulated user traffic: the first user-created Service with ready Pods, or else the first
+ * user-created Service. Undefined if there is none.
  */
 export function offeredTarget(resources: Resources): string | undefined {
   const own = [...resources.values()].filter(
@@ -22,7 +22,8 @@ export function offeredTarget(resources: Resources): string | undefined {
 }
 
 /**
- * The target for a Service: its load balancer's address, or else its name, or its cluster IP if the cluster has no DNS.
+ * The host and port at which simulated users reach a Service. The host is its load balancer's address if it has one.
+ * Otherwise it is the Service's name, or its cluster IP if the cluster has no DNS.
  */
 export function targetOf(
   resources: Pick<Resources, "get">,

@@ -4,7 +4,7 @@ import type { EventLogLine } from "../../protocol/protocol.ts"
 import type { SpanView } from "../../protocol/traffic.ts"
 import { endOf, lastOutage } from "./outage.ts"
 
-/** A one-second span with `failed` failures at an endpoint. */
+/** The request counts for one second (a span), of which `failed` timed out at the endpoint `place`. */
 const span = (at: number, failed = 0, place = "10.244.2.2:80"): SpanView => ({
   at: seconds(at),
   span: seconds(1),

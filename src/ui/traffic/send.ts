@@ -7,7 +7,10 @@ import { targetOf } from "./offered.ts"
 
 const timeoutMillis = 2_000
 
-/** An unused flow ID, derived from its target, with a number if necessary. */
+/**
+ * An unused ID for a stream of simulated user requests (a flow). It is derived from the target, with a number added if
+ * necessary.
+ */
 function idFor(target: string): string {
   const { traffic } = world.getState()
   const base =

@@ -11,7 +11,10 @@ export interface ServiceRate {
   readonly failed: number
 }
 
-/** The recent traffic to a Service by its name, address or node port; undefined if no flow targets it. */
+/**
+ * The recent traffic to a Service by its name, address or node port. Undefined if no running stream of simulated user
+ * requests (a flow) targets it.
+ */
 export function serviceRateOf(
   flows: Flows,
   { name, namespace, summary }: Pick<ResourceView, "name" | "namespace" | "summary">,

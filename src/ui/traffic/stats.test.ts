@@ -90,7 +90,7 @@ it("keeps table rows for seconds with failures, however old", () => {
   expect(rowsOf([], seconds(5))).toEqual([])
 })
 
-it("appends new spans to earlier ones, and drops removed flows", () => {
+it("appends new request counts (spans) to earlier ones, and drops the request streams (flows) that were removed", () => {
   const first = mergeFlows(noFlows, { ids: ["web"], flows: [flow([span(1, 1)], true)] })
   const next = mergeFlows(first, { ids: ["web"], flows: [flow([span(2, 1)])] })
   expect(next.get("web")?.spans.length).toBe(2)

@@ -53,7 +53,10 @@ function aggregate(at: Micros, span: Micros, spans: readonly SpanView[]): Stats 
 /** The most points in a chart. */
 const pointsMax = 240
 
-/** A flow's history in equal steps of at least a second, from its first span to `until`. Empty steps are included. */
+/**
+ * The statistics of a stream of requests in equal steps, from its first span to `until`, including empty steps. A step
+ * is at least a second, and long enough that the time range `width` has at most `pointsMax` of them.
+ */
 export function seriesOf(spans: readonly SpanView[], until: Micros, width: Micros): readonly Stats[] {
   const first = spans[0]
   if (!first) return []
@@ -66,18 +69,18 @@ export function seriesOf(spans: readonly SpanView[], until: Micros, width: Micro
     else steps.set(at, [span])
   }
   const figures: Stats[] = []
-  // The last step is still incomplete.
+  // Leave out the last step, which is still incomplete.
   for (let at = first.at - (first.at % step); at + step <= until; at += step)
     figures.push(aggregate(micros(at), step, steps.get(at) ?? []))
   return figures
 }
 
-/** The number of table rows for the latest seconds, and the most for earlier failures. */
+/** The table has at most this many rows for the latest seconds, and as many again for earlier seconds with failures. */
 const rowsMax = 60
 
 /**
- * The last seconds before `until`, newest first, followed by earlier seconds with failures so that those can still be
- * found.
+ * The rows of the traffic table, one per second and newest first: the last seconds before `until`, followed by earlier
+ * seconds with failures so that those can still be found.
  */
 export function rowsOf(spans: readonly SpanView[], until: Micros): readonly Stats[] {
   const second = ({ at }: SpanView): string => String(Math.floor(at / 1_000_000))
@@ -98,7 +101,7 @@ export function rowsOf(spans: readonly SpanView[], until: Micros): readonly Stat
 
 const recentMicros = seconds(10)
 
-/** The last ten seconds before `now`. */
+/** The statistics for the last ten seconds before `now`. */
 export function recentStatsOf({ spans }: Pick<FlowView, "spans">, now: Micros): Stats {
   const from = now - recentMicros
   const recent: SpanView[] = []
@@ -109,7 +112,10 @@ export function recentStatsOf({ spans }: Pick<FlowView, "spans">, now: Micros): 
 
 const failures = ["timeout", "refused", "reset", "unreachable", "dns", "5xx"] as const
 
-/** "94% of requests succeed, 6% time out; p95 12 ms"; undefined if no request has finished. */
+/**
+ * Summarizes statistics in words: "94% of requests succeed, 6% time out; p95 12 ms". Undefined if no request has
+ * finished.
+ */
 export function outcomeText(t: Text, { ok, answered, failed, errors, p95 }: Stats): string | undefined {
   const all = answered + failed
   if (all === 0) return undefined
@@ -132,7 +138,7 @@ export function outcomeText(t: Text, { ok, answered, failed, errors, p95 }: Stat
 export const shareText = (part: number, all: number): string =>
   String(part === all ? 100 : Math.min(99, Math.max(part > 0 ? 1 : 0, Math.round((100 * part) / all))))
 
-/** "340 µs", "1.2 ms", "12 ms", "2.0 s". */
+/** Formats a latency given in microseconds: "340 µs", "1.2 ms", "12 ms", "2.0 s". */
 export function latencyText(value: number): string {
   if (value < 1_000) return `${value} µs`
   if (value < 10_000) return `${(value / 1_000).toFixed(1)} ms`

@@ -86,7 +86,7 @@ export function Traffic() {
         </div>
       )}
       <Outcome flow={flow} />
-      {/* A request trace needs the space to show all its hops. */}
+      {/* Hide the outage summary next to a request trace, which needs the space to show all its hops. */}
       {part !== "path" && <LastOutage flow={flow} />}
       <section
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
@@ -107,7 +107,10 @@ export function Traffic() {
   )
 }
 
-/** Stops a flow, starts one like it again, and changes its rate. */
+/**
+ * The controls for a stream of simulated user requests (a flow): stop it, start it again with the same settings, or
+ * change its rate.
+ */
 function Controls({ flow }: { readonly flow: FlowView }) {
   const t = useText()
   const { id, rate, stopped } = flow
@@ -179,7 +182,8 @@ function Outcome({ flow }: { readonly flow: FlowView }) {
 }
 
 /**
- * A summary of the last ten seconds. It updates every two wall seconds, and at once after a seek or a change of flow.
+ * A summary of the flow's last ten simulated seconds. It updates every two real seconds, and at once on a pause, a move
+ * to another time or a change of flow.
  */
 function useOutcome({ id }: FlowView): string | undefined {
   const t = useText()

@@ -13,7 +13,7 @@ export function useServiceRate(service: ResourceView | undefined): ServiceRate |
   return useMemo(() => service && traffic && serviceRateOf(traffic, service, second), [service, traffic, second])
 }
 
-/** "10 req/s, 94% success" */
+/** Formats a Service's traffic: "10 req/s, 94% success". */
 export function serviceRateText(t: Text, { rate, answered, failed }: ServiceRate): string {
   const share = answered + failed === 0 ? undefined : shareText(answered, answered + failed)
   return share === undefined

@@ -6,14 +6,17 @@ import { settings } from "../state/settings.ts"
 import type { Question } from "../../why/contract.ts"
 import type { WhyQuestion } from "./question.ts"
 
-/** Opens the explanation in place of the inspector. */
+/** Opens the explanation for a "Why?" question in place of the inspector. */
 function ask(whyQuestion: WhyQuestion): void {
   settings.setState({ whyQuestion, panelOpen: true, panel: "details", sheet: "details" })
 }
 
 const nameOf = (key: string): string => key.slice(key.lastIndexOf("/") + 1)
 
-/** Selects the wording of the question. */
+/**
+ * The translation context that selects the wording of a question about a Pod: unscheduled, failed or any other. It is
+ * "" for other objects.
+ */
 function contextOf(pod: PodView | undefined): string {
   if (!pod) return ""
   if (pod.node === "") return "pending"

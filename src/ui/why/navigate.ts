@@ -4,7 +4,10 @@ import { seek } from "../engine/connection.ts"
 import { isLive } from "../state/is-live.ts"
 import { settings } from "../state/settings.ts"
 
-/** Selects a sentence's subject in the diagram, keeping the explanation open. */
+/**
+ * Selects the object or machine that a sentence of a "Why?" explanation is about in the diagram, keeping the
+ * explanation open.
+ */
 export function selectSubject(subject: string): void {
   const part = selectionIdOf(subject)
   if (part !== undefined) settings.setState({ selection: part })

@@ -1,7 +1,10 @@
 import type { MessageKey } from "../../messages/format.ts"
 import type { Question } from "../../why/contract.ts"
 
-/** A question, with the message that is shown as the heading of its explanation. */
+/**
+ * A "Why?" question. `say` is the key of the message shown as the heading of its explanation, and `about` holds that
+ * message's values.
+ */
 export interface WhyQuestion {
   readonly question: Question
   readonly say: MessageKey

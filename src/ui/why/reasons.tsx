@@ -67,7 +67,10 @@ function Since({ at, subject }: { readonly at: NonNullable<Reason["since"]>; rea
   )
 }
 
-/** The plugin and Kubernetes message with which each node was rejected. */
+/**
+ * A table of the nodes that the scheduler rejected, each with the filter plugin that rejected it and that plugin's
+ * message.
+ */
 function Refusals({ refusals }: { readonly refusals: readonly Reason[] }) {
   const t = useText()
   return (

@@ -4,12 +4,18 @@ import type { Question, Explanation } from "../../why/contract.ts"
 import { why } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 
-/** A loading message appears after the first delay. After the second, history is presumably being replayed. */
+/**
+ * After `slowMillis` without an answer, a loading message appears. After `verySlowMillis`, the engine is presumably
+ * replaying history to find the answer.
+ */
 const slowMillis = 500
 const verySlowMillis = 3_000
 
 export interface ExplanationState {
-  /** `lost` means that the world closed before the response arrived. */
+  /**
+   * "asked", "slow" and "very slow" are the stages of waiting. "lost" means that the cluster was closed before the
+   * response arrived.
+   */
   readonly state: "asked" | "slow" | "very slow" | "answered" | "lost"
   /** Undefined if nothing is known. */
   readonly explanation: Explanation | undefined

@@ -127,7 +127,10 @@ function Nothing() {
   )
 }
 
-/** Shows what the object is waiting for first, since the user can act on that. */
+/**
+ * Shows what the object is waiting for, followed by the chains of causes. The waits come first because the user can act
+ * on them.
+ */
 function ExplanationView({ explanation: { subject, chains, blockers } }: { readonly explanation: Explanation }) {
   const t = useText()
   const nonEmptyChains = chains.filter(({ sentences }) => sentences.length > 0)

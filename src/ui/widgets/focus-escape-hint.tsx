@@ -16,7 +16,7 @@ export function FocusEscapeHint() {
         className="hidden h-5 flex-wrap items-center justify-end gap-x-1 gap-y-2 overflow-hidden group-has-focus-visible/field:flex max-[640px]:!hidden"
         data-testid="way-out"
       >
-        {/* What does not fit wraps to a second line, which is clipped. */}
+        {/* This empty element holds the first line, so that any part of the hint that does not fit wraps to a second line, which is clipped. */}
         <span className="h-full" />
         <span className="flex gap-1">
           <Key>Esc</Key>

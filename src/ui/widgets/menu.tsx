@@ -20,7 +20,8 @@ export function Menu({ button, close, className = "", ...rest }: MenuProps & Com
           aria-label={button.ariaLabel ?? button.innerText}
           className={`floating appear z-40 max-h-(--radix-dropdown-menu-content-available-height) overflow-y-auto p-1 ${className}`}
           onFocus={onFocus}
-          // A click on the button already closes the menu.
+          // Do not treat a click on the menu's button as an outside click, because the button's own handler already
+          // closes the menu.
           onInteractOutside={(event) =>
             event.target instanceof Node && button.contains(event.target) && event.preventDefault()
           }

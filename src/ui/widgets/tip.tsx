@@ -10,7 +10,7 @@ export function Tip({ button }: { readonly button: HTMLElement }) {
         <Tooltip.Trigger asChild>
           <Trigger button={button} />
         </Tooltip.Trigger>
-        {/* No fade-in: a tooltip still animating when the pointer leaves would also close the next button's. */}
+        {/* The tooltip does not fade in. If it were still animating when the pointer left, it would also close the next button's tooltip. */}
         <Tooltip.Portal>
           <Tooltip.Content
             sideOffset={6}

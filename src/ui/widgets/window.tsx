@@ -8,12 +8,17 @@ interface Props {
   readonly className: string
   readonly testId: string
   readonly close: () => void
-  /** Moves focus when it closes. By default, focus returns to where it was. */
+  /**
+   * Called to move focus when the window closes. By default, focus returns to where it was before the window opened.
+   */
   readonly leave?: () => void
   readonly children: ReactNode
 }
 
-/** The focused element, or the button of its menu: a menu item is gone by the time the window closes. */
+/**
+ * The element to return focus to when the window closes. If a menu is open, that is the menu's button, because its
+ * items will be gone by then. Otherwise it is the focused element.
+ */
 function opener(): Element | null {
   return document.querySelector("[aria-haspopup=menu][aria-expanded=true]") ?? document.activeElement
 }
