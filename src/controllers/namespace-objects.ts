@@ -13,11 +13,14 @@ interface Provided {
   readonly account: string
   readonly source: Source
   readonly object: JsonObject & { readonly metadata: JsonObject & { readonly name: string } }
-  /** More fields of the object, which depend on the configuration. */
+  /** Computes more fields of the object from the controller manager's configuration. */
   readonly fields?: (view: View) => JsonObject
-  /** The field that is restored if it is modified. */
+  /** The top-level field that the controller restores if it is modified. */
   readonly keeps?: string
-  /** Whether it tries to recreate its object in a terminating namespace, where the request is refused. */
+  /**
+   * Whether the controller tries to recreate the object in a terminating namespace, although the API server rejects
+   * that.
+   */
   readonly recreatesWhileTerminating?: boolean
 }
 
@@ -25,8 +28,8 @@ const isDeleting = ({ status, metadata }: Namespace): boolean =>
   status?.phase === "Terminating" || metadata.deletionTimestamp !== undefined
 
 /**
- * A controller that keeps one object in every namespace that is not terminating. Woken by added or changed namespaces,
- * and by deletions or changes of its object.
+ * Creates a controller that keeps one object in every namespace that is not terminating. A namespace is reconciled when
+ * it is added or changed, when the object is deleted, and, if `keeps` is set, when the object changes.
  */
 export function provider({
   controller,

@@ -93,7 +93,7 @@ interface RangeRow {
 }
 
 describeTable("nodes-taints-eviction", (cases) => {
-  // Here every Node gets an IPv4 /24.
+  // Run only the rows for IPv4 with a /24 per Node, which is all that this controller assigns.
   const rows = (name: string) =>
     casesOf(cases, name)
       .map(({ id, value }) => [id, value as unknown as RangeRow] as const)

@@ -12,7 +12,8 @@ const setOf = (uid: string): object => ({
 })
 
 /**
- * The files that cover each upstream test. The rest test other controllers or the garbage collector's internal graph.
+ * The upstream tests that are ported, by the file that runs them. Those in `skippedTests` cover other controllers or
+ * the internal graph of upstream's garbage collector.
  */
 const coveredTests = {
   here: ["TestGeneratePatchBytesForDelete"],
@@ -35,7 +36,8 @@ describeTable("garbage-collection", (cases) => {
     )
   })
 
-  // Only ReplicaSet Pods are released here. They have one controller, which sets no finalizers.
+  // Only rows with one owner are run, because the test releases a ReplicaSet's Pod, which has one controller and no
+  // finalizers.
   const rows = casesOf(cases, "TestGeneratePatchBytesForDelete").map(
     ({ id, value }) =>
       [

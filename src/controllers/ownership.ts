@@ -41,8 +41,9 @@ const parsedSelector = derived(({ matchLabels, matchExpressions }: SelectorObjec
 const parsedLabels = derived((matchLabels: Readonly<Record<string, string>>) => parsedSelector({ matchLabels }))
 
 /**
- * Memoized by selector and owner uid. Every sync filters all of an owner's objects, so each version of an object is
- * read only once.
+ * Filters for an owner's objects, memoized by selector and owner UID so that each version of an object is read only
+ * once. `mine` keeps those that it controls and selects, `lost` those that it controls but no longer selects, and
+ * `chosen` all that it selects.
  */
 const filtersOf = derived((selector: LabelSelector) =>
   memoised((uid) => {

@@ -38,7 +38,8 @@ export const newest = (revisions: readonly ControllerRevision[]): number =>
   revisions.reduce((most, { revision }) => Math.max(most, revision), 0)
 
 /**
- * Creates a revision for the current template, with its hash in `hashLabel`. Returns "collision" if the name is taken.
+ * The request that creates a ControllerRevision for the current template, with its hash in the label `hashLabel`.
+ * Returns "collision" if the name is taken.
  */
 export function snapshot(
   owner: Templated,

@@ -28,7 +28,7 @@ function harnessOf(taints: object[], tolerations: object[]): ControllerHarness {
 }
 
 describe("a node with a NoExecute taint", () => {
-  it("has intolerant Pods evicted immediately, with an Event, a condition and a deletion", () => {
+  it("has Pods without a toleration evicted immediately, with an Event, a DisruptionTarget condition and a deletion", () => {
     const plan = harnessOf([taint], []).reconcile("default/a")
     expect(plan.type === "write" && [plan.writes[0]?.method, plan.afterwards?.method]).toEqual(["PATCH", "DELETE"])
     expect(plan.events?.map(({ draft }) => draft.message)).toEqual(["Marking for deletion Pod default/a"])
@@ -84,7 +84,7 @@ describe("a node with a NoExecute taint", () => {
   })
 })
 
-/** The columns shared by upstream's tests of this controller: Nodes and Pods before and after a change. */
+/** The row fields shared by upstream's tests of this controller: Nodes and Pods before and after a change. */
 interface EvictionCase {
   readonly taintedNodes?: Readonly<Record<string, object[]>>
   readonly oldNode?: object
@@ -129,7 +129,7 @@ function deletions({
     harness.now = began
     const plan = harness.reconcile(key)
     if (plan.type === "wait") harness.now = plan.until
-    // Upstream's tests do not wait longer either.
+    // Follow a wait of at most ten seconds, since upstream's tests wait no longer than that.
     const last = plan.type === "wait" && plan.until <= began + seconds(10) ? harness.reconcile(key) : plan
     if (last.type === "write" && last.afterwards?.method === "DELETE")
       deleted[key.slice("default/".length)] = (harness.now - began) / 1e6

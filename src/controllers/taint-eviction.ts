@@ -25,8 +25,8 @@ interface Scheduled {
 
 /**
  * The taint eviction controller: deletes Pods from nodes whose NoExecute taints they do not tolerate, or whose
- * tolerationSeconds have expired. Woken by Pods that are added, are bound or change their tolerations, and by changes
- * to a node's NoExecute taints. Upstream processes eight nodes and eight Pods at once.
+ * `tolerationSeconds` have expired. A Pod is reconciled when it is added, is bound or changes its tolerations, and when
+ * its node's NoExecute taints change. Upstream processes eight nodes and eight Pods at once.
  */
 export const taintEviction: Controller = {
   name: "taint-eviction",
@@ -91,7 +91,7 @@ export function minTolerationSeconds(tolerations: readonly Toleration[]): number
   return times.length > 0 ? Math.max(0, Math.min(...times)) : undefined
 }
 
-/** A node's NoExecute taints, for an explanation. */
+/** A node's NoExecute taints, for the message that explains an eviction to the user. */
 function aboutTaints(node: Node): JsonObject {
   const taints = noExecuteTaints(node)
   return { node: node.metadata.name, taint: taints.map(({ key }) => key).join(", "), since: taints[0]?.timeAdded ?? "" }
@@ -134,7 +134,7 @@ function evict(pod: Pod, node: Node, seconds: number, view: View): Plan {
 }
 
 function newEvent(pod: Pod, what: string): ControllerEvent {
-  // Upstream's Event has no uid or resourceVersion here.
+  // As upstream, the Event's reference to the Pod has no `uid` or `resourceVersion`.
   const { namespace = "", name } = pod.metadata
   return {
     component: "taint-eviction-controller",

@@ -11,7 +11,7 @@ interface TimeLeft {
   readonly expectedExpireAt?: string
 }
 
-/** In the tables, only the expected times have fractional seconds. */
+/** Drops fractional seconds, which upstream's test table has only in its expected times. */
 const wholeSecond = (time: string): string => time.replace(/\.\d+/, "")
 
 describeTable("garbage-collection", (cases) => {

@@ -6,8 +6,8 @@ import { readOf, settled, sources, type Controller } from "./runtime/contract.ts
 import { finishedConditionOf } from "./job/finished.ts"
 
 /**
- * The TTL-after-finished controller: deletes a Job, with its Pods first, ttlSecondsAfterFinished after it finishes.
- * Woken by Jobs. Upstream reads the Job again before deleting it; here the cache is trusted.
+ * The TTL-after-finished controller: deletes a Job `ttlSecondsAfterFinished` after it finishes. It uses foreground
+ * deletion, so the Pods go first. Upstream reads the Job again before deleting it, whereas this trusts the cache.
  */
 export const ttlAfterFinished: Controller = {
   name: "ttl-after-finished",

@@ -17,8 +17,8 @@ const annotation = "node.alpha.kubernetes.io/ttl"
 const memory = "@step"
 
 /**
- * The TTL controller: annotates each Node with the time to live for cached Secrets and ConfigMaps. As upstream, it is
- * woken by every Node change, so a Node gets the value for a new cluster size at its next change.
+ * The TTL controller: annotates each Node with the time to live for cached Secrets and ConfigMaps. As upstream, a Node
+ * is reconciled only when it changes, so it gets the value for a new cluster size at its next change.
  */
 export const ttl: Controller = {
   name: "ttl",

@@ -14,7 +14,7 @@ const at = (value: Row, field: string): Instant | undefined =>
   parseInstant(given<string | undefined>(value, field) ?? "")
 const nowIn = (value: Row): Instant => at(value, "now") as Instant
 
-/** Reconciles a CronJob with at most one Job, which may be missing from the cache. */
+/** Runs one reconcile of a CronJob against a fake cache that holds only it and `jobs`. */
 function reconcileOnce(own: CronJob, jobs: readonly Job[], instant: Instant): Plan {
   const view = {
     now: 0 as Micros,
@@ -27,7 +27,10 @@ function reconcileOnce(own: CronJob, jobs: readonly Job[], instant: Instant): Pl
   return cronJob.reconcile("/mycronjob", view as unknown as View)
 }
 
-/** Builds upstream's fixture, a CronJob created at 9 or 10 o'clock with its previous Job if any, and checks the row. */
+/**
+ * Checks one row of upstream's test table. It builds upstream's fixture: a CronJob, and its previous Job if the row
+ * says that it has run before.
+ */
 function syncs(value: Row): boolean {
   const [now, ranBefore, isActive, isListed] = [
     nowIn(value),
@@ -76,10 +79,13 @@ function matchesRow(value: Row, own: CronJob, jobs: readonly Job[], now: Instant
 
 const missed = ["none", "few", "many"] as const
 
-/** One check per upstream test. It returns undefined for rows that do not apply here. */
+/**
+ * A function per upstream Go test, which checks one row of that test's table. It returns undefined for rows that do not
+ * apply here.
+ */
 const checks: RowCheckers = {
-  // Skips rows with API errors, which a pure reconcile cannot see, and schedules with "TZ=", which the API server
-  // rejects.
+  // Skip rows that inject API errors, because `reconcile` only returns the requests to send. Also skip schedules with
+  // "TZ=", which the API server rejects.
   TestControllerV2SyncCronJob: (value) =>
     ["jobCreateError", "jobGetErr"].some((field) => value[field] !== undefined) ||
     given<string>(value, "schedule").includes("TZ=")
@@ -111,7 +117,10 @@ const checks: RowCheckers = {
   },
 }
 
-/** Not applicable: Jobs are found through an owner index here, and every change is reconciled immediately. */
+/**
+ * Upstream tests that do not apply, because here Jobs are found through an owner index and every change is reconciled
+ * immediately.
+ */
 const skippedTests = ["TestControllerV2GetJobsToBeReconciled", "TestControllerV2UpdateCronJob"]
 
 describeRows("cronjob", checks, skippedTests)

@@ -66,7 +66,8 @@ export const cronJob: Controller = {
 }
 
 /**
- * A requested Job's scheduled time and the Jobs that it replaces. The created Job is stored under a second memory key.
+ * The scheduled time of a Job that is being created, and the UIDs of the Jobs that it replaces. The controller keeps
+ * this between reconciles (`view.memory`) under `requestKey`, and keeps the created Job under `createdKey`.
  */
 type JobRequest = Pick<PendingChanges, "at" | "replaced">
 const requestKey = (key: string): string => `${key}|order`
@@ -138,8 +139,8 @@ function createDueJob({ own, jobs, seen, key, view }: SyncInput): Plan {
     replaced: spec?.concurrencyPolicy === "Replace" ? active.map(({ uid = "" }) => uid) : [],
   }
   const known = view.get<Job>("jobs", `${own.metadata.namespace}/${name}`)
-  // If the Job with that name is ours, it was created before the status was updated. If it has another owner, it blocks
-  // this run.
+  // A Job with this name already exists. If this CronJob owns it, it was created but not yet recorded in the status, so
+  // record it now. Otherwise it blocks this run.
   if (known)
     return jobs.includes(known)
       ? { ...settled, remember: { [createdKey(key)]: known, [requestKey(key)]: request }, wake: [key] }
@@ -195,7 +196,7 @@ function cleanUpAndUpdateStatus({ own, jobs, seen, key, view }: SyncInput, isIdl
         read: [readOf(own)],
       },
     }
-  // The created Job is now in the status, so the next run can start.
+  // The created Job is now in the status, so forget it, which allows the next run to start.
   const cleared =
     view.memory(createdKey(key)) === undefined
       ? {}

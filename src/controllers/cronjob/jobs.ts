@@ -10,7 +10,9 @@ export const kind = { apiVersion: "batch/v1", kind: "CronJob" }
 export type Status = NonNullable<CronJob["status"]>
 type Reference = NonNullable<Status["active"]>[number]
 
-/** The name is derived from the scheduled time, so a retry cannot create a second Job. */
+/**
+ * The name of the Job for the scheduled time `at`. It depends only on that time, so a retry cannot create a second Job.
+ */
 export const jobName = ({ metadata }: CronJob, at: Instant): string => `${metadata.name}-${Math.floor(at / 60_000_000)}`
 
 /** The Job for a scheduled time, annotated with that time in the CronJob's time zone. Upstream: getJobFromTemplate2. */
@@ -29,7 +31,7 @@ export function jobFor(cronJob: CronJob, at: Instant): JsonObject {
   return { apiVersion: "batch/v1", kind: "Job", metadata, spec } as unknown as JsonObject
 }
 
-/** "2026-01-01T13:00:00+01:00" */
+/** Formats a time with the zone's UTC offset, such as "2026-01-01T13:00:00+01:00". */
 function zoned(at: Instant, zone = "UTC"): string {
   const offset = Math.round(zoneOffset(zone, at) / 60_000_000)
   if (offset === 0) return formatTime(at)
@@ -41,7 +43,10 @@ function zoned(at: Instant, zone = "UTC"): string {
 const referenceTo = ({ metadata: { namespace, name, uid, resourceVersion } }: Job): Reference =>
   ({ kind: "Job", namespace, name, uid, apiVersion: "batch/v1", resourceVersion }) as Reference
 
-/** Changes not yet in the status: the Job created for a scheduled time, and the Jobs that it replaced. */
+/**
+ * Changes that are not yet in the CronJob's status: the Job that was created (`made`), its scheduled time (`at`), and
+ * the UIDs of the Jobs that it `replaced`.
+ */
 export interface PendingChanges {
   readonly made?: Job
   readonly at?: string

@@ -11,12 +11,12 @@ export interface Due {
   readonly missed: "none" | "few" | "many"
 }
 
-/** Reconcile slightly after the scheduled time, to allow for clock skew. */
+/** The delay between a scheduled time and its reconcile, which allows for clock skew. */
 const delay = 100_000 as Micros
 
 const zoneOf = ({ spec }: CronJob): string => spec?.timeZone ?? "UTC"
 
-/** A stored schedule has already been validated. */
+/** Parses the schedule. This should not fail, because the API server has validated it. */
 function scheduleOf({ spec }: CronJob): Schedule | undefined {
   const parsed = parseSchedule(spec?.schedule ?? "")
   return parsed.ok ? parsed.value : undefined
@@ -26,8 +26,9 @@ const instantOf = (text: string | undefined): Instant | undefined =>
   text === undefined ? undefined : parseInstant(text)
 
 /**
- * Upstream: mostRecentScheduleTime. Returns undefined for a schedule that never fires ("59 23 31 2 *"). With a
- * deadline, older times are ignored.
+ * Finds the most recent scheduled time up to `now`. Returns undefined for a schedule that never fires, such as "59 23
+ * 31 2 *". If `withDeadline` is set, times older than `startingDeadlineSeconds` are ignored. Upstream:
+ * mostRecentScheduleTime.
  */
 export function lastDue(cronJob: CronJob, now: Instant, withDeadline: boolean): Due | undefined {
   const { metadata, spec, status } = cronJob
@@ -44,8 +45,8 @@ export function lastDue(cronJob: CronJob, now: Instant, withDeadline: boolean): 
   if (first === undefined || second === undefined) return undefined
   if (now < first) return { since, at: undefined, missed: "none" }
   if (now < second) return { since, at: first, missed: "none" }
-  // Estimate the number of missed times from the gap between the first two, then search for the last one from one gap
-  // earlier. An irregular schedule may have none in that window.
+  // Estimate the number of missed times from the gap between the first two. Then search for the latest time, starting
+  // one gap before its estimated position. An irregular schedule may have no time in that window.
   const gap = second - first
   const passed = Math.floor((now - first) / gap)
   let last: Instant | undefined

@@ -12,7 +12,10 @@ import { stateOf, isUpdated, manage } from "./pods.ts"
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 const same = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json)
 
-/** One check per upstream test. It returns undefined for rows that do not apply here. */
+/**
+ * A function per upstream Go test, which checks one row of that test's table. It returns undefined for rows that do not
+ * apply here.
+ */
 const checks: RowCheckers = {
   TestShouldIgnoreNodeUpdate: (value) =>
     ignoresChange(given(value, "oldNode"), given(value, "newNode")) === given<boolean>(value, "expectedResult"),
@@ -29,7 +32,7 @@ const checks: RowCheckers = {
   TestGetNodesToDaemonPods: groups,
 }
 
-/** Checks a row against the node of upstream's fixture. */
+/** Checks a row of TestNodeShouldRunDaemonPod, using the same Node as upstream's fixture. */
 function decides(value: Row): boolean {
   const taints = given<boolean>(value, "nodeUnschedulable")
     ? [{ key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" }]
@@ -82,7 +85,10 @@ function matchesRecordedCall({ value }: Case): boolean {
   return same([shouldRun, mayStay], results)
 }
 
-/** Not applicable: it checks that unrelated Pods add nothing to upstream's work queue. */
+/**
+ * An upstream test that does not apply, because it only checks that unrelated Pods add nothing to upstream's work
+ * queue.
+ */
 const skippedTests = ["TestDeleteNoDaemonPod"]
 
 describeRows("daemonset", checks, skippedTests)

@@ -23,7 +23,7 @@ const nodeOf = (name: string, labels: object = {}): object => ({
   metadata: { name, labels },
 })
 
-/** Nodes without kubelets. The test binds Pods to their target nodes and marks them as running. */
+/** A test cluster whose Nodes have no kubelets. `ready` binds Pods to their target nodes and marks them as running. */
 class Lab {
   readonly world = new Workloads({ hide: / nodes|\/status pods|namespaces|ControllerRevision/ })
 
@@ -50,7 +50,7 @@ class Lab {
     })
   }
 
-  /** "node-1 nginx, node-2 nginx (going)" */
+  /** Each Pod's node and image, such as "node-1 nginx, node-2 nginx (going)". "(going)" marks a terminating Pod. */
   get places(): string {
     return this.pods
       .map(({ node, image: name, going }) => `${node} ${name}${going ? " (going)" : ""}`)

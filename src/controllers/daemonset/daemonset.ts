@@ -40,9 +40,10 @@ type Failures = Readonly<Record<string, { readonly at: Micros; readonly wait: Mi
 
 /**
  * The DaemonSet controller: runs a Pod on every eligible node, and stores its templates as ControllerRevisions. A
- * template change is rolled out by maxSurge and maxUnavailable, or with OnDelete as old Pods are deleted. Woken by
- * changes to DaemonSets, their Pods and revisions, orphans that they select, and nodes whose addition, labels or taints
- * change their eligibility. A node deletion wakes nothing; the deletion of its Pods does.
+ * template change is rolled out within maxSurge and maxUnavailable, or with OnDelete as old Pods are deleted. A
+ * DaemonSet is reconciled when it, its Pods, its revisions or an orphan that it selects changes, and when a new Node or
+ * a change of labels or taints affects where it should run. Deleting a Node triggers no reconcile, but the deletion of
+ * the Node's Pods does.
  */
 export const daemonSet: Controller = {
   name: "daemonset",

@@ -24,8 +24,8 @@ export function historyOf(set: DaemonSet, revisions: readonly ControllerRevision
 export const hashOf = ({ metadata }: ControllerRevision): string => metadata.labels?.[hashLabel] ?? metadata.name
 
 /**
- * The writes that make the current revision the newest and remove its duplicates. Pods are first relabelled with its
- * hash.
+ * The writes that make the current revision the newest and delete its duplicates. If there are duplicates, the Pods are
+ * first relabelled with the current revision's hash.
  */
 export function repairWrites({ current, duplicates, old }: History, pods: readonly Pod[]): readonly Write[] {
   if (!current) return []
@@ -42,7 +42,7 @@ export function repairWrites({ current, duplicates, old }: History, pods: readon
   return [...duplicates.map(removeRevision), ...(current.revision < revision ? [renumber(current, revision)] : [])]
 }
 
-/** Deletes the oldest revisions beyond the limit that no Pod uses. */
+/** The requests that delete the oldest revisions beyond `revisionHistoryLimit`, except those that a Pod still uses. */
 export function outdated(set: DaemonSet, old: readonly ControllerRevision[], pods: readonly Pod[]): readonly Write[] {
   const surplus = old.length - (set.spec?.revisionHistoryLimit ?? 10)
   const alive = new Set(pods.map(({ metadata }) => metadata.labels?.[hashLabel]))

@@ -9,7 +9,7 @@ import { isAvailable } from "../replicaset/pods.ts"
 import { hashLabel } from "./history.ts"
 import { targetOf, eligibilityOf } from "./placement.ts"
 
-/** A DaemonSet with the nodes and its Pods, grouped by target node. */
+/** A DaemonSet, the hash of its current template, all Nodes, and the DaemonSet's Pods grouped by target node. */
 export interface DaemonSetState {
   readonly set: DaemonSet
   readonly hash: string
@@ -27,7 +27,10 @@ export interface PodChanges {
 const isEnded = ({ status }: Pod): boolean => status?.phase === "Succeeded" || status?.phase === "Failed"
 const isDeleting = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
 
-/** Ignores Pods that have terminated and are being deleted, so that they can be replaced. */
+/**
+ * Groups a DaemonSet's Pods by node. Pods that have terminated and are being deleted are left out, so that they can be
+ * replaced.
+ */
 export function stateOf(
   set: DaemonSet,
   hash: string,
@@ -65,14 +68,17 @@ const rolling = ({ spec }: DaemonSet): { readonly maxSurge?: IntOrString; readon
   spec?.updateStrategy?.type === "RollingUpdate" ? ((spec.updateStrategy.rollingUpdate ?? {}) as never) : {}
 const allowsSurge = (set: DaemonSet): boolean => allowed(rolling(set).maxSurge, 1) > 0
 
-/** Sorts bound Pods first, then by age, then by name. The first is kept. */
+/** Orders the Pods on one node so that the one to keep comes first: bound Pods, then the oldest, then by name. */
 function byKeepOrder(a: Pod, b: Pod): number {
   const order = ({ metadata, spec }: Pod): string =>
     `${spec.nodeName ? 0 : 1} ${metadata.creationTimestamp ?? ""} ${metadata.name}`
   return order(a) < order(b) ? -1 : 1
 }
 
-/** When a node's failed-Pod back-off ends, if it is running. Each failure on the node doubles it. */
+/**
+ * Returns the time until which failed Pods on a node are not deleted, or undefined if there is no such back-off. Each
+ * failure on the node doubles the back-off.
+ */
 export type FailureBackoff = (node: string) => Micros | undefined
 
 /**
@@ -81,7 +87,7 @@ export type FailureBackoff = (node: string) => Micros | undefined
  */
 export function manage(state: DaemonSetState, backoffUntil: FailureBackoff): PodChanges {
   const known = new Set(state.nodes.map(({ metadata }) => metadata.name))
-  // Unbound Pods whose target node is gone would stay pending forever.
+  // Delete unbound Pods whose target node is gone, because they would stay Pending forever.
   const stray = [...state.byNode].flatMap(([node, pods]) =>
     known.has(node)
       ? []
@@ -111,8 +117,8 @@ function manageNode(state: DaemonSetState, node: Node, backoffUntil: FailureBack
 }
 
 /**
- * During a surge, a node keeps its oldest new Pod and its oldest old Pod, until the new one is available or the old one
- * is not ready.
+ * The Pods to delete from a node during a surge. The node keeps its oldest up-to-date Pod. It also keeps its oldest
+ * outdated Pod, until that Pod is not ready or the up-to-date one is available.
  */
 function surplusOf(running: readonly Pod[], { hash, set, now }: DaemonSetState): readonly Pod[] {
   const isNew = ({ metadata }: Pod): boolean => metadata.labels?.[hashLabel] === hash
@@ -122,7 +128,7 @@ function surplusOf(running: readonly Pod[], { hash, set, now }: DaemonSetState):
   return isReplaced ? [...others, old] : others
 }
 
-/** A node's new and old Pod; undefined if it has more than one of either. */
+/** A node's up-to-date (`fresh`) and outdated (`old`) Pod. Undefined if it has more than one of either. */
 function pairOn(
   pods: readonly Pod[],
   { hash, set }: DaemonSetState,

@@ -96,7 +96,8 @@ const checks: Readonly<Record<string, (value: Row) => boolean>> = {
       given<ReplicaSet | undefined>(value, "newRS"),
       given<ReplicaSet[] | undefined>(value, "oldRSs") ?? [],
     ]
-    // The tables give the Deployment's previous size directly, so it is turned into annotations here.
+    // Upstream's table gives the Deployment's previous size directly. The controller reads it from the ReplicaSets'
+    // annotations, so set those.
     const before = given<Deployment | undefined>(value, "oldDeployment") ?? deployment
     const sized = (name: string): Deployment =>
       ({

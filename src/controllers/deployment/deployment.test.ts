@@ -13,7 +13,7 @@ const image = (name: string): object => ({
 })
 const only = { hide: /pods |replicasets\/status| create events (?!Scal)/ }
 
-/** A Deployment with this many ready Pods. */
+/** A test cluster with a Deployment whose `replicas` Pods are all ready. */
 function deployed(replicas: number, spec: object = {}): Workloads {
   const world = new Workloads(only)
   world.create(deployments, web(replicas, spec))

@@ -56,8 +56,8 @@ interface Rollout {
 
 /**
  * The Deployment controller: keeps one ReplicaSet per template, and scales the newest up while scaling the older ones
- * down. Woken by changes to Deployments, their ReplicaSets and orphaned ReplicaSets that they select, and with the
- * Recreate strategy by Pod deletions.
+ * down. A Deployment is reconciled when it, its ReplicaSets or an orphaned ReplicaSet that it selects changes. With the
+ * Recreate strategy, the deletion of one of its Pods also triggers a reconcile.
  */
 export const deployment: Controller = {
   name: "deployment",
@@ -93,7 +93,10 @@ export const deployment: Controller = {
   },
 }
 
-/** The metadata to write before any scaling: a pause or resume condition, or the revision of an existing ReplicaSet. */
+/**
+ * The write that must precede any scaling, if one is needed. It records a pause or resume in the Progressing condition,
+ * or updates the revision on the new ReplicaSet and the Deployment.
+ */
 function syncMetadata({ deployment: own, newSet, old, view }: Rollout): Plan | undefined {
   const paused = pauseConditions(own, view.instant)
   if (paused)
@@ -198,7 +201,7 @@ function oldPodsRun({ old, view }: Rollout): boolean {
 function create({ deployment: own, old, view }: Rollout): Plan {
   const { name, size, revision, body } = freshSet(own, old)
   const { namespace } = own.metadata
-  // The name is taken, so try another hash.
+  // Another ReplicaSet has this name. Incrementing `collisionCount` changes the template hash, and so the name.
   if (view.get("replicaSets", `${namespace}/${name}`))
     return write(
       own,
@@ -245,7 +248,11 @@ function create({ deployment: own, old, view }: Rollout): Plan {
 const hasSizes = (own: Deployment, { metadata }: ReplicaSet): boolean =>
   Object.entries(sizeAnnotations(own)).every(([key, value]) => metadata.annotations?.[key] === value)
 
-/** Returns the step's writes, or else a status update, or else a wait until the progress deadline. */
+/**
+ * Ends a reconcile. It scales `resizes` and deletes the old ReplicaSets in `history`, and updates the status if that
+ * changed. With nothing to write, it waits for the progress deadline, if any. `say` is the key of the message that
+ * explains the scaling to the user.
+ */
 function finishSync(
   { deployment: own, all, view }: Rollout,
   resizes: readonly Resize[],
@@ -290,7 +297,10 @@ function finishSync(
       }
 }
 
-/** The explanation key for a status update: complete, deadline exceeded, or only new counts. */
+/**
+ * The key of the message that explains a status update to the user: the rollout is complete, it exceeded its deadline,
+ * or only the counts changed.
+ */
 function statusMessageKey(own: Deployment, status: Status): string {
   const [before, now] = [own.status, status].map((each) => conditionIn(each?.conditions, "Progressing")?.reason)
   if (now !== before && now === "ProgressDeadlineExceeded") return "deployment/late"

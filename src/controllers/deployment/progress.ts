@@ -20,8 +20,8 @@ export function condition(type: string, status: string, reason: string, message:
 }
 
 /**
- * Sets a condition. One with the same status and reason is unchanged, and one with the same status keeps its
- * lastTransitionTime.
+ * Sets a condition. An existing condition with the same status and reason is left unchanged. If only the reason
+ * differs, its `lastTransitionTime` is kept.
  */
 export function withCondition(conditions: readonly Condition[] | undefined, next: Condition): readonly Condition[] {
   const current = conditionIn(conditions, next.type)

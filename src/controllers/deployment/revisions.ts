@@ -37,7 +37,7 @@ function withoutHashLabel(template: Template): Json {
   return { ...template, metadata: { ...metadata, labels: others } } as unknown as Json
 }
 
-/** For example "web-5d7f9c6b8d". Long names are truncated to fit the hash. */
+/** A ReplicaSet's name, such as "web-5d7f9c6b8d". A long Deployment name is truncated to leave room for the hash. */
 export const setName = (deployment: string, hash: string): string =>
   `${deployment.slice(0, nameLengthMax - hash.length - 1)}-${hash}`
 
@@ -118,8 +118,8 @@ export function freshSet(
 }
 
 /**
- * Old ReplicaSets beyond revisionHistoryLimit, oldest revision first. Those that still have Pods or an unobserved
- * generation are kept.
+ * The old ReplicaSets to delete: those beyond `revisionHistoryLimit`, oldest revision first. A ReplicaSet that still
+ * has Pods or an unobserved generation is not deleted.
  */
 export function outdated(deployment: Deployment, old: readonly ReplicaSet[]): readonly ReplicaSet[] {
   const limit = deployment.spec?.revisionHistoryLimit

@@ -58,14 +58,20 @@ export function newSizeOf(deployment: Deployment, all: readonly ReplicaSet[], si
   return headroom <= 0 ? size : size + Math.min(headroom, desired - size)
 }
 
-/** The next scale-up of a rolling update. */
+/**
+ * Scales the new ReplicaSet for the next step of a rolling update: up as far as maxSurge allows, or down if it exceeds
+ * the desired replicas.
+ */
 export function growNew(deployment: Deployment, all: readonly ReplicaSet[], set: ReplicaSet): readonly Resize[] {
   const [size, desired] = [sizeOf(set), desiredReplicasOf(deployment)]
   const to = size > desired ? desired : newSizeOf(deployment, all, size)
   return to === size ? [] : [{ set, to }]
 }
 
-/** The next scale-down: unhealthy replicas first, then as many as minimum availability allows. */
+/**
+ * Scales the old ReplicaSets down for the next step of a rolling update: unhealthy replicas first, then as many as
+ * maxUnavailable allows.
+ */
 export function shrinkOld(deployment: Deployment, newSet: ReplicaSet, old: readonly ReplicaSet[]): readonly Resize[] {
   if (total(old, sizeOf) === 0) return []
   const all = [...old, newSet]
@@ -96,8 +102,8 @@ export function withoutUnhealthy(old: readonly ReplicaSet[], max: number): reado
 }
 
 /**
- * New sizes after the Deployment was scaled. A single active ReplicaSet gets all replicas; during a rollout, they scale
- * proportionally.
+ * The new ReplicaSet sizes after the Deployment was scaled. A single active ReplicaSet gets all replicas. During a
+ * rollout, the active ReplicaSets are scaled proportionally.
  */
 export function rescale(
   deployment: Deployment,
@@ -135,7 +141,10 @@ function proportionOf(set: ReplicaSet, deployment: Deployment, toAdd: number, ad
   return toAdd > 0 ? Math.min(fraction, toAdd - added) : Math.max(fraction, toAdd - added)
 }
 
-/** A ReplicaSet's proportional share of the change in the Deployment's size since it was last scaled. */
+/**
+ * The number of replicas to add to a ReplicaSet (negative to remove), so that it keeps its proportion of the
+ * Deployment's new size.
+ */
 export function fractionOf(set: ReplicaSet, deployment: Deployment): number {
   const size = sizeOf(set)
   if (desiredReplicasOf(deployment) === 0) return -size

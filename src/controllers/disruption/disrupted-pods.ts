@@ -12,8 +12,9 @@ const staleTimeout = minutes(2)
 const type = "DisruptionTarget"
 
 /**
- * The Pod half of the disruption controller. Resets a stale DisruptionTarget condition, since the component that set it
- * may have died before deleting the Pod. Also warns about Pods that match several budgets, which cannot be evicted.
+ * The part of the disruption controller that reconciles Pods. It resets a stale DisruptionTarget condition, since the
+ * component that set it may have died before deleting the Pod. It also warns about Pods that match several
+ * PodDisruptionBudgets, because such Pods cannot be evicted.
  */
 export const disruptedPods: Controller = {
   name: "disrupted-pods",
@@ -83,8 +84,8 @@ function multipleBudgetsEvent({ metadata }: Pod, { metadata: { name: budget } }:
 }
 
 /**
- * When a live Pod's DisruptionTarget condition became true. Undefined if it has none, or if the kubelet set it, since
- * the kubelet may take longer.
+ * When a live Pod's DisruptionTarget condition became true. Undefined if it has none, or if the kubelet set it, because
+ * the kubelet may need longer than `staleTimeout` to terminate the Pod.
  */
 function markedAt(pod: Pod | undefined): Instant | undefined {
   const { phase, conditions = [] } = pod?.status ?? {}

@@ -29,7 +29,10 @@ const owned: Readonly<Record<string, Source>> = {
   StatefulSet: "statefulSets",
 }
 
-/** The recorded calls omit the controllers' replica counts, so the first controller gets the whole expected count. */
+/**
+ * Sets up the Pods' controllers for a call recorded from upstream's tests. The recording omits their replica counts, so
+ * the first controller gets the whole expected count. Returns undefined if a controller's kind is not in `owned`.
+ */
 function harnessFor({ arguments: { pods = [] }, results: [replicas] }: Call): ControllerHarness | undefined {
   const harness = new ControllerHarness(disruption)
   const owners = new Map(pods.flatMap((pod) => (controllerOf(pod) ? [[controllerOf(pod)?.uid, pod] as const] : [])))
@@ -75,7 +78,8 @@ describeTable("disruption", (cases) => {
   test.each(stale)("%s", (_id, { pod, wantConditions = [] }) => {
     const harness = new ControllerHarness(disruptedPods)
     harness.put("pods", pod)
-    // The tables were recorded in November, and the harness's clock starts in January.
+    // Advance the clock by a year, because upstream's test cases have timestamps in November and the harness starts in
+    // January.
     harness.now = minutes(365 * 24 * 60)
     const { status } = (bodyOf(harness.reconcile(keyOf(pod as ApiObject))) ?? pod) as Pod
     expect(status?.conditions ?? []).toMatchObject(wantConditions)

@@ -28,7 +28,7 @@ import {
 } from "../runtime/contract.ts"
 import { expectedOf, type Expected } from "./expected.ts"
 
-/** A Pod in disruptedPods that has not been deleted after this long counts as healthy again. */
+/** A Pod in the budget's `status.disruptedPods` that has not been deleted after this long counts as healthy again. */
 const deletionTimeout = minutes(2)
 const kind = { apiVersion: "policy/v1", kind: "PodDisruptionBudget" }
 
@@ -148,7 +148,7 @@ export const healthyOf = (pods: readonly Pod[], disrupted: Readonly<Record<strin
   pods.filter((pod) => !pod.metadata.deletionTimestamp && disrupted[pod.metadata.name] === undefined && isReady(pod))
     .length
 
-/** Allows no disruptions while the expected count is unknown. */
+/** Reports that the expected number of Pods could not be computed, and sets `disruptionsAllowed` to 0. */
 function fail(budget: DisruptionBudget, why: string, { instant }: View, events: readonly ControllerEvent[]): Plan {
   const status = { currentHealthy: 0, desiredHealthy: 0, expectedPods: 0, ...budget.status, disruptionsAllowed: 0 }
   const next = withCondition(status, { status: "False", reason: "SyncFailed", message: why }, formatTime(instant))
@@ -185,8 +185,8 @@ const statusWrite = (budget: DisruptionBudget, status: BudgetStatus) =>
   }) as const
 
 /**
- * Events for disrupted Pods that were not deleted in time. Like upstream, the message has the namespace in place of the
- * budget's name.
+ * Events for Pods whose eviction was allowed but that were not deleted in time. As upstream, the message repeats the
+ * namespace where the budget's name belongs.
  */
 const overdue = (
   { metadata: { namespace }, status }: DisruptionBudget,

@@ -22,8 +22,8 @@ interface Scale {
 }
 
 /**
- * An integer minAvailable is used as it is. Everything else is relative to the desired replicas of the Pods'
- * controllers.
+ * Computes a PodDisruptionBudget's expected counts. An integer `minAvailable` is used as it is. A percentage, or any
+ * `maxUnavailable`, is relative to the desired replicas of the Pods' controllers.
  */
 export function expectedOf(
   { spec = {} }: DisruptionBudget,
@@ -72,7 +72,10 @@ const scaled: Readonly<Record<string, Source>> = {
   StatefulSet: "statefulSets",
 }
 
-/** The scale of a Pod's controller. For a ReplicaSet owned by a Deployment, the Deployment's. */
+/**
+ * The desired replicas and UID of a Pod's controller. If that is a ReplicaSet owned by a Deployment, the Deployment's
+ * are used.
+ */
 function scaleOf(pod: Pod, view: Pick<View, "get">): Result<Scale> {
   const { kind = "" } = controllerOf(pod) ?? {}
   if (unscaled[kind]) return refusal(`${unscaled[kind]} does not implement the scale subresource`)

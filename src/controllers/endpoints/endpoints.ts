@@ -62,7 +62,10 @@ export const endpoints: Controller = {
   },
 }
 
-/** The Service is gone: deletes its Endpoints and forgets its trigger times. */
+/**
+ * Deletes the Endpoints of a Service that no longer exists, and forgets the state behind its last-change-trigger-time
+ * annotation.
+ */
 function deleteOrphaned(key: string, view: View): Plan {
   const present = view.get<Endpoints>("endpoints", key)
   if (!present && view.memory(key) === undefined) return settled

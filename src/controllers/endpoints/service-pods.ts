@@ -14,8 +14,8 @@ export type ServicePort = NonNullable<ServiceSpec["ports"]>[number]
 export const headlessLabel = "service.kubernetes.io/headless"
 
 /**
- * Whether the controllers manage this Service's endpoints. Without a selector they are managed externally, and an
- * ExternalName has none.
+ * Whether the controllers manage this Service's endpoints. The endpoints of a Service without a selector are managed by
+ * someone else, and an ExternalName Service has none.
  */
 export const hasOwnEndpoints = (service: Service): boolean =>
   service.spec?.type !== "ExternalName" && selectorOf(service) !== undefined
@@ -24,7 +24,7 @@ const selectorOf = derived(({ spec }: Service): LabelSelector | undefined =>
   spec?.selector && Object.keys(spec.selector).length > 0 ? fromMap(spec.selector) : undefined,
 )
 
-/** The Pods that a Service selects, in the order of their keys. */
+/** The Pods that a Service selects, sorted by name. */
 export const selectedPods = (service: Service, view: View): readonly Pod[] =>
   selectionOf(service)(view.inNamespace<Pod>("pods", service.metadata.namespace ?? ""))
 
@@ -41,8 +41,8 @@ const servicesOf = (pod: Pod, view: View): readonly string[] =>
 
 /**
  * The Services whose endpoints a Pod change may affect. A change of address, readiness or deletion affects those that
- * select the Pod; a change of labels or hostname affects those that select it now or did before. Other changes are
- * ignored. Upstream: endpointslice's GetPodUpdateProjectionKey.
+ * select the Pod. A change of labels affects those that start or stop selecting it. Other changes are ignored.
+ * Upstream: endpointslice's GetPodUpdateProjectionKey.
  */
 export function affectedServices(
   { object, before }: Pick<SourceChange, "object" | "before">,

@@ -34,7 +34,7 @@ export function subsetsOf(service: Service, pods: readonly Pod[]): readonly Subs
   const subsets: (Members & { readonly ports: Port[] })[] = []
   for (const key of portKeysInOrder(service, pods, byPort.size)) {
     const ofPort = byPort.get(key) ?? []
-    // The addresses are already frozen, so freezing the list saves the request from traversing them.
+    // Freeze the list here. Its addresses are already frozen, so the deep freeze of the API request can then skip it.
     const addresses = (ready: boolean): readonly Address[] =>
       Object.freeze(ofPort.find(({ label }) => label.ready === ready)?.items ?? [])
     const members: Members = { ready: addresses(true), notReady: addresses(false) }
@@ -70,7 +70,10 @@ const portKeysOf = derivedInContext((service: Service, pod: Pod) =>
   entriesOf(service, pod).map(([label]) => portKey(label)),
 )
 
-/** The `count` ports in order of first appearance among the Pods. The first Pod usually has them all. */
+/**
+ * The keys of the ports, in order of first appearance among the Pods. The search stops once all `count` are found,
+ * usually at the first Pod.
+ */
 function portKeysInOrder(service: Service, pods: readonly Pod[], count: number): ReadonlySet<string> {
   const keys = new Set<string>()
   for (const pod of pods) {
@@ -80,7 +83,10 @@ function portKeysInOrder(service: Service, pods: readonly Pod[], count: number):
   return keys
 }
 
-/** An address is computed once for each version of its Pod, so successive Endpoints share the unchanged ones. */
+/**
+ * Groups a Service's Pod addresses by port and readiness. Each address is computed once per version of its Pod, so
+ * successive Endpoints share the unchanged ones.
+ */
 const listsOf = derived((service: Service) => incrementalGroups((pod: Pod) => entriesOf(service, pod), byAddress))
 
 function entriesOf(service: Service, pod: Pod): readonly (readonly [ListLabel, Address])[] {
@@ -94,7 +100,7 @@ function entriesOf(service: Service, pod: Pod): readonly (readonly [ListLabel, A
 
 const numberOf = derived(({ ip }: Address): bigint => parseAddress(ip)?.value ?? 0n)
 
-/** Pods on the host network share an address. */
+/** Sorts by IP address, then by Pod name, because Pods on the host network share an address. */
 const byAddress = (a: Address, b: Address): number =>
   Number(numberOf(a) - numberOf(b)) || byText(a.targetRef?.name ?? "", b.targetRef?.name ?? "")
 
@@ -124,7 +130,10 @@ function familyOf({ spec }: Service, pod: Pod): 4 | 6 {
   return address?.includes(":") ? 6 : 4
 }
 
-/** The ports of a Pod's subset. A headless Service may have none, and its addresses are still listed. */
+/**
+ * A Pod's resolved ports for a Service. A headless Service without ports gets one undefined entry, so that its
+ * addresses are still listed.
+ */
 function portsFor(service: Service, pod: Pod): readonly (Port | undefined)[] {
   const ports = service.spec?.ports ?? []
   if (ports.length === 0) return isHeadless(service) ? [undefined] : []

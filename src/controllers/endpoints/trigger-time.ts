@@ -11,10 +11,13 @@ interface Transition {
   readonly at: string
 }
 
-/** The last endpoint-relevant change times of a Service and its Pods that a controller has seen. */
+/**
+ * The change times that a controller saw at its last sync: the Service's creation, and each Pod's last readiness
+ * transition.
+ */
 export interface TriggerTimes {
   readonly service: string
-  /** In the order of their names. */
+  /** Sorted by Pod name. */
   readonly pods: readonly Transition[]
 }
 

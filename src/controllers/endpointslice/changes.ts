@@ -8,7 +8,7 @@ export interface Group {
   readonly endpoints: readonly Endpoint[]
 }
 
-/** A slice to write. A new one has no name yet. */
+/** An EndpointSlice to write. A new one has no name yet. */
 export type Draft = Omit<EndpointSlice, "metadata"> & { readonly metadata: Partial<ObjectMeta> }
 
 export interface Changes {

@@ -43,7 +43,7 @@ export function portsOf(service: Service, pod: Pick<Pod, "spec">): readonly Port
   })
 }
 
-/** The identity of an endpoint. Upstream: endpointslice's EndpointSet. */
+/** A string that identifies an endpoint by its addresses, hostname and Pod. Upstream: endpointslice's EndpointSet. */
 export const hashOf = derived(({ addresses, hostname = "", targetRef }: Endpoint): string =>
   JSON.stringify([addresses.toSorted(), hostname, targetRef?.namespace ?? "", targetRef?.name ?? ""]),
 )

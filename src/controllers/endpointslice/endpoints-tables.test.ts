@@ -14,10 +14,10 @@ import { addressTypes, endpointSlice, serviceKeyOf } from "./endpointslice.ts"
 import { withHints } from "./hints.ts"
 import { isSamePlaceholder, manager } from "./slices.ts"
 
-/** Reads a column as the type that the caller expects. */
+/** Reads a field of a row in upstream's test table, as the type that the caller expects. */
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 
-/** Drops empty uids, because the tables' objects have none. Ports are compared in any order. */
+/** Drops empty `uid` fields before a comparison, because the objects in upstream's tables have none. */
 const normalized = (value: unknown): Json =>
   JSON.parse(
     JSON.stringify(value ?? null, (key, field: unknown) => (key === "uid" && field === "" ? undefined : field)),
@@ -28,7 +28,10 @@ const sorted = (list: readonly unknown[] | undefined): readonly Json[] =>
 const sameSet = (a: readonly unknown[] | undefined, b: readonly unknown[] | undefined): boolean =>
   equalJson(sorted(a), sorted(b))
 
-/** One check per upstream test. It returns undefined for rows that do not apply here. */
+/**
+ * A function per upstream Go test, which checks one row of that test's table. It returns undefined for rows that do not
+ * apply here.
+ */
 const checks: RowCheckers = {
   TestPodToEndpoint: (value) =>
     same(
@@ -80,7 +83,10 @@ function findsPort(value: Row): boolean {
   return given<boolean>(value, "pass") ? found === given<number>(value, "expected") : found === undefined
 }
 
-/** Upstream computes a key for any slice. Here only this controller's slices have one, so the label is added. */
+/**
+ * Checks the Service key of an EndpointSlice. Upstream computes it for any slice, but `serviceKeyOf` requires the
+ * managed-by label, so the test adds that label.
+ */
 function keyOfSlice(value: Row): boolean {
   const { metadata } = { metadata: { name: "" }, ...given<Partial<EndpointSlice>>(value, "endpointSlice") }
   const [key = ""] = serviceKeyOf({
@@ -89,7 +95,9 @@ function keyOfSlice(value: Row): boolean {
   return key === given<string>(value, "expectedKey")
 }
 
-/** Gives the slices names, as stored slices have. */
+/**
+ * Checks a row of TestReconcileHints. The row's slices are given names, because `withHints` tells slices apart by name.
+ */
 function hints(value: Row): boolean {
   const list = (field: string): readonly Draft[] =>
     (given<readonly Draft[] | undefined>(value, field) ?? []).map((slice, i) => ({
@@ -111,7 +119,7 @@ function hints(value: Row): boolean {
   )
 }
 
-/** Checks a row against the node and Pod of upstream's fixture. */
+/** Checks a row of TestReconcile1Pod, using the same Node and Pod as upstream's fixture. */
 function reconcilesOnePod(value: Row): boolean {
   const harness = new ControllerHarness(endpointSlice)
   const service = given<Service>(value, "service")
@@ -151,7 +159,8 @@ function syncs(value: Row): boolean {
 }
 
 /**
- * Upstream's Pods have one IP, or one per family in a dual-stack cluster. The table omits them, so they are built here.
+ * Checks the IP family of a Pod's endpoint address. Upstream's table omits the Pod, so it is built here with one IP for
+ * each of the row's `ipFamilies`.
  */
 function familyOfAddress(value: Row): boolean {
   const service = { metadata: { name: "" }, ...given<Partial<Service>>(value, "service") } as Service
@@ -235,11 +244,11 @@ function staysWithinCapacity(value: Row): boolean {
 
 /** Upstream tests that are not run here. */
 const skippedTests = {
-  // In mirroring-tables.test.ts.
+  // These run in mirroring-tables.test.ts.
   mirroring: ["TestEndpointSlicesMirroredForService", "TestReconcile", "TestShouldMirror", "TestSyncEndpoints"],
   // A helper of upstream's mirroring controller, which has no counterpart here.
   helpers: ["TestRecycleSlices"],
-  // Hints that are based on each zone's CPU.
+  // These test topology hints that are based on each zone's CPU capacity, which are not simulated.
   notSimulated: [
     "TestAddHints",
     "TestReconcileTopology",

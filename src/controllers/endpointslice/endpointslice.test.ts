@@ -137,7 +137,7 @@ describe("the endpoints of a Service", () => {
   })
 })
 
-describe("slices", () => {
+describe("EndpointSlices", () => {
   const service = {
     metadata: { name: "web", namespace: "default", uid: "1" },
     spec: { clusterIP: "10.96.0.7" },

@@ -30,10 +30,10 @@ import { changesOf, manager, serviceLabel } from "./slices.ts"
 import { checkEndpointSliceWrites } from "./invariants.ts"
 
 /**
- * The EndpointSlice controller: lists a Service's Pods in slices of up to 100 endpoints. Woken by Services, by changes
- * to a Pod's address, readiness, deletion or labels, by changed or deleted slices (upstream waits a second for those),
- * and by a new node that already has Pods. Other node changes are ignored: a Pod's zone is recorded when its endpoint
- * is written. For a Service without a selector, see mirroring.ts.
+ * The EndpointSlice controller: lists a Service's Pods in slices of up to 100 endpoints. A Service is reconciled when
+ * it changes, when a Pod's address, readiness, deletion or labels change, when one of its slices changes (upstream
+ * waits a second first), and when a Node appears that already has its Pods. Other Node changes are ignored, so a Pod's
+ * zone is only updated by a reconcile for another reason. For a Service without a selector, see mirroring.ts.
  */
 export const endpointSlice: Controller = {
   name: "endpointslice",
@@ -131,7 +131,7 @@ const filtersOf = derived<Service, Record<"listed" | "ready", (pods: readonly Po
 
 const isReady = ({ status }: Pod): boolean => conditionIn(status.conditions, "Ready")?.status === "True"
 
-/** Describes the new or changed Pods, for an explanation. */
+/** Describes the new or changed Pods, for the message that explains this write to the user. */
 function describeChanges(pods: readonly Pod[]): JsonObject {
   const descriptions = pods
     .slice(0, 5)

@@ -35,7 +35,10 @@ const hasStaleHints = derivedInContext(({ spec }: Pick<Service, "spec">, { endpo
 const isPreferred = (distribution: string | undefined): boolean =>
   distribution !== undefined && proximityDistributions.includes(distribution)
 
-/** An endpoint that is not ready keeps its existing hints, as long as hints are enabled. */
+/**
+ * Whether an endpoint's hints need updating. An endpoint that is not ready keeps its existing hints, as long as hints
+ * are enabled.
+ */
 function isStale(endpoint: Endpoint, distribution: string | undefined): boolean {
   const hinted = hint(endpoint, distribution)
   return hinted !== endpoint && !equalJson((endpoint.hints ?? {}) as Json, (hinted.hints ?? {}) as Json)

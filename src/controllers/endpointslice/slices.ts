@@ -173,7 +173,7 @@ function fresh(service: Service, addressType: string, ports: readonly Port[], en
   } as Draft
 }
 
-/** Keeps or creates an empty placeholder slice if no slice would be left. */
+/** Keeps or creates an empty placeholder slice if the Service would otherwise have no slice of this address type. */
 function withPlaceholder(
   service: Service,
   type: string,

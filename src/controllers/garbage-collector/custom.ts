@@ -1,7 +1,10 @@
 import { isTrue, type Definition } from "../../api/custom-resources/definition.ts"
 import type { CustomSource, View } from "../runtime/contract.ts"
 
-/** The source to watch for a definition's objects: one served version, once the definition is established. */
+/**
+ * The source (the ID of a watched resource) for a CustomResourceDefinition's objects, in one served version. Empty
+ * until the CRD is established.
+ */
 export function sourceOf(definition: Definition): readonly CustomSource[] {
   const { group, scope, names, versions } = definition.spec
   const version = versions.find(({ served, storage }) => served && storage) ?? versions.find(({ served }) => served)
@@ -12,7 +15,7 @@ export function sourceOf(definition: Definition): readonly CustomSource[] {
 
 const definitionsIn = (view: View): readonly Definition[] => view.list<Definition>("customResourceDefinitions")
 
-/** The sources of all custom resource types. */
+/** The sources of all established custom resource types. */
 export const customSources = (view: View): readonly CustomSource[] => definitionsIn(view).flatMap(sourceOf)
 
 /** The source of a custom kind, regardless of version. */

@@ -29,9 +29,9 @@ import {
 
 /**
  * The garbage collector: deletes objects whose owners are all gone. With foreground deletion, an owner is removed after
- * its dependents; with orphan deletion, its dependents are released first. Woken by objects that are added, start
- * terminating, or change owners or finalizers. A deleted owner wakes its dependents, and a deleted or re-parented
- * dependent wakes the owners waiting for it.
+ * its dependents. With orphan deletion, the dependents' references to it are removed first. An object is reconciled
+ * when it is added, starts terminating, or changes owners or finalizers. Deleting an owner also queues its dependents,
+ * and deleting a dependent or changing its owners queues its previous owners.
  */
 export const garbageCollector: Controller = {
   name: "garbage-collector",
@@ -118,7 +118,8 @@ function checkOwners(item: Item, view: View): Plan {
   }
   if (states.includes("unsure")) return awaitOwnerGrace(item, true, view)
   const dependents = states.includes("waiting") ? dependentsOf(object.metadata.uid ?? "", view) : []
-  // An owner and a dependent that both wait may be part of a cycle, which would never end if this object blocked.
+  // If both an owner and a dependent of this object are in foreground deletion, they may form an ownership cycle and
+  // wait for each other forever. Clear this object's `blockOwnerDeletion` to break it.
   if (dependents.some((each) => isDeletingDependents(each.object)) && owners.some((owner) => owner.blockOwnerDeletion))
     return plan("garbage-collector/cycle", item, [unblockOwners(item)])
   const isAwaited = dependents.length > 0

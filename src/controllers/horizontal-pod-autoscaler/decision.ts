@@ -50,7 +50,7 @@ export interface DecisionInput {
   readonly settings: Settings
 }
 
-/** The inputs once the history is initialized. */
+/** The inputs, with `past` initialized if this is the first sync. */
 type InputWithHistory = DecisionInput & { readonly past: ScalingHistory }
 
 export type AutoscalerEvent = Pick<EventDraft, "type" | "reason" | "message">
@@ -202,7 +202,7 @@ function byMetrics(input: InputWithHistory, range: ReplicaRange, before: readonl
   return { ...decision, events: [...events, ...decision.events] }
 }
 
-/** Upstream: computeReplicasForMetrics. */
+/** Evaluates every metric and picks the highest proposed replica count. Upstream: computeReplicasForMetrics. */
 function combineMetrics({
   autoscaler,
   scale,
@@ -273,7 +273,10 @@ function combineMetrics({
   }
 }
 
-/** Upstream: validateAndParseSelector. */
+/**
+ * The Event (`said`) and condition to report if the target's selector is missing, invalid, or selects the Pods of
+ * several autoscalers. Upstream: validateAndParseSelector.
+ */
 function whyNoSelector(
   selector: string,
   selectingAutoscalers: readonly string[],

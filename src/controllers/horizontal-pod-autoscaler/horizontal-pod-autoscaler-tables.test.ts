@@ -23,7 +23,7 @@ import {
 } from "./scaling-behavior.ts"
 import { settings as usual, type Settings } from "./settings.ts"
 
-/** The settings of upstream's tests. Some of them also enable the scale-to-zero gate. */
+/** The settings of upstream's tests. Some tests also enable the HPAScaleToZero feature gate. */
 const settings: Settings = {
   ...usual,
   cpuInitialization: minutes(2),
@@ -144,8 +144,8 @@ function podOf(row: Reported, i: number): object {
 }
 
 /**
- * The responses of the API server and metrics APIs in upstream's fixture. Some tests use failing or altered clients,
- * which only their names reveal.
+ * The response that upstream's fake API server or metrics API gives for a path. Some upstream tests use a failing or
+ * altered client. Their rows do not record that, so it is inferred from the test's `name`.
  */
 function responseTo(path: string, row: Reported, name: string, now: string): Reply {
   const ok = (body: object): Reply => ({ status: 200, body: body as Json })
@@ -253,10 +253,16 @@ function checkOutcome(row: Reported, { status, scaledTo, events }: Outcome): voi
     )
 }
 
-/** The time of the recording, which is that of its youngest Pod, or an arbitrary time if it does not matter. */
+/**
+ * The time at which the upstream case was recorded, taken from its youngest Pod. Cases that do not depend on the time
+ * get an arbitrary one.
+ */
 const nowOf = ({ recordedAt }: Case): string => (recordedAt as string | undefined) ?? "2026-11-20T19:38:00Z"
 
-/** Feature gate tests run with the gate on and off, and the rows omit which, so either setting may match. */
+/**
+ * Runs one sync and checks its outcome against the row. Upstream runs some tests with a feature gate both on and off,
+ * and the rows do not say which, so a match under either setting passes.
+ */
 function reconcile(item: Case, row: Reported): void {
   const name = item.test ?? ""
   const withGate = /Zero/.test(name) ? { ...settings, toZero: true } : undefined
@@ -294,7 +300,7 @@ const changesOf = (
 ): readonly Rescale[] =>
   list.map(({ replicaChange, timestamp }) => ({ change: replicaChange, at: parseInstant(timestamp) as Instant }))
 
-/** The columns of upstream's tests of single functions. */
+/** The row fields of the upstream tests that call a single function instead of running a whole sync. */
 interface Columns {
   readonly replicas?: number
   readonly expectedConditionReason: string

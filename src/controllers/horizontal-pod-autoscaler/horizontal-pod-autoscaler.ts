@@ -40,8 +40,8 @@ const kind = { apiVersion: "autoscaling/v2", kind: "HorizontalPodAutoscaler" }
 
 /**
  * The HorizontalPodAutoscaler controller, with the given settings. Every 15 s it reads the target's scale and its Pods'
- * metrics, and rescales the target if needed. Woken only by autoscalers and its timer, so without one it makes no
- * requests. https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
+ * metrics, and rescales the target if needed. It reacts only to HorizontalPodAutoscalers and their timers, so it makes
+ * no requests in a cluster that has none. https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
  */
 export const autoscalerWith = (settings: Settings): Controller => ({
   name: "horizontal-pod-autoscaler",
@@ -75,7 +75,10 @@ interface SyncInput {
 
 const historyKey = (key: string): string => `${key}|past`
 const selectorKey = (key: string): string => `${key}|selector`
-/** Memory keys for one sync: the list of requested paths, and the response for each path. */
+/**
+ * One sync takes several reconciles, so its data is kept in the controller's memory (`view.memory`). `requestedKey`
+ * holds the list of requested paths, and `replyKey` the response for one path.
+ */
 const requestedKey = (key: string): string => `${key}|asked`
 const replyKey = (key: string, path: string): string => `${key}|${path}`
 
@@ -156,7 +159,7 @@ const because = (autoscaler: Autoscaler, say: string, about: JsonObject = {}) =>
   }
 }
 
-/** Makes the decision from the responses, and turns it into a plan. */
+/** Decides on the replica count from the metrics responses, and returns the writes that apply the decision. */
 function decideAndApply(input: SyncInput, path: string, scale: Scale, responses: readonly Result<Json>[]): Plan {
   const { autoscaler, key, view, settings } = input
   const selector = scale.status?.selector ?? ""
@@ -240,8 +243,8 @@ function report(
 }
 
 /**
- * Updates the scale and reports the outcome. A refused update still counts against the behavior's policies for their
- * period.
+ * Updates the target's scale and reports the outcome. Even if the API server rejects the update, it counts towards the
+ * rate limits in `spec.behavior`.
  */
 function rescale(
   { autoscaler, key, view }: SyncInput,

@@ -15,8 +15,8 @@ export interface MetricProposal {
 }
 
 /**
- * Why a metric cannot be used. `reason` and `why` go into the Event and the condition, and `within` into a longer
- * message.
+ * Why a metric cannot be used. `reason` and `why` are the reason and message of the Event and the condition. `within`
+ * is `why` with a prefix, as quoted in the "invalid metrics" error that sums up all metrics.
  */
 export interface MetricError {
   readonly reason: string
@@ -151,7 +151,7 @@ function ofObject(
       prefix,
     )
   const usage = valueIn(response)
-  // Upstream swaps the namespace and the name in this message.
+  // The odd placement of the namespace, name and slash in this message matches upstream.
   const proposal = !usage.ok
     ? refusal(
         `unable to get metric ${metric.name}: ${describedObject.kind} on ${namespace} ${describedObject.name}/${usage.error}`,

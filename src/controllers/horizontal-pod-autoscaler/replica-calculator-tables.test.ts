@@ -192,7 +192,9 @@ interface ClientRow {
   readonly desiredError?: { readonly $error: string }
 }
 
-/** Checks how metrics API responses are parsed. Timestamps are offsets in minutes. */
+/**
+ * Checks how metrics API responses are parsed. The row gives its timestamps as offsets in minutes from a fixed time.
+ */
 function read(row: ClientRow): void {
   const at = (offset: number): string => `2015-11-10T12:${30 + offset}:00Z`
   const pods = (row.reportedPodMetrics ?? []).map((containers, i) => ({

@@ -27,7 +27,7 @@ export interface Proposal {
 /** The state of the scale target against which a metric is evaluated. */
 export interface Workload {
   readonly pods: readonly Pod[]
-  /** The target's spec.replicas and status.replicas. */
+  /** `specReplicas` is the target's `spec.replicas`, and `present` is its `status.replicas`. */
   readonly specReplicas: number
   readonly present: number
   readonly tolerance: Tolerance
@@ -50,7 +50,10 @@ export interface Groups {
   readonly ignored: ReadonlySet<string>
 }
 
-/** Upstream: groupPods. */
+/**
+ * Groups Pods as ready, unready (Pending or still warming up), missing a sample, or ignored (failed or being deleted).
+ * Upstream: groupPods.
+ */
 export function groupsOf(
   workload: Pick<Workload, "pods" | "now" | "settings">,
   samples: Samples,
@@ -87,7 +90,10 @@ function isWarmingUp(
   return condition.status === "False" && startedAt + settings.initialReadinessDelay > changedAt
 }
 
-/** How to compute a metric over a set of Pods, and the value to assume for a Pod without a sample when scaling down. */
+/**
+ * How to evaluate a metric. `load` computes the ratio of usage to target from the Pods' values. `guess` is the value to
+ * assume for a Pod without a sample when scaling down.
+ */
 interface Measure {
   readonly load: (
     values: ReadonlyMap<string, number>,
@@ -111,7 +117,10 @@ export function byUtilization(
   })
 }
 
-/** Upstream: GetResourceUtilizationRatio. */
+/**
+ * The Pods' usage as a percentage of their requests, and its ratio to the target `percent`. Upstream:
+ * GetResourceUtilizationRatio.
+ */
 export function utilizationOf(
   values: ReadonlyMap<string, number>,
   requests: ReadonlyMap<string, number>,
@@ -186,7 +195,7 @@ export function byShare({ present, tolerance }: Workload, usage: number, target:
   return { replicas, usage: usage >= int64Max || present === 0 ? usage : Math.ceil(usage / present) }
 }
 
-/** Each Pod's request, in thousandths. Upstream: calculateRequests. */
+/** Each Pod's request for a resource, in thousandths of its unit. Upstream: calculateRequests. */
 export function requestsOf(
   pods: readonly Pod[],
   container: string,

@@ -66,8 +66,8 @@ export function stabilized(
 }
 
 /**
- * Stabilizes with a window for each direction: scales up only to the lowest recommendation in one, and down only to the
- * highest in the other. Upstream: stabilizeRecommendationWithBehaviors.
+ * Applies the stabilization windows of `spec.behavior`. It scales up only to the lowest recommendation in the scale-up
+ * window, and down only to the highest in the scale-down window. Upstream: stabilizeRecommendationWithBehaviors.
  */
 export function stabilizedBy(
   { scaleUp, scaleDown }: Behavior,
@@ -108,8 +108,8 @@ const tooFew = { reason: "TooFewReplicas", message: "the desired replica count i
 const asDesired = { reason: "DesiredWithinRange", message: "the desired count is within the acceptable range" }
 
 /**
- * Limits one step to `stepFactorMax` times the current replicas, or four if that is more. Upstream:
- * convertDesiredReplicasWithRules.
+ * Limits the desired replicas to the autoscaler's minimum and maximum. One scale-up may also reach at most
+ * `stepFactorMax` times the current replicas, or four if that is more. Upstream: convertDesiredReplicasWithRules.
  */
 export function limited(
   { current, desired, min, max }: ReplicaRange,

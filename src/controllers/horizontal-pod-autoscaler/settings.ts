@@ -10,9 +10,9 @@ export interface Settings {
   readonly initialReadinessDelay: Micros
   /** `--horizontal-pod-autoscaler-downscale-stabilization` */
   readonly stabilization: Micros
-  /** The largest factor by which one step may scale up, for an autoscaler without a behavior. */
+  /** The largest factor by which one step may scale up, for an autoscaler without `spec.behavior`. */
   readonly stepFactorMax: number
-  /** The gate HPAScaleToZero, which is off in 1.36. */
+  /** The HPAScaleToZero feature gate, which is off by default in Kubernetes 1.36. */
   readonly toZero: boolean
 }
 

@@ -50,7 +50,7 @@ export function scalePath(autoscaler: Autoscaler, types: Reply | undefined): Res
 }
 
 /**
- * A scale with new replicas and no resourceVersion. The unconditional update stands in for upstream's retries on
+ * A Scale with new replicas and no `resourceVersion`, so that the update cannot conflict. Upstream instead retries on
  * conflict.
  */
 export function resized(

@@ -3,7 +3,7 @@ import type { Instant } from "../../base/instant.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { allFailuresBefore, endedAt } from "./pods.ts"
 
-/** The number of Pod failures since the last success, and the time of the latest. Frozen. */
+/** The number of Pod failures since the last success, and the time of the latest failure. Immutable. */
 export interface Failures {
   readonly count: number
   readonly last?: Instant
@@ -12,7 +12,7 @@ export interface Failures {
 const backoffInitial = seconds(10)
 const backoffMax = minutes(10)
 
-/** Updates the record with newly finished Pods. */
+/** Updates the failure count, given the finish times of the Pods that have newly succeeded or failed. */
 export function failuresWith(known: Failures, succeeded: readonly Instant[], failed: readonly Instant[]): Failures {
   const since = succeeded.length > 0 ? Math.max(...succeeded) : -Infinity
   const after = failed.filter((at) => at > since)
@@ -36,6 +36,6 @@ export function waitAfter(
   return Math.max(0, last + wait - now) as Micros
 }
 
-/** The remaining back-off for an index, given its last failed Pod. */
+/** The remaining back-off for one completion index of an Indexed Job, given its last failed Pod. */
 export const waitAfterPod = (failed: Pod | undefined, now: Instant): Micros =>
   failed ? waitAfter({ count: allFailuresBefore(failed) + 1, last: endedAt(failed) }, now) : (0 as Micros)

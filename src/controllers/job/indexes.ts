@@ -1,6 +1,6 @@
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 
-/** A set of completion indexes of an Indexed Job. A status writes it as "1,3-5,7". */
+/** A set of completion indexes of an Indexed Job. In the Job's status it is written like "1,3-5,7". */
 export type Indexes = ReadonlySet<number>
 
 export const indexAnnotation = "batch.kubernetes.io/job-completion-index"
@@ -35,7 +35,7 @@ export function indexOf({ metadata }: Pod): number | undefined {
   return /^\d{1,9}$/.test(text) ? Number(text) : undefined
 }
 
-/** The first indexes that are in none of these sets. */
+/** The lowest `count` indexes below `completions` that are in none of the `taken` sets. */
 export function pendingIndexes(count: number, completions: number, ...taken: readonly Indexes[]): readonly number[] {
   const pending: number[] = []
   for (let index = 0; index < completions && pending.length < count; index++)

@@ -143,7 +143,7 @@ function agrees(item: Case): boolean | undefined {
         ? failuresBefore(given(value, "pod")) === given(value, "wantResult")
         : undefined
     case "TestMatchPodFailurePolicy": {
-      // The API server rejects unknown actions.
+      // Skip rows about unknown actions, which the API server rejects, and about disabled features.
       if (/unknown action|disabled/.test(String(item.case))) return undefined
       const { counts, action, message } = matchFailurePolicy(
         given(value, "podFailurePolicy"),
@@ -166,7 +166,8 @@ function agrees(item: Case): boolean | undefined {
     case "TestSyncJobWithJobPodFailurePolicy":
     case "TestSyncJobWithJobSuccessPolicy":
     case "TestSyncJobWithJobBackoffLimitPerIndex":
-      // Rows without these gates expect the older behaviour, in which a Job fails immediately.
+      // Skip rows that enable neither feature gate. They expect a Job to fail without waiting for its Pods to
+      // terminate.
       return given(value, "enableJobManagedBy") || given(value, "enableJobPodReplacementPolicy")
         ? checksFinalStatus(value, item)
         : undefined
@@ -223,7 +224,7 @@ describeTable("job", (cases) => {
     return verdict === undefined ? [] : [[`${item.id} ${item.case ?? ""}`, verdict] as const]
   })
   test.each(judged)("%s", (_id, verdict) => expect(verdict).toBe(true))
-  test("covers most of the rows that need no cluster", () => expect(judged.length).toBeGreaterThan(70))
+  test("covers most of the upstream test rows that need no cluster", () => expect(judged.length).toBeGreaterThan(70))
 })
 
 test("failures are counted since the last success", () => {

@@ -37,12 +37,15 @@ import {
 import { finalStatus, track, withCondition, type Status } from "./tracking.ts"
 import { checkJobWrites } from "./invariants.ts"
 
-/** A Job's failure record, and the uids of the Pods that it already includes. */
+/**
+ * What the controller remembers about a Job between reconciles: its failure count, and in `of` the UIDs of the Pods
+ * that the count already includes.
+ */
 interface Memory extends Failures {
   readonly of: readonly string[]
 }
 
-/** The key prefix for Pods whose Job is gone. */
+/** The prefix of work queue keys for Pods whose Job is gone. */
 const orphan = "orphan/"
 
 /**
@@ -127,7 +130,8 @@ const removeFinalizer = ({ metadata: { namespace, name } }: Pod): Write => ({
 function step(state: JobState, view: View): Plan {
   const { job: own, active, now, pods, failures } = state
   const { target, moves: desired } = outcomeOf(state)
-  // A terminating namespace refuses new Pods. Trying again would keep the finished ones from being released.
+  // Create no Pods in a terminating namespace. The requests would keep failing, which would block the later writes that
+  // remove finished Pods' finalizers.
   const changes = view.memory(namespaceTerminatingKey(keyOf(own))) === true ? { ...desired, create: [] } : desired
   const suspension = target || own.metadata.deletionTimestamp !== undefined ? undefined : suspensionOf(state)
   const { noted, release: free, counted } = track(state, changes, target)
@@ -178,13 +182,13 @@ function step(state: JobState, view: View): Plan {
       remember,
       events,
     }
-  // A finishing Job only waits for its last Pods to terminate, which wakes it.
+  // A Job whose outcome is decided needs no timer, because the termination of its last Pods triggers a reconcile.
   return { ...(target ? settled : waitForNextSync(state, changes, view)), remember }
 }
 
 /**
- * The batches of Pod writes: creations, or deletions. Pods that should not be counted have their finalizer removed
- * first.
+ * The Pod creations and deletions, as batches to send in order. If `free` is set, the tracking finalizer is removed
+ * from Pods before they are deleted, so that they do not count as failed.
  */
 function actions(
   { job: own, kept }: JobState,
@@ -246,7 +250,10 @@ function waitForNextSync({ job: own, now }: JobState, { wait }: PodChanges, view
 
 const equal = (a: Status, b: Status): boolean => equalJson(a as unknown as Json, b as unknown as Json)
 
-/** Omits the resourceVersion, because later writes of the same sync cannot know the result of earlier ones. */
+/**
+ * A status update without a `resourceVersion`. One sync plans several status writes at once, so the later ones cannot
+ * know the version that the earlier ones produce.
+ */
 function statusWrite(own: Job, status: Status): Write {
   const { namespace, name } = own.metadata
   const { resourceVersion: _, ...metadata } = own.metadata

@@ -17,7 +17,10 @@ export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.in
 /** Whether a Pod is replaced only once it has terminated, rather than as soon as it is terminating. */
 export const waitsForEnd = ({ spec }: Job): boolean => spec?.podReplacementPolicy === "Failed"
 
-/** Unless the policy waits for termination, a deleted Pod counts as failed, since it may never report a final phase. */
+/**
+ * Whether a Pod counts as failed. Unless `podReplacementPolicy` is Failed, so does a deleted Pod that has not
+ * succeeded, since it may never report a final phase.
+ */
 export const isFailed = (pod: Pod, job: Job): boolean =>
   pod.status?.phase === "Failed" ||
   (!waitsForEnd(job) && pod.metadata.deletionTimestamp !== undefined && pod.status?.phase !== "Succeeded")
@@ -42,9 +45,9 @@ export function endedAt({ metadata, status }: Pod): Instant {
 }
 
 const numberIn = (pod: Pod, name: string): number => Number(pod.metadata.annotations?.[name] ?? 0) || 0
-/** How many times a Pod's index failed before this Pod. */
+/** How many earlier Pods with this Pod's completion index have failed. */
 export const failuresBefore = (pod: Pod): number => numberIn(pod, failuresAnnotation)
-/** Like {@link failuresBefore}, plus the failures that a policy ignores. Those only lengthen the back-off. */
+/** Like {@link failuresBefore}, plus the failures that `podFailurePolicy` ignores. Those only lengthen the back-off. */
 export const allFailuresBefore = (pod: Pod): number => failuresBefore(pod) + numberIn(pod, ignoredAnnotation)
 
 /** The index failure counts for the Pod that replaces a failed one. */

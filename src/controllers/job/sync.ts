@@ -19,8 +19,9 @@ export interface JobState {
   /** The failure record, including newly finished Pods. */
   readonly failures: Failures
   /**
-   * For an Indexed Job: the succeeded indexes before and after this sync, the permanently failed ones, and the failed
-   * Pods that await a replacement.
+   * These four fields apply to an Indexed Job. `before` has the indexes that the status already lists as succeeded, and
+   * `succeeded` adds the new ones. `lost` has the permanently failed indexes. `kept` has, by index, the failed Pods
+   * that await a replacement.
    */
   readonly before: Indexes
   readonly succeeded: Indexes
@@ -28,7 +29,10 @@ export interface JobState {
   readonly kept: ReadonlyMap<number, Pod>
 }
 
-/** The Pods to create (by index, or undefined without one), the Pods to delete, and the back-off to wait. */
+/**
+ * `create` has an entry for each Pod to create: its completion index, or undefined if the Job is not Indexed. `remove`
+ * has the Pods to delete, and `wait` the remaining back-off.
+ */
 export interface PodChanges {
   readonly create: readonly (number | undefined)[]
   readonly remove: readonly Pod[]
@@ -52,7 +56,10 @@ function newlyEnded(job: Job, pods: readonly Pod[], test: (pod: Pod) => boolean)
 
 const hasSucceeded = ({ status }: Pod): boolean => status?.phase === "Succeeded"
 
-/** `counted` has the uids of the Pods that the failure record already includes. */
+/**
+ * Computes a Job's state from its Pods. `known` is the failure record of earlier syncs, and `counted` has the UIDs of
+ * the Pods that it already includes.
+ */
 export function jobStateOf(
   job: Job,
   pods: readonly Pod[],
@@ -104,7 +111,10 @@ export const conditionOf = (type: string, reason: string, message: string, now: 
 
 const noChanges: PodChanges = { create: [], remove: [], wait: 0 as Micros }
 
-/** The Job's target condition if it is finishing, or else the Pod changes to make. */
+/**
+ * Returns the Pod changes to make (`moves`). If the Job's outcome is decided, `target` is its SuccessCriteriaMet or
+ * FailureTarget condition.
+ */
 export function outcomeOf(state: JobState): { readonly target: Condition | undefined; readonly moves: PodChanges } {
   const {
     job: { metadata, spec },
@@ -155,7 +165,7 @@ function targetOf(state: JobState): Condition | undefined {
   return message === undefined ? undefined : conditionOf("SuccessCriteriaMet", "SuccessPolicy", message, now)
 }
 
-/** With restartPolicy OnFailure, container restarts count towards backoffLimit too. */
+/** Whether container restarts have reached `backoffLimit`. They count only with `restartPolicy: OnFailure`. */
 function restartsTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
   if (spec?.template?.spec?.restartPolicy !== "OnFailure") return false
   const alive = pods.filter(({ status }) => status?.phase === "Running" || status?.phase === "Pending")
@@ -206,7 +216,10 @@ function podChangesOf(state: JobState): PodChanges {
   }
 }
 
-/** Pods with an invalid or duplicate index are always deleted. Further Pods follow in the ReplicaSet deletion order. */
+/**
+ * Picks `count` Pods to delete, in the ReplicaSet deletion order. Pods with an invalid or duplicate index come first,
+ * and are included even beyond `count`.
+ */
 function surplusOf(job: Job, active: readonly Pod[], count: number, now: Instant): readonly Pod[] {
   const ranked = (pods: readonly Pod[]): readonly Pod[] =>
     pods

@@ -10,8 +10,9 @@ import { readyIn, type Condition, type PodChanges, type JobState } from "./sync.
 export type Status = NonNullable<Job["status"]>
 
 /**
- * The steps that count each finished Pod exactly once, even if a request fails: write its uid to the status, remove its
- * finalizer, then move it into the counters.
+ * The three steps that count each finished Pod exactly once, even if a request fails. First the status `noted` is
+ * written, with the Pods' UIDs in `uncountedTerminatedPods`. Then the Pods in `release` lose their finalizer. Then the
+ * status `counted` is written, which moves them into the counters.
  */
 export interface Tracked {
   readonly noted: Status
@@ -49,7 +50,10 @@ function canRemoveFinalizer({ job, kept }: JobState, pod: Pod, isFinishing: bool
   return isFailed(pod, job) && kept.get(indexOf(pod) ?? -1) !== pod
 }
 
-/** Upstream: trackJobStatusAndRemoveFinalizers. */
+/**
+ * Plans the status writes and finalizer removals that count newly finished Pods. Upstream:
+ * trackJobStatusAndRemoveFinalizers.
+ */
 export function track(state: JobState, changes: PodChanges, target: Condition | undefined): Tracked {
   const { job, pods, before, lost } = state
   const tracked = new Set(pods.filter(isTracked).map(({ metadata }) => metadata.uid ?? ""))

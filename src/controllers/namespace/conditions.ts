@@ -3,7 +3,10 @@ import { conditionIn, type Condition } from "../conditions.ts"
 
 /** The result of an attempt to delete a namespace's content. */
 export interface DeletionResult {
-  /** The number of remaining objects by type, keyed as in the message: "pods.", "deployments.apps". */
+  /**
+   * The number of remaining objects by type. Keys have the form "plural.group", as in the condition's message: "pods.",
+   * "deployments.apps".
+   */
   readonly remaining: Readonly<Record<string, number>>
   /** The number of remaining objects with each finalizer. */
   readonly finalizers: Readonly<Record<string, number>>

@@ -74,8 +74,8 @@ const nothing: Remaining = { remaining: {}, finalizers: {}, errors: [], estimate
 const finalizerSeconds = 15
 
 /**
- * The remaining objects of one type, from the response to its deletion. Upstream lists the type before and after
- * instead.
+ * The objects of one type that remain, judging by the response to the deletecollection request. Upstream instead lists
+ * the type before and after deleting.
  */
 export function remainingOf(kind: NamespacedType, { items }: Deleted, namespace: Namespace, now: Instant): Remaining {
   const left = items.filter(

@@ -22,7 +22,9 @@ const podOf = (seconds: number): object => ({
   spec: { nodeName: "node-1", terminationGracePeriodSeconds: seconds, containers: [{ name: "web", image: "nginx" }] },
 })
 
-/** A namespace with these objects. The test acts as the kubelet. */
+/**
+ * A test cluster with the namespace "shop" and these objects in it. It has no kubelet, so the test removes Pods itself.
+ */
 function filled(...contents: readonly (readonly [path: string, object: object])[]): Workloads {
   const world = new Workloads({ hide: / events |root-ca|service-account-controller/ })
   world.create("/api/v1/namespaces", shop)
@@ -161,7 +163,7 @@ const same = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json
 const untimed = (conditions: readonly Condition[] = []): readonly object[] =>
   conditions.map(({ lastTransitionTime: _time, ...rest }) => rest)
 
-/** Checks a row of upstream's table. A condition with only a type and a status is taken to have no other fields. */
+/** Checks a row of upstream's test table, ignoring `lastTransitionTime`. Returns undefined for rows of other tests. */
 function agrees({ test: name, value = {} as Row }: Case): boolean | undefined {
   if (name === "TestUpdateConditions") {
     const status = given<{ conditions?: Condition[] }>(value, "startingStatus")

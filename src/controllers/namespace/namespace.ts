@@ -32,7 +32,11 @@ const retryFirst = millis(5)
 const retryMax = seconds(60)
 const retryTypes = seconds(1)
 
-/** The progress of deleting a namespace's content. */
+/**
+ * The progress of deleting a namespace's content. An attempt goes through these steps: "pods" deletes the Pods, "types"
+ * discovers custom resource types, "rest" deletes all other objects, and "empty" removes the finalizer. Between
+ * attempts the step is "idle".
+ */
 interface Progress {
   readonly uid: string
   /** The last resourceVersion of the namespace that was processed. */
@@ -47,9 +51,10 @@ interface Progress {
 }
 
 /**
- * The namespace controller: deletes the content of terminating namespaces, Pods first, and removes its finalizer once
- * nothing is left. It runs 5 s after each change of a terminating namespace. It does not watch the content but retries:
- * quickly if something should already be gone, and later if grace periods or finalizers hold it.
+ * The namespace controller: deletes the content of terminating namespaces, Pods first, and removes the `kubernetes`
+ * finalizer once nothing is left. It runs 5 s after each change of a terminating namespace. Instead of watching the
+ * content, it retries: soon if an object should already be gone, and later if a grace period or finalizer is holding
+ * one.
  */
 export const namespace: Controller = {
   name: "namespace",
@@ -142,7 +147,10 @@ function remainingIn(
   return retries.length > 0 ? { unanswered: retries } : sumRemaining(parts)
 }
 
-/** Other types wait until the last Pod is gone. Discovery comes next. */
+/**
+ * Handles the response to deleting the Pods. If any remain, the attempt ends here. Otherwise it goes on to discover the
+ * other types.
+ */
 function afterPods(found: Namespace, progress: Progress, view: View): Plan {
   const left = remainingIn(found, types.filter(isPods), view)
   if ("unanswered" in left) return write(found, "namespace/pods-first", left.unanswered)
@@ -197,7 +205,8 @@ const clearKeys = (keys: readonly string[]): Readonly<Record<string, null>> =>
 
 function afterRest(found: Namespace, progress: Progress, view: View): Plan {
   const left = remainingIn(found, [...types, ...progress.custom], view)
-  // Run discovery again, in case a custom type's definition was deleted meanwhile.
+  // A request may have failed because its CustomResourceDefinition was deleted meanwhile, so run discovery again if
+  // there are custom types.
   if ("unanswered" in left)
     return progress.custom.length > 0
       ? discover(found, { ...progress, step: "types" }, view)
@@ -260,7 +269,10 @@ function report(found: Namespace, result: DeletionResult, estimate: number, prog
   }
 }
 
-/** The remaining objects and their finalizers, for an explanation. */
+/**
+ * Lists the remaining objects and their finalizers, for the message that explains the controller's decision to the
+ * user.
+ */
 function aboutLeft({ remaining, finalizers, errors }: DeletionResult): JsonObject {
   const listed = (counts: Readonly<Record<string, number>>): string =>
     Object.entries(counts)
@@ -296,7 +308,7 @@ function finalize(found: Namespace, progress: Progress): Plan {
   return { ...write(found, "namespace/empty", [last]), remember: { [name]: progress } }
 }
 
-/** Deletes one type at a time. Upstream's order is unspecified. */
+/** A plan that sends the deletions one type at a time. Upstream does the same, in an unspecified order. */
 const writeSequentially = (found: Namespace, writes: readonly Write[]): Plan & { type: "write" } => ({
   ...write(found, "namespace/no-pods-left", writes),
   inTurn: true,

@@ -33,7 +33,9 @@ interface Lease extends ApiObject {
 /** The controller's record of a node's heartbeats. */
 export interface Health {
   readonly uid: string
-  /** The last monitor tick that found a renewed Lease or a newer status. */
+  /**
+   * The last monitor tick (the controller's periodic check of all nodes) that found a renewed Lease or a newer status.
+   */
   readonly probedAt: Micros
   readonly renewTime: string
   readonly heartbeat: string
@@ -41,7 +43,10 @@ export interface Health {
   readonly known: boolean
   /** Whether the node is queued for a NoExecute taint. Its zone's rate limit decides when it gets one. */
   readonly marked: boolean
-  /** The node's zone, and how it counts in that zone's health. */
+  /**
+   * The node's zone, and how it counts towards that zone's health: as "ready", as "silent" (not ready), or as "nothing"
+   * (excluded).
+   */
   readonly counted: ZoneMembership
   /** The most recently started update of its NoSchedule taints. */
   readonly swap: TaintUpdate | undefined
@@ -58,7 +63,10 @@ export interface ZoneMembership {
   readonly as: "ready" | "silent" | "nothing"
 }
 
-/** node-monitor-period, node-monitor-grace-period, node-startup-grace-period. */
+/**
+ * The defaults of `--node-monitor-period`, `--node-monitor-grace-period` and `--node-startup-grace-period`, in that
+ * order.
+ */
 const monitorPeriod = seconds(5)
 export const monitorGrace = seconds(50)
 const startupGrace = seconds(60)
@@ -75,10 +83,13 @@ export const conditionOf = (node: Node, type: string): NodeCondition | undefined
 export const zoneOf = ({ metadata: { labels } }: Node): string =>
   `${labels?.["topology.kubernetes.io/region"] ?? ""}:${labels?.["topology.kubernetes.io/zone"] ?? ""}`
 
-/** The health facts of one version of a Node. */
+/**
+ * What the controller derives from one version of a Node. `heartbeat` summarizes its conditions, so that a new status
+ * report can be detected.
+ */
 interface HealthFacts {
   readonly heartbeat: string
-  /** Whether it has ever had a Ready condition. */
+  /** Whether the Node has a Ready condition. */
   readonly reported: boolean
   readonly counted: ZoneMembership
 }
@@ -128,7 +139,8 @@ export function observeHealth(node: Node, previous: Health | undefined, view: Vi
 }
 
 /**
- * The grace period of a Node without a status starts at its creation. For others it starts at the next monitor tick.
+ * When a newly seen Node's grace period starts: at its creation if it has no Ready condition, and otherwise at the next
+ * monitor tick.
  */
 function firstProbe(node: Node, view: View): Micros {
   const created = parseInstant(node.metadata.creationTimestamp ?? "")

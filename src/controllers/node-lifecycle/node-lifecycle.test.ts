@@ -11,7 +11,7 @@ function cluster(topology: object = {}): ClusterScript {
 }
 
 describe("a node that stops sending heartbeats", () => {
-  it("becomes Unknown at the first tick after 50 s, is tainted immediately, and is untainted when it recovers", () => {
+  it("becomes Unknown at the controller's first check after 50 s, is tainted immediately, and is untainted when it recovers", () => {
     expect(
       cluster().execute(`
         hang node-2
@@ -122,7 +122,7 @@ describe("Node objects", () => {
   })
 })
 
-describe("a new leader", () => {
+describe("a newly elected controller manager", () => {
   it("restarts the grace period of unresponsive nodes, and re-taints those that are already Unknown", () => {
     expect(
       cluster().execute(`

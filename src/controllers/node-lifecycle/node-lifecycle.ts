@@ -38,13 +38,13 @@ import {
 } from "./zones.ts"
 
 /**
- * The node lifecycle controller. It never contacts nodes, but notices when their Leases go stale. It checks every 5 s,
- * and after a 50 s grace period sets a node's conditions to Unknown, marks its Pods as not ready, and taints it:
- * NoSchedule immediately, and NoExecute at the rate that its zone's state allows. Keys are nodes, zones, and the Pods
- * of unresponsive nodes.
- * A node is woken by changes to it and by its Lease renewals. A zone is woken when one of its nodes changes readiness
- * or needs a taint, and when all zones go down or the first recovers. A Pod is woken when it is bound. Ticks that would
- * find nothing are skipped: the tick at which a grace period expires is computed instead.
+ * The node lifecycle controller. It never contacts nodes, but notices when their Leases go stale. It checks every 5 s
+ * (a monitor tick). After a 50 s grace period it sets a node's conditions to Unknown, marks its Pods as not ready, and
+ * taints it: NoSchedule immediately, and NoExecute at the rate that its zone's state allows.
+ * Its work queue has three kinds of keys. A node is queued when it changes or renews its Lease. A zone is queued when
+ * one of its nodes changes readiness or needs a taint, and when all zones go down or the first recovers. A Pod is
+ * queued when its node becomes Unknown, or when it is bound to a node that is not ready.
+ * Ticks that would find nothing are skipped, by computing the tick at which each grace period expires.
  */
 export const nodeLifecycle: Controller = {
   name: "node-lifecycle",
@@ -119,8 +119,8 @@ const inGrace = (node: Node, until: Micros, view: View): Plan => ({
   read: [readOf(node)],
 })
 
-// Memoized: almost every reconcile follows a Lease renewal of an unchanged, healthy Node, and only extends its grace
-// period.
+// `isHealthy` is memoized, because almost every reconcile follows a Lease renewal of an unchanged, healthy Node, and
+// only extends its grace period.
 /** Whether a Node is ready and needs no changes while its heartbeats continue. */
 const isHealthy = derived(
   (node: Node) =>

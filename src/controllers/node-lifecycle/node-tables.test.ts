@@ -41,8 +41,8 @@ function statesOf(nodes: readonly ApiObject[]): Readonly<Record<string, string>>
 }
 
 /**
- * The files that cover each upstream test. The rest do not apply: only /24 CIDRs are assigned, and each TTL step has
- * its own Node count.
+ * The upstream tests that are ported, by the file that runs them. Those in `skippedTests` do not apply, because only
+ * IPv4 /24 CIDRs are assigned here and the TTL follows from the Node count.
  */
 const coveredTests = {
   here: [

@@ -79,7 +79,7 @@ describe("the Pods of a node that becomes Unknown", () => {
     ])
   })
 
-  it("are also marked by a controller that starts later", () => {
+  it("are also marked as not ready by a controller that starts later", () => {
     const harness = new ControllerHarness(nodeLifecycle)
     harness.put("nodes", node("Unknown"))
     harness.put("pods", pod("a", "True"))

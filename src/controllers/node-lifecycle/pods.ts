@@ -28,8 +28,8 @@ const ofPod = "@pod/"
 export const isPodsKey = (key: string): boolean => key.startsWith(ofNode) || key.startsWith(ofPod)
 
 /**
- * A node that becomes Unknown queues all its Pods. A Pod that is first seen on, or bound to, a node that is not ready
- * queues itself.
+ * The work queue keys for a change. If a node goes from Ready to Unknown, this is the key for all its Pods. If a Pod is
+ * first seen on, or bound to, a node that is not ready, it is the key for that Pod.
  */
 export function affectedPods({ source, key, object, before }: SourceChange, view: View): readonly string[] {
   if (source === "nodes")
@@ -45,7 +45,10 @@ export function affectedPods({ source, key, object, before }: SourceChange, view
 const readiness = (node: Node): string | undefined => conditionOf(node, "Ready")?.status
 const isNotReady = (node: Node): boolean => (readiness(node) ?? "True") !== "True"
 
-/** The Pods still to be marked, out of those that the node had when it became Unknown. */
+/**
+ * The keys of the Pods that still have to be marked as not ready, out of those that the node had when it became
+ * Unknown.
+ */
 type PendingPods = readonly string[]
 
 /**
@@ -66,7 +69,7 @@ export function reconcilePods(key: string, view: View): Plan {
   return { ...markNotReady(next, node, view), remember: { [key]: pods.map(keyOf) }, wake: [key] }
 }
 
-/** Pods without a Ready condition are left unchanged. */
+/** Whether a Pod needs to be marked as not ready: it has a Ready condition that is not False. */
 const isReportedReady = ({ status }: Pod): boolean =>
   (conditionIn(status.conditions, "Ready")?.status ?? "False") !== "False"
 

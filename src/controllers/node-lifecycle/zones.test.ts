@@ -24,7 +24,7 @@ function harnessOf(nodes: readonly (readonly [name: string, zone: string, ready:
 
 const keyOf = (zone: string): string => zoneKey(`:${zone}`)
 
-describe("the evictor", () => {
+describe("NoExecute tainting per zone", () => {
   it("counts all zones before evaluating the first", () => {
     const harness = harnessOf([
       ["a", "one", false],
@@ -64,7 +64,7 @@ describe("the evictor", () => {
 })
 
 describe("the zone counts", () => {
-  it("wake the zone that changed, and all zones when the last one goes down or the first recovers", () => {
+  it("queue the zone that changed, and all zones when the last one goes down or the first recovers", () => {
     const as = (zone: string, how: "ready" | "silent") => ({ zone, as: how })
     const up = recount(recount({}, undefined, as("a", "ready")), undefined, as("b", "ready"))
     const half = recount(up, as("a", "ready"), as("a", "silent"))

@@ -15,7 +15,7 @@ import {
  */
 type ZoneState = "Normal" | "PartialDisruption" | "FullDisruption"
 
-/** How many nodes of a zone are ready, and how many are not. */
+/** How many nodes of a zone are `ready`, and how many are not (`silent`). */
 export interface ZoneCount {
   readonly ready: number
   readonly silent: number
@@ -28,16 +28,19 @@ interface ZoneMemory {
   readonly nextAt: Micros
 }
 
-/** unhealthy-zone-threshold, large-cluster-size-threshold, node-eviction-rate and its secondary (nodes per second). */
+/**
+ * `unhealthyPercent` is `--unhealthy-zone-threshold`, and `largeZone` is `--large-cluster-size-threshold`. The two
+ * spacings are the microseconds between taints at `--node-eviction-rate` and `--secondary-node-eviction-rate`.
+ */
 const unhealthyPercent = 55
 const largeZone = 50
 const evictionSpacing = 10_000_000
 const secondarySpacing = 100_000_000
-/** The evictor's period. */
+/** The interval of the loop that adds NoExecute taints (the evictor). */
 const evictorPeriod = millis(100)
 
 const prefix = "@zone/"
-/** The memory key for the counts of all zones. */
+/** The key under which the controller keeps the counts of all zones between reconciles (`view.memory`). */
 export const zonesKey = "@zones"
 
 export const zoneKey = (zone: string): string => prefix + zone
@@ -90,7 +93,7 @@ export function reconcileZone(key: string, view: View): Plan {
   const nodes = view.list<Node>("nodes").filter((node) => zoneOf(node) === zone)
   if (nodes.length === 0) return { ...settled, remember: { [key]: null } }
   if (areAllZonesDown(zones)) {
-    // The fault is more likely in the control plane's network than in every node.
+    // Remove the taints, because the fault is more likely in the control plane's network than in every node.
     const marked = nodes.find(isTaintedForEviction)
     return (marked && removeNoExecuteTaints(marked, view)) ?? settled
   }

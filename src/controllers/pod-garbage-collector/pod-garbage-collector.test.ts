@@ -78,7 +78,7 @@ describe("the pod garbage collector", () => {
     })
   })
 
-  it("is not woken by updates to a running Pod", () => {
+  it("ignores updates to a running Pod", () => {
     const harness = new ControllerHarness(podGarbageCollector)
     harness.put("nodes", node("node-1"))
     const pod = (phase: string): Pod => ({ ...podOn("node-1"), status: { phase } }) as Pod
@@ -105,8 +105,7 @@ describeTable("garbage-collection", (cases) => {
     },
   )
 
-  // Skips the rows with client nodes: they test differences between the cache and the API server, which do not exist
-  // here.
+  // Skip the rows that give the API client different Nodes than the informer. This controller reads only the cache.
   const rows = casesOf(cases, "TestGCOrphaned").filter(
     ({ value }) => !["addedClientNodes", "initialClientNodes"].some((field) => given(value as Row, field)),
   )
@@ -155,7 +154,7 @@ describeTable("garbage-collection", (cases) => {
           status: { conditions: [{ type: "Ready", status: readyCondition }] },
         })
       const pods = given<readonly { name: string; nodeName: string; phase: string }[]>(value, "pods")
-      // The table omits that Pods whose names start with b are terminating.
+      // Upstream's test makes the Pods whose names start with "b" terminating, which its table does not record.
       for (const { name, nodeName, phase } of pods)
         harness.put("pods", {
           metadata: {

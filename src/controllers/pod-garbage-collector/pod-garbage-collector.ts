@@ -15,7 +15,10 @@ import {
   type Write,
 } from "../runtime/contract.ts"
 
-/** The collection period, and how long a node must be missing before its Pods are deleted. */
+/**
+ * `period` is the interval between collections. `quarantine` is how long a node must be missing before its Pods are
+ * deleted.
+ */
 const period = seconds(20)
 const quarantine = seconds(40)
 /** kube-controller-manager's --terminated-pod-gc-threshold. */
@@ -30,9 +33,10 @@ interface Missing {
 
 /**
  * The Pod garbage collector: every 20 s, deletes Pods that no kubelet will clean up. These are Pods whose node is gone,
- * terminating Pods that are unbound or on an out-of-service node, and the oldest terminated Pods over a threshold. A
- * key is a Pod, "node/NAME" or {@link allTerminated}. Woken only by Pods that start terminating, terminate or are bound
- * to a missing node, and by nodes that are added or deleted or change readiness or that taint.
+ * terminating Pods that are unbound or on an out-of-service node, and the oldest terminated Pods over a threshold.
+ * A work queue key is a Pod's key, "node/NAME" or {@link allTerminated}. Keys are queued when a Pod starts terminating,
+ * terminates or is bound to a missing node, and when a Node is added or deleted or changes its readiness or
+ * out-of-service taint.
  */
 export const podGarbageCollector: Controller = {
   name: "pod-garbage-collector",

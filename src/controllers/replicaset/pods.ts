@@ -64,7 +64,7 @@ export function byDeletionOrder(now: Instant): (a: Ranked, b: Ranked) => number 
 
 const phases: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 }
 
-/** Combines whether the Pod is bound, its phase and its readiness into one number, in that order of significance. */
+/** How valuable a Pod is to keep. Being bound counts most, then its phase, then its readiness. */
 const value = (pod: Pod): number =>
   (pod.spec?.nodeName ? 100 : 0) + (phases[phaseOf(pod)] ?? 0) * 10 + (isReady(pod) ? 1 : 0)
 
@@ -91,7 +91,7 @@ function byAge(a: Pod, b: Pod, timeOf: (pod: Pod) => Instant | undefined, now: I
 
 const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-/** The binary logarithm of an age, rounded down; upstream counts nanoseconds. */
+/** The base-2 logarithm of an age, rounded down. The age is converted to nanoseconds first, to match upstream. */
 function magnitude(micros: number): number {
   let left = micros * 1_000
   if (left <= 0) return -1

@@ -9,7 +9,7 @@ import { availableAt, byDeletionOrder, isActive, nextAvailability, type Ranked }
 import { podsToDelete } from "./replicaset.ts"
 import { statusOf } from "./status.ts"
 
-/** Rows that disable features that are always on in 1.36. */
+/** Whether a row disables a feature that is always on in Kubernetes 1.36. */
 const isOld = ({ value }: Case): boolean =>
   Boolean(value?.["disableLogarithmicScaleDown"] ?? false) || Boolean(value?.["disablePodDeletioncost"] ?? false)
 
@@ -74,12 +74,15 @@ function agrees(item: Case): boolean | undefined {
   }
 }
 
-/** Reads a column as the type that the caller expects. */
+/** Reads a field of a row in upstream's test table, as the type that the caller expects. */
 const given = <T>(value: Row, field: string): T => value[field] as unknown as T
 
 const same = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json)
 
-/** The tables' objects have no generation, and rows from before 1.35 have no terminatingReplicas. */
+/**
+ * Computes the status for a row, in the form that the row expects: without condition timestamps, and with
+ * `terminatingReplicas` only if the row enables that feature.
+ */
 function statusIn(value: Row, item: Case): Record<string, unknown> {
   const failure = given<{ $error: string } | undefined>(value, "manageReplicasErr")
   const { terminatingReplicas, conditions, ...rest } = statusOf(
@@ -148,8 +151,8 @@ function matchesRecordedCall({ value }: Case): boolean | undefined {
 }
 
 /**
- * Upstream tests that do not apply here. Related Pods are covered by the deletion order, and upstream's owner index
- * also returns orphans.
+ * Upstream tests that do not apply here. Finding related Pods is covered by the deletion order tests, and upstream's
+ * owner index differs from ours by also returning orphans.
  */
 const skippedTests = ["TestFilterPodsByOwner", "TestGetReplicaSetsWithSameController"]
 /** Covered in ownership.test.ts. */

@@ -99,8 +99,8 @@ function reconcile(key: string, view: View, source: Source): Plan {
   const next = status()
   const last = isCurrent(set, next) ? {} : { afterwards: statusWrite(set, next) }
   const surplus = active.length - (set.spec?.replicas ?? 1)
-  // After a terminating namespace refuses a create, upstream keeps expecting the Pod for five minutes and creates
-  // nothing meanwhile.
+  // Stop creating Pods once a terminating namespace has rejected one. Upstream has the same effect, because it keeps
+  // expecting the rejected Pod for five minutes.
   const isCreateBlocked = surplus < 0 && view.memory(namespaceTerminatingKey(key)) === true
   if (surplus !== 0 && !isCreateBlocked && set.metadata.deletionTimestamp === undefined) {
     const otherwise = { otherwise: statusWrite(set, status({ message: serverMessagePlaceholder })) }
@@ -210,7 +210,8 @@ export function podsToDelete(
 }
 
 /**
- * The active Pods of all ReplicaSets with the same owner, so that old and new Pods on one node both count for the rank.
+ * The active Pods of all ReplicaSets with the same owner. Scaling down prefers Pods on nodes that have many of these,
+ * whether from old or new ReplicaSets.
  */
 function relatedPods(set: ReplicaSet, active: readonly Pod[], view: View): readonly Pod[] {
   const owner = controllerOf(set)

@@ -35,7 +35,7 @@ export function statusOf(
     ...(labelled > 0 ? { fullyLabeledReplicas: labelled } : {}),
     ...(ready > 0 ? { readyReplicas: ready } : {}),
     ...(available > 0 ? { availableReplicas: available } : {}),
-    // ReplicationControllers have no such field.
+    // ReplicationControllers have no `terminatingReplicas` field.
     ...(set.kind === "ReplicationController" ? {} : { terminatingReplicas: terminating.length }),
     ...(set.metadata.generation === undefined ? {} : { observedGeneration: set.metadata.generation }),
     ...(conditions.length > 0 ? { conditions: [...conditions] } : {}),

@@ -13,7 +13,7 @@ const [pods, services, claims] = ["pods", "services", "persistentvolumeclaims"].
   (plural) => counterOf("", plural) as Counter,
 ) as [Counter, Counter, Counter]
 
-/** Recorded objects omit empty fields. */
+/** Adds `metadata` to an object from upstream's test table, which omits empty fields. */
 const objectOf = (value: unknown): ApiObject => ({ metadata: { name: "" }, ...(value as object) }) as ApiObject
 const listOf = (usage: Usage): ResourceList =>
   Object.fromEntries(Object.entries(usage).map(([name, amount]) => [name, formatQuantity(amount)]))
@@ -31,7 +31,7 @@ const everyScope = ["Terminating", "NotTerminating", "BestEffort", "NotBestEffor
 const matching = (counter: Counter, object: unknown, { selectors = everyScope, wantSelectors }: Columns): boolean =>
   JSON.stringify(selectors.filter((scope) => counter.isIn?.(scope, objectOf(object)))) === JSON.stringify(wantSelectors)
 
-/** The columns that these tests read. Each row has only some of them. */
+/** The fields of upstream's test rows that these checks read. Each row has only some of them. */
 interface Columns {
   readonly quota: object
   readonly items: readonly ApiObject[]
@@ -63,7 +63,10 @@ const checks: RowCheckers = {
   TestPodConstraintsFunc: (row) => (pods.missing?.(objectOf(row["pod"]), columnsOf(row).required) ?? "") === row["err"],
 }
 
-/** A quota counts a Pod's spec, where upstream counts the larger of spec and status during a resize. */
+/**
+ * Rows that are known to fail. During a Pod resize, quota here counts the Pod's spec, whereas upstream counts the
+ * larger of spec and status.
+ */
 const knownFailures = [2, 3].map((row) => `quota_v1_evaluator_core/TestPodEvaluatorUsageResourceResize/${row}`)
 
 describeRows(

@@ -17,9 +17,9 @@ const counted = (Object.keys(sources) as Source[]).filter(counterFor)
 const sourceOf = new Map(counted.map((source) => [counterFor(source), source]))
 
 /**
- * The resource quota controller: writes a quota's hard limits and usage to its status. The API server counts new usage
- * itself, so this controller is woken only by changed limits and by released usage. Upstream:
- * pkg/controller/resourcequota.
+ * The resource quota controller: writes a quota's hard limits and usage to its status. The API server's admission
+ * plugin counts new usage itself, so a quota is reconciled only when its limits change, when usage drops, and every
+ * five minutes. Upstream: pkg/controller/resourcequota.
  */
 export const resourceQuota: Controller = {
   name: "resourcequota",

@@ -116,19 +116,22 @@ export interface SourceChange<S extends AnySource = Source> {
   readonly before: ApiObject | undefined
 }
 
-/** A change, with the event that caused it. */
+/** A change, with the ID of the simulation event that caused it. */
 export interface CausedChange extends SourceChange<AnySource> {
   readonly cause: EventId
 }
 
-/** Everything that a reconcile may read: the informer caches and the controller's memory. */
+/**
+ * Everything that a reconcile may read: the time, the informer caches, and the values that earlier reconciles stored
+ * (the controller's memory).
+ */
 export interface View {
   readonly now: Micros
   readonly instant: Instant
   /** When this controller started. Periodic ticks are counted from here. */
   readonly beganAt: Micros
   readonly config: ManagerConfig
-  /** See `Setup.firstRelease`. */
+  /** Whether the cluster behaves as in the first Orrery release (`Setup.firstRelease`). */
   readonly firstRelease?: boolean
   get<T extends ApiObject>(source: AnySource, key: string): T | undefined
   list<T extends ApiObject>(source: Source): readonly T[]
@@ -150,7 +153,10 @@ export interface ManagerConfig {
   readonly disabled?: readonly string[]
   /** `--root-ca-file` */
   readonly rootCertificate?: string
-  /** The certificate of `--cluster-signing-cert-file`, and `--cluster-signing-duration`. */
+  /**
+   * `authority` is the certificate in `--cluster-signing-cert-file`, and `durationMicros` is
+   * `--cluster-signing-duration`.
+   */
   readonly signing?: { readonly authority: string; readonly durationMicros?: Micros }
   /** `--node-monitor-period`, `--node-monitor-grace-period` and `--node-startup-grace-period`. */
   readonly nodeMonitor?: { readonly period?: Micros; readonly grace?: Micros; readonly startupGrace?: Micros }
@@ -160,13 +166,17 @@ export interface ManagerConfig {
 export interface Reply {
   readonly status: number
   readonly body: Json
-  /** For a failed request to another server: its error message, or the network error. */
+  /**
+   * Set if a request to a server other than the API server (`Write.server`) failed: that server's error message, or the
+   * network error.
+   */
   readonly error?: string
 }
 
 /**
- * One request. `sees` names the cached object that must reflect the response before the key is reconciled again.
- * Without a key, it is the object in the response.
+ * One request that a controller asks to send, including reads. `sees` names the cached object that must reflect the
+ * response before the controller reconciles the same key again. If `sees.key` is absent, it is the object in the
+ * response.
  */
 export interface Write {
   readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE"
@@ -174,7 +184,10 @@ export interface Write {
   readonly body?: Json
   /** "ADDRESS:PORT" of a server other than the API server. Getting no response from it also triggers `refused`. */
   readonly server?: string
-  /** Treat it like a GET: `keep` stores its {@link Reply}, and no outcome fails the plan. For controllers with their own back-off. */
+  /**
+   * Treats the request like a GET: `keep` stores its {@link Reply} whatever the status, and a failure causes no retry.
+   * For controllers with their own back-off.
+   */
   readonly anyReply?: true
   readonly sees?: { readonly source: AnySource; readonly key?: string }
   /** Sends a PATCH as a JSON merge patch, because custom resources do not support strategic merge. */
@@ -192,20 +205,20 @@ export interface Write {
    */
   readonly refused?: ControllerEvent
   /**
-   * After a conflict, the key waits this long plus up to 100% jitter, instead of the queue's back-off. For controllers
-   * with their own retry loop.
+   * After a 409 Conflict, the retry waits this long plus up to 100% jitter, instead of the work queue's back-off. For
+   * controllers with their own retry loop.
    */
   readonly restMicros?: Micros
 }
 
 /**
- * The memory key that is set when a create for this key is refused because its namespace is terminating. A controller
- * that reads it must clear it along with the key.
+ * The memory key that is set to true when a create for the work queue key `key` is rejected because its namespace is
+ * terminating. A controller that reads it must clear it when the object is gone.
  */
 export const namespaceTerminatingKey = (key: string): string => `${key}|closed`
 
 /**
- * In an Event or a request body, this is replaced by the server's error message. No other text contains this character.
+ * In an Event or a request body, this character is replaced by the server's error message. It occurs in no other text.
  */
 export const serverMessagePlaceholder = "\u0000"
 
@@ -218,7 +231,7 @@ export interface ControllerEvent {
 interface SideEffects {
   /** Values to store in memory for later reconciles, by key. null deletes an entry. */
   readonly remember?: Readonly<Record<string, unknown>>
-  /** Recorded immediately, or after the plan's writes have succeeded. */
+  /** Events to record. A "write" plan records them after its writes have succeeded, and other plans immediately. */
   readonly events?: readonly ControllerEvent[]
   /** Other keys of this controller to queue. */
   readonly wake?: readonly string[]
@@ -238,13 +251,16 @@ interface WriteOrdering {
   /** Further batches, each sent once the previous one has succeeded. */
   readonly stages?: readonly (readonly Write[])[]
   /**
-   * Sent if a write was refused, with {@link serverMessagePlaceholder} in its body replaced by the server's message.
-   * The key still backs off.
+   * Sent if a write was rejected, with {@link serverMessagePlaceholder} in its body replaced by the server's message.
+   * The reconcile is still retried with back-off.
    */
   readonly otherwise?: Write
 }
 
-/** The result of reconciling a key. */
+/**
+ * The result of reconciling a key: send requests ("write"), reconcile again at `until` ("wait"), or do nothing until
+ * the next change ("settled"). `because`, `why`, `about` and `read` explain the decision to the user.
+ */
 export type Plan =
   | ({ readonly type: "write"; readonly writes: readonly Write[]; readonly because: Evidence } & WriteOrdering &
       SideEffects)
@@ -259,14 +275,17 @@ export type Plan =
 
 export const settled: Plan = Object.freeze({ type: "settled" })
 
-/** A controller: a pure reconcile function for one key, and the changes that wake it. */
+/**
+ * A controller: a pure reconcile function for one work queue key, and the rules for which changes queue ("wake") which
+ * keys.
+ */
 export interface Controller {
   readonly name: string
   /** The service account in kube-system that its requests authenticate as. */
   readonly account: string
-  /** Set if its requests come from another user than that service account. */
+  /** The user of its requests, if that is not the service account in `account`. */
   readonly user?: User
-  /** Set if it does not run under `Setup.firstRelease`. */
+  /** Set if the controller does not run in clusters of the first Orrery release (`Setup.firstRelease`). */
   readonly notInFirstRelease?: true
   readonly qps: number
   readonly burst: number
@@ -281,11 +300,14 @@ export interface Controller {
   /** The initial memory, computed once the caches have synced and before any key is reconciled. */
   readonly begin?: (view: View) => Readonly<Record<string, unknown>>
   readonly reconcile: (key: string, view: View) => Plan
-  /** Asserts what must hold for the writes of any plan, given the view that it was made from. Called in strict runs only. */
+  /**
+   * Asserts what must hold for the writes of any plan, given the view that it was made from. Called only in strict
+   * runs, which are tests that turn on invariant checks.
+   */
   readonly checkWrites?: (key: string, view: View, writes: readonly Write[]) => void
 }
 
-/** The maximum number of read objects that an explanation lists. */
+/** The maximum number of objects that a plan lists as read when it explains its decision. */
 export const readMax = 20
 
 /** Lists the names of the first few objects, with the total if there are more. */
@@ -294,7 +316,7 @@ export const listNames = (objects: readonly ApiObject[]): string => {
   return objects.length > names.length ? `${names.join(", ")} … (${objects.length})` : names.join(", ")
 }
 
-/** The revision of an object, for an explanation. */
+/** Identifies the version of an object that a decision was based on, for the explanation shown to the user. */
 export const readOf = ({ kind, metadata }: ApiObject): Read => ({
   kind,
   name: metadata.name,

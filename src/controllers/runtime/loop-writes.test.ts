@@ -123,7 +123,7 @@ describe("a controller's write", () => {
     expect(timesOf(older, path)).toHaveLength(1)
   })
 
-  it("releases its key when the object is deleted", () => {
+  it("no longer blocks its work queue key once the object is deleted", () => {
     const past = worldOf({
       watches: [begins({ micros: seconds(1), items: [{ type: "DELETED", object: node(10) }] })],
       patches: [patched],
@@ -153,7 +153,7 @@ describe("a controller's write", () => {
   })
 })
 
-describe("a wait plan", () => {
+describe("a reconcile that asks to wait", () => {
   it("reconciles the key again at the given time", () => {
     const reconciles: Micros[] = []
     const waiter: Controller = {

@@ -65,8 +65,8 @@ function bench(more: Partial<Controller> = {}) {
     working,
     looks: () => reconciles,
     /**
-     * Sets the cached object (or none) and the informer's revision. `isChange` also delivers it as a change of the
-     * object.
+     * Sets the cached object (or none) and the informer's revision. If `isChange` is set, the controller is also
+     * notified of a change to the object.
      */
     see: (object: ApiObject | undefined, revision: number, isChange: boolean): void => {
       if (object) nodes.cache.set("a", object)
@@ -90,7 +90,7 @@ function bench(more: Partial<Controller> = {}) {
   }
 }
 
-describe("a key with a write in flight", () => {
+describe("a work queue key with a write in flight", () => {
   it("is held until the write's response has arrived and the cache shows it, in either order", () => {
     for (const seenFirst of [true, false]) {
       const { working, looks: reconciles, see, answer } = bench()

@@ -50,7 +50,10 @@ export interface ControllerState {
   readonly requester: Requester
   readonly queue: Workqueue
   readonly memory: Table<string, unknown>
-  /** Keys with writes that are still in flight or not yet in the cache. */
+  /**
+   * Work queue keys that are not reconciled again yet, because their writes are still in flight or not yet in the
+   * cache.
+   */
   readonly held: Table<string, HeldKey>
   readonly recorders: Record<string, Recorder>
   beganAt: Micros
@@ -60,17 +63,17 @@ export interface ControllerState {
 interface HeldKey {
   readonly inFlight: number
   /**
-   * The size of the next batch, and whether it doubles while all writes succeed (otherwise writes continue after
-   * failures). `unsent` has the remaining writes.
+   * `unsent` has the remaining writes, and `batch` is how many of them to send next. If `doubles` is set, the batch
+   * size doubles each time and a failure stops the rest. Otherwise the writes continue after a failure.
    */
   readonly batch: number
   readonly doubles: boolean
   readonly unsent: readonly Write[]
-  /** The batches to send once all of those have succeeded. */
+  /** The batches to send once all writes in `unsent` have succeeded. */
   readonly stages: readonly (readonly Write[])[]
   readonly otherwise: Write | undefined
   readonly failed: boolean
-  /** The event of the first failed response, recorded as the cause of the retry. */
+  /** The simulation event of the first failed response, recorded as the cause of the retry. */
   readonly failure: EventId
   /** The server's message for the first refused write. */
   readonly error: string
@@ -312,7 +315,7 @@ export function onDue(host: LoopHost, context: Context, controller: Controller):
   processQueue(host, context, controller, state)
 }
 
-/** The events that queued a key being processed. They are the causes of its writes. */
+/** The simulation events that queued a key that is being processed. They are recorded as the causes of its writes. */
 const triggersOf = ({ queue }: ControllerState, key: string): Triggers => queue.processing.get(key) ?? []
 
 function controllerStateOf(host: LoopHost, controller: Controller): ControllerState {
@@ -374,8 +377,8 @@ function executePlan(
   if (context.strict) checkPlan(controller, key, viewOf(host, context, state), plan, state.held.has(key))
   remember(state, plan.remember)
   for (const wokenKey of plan.wake ?? []) add(state.queue, wokenKey, context.cause)
-  // The current event is recorded as the cause of the delayed reconcile, since nothing happening in the meantime has no
-  // event of its own.
+  // Record the current simulation event as the cause of the delayed reconcile, because the passing of time has no event
+  // of its own.
   if (plan.type === "wait") addLater(state.queue, key, plan.until, context.cause)
   else cancelLater(state.queue, key)
   if (plan.type !== "write") {
@@ -483,8 +486,9 @@ function unseenOf(host: LoopHost, { sees, method }: Write, body: ApiObject): Hel
 }
 
 /**
- * Whether the cache has the revision, has another object with that name, or has passed the revision without the object,
- * which means that it was deleted.
+ * Whether the cache reflects a write. For a deletion (`gone`), the object must be absent, replaced or terminating.
+ * Otherwise the object or the informer must have reached the write's revision, unless the object has been replaced or
+ * is terminating.
  */
 function hasSeen(informer: Informer | undefined, { key, uid, revision, gone }: HeldKey["unseen"][number]): boolean {
   if (!informer) return true
@@ -533,7 +537,7 @@ function release(context: Context, { batching }: Controller, state: ControllerSt
 
 function viewOf(host: LoopHost, context: Context, state: ControllerState): View {
   const informerOf = (source: Source): Informer => host.informers[source] as Informer
-  // Custom resource types are added and removed at run time.
+  // The informer may be missing, because custom resource types are added and removed at run time.
   const indexOf = (source: AnySource): Indexed => host.informers[source]?.indexed ?? new Table()
   return {
     now: context.now,

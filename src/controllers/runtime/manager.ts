@@ -114,7 +114,8 @@ function onInformerEvent(
   const changes = onInformerInput(context, state.net, state.client, from, event)
   const seen = changes.map((change): CausedChange => ({ source: from.name as AnySource, ...change }))
   if (from.name === "customResourceDefinitions" && seen.length > 0) watchCustomResources(state, context, from)
-  // Events without changes matter too: a cache may have synced, or reached a revision that a held key is waiting for.
+  // Notify the controllers even if no object changed, when the cache has synced or its revision has advanced. A
+  // controller may be waiting for the cache to show one of its writes.
   if (seen.length > 0 || from.synced !== synced || from.revision !== revision)
     onChanges(state, context, enabled(controllers, context, state.config), seen)
 }

@@ -12,7 +12,7 @@ const nameLabel = "statefulset.kubernetes.io/pod-name"
 /** The number at the end of a Pod's name; -1 for none. */
 export const ordinalOf = ({ metadata }: Pod): number => Number(/-(\d+)$/.exec(metadata.name)?.[1] ?? -1)
 
-/** Whether a Pod's name has the form SET-ORDINAL. Names are reused once their Pod is gone. */
+/** Whether a Pod's name is the StatefulSet's name followed by an ordinal, such as "web-0". */
 export const isMember = ({ metadata }: StatefulSet, pod: Pod): boolean =>
   pod.metadata.name === `${metadata.name}-${ordinalOf(pod)}`
 

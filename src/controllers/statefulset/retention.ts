@@ -32,8 +32,8 @@ export function hasUnexpectedController(claim: Claim, set: StatefulSet, pod: Pod
 }
 
 /**
- * The owner with which a claim should be garbage-collected: its Pod after a scale-down, or else its StatefulSet,
- * according to the policy.
+ * The owner whose deletion should also delete a PersistentVolumeClaim, according to the retention policy: its Pod if
+ * that is being scaled down, otherwise its StatefulSet. Undefined if the claim is retained.
  */
 function desiredOwnerOf(set: StatefulSet, pod: Pod): OwnerReference | undefined {
   const { whenDeleted, whenScaled } = policyOf(set)
@@ -52,9 +52,9 @@ function desiredOwnerOf(set: StatefulSet, pod: Pod): OwnerReference | undefined 
 }
 
 /**
- * The owner references that a claim should have under persistentVolumeClaimRetentionPolicy. Undefined if they are
- * already correct, or if it belongs to an earlier set or Pod with the same name. Upstream: isClaimOwnerUpToDate,
- * updateClaimOwnerRefForSetAndPod.
+ * The owner references that a claim should have under `persistentVolumeClaimRetentionPolicy`. Undefined if they are
+ * already correct, or if the claim belongs to an earlier StatefulSet or Pod with the same name. Upstream:
+ * isClaimOwnerUpToDate and updateClaimOwnerRefForSetAndPod.
  */
 export function ownersFor(claim: Claim, set: StatefulSet, pod: Pod): readonly OwnerReference[] | undefined {
   const references = referencesOf(claim)

@@ -46,7 +46,7 @@ const burst = 500
 /**
  * The Pod changes for one reconcile. OrderedReady makes one change at a time and stops at the first unavailable Pod: it
  * creates from the lowest ordinal, scales down from the highest, and only then updates from the highest. Parallel
- * creates and deletes all at once. Upstream: updateStatefulSet.
+ * scales all at once, but still updates one Pod at a time. Upstream: updateStatefulSet.
  */
 export function podChangesOf(state: StatefulSetState): PodChanges {
   const { set, pods, now } = state
@@ -91,7 +91,8 @@ function nextOld(
 }
 
 /**
- * Zero counts are omitted, except replicas and availableReplicas. Upstream: computeReplicaStatus,
+ * Computes the StatefulSet's status. `updated` is the number of Pods that this reconcile deletes for a rolling update.
+ * Zero counts are omitted, except `replicas` and `availableReplicas`. Upstream: computeReplicaStatus and
  * completeRollingUpdate.
  */
 export function statusOf({ set, pods, current, update, now }: StatefulSetState, updated = 0): Status {

@@ -25,7 +25,7 @@ const policy = (value: Row): object => ({
   whenDeleted: given<string>(value, "setDeletePolicy"),
 })
 
-/** Checks the owners that a claim without any is given against the row. */
+/** Checks that a claim gets the Pod and StatefulSet owner references that the row expects. */
 function checksOwners(value: Row, ordinal: number): boolean {
   const owner = set("ss", "ss-456", { replicas: 2, persistentVolumeClaimRetentionPolicy: policy(value) })
   const otherController: OwnerReference = {
@@ -47,7 +47,10 @@ function checksOwners(value: Row, ordinal: number): boolean {
   )
 }
 
-/** One check per upstream test. It returns undefined for rows that do not apply here. */
+/**
+ * A function per upstream Go test, which checks one row of that test's table. It returns undefined for rows that do not
+ * apply here.
+ */
 const checks: RowCheckers = {
   TestIsClaimOwnerUpToDate: (value) => checksOwners(value, given<number | undefined>(value, "ordinal") ?? 0),
   TestUpdateClaimOwnerRefForSetAndPod: (value) => checksOwners(value, given<boolean>(value, "condemned") ? 8 : 1),

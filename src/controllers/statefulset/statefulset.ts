@@ -42,8 +42,9 @@ import { checkStatefulSetWrites } from "./invariants.ts"
 
 /**
  * The StatefulSet controller: creates Pods in order, with stable ordinals, names and storage, and updates them from the
- * highest ordinal down. A Pod is recreated under the same name once it is fully deleted. Woken by changes to
- * StatefulSets, their Pods and revisions, and orphaned Pods that they select, and by claim deletions.
+ * highest ordinal down. A Pod is recreated under the same name once it is fully deleted. A StatefulSet is reconciled
+ * when it, its Pods, its revisions or an orphaned Pod that it selects changes, and when one of its
+ * PersistentVolumeClaims is deleted.
  */
 export const statefulSet: Controller = {
   name: "statefulset",

@@ -39,8 +39,8 @@ const byController = { "pv.kubernetes.io/bound-by-controller": "yes" }
 
 /**
  * The PersistentVolume controller: permanently binds each claim to the smallest suitable volume. It retries unbound
- * claims every 15 s, with another Event. It creates no volumes, but annotates a claim for its class's provisioner.
- * Upstream: kube-controller-manager's persistentvolume-binder-controller.
+ * claims every 15 s, and records an Event each time. It creates no volumes, but annotates a claim so that its
+ * StorageClass's provisioner does. Upstream: kube-controller-manager's persistentvolume-binder-controller.
  */
 export const volumeBinder: Controller = {
   name: "persistentvolume-binder",
@@ -51,7 +51,8 @@ export const volumeBinder: Controller = {
   watches: ["persistentVolumeClaims", "persistentVolumes", "storageClasses", "pods"],
   wakes({ source, key, object, before }, view) {
     if (source === "storageClasses" || source === "pods") return []
-    // A volume may have been provisioned for a claim that is deleted before it is bound.
+    // When a claim is deleted, also queue the volumes that are reserved for it, since one may have been provisioned but
+    // not yet bound. Clusters of the first Orrery release have no provisioning.
     if (source === "persistentVolumeClaims" && !object && !view.firstRelease)
       return [claimPrefix + key, ...reservedFor(before as Claim, view)]
     if (source === "persistentVolumeClaims")
@@ -140,7 +141,8 @@ function assignDefaultClass(claim: Claim, defaultStorageClass: ApiObject): Plan 
 }
 
 /**
- * Updates the volume's claimRef before the claim's volumeName, so that an interrupted binding can be finished later.
+ * Binds a claim to a volume. It updates the volume's `claimRef` before the claim's `volumeName`, so that an interrupted
+ * binding can be finished later.
  */
 function bind(claim: Claim, volume: Volume): Plan {
   const { namespace = "", name, annotations } = claim.metadata
@@ -184,8 +186,8 @@ function bind(claim: Claim, volume: Volume): Plan {
 const put = (path: string, object: ApiObject): Write => ({ method: "PUT", path, body: object as unknown as Json })
 
 /**
- * An unconditional status update, without a resourceVersion. It includes the metadata, which must match what was just
- * written.
+ * The body of an unconditional status update, without a `resourceVersion`. It includes the other metadata, so `object`
+ * must be the version that was just written.
  */
 function withStatus(object: ApiObject, status: object): ApiObject {
   const { resourceVersion: _before, ...metadata } = object.metadata
@@ -239,7 +241,10 @@ function whyDelayed(claim: Claim, view: View): ControllerEvent {
   return claimEvent(claim, "Normal", "WaitForPodScheduled", `waiting for ${noun} ${pods.join(",")} to be scheduled`)
 }
 
-/** No Event is recorded if the named volume does not exist yet. */
+/**
+ * The Events that say why a claim cannot be bound to the volume in its `volumeName`. There are none if that volume does
+ * not exist yet.
+ */
 function whyNotNamed(claim: Claim, volume: Volume | undefined): readonly ControllerEvent[] {
   if (!volume) return []
   if (volume.spec?.claimRef)
@@ -270,8 +275,8 @@ const claimEvent = (claim: Claim, type: "Normal" | "Warning", reason: string, me
 })
 
 /**
- * A bound claim whose volume is gone becomes Lost. One whose phase is not Bound yet was interrupted, or restored from a
- * backup.
+ * Reconciles a claim that is marked as bound. If its volume is gone, it becomes Lost. If its phase is not Bound, the
+ * binding was interrupted or the claim was restored from a backup, so the binding is completed.
  */
 function syncBoundClaim(claim: Claim, view: View): Plan {
   const { namespace = "", name } = claim.metadata
@@ -312,7 +317,7 @@ function syncVolume(name: string, view: View): Plan {
   const { claimRef } = volume.spec ?? {}
   const claim = claimRef && view.get<Claim>("persistentVolumeClaims", `${claimRef.namespace}/${claimRef.name}`)
   const reclaims = !view.firstRelease
-  // Its claim was bound to another volume while this one was being provisioned.
+  // A provisioned volume is surplus if its claim was bound to another volume in the meantime.
   const isSurplus =
     reclaims && volume.metadata.annotations?.[provisionedByAnnotation] && (claim?.spec?.volumeName || name) !== name
   const isGone = claimRef?.uid !== undefined && (claim?.metadata.uid !== claimRef.uid || Boolean(isSurplus))

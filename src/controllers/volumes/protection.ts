@@ -12,7 +12,8 @@ const claimKeys = (pod: Pod, claims = allClaimsOf): readonly string[] =>
   claims(pod).map((name) => `${pod.metadata.namespace}/${name}`)
 
 /**
- * A shut-down Pod releases its ephemeral claims. Otherwise, in a foreground deletion, each would wait for the other.
+ * Whether a deleted Pod's containers have stopped. Such a Pod no longer protects its ephemeral volumes' claims.
+ * Otherwise, in a foreground deletion, the Pod and the claim would wait for each other.
  */
 const isShutDown = ({ metadata }: Pod): boolean => metadata.deletionGracePeriodSeconds === 0
 
