@@ -9,13 +9,16 @@ import type { Topology } from "./topology.ts"
 
 /** The result of a scenario run. */
 export interface RunResult {
-  /** The run's final view, with all hidden steps revealed. */
+  /** The final state of the run, including the timeline steps that are hidden from the learner. */
   readonly scenarioRun: ScenarioRunView
   /** When the run ended or timed out. */
   readonly until: Micros
   /** A recording that can replay the run to any time, also in the page. */
   readonly recording: Recording
-  /** Failed steps and likely mistakes of the author, with paths into the script. */
+  /**
+   * The timeline steps that failed and the likely mistakes of the scenario's author, each with the path of its field in
+   * the script.
+   */
   readonly warnings: readonly Problem[]
 }
 
@@ -24,7 +27,10 @@ const runTimeout = minutes(60)
 /** The interval between checks of whether the run has ended. */
 const pollInterval = seconds(2)
 
-/** Runs scenarios without a UI. It boots a cluster for its first minute once, and forks it for each run. */
+/**
+ * Runs scenarios without a UI. The constructor simulates a cluster's first minute once, and each run starts from a copy
+ * of that cluster.
+ */
 export class BatchRunner {
   readonly #booted: HeadlessCluster
 

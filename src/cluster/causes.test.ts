@@ -64,7 +64,7 @@ describe("the cause of an event", () => {
     }
   })
 
-  it("is not mixed up when work queues for an fsync, a scheduling decision, an image or a write", () => {
+  it("is not confused with another request when work waits for an fsync, a scheduling decision, an image pull or a write", () => {
     const { lab, witness: recorder } = cluster(1)
     const images = { web: "nginx:1.27", cache: "redis:7", box: "busybox:1.36", proxy: "httpd:2.4" }
     for (const [name, image] of Object.entries(images))
@@ -88,7 +88,7 @@ describe("the cause of an event", () => {
       expect(recorder.chain(synced)[1]).not.toBe("etcd: disk/synced")
   })
 
-  it("is the request, not the write that the request waited for", () => {
+  it("is the request itself for a read that had to wait for a later write", () => {
     const { lab, witness: recorder } = cluster()
     const settings = "/api/v1/namespaces/default/configmaps"
     lab.request("GET", `${settings}?resourceVersion=${lab.revision + 1}&resourceVersionMatch=NotOlderThan`)
@@ -163,7 +163,7 @@ describe("the cause of an event", () => {
     )
   })
 
-  it("is the start of a loop, not its previous iteration", () => {
+  it("is the start of a Lease renewal loop, not the previous renewal", () => {
     const { lab, witness: recorder } = cluster()
     lab.run(seconds(60))
     for (const lease of ["kube-system/leases/kube-controller-manager", "kube-node-lease/leases/node-1"]) {

@@ -14,7 +14,10 @@ import type { TrafficState } from "../traffic/types.ts"
 import { readOnMachine } from "./scenario-agent.ts"
 import { resources } from "./etcd-keys.ts"
 
-/** Read access to other actors' state, for the scenario runner inside a world or for code outside it. */
+/**
+ * Read access to the state of the simulated processes. The scenario runner has it from inside the simulation, and other
+ * code from outside.
+ */
 interface StateSource {
   readonly now: Micros
   readonly epochMicros: number
@@ -38,7 +41,10 @@ export function readerFrom(source: StateSource): ClusterReader {
   return { now: source.now, epochMicros: source.epochMicros, store, traffic: users?.flows }
 }
 
-/** A reader for code outside the simulation, which may also read the machines of this shard directly. */
+/**
+ * Creates a reader for code outside the simulation. Unlike `readerFrom`, it also has `read`, which reads a machine's
+ * files and logs directly if this kernel (the event loop of one shard) simulates that machine.
+ */
 export function readerOfKernel(kernel: Kernel): ClusterReader {
   return {
     ...readerFrom({

@@ -18,7 +18,10 @@ import { withNodeFiles } from "./node-files.ts"
 
 export interface Cluster {
   readonly setup: Setup
-  /** How the cluster is split into shards; undefined for a single shard. */
+  /**
+   * How the hosts are divided among shards, which are parts of the simulation that can run in separate workers.
+   * Undefined for a single shard.
+   */
   readonly split: Split | undefined
 }
 
@@ -51,7 +54,10 @@ export function openCluster(
   return { setup, split: { shards: options.shards, shardOf: shards, floor: floorBetweenHosts(defaultLatencies) } }
 }
 
-/** Replays a recording up to `until`. Returns the world, or an error if the topology is invalid. */
+/**
+ * Replays a recording up to `until`. Returns the simulation at that time, or an error if the recording's topology is
+ * invalid.
+ */
 export function replay(recording: Recording, until: Micros): World | { readonly error: string } {
   const topology = readTopology({ ...recording.topology, seed: recording.seed })
   if ("error" in topology) return topology

@@ -17,20 +17,23 @@ import { klog } from "../containers/programs/startup.ts"
 interface Health<S> {
   readonly ports: readonly number[]
   readonly paths: Readonly<Record<string, (state: S) => boolean>>
-  /** Ports whose requests go to the program itself. */
+  /** HTTP requests to these ports are handled by the wrapped program, not by the health checks. */
   readonly servedPorts?: readonly number[]
-  /** Whether requests in protocols other than HTTP go to the program itself. */
+  /** Whether requests in protocols other than HTTP are passed to the wrapped program. */
   readonly servesProtocols?: true
   /** The HTTP status of a failed check. Defaults to 500. */
   readonly failureStatus?: number
   /**
-   * Whether it serves only TLS. A request that arrives over the network as a single message is plain HTTP, and is
-   * rejected.
+   * Whether the component serves only TLS. A request that crosses the network as a single message, without opening a
+   * connection (it has a `passage`), is plain HTTP and gets status 400.
    */
   readonly secure?: true
-  /** Whether it refuses probes, which have no credentials. */
+  /** Whether the health endpoints require credentials. Probes have none, so they then get status 401. */
   readonly needsCredentials?: (state: S) => boolean
-  /** Answers requests to other ports that the program has bound itself; false for all other requests. */
+  /**
+   * Answers a request to another port that the program has bound itself, and returns true. Returns false for all other
+   * requests.
+   */
   readonly serve?: (state: S, context: Context, request: ProcessRequest) => boolean
 }
 
@@ -102,7 +105,7 @@ function respond<S>(
   request: ProcessRequest,
 ): void {
   if (health?.serve?.(state, context, request)) return
-  // The image has no shell or other executables.
+  // Every exec fails, because the component's image has no shell or other executables.
   if (request.type === "container/exec" && request.session)
     return respondToRequest(context, request, { type: "missing", file: request.argv[0] ?? "" })
   if (request.type === "container/exec")

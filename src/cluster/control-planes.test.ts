@@ -118,18 +118,21 @@ describe("two control planes behind a load balancer", () => {
   it.each([
     ["refuses", "process/stop", 1],
     ["is silent", "host/crash", 12],
-  ])("fail connections over when one API server %s, before that is detected", (_, fault, span) => {
-    const lab = planes()
-    lab.fault(second, fault, "kube-apiserver")
-    lab.run(seconds(0.5))
-    for (const name of ["a", "b", "c", "d"]) lab.line(`kubectl create namespace ${name}`)
-    lab.run(seconds(span))
-    expect((lab.all("Namespace") as unknown as ApiObject[]).map(({ metadata }) => metadata.name)).toEqual(
-      expect.arrayContaining(["a", "b", "c", "d"]),
-    )
-  })
+  ])(
+    "fail over to the other API server when one %s, before the load balancer detects the failure",
+    (_, fault, span) => {
+      const lab = planes()
+      lab.fault(second, fault, "kube-apiserver")
+      lab.run(seconds(0.5))
+      for (const name of ["a", "b", "c", "d"]) lab.line(`kubectl create namespace ${name}`)
+      lab.run(seconds(span))
+      expect((lab.all("Namespace") as unknown as ApiObject[]).map(({ metadata }) => metadata.name)).toEqual(
+        expect.arrayContaining(["a", "b", "c", "d"]),
+      )
+    },
+  )
 
-  it("work the same when the components run under init", () => {
+  it("work the same when the components run under the init system instead of as static Pods", () => {
     const lab = planes({ controlPlane: "processes" })
     expect(readyOf(lab)).toEqual(["node-1 True", "node-2 True"])
     expect(endpoints(lab)).toEqual(["10.0.0.10", "10.0.0.11"])

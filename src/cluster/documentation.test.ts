@@ -140,7 +140,7 @@ describe("the examples of Kubernetes' documentation", () => {
     ["under pods/", (example: string) => example.startsWith("pods/")],
     ["outside pods/", (example: string) => !example.startsWith("pods/")],
   ])(
-    "%s give the expected result, except for the listed failures, which may only shrink",
+    "%s give the expected result, unless they are listed as failing, in which case they must still fail",
     (_, isIncluded) => {
       const examples = [...expected.keys()].filter(isIncluded)
       const got = runExamples(folder, examples)

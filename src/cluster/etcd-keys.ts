@@ -20,9 +20,9 @@ function relativePrefix(prefix: string): string {
 }
 
 /**
- * Converts an etcd key to the page's key. "apiextensions.k8s.io/customresourcedefinitions/x" becomes
- * "customresourcedefinitions/x". A custom resource keeps its group, because its plural can be anything:
- * "example.com/widgets/x" becomes "widgets.example.com/x".
+ * Converts an etcd key (without "/registry/") to the key by which the UI identifies the object.
+ * "apiextensions.k8s.io/customresourcedefinitions/x" becomes "customresourcedefinitions/x". A custom resource keeps its
+ * group, because its plural can be anything: "example.com/widgets/x" becomes "widgets.example.com/x".
  */
 export function pageKey(stored: string): string {
   const [group = "", plural = "", ...rest] = stored.split("/")
@@ -30,7 +30,7 @@ export function pageKey(stored: string): string {
   return [grouped.get(plural) === `${group}/${plural}` ? plural : `${plural}.${group}`, ...rest].join("/")
 }
 
-/** Whether the page's key is that of a custom resource. */
+/** Whether a key in the form that `pageKey` returns is that of a custom resource. */
 export const isCustom = (key: string): boolean => key.slice(0, key.indexOf("/")).includes(".")
 
 /** The inverse of `pageKey`. */

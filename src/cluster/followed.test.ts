@@ -10,7 +10,10 @@ import { openCluster } from "./cluster.ts"
 import { objectsOf } from "./observe.ts"
 import { readTopology, type Topology } from "./topology.ts"
 
-/** A full cluster with a client that sends requests to its API server. Tracks the effects of the last action. */
+/**
+ * A full cluster with a client that sends requests to its API server. It tracks the events that the last action caused,
+ * which the simulation flags as `followed`.
+ */
 class Lab {
   readonly world: World
   readonly client: HostId
@@ -48,7 +51,10 @@ class Lab {
     this.world.run((this.world.now + span) as Micros)
   }
 
-  /** Runs as long as another effect is due within 30 s. Returns the elapsed time. */
+  /**
+   * Runs the simulation as long as another effect of the last action is due within 30 s, for up to five minutes.
+   * Returns the elapsed time.
+   */
   follow(): Micros {
     const { now } = this.world
     this.hops.length = 0

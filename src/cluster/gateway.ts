@@ -33,10 +33,13 @@ interface GatewayState {
 }
 
 const port = 6443
-/** Slightly longer than the API server's own request timeout. */
+/** How long to wait for the head of a response: slightly longer than the API server's own request timeout. */
 const headTimeout = seconds(64)
 
-/** The gateway has no client certificate, so requests authenticate with a token. */
+/**
+ * The TLS identity of every forwarded request. The gateway has no client certificate, so a request must authenticate
+ * with a token.
+ */
 const anonymous: User = deepFreeze({ name: "system:anonymous", groups: ["system:unauthenticated"] })
 
 /** Runs on the laptop and forwards requests from outside the simulation to the API server, and the responses back. */
@@ -59,14 +62,15 @@ const gateway: Program<GatewayState> = {
   },
 }
 
-/** Adds a gateway to the laptop. Returns the new setup and the gateway's actor ID. */
+/** Adds the gateway process to the learner's simulated laptop. Returns the new setup and the gateway's actor ID. */
 export function withGateway(setup: Setup): { readonly setup: Setup; readonly gateway: ActorId } {
   const index = setup.hosts.findIndex(({ facts }) => facts["role"] === "laptop")
   const laptop = setup.hosts[index]
   const terminal = laptop?.units.find(({ name }) => name === "terminal")
   if (!laptop || !terminal) throw new Error("a world without a laptop has no gateway")
   const units = [...laptop.units, { ...terminal, name: "gateway", program: "gateway" }]
-  // Units that start on demand get their slots later.
+  // The gateway's slot is its position among the laptop's processes. Processes with an `inputPrefix` are not counted,
+  // because they start on demand and get their slots only then.
   const slot = units.filter(({ inputPrefix }) => inputPrefix === undefined).length
   const hosts = setup.hosts.with(index, { ...laptop, units })
   return {

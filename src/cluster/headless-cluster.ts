@@ -28,7 +28,7 @@ const commandTimeout = seconds(120)
 export interface CommandOptions {
   readonly stdin?: string | undefined
   readonly host?: string | undefined
-  /** Lines with the same shell share variables and the working directory. */
+  /** The name of the shell session. Commands with the same name share variables and the working directory. */
   readonly shell?: string
 }
 
@@ -71,13 +71,16 @@ export class HeadlessCluster {
     return this.#world.now
   }
 
-  /** The current scenario run, with all hidden steps revealed. */
+  /** The current scenario run, including the timeline steps that are hidden from the learner. */
   get scenarioRun(): ScenarioRunView | undefined {
     const state = this.#runnerState
     return state && viewScenarioRun(state, this.now, "lifted")
   }
 
-  /** Failed steps and likely mistakes of the author, with paths into the script. */
+  /**
+   * The timeline steps that failed and the likely mistakes of the scenario's author, each with the path of its field in
+   * the script.
+   */
   get warnings(): readonly Problem[] {
     const runState = this.#runnerState?.runState
     return runState ? warningsOf(runState) : []
@@ -123,12 +126,18 @@ export class HeadlessCluster {
     this.#apply(scenarioRunnerOf(this.#topology), input)
   }
 
-  /** Runs a line on the laptop to its end; returns why it failed, or "". */
+  /**
+   * Runs a command line on the learner's laptop and waits for it to finish. Returns why it failed, or "" if it
+   * succeeded.
+   */
   enter(line: string, stdin?: string): string {
     return this.command(line, { stdin }).problem
   }
 
-  /** Runs a line to its end, on the laptop or at the console of `host`. */
+  /**
+   * Runs a command line and waits for it to finish. It runs on the learner's laptop or, if `options.host` is set, in
+   * that machine's root shell.
+   */
   command(line: string, options: CommandOptions = {}): CommandResult {
     const progress = this.start(line, options)
     this.runUntil(() => progress().hasEnded, commandTimeout)
@@ -168,14 +177,14 @@ export class HeadlessCluster {
     }
   }
 
-  /** Starts, changes or stops a flow of requests. */
+  /** Starts, changes or stops a stream of simulated user requests (a traffic flow). */
   sendTraffic(input: TrafficInput): void {
     const users = this.#kernel.hosts.find(({ actors }) => actors.some((actor) => actor?.program === "traffic"))
     const client = users?.actors.find((actor) => actor?.program === "traffic")
     if (client) this.#apply(client.id, input)
   }
 
-  /** The flows of requests, by id. */
+  /** The state of each traffic flow, by ID. */
   get flows(): Readonly<TrafficState["flows"]> {
     return (this.#kernel.inspect("traffic")[0] as TrafficState | undefined)?.flows ?? {}
   }
@@ -185,7 +194,7 @@ export class HeadlessCluster {
     return readerOfKernel(this.#kernel)
   }
 
-  /** Whether there is such a machine and, if one is named, such a process on it. */
+  /** Whether the machine `name` exists and, if `process` is given, has a process of that name. */
   has(name: string, process?: string): boolean {
     const host = this.#kernel.hosts.find(({ spec, removed }) => spec.name === name && !removed)
     if (!host || process === undefined) return host !== undefined

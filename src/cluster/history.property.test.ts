@@ -14,8 +14,8 @@ import { defaultTopology, type Topology } from "./topology.ts"
 const topology: Topology = { ...defaultTopology, nodes: 5 }
 const end = seconds(130)
 /**
- * The two tests run a five-node cluster for over two minutes, sixty times. That takes 16 s of CPU, and several times as
- * long on a busy machine.
+ * The tests below run a five-node cluster for over two simulated minutes, dozens of times. That takes at least 16 s of
+ * CPU, and several times as long on a busy machine.
  */
 const timeoutMillis = 300_000
 
@@ -60,13 +60,19 @@ const components = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-s
 const clusterOf = (seed: number, shards: number, nodes = topology.nodes): Cluster =>
   openCluster({ ...topology, nodes, seed }, { epochMicros: 1_767_268_800_000_000, shards, strict: true })
 
-/** Creates the cluster's world. Messages between shards are cloned, as they are between workers. */
+/**
+ * Creates a simulation of the cluster. Messages between its shards are cloned, as they are when the shards run in
+ * separate workers.
+ */
 function worldOf(seed: number, shards = 1, nodes = topology.nodes): World {
   const { setup, split } = clusterOf(seed, shards, nodes)
   return new World(setup, split ? { split: { ...split, carry: (events) => structuredClone(events) } } : {})
 }
 
-/** Host 6 stands for the newest host, so that added and removed hosts also get faults. */
+/**
+ * Converts a step of the plan to an input and its recipient. Host 6 stands for the most recently added host, if there
+ * is one, so that added hosts also get faults.
+ */
 function inputOf({ host: requested, type, at }: PlanStep, world: World): [ActorId, Body] {
   const count = world.kernels[0]?.hosts.length ?? 0
   const host = requested === 6 && count > hostsOf(topology).length ? count : requested
@@ -98,7 +104,7 @@ function runPlan(
 
 describe("the history of a cluster", () => {
   it(
-    "is identical when rerun, in 2 and 5 shards, event by event, replayed from its recording, and resumed from a forked checkpoint",
+    "is identical when run again, in 2 and 5 shards, when replayed from its recording, and when resumed from a forked checkpoint",
     () => {
       fc.assert(
         fc.property(seeds, plans, fc.integer({ min: 0, max: 129_000_000 }), (seed, list, cut) => {
@@ -130,7 +136,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is identical in shards when the first nodes join at run time, so that the lookahead is only a rack's latency",
+    "is identical in shards when the first nodes join at run time, so that a shard can run ahead only by the latency within a rack",
     () => {
       const list: PlanStep[] = [
         { at: 20_000_000, host: 1, type: "topology/add-node" },

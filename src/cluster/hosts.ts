@@ -30,17 +30,24 @@ import { profileOf } from "./profiles.ts"
 
 /** systemd restarts the kubelet 10 s after it exits (kubeadm's drop-in). */
 const kubeletRestart = seconds(10)
-/** containerd's unit restarts it after 5 s. */
+/** systemd restarts containerd 5 s after it exits. */
 const runtimeRestart = seconds(5)
-/** A control plane machine's init restarts its components after one second. */
+/**
+ * The delay before the init system restarts any other process, such as a control plane component that is not a static
+ * Pod.
+ */
 const componentRestart = seconds(1)
 
-/** Up to this many workers, 10.244.0.0/16 has a /24 for each node. */
+/**
+ * The most workers for which the Pod CIDR is 10.244.0.0/16, which has a /24 for each node. Larger clusters get a larger
+ * range.
+ */
 const smallClusterNodesMax = 250
 
 /**
- * The machines of a topology, in order: the control planes and their load balancer, the workers, the image registry,
- * and the learner's laptop.
+ * The machines of a topology, in order: the control plane nodes, their load balancer, external etcd members, the
+ * workers, the image registry, the source of user traffic, the learner's laptop, the extra hosts of the cluster profile
+ * (see `profiles.ts`), and spare workers for the cluster autoscaler.
  */
 export function hostsOf(topology: Topology): HostSpec[] {
   const planes = Array.from({ length: topology.controlPlanes }, (_, i) =>
@@ -85,15 +92,16 @@ const addonImagesOf = (topology: Topology): readonly string[] =>
 /** Several control planes share one address, that of a load balancer. */
 const hasBalancer = ({ controlPlanes }: Topology): boolean => controlPlanes > 1
 
-/** How many machines belong to the control plane. */
+/** How many machines belong to the control plane, including its load balancer and external etcd members. */
 const controlPlaneHostCount = (topology: Topology): number =>
   topology.controlPlanes + (hasBalancer(topology) ? 1 : 0) + externalMembers(topology).length
 
 const hasKubelets = ({ nodes, without }: Topology): boolean => nodes > 0 && !without.includes("kubelets")
 
 /**
- * Assigns hosts to shards. The first shard has everything that the scenario runner reads: the control plane, the laptop
- * and the users. Workers and the registry are distributed over the others.
+ * Assigns hosts to shards, the parts of the simulation that can run in separate workers. The first shard has everything
+ * that the scenario runner reads: the control plane, the laptop, the source of user traffic and the cloud. The worker
+ * nodes and the registry are distributed over the others.
  */
 export function shardOf(topology: Topology, shards: number): (host: HostId) => number {
   const laptopId = laptopOf(topology)
@@ -105,7 +113,10 @@ export function shardOf(topology: Topology, shards: number): (host: HostId) => n
       : 1 + ((host - controlPlaneHostCount(topology) - 1) % (shards - 1))
 }
 
-/** The laptop's host ID. Only a profile's extra hosts come after it. Its terminal is its first process. */
+/**
+ * The host ID of the learner's laptop, which follows from the order in `hostsOf`. The terminal is the laptop's first
+ * process.
+ */
 export const laptopOf = (topology: Topology): HostId =>
   (controlPlaneHostCount(topology) +
     topology.nodes +
@@ -116,7 +127,9 @@ export const laptopOf = (topology: Topology): HostId =>
 /** The actor ID of the scenario runner, which runs on the laptop. See `scenarios/runner.ts`. */
 export const scenarioRunnerOf = (topology: Topology): ActorId => actorId(laptopOf(topology), 2)
 
-/** The root shell on a cluster machine. */
+/**
+ * The root shell on a cluster machine. A `Unit` is a process that the machine's init system runs, like a systemd unit.
+ */
 const consoleUnit: Unit = {
   name: "node-shell",
   program: "node-shell",
@@ -142,7 +155,10 @@ const monitorUnit: Unit = {
 export const hasConsole = ({ units }: Pick<HostSpec, "units">): boolean =>
   units.some(({ name }) => name === consoleUnit.name)
 
-/** The laptop's terminal, or the console of the named machine; undefined if there is none. */
+/**
+ * The actor ID of the root shell on the machine `name`, or of the laptop's terminal if `name` is undefined. Returns
+ * undefined if the machine does not exist or has no shell.
+ */
 export function terminalAt(
   name: string | undefined,
   hosts: readonly HostEntry[],
@@ -170,7 +186,8 @@ function controlPlane(topology: Topology, index: number): HostSpec {
     const { firstRelease } = profileOf(topology)
     const cluster = clusterSettingsOf(topology)
     const node = { name, address }
-    // kubeadm lists the members that exist when a node joins. In profile 1 they all start together.
+    // `members` becomes etcd's `--initial-cluster`. kubeadm lists only the members that exist when a node joins. In
+    // clusters of the first Orrery release (profile 1, `firstRelease`), all members start together and list each other.
     const plane = {
       cluster: {
         ...cluster,
@@ -247,7 +264,10 @@ const stackedMembers = (topology: Topology): readonly NodeSettings[] =>
     address: planeAddress(i),
   }))
 
-/** A machine of an external etcd cluster. Where init runs the API servers, there are no certificates, and so no flags. */
+/**
+ * A machine of an external etcd cluster. Normally etcd takes its flags from a systemd service file. If the API servers
+ * are not static Pods, the cluster has no certificates, so etcd gets no such file and is told its peers directly.
+ */
 function etcdMachine(topology: Topology, index: number): HostSpec {
   const members = externalMembers(topology)
   const own = members[index] as NodeSettings
@@ -262,7 +282,7 @@ function etcdMachine(topology: Topology, index: number): HostSpec {
 
 /** The kubeadm configuration that the cluster was set up with. */
 export function clusterSettingsOf(topology: Topology): ClusterSettings {
-  // A negative rate lifts a client's limit.
+  // A negative `--kube-api-qps` turns off a component's client rate limit.
   const rates = topology.clientLimits ? {} : { "kube-api-qps": "-1" }
   return {
     ...defaultSettings,
@@ -274,7 +294,10 @@ export function clusterSettingsOf(topology: Topology): ClusterSettings {
   }
 }
 
-/** The only flags in the manifests of profile 1, whose nodes have no certificates. */
+/**
+ * The only flags in the static Pod manifests of profile 1 (clusters of the first Orrery release), whose nodes have no
+ * certificates.
+ */
 const firstReleaseFlags = (component: PlanePart): readonly string[] => {
   const flags = `advertise-address advertise-client-urls allocate-node-cidrs allow-privileged authorization-mode
     bind-address cluster-cidr data-dir etcd-servers initial-advertise-peer-urls initial-cluster kube-api-qps kubeconfig
@@ -310,7 +333,10 @@ const planeLabels = {
 }
 const planeTaints = [{ key: "node-role.kubernetes.io/control-plane", effect: "NoSchedule" }]
 
-/** Stopping a component moves its manifest out of the folder that the kubelet watches. */
+/**
+ * A control plane component that runs as a static Pod. Stopping it moves its manifest out of the folder that the
+ * kubelet watches.
+ */
 const staticPodComponent = (component: PlanePart): FileManagedProcess => ({
   name: component,
   file: manifestPath(component),
@@ -444,7 +470,7 @@ const unit = (program: string, config: Json, restartMicros: Micros): Unit => ({
 
 /** Workers start once the control plane responds, as in a manual setup. */
 const workersStart = millis(1_800)
-/** The cluster cannot serve traffic any earlier. */
+/** When the machine that sends user traffic starts. The cluster cannot serve traffic any earlier. */
 const usersStart = seconds(3)
 
 // Real machines take half a minute to boot. Booting is shortened, because lessons are about what follows it.
@@ -467,6 +493,6 @@ const usersAddress = "10.0.8.30"
 
 const planeAddress = (index: number): string => `10.0.0.${10 + index}`
 
-/** 10.0.16.0/20 and beyond, from .16.10 upward. */
+/** The IP address of a worker. Addresses count upward from 10.0.16.11, with 250 in each /24. */
 const workerAddress = (index: number): string =>
   `10.0.${16 + Math.floor((index + 10) / 250)}.${((index + 10) % 250) + 1}`

@@ -28,8 +28,9 @@ interface KubeadmState {
 }
 
 /**
- * The delay between two objects, and between two attempts to reach the API server. CoreDNS comes last, when the nodes
- * have the rules that route it to the API.
+ * The delay between creating two objects, and between two attempts to reach the API server. It spaces out the add-ons,
+ * so that by the time CoreDNS is created, kube-proxy has written the rules through which CoreDNS reaches the API
+ * server.
  */
 const interval = seconds(1)
 /** The delay before the first request, during which the control plane starts. */
@@ -50,7 +51,10 @@ export const kubeadm: Program<KubeadmState> = {
     } = config as unknown as {
       readonly server: string
       readonly objects: readonly JsonObject[]
-      /** The cluster's stored configuration and what joining nodes need. */
+      /**
+       * Objects that are created after the add-ons: the cluster's stored configuration, and the objects that joining
+       * nodes need.
+       */
       readonly stored?: readonly JsonObject[]
     }
     context.timer("kubeadm/next", (context.now + initialDelay) as Micros, { type: "kubeadm/next" })
@@ -76,7 +80,8 @@ export const kubeadm: Program<KubeadmState> = {
       const isCreated = status === 201 || status === 409
       const isPassive = passiveVersions.some((each) => each === state.objects[state.done]?.["apiVersion"])
       if (isCreated) state.done++
-      // No controller acts on roles, bindings and storage classes, so there is nothing to wait for after them, nor after the add-ons.
+      // Create the next object without a delay if this one is a role, a binding or a storage class, on which no
+      // controller acts, or if all add-ons have been created.
       if (isCreated && (isPassive || state.done >= state.addonCount)) next(state, context)
       else if (state.done < state.objects.length)
         context.timer("kubeadm/next", (context.now + interval) as Micros, { type: "kubeadm/next" })

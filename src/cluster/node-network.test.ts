@@ -77,14 +77,15 @@ describe("a node's shell", () => {
     `)
   })
 
-  it("breaks Services by flushing the rules until kube-proxy misses its canary chain, and has a deleted Pod route restored", () => {
+  it("breaks Services by flushing the iptables rules until kube-proxy finds its canary chain gone, and shows that a deleted Pod route is restored", () => {
     const { laptop, on, address } = webCluster()
     const curl = (): string => on(`curl -s -m 1 -o /dev/null -w '%{http_code}' http://${address}`, 3)
     expect(curl()).toBe("200[0]")
     on("iptables -t nat -F")
     expect(curl()).toBe("000[28]")
     laptop.run(120)
-    // kube-proxy does not check the rules themselves.
+    // The Service is still broken, because kube-proxy checks only that its canary chain exists, not the rules
+    // themselves.
     expect(curl()).toBe("000[28]")
     on("iptables -t mangle -X")
     laptop.run(35)

@@ -15,7 +15,7 @@ import type { MvccState } from "../etcd/mvcc.ts"
 
 /** One change to an API object in etcd. `object` is undefined for a deletion, and `before` for a creation. */
 export interface ObjectChange {
-  /** As in an API path: "nodes/node-1", "leases/kube-node-lease/node-1". */
+  /** The object's etcd key without "/registry/", such as "nodes/node-1" or "leases/kube-node-lease/node-1". */
   readonly key: string
   readonly object: JsonObject | undefined
   readonly before: JsonObject | undefined
@@ -25,7 +25,10 @@ export interface ObjectChange {
 const registry = "/registry/"
 const everything = { key: registry, rangeEnd: prefixEnd(registry) }
 
-/** The roles of the hosts that precede the workers. */
+/**
+ * The roles of the machines that come before the workers in the list of hosts. The search for etcd members can stop
+ * after them.
+ */
 const controlPlaneRoles: readonly unknown[] = ["control-plane", "load-balancer", "etcd"]
 
 /** The etcd member with the highest revision; undefined while none runs. For use outside the simulation. */
@@ -43,7 +46,10 @@ function latestMember(kernel: Kernel): MemberState | undefined {
 
 const storeOf = (kernel: Kernel): MvccState | undefined => latestMember(kernel)?.store
 
-/** The ID of the cluster that has the data, its number of voting members and whether it is out of space; undefined while no member runs. */
+/**
+ * Describes the etcd cluster of the member with the highest revision: its ID, its number of voting members and whether
+ * it is out of space. Undefined while no member runs.
+ */
 export function etcdCluster(
   kernel: Kernel,
 ): { readonly id: string; readonly voters: number; readonly isFull: boolean } | undefined {
@@ -54,8 +60,9 @@ export function etcdCluster(
 }
 
 /**
- * Whether etcd's data was restored or lost since `revision`, so that the difference cannot be expressed as changes.
- * A restarting member is also briefly behind, but does not become leader until it has caught up.
+ * Whether etcd's data was restored from a snapshot or lost since `revision`, so that the difference cannot be expressed
+ * as a list of changes. A lower revision counts only on the leader: a restarting member is also briefly behind, but
+ * does not become leader until it has caught up.
  */
 export function isReplacedSince(kernel: Kernel, revision: number): boolean {
   const member = latestMember(kernel)
@@ -64,14 +71,17 @@ export function isReplacedSince(kernel: Kernel, revision: number): boolean {
   return store.revision < revision ? leader === id : store.compacted > revision + 1
 }
 
-/** An etcd member's Raft role: leader, follower, or without a known leader. Undefined for a single-member cluster. */
+/**
+ * An etcd member's Raft role: leader ("leads"), follower ("led"), or without a known leader ("leaderless"). Undefined
+ * for a single-member cluster.
+ */
 export function raftRoleOf(state: State): "leads" | "led" | "leaderless" | undefined {
   const { group, leader, id } = state as Partial<MemberState>
   if (!group || isAlone(group)) return undefined
   return leader === id ? "leads" : leader === "" ? "leaderless" : "led"
 }
 
-/** The address of the member that an API server is connected to, if any. */
+/** The address of the etcd member that an API server is connected to, if any. `state` is the API server's state. */
 export function etcdAddressOf(state: State): string | undefined {
   const { etcd, net } = state as { readonly etcd?: EtcdClient; readonly net?: Sockets }
   return etcd && net?.connections.get(etcd.connection)?.address

@@ -19,7 +19,7 @@ const nodesReady = (lab: Lab): readonly boolean[] =>
 const outage = fc.record({
   seed: fc.integer({ min: 1, max: 10_000 }),
   controlPlanes: fc.integer({ min: 1, max: 2 }),
-  /** When etcd fails, while sixty writes are in flight. */
+  /** The time from the first of up to sixty writes until etcd fails, in microseconds. */
   after: fc.noBias(fc.integer({ min: 20_000, max: 130_000 })),
   deed: fc.constantFrom("host/crash", "host/restart", "process/kill"),
 })

@@ -1,7 +1,10 @@
 import type { HostSpec } from "../sim/types.ts"
 import { addonProcesses } from "./addons/index.ts"
 
-/** The processes that a user can stop and start on a machine: its static Pod components, then its init units. */
+/**
+ * The processes that a user can stop and start on a machine: its static Pod components, then the services that its init
+ * system runs.
+ */
 export const stoppableProcesses = ({ units, fileManaged = [] }: HostSpec): readonly string[] =>
   [...fileManaged, ...units.filter(({ hidden }) => !hidden)].map(({ name }) => name)
 
@@ -12,7 +15,7 @@ export const stoppableProcesses = ({ units, fileManaged = [] }: HostSpec): reado
 export const containerProcesses = ({ units }: HostSpec): readonly string[] =>
   units.some(({ name }) => name === "kubelet") ? addonProcesses : []
 
-/** The processes of a machine that an input of this type can target. */
+/** The names of the processes on a machine that an input of this `type`, such as "process/kill", can target. */
 export const processesFor = (spec: HostSpec, type: string): readonly string[] =>
   type === "process/stop" || type === "process/start"
     ? stoppableProcesses(spec)

@@ -14,7 +14,10 @@ const kubeletFailures = new URL("../kubelet/kubelet-failing.txt", import.meta.ur
 
 const codes = (names: readonly string[]): string => [...new Set(names)].map((name) => `<code>${name}</code>`).join(", ")
 
-/** "spec.type=LoadBalancer" means one value of a field, "spec.schedulerName!=default-scheduler" all but one. */
+/**
+ * Formats a table row for a field that is not simulated. In `path`, "spec.type=LoadBalancer" means one value of a
+ * field, and "spec.schedulerName!=default-scheduler" means all values but one.
+ */
 function fieldRow([path, why]: readonly [string, string]): string {
   const [, field = "", not, value] = /^([^!=]+)(?:(!?)=(.*))?$/.exec(path) ?? []
   const only = value === undefined ? "" : `${not === "" ? ": " : " other than "}<code>${value}</code>`
@@ -26,9 +29,9 @@ function isRepeated(path: string): boolean {
   return ofContainers !== path && Object.hasOwn(podNotSimulated, ofContainers)
 }
 
-/** The generated parts of the page, by the names in its marker comments. */
+/** The generated parts of `real.html`, keyed by the name in the HTML comments that enclose each part. */
 const lists: Readonly<Record<string, string>> = {
-  // RBAC's escalation check is written as a plugin here, but is not one in Kubernetes.
+  // RBAC's escalation check is left out. Orrery implements it as an admission plugin, but in Kubernetes it is not one.
   admission: codes(admissionPlugins.map(({ name }) => name).filter((name) => !name.startsWith("RBAC"))),
   controllers: codes(controllers.map(({ name }) => name)),
   scheduler: codes(defaultProfile.plugins.map(({ name }) => name)),

@@ -17,7 +17,7 @@ const laptop = actorId(laptopOf(defaultTopology), 1)
 const runner = scenarioRunnerOf(defaultTopology)
 const machine = (host: number): ActorId => actorId(host as HostId, 0)
 
-/** A saved world with these inputs. Times are in seconds. */
+/** A saved cluster with these inputs. Times are in seconds. */
 function savedWith(...given: readonly (readonly [at: number, to: ActorId, body: object])[]): Saved {
   const inputs = given.map(([at, to, body], i) => ({ at: seconds(at), number: i + 1, to, body: body as Body }))
   return {

@@ -24,7 +24,7 @@ export interface StartedScenario {
   readonly seed: number
 }
 
-/** The scenario that was running when the world was saved; undefined if there was none. */
+/** The scenario that was last started before the cluster was saved; undefined if there was none. */
 export function startedScenarioIn(saved: Saved): StartedScenario | undefined {
   const topology = topologyOf(saved)
   const start = startIn(saved)
@@ -51,17 +51,19 @@ interface ExportedScenario {
   readonly omitted: number
 }
 
-/** Limits on the header's list of omitted actions. */
+/** The limits on the header's list of omitted actions: the number of entries, and the characters per entry. */
 const listedMax = 100
 const listedLengthMax = 160
 
 /**
- * Exports a session as a scenario: the script that was running, an instructor's manual faults, and the commands and
- * faults since its clock started at `begunAt`. Running the result repeats them at the same times.
+ * Exports a session as a scenario file. It contains the script that was running, the faults that an instructor injected
+ * by hand, and the user's commands and faults since `begunAt`, when the scenario's clock started. Running the result
+ * repeats them at the same times.
  */
 export function writeScenario(saved: Saved, begunAt: Micros = headStart): ExportedScenario {
   const started = startedScenarioIn(saved)
-  // If faults were injected by hand into an existing cluster, the earlier actions in that cluster are exported too.
+  // A run without a seed was started in an existing cluster, to inject faults by hand. In that case the actions before
+  // the run are exported too.
   const startedAt = startIn(saved)?.["seed"] === undefined ? headStart : begunAt
   const topology = topologyOf(saved) ?? defaultTopology
   const builder = new TimelineBuilder(startedAt, hostsOf(topology), started?.script ?? {})
@@ -134,7 +136,7 @@ interface OpenFault {
 const stepsMax = 100
 
 /**
- * Patterns for read-only kubectl commands, lines with a second kubectl command, lines that need a shell, and
+ * Patterns for, in order: read-only kubectl commands, lines with a second kubectl command, lines that need a shell, and
  * interactive commands.
  */
 const readOnlyKubectl =
@@ -142,7 +144,9 @@ const readOnlyKubectl =
 const secondKubectl = /[|;&(`].*\b(kubectl|k)\s/
 const needsShell = /[|;&<>$`\\]|\{\{/
 const interactive = /\b(exec|run|debug)\b.*\s(-\w*i\w*|--stdin)\b/
-/** Patterns for shell commands without side effects, output redirection, and commands that open an editor. */
+/**
+ * Patterns for, in order: shell commands without side effects, output redirection, and commands that open an editor.
+ */
 const readOnlyCommand =
   /^(ls|ll|cat|less|more|head|tail|grep|wc|diff|tree|find|pwd|echo|date|env|which|type|help|history|clear|watch|ping|dig|nslookup|host)\b[^>;&|(`]*$/
 const redirection = />|\btee\b/
@@ -175,7 +179,10 @@ class TimelineBuilder {
    * variables.
    */
   readonly #shells: string[] = []
-  /** The number of steps that the scenario runner knows. It numbers manual faults from this count. */
+  /**
+   * The length of the timeline as the scenario runner saw it, without the steps that the export adds. The runner named
+   * each manual fault after this count, and recorded inputs refer to those names.
+   */
   #runnerStepCount: number
 
   constructor(startedAt: Micros, hosts: readonly HostSpec[], script: JsonObject) {
@@ -218,7 +225,8 @@ class TimelineBuilder {
     if (recoveryInputs.includes(text(type))) return this.#end(`${name}/${text(process)}`, at)
     if (type === "terminal/line" && !readOnlyCommand.test((body as Line).line.trim()))
       return this.#omit(at, `on ${name}: ${(body as Line).line}`)
-    // Input to a running command, and a learner's input to the scenario runner, do not affect the cluster.
+    // Any other input is listed as omitted, except terminal input and a learner's input to the scenario runner
+    // ("play/…"), which are ignored.
     if (!/^(play|terminal)\//.test(text(type))) this.#omit(at, `${text(type)} ${text(process)} ${name}`)
   }
 
@@ -273,7 +281,7 @@ class TimelineBuilder {
     if (interactive.test(typed)) return this.#omit(at, typed)
     const entry: Entry = { line, stdin, shell, edits, step: { name: this.#newName(), at: this.#since(at), do: {} } }
     this.#entries.set(run, entry)
-    // An edit is exported when the file is saved.
+    // A command that opens an editor adds no step yet. `#onCommandInput` handles it when the file is saved.
     if (edits !== undefined || /^edit\b/.test(words)) return
     if (stdin !== undefined && words === "apply -f -")
       entry.step.do = { apply: { name: `${entry.step.name}.yaml`, text: stdin } }
@@ -302,7 +310,7 @@ class TimelineBuilder {
       })
     }
     if (input.type === "terminal/interrupt") {
-      // In a replay, nothing would interrupt the command.
+      // Remove the interrupted command from the timeline, because nothing would interrupt it in a replay.
       const index = "run" in step.do ? this.timeline.indexOf(step) : -1
       if (index < 0) return
       this.timeline.splice(index, 1)
@@ -311,7 +319,7 @@ class TimelineBuilder {
     if (input.type === "terminal/type" && isIncomplete(entry.line))
       entry.line = `${entry.line.replace(/\n$/, "")}\n${input.text}`
     else entry.stdin = (entry.stdin ?? "") + (input.type === "terminal/type" ? input.text : "")
-    // A command that reads all of its input continues only at EOF.
+    // Move the step to the time of the EOF, because a command that reads all of its input acts only then.
     if (input.type === "terminal/eof") step.at = this.#since(at)
     step.do = this.#runAction(entry)
   }

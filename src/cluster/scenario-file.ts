@@ -18,9 +18,9 @@ export interface ScenarioFile {
   readonly name: string
   readonly seed: number
   readonly topology: Topology
-  /** The estimated time to solve it. */
+  /** The estimated time to solve the scenario, in minutes. */
   readonly minutes?: number | undefined
-  /** Markdown to show when it has ended. */
+  /** Markdown to show when the scenario has ended. */
   readonly debrief?: string | undefined
   /** The script, with its referenced files inlined. */
   readonly script: JsonObject
@@ -178,6 +178,9 @@ export function warningText({ path, message }: Problem, scenario: SourceFile, so
   return problemText(file, { path: field, message, ...positionsIn(source)(field) })
 }
 
-/** "zone-loss.yaml:12:5: spec.timeline[2].at: must be a duration such as 90s or 2m, not 5" */
+/**
+ * Formats a problem with its position, for example "zone-loss.yaml:12:5: spec.timeline[2].at: must be a duration such
+ * as 90s or 2m, not 5".
+ */
 export const problemText = (file: string, { line, column, path, message }: FileProblem): string =>
   `${file}:${line}:${column}: ${path === "" ? "" : `${path}: `}${message}`

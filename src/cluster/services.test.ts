@@ -161,7 +161,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- web/hostname")).toMatch(/^web-/)
   })
 
-  it("gives curl its real status output and exit codes", () => {
+  it("makes curl print the same status output and exit codes as in a real cluster", () => {
     const laptop = webCluster()
     laptop.exec("kubectl run tools --image=nginx:1.27 --port 80")
     laptop.run(20)

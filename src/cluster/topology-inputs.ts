@@ -8,8 +8,8 @@ import { addedWorker, registry, zoneName } from "./hosts.ts"
 import { nodesMax, zonesMax, type Topology } from "./topology.ts"
 
 /**
- * An input to the fabric that adds machines to a running cluster or removes them. A zone exists as long as it has a
- * machine.
+ * An input that adds machines to a running cluster or removes them. It is addressed to the simulated network (actor 0).
+ * A zone exists as long as it has a machine.
  */
 export type TopologyInput =
   | { readonly type: "topology/add-node"; readonly zone: string }
@@ -68,13 +68,19 @@ export function changeOf(topology: Topology, members: readonly HostEntry[], body
   return { joins: needsRegistry ? [registry(topology), worker] : [worker], leaves: [] }
 }
 
-/** The cloud launches a spare host. This is never an input of a recording. */
+/**
+ * The change with which the cloud launches a spare host, a machine that is held in reserve for the cluster autoscaler.
+ * It comes from inside the simulation, so it never appears among a recording's inputs.
+ */
 function launchOf(members: readonly HostEntry[], node: string): HostChange {
   const index = members.findIndex(({ spec, removed }) => spec.name === node && spec.spare && removed)
   return { joins: [], leaves: [], launches: index < 0 ? [] : [(index + 1) as HostId] }
 }
 
-/** All hosts, removed ones included, after an input. Inputs do not show when a spare host is launched, so it always counts as present. */
+/**
+ * All hosts after an input, including removed ones. A spare host (one that the cluster autoscaler can launch) always
+ * counts as present, because the inputs do not show when it is launched.
+ */
 export function membersAfter(topology: Topology, members: readonly HostEntry[], body: Body): readonly HostEntry[] {
   const change = changeOf(topology, members, body)
   if (!change) return members

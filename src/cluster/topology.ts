@@ -14,7 +14,10 @@ import { firstProfile, latestProfile } from "./profile-ids.ts"
 
 /** The description of a cluster. The page, recordings, lessons and scenarios share this schema. */
 export interface Topology {
-  /** The generation of initial hosts, add-ons, files and flags: see `profiles.ts`. */
+  /**
+   * The cluster profile: a version number for the hosts, add-ons, files and flags that a cluster starts with. Profile 1
+   * is that of the first Orrery release. See `profiles.ts`.
+   */
   readonly profile: number
   readonly zones: number
   readonly nodes: number
@@ -23,14 +26,20 @@ export interface Topology {
    * balancer.
    */
   readonly controlPlanes: number
-  /** The number of etcd members. They are stacked as with kubeadm, one each on the first control plane machines. */
+  /**
+   * The number of etcd members. By default they are stacked as with kubeadm, one each on the first control plane
+   * machines.
+   */
   readonly etcd: number
-  /** With "external", each member has a machine of its own instead. */
+  /**
+   * Where the etcd members run. With "external", each has a machine of its own instead of sharing a control plane
+   * machine.
+   */
   readonly etcdTopology?: "stacked" | "external"
   /**
-   * How the control plane runs: as a kubelet's static Pods ("pods"), or under the host's init ("processes"). With
-   * "processes" the host has no kubelet, Node object or mirror Pods, as in recordings. A cluster without kubelets
-   * always uses init.
+   * How the control plane runs: as a kubelet's static Pods ("pods"), or directly under the machine's init system
+   * ("processes"). With "processes" the machine has no kubelet, Node object or mirror Pods, as in the traces recorded
+   * from a real control plane. A cluster without kubelets always uses the init system.
    */
   readonly controlPlane: "pods" | "processes"
   readonly seed: number
@@ -52,19 +61,28 @@ export interface Topology {
    * The minor release that is installed, such as "1.35"; the simulated release if absent. Read it through `releaseOf`.
    */
   readonly version?: string
-  /** "manual": the machines have their packages but form no cluster until the learner runs kubeadm. */
+  /**
+   * How the cluster is set up. With "manual", the machines have their packages but form no cluster until the learner
+   * runs kubeadm.
+   */
   readonly setup?: "automatic" | "manual"
-  /** The workers take these container runtimes in turn, and control plane nodes the first; containerd if absent. */
+  /**
+   * The container runtimes. The workers are assigned them in turn, and control plane nodes use the first. All use
+   * containerd if this is absent.
+   */
   readonly runtimes?: readonly RuntimeName[]
   /** Images that the registry has besides the usual ones. */
   readonly images?: readonly DeclaredImage[]
 }
 
-/** Durations such as "500ms". Unless `pull` is given, a pull's duration depends on the image's size. */
+/**
+ * How long the container runtime takes to create a sandbox, pull an image, and start or stop a container, as durations
+ * such as "500ms". Unless `pull` is given, a pull's duration depends on the image's size.
+ */
 export type RuntimeDelays = Partial<Readonly<Record<"sandbox" | "pull" | "start" | "stop", string>>>
 
 export interface NodeSize {
-  /** Kubernetes quantities. */
+  /** `cpu`, `memory` and `ephemeralStorage` are Kubernetes quantities, such as "4" or "8Gi". */
   readonly cpu: string
   readonly memory: string
   readonly pods: number
@@ -99,7 +117,7 @@ export const nodesMax = 5_000
 const autoscaledNodesMax = 50
 export const zonesMax = 26
 export const controlPlanesMax = 5
-/** Limited by the size of a node's Pod CIDR. */
+/** The maximum number of Pods per node, which is limited by the size of a node's Pod CIDR (/24). */
 const podsMax = 250
 const runtimesMax = 50
 

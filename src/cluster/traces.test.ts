@@ -33,7 +33,8 @@ describe("agreement with a real control plane", () => {
     })
   }
 
-  // Scenarios share these reasons, so one is stale only if no recording needs it.
+  // Each `absent` entry gives a reason for leaving something out of the comparison. Scenarios share these reasons, so a
+  // reason is obsolete only if no recording needs it.
   const hasRecordings = scenarios.every(({ name }) => sharedText(`traces/${name}.jsonl`) !== undefined)
   test.skipIf(!hasRecordings)("every reason for leaving rows or fields out is still needed", () => {
     const reasons = new Set(scenarios.flatMap(({ absent }) => absent.map(({ why }) => why)))

@@ -19,7 +19,10 @@ export type Inline =
   | { readonly type: "strong" | "emphasis"; readonly words: readonly Inline[] }
   | { readonly type: "code"; readonly text: Template }
   | { readonly type: "image"; readonly source: string; readonly alt: string }
-  /** `to` is a URL, a mark ("#before"), a pane ("view:terminal"), a view ("diagram:pod") or a term ("glossary:pod"). */
+  /**
+   * `to` is a URL, a checkpoint of the lesson to rewind to ("#before"), a pane ("view:terminal"), a diagram view
+   * ("diagram:pod") or a glossary term ("glossary:pod").
+   */
   | { readonly type: "link"; readonly to: string; readonly words: readonly Inline[] }
 
 /** The panes beside the diagram that a lesson can link to. */
@@ -39,16 +42,22 @@ export const imageTypes: Readonly<Record<string, string>> = {
   svg: "image/svg+xml",
 }
 
-/** A "console" block holds commands for the terminal, a "yaml" block a text for the editor. */
+/**
+ * A fenced code block. With the language "console" it holds commands for the terminal, and with "yaml" it holds text
+ * for the editor.
+ */
 export interface CodeBlock {
   readonly type: "code"
   readonly language: string
   readonly text: Template
   /** The machine that the commands run on, if not the laptop. */
   readonly host?: string
-  /** The file in the home directory that the block opens as. */
+  /** The name under which the editor opens the block, as a file in the learner's home directory. */
   readonly file?: string
-  /** For `lesson check`: the block must fail, or it is an example that is validated but not applied. */
+  /**
+   * How `lesson check` treats the block. With "fails", running it must fail. With "example", it is validated but not
+   * applied.
+   */
   readonly expects?: "fails" | "example"
 }
 
@@ -77,7 +86,10 @@ export type Step = {
       readonly speed: number
       readonly blocks: readonly Block[]
     }
-  /** Compares the outcome with a prediction or, for a goal, gives the explanation that is shown once it is reached. */
+  /**
+   * Shows an explanation. If `for` names a prediction, the step compares the learner's guess with the outcome. If it
+   * names a goal, the step is shown once the goal is reached.
+   */
   | { readonly type: "explain"; readonly for: string; readonly blocks: readonly Block[] }
   /** Highlights an element of the diagram while this step is being read. */
   | {
@@ -109,7 +121,7 @@ export interface Prediction {
   readonly type: "predict"
   readonly id: string
   readonly blocks: readonly Block[]
-  /** Empty if the answer is a number. */
+  /** The choices of a multiple-choice question. Empty if the answer is a number. */
   readonly choices: readonly {
     readonly id: string
     readonly words: readonly Inline[]
@@ -143,7 +155,10 @@ export interface Lesson {
   /** The ids of the predictions that are asked again days later. */
   readonly recap: readonly string[]
   readonly steps: readonly Step[]
-  /** The script that the scenario runner executes in the lesson's cluster. */
+  /**
+   * The script that the scenario runner executes in the lesson's cluster: the lesson's goals, its initial manifests and
+   * any timeline of faults.
+   */
   readonly script: JsonObject
 }
 
@@ -160,15 +175,15 @@ export interface Course {
   readonly lessons: readonly LessonTitle[]
 }
 
-/** A drill's entry in the course list. */
+/** An entry in the course list for a drill, which is a standalone troubleshooting scenario. */
 export interface DrillTitle {
-  /** Its path in the course directory, and the last part of that path. */
+  /** `path` is the scenario file's path in the course directory, and `file` is the last part of that path. */
   readonly path: string
   readonly file: string
   readonly name: string
   readonly title: string
   readonly description: string
-  /** 0 if the scenario gives no estimate. */
+  /** The estimated time to solve it; 0 if the scenario gives no estimate. */
   readonly minutes: number
   /** The number of tasks. A scenario that has some is listed as a practice exam. */
   readonly tasks?: number

@@ -35,7 +35,7 @@ const lesson: Lesson = {
   steps,
 }
 
-test("opens steps up to the first that waits for the learner, and emits their marks and expressions", () => {
+test("opens steps up to the first that waits for the learner, and emits effects that set their checkpoints and evaluate their expressions", () => {
   const [first, initialEffects] = begin(lesson)
   expect([first.open, waiting(lesson, first)]).toEqual([2, 1])
   expect(initialEffects).toEqual([{ type: "ask", step: 0, expressions: ["a"] }])
@@ -55,7 +55,7 @@ test("opens steps up to the first that waits for the learner, and emits their ma
   })
   const [done] = finishStep(lesson, watched, 5, "skipped")
   expect([done.open, waiting(lesson, done)]).toEqual([steps.length, undefined])
-  // No step is waiting in a lesson that has not begun either, but it is not at its end.
+  // A lesson that has not begun has no waiting step either, but it must not count as finished.
   expect([{ ...first, open: 0 }, first, watched, done].map((state) => isAtEnd(lesson, state))).toEqual([
     false,
     false,
@@ -74,7 +74,7 @@ test("hides the explanation of a skipped goal", () => {
   expect([state("done"), state("skipped")].map((each) => isHidden(lesson, each, explain))).toEqual([false, true])
 })
 
-test("completes only the waiting step, and lets a guess change until it is explained", () => {
+test("completes only the waiting step, and lets the learner change a guess afterwards", () => {
   const [first] = begin(lesson)
   expect(finishStep(lesson, first, 3, "done")).toEqual([first, []])
   const [once] = guess(lesson, first, 1, "4")

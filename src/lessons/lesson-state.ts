@@ -3,7 +3,10 @@ import { expressionsOf } from "./expressions.ts"
 
 /** A learner's position in a lesson, as plain data that the browser stores. */
 export interface LessonState {
-  /** The number of open steps. The last one may be waiting for the learner. */
+  /**
+   * The number of open steps, which are the steps shown to the learner so far. The last one may be waiting for the
+   * learner.
+   */
   readonly open: number
   /** The interactive steps that are finished, by index. */
   readonly past: Readonly<Record<number, "done" | "skipped">>
@@ -13,9 +16,9 @@ export interface LessonState {
   readonly values: Readonly<Record<number, Readonly<Record<Expression, string>>>>
 }
 
-/** An action to perform in the world when steps open. Effects run in order. */
+/** An action to perform in the simulated cluster when steps open. Effects run in order. */
 export type Effect =
-  /** Sets a mark at the current time. */
+  /** Sets a mark (a named checkpoint that the learner can rewind to) at the current time. */
   | { readonly type: "mark"; readonly id: string }
   /** Sends a guess to the scenario runner. */
   | { readonly type: "answer"; readonly id: string; readonly guess: string }
@@ -53,7 +56,10 @@ export function waiting({ steps }: Lesson, { open, past }: LessonState): number 
 export const isAtEnd = (lesson: Lesson, state: LessonState): boolean =>
   state.open === lesson.steps.length && waiting(lesson, state) === undefined
 
-/** Records the learner's guess. It may be changed while the step waits, or right after. */
+/**
+ * Records the learner's guess for a prediction step, replacing any earlier guess, and finishes the step if it is
+ * waiting.
+ */
 export function guess(lesson: Lesson, state: LessonState, step: number, answer: string): Transition {
   const prediction = lesson.steps[step]
   if (prediction?.type !== "predict") return [state, []]
@@ -102,7 +108,9 @@ export const isHidden = ({ steps }: Lesson, { past }: LessonState, step: Step): 
 
 export type Verdict = "right" | "near" | "wrong"
 
-/** The tolerances for a numeric guess, as fractions of the correct value. */
+/**
+ * How far a numeric guess may be from the correct value to count as "right" or as "near", as fractions of that value.
+ */
 const tolerance = { right: 0.15, near: 0.5 } as const
 
 /** The result of a prediction; undefined until it is explained, or if there was no guess. */

@@ -13,7 +13,7 @@ export interface Recap {
   readonly askedAt: number
 }
 
-/** Schedules a question that was answered in a lesson for the next day. */
+/** Creates the recap of a question that was just answered in a lesson. It is due the next day. */
 export const firstRecap = (lesson: string, prediction: string, now: number): Recap => ({
   lesson,
   prediction,

@@ -1,4 +1,4 @@
-/** Text for the comparison of two branches. */
+/** Text for the comparison of two branches, which are alternative histories of one cluster. */
 export const comparison = {
   waiting: "Comparing…",
   title: "Compare two branches",

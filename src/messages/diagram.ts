@@ -54,7 +54,7 @@ export const diagram = {
   },
 } as const
 
-/** The filter for which messages the diagram shows. */
+/** Text for the filter that selects which network messages the diagram shows. */
 export const packets = {
   title: "Messages to show",
   api: "API requests and watches",

@@ -38,7 +38,7 @@ export const editor = {
   },
 } as const
 
-/** The read-only terminal. */
+/** Text for the read-only terminal, which lists the commands that the UI has run. */
 export const commands = {
   log: "Command history and output",
   empty: "No commands yet. Actions on objects run as kubectl commands and appear here.",

@@ -1,6 +1,6 @@
 /**
- * The loader's text on the host page, shown before the cluster loads. It is separate because every embedding page
- * downloads it.
+ * The text that the embed loader shows on the host page before the cluster loads. It is separate from the other
+ * messages, because every embedding page downloads it.
  */
 export const poster = {
   title: "A simulated Kubernetes cluster that runs in this page",

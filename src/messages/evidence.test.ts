@@ -12,7 +12,10 @@ import { formatLine } from "./format.ts"
 
 openCatalogue()
 
-/** Keys that are built at run time, and a node registration step whose name looks like a key. */
+/**
+ * Exceptions to the search for keys in the source. `computedKeys` are built at run time, so the search misses them.
+ * `steps` are node registration steps whose names only look like keys.
+ */
 const computedKeys = ["serviceaccount/missing", "root-ca-certificate-publisher/missing"]
 const steps = ["kubelet/csinode"]
 
@@ -28,7 +31,8 @@ function messageProblems(evidence: Iterable<Evidence>): readonly string[] {
   const found = new Set<string>()
   for (const { say, about = {} } of evidence) {
     const template = lines[keyIn({ say, about })] ?? lines[say]
-    // Decisions with their own event line get their values from linesOfDecision.
+    // A decision may have only variants of its key (`key_context`). Placeholders are checked only for `evidenceLines`,
+    // because other decisions get their values from `linesOfDecision`.
     if (template === undefined && !Object.keys(lines).some((key) => key.startsWith(`${say}_`)))
       found.add(`${say} has no words`)
     if (template !== undefined && say in evidenceLines)

@@ -1,6 +1,7 @@
 /**
- * Explanations of components' decisions, by evidence key. Each is a full sentence that names the component and what it
- * observed. A suffix after the key is the decision's `context`.
+ * Explanations of components' decisions, by the key (`say`) under which the component records the decision. Each is a
+ * full sentence that names the component and what it observed. A suffix such as `_cordoned` selects a variant by the
+ * decision's `context` value.
  */
 export const evidenceLines = {
   "operator/write":

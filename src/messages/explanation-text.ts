@@ -2,7 +2,10 @@ import type { Micros } from "../base/time.ts"
 import type { Reason, Explanation } from "../why/contract.ts"
 import { lineText, textOf } from "./format.ts"
 
-/** Formats an explanation as text: each chain under its question, and each sentence after its time. */
+/**
+ * Formats the answer to a "Why?" question as text: each causal chain under its question, with the time before each
+ * sentence, and then what the object is waiting for.
+ */
 export function explanationText({ chains, blockers }: Explanation, timeOf: (at: Micros) => string): string {
   const formatted = chains.flatMap(({ titleKey, sentences }) => [
     textOf(titleKey),

@@ -1,4 +1,4 @@
-/** The question that each chain of an explanation answers. Used by the page and the CLI. */
+/** The question that each causal chain of a "Why?" explanation answers. Used by the page and the CLI. */
 export const explanationTitles = {
   going: "Why is it being deleted?",
   state: "Why is it in this state?",

@@ -1,4 +1,4 @@
-/** Text for following the user's last action hop by hop. */
+/** Text for follow mode, which shows the effects of the user's last action one message at a time. */
 export const followMessages = {
   begin: "Follow your last action step by step",
   end: "Stop following",

@@ -6,17 +6,21 @@ type Leaves<T, Prefix extends string = ""> = {
   [K in keyof T & string]: T[K] extends string ? `${Prefix}${WithoutNumber<K>}` : Leaves<T[K], `${Prefix}${K}>`>
 }[keyof T & string]
 
-/** Singular and plural forms share one key, and are selected by `count`. */
+/**
+ * Strips i18next's plural suffixes `_one` and `_other` from a key. Callers use the key without them, and `count`
+ * selects the form.
+ */
 type WithoutNumber<K extends string> = K extends `${infer Base}_${"one" | "other"}` ? Base : K
 
 /**
- * A key of the catalogue. Levels are separated by `>`, because engine keys contain slashes and hint keys contain dots.
+ * A key of the message catalogue. Levels are separated by `>`, because keys themselves can contain slashes
+ * ("pod/created") and dots.
  */
 export type MessageKey = Leaves<typeof en>
 
 export type Text = (message: MessageKey, values?: TOptions) => string
 
-/** Caches messages without values, which components look up on every render. */
+/** Caches the messages that take no values, because React components look them up on every render. */
 const plainTexts = new Map<string, string>()
 
 /** Initializes i18next with these messages. Nothing is fetched, so they are available at once. */
@@ -29,7 +33,7 @@ export function initMessages(texts: object): void {
     keySeparator: ">",
     nsSeparator: false,
     initAsync: false,
-    // React escapes text itself.
+    // i18next must not escape values, because React escapes text itself.
     interpolation: { escapeValue: false },
     missingInterpolationHandler: () => "",
   })
@@ -42,7 +46,10 @@ export function setLanguage(language: string): string {
   return i18next.resolvedLanguage ?? "en"
 }
 
-/** The requested language, even without a catalogue for it, since a lesson may have that translation. */
+/**
+ * The language that the user requested, even if the interface has no messages in it, because a lesson may still have
+ * that translation.
+ */
 export const requestedLanguage = (): string => i18next.language.split("-")[0] ?? "en"
 
 const translate = i18next.t.bind(i18next) as unknown as Text
@@ -55,7 +62,10 @@ export const translateMessage: Text = (message, values) => {
   return text
 }
 
-/** Formats an event line, and names the component that it is attributed to, if any. An unknown key is shown as is. */
+/**
+ * Formats a line of the event log. `what` is its text, and `who` is the component that it is attributed to, or "". If
+ * `say` is not a known key, the text is that key followed by the values.
+ */
 export function formatLine({ say, about }: Pick<Message, "say" | "about">): {
   readonly who: string
   readonly what: string
@@ -73,13 +83,16 @@ export function formatLine({ say, about }: Pick<Message, "say" | "about">): {
 const toTimeOfDay = (value: string | number): string | number =>
   typeof value === "string" && /^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(value) ? value.slice(11, 19) : value
 
-/** Formats an event line and its attribution as one string. */
+/** Formats a line of the event log as one string that starts with the component it is attributed to. */
 export function lineText(line: Pick<Message, "say" | "about" | "tone">): string {
   const { who, what } = formatLine(line)
   if (who === "") return what
   return line.tone === "learner" ? `${who} ${what}` : `${who}: ${what}`
 }
 
-/** Looks up a message by a key that the engine supplies, such as why>here. */
+/**
+ * Like `translateMessage`, but for a key that the simulation supplies at run time, such as "why>here", and that
+ * therefore cannot be type-checked.
+ */
 export const textOf = (key: string, values?: TOptions): string =>
   (translateMessage as (name: string, values?: TOptions) => string)(key, values)

@@ -4,7 +4,7 @@ import { requestLines } from "./requests.ts"
 import { gatewayLines } from "./network.ts"
 import { whyNotLines } from "./why.ts"
 
-/** The actor that each line about objects or the laptop is attributed to. */
+/** Who each of the `objectLines` is attributed to. The event log shows this name before the line. */
 const objectActors = {
   "http/request": "{{client}}",
   "http/request_unnamed": "An API client",
@@ -38,7 +38,7 @@ const objectActors = {
   "etcd/elected": "etcd",
 } as const
 
-/** Lines about objects and the laptop. */
+/** Event log lines about API objects, and about commands and requests from the learner's laptop. */
 const objectLines = {
   "http/request": "sent {{method}} {{path}}",
   "http/request_unnamed": "sent {{method}} {{path}}",
@@ -122,14 +122,14 @@ const faultLines = {
   "play/goal-failed": "Goal {{name}} failed.",
 } as const
 
-/** The actor that fault lines are attributed to. */
+/** Who each of the `faultLines` is attributed to. Lines about goals have no attribution. */
 const faultActors = Object.fromEntries(
   Object.keys(faultLines)
     .filter((say) => !say.startsWith("play/goal"))
     .map((say) => [say, "The scenario"]),
 ) as { readonly [K in keyof typeof faultLines]?: "The scenario" }
 
-/** Lines about the user's inputs to a scenario. */
+/** The attributions and, below them, the event log lines for the user's inputs to a scenario. */
 const scenarioActors = {
   "play/start": "You",
   "play/mark": "You",
@@ -158,7 +158,7 @@ const scenarioLines = {
   "play/end": "ended the run.",
 } as const
 
-/** Lines about simulated user traffic. */
+/** The attributions and, below them, the event log lines for simulated user traffic. */
 const trafficActors = { "traffic/start": "You", "traffic/stop": "You", "traffic/rate": "You" } as const
 
 const trafficLines = {
@@ -167,7 +167,7 @@ const trafficLines = {
   "traffic/rate": "set traffic flow {{id}} to {{rate}} req/s.",
 } as const
 
-/** Lines about adding and removing machines. */
+/** The attributions and, below them, the event log lines for adding and removing machines. */
 const topologyActors = {
   "topology/add-node": "You",
   "topology/remove-node": "You",
@@ -223,7 +223,7 @@ export const noticed = {
   "link/heal": "You",
 } as const
 
-/** Event log lines, by the engine's key. */
+/** All event log lines, by the key that the simulation emits for them. */
 export const line = {
   ...topologyLines,
   ...trafficLines,

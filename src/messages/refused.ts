@@ -9,7 +9,7 @@ const topologyRefused = {
   "node/none": "there is no node {{node}}",
 } as const
 
-/** Why a traffic request is refused. */
+/** Why an attempt to start, change or stop simulated user traffic is refused. */
 const trafficRefused = {
   "users/none": "this cluster has no client machine to send traffic from",
   "flow/none": "traffic flow {{id}} does not exist",

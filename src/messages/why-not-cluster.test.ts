@@ -16,7 +16,7 @@ const formatReasons = (reasons: readonly Reason[], depth = 0): readonly string[]
     ...formatReasons(reason.reasons, depth + 1),
   ])
 
-/** The reasons found in a running cluster, with random name suffixes and times masked. */
+/** Why the object `key` is not in its desired state, as indented lines. Random name suffixes and times are masked. */
 function why(lab: Lab, key: string): readonly string[] {
   const [kernel] = lab.world.kernels
   if (!kernel) return []
@@ -113,7 +113,7 @@ test("names the finalizer that blocks a namespace, and a stopped scheduler", () 
   ])
 })
 
-test("a scheduler without its ClusterRoleBinding gets the refusing stage and the missing permission", () => {
+test("a scheduler without its ClusterRoleBinding is reported as refused at authorization, with the missing permission", () => {
   const lab = new Lab()
   lab.request("DELETE", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:kube-scheduler")
   lab.request("POST", pods, { ...big, spec: { containers: [{ name: "main", image: "nginx" }] } })

@@ -1,6 +1,6 @@
 /**
- * Messages for the reasons that `blockersOf` finds why an object is not in its desired state. Each names the component
- * that must act.
+ * Messages for the results of `blockersOf`, which finds the reasons why an object is not in its desired state. Where a
+ * component must act, the message names it.
  */
 export const whyNotLines = {
   "not/more_one": "{{count}} more.",

@@ -13,8 +13,8 @@ import { readScenario } from "./script/scenario.ts"
 export type ExpressionResult = { readonly value: Json; readonly text: string } | { readonly error: string }
 
 /**
- * Evaluates an expression against the current state, with the variables of the running scenario. It does not affect
- * history.
+ * Evaluates a CEL expression against the cluster's current state, with the variables of the running scenario. It has no
+ * effect on the simulation.
  */
 export function evaluateExpression(
   text: string,
@@ -25,7 +25,8 @@ export function evaluateExpression(
   const read = runState && readScenario(runState.script)
   const expression = compile(text, read && "play" in read ? read.play.vocabulary : vocabularyOf({}, []))
   if (expression instanceof ExpressionError) return { error: expression.message }
-  // A probe sends packets, which would change history, so only the results of the scenario's own probes are available.
+  // Files and logs can be read directly. A network probe would send packets and so change the simulation, so only the
+  // results of the scenario's own probes are available.
   const sample: EvalContext["sample"] = (machine, task) =>
     (task.type === "file" || task.type === "logs" ? reader.read?.(machine, task) : undefined) ??
     runState?.samples.get(sampleKey(machine, task))?.result ?? {

@@ -13,7 +13,7 @@ import { warnOfStep } from "./warnings.ts"
 
 const none = Object.freeze([])
 
-/** The name prefix of steps that were added by hand. */
+/** The name prefix of the timeline steps for faults that an instructor injected by hand. */
 export const manualStepPrefix = "by-hand-"
 
 /** The initial state of a step that has just run. `line` is its command. */
@@ -80,8 +80,8 @@ export function beginFault(ctx: RunContext, name: string, action: FaultAction): 
 }
 
 /**
- * Handles a fault that cannot be injected. The run would prove nothing, so it ends as broken. A manual or repeated
- * fault only records the problem.
+ * Handles a fault that cannot be injected. The run would prove nothing, so it ends with the status "broken". For a
+ * fault injected by hand, or a later repetition of a step, the problem is only recorded.
  */
 function failInjection(ctx: RunContext, name: string, problem: string): void {
   ctx.runState.steps.set(name, Object.freeze({ ...initialStepState(ctx.context.now), problem }))
@@ -189,7 +189,10 @@ export function recover(ctx: RunContext, name: string, endedByUser = false): voi
   ctx.runState.steps.set(name, Object.freeze({ ...own.state, recoveredAt: ctx.context.now, endedByUser }))
 }
 
-/** Faults name an add-on's process either by its binary ("coredns") or by Pod and container ("coredns-5d7f/coredns"). */
+/**
+ * Whether both inputs resume the same add-on process. Faults name such a process either by its binary ("coredns") or by
+ * Pod and container ("coredns-5d7f/coredns").
+ */
 function resumeSameAddon(a: FaultInput, b: FaultInput): boolean {
   if (a.to !== b.to || a.body.type !== "process/resume" || b.body.type !== a.body.type) return false
   const [one = "", other = ""] = [a, b].map(({ body }) => ("process" in body ? String(body.process) : ""))
@@ -233,8 +236,8 @@ function recoveryInputs(
 }
 
 /**
- * Applies the active Pod faults to the Pods and containers that have started since. Returns whether there are any such
- * faults.
+ * Applies the active Pod faults to the Pods and containers that have started since the last call. Returns whether any
+ * Pod fault is active.
  */
 export function syncPodFaults(ctx: RunContext): boolean {
   let hasPodFaults = false

@@ -8,9 +8,12 @@ export interface GoalState {
   readonly openedAt: Micros | undefined
   /** The time since which its condition has held continuously. */
   readonly holdsSince: Micros | undefined
-  /** Whether the condition has ever been false since the goal opened. A repair only counts if something was broken. */
+  /**
+   * Whether the condition has been false, or without a value, at any time since the goal opened. A repair only counts
+   * if something was broken.
+   */
   readonly broken: boolean
-  /** Whether the condition of an `Always` or `Never` goal has had a value yet. */
+  /** Whether the condition of an `Always` or `Never` goal has evaluated to true or false at least once. */
   readonly judged: boolean
   readonly decidedAt: Micros | undefined
   /** The author's feedback on why the goal is not met yet. */
@@ -40,9 +43,9 @@ export const opened = (goal: GoalState, now: Micros): GoalState =>
   goal.state === "waiting" ? { ...goal, state: "open", openedAt: now } : goal
 
 /**
- * A goal's state after one more evaluation. `Eventually` passes once its condition has held for `stable`; if it has
- * held from the start, it passes only at its deadline, if it has one. `Always` and `Never` fail at the first violation,
- * and pass at their deadline or at the end of the run.
+ * A goal's state after one more evaluation. An `Eventually` goal passes once its condition has held for `stable`. If
+ * the condition has held from the start and the goal has a deadline, it passes only at that deadline. `Always` and
+ * `Never` goals fail at the first violation, and pass at their deadline or at the end of the run.
  */
 export function advanceGoal(goal: Goal, before: GoalState, holds: Holds, now: Micros): GoalState {
   const state = opened(before, now)
@@ -64,8 +67,8 @@ export function advanceGoal(goal: Goal, before: GoalState, holds: Holds, now: Mi
 }
 
 /**
- * Evaluates an `Always` or `Never` goal. It may wait for its objects to exist, but it fails if it loses its value or
- * has none at its deadline.
+ * Evaluates an `Always` or `Never` goal. Its condition may have no value at first, for example until an object exists.
+ * The goal fails if the condition later loses its value (except while etcd is down), or has none at the deadline.
  */
 function advanceInvariant(
   { mode }: Goal,

@@ -1,12 +1,14 @@
 import type { JsonObject } from "../base/json.ts"
 import type { Body } from "../sim/types.ts"
 
-/** An external input to the scenario runner. Recordings store these inputs; all their effects are derived. */
+/**
+ * An external input to the scenario runner. Recordings store only these inputs, and a replay reproduces their effects.
+ */
 export type ScenarioInput =
   /**
-   * Starts a scenario, replacing the previous one. A seed other than 0 reseeds the randomness, so the same world and
-   * seed give the same run. With `hides`, steps that affect the cluster are revealed only at the end, whatever the
-   * script says.
+   * Starts a scenario, replacing the previous one. A seed other than 0 reseeds the simulation's random numbers, so that
+   * the same cluster state and seed give the same run. With `hides`, steps that affect the cluster are revealed only at
+   * the end, whatever the script says.
    */
   | {
       readonly type: "play/start"
@@ -21,7 +23,9 @@ export type ScenarioInput =
    * again.
    */
   | { readonly type: "play/update"; readonly script: JsonObject }
-  /** Sets a mark at the current time, and resets the traffic counts. */
+  /**
+   * Sets a mark (a named checkpoint that conditions can refer to) at the current time, and resets the traffic counts.
+   */
   | { readonly type: "play/mark"; readonly name: string }
   | { readonly type: "play/answer"; readonly id: string; readonly answer: string }
   /** The learner opens a hint. `hint` is its index in the script. */

@@ -36,7 +36,7 @@ export const runContextOf = (
   evalContext: evalContextOf(runState, reader, (machine, task) => sample(context, runState, machine, task)),
 })
 
-/** An input that is sent from inside a world arrives one millisecond later: see `Context.send`. */
+/** The delay of an input that the scenario runner sends from inside the simulation. See `Context.send`. */
 const inputDelayMicros = 1_000 as Micros
 
 export function sendInput({ context }: Pick<RunContext, "context">, { to, body }: FaultInput): void {
@@ -106,7 +106,7 @@ const timeDependent: readonly string[] = ["elapsed", "since", "lease", "events",
 /** Whether a condition holds; undefined where it has no value. */
 export const holds = (ctx: RunContext, condition: Condition): boolean | undefined => evaluate(ctx, condition).holds
 
-/** Whether a condition holds if a success rate of fewer than ten requests is taken to be 1. */
+/** Like `holds`, but the success rate of user traffic counts as 1 until ten requests have finished. */
 export function holdsIgnoringSmallSamples(
   { evalContext, scenario }: RunContext,
   condition: Condition,
@@ -171,8 +171,8 @@ function isStale(
   if (before.traffic !== traffic && uses.has("traffic")) return true
   const revision = store?.revision ?? 0
   if (before.revision === revision) return false
-  // Nothing could be read while etcd was down. And if the latest member is gone, the others may be at an earlier
-  // revision.
+  // The list of changes cannot be used if etcd is down or was down at the last evaluation. Nor can it if the revision
+  // went back, which happens when the member with the highest revision is gone.
   if (
     !store ||
     before.revision === 0 ||

@@ -9,7 +9,7 @@ import type { EvalContext, TrafficStats } from "./conditions/eval-context.ts"
 import type { FlowCounters, ClusterReader } from "./conditions/cluster-reader.ts"
 import type { GoalState } from "./goals.ts"
 
-/** The request counts of a traffic flow since it began. Frozen. */
+/** The request counts of a stream of simulated user traffic (a flow) since it began. Frozen. */
 interface FlowCount {
   readonly sent: number
   readonly answered: number
@@ -33,11 +33,13 @@ export interface RunState {
   script: JsonObject
   /** Whether steps that affect the cluster are revealed only at the end, whatever the script says. */
   readonly hides: boolean
-  /** Distinguishes this run's commands and flows from those of earlier runs. */
+  /** The run's sequence number. It distinguishes this run's commands and network rules from those of earlier runs. */
   readonly number: number
   /**
-   * The setup phases precede the clock's start: manifests are applied one by one, their workloads start, and traffic
-   * begins. "broken" means that the script cannot run, and `why` has the reason.
+   * Four setup phases come before the scenario's clock starts: "manifests" applies the manifests one by one,
+   * "workloads" waits for them to be ready, "services" waits for kube-proxy's rules, and "traffic" waits for the first
+   * responses. "ended" means that the run was stopped without a verdict. "broken" means that the script cannot run, and
+   * `why` has the reason.
    */
   phase: "manifests" | "workloads" | "services" | "traffic" | "playing" | "passed" | "failed" | "ended" | "broken"
   why: string
@@ -56,33 +58,45 @@ export interface RunState {
   version: number
   readonly marks: Table<string, Micros>
   readonly answers: Table<string, string>
-  /** The steps that have run, and the goals that have been evaluated. */
+  /**
+   * The state of each timeline step that has run (`steps`), and of each goal that has been evaluated (`goals`), by
+   * name.
+   */
   readonly steps: Table<string, StepState>
   readonly goals: Table<string, GoalState>
   /** Steps with `every` that have run. `steps` holds their latest run. */
   readonly repeats: Table<string, { readonly firstAt: Micros; readonly runs: number }>
   /** The files, logs and probes that expressions are reading, by {@link sampleKey}. */
   readonly samples: Table<string, Sample>
-  /** Likely mistakes of the author, by subject; null once the run has disproved one. See warnings.ts. */
+  /**
+   * Likely mistakes of the scenario's author, keyed by what they are about. An entry becomes null once the run has
+   * shown that it is no mistake. See warnings.ts.
+   */
   readonly suspicions: Table<string, Problem | null>
-  /** The messages for the learner, and the diagram elements to highlight. Frozen. */
+  /** The messages for the learner (`messages`), and the diagram elements to highlight (`focus`). Frozen. */
   messages: readonly Message[]
   focus: readonly string[]
-  /** True from the start of the clock until `openWhen` holds. */
+  /**
+   * True from the start of the clock until the script's `openWhen` holds. Meanwhile the scenario is shown as being
+   * prepared.
+   */
   isOpening?: boolean
   /** When a step last requested a pause. */
   pausedAt: Micros | undefined
   /** The indices of the hints that were opened. */
   hints: readonly number[]
   revealed: boolean
-  /** The traffic counts at the latest evaluation, and at the latest mark. */
+  /**
+   * The traffic counts at the latest evaluation (`traffic`), and at the latest mark, or named checkpoint
+   * (`trafficAtMark`).
+   */
   traffic: Readonly<Record<string, FlowCount>>
   trafficAtMark: Readonly<Record<string, FlowCount>>
 }
 
 interface Sample {
   readonly result: AgentResult | undefined
-  /** Undefined while a request is in flight. */
+  /** When the result arrived; undefined while a request is in flight. */
   readonly repliedAt: Micros | undefined
 }
 
@@ -97,7 +111,10 @@ export interface Message {
 /** The state of a timeline step that has run. Frozen. */
 export interface StepState {
   readonly at: Micros
-  /** The machines that its fault targets, by ID and by name, and its other targets: images, or a subset of Pods. */
+  /**
+   * The targets of the step's fault. `hosts` and `machines` are the same machines, by ID and by name. `names` holds
+   * other targets: images, or a subset of Pods.
+   */
   readonly hosts: readonly HostId[]
   readonly machines: readonly string[]
   readonly names: readonly string[]

@@ -50,10 +50,13 @@ describe("an Always goal", () => {
   test.each([
     ["5s", "passed"],
     ["1h", "failed"],
-  ])("tolerates an etcd outage but needs a value at its end: after a crash of %s it has %s", (duration, status) => {
-    const timeline = [{ at: "2s", fault: { ...crash, target: { names: ["control-plane"] }, duration } }]
-    expect(runScenario(timeline, { mode: "Always", within: "30s", expect: `${ready} >= 1` }).status).toBe(status)
-  })
+  ])(
+    "tolerates an etcd outage only if etcd is back by the deadline: after a crash of %s the run has %s",
+    (duration, status) => {
+      const timeline = [{ at: "2s", fault: { ...crash, target: { names: ["control-plane"] }, duration } }]
+      expect(runScenario(timeline, { mode: "Always", within: "30s", expect: `${ready} >= 1` }).status).toBe(status)
+    },
+  )
 })
 
 describe("an Always goal on traffic", () => {
@@ -68,7 +71,7 @@ describe("an Always goal on traffic", () => {
       1,
     ).scenarioRun
 
-  // Stands for a rate that is too low over the first few requests, and good afterwards.
+  // This condition imitates a success rate that is too low over the first few requests, and good afterwards.
   const lowAtFirst = "traffic('users').sent > 6 || traffic('users').success == 1"
   const unserved = {
     manifests: [{ name: "a.yaml", text: shop.replace("selector: {app: web}", "selector: {app: none}") }],
@@ -105,19 +108,22 @@ describe("a scenario run", () => {
   test.each([
     ["90s", "passed"],
     ["2h", "failed"],
-  ])("waits for the end of a fault only if it is short: after one of %s it has %s", (duration, status) => {
-    expect(
-      runScenario(
-        [{ at: "5s", fault: { ...crash, duration } }],
-        { mode: "AtEnd", expect: "node('node-2').ready == 'True'" },
-        after("1s"),
-      ).status,
-    ).toBe(status)
-  })
+  ])(
+    "waits for the end of a fault only if the fault is short: with a duration of %s the run has %s",
+    (duration, status) => {
+      expect(
+        runScenario(
+          [{ at: "5s", fault: { ...crash, duration } }],
+          { mode: "AtEnd", expect: "node('node-2').ready == 'True'" },
+          after("1s"),
+        ).status,
+      ).toBe(status)
+    },
+  )
 })
 
 describe("a fault", () => {
-  test("on some Pods moves to the same number of their replacements", () => {
+  test("that targets a number of Pods moves to their replacements when they are deleted", () => {
     const timeline = [
       { at: "2s", fault: { kind: "ReadinessFail", target: { selector: "app=web", count: 2 } } },
       { at: "5s", do: { kubectl: "delete pods --all" } },

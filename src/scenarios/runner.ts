@@ -40,25 +40,28 @@ import { manualStepPrefix, syncPodFaults, recover, reinject, type Reinject } fro
 /** The interval between evaluations of goals and conditions. */
 const period = 100_000 as Micros
 /**
- * Timeouts for the applied workloads to become ready, and for the first traffic responses. After them the run starts
- * anyway.
+ * How long the setup waits for the applied workloads to become ready (`workloadsTimeout`), and for the first responses
+ * to user traffic (`trafficTimeout`). After a timeout the run starts anyway.
  */
 const workloadsTimeout = seconds(60)
 const trafficTimeout = seconds(15)
-/** The delay from the last ready Pod to its rules on every node. kube-proxy writes them at most once a second. */
+/**
+ * How long to wait after the last Pod is ready, until every node has the Service rules for it. kube-proxy writes its
+ * rules at most once a second.
+ */
 const rulesDelay = millis(1_500)
 const openingTimeout = seconds(120)
 /**
- * How long a step's effects are observed: a cluster needs most of this to detect an unresponsive node. The end of a
- * short fault is observed too.
+ * How long a run continues after a step, so that its effects can appear. A cluster needs most of this time to detect an
+ * unresponsive node. For a fault that lasts at most `shortFaultMax`, the period starts when the fault ends.
  */
 const observationPeriod = seconds(60)
 const shortFaultMax = seconds(300)
 
 /**
- * The scenario runner: a process on the laptop that reads the whole cluster, executes a scenario's timeline and
- * evaluates its goals. Its state is part of the world, so a run can be rewound and forked. It costs nothing until a
- * scenario starts.
+ * The scenario runner: a process on the learner's simulated laptop that reads the whole cluster, executes a scenario's
+ * timeline and evaluates its goals. Its state is part of the simulation, so a run can be rewound and forked. It costs
+ * nothing until a scenario starts.
  */
 export function scenarioRunner(readerFrom: (context: Context) => ClusterReader): Program {
   const runContextFor = (context: Context, runState: RunState): RunContext | undefined => {
@@ -158,7 +161,8 @@ function onInput(ctx: RunContext, input: ScenarioInput): void {
     case "play/fault":
       return addManualFault(ctx, input.fault)
     case "play/recover":
-      // The timer of a fault with a duration sends the same message.
+      // The timer of a fault with a duration sends this message too. At any other time than `recoversAt`, it comes from
+      // the user.
       return recover(ctx, input.cue, runState.steps.get(input.cue)?.recoversAt !== context.now)
     case "play/end":
       return end(ctx)
@@ -169,7 +173,7 @@ function update({ runState, context }: RunContext, script: JsonObject): void {
   if (!("play" in readScenario(script))) return
   runState.script = deepFreeze(script)
   if (runState.phase !== "passed") return
-  // The new version may have further goals.
+  // Resume a run that has passed, because the new version of the script may have further goals.
   runState.phase = "playing"
   runState.endedAt = undefined
   scheduleTick(context)
@@ -292,7 +296,7 @@ function tick(ctx: RunContext): void {
   expireSamples(context, runState)
   for (const step of dueSteps(ctx)) runStep(ctx, step)
   const hasPodFaults = syncPodFaults(ctx)
-  // Faults outlast the run until their duration is over.
+  // Keep ticking after the run has ended while Pod faults are active, because faults last until their duration is over.
   if (runState.phase !== "playing") return hasPodFaults ? scheduleTick(context) : undefined
   if (scenario.taskList) return tickWithTasks(ctx, scenario.taskList, hasPodFaults)
   if (runState.isOpening && isOpened(ctx)) runState.isOpening = false
@@ -303,7 +307,10 @@ function tick(ctx: RunContext): void {
   if (runState.endedAt === undefined || hasPodFaults) scheduleTick(context)
 }
 
-/** Once the timeline is finished, the next tick is at the time of grading, or after an input. */
+/**
+ * The tick of a scenario with graded tasks. Once the timeline is finished and no Pod fault is active, it stops polling:
+ * the next tick is at the time of grading, or after an input.
+ */
 function tickWithTasks(ctx: RunContext, list: TaskList, hasFaults: boolean): void {
   const { runState, scenario, context } = ctx
   gradeTasks(ctx, list)
@@ -315,8 +322,9 @@ function tickWithTasks(ctx: RunContext, list: TaskList, hasFaults: boolean): voi
 }
 
 /**
- * Whether an `Always` or `Never` goal is violated only by the success rate of a few requests. One early failure would
- * otherwise fail it for good. At its deadline, the goal is judged on the requests that there are.
+ * Whether an `Always` or `Never` goal is violated only because the success rate of user traffic is based on very few
+ * requests. Without this check, one early failed request would fail the goal permanently. At its deadline, the goal is
+ * judged however few requests there were.
  */
 function isViolatedTooEarly(ctx: RunContext, goal: Goal, { openedAt }: GoalState): boolean {
   const { mode, expect, within } = goal

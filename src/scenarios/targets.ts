@@ -23,7 +23,8 @@ export function machinesOf(
     selector === undefined
       ? undefined
       : selected(ctx, kinds.nodes, undefined, selector).map(({ metadata }) => metadata.name)
-  // A selector, count or percent does not include the control plane, which must be targeted explicitly.
+  // A target with `selector`, `count` or `percent` matches only the fault's first role, so that it does not hit the
+  // control plane by accident. Faults on etcd are the exception.
   const isIndirect = selector !== undefined || count !== undefined || percent !== undefined
   const eligibleRoles = !isIndirect || unit === "etcd" ? roles : roles.slice(0, 1)
   const all = ctx.context.machines.flatMap(({ spec, removed }, i): Machine[] => {
@@ -63,8 +64,8 @@ export function podsOf(
 }
 
 /**
- * Replaces each chosen Pod that is deleted or terminating with one created after `since` (microseconds since 1970), if
- * there is one.
+ * Replaces each Pod in `chosen` that is deleted or terminating with one of `pods` that was created at or after `since`
+ * (microseconds since 1970), if there is one.
  */
 export function withReplacements(
   chosen: readonly string[],

@@ -37,7 +37,7 @@ export function runStep(ctx: RunContext, { name, repeat, action }: TimelineStep)
   const { firstAt = context.now, runs = 0 } = runState.repeats.get(name) ?? {}
   if (repeat) runState.repeats.set(name, Object.freeze({ firstAt, runs: runs + 1 }))
   if (runs > 0) recover(ctx, name)
-  // An earlier repetition may still be running, so each has a name of its own.
+  // The command of an earlier repetition may still be running, so each repetition gets its own command name.
   const run = runs === 0 ? name : `${name}/${runs + 1}`
   runState.steps.set(
     name,
@@ -81,6 +81,7 @@ function runCommand(
   if (!host || (role !== "worker" && role !== "control-plane" && role !== "etcd"))
     return reportProblem(ctx, step, `there is no node ${node}`)
   startCommand(ctx, run, line, { ...command, host })
-  // A machine that is off silently drops the command. The ping's timeout reports that.
+  // Ping the node too. A machine that is off silently drops the command, and the ping's timeout then reports the
+  // problem.
   callAgent(ctx.context, node, lineName(ctx.runState, run), { type: "ping" })
 }

@@ -16,7 +16,7 @@ export type RevealLevel = "down" | "over" | "lifted"
 
 /** The learner's view of a scenario run. It leaves out hidden steps. */
 export interface ScenarioRunView {
-  /** The run's sequence number in this world. */
+  /** The run's sequence number among the runs in this cluster. */
   readonly number: number
   /** Whether the run belongs to a lesson. Its goals then make little sense without the lesson's text. */
   readonly isOfLesson: boolean
@@ -26,7 +26,7 @@ export interface ScenarioRunView {
   readonly debrief?: string
   /** "setting": the clock has not started yet. "broken": the script cannot run, and `why` has the reason. */
   readonly status: "setting" | "playing" | "passed" | "failed" | "ended" | "broken"
-  /** The first goal that failed, or the error. */
+  /** The name of the first goal that failed or, if the status is "broken", the error. */
   readonly why: string
   readonly begunAt: Micros
   readonly startedAt: Micros | undefined
@@ -89,8 +89,8 @@ export interface HintView {
 }
 
 /**
- * The learner's current view of the run; undefined before the first one. `known` is what the learner had already seen
- * of this run before rewinding.
+ * The learner's current view of the run; undefined before the first run. `known` is the reveal level that the learner
+ * had already reached in this run before rewinding.
  */
 export function viewScenarioRun(
   { runState }: RunnerState,
@@ -197,7 +197,11 @@ function viewStep({ steps }: RunState, { name, action }: TimelineStep): readonly
   ]
 }
 
-/** Whether the learner may see a step: always, once the run has ended, or once everything has been revealed. */
+/**
+ * Whether the learner may see a step. A step with `reveal: Always` is visible from the start, unless the run hides all
+ * steps that affect the cluster. The other steps appear when the run has ended, except that those with `reveal: Never`
+ * appear only when everything is revealed.
+ */
 function isVisible({ hides }: RunState, revealLevel: RevealLevel, { reveal, action }: TimelineStep): boolean {
   const isOpen = reveal === "Always" && !(hides && touchesCluster(action))
   return revealLevel === "lifted" || isOpen || (reveal !== "Never" && revealLevel === "over")
@@ -208,7 +212,10 @@ function mentions({ action }: TimelineStep, param: string): boolean {
   return action.type === "fault" && (action.target.names ?? []).some(({ uses }) => uses.has(param))
 }
 
-/** A goal's hints are offered in order, each after its own delay. */
+/**
+ * Whether the hint at `index` is offered to the learner. A goal's hints are offered in order, each after its own delay,
+ * until the goal is decided.
+ */
 function isOffered(
   { hints, startedAt, goals }: RunState,
   scenario: Pick<Scenario, "hints">,

@@ -24,13 +24,19 @@ import {
   sentenceOfScenarioRun,
 } from "./sentences.ts"
 
-/** The facts about the world that an explanation needs. */
+/**
+ * The facts about the simulation that an explanation needs: the names of hosts, and the date at which simulated time
+ * starts.
+ */
 export interface WorldFacts {
   readonly nameOf: (host: HostId) => string
   readonly epochMicros: number
 }
 
-/** The most sentences in a chain, and the most trace segments requested between two sentences. */
+/**
+ * The most sentences in a causal chain (`sentencesMax`), and the most segments of a message trace that are requested in
+ * search of one sentence (`segmentsMax`).
+ */
 const sentencesMax = 24
 const segmentsMax = 20
 
@@ -39,12 +45,16 @@ interface Cursor {
   readonly event: EventId
   readonly at: Micros
   readonly change: Change | undefined
-  /** The last reported decision, unless a change has been reported since. */
+  /** The component decision that was reported last, unless a change to an object has been reported since. */
   readonly decision: Evidence | undefined
 }
 
 type Found =
-  /** `passed` lists the intervening changes that were skipped as repeats of ones already reported. */
+  /**
+   * `passed` lists the changes in between that were skipped, because they repeat ones that were already reported.
+   * Among the other results, "play" is a scenario step, "began" means that the trace ends in a process's normal
+   * operation, and "lost" that earlier history is no longer recorded.
+   */
   | { readonly type: "change"; readonly change: Change; readonly passed?: readonly Change[] }
   | { readonly type: "decision"; readonly step: Step; readonly evidence: Evidence }
   | { readonly type: "input"; readonly step: Step }
@@ -54,12 +64,12 @@ type Found =
   | { readonly type: "nothing" }
 
 /**
- * Traces a change backwards: the change, the decision behind it, the change that prompted that decision, and so on,
- * until an external input or a scenario step. Messages in between are skipped, as is unrelated work of their senders. A
- * decision is relevant if it read the object or its owner. A change is relevant if the decision read that object or its
- * owner.
- * A decision's cause is the later of two: the event that woke its component, and the last significant change among the
- * objects that it read.
+ * Traces a change to an object backwards: the change, the component decision behind it, the change that prompted that
+ * decision, and so on, until an external input or a scenario step. Messages in between are skipped, as is unrelated
+ * work of their senders.
+ * A decision is relevant to a change if it read the changed object or its owner. A change is relevant to a decision if
+ * the decision read that object or its owner. A decision's cause is the later of two: the event that woke its
+ * component, and the last significant change among the objects that it read.
  */
 export function* chainOf(
   titleKey: string,
@@ -163,8 +173,9 @@ function beginning({ at, host, process }: Step, { nameOf }: WorldFacts): Sentenc
 }
 
 /**
- * Finds the next cause of the last reported item. A message trace misses the state that senders acted on, so a later
- * change to the object, or to what the decision read, takes precedence over the trace's result.
+ * Finds the cause of the last reported change or decision. Tracing messages alone misses the stored state that their
+ * senders acted on. So if the object, or an object that the decision read, changed later than the cause found in the
+ * trace, that change is the result.
  */
 function* findCause(cursor: Cursor, seen: ReadonlySet<number>): HistoryQuery<Found> {
   const trigger: Found = cursor.event === nothing ? { type: "nothing" } : yield* findCauseInTrace(cursor, seen)
@@ -202,7 +213,8 @@ function* findCauseInTrace(cursor: Cursor, seen: ReadonlySet<number>): HistoryQu
       if (sentence) return { type: "play", sentence }
       const decision =
         step.event === cursor.event && cursor.decision ? undefined : decisionBehind(step.evidence, cursor)
-      // Queued work is decided when its effect is sent, which may be long after the event that queued it.
+      // Date the decision by when its effect was sent. For queued work, that may be long after the event that queued
+      // it.
       if (decision) return { type: "decision", step: { ...step, at: last?.sentAt ?? cursor.at }, evidence: decision }
       const change = wrote.findLast(
         (each) => each.event === step.event && !seen.has(each.revision) && isNotable(each) && isRelated(each, cursor),
@@ -217,8 +229,8 @@ function* findCauseInTrace(cursor: Cursor, seen: ReadonlySet<number>): HistoryQu
 }
 
 /**
- * Picks the decision behind the last reported item among simultaneous ones. Prefers one by the component that made the
- * write.
+ * Picks the decision behind the last reported item, among the decisions made while handling one event. Prefers one by
+ * the component that made the write.
  */
 function decisionBehind(evidence: readonly Evidence[], cursor: Cursor): Evidence | undefined {
   const all = evidence.filter((each) => isRelevantDecision(each, cursor))

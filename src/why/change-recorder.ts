@@ -5,8 +5,8 @@ import type { Kernel } from "../sim/kernel.ts"
 import { Ledger } from "./ledger.ts"
 
 /**
- * Records a kernel's writes in a ledger. The changes come from etcd, and their origins from the API servers' audit
- * logs.
+ * Records the writes to API objects in a running simulation (`kernel`) in a `Ledger`. The changes come from etcd, and
+ * the requests that made them from the API servers' audit logs.
  */
 export class ChangeRecorder {
   readonly ledger: Ledger
@@ -24,7 +24,10 @@ export class ChangeRecorder {
     this.#revision = etcdRevision(kernel)
   }
 
-  /** Called after a process handles an event at `at`. Remembers the time if it advanced etcd's revision. */
+  /**
+   * Call this after the process named `actor` has handled an event at `at`. If the event advanced etcd's revision, its
+   * time is remembered.
+   */
   handled(actor: string, at: Micros): void {
     if (actor !== "etcd") return
     const revision = etcdRevision(this.#kernel)
@@ -37,7 +40,8 @@ export class ChangeRecorder {
   }
 
   /**
-   * Records the writes since the last poll. Call it at least every few hundred events, because audit logs are short.
+   * Records the writes since the last poll. Call it at least every few hundred events, because an audit log keeps only
+   * its latest entries.
    */
   poll(): void {
     const { revision, changes } = changesAfter(this.#kernel, this.#revision)

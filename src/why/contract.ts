@@ -9,8 +9,8 @@ export type Question =
   /** Why does this condition have its current status? */
   | { readonly type: "condition"; readonly key: string; readonly condition: string }
   /**
-   * What caused a message or an event line? `at` is when it was sent or logged. `revision` is set if the line reports a
-   * write.
+   * What caused a network message or a line of the event log? `at` is when it was sent or logged. `revision` is set if
+   * the line reports a write.
    */
   | { readonly type: "event"; readonly event: number; readonly at: Micros; readonly revision?: number }
 
@@ -19,7 +19,7 @@ export interface Sentence extends Message {
   readonly at: Micros
   /** The underlying event, for follow-up questions. */
   readonly event: number
-  /** The object revisions that the decision read, if the sentence reports one. */
+  /** If the sentence reports a component's decision, the object revisions that the component read. */
   readonly read: readonly Read[]
 }
 
@@ -38,7 +38,7 @@ export interface Chain {
  * image.
  */
 export interface Reason extends Message {
-  /** When it started, if known. The page offers to seek there. */
+  /** When the problem started, if known. The page offers to rewind to that time. */
   readonly since: Micros | undefined
   readonly reasons: readonly Reason[]
 }

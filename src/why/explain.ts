@@ -22,11 +22,12 @@ export function* explain(question: Question, facts: WorldFacts): HistoryQuery<Ex
 }
 
 /**
- * Explains an object's creation, scheduling, state and deletion, from the latest change of each kind since it was last
- * created.
+ * Explains an object's creation, scheduling, state and deletion. Each of these gets a causal chain that starts at the
+ * latest such change since the object was last created.
  */
 function* ofObject(key: string, facts: WorldFacts): HistoryQuery<Explanation | undefined> {
-  // Read first: tracing can replay history for seconds, while the cluster moves on.
+  // Read the blockers first, because tracing causes can replay history for seconds, and the cluster keeps running
+  // meanwhile.
   const blockers = yield* requestBlockers(key)
   const all = yield* requestChanges(key)
   const life = all.slice(

@@ -7,8 +7,8 @@ import type { Reason } from "./contract.ts"
 import type { Change } from "./ledger.ts"
 
 /**
- * A request for history data that an explanation yields. This lets the page (whose world may span two workers), tests
- * and the CLI share the same logic.
+ * A request for history data, which the generators that build explanations yield. The page (whose simulation may span
+ * two workers), tests and the CLI each answer these requests in their own way, and share the rest of the logic.
  */
 export type HistoryRequest =
   /** The causes of an event handled at `at`, across all hosts. */

@@ -7,18 +7,18 @@ import { linesOfChange } from "./lines/changes.ts"
 import { keyOfObject, ownerOf } from "./names.ts"
 import type { Message } from "./message.ts"
 
-/** One revision of an object, with its cause and its event lines. */
+/** One revision of an API object, with the request that caused it and its lines in the event log. */
 export interface Change {
   readonly revision: number
-  /** The page's key: "services/default/web". */
+  /** The key by which the UI identifies the object, such as "services/default/web". */
   readonly key: string
   readonly kind: string
   readonly name: string
   /** The key of the object that controls it, or "". */
   readonly owner: string
   /**
-   * `asked`: its spec changed. `placed`: it was assigned to a node. `going`: it was marked for deletion and still
-   * exists.
+   * What happened to the object. `made`: it was created. `asked`: its spec changed. `placed`: it was assigned to a
+   * node. `going`: it was marked for deletion and still exists. `gone`: it was removed. `changed`: any other update.
    */
   readonly what: "made" | "changed" | "asked" | "placed" | "going" | "gone"
   readonly at: Micros
@@ -47,8 +47,8 @@ export interface Written {
 const changesMax = 50_000
 
 /**
- * The most recent changes and the events that caused them, indexed by revision, object and event. For Leases only
- * changes of holder are kept, because renewals would fill it.
+ * A bounded history of the most recent changes to API objects and the events that caused them, indexed by revision,
+ * object and event. Lease renewals are not kept, because they would fill the history.
  */
 export class Ledger {
   readonly #changes = new Map<number, Change>()
@@ -59,7 +59,7 @@ export class Ledger {
 
   /** Records a change that etcd made at `at`. */
   note(change: ObjectChange, at: Micros): void {
-    // The default roles are written together, in one revision. Only the first is kept.
+    // If one revision has several changes, as when the default RBAC roles are written together, only the first is kept.
     if (this.#changes.has(change.revision)) return
     const object = (change.object ?? change.before) as JsonObject
     const lines = linesOfChange(change)
@@ -90,7 +90,10 @@ export class Ledger {
       for (const oldest of this.#written.keys()) return void this.#written.delete(oldest)
   }
 
-  /** etcd was restored to that revision, and will use the later ones again. */
+  /**
+   * Drops the changes after `revision`. Call it when etcd was restored to that revision, because etcd will then reuse
+   * the later revision numbers.
+   */
   forgetAfter(revision: number): void {
     for (const change of [...this.#changes.values()].reverse()) if (change.revision > revision) this.#remove(change)
     this.#written.clear()

@@ -11,6 +11,6 @@ export interface Message {
    */
   readonly subject: string
   readonly tone: "normal" | "warning" | "learner"
-  /** Whether it stops "Next event" and gets a mark on the timeline. */
+  /** Whether the page's "Next event" button stops at this message, and the timeline shows a marker for it. */
   readonly interesting: boolean
 }

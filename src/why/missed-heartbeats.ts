@@ -30,8 +30,9 @@ export function missedHeartbeatsOf({ say, about }: Evidence): readonly MissedHea
 }
 
 /**
- * Explains missed heartbeats, which have no causing event: reports the last heartbeat, then the input or scenario fault
- * that stopped the process, if there was one.
+ * Explains missed heartbeats. They cannot be traced like other effects, because no event causes a message to be absent.
+ * Instead this reports the last heartbeat, and then the user's input or scenario fault that stopped the process, if
+ * there was one.
  */
 export function* explainMissedHeartbeat(
   { host, process, renewed }: MissedHeartbeat,

@@ -12,14 +12,17 @@ import { lineOfStep, lineOfRecovery } from "./lines/scenarios.ts"
 import { keyOfRead } from "./names.ts"
 import type { Message } from "./message.ts"
 
-/** Whether a change deserves a sentence. Most are routine status updates. */
+/** Whether a change deserves a sentence in an explanation. Most changes are routine status updates, which do not. */
 export const isNotable = ({ what, lines }: Change): boolean => what !== "changed" || lines.length > 0
 
 /** Whether a change is significant in itself, rather than a side effect such as a taint after missed heartbeats. */
 export const isSignificant = ({ what, lines }: Change): boolean =>
   what !== "changed" || lines.some(({ interesting }) => interesting)
 
-/** Describes a change by its last interesting line, since one status update can make a Pod both running and ready. */
+/**
+ * Describes a change by the last of its event log lines that is marked interesting. There can be several, since one
+ * status update can make a Pod both running and ready.
+ */
 export function sentenceOfChange(change: Change): Sentence {
   const { at, event, kind, name, key, what, lines } = change
   const line = lines.findLast(({ interesting }) => interesting) ??
@@ -53,7 +56,10 @@ export function sentenceOfDecision({ at, event }: Step, evidence: Evidence): Sen
   return { ...(linesOfDecision(evidence)[0] ?? plain(evidence)), at, event, read: evidence.read }
 }
 
-/** The message for a decision that has no event line. All of its evidence fields become values. */
+/**
+ * The message for a decision that has no line in the event log. All fields of its `about` become values for the
+ * message's placeholders.
+ */
 function plain({ say, about, read }: Evidence): Message {
   const [first] = read
   return {
@@ -92,8 +98,8 @@ export const sentenceOfStep = (step: StepView): Sentence =>
   )
 
 /**
- * The scenario step that ran at `at`, when the scenario runner sent a message. A hidden step is reported as hidden.
- * Undefined during the scenario's setup.
+ * The sentence for the timeline step that began or ended at `at`, the time at which the scenario runner sent a message.
+ * If no visible step matches, the sentence says that the cause is hidden. Undefined during the scenario's setup.
  */
 export function sentenceOfScenarioRun({ startedAt, steps }: ScenarioRunView, at: Micros): Sentence | undefined {
   if (startedAt === undefined || at < startedAt) return undefined

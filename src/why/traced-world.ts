@@ -14,12 +14,12 @@ import { clusterSnapshot, type MachineState } from "./not/snapshot.ts"
 import { blockersOf } from "./not/blockers.ts"
 import { ChangeRecorder } from "./change-recorder.ts"
 
-/** The number of events between two reads of the audit logs, which are short. */
+/** The number of events between two reads of the API servers' audit logs, which keep only their latest entries. */
 const eventsPerPoll = 200
 
 /**
- * A single-threaded world that records all causes from its start, including faults that scenarios hide. For the CLI and
- * tests.
+ * A single-threaded simulation that records the cause of every event from its start, so that it can answer "Why?"
+ * questions. It also reveals faults that scenarios hide. For the CLI and tests.
  */
 export class TracedWorld {
   readonly world: World
@@ -28,7 +28,10 @@ export class TracedWorld {
 
   readonly #machines: (kernel: Kernel) => readonly MachineState[]
 
-  /** `machines` returns the machines' real state. Without it, reasons on machines are not reported. */
+  /**
+   * `machines` returns the machines' real state. Without it, explanations omit reasons such as a machine being off or a
+   * process being stopped.
+   */
   constructor(setup: Setup, machines: (kernel: Kernel) => readonly MachineState[] = () => []) {
     this.#machines = machines
     this.world = new World(setup)

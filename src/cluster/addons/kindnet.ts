@@ -2,7 +2,10 @@ import type { JsonObject } from "../../base/json.ts"
 
 export const kindnetImage = "docker.io/kindest/kindnetd:v20260131"
 
-/** kind's Pod network: an agent on every node, tolerating all taints. */
+/**
+ * The manifests of kindnet, the Pod network add-on of kind: a DaemonSet that runs on every node and tolerates all
+ * taints.
+ */
 export const kindnet = (endpoint: string): readonly JsonObject[] => [
   { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "kindnet", namespace: "kube-system" } },
   {

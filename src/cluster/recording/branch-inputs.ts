@@ -1,6 +1,9 @@
 import type { Input, Saved } from "../../sim/recording.ts"
 
-/** All inputs of a branch, including those shared with its ancestors. Empty for an unknown branch. */
+/**
+ * All inputs of a branch (one alternative history of a saved cluster), including those that it shares with its
+ * ancestors. Empty for an unknown branch.
+ */
 export function inputsOf<To>({ branches }: Pick<Saved<To>, "branches">, id: number): readonly Input<To>[] {
   const branch = branches.find((each) => each.id === id)
   if (!branch) return []

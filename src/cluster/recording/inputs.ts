@@ -27,8 +27,8 @@ import { lineMax, durationMax, textsMax } from "./limits.ts"
 import { scenarioInputFields, readScenarioInput } from "./scenario-inputs.ts"
 
 /**
- * Tracks the machines, traffic flows and amount of text that the inputs so far have produced. They determine whether
- * the next input is valid.
+ * Tracks the state that a recording's inputs have produced so far: the machines, the running streams of user traffic
+ * and the total amount of text. This state determines whether the next input is valid.
  */
 export class InputTracker {
   readonly topology: Topology
@@ -43,7 +43,10 @@ export class InputTracker {
     this.#members = hosts.map((spec) => ({ spec, removed: false }))
   }
 
-  /** An input's recipient, given by name (format 2) or by position among the profile's hosts (format 1). */
+  /**
+   * Reads an input's recipient from its `to` field. Version 2 of the recording format gives a name. Version 1 gives a
+   * numeric actor ID, which depends on the order of the cluster's hosts.
+   */
   recipientOf(fields: FieldReader): ActorId {
     if (typeof fields.get("to") !== "string") return fields.integer("to", 0) as ActorId
     const requireTarget = fields.text("to", 200)
@@ -52,7 +55,7 @@ export class InputTracker {
     return to
   }
 
-  /** The machine that a host input is addressed to. */
+  /** The machine that `to` addresses; undefined if `to` is a process on a machine (a slot other than 0). */
   hostAt(to: ActorId): HostSpec | undefined {
     return slotOf(to) === 0 ? this.#members[hostOf(to) - 1]?.spec : undefined
   }
@@ -169,7 +172,7 @@ function readBody(outer: FieldReader, tracker: InputTracker, to: ActorId): Body 
   }
 }
 
-/** The maximum length of a run ID or shell ID. */
+/** The maximum length of the ID of a terminal command (`run`) or of a shell session (`shell`). */
 const runMax = 100
 
 const optional = (fields: FieldReader, field: string, max: number): object =>
@@ -262,7 +265,7 @@ function readRule(fields: FieldReader): Rule {
   }
 }
 
-/** The maximum delay of a network rule. */
+/** The maximum delay of a network rule: one hour, in microseconds. */
 const delayMax = 3_600_000_000
 
 function readEffect(path: string, value: Json | undefined): Effect {

@@ -1,6 +1,9 @@
 import { minutes } from "../../base/time.ts"
 
-/** The limits of a recording: inputs per branch, total characters of text, and characters per line. */
+/**
+ * The limits of a recording: the inputs per branch (`inputsMax`), the total characters of text in a branch's inputs
+ * (`textsMax`), and the characters of one command line (`lineMax`).
+ */
 export const inputsMax = 20_000
 export const textsMax = 20_000_000
 export const lineMax = 200_000

@@ -15,9 +15,9 @@ import { InputTracker, readInput } from "./inputs.ts"
 import { branchesMax, branchNameMax, charactersMax, inputsMax, durationMax } from "./limits.ts"
 
 /**
- * Validates an untrusted saved world or recording from a file, a link or browser storage. The result contains only
- * validated fields, and an error names the invalid field. Accepts any value and never throws. A single-history
- * recording (`{ recording, now, hash }`) becomes a world with one branch.
+ * Validates an untrusted saved cluster from a file, a link or browser storage. The result contains only validated
+ * fields, and an error names the invalid field. Accepts any value and never throws. A saved cluster can have several
+ * branches (alternative histories); the single-history format `{ recording, now, hash }` is converted to one branch.
  */
 export function readSaved(value: unknown): Result<Saved> {
   try {
@@ -40,7 +40,7 @@ export function parseSaved(text: string): Result<Saved> {
   return readSaved(value)
 }
 
-/** An exam result opens as the recording in it. */
+/** If `value` is an exam result, returns the recording inside it. Any other value is returned unchanged. */
 function unwrapResult(value: unknown): unknown {
   if (!isObject(value) || value["kind"] !== "ExamResult") return value
   if (value["version"] !== 1)
@@ -123,7 +123,7 @@ function readWorld(fields: FieldReader): { readonly head: Head; readonly machine
   return { head, machines: () => new InputTracker(topology, hostsOf(topology)) }
 }
 
-/** The year 2200. */
+/** The latest start time that a recording may give its cluster: the year 2200, in microseconds since 1970. */
 const epochMax = 7_258_118_400_000_000
 
 function readRecordedTopology(fields: FieldReader, seed: number): Topology {
@@ -179,7 +179,10 @@ function readBranch(fields: FieldReader, before: readonly SavedBranch[], tracker
   }
 }
 
-/** Reads the inputs that follow `first`. They must be in order, and each must be valid for the world at its time. */
+/**
+ * Reads the inputs that follow `first`, the inputs shared with the parent branch. They must be in order, and each must
+ * be valid for the cluster as the earlier inputs left it.
+ */
 function readInputs(fields: FieldReader, first: readonly Input[], tracker: InputTracker): readonly Input[] {
   const list = fields.list("inputs", inputsMax - first.length)
   for (const input of first) tracker.accept(input)

@@ -1,7 +1,9 @@
 import type { Micros } from "../../base/time.ts"
 import type { Recording, Saved } from "../../sim/recording.ts"
 
-/** Converts a recording to a saved world with one branch, positioned at `now`. */
+/**
+ * Converts a recording to the format of a saved cluster, with a single branch of history that is positioned at `now`.
+ */
 export const savedAt = ({ inputs, ...rest }: Recording, now: Micros): Saved => ({
   ...rest,
   branches: [{ id: 1, name: "main", forkedAt: 0 as Micros, shared: 0, inputs, end: now }],

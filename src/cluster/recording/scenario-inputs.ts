@@ -49,7 +49,10 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
   }
 }
 
-/** Reads a script or a part of one, and throws unless it is valid. */
+/**
+ * Reads a field that holds a scenario script or a part of one, and throws unless it is valid. `toScript` wraps a part
+ * in a complete script, so that it can be validated.
+ */
 function scriptIn(fields: FieldReader, field: string, toScript: (part: JsonObject) => JsonObject): JsonObject {
   const value = fields.get(field)
   if (

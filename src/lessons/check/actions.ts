@@ -4,7 +4,7 @@ import type { Micros } from "../../base/time.ts"
 import { readScenario } from "../../scenarios/script/scenario.ts"
 import type { Files, Problem } from "../contract.ts"
 
-/** One line of a file that scripts a learner: solve.txt, wrong-too-many.txt. */
+/** One line of a script that plays the learner when a lesson is checked, such as solve.txt or wrong-too-many.txt. */
 export type Action = { readonly line: number; readonly text: string } & (
   | { readonly type: "command"; readonly command: string; readonly host?: string }
   | { readonly type: "follow"; readonly until: string | undefined }
@@ -28,7 +28,10 @@ type ActionParser = (rest: string, files: Files) => object | { readonly error: s
 
 const needs = (what: string): { readonly error: string } => ({ error: `needs ${what}` })
 
-/** "app=web" is a selector and "zone-b" a zone. Anything else is a name. */
+/**
+ * Converts the argument of a `fault` line to a fault target. "app=web" is a label selector and "zone-b" a zone.
+ * Anything else is a name.
+ */
 function targetOf(word: string): JsonObject {
   if (word === "") return {}
   return word.includes("=") ? { selector: word } : /^zone-[a-z]$/.test(word) ? { zones: [word] } : { names: [word] }

@@ -98,7 +98,10 @@ export function inlinesOf(
 
 const pageLinks = [...views.map((id) => `view:${id}`), ...diagramViews.map((id) => `diagram:${id}`)]
 
-/** The words after a code block's language: `host=node-1`, `file=app.js`, `fails`, `example`. Other words are ignored. */
+/**
+ * Parses the options after a code block's language: `host=node-1`, `file=app.js`, `fails` and `example`. Other words
+ * are ignored.
+ */
 function codeOptions(meta: string): Pick<CodeBlock, "host" | "file" | "expects"> {
   const host = /(?:^|\s)host=([\w-]+)/.exec(meta)?.[1]
   const file = /(?:^|\s)file=(\w[\w.-]*)(?:\s|$)/.exec(meta)?.[1]

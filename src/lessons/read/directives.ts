@@ -93,7 +93,10 @@ function readDirective(node: Directive, source: Markdown, report: ReportProblem)
   return [{ ...read({ children, blocks, text, template, report, line, source }), ...(view && { view }), line }]
 }
 
-/** A spotlight may have a button: `asks="Delete me" line="kubectl delete pod web-1"`, or `asks="Why am I here?"`. */
+/**
+ * Reads a spotlight, which highlights an element of the diagram. It may have a button, whose label is in `asks` and
+ * whose command is in `line`: `asks="Delete me" line="kubectl delete pod web-1"`, or just `asks="Why am I here?"`.
+ */
 function readSpotlight({ text, template, blocks, report, line }: DirectiveContext): Step {
   const words = text("asks")
   if (words === "" && text("line") !== "") report(line, "needs a button label in asks", "line")

@@ -8,12 +8,14 @@ import type { DrillTitle, Files, LessonTitle, Library, Problem } from "../contra
 import { frontMatterOf } from "./split.ts"
 import { lessonReferences, mappingIn, scenarioReferences } from "./references.ts"
 
-/** `index.yaml`: tracks, and the folders of their lessons in order. */
+/**
+ * The schema of `index.yaml`: a list of tracks (courses), each with a title and the folders of its lessons in order.
+ */
 const index = list(record({ title: text({ max: 100 }), lessons: list(text({ max: 100 }), { max: 100 }) }), { max: 50 })
 
 /**
- * Finds the lessons and drills in a directory and bundles each with the files that it refers to. An invalid one is
- * listed too, so that opening it shows its errors.
+ * Finds the lessons and drills (standalone scenarios) in a directory, and bundles each with the files that it refers
+ * to. An invalid one is listed too, so that opening it shows its errors.
  */
 export function readLibrary(files: Files): Library {
   const bundles = new Map<string, Files>()

@@ -6,8 +6,8 @@ import { directive } from "micromark-extension-directive"
 import type { Expression, Files, Template, Value } from "../contract.ts"
 
 /**
- * Private-use characters that delimit an expression's placeholder during parsing, so that Markdown rules do not apply
- * between the braces.
+ * Before parsing, each `{{ expression }}` is replaced by its index between these two private-use characters, so that
+ * Markdown rules do not apply to the expression.
  */
 const [before, after] = ["\uE000", "\uE001"]
 const held = new RegExp(`${before}(\\d+)${after}`)
@@ -67,7 +67,10 @@ export function readMarkdown(text: string, files: Files = {}, { hasValues = true
   }
 }
 
-/** Restores the expressions in a text from the syntax tree. */
+/**
+ * Converts text from the syntax tree to a template, by replacing each placeholder with the expression that it stands
+ * for.
+ */
 export const templateOf = (text: string, { values }: Markdown): Template =>
   text
     .split(held)

@@ -16,8 +16,9 @@ const scenarioFile = "scenario.yaml"
 type Problems = { readonly problems: readonly Problem[] }
 
 /**
- * Builds a lesson's script from its goals and marks, the manifests in `start/` and its scenario file, or returns all
- * problems. `file` is the file with the front matter.
+ * Builds the script that the scenario runner executes for a lesson, from the lesson's goals, its checkpoints
+ * (`:::mark`), the manifests in `start/` and its scenario file. Returns all problems if the script is invalid. `file`
+ * is the file with the front matter.
  */
 export function readScript(
   files: Files,

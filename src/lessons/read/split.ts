@@ -11,8 +11,9 @@ import type { ReportProblem } from "./blocks.ts"
 const charactersMax = 40_000
 
 /**
- * An empty directive right before the next one need not be closed: removing one colon turns it into a single-line
- * directive.
+ * Matches the first colon of an empty `:::mark`, `:::run`, `:::check` or `:::spotlight` directive that is directly
+ * followed by another directive. Removing that colon makes it a single-line directive (`::name`), so authors need not
+ * close it.
  */
 const emptyDirective = /^:(?=::(?:mark|run|check|spotlight)\{.*\}\s*\n:::\w)/gm
 

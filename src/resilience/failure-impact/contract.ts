@@ -2,11 +2,18 @@ import type { JsonObject } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
 import type { TrafficInput } from "../../traffic/flows.ts"
 
-/** The cluster capabilities that a failure impact measurement tests. */
+/**
+ * The cluster capabilities that are tested to measure the impact of a failure: API reads and writes, scheduling, the
+ * replacement of a deleted Pod ("healing"), Service traffic, and DNS ("names").
+ */
 export const capabilities = ["reads", "writes", "scheduling", "healing", "traffic", "names"] as const
 export type Capability = (typeof capabilities)[number]
 
-/** The message catalogue key of a finding, such as "reads/answered". */
+/**
+ * The message catalogue key of a finding, such as "reads/answered". "silent" means a timeout, "unasked" that the write
+ * which starts the test failed, "nothing" that there was nothing to test, and "share" that some of the attempts failed.
+ * See `messages/failure-impact.ts` for the texts.
+ */
 export type FindingKey =
   | `reads/${"answered" | "failed" | "silent"}`
   | `writes/${"made" | "failed" | "silent"}`
@@ -33,7 +40,10 @@ export type MachineAction =
       readonly process: string
     }
 
-/** An input that a measurement gives to the world: a command on the laptop, user traffic, or a machine action. */
+/**
+ * An input that a measurement sends to the simulated cluster: a command on the learner's laptop ("line"), user traffic,
+ * or a machine action.
+ */
 export type Action =
   | { readonly type: "line"; readonly run: string; readonly line: string; readonly stdin?: string }
   | TrafficInput
@@ -45,19 +55,22 @@ export interface Step {
   readonly micros: Micros
 }
 
-/** Reads the state of the world after a step. */
+/** Reads the state of the simulated cluster after a step. */
 export interface MeasurementReader {
   /** `key` has the form "pods/default/web". */
   object(key: string): JsonObject | undefined
   list(plural: string, namespace?: string): readonly JsonObject[]
   /** The exit code and output of a command on the laptop; undefined until it has finished. */
   line(run: string): { readonly exit: number; readonly text: string } | undefined
-  /** The request counts of a traffic flow. `unnamed` counts the failures in which the name did not resolve. */
+  /**
+   * The request counts of a stream of user traffic. `unnamed` counts the failures in which the DNS name did not
+   * resolve.
+   */
   flow(id: string): { readonly answered: number; readonly failed: number; readonly unnamed: number } | undefined
 }
 
 /**
- * A measurement yields steps and reads the world only through the reader that each step returns. The owner of the world
- * drives it.
+ * A measurement is a generator that yields steps. The code that owns the simulation executes each step and resumes the
+ * generator with a reader, which is the measurement's only access to the cluster.
  */
 export type Measurement<T> = Generator<Step, T, MeasurementReader>

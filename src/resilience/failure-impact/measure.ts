@@ -4,7 +4,7 @@ import { seconds } from "../../base/time.ts"
 import type { Action, Finding, Findings, Measurement, MeasurementReader, FindingKey } from "./contract.ts"
 import { workloadName, textOf } from "./workload.ts"
 
-/** How long to wait for a response, and for the replacement of a deleted Pod. */
+/** How long to wait for a response (`timeoutSeconds`), and for the replacement of a deleted Pod (`healingSeconds`). */
 const timeoutSeconds = 10
 const healingSeconds = 25
 /** Requests per second that simulated users send to a Service. */
@@ -21,7 +21,10 @@ const names: readonly string[] = [
 
 const runOf = (what: string): string => `${workloadName}/${what}`
 
-/** Tolerates every taint: the test is whether a Pod gets scheduled, not where. */
+/**
+ * The Pod for the scheduling test. It tolerates every taint, because the test is whether a Pod gets scheduled, not
+ * where.
+ */
 const pod = {
   apiVersion: "v1",
   kind: "Pod",
@@ -44,9 +47,9 @@ const flow = (id: string, target: string, perSecond = rate): Action => ({
 })
 
 /**
- * Measures what the cluster can currently do. kubectl reads, writes and creates a Pod. Users send requests to
- * `address`, a Service with Pods, and to names that have not been looked up recently. Finally it deletes a Pod and
- * waits for the replacement.
+ * Measures what the cluster can currently do. It uses kubectl to read, to write and to create a Pod. It sends user
+ * traffic to `address`, which is a Service with Pods, and to DNS names that have not been looked up recently. Finally
+ * it deletes a Pod and waits for the replacement.
  */
 export function* measure(address: string | undefined): Measurement<Findings> {
   const lines: readonly Action[] = [

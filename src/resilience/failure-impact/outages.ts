@@ -13,7 +13,7 @@ interface Machine {
 /** The outage of one component or node, with the actions that cause it and those that end it. */
 export interface Outage {
   readonly name: string
-  /** The machine that the component runs on; empty if there are several. */
+  /** The machine that the component runs on; empty if there are several, or if the outage is of a whole node. */
   readonly host: string
   readonly how: "stopped" | "hung" | "down"
   /** How long the outage lasts before the measurement: either briefly, or until the cluster has detected it. */
@@ -23,7 +23,7 @@ export interface Outage {
 }
 
 const shortOutage = seconds(3)
-/** By then an unresponsive node is NotReady and receives no more traffic. */
+/** An outage this long has been detected: the unresponsive node is NotReady and receives no more traffic. */
 const detectedOutage = seconds(75)
 
 const controlPlaneComponents: readonly PlanePart[] = [
@@ -63,7 +63,10 @@ export function outagesOf(machines: readonly Machine[]): readonly Outage[] {
   ]
 }
 
-/** A process that the kubelet would restart cannot be stopped, so it is frozen instead. */
+/**
+ * The outage of one process on these hosts. Use "hung" for a process in a container: the kubelet would restart it if it
+ * were stopped, so it is frozen instead.
+ */
 function outageOf(process: string, how: "stopped" | "hung", hosts: readonly string[], micros: Micros): Outage {
   const [fail, recover] =
     how === "stopped" ? (["process/stop", "process/start"] as const) : (["process/hang", "process/resume"] as const)

@@ -10,9 +10,15 @@ export interface ClusterReader {
   readonly epochMicros: number
   /** Undefined while no etcd member is running with its log replayed. The cluster's objects cannot be read then. */
   readonly store: EtcdReader | undefined
-  /** The request counts of user traffic, by flow; undefined while the users' machine is down. */
+  /**
+   * The request counts of each stream of simulated user traffic (a flow), by name. Undefined while the machine that
+   * sends the traffic is down.
+   */
   readonly traffic: Readonly<Record<string, FlowCounters>> | undefined
-  /** Reads a machine at once. Only observers outside the simulation can, and only within their shard. */
+  /**
+   * Reads a file or log on a machine synchronously. Only readers outside the simulation have this, and it returns
+   * undefined for a machine that another shard (worker) simulates.
+   */
   readonly read?: (machine: string, task: ReadTask) => AgentResult | undefined
 }
 

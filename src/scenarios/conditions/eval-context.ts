@@ -8,7 +8,7 @@ export interface EvalContext {
   readonly reader: ClusterReader
   /** When the scenario's clock started. */
   readonly startedAt: Micros
-  /** The time of a mark or a timeline step. */
+  /** When the timeline step or the mark (a named checkpoint) of that name was reached; undefined if it has not been. */
   readonly timeOf: (name: string) => Micros | undefined
   readonly answerTo: (id: string) => string | undefined
   readonly traffic: (flow: string) => TrafficStats | undefined
@@ -16,13 +16,16 @@ export interface EvalContext {
   readonly sampleSizeMin?: number
   /** Called with a description of each selector, and whether it matched anything. */
   readonly onSelect?: (sought: string, found: boolean) => void
-  /** The latest result of a task on a machine; undefined while the first one is pending. */
+  /**
+   * The latest result of a task on a machine, such as reading a file or probing a port; undefined while the first
+   * result is pending.
+   */
   readonly sample: (machine: string, task: AgentTask) => AgentResult | undefined
   /** The scenario's parameter values, fixed or picked at random, by name. */
   readonly params: Readonly<Record<string, Json>>
 }
 
-/** The request counts of a traffic flow since it began, or since the last mark. */
+/** The request counts of a stream of user traffic since it began or, if later, since the latest mark. */
 export interface TrafficStats {
   readonly sent: number
   readonly succeeded: number

@@ -46,7 +46,7 @@ const etcdType: RecordType = {
   fields: { members: "int", healthy: "int", leader: "string", term: "int", revision: "int" },
 }
 
-/** Wraps a function that reads etcd. It has no value while etcd is down. */
+/** Wraps a CEL function that reads etcd, so that it returns `NoValue` while etcd is down. */
 const fromEtcd =
   (
     read: (store: EtcdReader, now: number, ...args: readonly string[]) => Json | NoValue,
@@ -56,7 +56,7 @@ const fromEtcd =
 
 const json = (object: ApiObject): JsonObject => object as unknown as JsonObject
 
-/** "*" stands for all namespaces. */
+/** Converts the namespace argument of a function. "*" stands for all namespaces, and becomes undefined. */
 const scopeOf = (namespace: string): string | undefined => (namespace === "*" ? undefined : namespace)
 
 /** The objects of a kind that match a selector. */
@@ -237,8 +237,8 @@ const isWorker = ({ metadata }: ApiObject): boolean =>
   metadata.labels?.["node-role.kubernetes.io/control-plane"] === undefined
 
 /**
- * The variables and functions that a scenario's expressions can use. They include its parameters and its marks, whose
- * value is their time since the start.
+ * The variables and functions that a scenario's CEL expressions can use. They include the scenario's parameters and its
+ * marks (named checkpoints). The value of a mark is the time from the scenario's start to that mark.
  */
 export const vocabularyOf = (
   params: Readonly<Record<string, Type>>,

@@ -28,7 +28,7 @@ export interface FaultScope {
   /** Unique among active faults. The IDs of its network rules begin with it. */
   readonly id: string
   readonly machines: readonly Machine[]
-  /** The names in its target that are not machines. */
+  /** The names in the fault's target that are not machines, such as images. */
   readonly names: readonly string[]
 }
 
@@ -38,39 +38,51 @@ export type Fault<W = unknown> = MachineFault<W> | PodFault<W>
 interface Common<W> {
   /** The schema of the fault's `with` field. */
   readonly settings: Shape<W>
-  /** Without a target, it applies to all eligible machines or Pods. */
+  /** If the scenario gives no target, the fault applies to all eligible machines or Pods. */
   readonly everywhere?: true
-  /** It acts only in clusters that enforce resource limits. */
+  /** The fault works only in clusters that enforce resource limits. */
   readonly needsLimits?: true
-  /** It acts only in clusters whose components depend on their files. */
+  /** The fault works only in clusters whose components depend on files on their disks, such as certificates. */
   readonly needsFiles?: true
-  /** It acts only in clusters that run on the simulated cloud. */
+  /** The fault works only in clusters that run on the simulated cloud. */
   readonly needsCloud?: true
-  /** It acts once, and has no duration. */
+  /** The fault acts once, and has no duration. */
   readonly once?: true
 }
 
-/** A fault on machines, their init or the links between them. It acts once when it begins and once when it ends. */
+/**
+ * A fault on machines, the services that they run or the network links between them. It acts once when it begins and
+ * once when it ends.
+ */
 export interface MachineFault<W = unknown> extends Common<W> {
   readonly hits: "machines"
   /**
-   * The roles of the machines that it can target. Machines with any role but the first must be named explicitly or by
-   * zone.
+   * The roles of the machines that the fault can target. A target with `selector`, `count` or `percent` matches only
+   * the first role, unless `unit` is "etcd".
    */
   readonly roles: readonly string[]
-  /** Its target names images instead of machines. */
+  /** The fault's `target.names` are images instead of machines. */
   readonly images?: true
-  /** Its machines appear unresponsive while it lasts. */
+  /** The machines appear unresponsive while the fault lasts. */
   readonly silences?: true
   /** Only machines with this systemd unit or static Pod can be hit. */
   readonly unit?: string
-  /** The container in kube-system that it acts on. */
+  /** The name of the container in kube-system that the fault acts on. */
   readonly addon?: string
-  /** A reboot undoes it. If another fault caused the reboot, it is injected again this long after power-on. */
+  /**
+   * Set for a fault that a reboot undoes. If another fault caused the reboot, this one is injected again this long
+   * after power-on.
+   */
   readonly reinjectAfter?: Micros
-  /** A task for each machine's agent to run when the fault begins. */
+  /**
+   * A task to run on each target machine when the fault begins. The machine's scenario agent, a hidden process, runs
+   * it.
+   */
   readonly task?: AgentTask
-  /** The fewest machines that it must hit out of `total`. Without a target it hits that many, the etcd leader first. */
+  /**
+   * The fewest machines that the fault must hit, out of `total` eligible ones. Without a target it hits that many, the
+   * etcd leader first.
+   */
   needs?(total: number): number
   begin(scope: FaultScope, settings: W): readonly FaultInput[]
   end(scope: FaultScope, settings: W): readonly FaultInput[]
@@ -81,9 +93,14 @@ export type PodFault<W = unknown> = ContainerFault<W> | PodNetworkFault<W> | Pod
 
 interface OnPods<W> extends Common<W> {
   readonly hits: "pods"
-  /** Why it cannot act on a Pod, as the rest of a sentence that starts with the Pod's name. */
+  /**
+   * Why the fault cannot act on a Pod, as the rest of a sentence that starts with the Pod's name. Undefined if it can.
+   */
   cannot?(pod: JsonObject, settings: W): string | undefined
-  /** Likewise, why it acts without the effect that its name promises. */
+  /**
+   * A warning that the fault acts on a Pod but may not have the effect that its name promises. It has the same form as
+   * the result of `cannot`.
+   */
   caveat?(pod: JsonObject): string | undefined
   /** Restricts the fault to the Pods of a system component. The target then only selects their machines. */
   readonly component?: { readonly namespace: string; readonly selector: string }
@@ -99,7 +116,10 @@ export interface PodCommandFault<W = unknown> extends OnPods<W> {
   command(namespace: string, pods: readonly string[], settings: W): string
 }
 
-/** Acts on the processes of containers, including those that start while it lasts: deleting the Pod does not fix it. */
+/**
+ * A fault on the processes of containers, including those that start while it lasts, so deleting the Pod does not fix
+ * it.
+ */
 export interface ContainerFault<W = unknown> extends OnPods<W> {
   /** Which containers of the Pod's spec it hits; all by default. */
   selects?(container: JsonObject, settings: W): boolean

@@ -15,7 +15,10 @@ export const imagePullError: MachineFault = {
   end: (scope) => withhold(scope, "registry/restore"),
 }
 
-/** Sends the registry's only process one message per image, because another fault may still withhold some of them. */
+/**
+ * Sends the registry one message per image. Each image is then restored separately, so that one which another active
+ * fault also withholds can stay unavailable.
+ */
 const withhold = (
   { machines, names }: FaultScope,
   type: "registry/withhold" | "registry/restore",

@@ -7,7 +7,7 @@ import type { MachineFault } from "./fault.ts"
  */
 export const staleProxyRules: MachineFault = {
   hits: "machines",
-  // User traffic passes through a machine with its own kube-proxy rules.
+  // "users" is the machine that sends simulated user traffic. It runs its own kube-proxy.
   roles: ["worker", "control-plane", "users"],
   everywhere: true,
   addon: "kube-proxy",

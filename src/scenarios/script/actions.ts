@@ -15,7 +15,10 @@ export type Action =
       readonly duration: Micros | undefined
     }
   | { readonly type: "apply"; readonly manifest: Required<Manifest> }
-  /** A command for the laptop, or for `node`. It runs in the named shell, or else in a new one. */
+  /**
+   * A shell command for the learner's laptop or, if `node` is set, for that node. It runs in the shell session named
+   * `shell`, or else in a new one.
+   */
   | {
       readonly type: "line"
       readonly line: TextTemplate
@@ -100,7 +103,7 @@ function readDoAction(
       `${path}.delete`,
     )
   if (kubectl !== undefined) return line(reader, kubectl, `${path}.kubectl`)
-  // The command is not a template: braces in it belong to the shell.
+  // The command of a `run` action is not parsed as a template, because braces in it belong to the shell.
   if (run) {
     const node = run.node === undefined ? undefined : reader.template(run.node, `${path}.run.node`)
     return { ...run, type: "line", line: { text: () => run.line, uses: new Set() }, shell: run.shell ?? "", node }
@@ -144,5 +147,8 @@ const line = (reader: ScriptReader, args: string, path: string): Action => ({
 
 const inNamespace = (namespace: string | undefined): string => (namespace === undefined ? "" : ` -n ${namespace}`)
 
-/** Single quotes are the only characters to escape inside a single-quoted shell string. */
+/**
+ * Serializes `value` for use inside a single-quoted shell string, where single quotes are the only characters to
+ * escape.
+ */
 const quotedForShell = (value: JsonObject): string => JSON.stringify(value).replaceAll("'", String.raw`'\''`)

@@ -85,7 +85,10 @@ const shellCommand: Shape<ShellCommand> = either(
 const service = described("A Service: svc/web, or its name", text({ max: 300 }))
 const path = text({ max: 200 })
 
-/** With `to`, starts a traffic flow. Without it, changes the rate of the named flow; a rate of 0 stops it. */
+/**
+ * The schema of a `traffic` action. With `to`, it starts a stream of user requests. Without `to`, it changes the rate
+ * of the stream called `name`, and a rate of 0 stops that stream.
+ */
 const trafficSpec = record({
   name,
   to: optional(service),

@@ -8,7 +8,10 @@ export interface Goal {
   /** The condition's source, which is shown to the learner if there is no other description. */
   readonly text: string
   readonly within: Micros | undefined
-  /** The step or mark at which the goal opens; the start of the scenario if undefined. */
+  /**
+   * The timeline step or mark (named checkpoint) at which the goal starts to be evaluated; the start of the scenario if
+   * undefined.
+   */
   readonly since: string | undefined
   readonly stable: Micros
   readonly points: number

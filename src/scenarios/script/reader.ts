@@ -52,7 +52,10 @@ export class ScriptReader {
     return { text: () => "", uses: new Set() }
   }
 
-  /** Files are inlined before a script is read, so a manifest without text is missing. */
+  /**
+   * Returns a manifest with its text. Files are inlined before a script is read, so a manifest without text is reported
+   * as a missing file.
+   */
   manifest({ name, text }: Manifest, path: string): Required<Manifest> {
     if (text === undefined) this.problem(path, `there is no file ${name}`)
     return { name, text: text ?? "" }

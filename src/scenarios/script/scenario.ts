@@ -22,10 +22,13 @@ export interface Scenario {
   readonly traffic: NonNullable<Script["traffic"]>
   readonly steps: readonly TimelineStep[]
   readonly goals: readonly Goal[]
-  /** If there is one, `goals` holds its checks. */
+  /** The graded tasks of a timed scenario, such as an exam. If this is set, `goals` holds the checks of these tasks. */
   readonly taskList: TaskList | undefined
   readonly hints: readonly Hint[]
-  /** The timeline runs before this is true, but the scenario is shown as being prepared. */
+  /**
+   * Until this condition holds, the learner sees the scenario as being prepared, although its timeline is already
+   * running.
+   */
   readonly openWhen: Condition | undefined
   readonly stops: readonly { readonly when: Condition; readonly verdict: "Passed" | "Failed" }[]
   /** The variables and functions available to its expressions. */
@@ -126,7 +129,10 @@ function scenarioOf(reader: ScriptReader, text: Script): Scenario {
 
 /** The total CEL cost limit for one tick of the scenario runner. */
 const tickFuelMax = 1_000_000
-/** The checks of tasks run for a few seconds only, so they may cost more. */
+/**
+ * The total CEL cost limit for one tick of a scenario with tasks. It is higher, because their checks are evaluated only
+ * during the few seconds of grading.
+ */
 const gradingFuelMax = 4_000_000
 
 function unique(reader: ScriptReader, field: string, names: readonly string[]): void {
@@ -136,7 +142,7 @@ function unique(reader: ScriptReader, field: string, names: readonly string[]): 
   })
 }
 
-/** Each parameter may refer to the earlier ones. */
+/** Reads the script's `params` and declares them as variables. Each parameter may refer to the earlier ones. */
 function readParams(
   reader: ScriptReader,
   { params = {} }: Script,

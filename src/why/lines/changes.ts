@@ -6,7 +6,10 @@ import { linesOfPod } from "./pod.ts"
 import type { Message } from "../message.ts"
 import { linesOfDeployment, linesOfNamespace, linesOfReplicaSet, linesOfSlice } from "./workloads.ts"
 
-/** The event lines for a change: conditions, phases, taints, leaders and Events. A Lease renewal has none. */
+/**
+ * The event log lines for a change to an API object: conditions, phases, taints, leaders and Events. A Lease renewal
+ * has none.
+ */
 export function linesOfChange(change: ObjectChange): readonly Message[] {
   const { object, before } = change
   switch ((object ?? before)?.["kind"]) {
@@ -105,7 +108,10 @@ function readyOf(node: JsonObject): { readonly status: string; readonly reason: 
   return { status: text(ready?.["status"]), reason: text(ready?.["reason"]), message: text(ready?.["message"]) }
 }
 
-/** The context names the component that manages the taint, unless it is the node lifecycle controller. */
+/**
+ * The message values for a taint. `context` selects a variant of the message that names the component which manages the
+ * taint. It is absent for the node lifecycle controller.
+ */
 function aboutTaint(taint: string): Record<string, string> {
   if (taint.startsWith("node.cloudprovider.kubernetes.io/")) return { taint, context: "cloud" }
   return taint.startsWith("ToBeDeletedByClusterAutoscaler:") ? { taint, context: "autoscaler" } : { taint }

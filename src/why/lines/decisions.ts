@@ -3,8 +3,8 @@ import type { Evidence } from "../../sim/types.ts"
 import type { Message } from "../message.ts"
 
 /**
- * The event lines for a decision that a component made on its own observation. Most decisions are already reported by
- * the change that they make (`Bound to node-2`), so this covers only those whose reason would otherwise be lost.
+ * The event log lines for a decision that a component made. Most decisions are already reported by the change that they
+ * make, such as a Pod's binding, so this covers only those whose reason would otherwise be lost.
  */
 export function linesOfDecision({ say, about, read }: Evidence): readonly Message[] {
   const [{ namespace = "" } = {}] = read

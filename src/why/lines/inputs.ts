@@ -20,7 +20,7 @@ const reading: readonly string[] = [
   "diff",
 ]
 
-/** The event line for a learner's input. `nameOf` maps a host ID to its name. */
+/** The event log line for a learner's input. `nameOf` maps a host ID to its name. */
 export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (host: HostId) => string): Message {
   const { type, line = "", process, rule, id = "", zone, node, request } = body as unknown as JsonObject
   if (type === "terminal/line") return lineOfRun(text(line))
@@ -38,7 +38,8 @@ export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (h
   if (zone !== undefined)
     return { say: text(type), about: { zone: text(zone) }, subject: "", tone: "learner", interesting: true }
   if (isTrafficInput(body)) return lineOfTraffic(body)
-  // The scenario run reports its own steps.
+  // An input to the scenario runner is not marked interesting, because the scenario run has its own lines for its
+  // steps.
   if (text(type).startsWith("play/"))
     return { say: text(type), about: {}, subject: "", tone: "learner", interesting: false }
   const host = nameOf(hostOf(to))
@@ -69,7 +70,10 @@ const lineOfTraffic = (input: TrafficInput): Message => ({
   interesting: true,
 })
 
-/** A request from a client of `orrery serve`. The client is the first word of its User-Agent: "kubectl", "Helm". */
+/**
+ * The line for a request from a client of `orrery serve`. The client's name is the first word of its User-Agent, such
+ * as "kubectl" or "Helm".
+ */
 function lineOfRequest({ method, path, headers }: HttpRequest): Message {
   const client = /^[\w.-]{1,40}/.exec(headers["user-agent"] ?? "")?.[0]
   const isDryRun = /[?&]dryRun=All/.test(path)
@@ -86,7 +90,7 @@ function lineOfRequest({ method, path, headers }: HttpRequest): Message {
   }
 }
 
-/** A command that the learner entered on the laptop. */
+/** The line for a command that the learner entered in a terminal. */
 function lineOfRun(line: string): Message {
   const words = line.trim().split(/\s+/)
   return {

@@ -25,7 +25,7 @@ const containers = (state: JsonObject, restartCount = 0): JsonObject => ({
 })
 const deleting = { deletionTimestamp: "2026-01-01T12:00:00Z", deletionGracePeriodSeconds: 30 }
 
-describe("the event lines of a Pod", () => {
+describe("the event log lines of a Pod", () => {
   it.each([
     ["it is created", pod(), undefined, ['pod/created normal pods/b/a {"name":"a"}']],
     ["it is deleted", undefined, pod(), ['pod/gone normal pods/b/a {"name":"a"}']],
@@ -86,7 +86,7 @@ describe("the event lines of a Pod", () => {
   })
 })
 
-describe("the event lines of a workload", () => {
+describe("the event log lines of a workload", () => {
   const deployment = (
     ...conditions: readonly (readonly [type: string, status: string, reason?: string])[]
   ): JsonObject => ({
@@ -167,7 +167,7 @@ describe("the event lines of a workload", () => {
     expect(formatLines(key, object, before)).toEqual(lines)
   })
 
-  it("uses the page's key for an Event's object, and names the reporting component", () => {
+  it("gives a Kubernetes Event its involved object as subject, and names the reporting component", () => {
     const event = {
       kind: "Event",
       type: "Warning",
@@ -195,7 +195,7 @@ it("a ReplicaSet's decision distinguishes having no Pods, missing one and missin
   expect(linesOfDecision({ say: "ttl/cluster-size", about: {}, read: [] })).toEqual([])
 })
 
-it("a read-only command gets no mark on the timeline", () => {
+it("a read-only command is not marked interesting, so it gets no marker on the timeline", () => {
   expect(
     ["kubectl get pods", "kubectl describe pod a", "kubectl delete pod a"].map(
       (line) =>

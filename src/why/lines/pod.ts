@@ -4,8 +4,9 @@ import type { ObjectChange } from "../../cluster/observe.ts"
 import type { Message } from "../message.ts"
 
 /**
- * The event lines for a change of a Pod. Changes of condition, phase or readiness are interesting, so they stop "Next
- * event". Creation and deletion are not, because a decision or the learner's command has already reported them.
+ * The event log lines for a change to a Pod. Changes of condition, phase or readiness are marked interesting, so the
+ * page's "Next event" button stops at them. Creation and deletion are not, because a controller's decision or the
+ * learner's command has already reported them.
  */
 export function linesOfPod({ key: subject, object, before }: ObjectChange): readonly Message[] {
   const name = nameOf(object ?? before)
@@ -41,7 +42,7 @@ const warning = { tone: "warning" } as const
 
 function linesOfPhase(object: JsonObject, before: JsonObject, line: MakeLine): readonly Message[] {
   const phase = textAt(object, "status", "phase")
-  // A terminating Pod is expected to exit.
+  // The phase of a terminating Pod is not reported, because the Pod is expected to exit.
   if (phase === textAt(before, "status", "phase") || textAt(object, "metadata", "deletionTimestamp") !== "") return []
   switch (phase) {
     case "Running":
@@ -65,7 +66,7 @@ function linesOfReadiness(object: JsonObject, before: JsonObject, line: MakeLine
   const is = readinessOf(object)
   if (is === readinessOf(before)) return []
   if (is === "True") return [line("pod/ready")]
-  // A terminating or finished Pod is expected to be unready.
+  // A terminating or finished Pod is expected to become unready, so that is not reported.
   const expected =
     textAt(object, "metadata", "deletionTimestamp") !== "" ||
     ["Succeeded", "Failed"].includes(textAt(object, "status", "phase"))

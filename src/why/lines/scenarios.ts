@@ -3,13 +3,16 @@ import { faultKinds } from "../../scenarios/faults/index.ts"
 import type { StepView, GoalView, ScenarioRunView } from "../../scenarios/view.ts"
 import type { Message } from "../message.ts"
 
-/** An event line with its time. */
+/** A line of the event log, with its time. */
 export interface TimedMessage {
   readonly at: Micros
   readonly line: Message
 }
 
-/** The event lines for a scenario run's steps, messages and goal verdicts, without what is hidden from the player. */
+/**
+ * The event log lines for a scenario run's steps, messages and goal verdicts. Steps that are hidden from the learner
+ * are left out.
+ */
 export const linesOfScenarioRun = ({ steps, said, goals }: ScenarioRunView): readonly TimedMessage[] =>
   [
     ...steps.flatMap(linesOfStep),
@@ -27,7 +30,7 @@ function linesOfStep(step: StepView): readonly TimedMessage[] {
   ]
 }
 
-/** The line for a timeline step; undefined if it only showed a message or pointed at something. */
+/** The line for a timeline step; undefined unless the step injected a fault or ran a command. */
 export function lineOfStep({ act, machines, line }: StepView): Message | undefined {
   if (isFault(act)) return scenarioLine(`fault/${act}`, { on: machines.join(", ") }, subjectOf(machines))
   return line === "" ? undefined : scenarioLine("play/entered", { line })

@@ -3,7 +3,7 @@ import { listAt, nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import type { ObjectChange } from "../../cluster/observe.ts"
 import type { Message } from "../message.ts"
 
-/** The event lines for a Deployment's rollout, from its conditions. */
+/** The event log lines for a Deployment's rollout, derived from its conditions. */
 export function linesOfDeployment({ key: subject, object, before }: ObjectChange): readonly Message[] {
   if (!object) return []
   const about = {
@@ -32,7 +32,10 @@ export function linesOfDeployment({ key: subject, object, before }: ObjectChange
   return lines
 }
 
-/** Reports scaling. It is not marked interesting, because the Deployment or the learner initiated it. */
+/**
+ * The event log line for the scaling of a ReplicaSet. It is not marked interesting, because it only follows from an
+ * action of the Deployment controller or the learner.
+ */
 export function linesOfReplicaSet({ key: subject, object, before }: ObjectChange): readonly Message[] {
   if (!object) return []
   const name = nameOf(object)
@@ -44,8 +47,9 @@ export function linesOfReplicaSet({ key: subject, object, before }: ObjectChange
 }
 
 /**
- * Reports the number of a Service's ready Pods, which is interesting when it rises from or falls to zero. Endpoints
- * that are not Pods, such as the API servers, do not come from a controller and are ignored.
+ * The event log line for a change in the number of ready Pods in a Service's EndpointSlice. It is marked interesting
+ * when the number rises from or falls to zero. Endpoints that are not Pods, such as the API servers, do not come from a
+ * controller and are ignored.
  */
 export function linesOfSlice({ object, before }: ObjectChange): readonly Message[] {
   const either = object ?? before

@@ -56,8 +56,8 @@ function gates({ object, key, name }: Subject, ctx: DiagnosisContext): readonly 
 }
 
 /**
- * No container reports a problem, so the kubelet is mounting volumes, creating the sandbox or pulling. The Pod's Events
- * show any failure.
+ * The reason for a Pod that is not ready although no container reports a problem. The kubelet must still be mounting
+ * volumes, creating the sandbox or pulling images, and the Pod's Events show any failure.
  */
 function starting(subject: Subject, ctx: DiagnosisContext): Reason {
   const { object, key, name } = subject

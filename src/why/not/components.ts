@@ -3,7 +3,7 @@ import type { Reason } from "../contract.ts"
 import type { MachineState, ProcessState, ClusterSnapshot } from "./snapshot.ts"
 import { clockOf, reason, sinceOf } from "./diagnosis.ts"
 
-/** Every component needs these to write and to watch. */
+/** Every control plane component needs etcd and the API server in order to write and to watch. */
 const sharedDependencies = ["etcd", "kube-apiserver"] as const
 
 /** Why a control plane component is not working, or undefined if it is. Its Lease shows when it last worked. */

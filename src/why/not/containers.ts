@@ -30,7 +30,7 @@ export function containerReasons(subject: Subject, ctx: DiagnosisContext): reado
   ]
 }
 
-/** Whether an init container has succeeded or, as a sidecar, has started. */
+/** Whether an init container has succeeded or, if it is a sidecar, is started and ready. */
 const isInitDone = (status: JsonObject): boolean => {
   const ended = objectAt(status, "state", "terminated")
   return ended ? numberAt(ended, "exitCode") === 0 : status["started"] === true && status["ready"] === true
@@ -86,8 +86,8 @@ const firstBackOff = seconds(10)
 const backOffMax = seconds(300)
 
 /**
- * Reports the registry's error, the last pull attempt and the next. The kubelet's back-off doubles with each failure,
- * up to five minutes.
+ * Reports a failed image pull: the registry's error, the last attempt and the next one. The kubelet's back-off doubles
+ * with each failure, up to five minutes.
  */
 function image({ subject: { key }, look: ctx, events, status }: Case, message: string): Reason {
   const tries = events.filter((event) => event.reason === "Failed" && event.message.startsWith("Failed to pull image"))

@@ -42,7 +42,10 @@ export const replicaSetPods: Diagnosis = {
   },
 }
 
-/** A StatefulSet creates its Pods one at a time, unless its podManagementPolicy is Parallel. */
+/**
+ * The reason that names the unready Pod which a StatefulSet is waiting for. A StatefulSet creates its Pods one at a
+ * time, unless its `podManagementPolicy` is Parallel.
+ */
 function inOrder({ object }: Subject, pods: readonly JsonObject[]): readonly Reason[] {
   const first =
     textAt(object, "spec", "podManagementPolicy") === "OrderedReady"

@@ -74,7 +74,7 @@ function heldBy(subject: Subject, finalizer: string, ctx: DiagnosisContext): rea
   ]
 }
 
-/** The dependents that block its deletion. */
+/** The dependents that block the subject's deletion, because their owner reference sets `blockOwnerDeletion`. */
 function dependents({ object, namespace }: Subject, ctx: DiagnosisContext): readonly JsonObject[] {
   const uid = textAt(object, "metadata", "uid")
   return deletableResources()
@@ -89,7 +89,10 @@ function dependents({ object, namespace }: Subject, ctx: DiagnosisContext): read
 const deletableResources = (): readonly string[] =>
   builtinRegistry.kinds.filter(({ view, verbs }) => !view && verbs.includes("delete")).map(({ plural }) => plural)
 
-/** A scheduled Pod is removed only after its kubelet confirms that its containers have stopped. */
+/**
+ * Why a terminating Pod is still waiting for its kubelet. A scheduled Pod is removed only after the kubelet confirms
+ * that its containers have stopped.
+ */
 function kubeletConfirmation(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
   const { object, key, name } = subject
   const node = textAt(object, "spec", "nodeName")

@@ -40,7 +40,7 @@ export function reason(
   return { say, about, subject, tone: "warning", interesting: false, since: more.since, reasons: more.reasons ?? [] }
 }
 
-/** The reasons for the first items, followed by a count of the rest. */
+/** Applies `each` to the first `listedMax` items. If there are more, a final reason gives their number. */
 export function bounded<T>(all: readonly T[], each: (item: T) => readonly Reason[]): readonly Reason[] {
   const shown = all.slice(0, listedMax).flatMap(each)
   return all.length > listedMax ? [...shown, reason("not/more", { count: all.length - listedMax }, "")] : shown

@@ -21,7 +21,7 @@ const findings: readonly string[] = [
   "NamespaceDeletionContentFailure",
 ]
 
-/** A namespace stuck in Terminating: the objects still in it, and what blocks them. */
+/** A namespace stuck in Terminating: the objects still in it, and what blocks their deletion. */
 export const namespaceDeletion: Diagnosis = {
   kinds: ["Namespace"],
   reasons(subject, ctx) {

@@ -20,7 +20,8 @@ export const serviceEndpoints: Diagnosis = {
   reasons(subject, ctx) {
     const { object, key, name, namespace } = subject
     const selector = labelsAt(object, "spec", "selector")
-    // Without a selector, endpoints are managed manually, or not needed for an ExternalName.
+    // A Service without a selector is not diagnosed. Its endpoints are managed manually or, for an ExternalName, not
+    // needed.
     if (isDeleting(subject) || Object.keys(selector).length === 0) return []
     const all = ctx.list("pods", namespace)
     const pods = all.filter((pod) => matches(fromMap(selector), labelsAt(pod, "metadata", "labels")))

@@ -9,11 +9,11 @@ import type { Kernel } from "../../sim/kernel.ts"
 import type { AuditEntry } from "../../apiserver/audit.ts"
 import { auditedRequests, isRefused, type AuditedRequest } from "../audit.ts"
 
-/** A read-only view of the cluster at one time, from which reasons are derived. */
+/** A read-only view of the cluster at one time, used to find the reasons why an object is not in its desired state. */
 export interface ClusterSnapshot {
   readonly now: Micros
   readonly epochMicros: number
-  /** "pods/default/web-5d7f-x2k" */
+  /** The object with a key such as "pods/default/web-5d7f-x2k". */
   object(key: string): JsonObject | undefined
   /** Objects of a kind by its plural, in one namespace or in all. */
   list(plural: string, namespace?: string): readonly JsonObject[]
@@ -24,7 +24,10 @@ export interface ClusterSnapshot {
   decision(uid: string): DecisionRecord | undefined
   /** Whether a scheduler with a profile of that name is active. */
   hasScheduler?(name: string): boolean
-  /** The latest request that an API server refused before storage, among those that match a predicate. */
+  /**
+   * The latest request that matches `test` and that an API server refused before it reached etcd, such as at
+   * authorization or admission.
+   */
   refusal(test: (entry: AuditEntry) => boolean): AuditedRequest | undefined
 }
 
@@ -44,11 +47,11 @@ export interface ProcessState {
   readonly leads?: boolean
   /** An etcd member that knows no leader. */
   readonly leaderless?: true
-  /** From its log: why it has exited, or why it cannot use the API server or etcd. */
+  /** The error from the process's log: why it has exited, or why it cannot use the API server or etcd. */
   readonly error?: string
 }
 
-/** Creates a read-only snapshot of the world whose control plane this kernel runs. */
+/** Creates a read-only snapshot of the cluster. `kernel` must be the event loop that simulates the control plane. */
 export function clusterSnapshot(kernel: Kernel, machines: readonly MachineState[]): ClusterSnapshot {
   return {
     now: kernel.now,
@@ -78,7 +81,7 @@ interface SchedulerState {
   readonly config: { readonly schedulerNames?: readonly string[] }
 }
 
-/** The active schedulers. A standby has no decisions. */
+/** The states of the schedulers that are leaders. A standby is recognized by having no `decisions` in its state. */
 const schedulersIn = (kernel: Kernel): readonly SchedulerState[] =>
   kernel.hosts.flatMap(({ actors }) =>
     actors.flatMap((actor) =>
