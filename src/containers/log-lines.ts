@@ -21,7 +21,10 @@ interface Piece {
 
 /** Options for reading a log. */
 export interface LogOptions {
-  /** Only complete lines that ended in [from, until). */
+  /**
+   * Selects the lines that ended at or after `from` and before `until`. If `until` is set, an incomplete last line is
+   * left out.
+   */
   readonly from?: Micros
   readonly until?: Micros
   /** Only lines written at or after this time. */
@@ -122,8 +125,8 @@ export function logTail(disk: Disk, container: string, tailLines: number, epochM
 }
 
 /**
- * The log of the current or previous instance of a Pod's container on that host, or undefined if there is none. For use
- * outside the simulation.
+ * The log lines of the current or previous instance of a Pod's container on `host`, or undefined if there is no such
+ * instance. It reads the host's disk directly, for callers outside the simulation such as tests.
  */
 export function containerLog(
   host: Host,

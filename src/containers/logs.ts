@@ -3,9 +3,9 @@ import type { Disk } from "../sim/types.ts"
 import { logKey } from "./files/disk-layout.ts"
 
 /**
- * A container's log, which the runtime stores on the node's disk. It keeps the newest 256 kB; a real runtime rotates 10
- * MiB files. A line that repeats at a fixed interval, such as a probe's access log line, is stored as one entry with a
- * count.
+ * A container's log, which the runtime stores on the node's disk. It keeps the newest 256 kB, whereas a real runtime
+ * rotates 10 MiB files. A line that repeats at a fixed interval, such as a probe's access log line, is stored as one
+ * entry with a count.
  */
 export interface Log {
   readonly chars: number
@@ -22,16 +22,22 @@ interface LogEntry {
 
 const logCharsMax = 256 * 1_024
 const chunkMax = 64
-/** How many of the last entries can repeat at the same time, interleaved. */
+/**
+ * How many of the latest entries are checked for a repetition. This many periodic lines can be interleaved and still be
+ * stored as one entry each.
+ */
 const repeatingEntriesMax = 4
 
-/** Placeholders for a line's timestamp, in the formats that various servers use. */
+/**
+ * Placeholders for a line's timestamp, in the formats that various servers use. Each is a private-use character that is
+ * replaced when the log is read.
+ */
 export const stamps = {
   /** 01/Jan/2026:12:00:00 +0000 */
   access: "\ue000",
   /** 2026/01/01 12:00:00 */
   error: "\ue001",
-  /** 2026-01-01T12:00:00Z, and the same with six fractional digits */
+  /** 2026-01-01T12:00:00Z for `plain`, and 2026-01-01T12:00:00.000000Z for `micro` */
   plain: "\ue002",
   micro: "\ue003",
   /** 2026-01-01 12:00:00.000 */

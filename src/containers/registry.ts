@@ -30,7 +30,10 @@ interface RegistryState {
   readonly sending: Table<number, Handle>
   next: number
   readonly declared: readonly DeclaredImage[]
-  /** Images that were deleted here. */
+  /**
+   * The full names of the images that have been deleted from the registry. Pulling one fails as if its tag did not
+   * exist.
+   */
   withheld: readonly string[]
 }
 
@@ -52,8 +55,8 @@ const bytesPerMicro = 100
 const overhead = millis(100)
 
 /**
- * One process that simulates every public registry. It serves the images in the catalogue, and stand-ins for the
- * others.
+ * One process that simulates every public registry. It serves the images in the catalogue (`images/catalogue.ts`), and
+ * generic placeholder images (stand-ins) for unknown third-party repositories.
  */
 export const registry: Program<RegistryState> = {
   name: "registry",

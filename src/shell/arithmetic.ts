@@ -85,7 +85,10 @@ function divisor(value: number): number {
 
 const wordBits = 64
 
-/** JavaScript's bitwise operators cut numbers to 32 bits; the shell's use 64. */
+/**
+ * Applies a bitwise operation to 64-bit integers, as the shell does. JavaScript's own operators would cut the numbers
+ * to 32 bits.
+ */
 const bitwise =
   (operation: (a: bigint, b: bigint) => bigint) =>
   (a: number, b: number): number =>

@@ -10,14 +10,20 @@ import { absolute, normalizePath, type Dialect, type Outcome, type ShellFiles, t
 import { signalName } from "./traps.ts"
 import { assigned, environmentOf, localised, own, unassigned, without } from "./variables.ts"
 
-/** The result of a builtin: it may end the shell, need more input, or have a script run in this shell. */
+/**
+ * The result of a builtin. It has finished ("done"), ends the shell ("exit"), needs more input ("read"), or has a
+ * script to run in this shell ("source").
+ */
 type BuiltinResult =
   | { readonly type: "exit"; readonly code: number; readonly state: ShellState }
   | { readonly type: "done"; readonly state: ShellState; readonly outcome: Outcome }
   | { readonly type: "read" }
   | { readonly type: "source"; readonly body: Script; readonly parameters: readonly string[] }
 
-/** `variables` are the shell's and those assigned in front of the command. */
+/**
+ * A builtin command. `variables` has the shell's variables plus those assigned in front of the command, as in `IFS=:
+ * read`.
+ */
 type Builtin = (
   args: readonly string[],
   state: ShellState,
@@ -38,7 +44,7 @@ const fails = (state: ShellState, message: string, code = 1): BuiltinResult =>
 const builtins: Readonly<Record<string, Builtin>> = {
   exit: ([code], state) => ({ type: "exit", code: code === undefined ? state.code : Number(code) & 255, state }),
   cd: changeDirectory,
-  // There are no symbolic links, so -L and -P agree.
+  // There are no symbolic links, so `pwd -L` and `pwd -P` print the same.
   pwd: (args, state) =>
     args.every((arg) => /^-[LP]+$|^[^-]/.test(arg))
       ? done(state, 0, `${state.directory}\n`)
@@ -109,7 +115,7 @@ function trap(words: readonly string[], state: ShellState): BuiltinResult {
   return done({ ...state, traps: { ...without(state.traps, signals), ...Object.fromEntries(added) } })
 }
 
-/** "name=value" as its two parts; the value is undefined without "=". */
+/** Splits "name=value" into its two parts. The value is undefined if there is no "=". */
 function pairOf(word: string): readonly [name: string, value: string | undefined] {
   const equals = word.indexOf("=")
   return equals < 0 ? [word, undefined] : [word.slice(0, equals), word.slice(equals + 1)]
@@ -128,7 +134,10 @@ function alias(words: readonly string[], state: ShellState): BuiltinResult {
   return done({ ...state, aliases }, errors === "" ? 0 : 1, output, errors)
 }
 
-/** `export`, `readonly`, `local` and `declare`. `implied` are the attributes that the command itself gives. */
+/**
+ * Implements `export`, `readonly`, `local` and `declare`. `implied` is the option letter that the command itself
+ * implies: "x" for `export`, "r" for `readonly`, and "" for the other two.
+ */
 function declaration(command: string, implied: string): Builtin {
   return (args, before) => {
     const options = parseOptions(command, args, { flags: command === "export" ? "pn" : "xra" })

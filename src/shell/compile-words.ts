@@ -52,7 +52,8 @@ function compilePart(part: WordPart, capture: Capture, quoted: boolean): readonl
       if (!part.expression) throw new NotSimulated(part.text)
       return [{ type: "sum", sum: compileArithmetic(part.expression, capture), quoted }]
     case "ProcessSubstitution":
-      // The command runs to its end first; its output is then read like a file.
+      // For `<(command)`, the command runs to its end first, and its output is then read like a file. `>(command)` is
+      // not simulated.
       if (!part.script || part.operator === ">") throw new NotSimulated(part.text)
       return [{ type: "text", text: descriptorPath(capture(part.script)), quoted: true }]
     case "Glob":

@@ -25,11 +25,13 @@ import { expandTilde, compileArithmetic, compileWord } from "./compile-words.ts"
 import type { Dialect } from "./state.ts"
 import { NotSimulated, type Assignment, type Redirect, type Script, type Step, type Text } from "./script.ts"
 
-/** The shell dialect, and whether a pipeline's commands run concurrently or one after another. */
+/**
+ * The shell dialect, and whether a pipeline's commands run concurrently ("together") or one after another ("in turn").
+ */
 export interface CompileOptions {
   readonly dialect: Dialect
   readonly pipes: "together" | "in turn"
-  /** Whether the script's host supports background jobs (`&`). */
+  /** Whether the code that will run the script supports background jobs (`&`). */
   readonly jobs?: boolean
 }
 
@@ -65,7 +67,10 @@ interface Unit {
   loops: number
   /** The enclosing loops, innermost last, with the `continue` and `break` jumps that still need their targets. */
   readonly enclosingLoops: { readonly continues: number[]; readonly breaks: number[]; readonly depth: number }[]
-  /** Greater than 0 inside conditions. */
+  /**
+   * The nesting depth of conditions, such as an `if` clause or the left side of `&&`. While it is above 0, a failure
+   * does not trigger `set -e`.
+   */
   tested: number
 }
 
@@ -189,7 +194,7 @@ function check(unit: Unit): void {
   if (unit.tested === 0) unit.steps.push({ type: "check" })
 }
 
-/** `codeIfEmpty` is the exit code if there is no expression. */
+/** Compiles an arithmetic command, `((…))`. `codeIfEmpty` is the exit code if there is no expression. */
 function calculation(unit: Unit, expression: ArithmeticExpression | undefined, codeIfEmpty = 0): void {
   const sum = expression && compileArithmetic(expression, substitution(unit))
   unit.steps.push(sum ? { type: "calculate", sum } : { type: "code", code: codeIfEmpty })
@@ -221,7 +226,8 @@ function testExpression(unit: Unit, node: TestExpression): void {
 }
 
 function matchesExpression(unit: Unit, left: Word, right: Word): void {
-  // Without quotes or expansions, the source text is the expression, backslashes included.
+  // If the right side of `=~` has no quotes or expansions, its source text is the regular expression, backslashes
+  // included.
   const isPlain = !/["'`]|\$[\w{(]/.test(right.text)
   const expression: Text = isPlain ? [{ type: "text", text: right.text, quoted: false }] : text(unit, right)
   unit.steps.push({ type: "regex", word: text(unit, left), expression })
@@ -258,7 +264,10 @@ function subshell(unit: Unit, fill: () => void): void {
 
 const text = (unit: Unit, word: Word): Text => expandTilde(compileWord(word, substitution(unit)))
 
-/** A command substitution runs before the word that needs it. */
+/**
+ * Returns a function that compiles a command substitution into steps that run before the word that contains it. That
+ * function returns the slot that will hold the output.
+ */
 function substitution(unit: Unit): (script: ParsedScript) => number {
   return (script) => {
     const slot = unit.slots++
@@ -404,7 +413,7 @@ interface LoopParts {
   readonly update?: () => void
 }
 
-/** A loop ends with the code of the last command of its body, or with 0 if that never ran. */
+/** Compiles a loop. Its exit code is that of the last command of its body, or 0 if the body never ran. */
 function repeat(unit: Unit, body: CompoundList, { test, exit, update }: LoopParts): void {
   const { steps } = unit
   const slot = unit.slots++

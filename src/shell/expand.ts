@@ -18,11 +18,14 @@ export interface ExpansionContext {
 }
 
 /**
- * The maximum length of a string, and of all the words of one command together. A loop that doubles a variable soon
- * reaches it.
+ * The maximum length of a string, and of all the fields that one word expands to. It stops a loop such as `X=$X$X` from
+ * exhausting memory.
  */
 const charactersMax = 1_000_000
-/** Replacing by pattern tries every substring, so it is limited to short values. */
+/**
+ * The maximum length of a value in `${NAME/pattern/word}` if the pattern contains `*`, because every substring is then
+ * tried.
+ */
 const replacedMax = 2_000
 
 /** Expands a word without field splitting, as for variable values, file names and `case` words. */
@@ -91,7 +94,7 @@ function valueOf(part: Variable, ctx: ExpansionContext): string | undefined {
   return ctx.variable(elementOf(part.name, String(index < 0 ? elementsOf(part.name, ctx).length + index : index)))
 }
 
-/** A subscript or an offset: a number or a variable, with an optional sign. */
+/** Parses an array subscript or a slice offset: a number or a variable, with an optional sign. */
 function subscriptOf(text: Text, ctx: ExpansionContext): Arithmetic {
   const [, sign = "", digits = ""] = /^[\s(]*(-?)(.*?)[\s)]*$/s.exec(expandText(text, ctx)) ?? []
   const operand: Arithmetic = { type: "value", text: [{ type: "text", text: digits, quoted: true }] }
@@ -129,7 +132,7 @@ function fields(text: Text, ctx: ExpansionContext): readonly Field[] {
       if (at > start) add(value.slice(start, at), false)
       start = at + 1
       if (at === value.length) return
-      // Blanks only separate. Any other separator also ends an empty field.
+      // Whitespace in IFS only separates fields. Any other separator also ends an empty field, so "a::b" has three.
       const isBlank = /\s/.test(value.charAt(at))
       if (!isBlank && !afterBlank) add("", false)
       afterBlank = isBlank && (afterBlank || open !== undefined)

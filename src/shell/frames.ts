@@ -7,7 +7,10 @@ export function scriptOf({ frames }: ShellState, own: Script): Script {
   return call?.type === "call" ? call.body : own
 }
 
-/** Closes the innermost frame, and restores the state that it had changed. */
+/**
+ * Closes the innermost frame (an open capture, redirection, subshell or call), and restores the state that it had
+ * changed.
+ */
 export function popFrame(state: ShellState): ShellState {
   const frame = state.frames.at(-1)
   const frames = state.frames.slice(0, -1)

@@ -29,7 +29,11 @@ import {
 import { atExit, handlePendingSignal, replaced } from "./traps.ts"
 import { assigned, environmentOf, expansionIn, localised, own, withDescriptors } from "./variables.ts"
 
-/** A command for the shell's host to run, and the destinations of its output. */
+/**
+ * A command for the shell's host to run, and the destinations of its output. The host is the code that calls {@link
+ * advance}: a container's process or a terminal. `tested` means that the command is part of a condition, so `set -e`
+ * ignores its failure.
+ */
 export interface CommandRequest {
   readonly type: "command"
   readonly argv: readonly string[]
@@ -61,8 +65,9 @@ export interface JobRequest {
 }
 
 /**
- * The result of advancing a shell: it needs a command run or more input, or has exited. `output` is for its own stdout
- * and stderr.
+ * The result of advancing a shell. `wants` says what it needs next: a command, pipeline or job to be started, more
+ * input ("read"), or only to be advanced again ("pause"). It is "exit" if the shell has ended. `output` is for the
+ * shell's own stdout and stderr.
  */
 export interface Progress {
   readonly state: ShellState
@@ -75,7 +80,10 @@ export interface Progress {
     | { readonly type: "read" | "pause" }
 }
 
-/** A shell pauses after this many steps without a command, or after this much output, so that a busy loop yields. */
+/**
+ * A shell pauses after `stepsMax` steps without a command, or after `outputMax` characters of output, so that a busy
+ * loop yields to its host.
+ */
 const stepsMax = 1_000
 const outputMax = 100_000
 
@@ -121,7 +129,7 @@ function catchFatal(state: ShellState, go: () => Progress): Progress {
   } catch (error) {
     if (!(error instanceof Fatal)) throw error
     const ended = { ...state, code: error.code }
-    // Only the subshell ends, unless the shell as a whole has run out of memory.
+    // Inside a subshell, a fatal error ends only that subshell. Running out of memory ends the whole shell.
     const next: Progress =
       error instanceof OutOfMemory
         ? { state: ended, output: [], wants: { type: "exit", code: error.code } }
@@ -250,7 +258,7 @@ function evaluateTest(
   return proceed(place.state(), { code: match ? 0 : 1 })
 }
 
-/** Processor time is not simulated, so only the elapsed time is printed. */
+/** Prints the result of `time`. CPU time is not simulated, so only the elapsed time is printed. */
 function printTime(state: ShellState, micros: number, files: ShellFiles): Progress {
   const seconds = micros / 1_000_000
   const errors = `\nreal\t${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(3)}s\n`
@@ -326,7 +334,7 @@ function assign(assignment: Assignment, ctx: ExpansionContext): void {
   values.forEach((value, i) => ctx.assign(elementOf(name, String(first + i)), value))
 }
 
-/** `set -x`. */
+/** Prints the command to standard error if `set -x` is on. */
 function trace(
   state: ShellState,
   prefix: ShellState["variables"],
@@ -339,7 +347,10 @@ function trace(
   return writeToSinks(state, sinksOf(state.frames), { fd: 2, text }, files)
 }
 
-/** Assignments alone have the exit code of their last command substitution. */
+/**
+ * Finishes a command that has only assignments. Its exit code is that of its last command substitution, or 0 if it has
+ * none.
+ */
 function onlyAssigned(
   { assignments, tested }: Simple,
   state: ShellState,
@@ -352,7 +363,10 @@ function onlyAssigned(
   return finish(state, sinks, { code: substitutes ? state.code : 0, output: "", errors: "" }, tested, files)
 }
 
-/** `prefix` holds the variable assignments in front of the command. */
+/**
+ * Calls a function or a builtin, or else asks the host to run the command. `prefix` holds the variable assignments in
+ * front of the command.
+ */
 function run(
   argv: readonly string[],
   prefix: ShellState["variables"],
@@ -412,7 +426,10 @@ function promptFor(argv: readonly string[]): readonly OutputChunk[] {
 /** The maximum depth of function calls. */
 const callsMax = 200
 
-/** Enters a function or a sourced script, within whose frame its redirections hold. Without `args` it shares the caller's parameters. */
+/**
+ * Enters a function or a sourced script. The call's redirections apply until it returns. If `args` is undefined, it
+ * shares the caller's positional parameters.
+ */
 function called(
   state: ShellState,
   call: Omit<Extract<Frame, { readonly type: "call" }>, "type" | "before">,
@@ -490,7 +507,8 @@ function finish(state: ShellState, sinks: Sinks, outcome: Outcome, tested: boole
 const failsScript = ({ code, options, frames, dialect }: ShellState): boolean =>
   code !== 0 &&
   options.includes("errexit") &&
-  // bash turns the option off in a command substitution.
+  // `set -e` does not apply inside a function that was called as a condition or, in bash, inside a command
+  // substitution.
   !frames.some((frame) => (frame.type === "call" && frame.tested) || (frame.type === "capture" && dialect === "bash"))
 
 /** The exit code of a pipeline, from those of its commands in order. */

@@ -13,7 +13,7 @@ export function isIncomplete(source: string): boolean {
 
 type Node = Readonly<Record<string, unknown>>
 
-/** Node properties that the parser computes lazily, so `Object.keys` does not list them. */
+/** Properties of syntax tree nodes that the parser computes lazily, so `Object.keys` does not list them. */
 const lazy: readonly string[] = [
   "args",
   "redirects",

@@ -6,8 +6,8 @@ export type Script = readonly Step[]
 
 export type Step =
   /**
-   * A simple command, or only assignments if it has no words. `tested` means that it is part of a condition, so a
-   * failure does not end the script.
+   * A simple command, or only assignments if it has no words. `tested` means that it is part of a condition, so its
+   * failure does not end the script under `set -e`.
    */
   | {
       readonly type: "run"
@@ -17,17 +17,20 @@ export type Step =
       readonly tested: boolean
     }
   | { readonly type: "jump"; readonly target: number }
-  /** Jumps unless the last command's success equals `ok`. */
+  /** Jumps to `target` unless the last command succeeded (if `ok` is true) or failed (if `ok` is false). */
   | { readonly type: "unless"; readonly ok: boolean; readonly target: number }
   | { readonly type: "code"; readonly code: number | "negated" }
-  /** Captures the output up to the matching close in `slot`, for a substitution or as the next command's input. */
+  /**
+   * Captures the output up to the matching "close" step in `slot`, for a command substitution or as the next command's
+   * input.
+   */
   | { readonly type: "capture"; readonly slot: number }
-  /** Applies these redirections to all commands up to the matching close. */
+  /** Applies these redirections to all commands up to the matching "close" step. */
   | { readonly type: "redirect"; readonly redirects: readonly Redirect[] }
   | { readonly type: "close" }
-  /** Uses the contents of `slot` as the input up to the matching close. */
+  /** Uses the contents of `slot` as the input up to the matching "close" step. */
   | { readonly type: "feed"; readonly slot: number }
-  /** Enters a subshell. Its variable changes are discarded at the matching leave, which is at `end`. */
+  /** Enters a subshell. Its variable changes are discarded at the matching "leave" step, whose index is `end`. */
   | { readonly type: "enter"; readonly end: number }
   | { readonly type: "leave" }
   /** Commands that run concurrently, each reading the previous one's output. */
@@ -41,8 +44,8 @@ export type Step =
   /** Applies `set -e` to the code of a compound command. */
   | { readonly type: "check" }
   /**
-   * Saves the exit code, 0 or the time in `slot`; restores the saved code; or prints the time elapsed since the saved
-   * time.
+   * "keep code" saves the last exit code in `slot`, "keep success" saves 0, and "restore code" makes the saved value
+   * the exit code again. "keep time" saves the current time, and "print time" prints the time elapsed since.
    */
   | { readonly type: "keep code" | "keep success" | "keep time" | "restore code" | "print time"; readonly slot: number }
   | { readonly type: "define"; readonly name: string; readonly body: Script }
@@ -57,7 +60,10 @@ export type Assignment = { readonly name: string; readonly append: boolean } & (
   | { readonly type: "array"; readonly elements: readonly Text[] }
 )
 
-/** Where a command's input comes from or its output goes. `fd` is 0, 1 or 2. */
+/**
+ * Where a command's input comes from or its output goes. `fd` is 0, 1 or 2. "file" is `>` or `>>`, "from" is `<`,
+ * "text" is a here-document or here-string, and "same" duplicates another descriptor, as in `2>&1`.
+ */
 export type Redirect = { readonly fd: number } & (
   | { readonly type: "file"; readonly file: Text; readonly append: boolean }
   | { readonly type: "from"; readonly file: Text }
@@ -70,7 +76,7 @@ export type Text = readonly Part[]
 
 export type Part =
   | { readonly type: "text"; readonly text: string; readonly quoted: boolean }
-  /** `index`: an element of an array. */
+  /** A variable reference. `index` is set for an element of an array. */
   | {
       readonly type: "variable"
       readonly name: string

@@ -161,7 +161,7 @@ describe("a script", () => {
     expect(run("echo {1..3}")).toBe("{1..3}\n[0]")
   })
 
-  it("that loops forever yields to its host", () => {
+  it("that loops forever pauses, so that its caller regains control", () => {
     const files: ShellFiles = {
       read: () => undefined,
       list: () => [],

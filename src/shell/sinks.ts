@@ -11,7 +11,7 @@ import {
   type Sinks,
 } from "./state.ts"
 
-/** The sinks for a command that has no redirections of its own. */
+/** The destinations (sinks) of standard output and standard error for a command that has no redirections of its own. */
 export function sinksOf(frames: readonly Frame[]): Sinks {
   let sinks: Sinks = { output: { type: "own", fd: 1 }, errors: { type: "own", fd: 2 } }
   for (const frame of frames) {
@@ -128,7 +128,10 @@ export function deliver(
   }
 }
 
-/** Where a background job writes: a command substitution does not wait for it. */
+/**
+ * The sinks of a background job. Output that a command substitution would capture goes to the shell's own output
+ * instead, because the substitution does not wait for the job.
+ */
 export const detached = ({ output, errors }: Sinks): Sinks => ({
   output: output.type === "capture" ? { type: "own", fd: 1 } : output,
   errors: errors.type === "capture" ? { type: "own", fd: 2 } : errors,

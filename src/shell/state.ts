@@ -4,7 +4,7 @@ import type { Permissions } from "./permissions.ts"
 
 /** A shell's state between two commands, as frozen plain data. */
 export interface ShellState {
-  /** The index of the next step, and the last command's exit code. */
+  /** `at` is the index of the script's next step. `code` is the last command's exit code. */
   readonly at: number
   readonly code: number
   readonly variables: Readonly<Record<string, string>>
@@ -14,7 +14,7 @@ export interface ShellState {
   /** The open frames, innermost last. */
   readonly frames: readonly Frame[]
   readonly captures: Readonly<Record<number, string>>
-  /** Its unread input, and whether more may follow. */
+  /** `input` is the shell's unread input. `open` is whether more may follow. */
   readonly input: string
   readonly open: boolean
   /** Numbers saved for later steps: the exit code of a loop's body, or the start of `time`. */
@@ -23,10 +23,13 @@ export interface ShellState {
   readonly loops: Readonly<Record<number, { readonly words: readonly string[]; readonly next: number }>>
   /** The options enabled with `set`. */
   readonly options: readonly ShellOption[]
-  /** The names of the variables that commands inherit, and of those that are read-only. */
+  /** `exported` names the variables that commands inherit, and `constants` those that are read-only. */
   readonly exported: readonly string[]
   readonly constants: readonly string[]
-  /** For $SECONDS, $RANDOM and `time`: the time in microseconds, the process, and how often $RANDOM was read. */
+  /**
+   * The inputs to $SECONDS, $RANDOM and `time`. `now` is the current time and `startedAt` the shell's start time, in
+   * microseconds. `process` is the shell's process number, and `draws` counts how often $RANDOM was read.
+   */
   readonly now: number
   readonly startedAt: number | undefined
   readonly process: number
@@ -36,7 +39,7 @@ export interface ShellState {
   readonly dialect: Dialect
   readonly functions: Readonly<Record<string, Script>>
   readonly aliases: Readonly<Record<string, string>>
-  /** The `trap` actions by signal name (or EXIT), and the signals that are pending. */
+  /** `traps` has the `trap` actions by signal name (or EXIT). `signals` lists the signals that are pending. */
   readonly traps: Readonly<Record<string, string>>
   readonly signals: readonly string[]
   /** Set when `exit` has ended the shell, as opposed to the end of its script. */
@@ -75,7 +78,10 @@ export type Dialect = "sh" | "bash"
 export interface OutputChunk {
   readonly fd: 1 | 2
   readonly text: string
-  /** It goes to the output of PID 1, a container's main process, instead of the writer's own. */
+  /**
+   * Set if the text goes to the output of PID 1, a container's main process, instead of the writer's own (as with `>
+   * /proc/1/fd/1`).
+   */
   readonly first?: true
 }
 
@@ -85,7 +91,7 @@ export interface ShellFiles {
   list(path: string): readonly string[]
   isDirectory(path: string): boolean
   write(path: string, text: string): string | undefined
-  /** Absent where modes and owners are not kept. */
+  /** File modes and owners. Absent on file systems that do not store them. */
   readonly permissions?: Permissions
 }
 
@@ -135,7 +141,10 @@ export interface Sinks {
   readonly errors: Sink
 }
 
-/** An open construct around a command: a capture, redirection, subshell or call. */
+/**
+ * An open construct around a command: output being captured ("capture"), a redirection ("redirect"), captured output
+ * used as input ("feed"), a subshell ("scope") or a call.
+ */
 export type Frame =
   | { readonly type: "capture"; readonly slot: number; readonly text: string }
   | { readonly type: "redirect"; readonly sinks: Sinks; readonly before: SavedInput | undefined }

@@ -1,14 +1,14 @@
 import type { JsonObject } from "../base/json.ts"
 
 /**
- * User actions at a terminal, on the laptop or a node's console. They are recorded as inputs. `run` identifies the
- * line, and appears in its outputs.
+ * User actions at a terminal, on the learner's machine (the laptop) or a node's console. They are recorded as
+ * simulation inputs, for replay. `run` is the ID of the entered command line, and appears in its outputs.
  */
 export type TerminalInput =
   /**
-   * Enters a line. It runs in the named shell, with its variables, directory and aliases, or else in a new one. `stdin`
-   * is its complete input. `by` is the address of a process that enters it in place of a user, and is notified when it
-   * ends.
+   * Enters a command line. It runs in the shell named by `shell`, with that shell's variables, directory and aliases,
+   * or else in a new one. `stdin` is its complete input. `by` is the address of a simulated process that enters the
+   * line in place of a user, and is notified when the line ends.
    */
   | {
       readonly type: "terminal/line"
@@ -22,13 +22,13 @@ export type TerminalInput =
   | { readonly type: "terminal/interrupt"; readonly run: string }
   /** Text for the running command's standard input, including newlines. */
   | { readonly type: "terminal/type"; readonly run: string; readonly text: string }
-  /** Ctrl-D: the end of that input. */
+  /** Ctrl-D: the end of the running command's standard input. */
   | { readonly type: "terminal/eof"; readonly run: string }
   /** The editor was closed. `text` is null if nothing was saved. */
   | { readonly type: "terminal/edited"; readonly run: string; readonly text: string | null }
   /**
-   * The contents of a URL that the page was asked to download, or null if it failed. Recording it lets a replay work
-   * offline.
+   * The contents of a URL that the browser page was asked to download, or null if that failed. Recording it lets a
+   * replay work offline.
    */
   | { readonly type: "terminal/downloaded"; readonly run: string; readonly text: string | null }
 
@@ -58,13 +58,18 @@ export type TerminalOutput =
       readonly exit: number
       readonly directory?: string
       readonly lost?: true
-      /** Background jobs that it started are still running, and may print more under its name. */
+      /**
+       * Set if background jobs that the line started are still running. They may print more output with the same `run`.
+       */
       readonly jobs?: true
-      /** Lines that were typed while it ran and that it did not read. They are the shell's next commands. */
+      /** Lines that were typed while the line ran and that it did not read. They are the shell's next commands. */
       readonly unread?: string
     }
 
-/** Sent to the process that entered a line when it ends. `errors` is the end of its standard error. */
+/**
+ * Sent when a line ends, to the simulated process that entered it. `errors` is the last part of the line's standard
+ * error.
+ */
 export interface LineEnded {
   readonly type: "line/ended"
   readonly run: string

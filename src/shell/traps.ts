@@ -14,7 +14,7 @@ const signals: Readonly<Record<string, string>> = {
   15: "TERM",
 }
 
-/** "TERM" for "15", "SIGTERM" and "term". */
+/** Normalizes a signal's number or name. For example, "15", "SIGTERM" and "term" all give "TERM". */
 export const signalName = (word: string): string => signals[word] ?? word.toUpperCase().replace(/^SIG/, "")
 
 /** A signal's number. A process that it terminates exits with 128 plus this number. */

@@ -22,7 +22,10 @@ export const idle: Omit<CallState, "process"> = deepFreeze({
   requestCount: 0,
 })
 
-/** Updates a command's call state. Does nothing if the command has ended. */
+/**
+ * Updates the call state of a command, identified by the ID of its generator flow (see `sim/flows.ts`). Does nothing if
+ * the command has ended.
+ */
 export function updateCall(state: TerminalState, flow: number, fields: Partial<CallState>): void {
   const callState = state.calls.get(flow)
   if (callState) state.calls.set(flow, Object.freeze({ ...callState, ...fields }))
@@ -37,7 +40,10 @@ export function forgetCall(terminal: Terminal, flow: number): void {
   terminal.state.calls.delete(flow)
 }
 
-/** A terminal has no identity of its own: the credentials are in each request. */
+/**
+ * The placeholder `user` of a request. A terminal has no identity of its own, because the credentials are in each
+ * request.
+ */
 const noUser: User = deepFreeze({ name: "", groups: [] })
 
 /** Builds the HTTP request that is sent over the network. */
@@ -58,14 +64,17 @@ export const isSameEndpoint = (a: Endpoint | undefined, b: Endpoint): boolean =>
   a.authority === b.authority &&
   a.certificate?.cert === b.certificate?.cert
 
-/** The address and port of an endpoint, which never names its server by a host name. */
+/** The address and port of an endpoint, parsed from its URL. No DNS lookup is done. */
 export function serverOf({ server }: Endpoint): readonly [address: string, port: number] {
   const [, host = "", port = server.startsWith("https:") ? "443" : "80"] =
     /^https?:\/\/([^/:]+)(?::(\d+))?/.exec(server) ?? []
   return [host, Number(port)]
 }
 
-/** Without a CA a client trusts the system's roots, none of which signed a cluster's certificate. */
+/**
+ * The TLS settings for an endpoint. Without a CA, a client trusts only the system's roots, none of which signed a
+ * cluster's certificate.
+ */
 export const tlsOf = ({ authority = "", insecure, certificate }: Endpoint): ClientTls => ({
   ...(insecure ? {} : { authority }),
   ...(certificate ? { certificate: certificate.cert } : {}),

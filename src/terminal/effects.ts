@@ -13,7 +13,7 @@ import type { Body } from "../sim/types.ts"
  * request's headers.
  */
 export interface Endpoint {
-  /** "https://10.0.0.10:6443" */
+  /** The server's URL, such as "https://10.0.0.10:6443". */
   readonly server: string
   /** The CA certificates (PEM) to verify the server against. Defaults to the system's. */
   readonly authority?: string
@@ -33,8 +33,9 @@ export type Outcome = HttpResponse | { readonly error: NetError }
 export type WatchBatch = readonly WatchEvent[] | "over"
 
 /**
- * The effects that a terminal command can yield. flow-driver.ts performs them over the simulated network. kubectl also
- * has a driver that responds immediately, for example from a snapshot of the cluster.
+ * The effects that a terminal command can yield. A command is a generator (see `sim/flows.ts`), and a driver performs
+ * each effect and resumes it with the result. flow-driver.ts does so over the simulated network. kubectl also has a
+ * driver that responds immediately, for example from a snapshot of the cluster.
  */
 export type Effect =
   | { readonly type: "http"; readonly request: Request }
@@ -42,7 +43,10 @@ export type Effect =
   /** Reports the result for one document of the given manifest. `status` is null on success. */
   | { readonly type: "document"; readonly index: number; readonly status: Status | null }
   | { readonly type: "instant" }
-  /** Opens a command's only stream, for a watch or a log. The result is its head. */
+  /**
+   * Opens a stream, for a watch or a log. A command has at most one. The result is the response's status and headers,
+   * or a network error.
+   */
   | { readonly type: "watch"; readonly request: Request }
   /** Reads the stream's next items. The result is an empty list on timeout. */
   | { readonly type: "next"; readonly withinMicros: Micros }
@@ -86,8 +90,8 @@ export interface Connection {
 /** File operations on the machine that runs the command. Paths are as given on the command line. */
 export type FileEffect =
   /**
-   * Reads a file. The result is its text or a problem. With `exact`, nothing is decoded and the result is a {@link
-   * FileContent}.
+   * Reads a file. The result is its text or a {@link FileProblem}. With `exact`, nothing is decoded and the result is a
+   * {@link FileContent}.
    */
   | { readonly type: "file"; readonly path: string; readonly exact?: true }
   /** Lists a directory. The result is the sorted names, with a trailing slash for directories, or a problem. */

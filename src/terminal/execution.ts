@@ -1,7 +1,10 @@
 import type { ExecDown } from "../net/exec.ts"
 import { printError, nextOf, print, week, type Run } from "./effects.ts"
 
-/** Prints the output of an exec from its open stream. Returns the exec's result, or "over" if the stream ends first. */
+/**
+ * Prints the output of an exec from its open stream. If `captured` is given, standard output is appended to it instead.
+ * Returns the exec's result, or "over" if the stream ends first.
+ */
 export function* streamExecOutput(captured?: string[]): Run<Exclude<ExecDown, { readonly type: "out" }> | "over"> {
   for (;;) {
     const items = (yield* nextOf(week)) as unknown as readonly ExecDown[] | "over"

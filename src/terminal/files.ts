@@ -4,7 +4,10 @@ import type { Context } from "../sim/types.ts"
 import { isUrl, type FileEffect, type FileProblem } from "./effects.ts"
 import { accountFiles, modifiedKey, ownershipKey, permissionsOn } from "./permissions.ts"
 
-/** The disk's limits: the number of files and directories, the characters per file, and the total characters. */
+/**
+ * The disk's limits: the number of files and directories (`filesMax`), the characters per file (`charactersMax`), and
+ * the characters in all files (`allMax`).
+ */
 const filesMax = 1_000
 const charactersMax = 1_000_000
 const allMax = 10_000_000

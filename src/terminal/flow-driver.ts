@@ -29,12 +29,15 @@ const requestTimeout = seconds(64)
 /** client-go retries a response with Retry-After at most ten times. */
 const attemptsMax = 11
 /**
- * Enough for a manifest of 200 documents, deleting and waiting for a thousand Pods, or a watch of several days. Beyond
- * it the command fails with an error.
+ * The maximum number of results that one command's generator flow (see `sim/flows.ts`) may store, one for each effect
+ * that it yields. This is enough for a manifest of 200 documents, deleting and waiting for a thousand Pods, or a watch
+ * of several days. Beyond it the command fails with an error.
  */
 const resultsMax = 10_000
 
-/** The flow driver for a machine's network programs. */
+/**
+ * The flow driver for a machine's network programs, such as kubectl and curl. It performs the effects that they yield.
+ */
 export function driverOf(machine: Machine): FlowDriver<Effect | NetworkEffect, TerminalState> {
   const driver: FlowDriver<Effect | NetworkEffect, TerminalState> = {
     bodies: Object.fromEntries(Object.entries(machine.programs).map(([name, { run }]) => [name, run])),
@@ -135,7 +138,10 @@ function readInput({ state }: Terminal, flow: number): { readonly now: string | 
   return "later"
 }
 
-/** Forwards a command's available input. The command is woken when there is more. */
+/**
+ * Passes a command's available input to it if it is prompting, or forwards the input on its stream if it is uploading.
+ * The command is woken when there is more.
+ */
 export function sendTyped(terminal: Terminal, flow: number): void {
   const callState = terminal.state.calls.get(flow)
   if (callState?.prompting) {
@@ -154,8 +160,9 @@ export function sendTyped(terminal: Terminal, flow: number): void {
 }
 
 /**
- * Forwards Ctrl-C to the remote terminal that a line is connected to. Returns false if there is none, or if the
- * previous Ctrl-C got no response; the line should then be interrupted locally.
+ * Forwards Ctrl-C to the remote terminal that a command line (`run`) is connected to, as with `kubectl exec -it`.
+ * Returns false if there is none, or if the previous Ctrl-C got no response; the line should then be interrupted
+ * locally.
  */
 export function passInterrupt(terminal: Terminal, run: string): boolean {
   const [flow, callState] =
@@ -174,7 +181,7 @@ export function passInterrupt(terminal: Terminal, run: string): boolean {
   return true
 }
 
-/** Handles the requests that the machine serves locally. */
+/** Performs the effects that need no network, such as output, files, variables and the editor. */
 function performLocally(
   terminal: Terminal,
   flow: number,
@@ -272,7 +279,7 @@ function send(terminal: Terminal, flow: number, request: Request, how: "call" | 
   const isOpen = known !== "" && isSameEndpoint(endpoint, request.endpoint)
   if (known !== "" && !isOpen) hangUp(terminal.context, terminal.state.net, known)
   const [host, port] = serverOf(request.endpoint)
-  // Without a kubeconfig, kubectl tries localhost.
+  // "localhost" means this machine. kubectl tries it when there is no kubeconfig.
   const address = host === "localhost" ? ownAddress(terminal.context) : host
   const connection = isOpen
     ? known
@@ -329,7 +336,11 @@ export function deliverItems(terminal: Terminal, flow: number, items: readonly u
     updateCall(terminal.state, flow, { unreadItems: deepFreeze([...callState.unreadItems, ...items]) })
 }
 
-/** Only a line that a user typed into a shell on the laptop has a page that can download for it. */
+/**
+ * Whether the browser page can download a URL for this command line. That needs a line that a user typed into a shell
+ * on the learner's machine (the laptop), not over ssh. Clusters that keep the first Orrery release's behaviour
+ * (`firstRelease`) never download.
+ */
 function canDownload({ state, context }: Terminal, name: string): boolean {
   const run = state.runs.get(name)
   const isTyped = run?.shell !== undefined && run.by === undefined && !run.closed
@@ -349,7 +360,7 @@ export function onReply(
   const callState = terminal.state.calls.get(flow)
   if (!callState) return
   if (callState.awaitsRpc && (delivery.type === "response" || delivery.type === "failed")) {
-    // The connection is not one that a later HTTP request could use.
+    // Close an RPC's connection unless more responses follow, because a later HTTP request could not reuse it.
     const isOpen = delivery.type === "response" && delivery.more
     if (!isOpen && callState.connection !== "") hangUp(terminal.context, terminal.state.net, callState.connection)
     updateCall(terminal.state, flow, { awaitsRpc: false, ...(isOpen ? {} : { connection: "", watch: null }) })

@@ -7,7 +7,9 @@ import { noFlows } from "../sim/flows.ts"
 import type { Context } from "../sim/types.ts"
 import type { TerminalState } from "./types.ts"
 
-/** The initial state of a terminal. `config` has the machine's routes besides those of its own network. */
+/**
+ * The initial state of a terminal. Also installs `config.routes`, the machine's routes to networks other than its own.
+ */
 export function initialTerminalState(context: Context, config: Json): TerminalState {
   const { routes } = (config ?? {}) as { readonly routes?: readonly Route[] }
   if (routes && routes.length > 0) setRoutes(context, routes)

@@ -24,7 +24,10 @@ export interface TerminalCommandContext extends CommandContext {
 
 export type TerminalCommand = (args: readonly string[], ctx: TerminalCommandContext) => TerminalCommandResult
 
-/** A program that makes network calls and takes simulated time. It runs as a flow that returns its exit code. */
+/**
+ * A program that makes network calls and takes simulated time. It runs as a generator flow (see `sim/flows.ts`) that
+ * returns its exit code.
+ */
 export interface CallProgram {
   readonly run: (args: ProgramArgs) => NetworkRun<number>
   /** Whether, given its arguments, it needs all of its input before it starts. */
@@ -49,7 +52,7 @@ export interface Machine {
   readonly files: (context: Context, directory: string) => FileSystem
   readonly commands: Readonly<Record<string, TerminalCommand>>
   readonly programs: Readonly<Record<string, CallProgram>>
-  /** Performs an operation that a program requests of the machine, such as starting a unit. */
+  /** Performs an operation that a program requests of the machine, such as starting a systemd unit. */
   readonly perform?: (context: Context, operation: string, args: readonly unknown[]) => unknown
   /** Error messages for commands that users may expect but that are not available. */
   readonly absent: Readonly<Record<string, string>>

@@ -17,7 +17,10 @@ import type { Terminal } from "./machine.ts"
 import type { Activity, Process, TerminalState, Waits } from "./types.ts"
 import { emit } from "./output.ts"
 
-/** Resumes a process after something that it waited for, or ends it at its time limit. */
+/**
+ * A process's timer. "process/wake" resumes it after something that it waited for, and "process/limit" ends it at its
+ * time limit.
+ */
 export interface Wake extends Body {
   readonly type: "process/wake" | "process/limit"
   readonly process: number
@@ -67,7 +70,7 @@ export function wake(context: Context, number: number, micros = 1): void {
   context.timer(`wake/${number}`, (context.now + Math.max(1, micros)) as Micros, body)
 }
 
-/** Wakes a line's processes that are waiting for input. */
+/** Wakes the processes of an entered command line (`run`) that are waiting for input. */
 export function wakeReaders(terminal: Terminal, run: string): void {
   for (const [number, process] of terminal.state.processes.clone().entries()) {
     if (process.run !== run || !process.needsInput) continue
@@ -84,7 +87,10 @@ export function isFull(state: TerminalState, number: number): boolean {
   return pipe ? pipe.hasReader && pipe.text.length > pipeMax : process.parent > 0 && isFull(state, process.parent)
 }
 
-/** Writes a process's output to its pipe, its shell's sinks or the screen. */
+/**
+ * Writes a process's output to its pipe, to its parent shell's output destinations (which may be redirected), or to the
+ * screen.
+ */
 export function writeOutput(terminal: Terminal, number: number, { fd, text }: OutputChunk): void {
   const process = terminal.state.processes.get(number)
   if (!process || text === "") return
@@ -104,7 +110,10 @@ export function writeOutput(terminal: Terminal, number: number, { fd, text }: Ou
   for (const piece of message.output) writeOutput(terminal, process.parent, piece)
 }
 
-/** The amount of trailing standard error that is reported to the process that entered a line. */
+/**
+ * How many characters from the end of a line's standard error are reported to the simulated process that entered the
+ * line.
+ */
 const errorsMax = 500
 
 function onScreen(terminal: Terminal, name: string, fd: OutputChunk["fd"], text: string): void {
@@ -116,7 +125,7 @@ function onScreen(terminal: Terminal, name: string, fd: OutputChunk["fd"], text:
 
 function write(terminal: Terminal, number: number, { out, run }: Process, text: string): void {
   const pipe = terminal.state.pipes.get(out)
-  // The reader has exited: SIGPIPE.
+  // If the pipe's reader has exited, the writer ends with 141, as on SIGPIPE.
   if (!pipe?.hasReader) return endProcess(terminal, number, 141)
   terminal.state.pipes.set(out, Object.freeze({ ...pipe, text: pipe.text + text }))
   wakeReaders(terminal, run)
@@ -251,10 +260,12 @@ function endRun(terminal: Terminal, { run, activity }: Process, exit: number): v
     terminal.state.sessions.set(run, deepFreeze({ ...session, pending: typed, isLast: session.isLast || exited }))
   const left = activity.type === "shell" ? unwound(activity.state) : undefined
   if (name === undefined || !left) return endLine(terminal, { run, exit, by, errors })
-  // A real shell would close its window at the next failure.
+  // Do not keep `set -e` for the next line. With it, a real interactive shell would exit and close its window at the
+  // next failure.
   const options = left.options.filter((option) => option !== "errexit")
   terminal.state.shells.set(name, deepFreeze({ ...inheritedFrom(left), options, code: exit }))
-  // Input that came with the line was not typed, and Ctrl-C discards what was.
+  // Typed input that the line did not read goes back to the shell, unless Ctrl-C discarded it. Input that was supplied
+  // with the line (`closed`) was not typed, so it is dropped.
   const unread = closed || exit === interruptedExit ? "" : typed.join("")
   endLine(terminal, { run, exit, by, errors }, left.directory, unread)
 }
@@ -278,7 +289,8 @@ export function endLine(
   })
   const message: LineEnded = { type: "line/ended", run, exit, errors }
   if (by === undefined) return
-  // Another machine may be in another shard, which cannot be reached within a microsecond.
+  // A message to another machine takes 1 ms instead of 1 µs, because that machine may be simulated in another worker
+  // (shard), which cannot be reached sooner.
   const delayMicros = hostOf(by as ActorId) === context.host ? 1 : 1_000
   context.send(by as ActorId, 0, (context.now + delayMicros) as Micros, message)
 }

@@ -28,10 +28,10 @@ import { serveSsh, sessionLineEnded } from "./sshd.ts"
 import { pasteHints } from "./paste-hint.ts"
 import { add, endLine, endProcess, interrupt, shellOf, wakeReaders, type Wake } from "./processes.ts"
 
-/** The limits on running lines and on saved shells. */
+/** `runsMax` limits the command lines that run at once, and `shellsMax` the named shells whose state is saved. */
 const runsMax = 100
 const shellsMax = 50
-/** The length of the history. */
+/** The maximum number of lines kept for `history`. */
 const enteredMax = 500
 /** The limit on unread typed input, in characters. */
 const typedMax = 1_000_000
@@ -53,7 +53,7 @@ export function terminalOn(machine: Machine): Program {
 }
 
 function handle(terminal: Terminal, body: Body): void {
-  // The first ssh client starts the console, as with socket activation.
+  // The first ssh client starts this terminal and makes it listen on the ssh port, as with socket activation.
   if (body.type === "terminal/sshd") return void listen(terminal.context, sshPort)
   if (body.type === "ssh/line ended") {
     const { session, code } = body as SessionLineEnded
@@ -167,7 +167,10 @@ function begin(terminal: Terminal, run: string, line: string): void {
   goOn(terminal, number)
 }
 
-/** Handles typed text, or end of input. An incomplete line gets it first. */
+/**
+ * Handles typed text, or end of input if `text` is null. If the command line is still incomplete, the text continues
+ * it. Otherwise it is input for the running command.
+ */
 function typed(terminal: Terminal, run: string, text: string | null): void {
   const record = terminal.state.runs.get(run)
   if (!record || record.closed) return

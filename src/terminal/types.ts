@@ -13,9 +13,11 @@ export interface TerminalState {
   next: number
   readonly processes: Table<number, Process>
   readonly pipes: Table<number, Pipe>
-  /** The running lines. */
+  /** The command lines that are running, by ID. */
   readonly runs: Table<string, Run>
-  /** The call state of commands that use the network, by flow. */
+  /**
+   * The call state of commands that use the network, by the ID of each command's generator flow (see `sim/flows.ts`).
+   */
   readonly calls: Table<number, CallState>
   /** Recently entered lines, oldest first, for `history`. */
   entered: readonly string[]
@@ -23,9 +25,9 @@ export interface TerminalState {
   readonly shells: Table<string, Shell>
   /** Background jobs, by their process. */
   readonly jobs: Table<number, Job>
-  /** Loopback ports that have been listened on, and by which flow last. */
+  /** The loopback ports that have been listened on, each with the ID of the last flow that did so. */
   readonly ports: Table<number, number>
-  /** ssh sessions, by the name under which their lines run. */
+  /** ssh sessions, by the ID under which their lines appear in `runs`. */
   readonly sessions: Table<string, SshSession>
 }
 
@@ -45,7 +47,7 @@ export interface SshSession {
   readonly pending: readonly (string | null)[]
   /** The first lines of an incomplete command. */
   readonly partialLine: string
-  /** Whether a line is running, and whether the session ends with it. */
+  /** `busy` is whether a line is running, and `isLast` whether the session ends with that line. */
   readonly busy: boolean
   readonly isLast: boolean
 }
@@ -62,12 +64,15 @@ export interface Run {
   readonly closed: boolean
   /** The text so far of an incomplete line. */
   readonly partialLine: string | undefined
-  /** The process that entered it, if not a user, and the standard error to report to that process. */
+  /**
+   * `by` is the address of the simulated process that entered the line, if a user did not. `errors` is the standard
+   * error to report to that process.
+   */
   readonly by: number | undefined
   readonly errors: string
   /** Hints about pasted characters, printed if the line fails. */
   readonly hints?: string
-  /** For a background job: the line under whose name it prints. */
+  /** For a background job: the ID of the line that started it, under which its output is shown. */
   readonly screen?: string
 }
 
@@ -76,7 +81,7 @@ export interface Process {
   readonly run: string
   /** Its parent process, or 0 for the line's top-level shell. */
   readonly parent: number
-  /** Its output pipe, or 0 if it writes to its shell's sinks. */
+  /** The number of its output pipe, or 0 if it writes to its shell's output. */
   readonly out: number
   /** Its input pipe, or 0 if it reads its shell's input. */
   readonly from: number
@@ -106,7 +111,10 @@ export type Activity =
   | { readonly type: "sleep" }
   /** Continues as this command after a delay. */
   | { readonly type: "later"; readonly argv: readonly string[]; readonly variables: Readonly<Record<string, string>> }
-  /** Waits for background jobs. `reports`: it ends with the last one's code. `foreground`: Ctrl-C ends them too. */
+  /**
+   * Waits for background jobs. If `reports` is true, it exits with the last job's code. If `foreground` is true, Ctrl-C
+   * ends the jobs too.
+   */
   | {
       readonly type: "wait"
       readonly processes: readonly number[]
@@ -142,7 +150,7 @@ export interface CallState {
   /** Watch items that the command has not read yet. */
   readonly unreadItems: readonly unknown[]
   readonly watchOver: boolean
-  /** Whether it is waiting for the response to an "rpc". */
+  /** Whether the command is waiting for the response to an "rpc" effect. */
   readonly awaitsRpc?: boolean
   readonly listening: boolean
   /** An editor is open for it. */
@@ -155,7 +163,10 @@ export interface CallState {
   readonly endpoint?: Endpoint
   /** Whether its input is forwarded on its stream. */
   readonly uploading: boolean
-  /** Whether Ctrl-C is forwarded to the remote process, and whether that has been silent since the last one. */
+  /**
+   * `tty` is whether Ctrl-C is forwarded to the remote process. `interrupted` is whether that process has sent nothing
+   * since the last Ctrl-C.
+   */
   readonly tty: boolean
   readonly interrupted: boolean
   /** The number of network requests that it has made. */

@@ -1,16 +1,15 @@
 import { memoised } from "../../base/memo.ts"
 
-// The keys of a node's data on its disk. A path that starts with "/" is a file of the node itself, as `hostPath`
-// volumes see it.
-// Keys needed for every request to a container are memoized, because a freshly concatenated string must be flattened
-// before it can be compared.
+// The keys under which a node's data is stored on its simulated disk, which is a key-value store. A key that starts
+// with "/" is a file of the node itself, as `hostPath` volumes see it. Keys needed for every request to a container are
+// memoized, because the JavaScript engine must flatten a freshly concatenated string before it can compare it.
 
 /** A container's writable layer. */
 export const layerOf = memoised(
   (container) => `/run/containerd/io.containerd.runtime.v2.task/k8s.io/${container.replace(/^.*\//, "")}/rootfs`,
 )
 
-/** Stores an exit code in case the runtime was down when the process exited. */
+/** The key of a container's exit code, which is stored in case the runtime is down when the process exits. */
 export const exitKey = (container: string): string => `containers/${container}/exit`
 
 /** A container's resource usage. */
@@ -19,7 +18,10 @@ export const usageKey = memoised((container) => `containers/${container}/usage`)
 /** A container's log. */
 export const logKey = memoised((container) => `containers/${container}/log`)
 
-/** Set while a container's log is being followed, so that the container sends a notification when the log grows. */
+/**
+ * A key with this prefix exists while a container's log is being followed, so that the container sends a notification
+ * when the log grows.
+ */
 export const followersRoot = "followers/"
 export const followersKey = memoised((container) => followersRoot + container)
 
@@ -32,5 +34,5 @@ export const volumesOf = (uid: string): string => `/var/lib/kubelet/pods/${uid}/
 export const volumeDirectory = (uid: string, plugin: string, name: string): string =>
   `${volumesOf(uid)}/kubernetes.io~${plugin}/${name}`
 
-/** Set if a container has changed its Pod's host name. */
+/** The key of a Pod's host name. It exists only if a container has changed that name. */
 export const hostNameKey = (uid: string): string => `uts/${uid}`

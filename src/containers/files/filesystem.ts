@@ -21,7 +21,10 @@ export interface FileSystem {
   remove(path: string): string | undefined
   /** A file's size in bytes, regardless of read permission. Undefined if it does not exist. */
   size(path: string): number | undefined
-  /** Absent where modes and owners are not kept: in clusters of profile 1. */
+  /**
+   * File modes and owners. Absent in clusters that keep the first Orrery release's behaviour (profile 1), which do not
+   * store them.
+   */
   readonly permissions?: Permissions
   /** The space on the file system that holds a path, if it is simulated. */
   readonly usage?: (path: string) => Usage | undefined
@@ -45,7 +48,10 @@ export interface View {
   readonly directories?: readonly string[]
   /** The files that come with the node's system, as hostPath volumes see them. */
   readonly hostFiles?: Readonly<Record<string, string>>
-  /** For modification times, in microseconds since 1970: the present, and when the cluster started. */
+  /**
+   * For modification times: the current time (`now`) and when the cluster started (`start`), in microseconds since
+   * 1970.
+   */
   readonly clock?: { readonly now: number; readonly start: number }
   /** Generates the files under /proc and /sys. */
   readonly kernelFiles?: () => Readonly<Record<string, string>>
@@ -110,7 +116,7 @@ export function fileSystem(view: View): FileSystem {
   return self
 }
 
-/** Whether a regular file is where the path needs a directory. */
+/** Whether one of the path's ancestors is a regular file instead of a directory. */
 function isBelowFile(view: View, path: string): boolean {
   const parent = parentOf(path)
   return !directoryAt(view, parent) && (readAt(view, parent) !== undefined || isBelowFile(view, parent))
@@ -127,7 +133,7 @@ const kernelPath = /^\/(?:proc|sys)(?:\/|$)/
 const viewAt = (view: View, path: string): View =>
   view.kernelFiles && kernelPath.test(path) ? { ...view, image: { ...view.image, ...view.kernelFiles() } } : view
 
-/** Removes a directory of the node's disk. */
+/** Removes everything below a directory of the node's disk, including the stored owners and modes. */
 export function removeBelow(disk: Disk, directory: string): void {
   for (const prefix of [`${directory}/`, `${ownershipRoot}${directory}/`])
     for (const key of Array.from(disk.entries(prefix, prefixEnd(prefix)), ([each]) => each)) disk.remove(key)
@@ -149,7 +155,7 @@ export function normalizePath(path: string): string {
 
 export const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf("/")))
 
-/** A path in a volume of a Pod, as the node sees it: the volume's directory, and the rest. */
+/** Matches a node path inside a Pod's volume. The groups are the volume's directory and the path within it. */
 const inPodVolume = /^(\/var\/lib\/kubelet\/pods\/[^/]+\/volumes\/[^/]+\/[^/]+)\/?(.*)$/
 
 export function locate({ disk, mounts }: View, path: string): FileLocation {
@@ -162,7 +168,7 @@ export function locate({ disk, mounts }: View, path: string): FileLocation {
   return isTree(tree) ? { type: "files", files: tree.files, inside, readOnly: true, fsGroup: undefined } : location
 }
 
-/** The node's own view of its files, in which a volume's key is a path. */
+/** The node's own view of its files. It has no mounts and no container layer, so a path is also its disk key. */
 const hostView = ({ disk, hostFiles = {} }: View): View => ({ disk, mounts: [], layer: "", image: hostFiles })
 
 /** The disk key for a resolved path. */

@@ -20,6 +20,6 @@ export const fileClock = ({ epochMicros, now }: Context): NonNullable<View["cloc
   start: epochMicros,
 })
 
-/** Keys, kubeconfigs and static Pod manifests, which kubeadm lets only root read. */
+/** Whether a node path is a private key, a kubeconfig or a static Pod manifest, which kubeadm lets only root read. */
 export const isPrivateHostFile = (path: string): boolean =>
   /^\/etc\/kubernetes\/(pki\/.*\.key|[^/]+\.conf|manifests\/.+)$|^\/var\/lib\/kubelet\/pki\/.*\.(key|pem)$/.test(path)

@@ -1,25 +1,29 @@
 import type { Files } from "./tree.ts"
 
 /**
- * A mount that replaces a container's layer at a path. It is a node directory (`from` on its disk), a volume that the
- * kubelet writes, or a fixed set of files from when the container was created.
+ * A mount that covers a container's own files at `path`. "disk" is a directory of the node, at `from`. "tree" is a
+ * volume whose files the kubelet writes and updates, such as a configMap volume. "files" is a fixed set of files, taken
+ * when the container was created.
  */
 export type Mount = {
   readonly path: string
   readonly readOnly: boolean
   /** The group that owns a volume that the kubelet writes. */
   readonly fsGroup?: number
-  /** Set if such a volume is on the node's disk. Most are in memory. */
+  /** Set if a "tree" or "files" volume is reported as being on the node's disk. Most are in memory (tmpfs). */
   readonly onDisk?: true
 } &
-  /** `tmpfsBytes`: the size of a volume that is in memory. */
+  /** `tmpfsBytes` is the size limit of a memory-backed `emptyDir` volume. */
   (
     | { readonly type: "disk"; readonly from: string; readonly tmpfsBytes?: number }
     | { readonly type: "tree"; readonly from: string }
     | { readonly type: "files"; readonly files: Files }
   )
 
-/** The storage location that a path resolves to. */
+/**
+ * Where a path is stored: in the container's writable layer ("layer"), on the node's disk at `key` ("disk"), or in a
+ * read-only volume's `files` at the relative path `inside` ("files").
+ */
 export type FileLocation =
   | { readonly type: "layer"; readonly readOnly: false }
   | { readonly type: "disk"; readonly key: string; readonly readOnly: boolean }
@@ -33,7 +37,7 @@ export type FileLocation =
 
 const ownLayer: FileLocation = Object.freeze({ type: "layer", readOnly: false })
 
-/** The mount with the longest path wins. */
+/** The mount that contains a path. If several do, the one with the longest mount path wins. */
 export function mountAt(mounts: readonly Mount[], path: string): Mount | undefined {
   let best: Mount | undefined
   for (const mount of mounts)

@@ -1,6 +1,7 @@
 /**
- * Repositories outside the catalogue that are treated as nonexistent: names that say so, placeholders from
- * documentation examples, and Microsoft's, which have left Docker Hub.
+ * Matches repositories that are not in the image catalogue and are treated as nonexistent: names that contain
+ * "does-not-exist" or similar, placeholders from documentation examples, and Microsoft's repositories, which have left
+ * Docker Hub.
  */
 export const absent = /^docker\.io\/microsoft\/|^gcr\.io\/my-?project\/|does-not-exist|non-?exist(ing|ent)/
 

@@ -3,8 +3,9 @@ import type { ProcessConfig } from "../programs/contract.ts"
 import { runs, type Image } from "./image.ts"
 
 /**
- * An image of kubeadm's control plane, with one executable and no shell. It refers to its program by name, which is
- * resolved when the cluster is built. `config` derives the program's configuration from its flags and its Pod.
+ * Defines the image of a Kubernetes component, with one executable and no shell. `name` is also the name of the
+ * simulated program that it runs, which is looked up when the cluster is built. `config` derives the program's
+ * configuration from its flags and its Pod.
  */
 export const component = (
   name: string,

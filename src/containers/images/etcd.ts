@@ -17,14 +17,18 @@ function othersOf(process: ProcessConfig): Readonly<Record<string, string>> {
   )
 }
 
-/** kubeadm's Pod stays a member if its --initial-cluster is removed. In profile 1, containers have no security context. */
+/**
+ * Whether this container is a member of the cluster's etcd: it has `--initial-cluster` or, since kubeadm's Pod stays a
+ * member without that flag, `--peer-trusted-ca-file`. The second check needs `process.security`, which is absent in
+ * clusters of the first Orrery release (profile 1).
+ */
 const isMember = (process: ProcessConfig): boolean =>
   flagOf(process, "initial-cluster") !== undefined ||
   (process.security !== undefined && flagOf(process, "peer-trusted-ca-file") !== undefined)
 
 /**
- * The etcd image. As a member of the cluster's etcd, it uses the host's data directory, and we choose its snapshot
- * interval, because snapshots are free here. Any other etcd container only responds on its ports and stores nothing.
+ * The etcd image. A member of the cluster's etcd uses the host's data directory. Its snapshot interval is chosen by the
+ * simulation, in which snapshots cost nothing. Any other etcd container only responds on its ports and stores nothing.
  */
 export const etcd: Image = {
   ...member,

@@ -2,7 +2,10 @@ import { stamps } from "../logs.ts"
 import { serverConfig } from "../programs/server-config.ts"
 import { runs, type Image } from "./image.ts"
 
-/** Serves a greeting on port 8080, or on PORT. Like any Go program that runs as PID 1, it exits with 2 on SIGTERM. */
+/**
+ * Google's hello-app sample. It serves a greeting on port 8080, or on `$PORT`. Like any Go program that runs as PID 1,
+ * it exits with code 2 on SIGTERM.
+ */
 export const helloApp: Image = {
   repository: "us-docker.pkg.dev/google-samples/containers/gke/hello-app",
   tags: /^[12]\.0$/,

@@ -21,7 +21,7 @@ export interface Image extends ImageUsers, Userland {
   readonly repository: string
   /** Matches the tags that exist. */
   readonly tags: Pick<RegExp, "test">
-  /** The image with that tag, if its tags differ. */
+  /** Returns the variant of the image for a tag. Absent if all tags behave the same. */
   readonly at?: (tag: string) => Image
   readonly workingDir?: string
   readonly sizeBytes: number

@@ -89,7 +89,7 @@ test.each([
   expect(standIn(name)).toBe(false)
 })
 
-it("an unknown third-party image gets a stand-in", () =>
+it("an unknown third-party image is replaced by a generic stand-in image", () =>
   expect([standIn("example.com/shop:1"), standIn("somebody/thing"), standIn("Not A Name")]).toEqual([
     true,
     true,
@@ -138,7 +138,7 @@ it("the Perl image computes pi, which takes seconds", () => {
     2_001,
     "1989",
   ])
-  // Rounded, as in the output that the documentation's Job shows.
+  // The last digit is rounded, as in the output of the pi Job in the Kubernetes documentation.
   expect(log[0]?.slice(-6)).toBe("275901")
 })
 

@@ -30,8 +30,9 @@ const referenceOf = (name: string): Reference | undefined => {
 }
 
 /**
- * Looks up an image. A declared or catalogued repository has exactly its listed tags, and Docker's library has exactly
- * the known repositories. Any other repository gets a stand-in.
+ * Looks up an image. A repository that is in the catalogue, or that a lesson declares (`declarations`), has only its
+ * listed tags. Docker Hub's `library/` has only the known repositories. Any other repository gets a generic placeholder
+ * image (a stand-in). With `firstRelease`, the catalogue is that of the first Orrery release.
  */
 export function findImage(
   reference: Reference,
@@ -88,7 +89,10 @@ function undescribed({ repository }: Reference, firstRelease: boolean): Found {
   return { type: "image", image: standInFor(repository, rule), standIn: rule }
 }
 
-/** Whether a container of that image runs a stand-in, unless a lesson declares the image. */
+/**
+ * Whether this image is not simulated and would be replaced by a stand-in. Images that a lesson declares are not taken
+ * into account.
+ */
 export function standIn(image: string): boolean {
   const reference = referenceOf(image)
   const found = reference && findImage(reference)

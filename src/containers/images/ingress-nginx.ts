@@ -2,8 +2,8 @@ import type { JsonObject } from "../../base/json.ts"
 import { runs, type Image } from "./image.ts"
 
 /**
- * The ingress-nginx controller. It serves the classes that name `k8s.io/ingress-nginx`. The only flag that it reads is
- * --default-ssl-certificate.
+ * The ingress-nginx controller image. It serves the IngressClasses whose controller is `k8s.io/ingress-nginx`. The only
+ * flag that it reads is `--default-ssl-certificate`.
  */
 export const ingressNginx: Image = {
   repository: "registry.k8s.io/ingress-nginx/controller",

@@ -1,7 +1,7 @@
 import type { JsonObject } from "../../base/json.ts"
 import { runs, type Image } from "./image.ts"
 
-/** The agent of kind's Pod network. */
+/** The image of kindnet, the Pod network agent of kind (Kubernetes in Docker). */
 export const kindnetd: Image = {
   repository: "docker.io/kindest/kindnetd",
   tags: /^v20\d{6}(-[0-9a-f]{8})?$/,

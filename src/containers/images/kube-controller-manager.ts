@@ -1,6 +1,9 @@
 import { component, flagOf, isLimited } from "./component.ts"
 
-/** Its kubeconfig points to the API server on its own host, as kubeadm writes it. */
+/**
+ * The kube-controller-manager image. It connects to the API server on its own host, as the kubeconfig that kubeadm
+ * writes specifies.
+ */
 export const kubeControllerManager = component(
   "kube-controller-manager",
   /^v1\.3\d\.\d{1,2}$/,

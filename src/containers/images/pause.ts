@@ -2,7 +2,7 @@ import { serverConfig } from "../programs/server-config.ts"
 import { runs, type Image } from "./image.ts"
 import { ends } from "./starters.ts"
 
-/** Does nothing until it is terminated. */
+/** The pause image, which does nothing until it is terminated. */
 export const pause: Image = {
   repository: "registry.k8s.io/pause",
   tags: /^(latest|[0-3]\.\d{1,2}(\.\d)?)$/,
@@ -12,7 +12,7 @@ export const pause: Image = {
   commands: false,
   own(process) {
     if (!runs(process, "pause")) return undefined
-    // kubeadm's health check runs it with -v.
+    // kubeadm's health check runs `pause -v`, which prints the version and exits.
     if (process.argv.includes("-v")) return ends(process, `pause.c v${process.image.replace(/.*:/, "")}\n`, 0)
     return { type: "run", program: "web-server", config: serverConfig(process, { termCode: 0, takenCode: 1 }, []) }
   },

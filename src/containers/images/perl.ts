@@ -4,7 +4,9 @@ import { runs, type Image } from "./image.ts"
 
 const digitsMax = 10_000
 
-/** Simulates only the Job from the Kubernetes documentation, which takes a few seconds to print pi. */
+/**
+ * The perl image. It simulates only the Job from the Kubernetes documentation, which takes a few seconds to print pi.
+ */
 export const perl: Image = {
   repository: "docker.io/library/perl",
   tags: /^(latest|stable|5(\.\d{1,2}(\.\d{1,2})?)?)(-(slim|threaded))?$/,
@@ -20,7 +22,7 @@ export const perl: Image = {
   },
 }
 
-/** Pi rounded to that many digits, by Machin's formula. */
+/** Pi rounded to `digits` significant digits, computed with Machin's formula. */
 function pi(digits: number): string {
   const guard = 10n
   const one = 10n ** (BigInt(digits) + guard)

@@ -1,7 +1,7 @@
 /** An image reference, parsed as containerd does. */
 export interface Reference {
   readonly host: string
-  /** Host and path. */
+  /** The host and path, such as "docker.io/library/nginx". */
   readonly repository: string
   readonly tag: string
   readonly digest: string

@@ -37,7 +37,10 @@ export interface ProcessConfig {
   readonly ports: readonly number[]
   /** Its volume mounts. */
   readonly mounts: readonly Mount[]
-  /** Whether its image has a shell and the common commands, and which additional commands it has. */
+  /**
+   * `commands` is whether the image has a shell and the common commands. `extra` lists its additional commands, such as
+   * curl.
+   */
   readonly commands: boolean
   readonly extra: readonly string[]
   readonly system?: SystemName
@@ -51,8 +54,8 @@ export interface ProcessConfig {
 }
 
 /**
- * A request to a container's process, either from its node's kubelet or, if it has `passage`, over the network. The
- * response is an {@link Outcome}. A local call takes one event each way.
+ * A request to a container's process. It comes from the node's kubelet or, if it has a packet header (`passage`), over
+ * the network. The response is an {@link Outcome}. A local call takes one simulation event each way.
  */
 export type ProcessRequest = Body & {
   readonly from: ActorId
@@ -61,8 +64,8 @@ export type ProcessRequest = Body & {
 } & (ExecRequest | AttachRequest | PortRequest | InputRequest)
 
 /**
- * Runs a command in the container. On timeout it is killed and the result is "late". With a session, output is streamed
- * to the caller.
+ * Runs a command in the container. On timeout the command is killed and the result is "late". With a `session`, output
+ * is streamed to the caller.
  */
 export interface ExecRequest {
   readonly type: "container/exec"
@@ -89,7 +92,8 @@ export interface AttachRequest {
 }
 
 /**
- * For the session with the same caller and tag: more stdin (`over` marks its end), or a hangup, which ends the session.
+ * Input for the exec or attach session with the same caller and tag: more stdin (`over` marks its end), or a hangup,
+ * which ends the session.
  */
 export type InputRequest =
   | { readonly type: "container/input"; readonly text: string; readonly over: boolean }
@@ -117,9 +121,10 @@ export const bindPort = (
 ): boolean => mayBind(security, port) && context.bind(portBinding(address, port))
 
 /**
- * The result of a request, such as an exit code, an HTTP response or a refused connection. `steady` means that the
- * result stays the same until the process sends {@link AnswersChanged}, so a poller can skip requests while the process
- * is alive and not frozen.
+ * The result of a request, such as an exit code, an HTTP response or a refused connection. "late" is a timeout, "said"
+ * is a piece of output, and "missing" means that the executable does not exist. "serving", "not serving" and
+ * "unimplemented" answer a gRPC health check. `steady` means that the result stays the same until the process sends
+ * {@link AnswersChanged}, so a poller can skip requests while the process is alive and not frozen.
  */
 export interface Outcome extends Body {
   readonly type: "container/outcome"
@@ -135,7 +140,7 @@ export interface Outcome extends Body {
     | ProtocolReply
 }
 
-/** Notifies watchers that a process's steady results are no longer valid. */
+/** Notifies watchers that results which a process marked as `steady` are no longer valid. */
 export interface AnswersChanged extends LocalNotification {
   readonly type: "answers/changed"
   readonly actor: ActorId
@@ -144,7 +149,7 @@ export interface AnswersChanged extends LocalNotification {
 export const isProcessRequest = (body: Body): body is ProcessRequest =>
   body.type.startsWith("container/") && body.type !== "container/outcome"
 
-/** The caller of an exec, as stored with its run. */
+/** The caller of an exec, as stored with the shell that runs the command (a `Run`, see run-state.ts). */
 export type ExecCaller = Pick<ProcessRequest, "from" | "tag"> & Omit<ExecRequest, "type" | "argv">
 
 export const execCallerOf = ({

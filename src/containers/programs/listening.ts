@@ -6,7 +6,10 @@ import { completeCommand } from "./run-output.ts"
 import type { Runs } from "./run-state.ts"
 import { bindError } from "../security.ts"
 
-/** Starts a command listening on a port of the Pod. The process binds the port once and keeps it. */
+/**
+ * Makes the command of run `number` (a running shell, see run-state.ts) listen on a port of the Pod, as `nc -l` does.
+ * The container's process binds the port the first time and keeps it.
+ */
 export function listen(
   runs: Runs,
   context: Context,

@@ -77,7 +77,7 @@ describe("processes in a container", () => {
     expect(logs(laptop, "bomb")).toContain("sh: can't fork: Resource temporarily unavailable\n")
   })
 
-  it("exec the server that ends their script, which exits on SIGTERM", () => {
+  it("exec a server that is the last command of their script, so that it exits on SIGTERM", () => {
     const laptop = clusterWith([
       pod(
         "web",

@@ -27,7 +27,7 @@ export type RequestOutcome =
   | { readonly type: "late"; readonly resolving: boolean }
   | { readonly type: "failed"; readonly why: NetError["code"] }
   | { readonly type: "got"; readonly result: Outcome["result"] }
-  /** The host replied to a ping. */
+  /** The host replied to a ping, or a call that only resolves an address has finished. */
   | { readonly type: "echoed" }
 
 /** A command's exit code and output. */
@@ -96,7 +96,10 @@ function nslookup({ missed, spec: { host } }: RequestProgress, end: RequestOutco
   )
 }
 
-/** The address as the Pod sees it. */
+/**
+ * The destination address to print. It is 127.0.0.1 for a loopback host, although the request goes to the Pod's own
+ * address.
+ */
 const seen = ({ spec, address }: RequestProgress): string =>
   spec.host === "localhost" || spec.host.startsWith("127.") ? "127.0.0.1" : address
 
@@ -143,7 +146,7 @@ function page(
   return problem === undefined ? prints(after) : fails(1, `${spec.client}: can't open '${spec.into}': ${problem}\n`)
 }
 
-/** nc reports a refused connection only with -vv. */
+/** Formats the result of `nc`, which reports a refused connection only with -vv. */
 function nc(
   request: RequestProgress,
   { host, port, path, quiet, fail, sends }: Get,
@@ -152,7 +155,7 @@ function nc(
   const place = `${host} (${seen(request)}:${port})`
   if (end.type === "unresolved" || (end.type === "late" && end.resolving))
     return fails(1, `nc: bad address '${host}'\n`)
-  // UDP has no connection that could time out.
+  // UDP has no connection that could time out, so nc prints nothing and succeeds.
   if (end.type === "late" && sends?.type === "udp") return prints("")
   if (end.type === "got" && end.result.type === "said") return prints(end.result.text)
   if (end.type === "late") return fails(1, quiet ? "" : `nc: ${place}: Connection timed out\n`)

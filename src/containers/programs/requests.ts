@@ -34,7 +34,7 @@ export interface Request extends RequestProgress {
   readonly startedAt: Micros
   /** The names still to query, starting with the current one. Empty once the address is known. */
   readonly candidates: readonly string[]
-  /** The number of queries for the current name, and the latest query's ID. */
+  /** `tries` is the number of DNS queries sent for the current name. `question` is the ID of the latest query. */
   readonly tries: number
   readonly question: number
 }
@@ -51,7 +51,7 @@ interface RequestTimer extends Body {
   readonly question: number
 }
 
-/** The run whose request an event belongs to, if any. */
+/** The number of the run (a running shell, see run-state.ts) whose network request this event belongs to, if any. */
 export function runOf(body: Body): number | undefined {
   if (body.type === "request/dns" || body.type === "request/late") return (body as RequestTimer).run
   if (
@@ -68,7 +68,10 @@ export function runOf(body: Body): number | undefined {
   return tag.startsWith("request/") ? Number(tag.slice("request/".length)) : undefined
 }
 
-/** More than one lookup can need: 33 candidates, three servers, two attempts each. */
+/**
+ * The number of DNS query IDs reserved for each run. It is more than one lookup can need: 33 candidate names, three
+ * servers, two attempts each.
+ */
 const queriesPerRun = 1_000
 
 /** Starts a request, resolving its host first if necessary. */
@@ -153,7 +156,8 @@ export function onRequestEvent(
 ): Request | CommandOutput {
   if (body.type === "exchange/again") {
     const again = body as RetryOpen
-    // An earlier command of the same script may have given up on its connection.
+    // Skip the retry if the dropped connection attempt predates this request. It then belongs to an earlier command of
+    // the same script, which has given up.
     if (!again.dropped || again.dropped.at >= request.startedAt) retryOpen(context, again)
     return request
   }
@@ -226,8 +230,8 @@ const ended = (context: Context, config: RequestSource, request: Request, end: R
   formatOutcome(request, end, { files: filesOf(context, config), waitedMicros: context.now - request.startedAt })
 
 /**
- * Sends a ping. The host that has the address replies with a refusal, which counts as the echo. No host has a Service's
- * address.
+ * Sends a ping. It is simulated as a datagram that the destination host refuses, and that refusal counts as the echo
+ * reply. A Service's address belongs to no host, so it never replies.
  */
 function echo(
   context: Context,
@@ -237,7 +241,9 @@ function echo(
   { before, count, timeoutMicros }: Ping,
 ): Request | CommandOutput {
   if (!before) return ended(context, config, request, { type: "echoed" })
-  // Stored recordings expect a ping to leave from the node's address. Only policies and faults between Pods need the Pod's own.
+  // In clusters that keep the first Orrery release's behaviour (`firstRelease`), a ping leaves from the node's address,
+  // as their stored recordings expect, unless a network fault between Pods is in force. Otherwise it leaves from the
+  // Pod's address.
   const source = !context.firstRelease || hasPodRules(context) ? config.address : undefined
   sendEcho(context, request.address, Object.freeze({ id: request.question }), source)
   armTimeout(

@@ -4,7 +4,10 @@ import { change, wake, type Runs } from "./run-state.ts"
 /** Thrown when a command needs all of its input but more may arrive. The command is restarted when it does. */
 export class InputPending extends Error {}
 
-/** Consumes a run's available input. Returns null at end of input, or undefined if there is nothing yet. */
+/**
+ * Consumes the available input of a run (a running shell, see run-state.ts). Returns null at end of input, or undefined
+ * if there is nothing yet.
+ */
 export function takeInput(runs: Runs, number: number): string | null | undefined {
   const run = runs.active.get(number)
   if (!run) return null

@@ -11,8 +11,8 @@ import { endLoad } from "./loads.ts"
 const outputMax = 1_000_000
 
 /**
- * Routes a run's output to the next pipeline stage, its parent run (which may redirect it), its exec caller, or the
- * container's log.
+ * Routes the output of a run (a running shell, see run-state.ts) to the next pipeline stage, its parent run (which may
+ * redirect it), its exec caller, or the container's log.
  */
 export function routeOutput(
   runs: Runs,
@@ -25,12 +25,12 @@ export function routeOutput(
   if (!run || piece.text === "") return
   if (piece.first) writeOutput(context, config, piece.text)
   else if (run.feeds > 0 && piece.fd === 1) {
-    // The reader has exited: SIGPIPE.
+    // If the pipe's reader has exited, the writer ends with 141, as on SIGPIPE.
     if (!appendInput(runs, context, run.feeds, piece.text)) endRun(runs, context, config, number, 141)
   } else if (run.isJob) routeOutput(runs, context, config, run.parent, piece)
   else if (run.parent > 0) writeCommandOutput(runs, context, config, run.parent, piece)
   else if (run.caller?.session) {
-    // A terminal has one output for both streams.
+    // With a TTY, standard error is not marked, because a terminal has one output for both streams.
     const stream = piece.fd === 2 && !run.caller.session.tty ? { stderr: true as const } : {}
     respondToRequest(context, run.caller, { type: "said", text: piece.text, ...stream })
   } else if (run.caller) change(runs, number, { output: (run.output + piece.text).slice(0, outputMax) })

@@ -8,13 +8,19 @@ import type { Body, Context } from "../../sim/types.ts"
 import type { ExecCaller } from "./contract.ts"
 import type { Request } from "./requests.ts"
 
-/** The results of a tool's effects so far, and input that it has taken but not yet read as a line. */
+/**
+ * The progress of one of an image's command-line tools (see `tools/`): the results of the effects that it has requested
+ * so far, and input that it has taken but not yet read as a line.
+ */
 interface ToolProgress {
   readonly results: readonly unknown[]
   readonly input: string
 }
 
-/** The commands and scripts that run in a container: its main process and any execs. */
+/**
+ * The commands and scripts that run in a container: its main process and any execs. Each running shell is a numbered
+ * {@link Run}.
+ */
 export interface Runs {
   next: number
   readonly active: Table<number, Run>
@@ -24,14 +30,17 @@ export interface Runs {
   readonly ports: Table<number, Listening>
   /** Set when the main process is about to exec one of the image's programs. */
   pendingExec: PendingExec | undefined
-  /** Absent until curl, wget or dig has run. */
+  /** The state of the container's network clients. Absent until curl, wget or dig has run. */
   clients?: Clients
 }
 
 export interface Clients {
   readonly flows: Flows
   readonly net: Sockets
-  /** By flow: its run, how many requests it has sent, and its TLS connection. */
+  /**
+   * For each running client, by the ID of its generator flow (see `sim/flows.ts`): its run, how many requests it has
+   * sent, and its TLS connection.
+   */
   readonly calls: Table<number, { readonly run: number; readonly count: number; readonly connection: string }>
 }
 
@@ -52,7 +61,10 @@ export interface Run {
   readonly shell: ShellState
   /** The command or pipeline that it is waiting for. */
   readonly waits: (CommandRequest & { readonly progress?: ToolProgress }) | PipelineRequest | undefined
-  /** The parent run, or 0, and the exec's caller, if any. A run with neither is the container's main process. */
+  /**
+   * `parent` is the number of the parent run, or 0. `caller` is set for a run that an exec started. A run with neither
+   * is the container's main process.
+   */
   readonly parent: number
   readonly caller: ExecCaller | undefined
   /** The output buffered for the exec's caller, which is returned when the run ends. */
@@ -65,22 +77,25 @@ export interface Run {
   readonly needsInput: boolean
   /** The state of a command that reads line by line. */
   readonly filter: { readonly held: string; readonly inner: unknown } | undefined
-  /** For a pipeline: the number of stages still running, and the exit codes of the others, by run. */
+  /**
+   * For a pipeline: `left` is the number of stages still running, and `codes` has the exit codes of the finished ones,
+   * by run number.
+   */
   readonly pipe: { readonly left: number; readonly codes: Readonly<Record<number, number>> } | undefined
   /**
-   * Whether it is a background job (`&`). `jobs` has the exit codes of its own jobs, or null while they run. `awaits`
-   * lists the jobs that it is waiting for.
+   * Whether this run is a background job (`&`). `jobs` below has the exit codes of the jobs that it started, or null
+   * while they run. `awaits` lists the jobs that it is waiting for.
    */
   readonly isJob: boolean
   readonly jobs: Readonly<Record<number, number | null>>
   readonly awaits: readonly number[] | undefined
-  /** Set once one of its commands has put a load on the control group of that container. */
+  /** The container's ID, set once one of this run's commands has put a CPU or memory load on the container's cgroup. */
   readonly loadedContainer?: string
   /** Set for a shell that reads its commands from stdin. `tty` is whether that is a terminal. */
   readonly session: { readonly argv: readonly string[]; readonly tty: boolean } | undefined
 }
 
-/** Resumes a run, with the command in `argv` if there is one. */
+/** "run/wake" resumes a run, with the command in `argv` if there is one. "run/limit" ends a run that has timed out. */
 export interface RunTimer extends Body {
   readonly type: "run/wake" | "run/limit"
   readonly run: number

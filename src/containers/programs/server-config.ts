@@ -25,12 +25,15 @@ export interface ServerConfig extends ProcessConfig {
     readonly workMicros?: number
     /** This long after it starts, every response becomes a 500. */
     readonly failsAfterMicros?: number
-    /** Logged at startup and on SIGTERM. */
+    /** The messages logged at startup (`greeting`) and on SIGTERM (`farewell`). */
     readonly greeting?: string
     readonly farewell?: string
     /** The access log format. Without it, requests are not logged. */
     readonly access?: "combined" | "common" | "bootcamp"
-    /** The log message and exit code when another process in the Pod has its port. */
+    /**
+     * The log message (`taken`) and exit code (`takenCode`) for when another process in the Pod already has the
+     * server's port.
+     */
     readonly taken?: string
     readonly takenCode: number
     /** The exit code on SIGTERM. */
@@ -38,7 +41,7 @@ export interface ServerConfig extends ProcessConfig {
   }
 }
 
-/** Builds this program's configuration, in the form that the runtime passes to it. */
+/** Builds the configuration of the "web-server" program, in the form that the container runtime passes to it. */
 export const serverConfig = (
   process: ProcessConfig,
   server: ServerConfig["server"],

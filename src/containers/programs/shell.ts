@@ -16,10 +16,13 @@ import { restingUsage } from "../resources/resting.ts"
 interface ShellProcess {
   readonly config: ProcessConfig
   readonly runs: Runs
-  /** The program that the shell has exec'd, and its state. */
+  /** The name of the program that the shell has exec'd, or empty. `memory` is that program's state. */
   program: string
   memory: State
-  /** A fault that came before the script started its server. */
+  /**
+   * A "process/impaired" fault that arrived before the script exec'd its server. It is passed to the server when that
+   * starts.
+   */
   impaired?: Body
 }
 

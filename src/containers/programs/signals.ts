@@ -5,7 +5,10 @@ import type { ProcessConfig } from "./contract.ts"
 import { endRun, completeCommand } from "./run-output.ts"
 import { change, mainRun, type Runs } from "./run-state.ts"
 
-/** `wait`: blocks until all of a run's background jobs, or the listed ones, have ended. */
+/**
+ * `wait`: blocks until all the background jobs of a run (a running shell, see run-state.ts), or the listed ones, have
+ * ended.
+ */
 export function waitFor(runs: Runs, number: number, [, ...words]: readonly string[]): CommandExit | undefined {
   const { jobs = {} } = runs.active.get(number) ?? {}
   const awaited = words.length > 0 ? words.map(Number) : Object.keys(jobs).map(Number)
@@ -38,8 +41,8 @@ export function kill(
 }
 
 /**
- * Delivers a signal to a run. It runs the trap between two commands, or else terminates. The container's main process
- * is not terminated.
+ * Delivers a signal to a run. If the shell has a trap for it, the trap runs between two commands. Otherwise the run is
+ * terminated, unless it is the container's main process.
  */
 export function deliverSignal(
   runs: Runs,

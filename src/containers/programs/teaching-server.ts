@@ -25,12 +25,12 @@ export interface Behaviour {
   readonly latencyMillis: number
   readonly jitterMillis: number
   readonly processorMillis: number
-  /** 0: unlimited. */
+  /** The maximum number of concurrent requests, or 0 for no limit. */
   readonly capacity: number
   readonly queue: number
   readonly failPercent: number
   readonly startSeconds: number
-  /** 0: never. */
+  /** The seconds until the server crashes (`crashSeconds`) or hangs (`hangSeconds`). 0 means never. */
   readonly crashSeconds: number
   readonly hangSeconds: number
   readonly calls: readonly Call[]
@@ -60,7 +60,9 @@ interface Work {
 interface TeachingServer {
   readonly config: TeachingConfig
   readonly runs: Runs
-  /** Requests without a response. If the process exits, the network stack resets them. */
+  /**
+   * Requests that have no response yet, by number. If the process exits, the network stack resets their connections.
+   */
   readonly unanswered: Table<number, Get>
   readonly work: Table<number, Work>
   readonly waiting: Table<number, true>
@@ -70,7 +72,7 @@ interface TeachingServer {
   /** When its queued CPU work finishes. */
   busyUntil: Micros
   next: number
-  /** Set by a fault. Every request then gets a 503. */
+  /** Set by an injected fault. Every request then gets a 503. */
   failing: boolean
 }
 
@@ -190,7 +192,8 @@ function onRequest(state: TeachingServer, context: Context, request: ProcessRequ
   const number = state.next++
   const { capacity, queue } = state.config.behaviour
   state.unanswered.set(number, request)
-  // Memory is only updated on the next request, because most servers do not release it promptly.
+  // Update the memory usage only when a request arrives, not when one finishes, because most servers do not release
+  // memory promptly.
   hold(context, state.config, state.unanswered.size * requestBytes)
   if (state.stage === "hung") return
   if (state.failing) respond(state, context, number, 503, "503 Service Unavailable\n")

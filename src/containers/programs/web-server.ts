@@ -31,7 +31,7 @@ interface ServerState {
   answers: number
   /** When its queued CPU work finishes. */
   busyUntil: Micros
-  /** Set by a fault that simulates a lost dependency. */
+  /** Set by an injected fault that simulates a lost dependency. HTTP requests then get a 503. */
   failing: boolean
   readonly handling: HandlerState
 }
@@ -43,10 +43,16 @@ interface WorkDone extends Body {
   readonly result: Outcome["result"]
 }
 
-/** The CPU time charged for other responses, which are sent immediately. */
+/**
+ * The CPU time charged per response if the server sets no `workMicros`. Such a response is sent immediately, unless the
+ * node is busy.
+ */
 const defaultCpuMicros = 500
 
-/** Serves its ports until it is terminated. With no ports it only waits. */
+/**
+ * A generic simulated server, configured by its image. It serves its ports until it is terminated. With no ports it
+ * only waits.
+ */
 export const webServer: Program<ServerState> = {
   name: "web-server",
   graceful: true,
@@ -89,7 +95,9 @@ export const webServer: Program<ServerState> = {
   },
 }
 
-/** The handler's view of this process, if it has a handler. */
+/**
+ * Wraps this process for its image-specific request handler (`config.server.handler`). Undefined if it has no handler.
+ */
 function serverOf(state: ServerState, context: Context): ServerProcess | undefined {
   const { handler } = state.config.server
   if (!handler) return undefined

@@ -64,7 +64,7 @@ describe("a node without its container runtime", () => {
     expect(readiness(transcript)).toBe("True: kubelet is posting ready status")
   })
 
-  it("detects afterwards that a container exited in the meantime", () => {
+  it("detects, once the runtime returns, that a container exited in the meantime", () => {
     const transcript = node()
     expect(transcript.execute("stop containerd on node-1\nrun 1s\nkill web/web on node-1\nrun 20s")).toBe("")
     expect(transcript.execute("start containerd on node-1\nrun 5s")).toMatchInlineSnapshot(`
@@ -93,7 +93,7 @@ describe("a node without its container runtime", () => {
     `)
   })
 
-  it("cannot start its kubelet either", () => {
+  it("cannot start its kubelet until the runtime returns", () => {
     const transcript = node()
     transcript.execute("stop containerd on node-1\nrun 1s\nkill kubelet on node-1\nrun 35s")
     expect(transcript.script.runs("node-1", "kubelet")).toBe(false)

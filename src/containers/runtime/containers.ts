@@ -26,7 +26,8 @@ import { restingUsage, shellBytes } from "../resources/resting.ts"
  */
 export function recover(state: RuntimeState, context: Context): void {
   const { disk, boots } = context
-  // The boot of the machine during which the records were written.
+  // This key holds the machine's boot count from when the records were written. A different count means that the
+  // machine has rebooted since.
   const bootKey = `${storeRoots[state.name]}boot`
   const wasDown = disk.read(bootKey) !== boots
   if (wasDown) disk.write(bootKey, boots)
@@ -94,7 +95,8 @@ export function startContainer(
     const restingBytes = launched.program === "shell" ? shellBytes : restingUsage(container.image).bytes
     if (resources)
       createCgroup(context, { container: id, uid, name: requested.name, settings: resources.cgroup, restingBytes })
-    // A component runs under its binary's name. The alias lets a fault find it by Pod and container like any other.
+    // The process of a Kubernetes component is named after its binary. The alias lets an injected fault find it by Pod
+    // and container name, like any other container.
     const alias = launched.processName === undefined ? {} : { alias: requested.name }
     const actor = context.spawn(
       launched.processName ?? requested.name,

@@ -17,7 +17,10 @@ export const criSockets: Readonly<Record<RuntimeName, string>> = {
   docker: `unix${runtimes.docker.socket}`,
 }
 
-/** The parameters for creating a container. */
+/**
+ * The parameters for creating a container. `asked` is the image as written in the Pod spec, and `image` its full name.
+ * `lastWords` says where the termination message comes from.
+ */
 export interface NewContainer {
   readonly name: string
   readonly asked: string
@@ -43,19 +46,24 @@ export interface NewProcess {
   readonly resources?: AppliedResources
 }
 
-/** A container's requests and limits: as its Pod states them, and as the kernel gets them. */
+/**
+ * A container's requests and limits, as its Pod spec states them (`requirements`) and as cgroup settings (`cgroup`).
+ */
 export interface AppliedResources {
   readonly requirements: Requirements
   readonly cgroup: CgroupSettings
 }
 
-/** The host's own address, or the CIDR from which to allocate the next free one. */
+/**
+ * Where a sandbox's IP address comes from: the node's own address (`host`, for `hostNetwork`), or the next free one in
+ * the Pod CIDR (`range`).
+ */
 export type SandboxAddress = { readonly host: string } | { readonly range: string | undefined }
 
 /**
- * Requests to a container runtime, named after the Container Runtime Interface. Read-only calls need no request; see
- * records.ts. One request can stop several containers. The kubelet times their grace period, and `force` kills them
- * immediately.
+ * Requests to a container runtime, named after the Container Runtime Interface (CRI). Read-only calls need no request;
+ * see records.ts. One StopContainer request can cover several containers. It sends SIGTERM or, with `force`, kills them
+ * immediately; the kubelet times the grace period itself.
  */
 export type RuntimeRequest =
   | { readonly type: "cri/Version" }
@@ -84,7 +92,10 @@ export type RuntimeRequest =
       readonly updates: readonly { readonly id: string; readonly resources: AppliedResources }[]
     }
   | { readonly type: "cri/PullImage"; readonly image: string }
-  /** The container's process responds directly. */
+  /**
+   * Forwards `words`, an exec, attach or input request, to the container's process, which responds to the caller
+   * directly.
+   */
   | {
       readonly type: "cri/Exec"
       readonly uid: string
@@ -105,7 +116,10 @@ export interface RuntimeResponse extends Body {
   readonly result: Result<unknown>
 }
 
-/** The result of an image pull. */
+/**
+ * The result of an image pull. `micros` is the duration of the pull itself, and `waitedMicros` also includes its time
+ * in the queue.
+ */
 export interface PulledImage {
   readonly sizeBytes: number
   readonly micros: Micros

@@ -61,7 +61,8 @@ export function onPullDelivery(state: RuntimeState, context: Context, delivery: 
   const response = delivery.payload as RegistryResponse
   if (response.type === "manifest") {
     puller.manifest = response
-    // The image was pulled while this request was queued.
+    // If the node already has the image, for example from a pull that was ahead in the queue, skip downloading the
+    // layers.
     if (imageIn(context.disk, reference, state.name)) return finish(state, context, pulled(state, context))
     if (config.pullMicros === undefined) return send(state, context, { type: "layers", bytes: response.sizeBytes })
   }

@@ -6,13 +6,13 @@ import type { ActorId, Disk } from "../../sim/types.ts"
 import type { ResourceList } from "../../api/rules/resources.ts"
 import type { User } from "../../shell/permissions.ts"
 
-// The records that a node's container runtime keeps on its disk. The CRI's List… and …Status calls read them directly,
-// because a request and its response would be two events that change nothing. While the runtime is down they are not
-// updated, whatever happens to the containers.
+// The records that a node's container runtime keeps on its disk. Callers read them directly instead of making the CRI's
+// List… and …Status calls, because a request and its response would be two simulation events that change nothing. While
+// the runtime is down the records are not updated, whatever happens to the containers.
 
 /**
- * The source of a container's termination message: a file that it writes or, with `fromLog`, the end of its log if it
- * fails without one.
+ * The source of a container's termination message: the file at `path` or, with `fromLog`, the end of its log if the
+ * container fails without writing that file.
  */
 export interface TerminationMessageSource {
   readonly path: string
@@ -37,7 +37,7 @@ export interface RuntimeContainer {
   readonly message: string
   /** The image as written in the Pod spec. If that changes, the container is replaced. */
   readonly asked: string
-  /** The image's full name, and its reference by digest. */
+  /** `image` is the image's full name, and `imageRef` its reference by digest. */
   readonly image: string
   readonly imageRef: string
   readonly restartCount: number
@@ -84,13 +84,19 @@ export interface StoredImage {
   readonly declared?: DeclaredImage
 }
 
-/** The runtime that the kubelet was last started with. Without this entry it is containerd. */
+/**
+ * The disk key that names the runtime that the kubelet was last started with. Without this entry, the runtime is
+ * containerd.
+ */
 export const kubeletRuntimeKey = "runtime/kubelet"
 
 export const kubeletRuntime = (disk: Pick<Disk, "read">): RuntimeName =>
   (disk.read(kubeletRuntimeKey) as RuntimeName | undefined) ?? "containerd"
 
-/** Runtimes share neither containers nor images. Readers that name no runtime see the kubelet's. */
+/**
+ * The prefix of each runtime's disk keys. Runtimes share neither containers nor images. The functions below default to
+ * the kubelet's runtime.
+ */
 export const storeRoots: Readonly<Record<RuntimeName, string>> = {
   containerd: "runtime/",
   "cri-o": "runtime/cri-o/",

@@ -5,7 +5,7 @@ import type { RuntimeRequest, SandboxAddress } from "./cri.ts"
 import { podIn, type Sandbox } from "./records.ts"
 import { hexadecimal, store, type RuntimeState } from "./state.ts"
 
-/** The index of the last allocated address. Allocation is round-robin. */
+/** The disk key of the index of the last allocated Pod IP. Allocation is round-robin. */
 const addressKey = "runtime/address"
 
 const interfaceName = (sandbox: string): string => `veth${sandbox.slice(0, 8)}`
@@ -40,7 +40,8 @@ export function stopSandboxes(state: RuntimeState, context: Context, uid: string
   const { sandboxes } = podIn(context.disk, uid, state.name)
   if (!sandboxes.some(({ ready }) => ready)) return
   const { interfaces } = networkOf(context)
-  // After a reboot, another runtime may have given the address to one of its sandboxes.
+  // Remove an interface only if it is still this sandbox's. After a reboot, another runtime may have given the address
+  // to one of its own sandboxes.
   for (const { id, ip, ready } of sandboxes)
     if (ready && interfaces.get(ip)?.name === interfaceName(id)) removeInterface(context, ip)
   store(state, context, uid, { sandboxes: sandboxes.map((sandbox) => ({ ...sandbox, ready: false })) })

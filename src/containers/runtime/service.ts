@@ -31,7 +31,10 @@ export function startRuntime(name: RuntimeName, socket: string, context: Context
   return state
 }
 
-/** A runtime is woken only by calls, by its containers' exits and by the registry. */
+/**
+ * Handles a runtime's events: CRI calls, container exits, finished disk syncs, and the timers and responses of image
+ * pulls.
+ */
 export function handleRuntimeEvent(state: RuntimeState, body: Body, context: Context): void {
   if (isRuntimeCall(body)) return serve(state, context, body)
   switch (body.type) {

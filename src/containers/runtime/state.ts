@@ -25,7 +25,7 @@ export interface RuntimeState {
   readonly puller: Puller
   /** Running containers, by process. */
   readonly running: Table<number, RunningContainer>
-  /** Whether a disk sync is running, and whether something was written during it. */
+  /** `syncing` is whether a disk sync is running, and `unsynced` whether something was written during it. */
   syncing: boolean
   unsynced: boolean
 }
@@ -39,7 +39,10 @@ export interface RunningContainer {
 interface Puller {
   next: number
   readonly queue: Table<number, Pull>
-  /** The current pull (0 if none), its start time and its connection. */
+  /**
+   * `current` is the queue number of the pull in progress, or 0. `since` is its start time, and `connection` its
+   * connection to the registry.
+   */
   current: number
   since: Micros
   connection: string
@@ -52,7 +55,10 @@ interface Puller {
 interface Pull extends Caller {
   readonly reference: string
   readonly requestedAt: Micros
-  /** The event that requested it, kept because it may wait for other pulls. */
+  /**
+   * The ID of the simulation event that requested the pull. It is recorded as the pull's cause, even if the pull first
+   * waits for others.
+   */
   readonly cause: EventId
 }
 

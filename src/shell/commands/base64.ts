@@ -12,7 +12,7 @@ export const base64: FilterCommand = (args) => {
   return { filter: filter<string>("", (text, line) => ({ state: text + line, output: "" }), end), files: rest }
 }
 
-/** Prints the valid prefix before reporting invalid input. */
+/** Decodes base64. For invalid input, prints the decoded valid prefix and then reports the error. */
 function decoded(text: string): { readonly output: string; readonly code: number; readonly errors?: string } {
   const digits = text.replaceAll("\n", "")
   const good = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?/.exec(digits)?.[0] ?? ""

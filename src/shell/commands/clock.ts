@@ -3,7 +3,7 @@ import { done, failed, optionsOf, type Command } from "./contract.ts"
 
 const units: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3_600, d: 86_400 }
 
-/** "90", "1.5m" or "2h" in seconds. */
+/** Parses a duration such as "90", "1.5m" or "2h" into seconds. Undefined if it is invalid. */
 export function durationSeconds(text: string): number | undefined {
   const [, number, unit = ""] = /^(\d+(?:\.\d*)?|\.\d+)([smhd]?)$/.exec(text) ?? []
   return number === undefined ? undefined : Number(number) * (units[unit] ?? 1)

@@ -12,19 +12,22 @@ export interface FileSystem extends ShellFiles {
 export interface CommandContext {
   readonly files: FileSystem
   readonly directory: string
-  /** All of standard input. Reading it makes the command wait for the input's end and start again, so read it before any effect. */
+  /**
+   * All of standard input. If the input is not complete yet, reading this property aborts the command, which is rerun
+   * once it is. A command must therefore read it before it has any side effect.
+   */
   readonly input: string
   readonly env: Readonly<Record<string, string>>
-  /** The clock: microseconds since 1970, and the same as "2026-01-01T12:00:00Z". */
+  /** The current time: `now` in microseconds since 1970, and `time` as text such as "2026-01-01T12:00:00Z". */
   readonly now: number
   readonly time: string
-  /** Whether messages follow BusyBox or the GNU tools of a regular Linux system. */
+  /** Whether messages follow BusyBox ("sh") or the GNU tools of a regular Linux system ("bash"). */
   readonly dialect: Dialect
 }
 
 /**
- * A command's result. It exits with a code, sleeps first, prints and later continues as another command, or runs a
- * script.
+ * A command's result. "done" exits with a code. "sleep" waits and then exits successfully. "later" prints `output`, and
+ * after `micros` continues as the command `argv`. "script" runs `text` in a new shell.
  */
 export type CommandResult =
   | CommandExit
@@ -34,7 +37,7 @@ export type CommandResult =
       readonly type: "script"
       readonly text: string
       readonly parameters: readonly string[]
-      /** Overrides for the calling command's environment, and for the options and dialect of a new shell. */
+      /** `variables` replaces the calling command's environment. `options` and `dialect` configure the new shell. */
       readonly variables?: Readonly<Record<string, string>>
       readonly options?: readonly ShellOption[]
       readonly dialect?: Dialect

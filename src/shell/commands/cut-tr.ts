@@ -52,7 +52,7 @@ function whyInvalid(list: string, unit: string, delimiter: string | undefined): 
 
 const escapes: Readonly<Record<string, string>> = { a: "\x07", b: "\b", f: "\f", n: "\n", r: "\r", t: "\t", v: "\v" }
 
-/** Decodes one character or escape sequence of a set. */
+/** Decodes one character or escape sequence of a `tr` character set. */
 function unescaped(token: string): string {
   const name = token.slice(1)
   if (name === "") return token
@@ -74,7 +74,7 @@ const named: Readonly<Record<string, string>> = {
   cntrl: "\0-\x1f\x7f",
 }
 
-/** Expands a set to its characters, or returns an error message. */
+/** Expands a `tr` character set, such as "a-z" or "[:digit:]", to its characters, or returns an error message. */
 function charactersOf(set: string): readonly string[] | string {
   const unknown = Array.from(set.matchAll(/\[:(\w+):\]/g), ([, name = ""]) => name).find(
     (name) => !Object.hasOwn(named, name),

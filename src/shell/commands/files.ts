@@ -8,7 +8,7 @@ import { baseName, errnoText, exists, joinPath, makeDirectories } from "./paths.
 
 const notFound = "No such file or directory"
 
-/** BusyBox's wording or that of GNU coreutils. */
+/** Picks the BusyBox or the GNU coreutils wording of a message, according to the shell's dialect. */
 const worded = ({ dialect }: CommandContext, busybox: string, gnu: string): string => (dialect === "sh" ? busybox : gnu)
 const cannot = (ctx: CommandContext): string => worded(ctx, "can't", "cannot")
 
@@ -95,7 +95,7 @@ const mkdir: Command = withOptions(
   },
 )
 
-/** `cp` and `mv`. Neither ever prompts, which is what -f asks for. */
+/** `cp` and `mv`. Neither ever prompts before overwriting, so -f is accepted but has no effect. */
 const transfer = (command: "cp" | "mv"): Command =>
   withOptions(
     command,

@@ -6,8 +6,8 @@ import { hasLargeFile, unknownContents } from "../large-files.ts"
 export interface Filter<S> {
   readonly start: S
   /**
-   * Processes one line, including its newline, which the last line may lack. Setting `over` stops reading and gives the
-   * exit code.
+   * Processes one line, including its newline, which the last line may lack. Returning an exit code in `over` stops the
+   * filter from reading further.
    */
   readonly line: (state: S, line: string) => { readonly state: S; readonly output: string; readonly over?: number }
   readonly end: (state: S) => { readonly output: string; readonly code: number; readonly errors?: string }
@@ -32,7 +32,10 @@ export interface FilterSetup {
 /** Parses a filter's arguments. Returns the filter, or a usage error. */
 export type FilterCommand = (args: readonly string[], ctx: Pick<CommandContext, "dialect">) => FilterSetup | CommandExit
 
-/** The state of a filter that has encountered a large file. It prints nothing more, and fails at the end. */
+/**
+ * The state of a filter that has read the placeholder of a large file, whose contents are not stored (see
+ * `../large-files.ts`). The filter prints nothing more, and fails at the end.
+ */
 const refused = "\0large file"
 
 export const filter = <S>(
@@ -74,7 +77,10 @@ export const withoutNewline = (line: string): string => (line.endsWith("\n") ? l
 
 export const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("")
 
-/** The maximum output of a filter for one chunk of input, in characters. Beyond that it exits, as on a write error. */
+/**
+ * The maximum output of a filter for one chunk of input, in characters. Beyond that the filter exits with code 1, as it
+ * would on a write error.
+ */
 const outputMax = 10_000_000
 
 /** Feeds more input to a filter. Returns its output and new state, and its exit code if it has stopped reading. */

@@ -8,7 +8,10 @@ import { compiled, compilePosixRegex, backreferenceError } from "./patterns.ts"
 interface State {
   readonly number: number
   readonly found: number
-  /** The lines held as leading context for the next match, and the number of trailing context lines still to print. */
+  /**
+   * `before` has the lines held as leading context for the next match. `after` is the number of trailing context lines
+   * still to print.
+   */
   readonly before: readonly string[]
   readonly after: number
   readonly lastPrinted: number
@@ -18,7 +21,8 @@ const contextMax = 1_000
 const standardInput = "(standard input)"
 const currentDirectory: readonly string[] = ["."]
 
-// Output is never coloured or buffered, and every file is text.
+// grep's options. `--color`, `--line-buffered` and `-a` are accepted but ignored, because output is never coloured or
+// buffered and every file is text.
 const spec: OptionSpec = {
   flags: "ivcnowxqEFsHhlGrRa",
   valued: "eABCm",
@@ -45,7 +49,10 @@ const spec: OptionSpec = {
   },
 }
 
-/** https://pubs.opengroup.org/onlinepubs/9799919799/utilities/grep.html, with GNU's -o, -w, -m and context. */
+/**
+ * `grep`, as in https://pubs.opengroup.org/onlinepubs/9799919799/utilities/grep.html, plus GNU's -o, -w, -m and context
+ * options.
+ */
 export const grep: FilterCommand = (args, { dialect }) => {
   const options = parseOptions("grep", args, spec)
   if ("type" in options) return options
@@ -67,7 +74,7 @@ export const grep: FilterCommand = (args, { dialect }) => {
   const wrong = ["A", "B", "C", "m"].find((letter) => !/^\d{1,9}$/.test(value(letter) ?? "0"))
   if (wrong !== undefined)
     return failed("grep", wrong === "m" ? "invalid max count" : `${value(wrong)}: invalid context length argument`, 2)
-  // Leading context is buffered, so limit it to more than a screen could show.
+  // Cap -A, -B and -C, because leading context is held in memory. The cap is more lines than a screen could show.
   const number = (letter: string): number => Math.min(contextMax, Number(value(letter) ?? value("C") ?? 0))
   const limit = Number(value("m") ?? Number.POSITIVE_INFINITY)
   const [back, ahead] = has("o") || has("c") || has("q") ? [0, 0] : [number("B"), number("A")]
@@ -86,7 +93,8 @@ export const grep: FilterCommand = (args, { dialect }) => {
     (state, raw) => {
       const line = withoutNewline(raw)
       const at = state.number + 1
-      // After the last match that -m allows, only its trailing context is left, even if that matches too.
+      // After the last match that -m allows, print only its trailing context. Those lines count as context even if they
+      // match too.
       if (state.found >= limit) {
         const output = state.after > 0 ? formatLine(line, at, false) : ""
         if (state.after > 1) return { state: { ...state, number: at, after: state.after - 1 }, output }
@@ -130,7 +138,7 @@ export const grep: FilterCommand = (args, { dialect }) => {
   return { filter: own, files: paths, unreadableCode: 2, each, always: has("H") || has("l") }
 }
 
-/** With -r, directories expand to the files below them. */
+/** `grep` as a command on files. With -r, directories expand to the files below them. */
 export const grepCommand: Command = (args, ctx) => {
   const options = parseOptions("grep", args, spec)
   const reading = grep(args, ctx)

@@ -79,7 +79,7 @@ export const tail: FilterCommand = (args, { dialect }) => {
   return { filter: own, files: rest, ...titles(has) }
 }
 
-/** With -f or -F, it polls the file once a second and prints what was appended. */
+/** `tail` as a command on files. With -f or -F, it polls the file once a second and prints what was appended. */
 export const tailCommand: Command = (args, ctx) => {
   const options = parseOptions("tail", args, tailSpec)
   const printed = commandOfFilter("tail", tail)(args, ctx)

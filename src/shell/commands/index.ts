@@ -1,4 +1,4 @@
-// The commands that the laptop, the nodes and containers share.
+// The commands shared by the learner's machine (the laptop), the nodes and containers.
 import { awk } from "./awk/awk.ts"
 import { base64 } from "./base64.ts"
 import { date, printenv, sleep } from "./clock.ts"
@@ -24,7 +24,10 @@ import { basename, dirname, echo, expr, printf, seq } from "./words.ts"
 
 export { feed, type FilterSetup } from "./filter.ts"
 
-/** Rejects options that `spec` does not list, and passes the others to the command separately, in their short form. */
+/**
+ * Wraps a command so that options not listed in `spec` are rejected. The others are passed to it as separate words, in
+ * their short form.
+ */
 const checked = <Ctx, Result>(
   name: string,
   spec: OptionSpec,
@@ -77,7 +80,7 @@ export const filters: Readonly<Record<string, FilterCommand>> = {
   wc: checked("wc", { flags: "lwcm", long: { lines: "l", words: "w", bytes: "c", chars: "m" } }, wc),
   egrep: (args, ctx) => grep(["-E", ...args], ctx),
   fgrep: (args, ctx) => grep(["-F", ...args], ctx),
-  // The terminal scrolls, so a pager prints everything, as it does into a pipe.
+  // `less` and `more` print everything, as they do into a pipe, because the terminal has its own scrolling.
   less: checked("less", {}, cat),
   more: checked("more", {}, cat),
 }

@@ -28,13 +28,16 @@ interface Edit {
 
 interface State {
   readonly number: number
-  /** Which ranges are open. */
+  /** For each command of the script, whether its address range (`from,to`) has started and not yet ended. */
   readonly open: readonly boolean[]
   /** The previous line, held back until it is known whether it is the last. */
   readonly held: string | null
 }
 
-/** `sed`: s, p, d, q, =, a, i, c and y with addresses; -n, -e, -E and, of files, -i. */
+/**
+ * `sed`. Supports the commands s, p, d, q, =, a, i, c and y with addresses, and the options -n, -e and -E. `sedCommand`
+ * adds -i.
+ */
 export const sed: FilterCommand = (args) => {
   const read = argumentsOf(args)
   if ("type" in read) return read
@@ -64,7 +67,7 @@ const withHeld = <T extends { readonly state: State }>(next: T, held: string): T
   state: { ...next.state, held },
 })
 
-/** With -i, each file is rewritten in place. */
+/** `sed` as a command on files. With -i, each file is rewritten in place. */
 export const sedCommand: Command = (args, ctx) => {
   const inPlace = args.some((arg) => /^-[nEr]*i/.test(arg) || arg === "--in-place")
   if (!inPlace) return commandOfFilter("sed", sed)(args, ctx)
@@ -238,7 +241,8 @@ function apply(
 }
 
 /**
- * A longer line ends the command, because a few substitutions that double it would exceed the maximum string length.
+ * The maximum length of a line after a substitution. A longer one ends sed with an error, because repeatedly doubling a
+ * line would soon exceed JavaScript's maximum string length.
  */
 const lineMax = 1_000_000
 

@@ -4,7 +4,7 @@ import { exists } from "./paths.ts"
 
 class TestError extends Error {}
 
-/** `test`, with !, -a, -o and parentheses around the whole. */
+/** `test`, with the operators !, -a and -o, and parentheses for grouping. */
 export const test: Command = (args, { files }) => {
   try {
     return done(holds(args, files) ? 0 : 1)

@@ -15,7 +15,10 @@ import { withOptions } from "./options.ts"
 
 type Counts = readonly [lines: number, words: number, characters: number]
 
-/** The bytes of a large file that are not stored. */
+/**
+ * The number of bytes that a large file's placeholder stands for but does not store (see `../large-files.ts`). It is 0
+ * for an ordinary line.
+ */
 const omittedBytes = (line: string): number => sizeOfText(line) - line.length
 
 /** `wc`: counts lines, words and characters. */
@@ -24,7 +27,8 @@ export const wc: FilterCommand = (args, { dialect }) => {
   const selected = ["l", "w", "c"].map(
     (flag) => flags === "" || flags.includes(flag) || (flag === "c" && flags.includes("m")),
   )
-  // GNU wc pads its columns to the width that it can predict.
+  // GNU wc pads its columns to a width that depends on its input. The widths here are 7 for several counts of standard
+  // input, and 2 for several files.
   const width =
     dialect === "bash" && selected.filter(Boolean).length > 1 && rest.length === 0
       ? 7
@@ -36,7 +40,7 @@ export const wc: FilterCommand = (args, { dialect }) => {
       .filter((_, i) => selected[i])
       .map((count) => String(count).padStart(width))
       .join(" ")
-  // Only the size of a large file is known.
+  // Only `wc -c` accepts a large file's placeholder, because only the size of such a file is known.
   const own = (flags === "c" ? uncheckedFilter : filter)<Counts>(
     [0, 0, 0],
     ([lines, words, characters], line) => ({

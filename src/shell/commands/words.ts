@@ -29,13 +29,16 @@ export const echo: Command = (args) => {
   return done(0, `${flags.includes("e") ? unescape(text) : text}${flags.includes("n") ? "" : "\n"}`)
 }
 
-/** The `echo` of dash: it always expands escapes, and its only option is -n. */
+/** The `echo` builtin of dash, Debian's /bin/sh. It always expands escapes, and its only option is -n. */
 export const dashEcho = (args: readonly string[]): CommandExit =>
   done(0, args[0] === "-n" ? unescape(args.slice(1).join(" ")) : `${unescape(args.join(" "))}\n`)
 
 const conversion = /%(-?)(0?)(\d*)(?:\.(\d+))?([sdiqbxXofeEgGcu%])/g
 
-/** The maximum output of one call, in characters, because a width can be arbitrarily large. */
+/**
+ * The maximum output of one `printf`, in characters. It is needed because a format's field width can be arbitrarily
+ * large.
+ */
 const printedMax = 1_000_000
 
 /** `printf`. The format is reused while arguments remain. */
@@ -59,7 +62,10 @@ export const printf: Command = (words) => {
   return done(problem === "" ? 0 : 1, output, problem)
 }
 
-/** Fills the conversions of a format with what `next` gives. Undefined if the result is too long. */
+/**
+ * Replaces each conversion in a printf format, such as %s, with the argument that `next` returns. Undefined if the
+ * result is too long.
+ */
 export function formatted(format: string, next: (isNumber: boolean) => string): string | undefined {
   let room = printedMax
   const result = format.replace(
@@ -105,11 +111,11 @@ function converted(kind: string, value: string, precision: string | undefined): 
   }
 }
 
-/** The maximum length of a sequence, because its output is held in memory. */
+/** The maximum number of values that `seq` prints, because its output is held in memory. */
 const lengthMax = 100_000
 
 export const seq: Command = (args) => {
-  // A negative number is an operand.
+  // Insert "--" before the first number, so that a negative number is not parsed as an option.
   const firstNumber = args.findIndex((arg, i) => /^-?[\d.]/.test(arg) && args[i - 1] !== "-s")
   const marked = firstNumber < 0 ? args : args.toSpliced(firstNumber, 0, "--")
   const options = parseOptions("seq", marked, { flags: "w", valued: "s", long: { separator: "s", "equal-width": "w" } })

@@ -19,7 +19,10 @@ const edit: TerminalCommand = (args) => {
   return path === undefined ? failed("edit", "specify a file to edit") : { type: "edit", path }
 }
 
-/** Completion for kubectl and its aliases is always on, so registering it succeeds. */
+/**
+ * Bash's `complete`. Completion for kubectl and its aliases is always on, so registering it succeeds. Other completions
+ * are not simulated.
+ */
 const complete: TerminalCommand = (args) =>
   args.includes("__start_kubectl")
     ? done(0)

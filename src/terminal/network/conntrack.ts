@@ -8,7 +8,7 @@ type Flow = ReturnType<typeof flowsOn>[number]
 const numbers = { tcp: 6, udp: 17 } as const
 const states = { asked: "SYN_SENT", open: "ESTABLISHED", over: "TIME_WAIT", refused: "CLOSE" } as const
 
-/** The flags that filter flows, with the field that each compares. */
+/** The flags that filter the listed connections (flows), each with the field that it compares. */
 const filters: Readonly<Record<string, (flow: Flow) => string | number>> = {
   "-p": ({ protocol }) => protocol,
   "--proto": ({ protocol }) => protocol,
@@ -22,7 +22,10 @@ const filters: Readonly<Record<string, (flow: Flow) => string | number>> = {
   "--orig-port-dst": ({ to }) => to.port,
 }
 
-/** Lists the machine's tracked flows: those that started on it, and those that its rules forwarded. */
+/**
+ * `conntrack -L`: lists the connections (flows) that the machine tracks. These are the ones that started on it, and
+ * those that its iptables rules forwarded.
+ */
 export const conntrack: TerminalCommand = (args, { context }) => {
   const [command, ...rest] = args
   if (command !== "-L" && command !== "--dump")

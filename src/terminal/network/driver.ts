@@ -21,7 +21,10 @@ interface Late extends Body {
 /** The upper bound for any timeout. */
 const timeoutMax = minutes(24 * 60)
 
-/** More requests than any program makes. */
+/**
+ * The number of request IDs reserved for each running program (a generator flow, see `sim/flows.ts`). It is more than
+ * any program needs.
+ */
 const requestsPerFlow = 10_000
 
 /** Sends a program's network request. {@link receiveNetworkResult} handles the result. */
@@ -34,8 +37,8 @@ export function startNetworkRequest(terminal: Terminal, flow: number, request: S
 }
 
 /**
- * Sends a request, from a Pod's address if one is given. {@link resultOf} returns `id` with the result, or when `timer`
- * fires.
+ * Sends a request, from `podAddress` if that is given, and sets a timeout with the name `timer`. {@link resultOf} later
+ * returns `id` with the result, which is "late" if the timeout fired.
  */
 export function sendNetworkRequest(
   context: Context,
@@ -61,7 +64,10 @@ export function sendNetworkRequest(
   }
 }
 
-/** A machine's console starts on demand, for a message like this one. */
+/**
+ * Starts the ssh server of the machine at `address`. The machine's terminal process starts on demand when this message
+ * arrives, as with socket activation.
+ */
 export function activateSsh(context: Context, address: string): void {
   const host = hostAt(context, address)
   const activation = { type: "terminal/sshd", by: context.self }

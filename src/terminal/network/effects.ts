@@ -17,7 +17,10 @@ import type { Flow } from "../../sim/flows.ts"
 import { readFile, type Effect } from "../effects.ts"
 import type { RpcEffect } from "../rpc.ts"
 
-/** The payload of an exchange: a connection attempt, an HTTP request or a DNS query. */
+/**
+ * The payload of an exchange, which is one TCP request and its response: a connection attempt, an HTTP request or a DNS
+ * query.
+ */
 export type ExchangePayload =
   | TlsHello
   | WebRequest
@@ -33,7 +36,10 @@ export type NetworkEffect =
       readonly words: ExchangePayload
       readonly withinMicros: Micros
     }
-  /** Sends a ping. The result is "refused" if the host replied, "rejected" if a rule blocked it, or "late". */
+  /**
+   * Sends a ping. The result is "refused" if the host replied (a ping is simulated as a datagram that the host
+   * refuses), "rejected" if a firewall rule blocked it, or "late" on timeout.
+   */
   | { readonly type: "echo"; readonly address: string; readonly withinMicros: Micros }
   /** Sends a DNS query. The result is the {@link DnsResponse}, or why there is none. */
   | {
@@ -43,7 +49,7 @@ export type NetworkEffect =
       readonly record: RecordType
       readonly withinMicros: Micros
     }
-  /** Calls the machine's own `perform`. */
+  /** Requests a machine-specific operation through `Machine.perform`, such as starting a systemd unit. */
   | { readonly type: "operation"; readonly operation: string; readonly args: readonly unknown[] }
   /** Waits for text on standard input. The result is null at its end. */
   | { readonly type: "input" }
@@ -93,7 +99,8 @@ export function* resolve(
       last = { server, name, answer }
       if (typeof answer === "object") break
     }
-    // If the servers do not respond for one name, they will not for the next either.
+    // Stop at the first name that has records. Also stop if the servers did not respond, since they would not for the
+    // next name either.
     if (typeof last.answer === "string" || hasRecords(last.answer)) return last
   }
   return last

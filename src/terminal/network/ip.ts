@@ -7,7 +7,10 @@ import { done, type CommandResult } from "../../shell/commands/contract.ts"
 import type { Context } from "../../sim/types.ts"
 import type { TerminalCommand } from "../machine.ts"
 
-/** All machines are on one network, and everything else is behind its gateway. */
+/**
+ * A machine's network interface, its default gateway and its prefix length. All machines are on 10.0.0.0/16, and
+ * everything else is behind that network's gateway.
+ */
 const [uplink, gateway, size] = ["eth0", "10.0.0.1", 16]
 const bridge = "cni0"
 
@@ -101,7 +104,7 @@ function devicesOf(context: Context): readonly Device[] {
   ]
 }
 
-/** The bridge has the first address of the node's Pod CIDR. */
+/** The address and prefix length of the Pod bridge, which has the first address of the node's Pod CIDR. */
 const bridgeAddress = (block: string): string => block.replace(/\d+\/(\d+)$/, "1/$1")
 
 function devices(context: Context, words: readonly string[], brief: boolean, withAddresses: boolean): CommandResult {

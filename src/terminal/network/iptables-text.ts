@@ -24,7 +24,7 @@ export const ownChains = (chains: Chains, table: TableName): readonly string[] =
 export const policyOf = ({ policies }: Tables, table: TableName, chain: string): string =>
   table === "filter" && policies?.[chain] === "drop" ? "DROP" : "ACCEPT"
 
-/** Linux stores a probability as a 31-bit number. */
+/** Formats a probability as iptables prints it, after Linux has rounded it to a 31-bit number. */
 const chance = (probability: number): string => (Math.round(probability * 2 ** 31) / 2 ** 31).toFixed(11)
 
 const quoted = (text: string): string => `"${text.replaceAll(/["\\]/g, String.raw`\$&`)}"`

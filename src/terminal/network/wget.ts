@@ -116,7 +116,7 @@ function* wget(argv: readonly string[], flavour: Flavour): NetworkRun<number> {
     headers: { "user-agent": value("U") ?? flavour.agent, ...parseHeaders(values("header")) },
     body,
     limit: timeout > 0 && timeout < 1e9 ? seconds(timeout) : undefined,
-    // BusyBox never validates certificates.
+    // `trusts` skips certificate validation. BusyBox never validates certificates.
     trusts: has("no-check-certificate") || flavour === busybox,
   }
   let url = first

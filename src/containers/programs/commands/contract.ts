@@ -7,12 +7,15 @@ import type { ProcessConfig } from "../contract.ts"
 /** The environment of a command in a container. */
 export interface ContainerCommandContext extends CommonSurroundings {
   readonly process: ProcessConfig
-  /** The host name in the Pod's UTS namespace, and its setter. The setter is absent on the host's network. */
+  /** The host name in the Pod's UTS namespace. `setHostName` changes it, and is absent for a Pod with `hostNetwork`. */
   readonly hostName: string
   readonly setHostName?: (name: string) => void
 }
 
-/** An HTTP GET with an optional timeout, whose body is written to `into`. An empty `path` only opens a connection. */
+/**
+ * An HTTP GET with an optional timeout. The response body is written to the file `into`, or to standard output if that
+ * is "-". An empty `path` only opens a connection.
+ */
 export interface Get {
   readonly type: "get"
   readonly client: "curl" | "nc"
@@ -51,12 +54,15 @@ export interface Listen {
   readonly text: string
 }
 
-/** Prints `output` and then uses CPU or memory, indefinitely or until `until` continues with another command. */
+/**
+ * Prints `output` and then uses CPU or memory. That lasts indefinitely or, if `until` is set, for `until.micros`, after
+ * which the command `until.argv` runs.
+ */
 export interface StartLoad {
   readonly type: "load"
   readonly load: Load
   readonly output: string
-  /** Printed before it exits if the node has too few process IDs for it. */
+  /** The error that the command prints before it exits if the node has too few process IDs for the load. */
   readonly forkError?: string
   readonly until?: { readonly micros: number; readonly argv: readonly string[] }
 }

@@ -35,7 +35,7 @@ const scriptAt = (file: string, files: ContainerCommandContext["files"]): string
     .map((path) => files.read(path))
     .find((each) => each !== undefined)
 
-/** A command that is in the image. */
+/** The implementation of the command at this name or path, or undefined if the image does not have it. */
 function commandAt(file: string, image: Userland): Command | undefined {
   const name = baseName(file)
   if (isCommand(file)) return lacks(image, name) ? undefined : commands[name]
@@ -56,7 +56,7 @@ function locate(names: readonly string[], { files, process }: ContainerCommandCo
   return done(found.length === names.length ? 0 : 1, paths.map((path) => `${path}\n`).join(""))
 }
 
-/** Unless its arguments set it, a shell's $0 is the word that started it. */
+/** Sets a new shell's `$0` to `file`, the name or path that started it, unless its arguments set `$0`. */
 function withOwnPath(result: ContainerCommandResult, file: string): ContainerCommandResult {
   const isDefault = result.type === "script" && result.parameters.join() === baseName(file)
   return isDefault ? { ...result, parameters: [file] } : result

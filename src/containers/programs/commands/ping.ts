@@ -7,8 +7,8 @@ import { mayPing } from "./capabilities.ts"
 const defaultTimeoutSeconds = 10
 
 /**
- * Pings an address once a second. {@link argvOf} restarts the command for each ping, with the results so far as its
- * last argument.
+ * Pings an address once a second. The command is rerun for each ping, with arguments from {@link argvOf} whose last one
+ * holds the results so far.
  */
 export const ping: Command = (args, { process }) => {
   const {

@@ -11,7 +11,10 @@ import { dd, fallocate } from "./dd.ts"
 import { goStress, stress } from "./stress.ts"
 import { capabilityCommands, iptables } from "./capabilities.ts"
 
-/** One of the network clients that containers share with the terminal. */
+/**
+ * Makes a command that runs the named network client, such as curl. Containers share these clients with the learner's
+ * terminal.
+ */
 const client =
   (name: string): Command =>
   (argv, around) => ({
