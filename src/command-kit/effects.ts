@@ -1,4 +1,5 @@
-// kubectl performs I/O by yielding the same effects as any other terminal command.
+// Commands such as kubectl are generators. They perform I/O by yielding requests (effects) to the terminal, the same
+// ones as any other terminal command.
 export {
   printError,
   instantNow,

@@ -86,7 +86,7 @@ export function withSource(failure: Failure, doing: string, source: string): Fai
   return { type: "text", message: addContext(messageForError(failure)) }
 }
 
-/** A failure's message without the "Error from server" prefix. Upstream: the error's own text. */
+/** A failure's message without the "Error from server" prefix, like Go's `err.Error()`. */
 export const reasonText = (failure: Failure): string =>
   failure.type === "status" ? (failure.status.message ?? "") : messageForError(failure)
 

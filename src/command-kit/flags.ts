@@ -7,7 +7,7 @@ import { commandError } from "./errors.ts"
 export interface Flag {
   readonly name: string
   readonly short?: string
-  /** A "list" can be comma-separated or repeated; an "array" can only be repeated. */
+  /** "whole" is an integer. A "list" can be comma-separated or repeated; an "array" can only be repeated. */
   readonly type: "bool" | "text" | "whole" | "duration" | "list" | "array"
   readonly noOptDefault?: string
 }

@@ -4,15 +4,15 @@ export interface TabStyle {
   readonly padding: number
 }
 
-/** Tables of `kubectl get`. */
+/** The layout of `kubectl get` tables. */
 export const tableStyle: TabStyle = { minWidth: 6, padding: 3 }
-/** `kubectl describe`. */
+/** The layout of `kubectl describe` output. */
 export const describeStyle: TabStyle = { minWidth: 0, padding: 2 }
 
 /**
  * Aligns tab-terminated cells in columns, as Go's text/tabwriter does. A column is a run of consecutive lines that have
- * a cell at that position. Each run has its own width, at least that in `minWidths`. Text after a line's last tab is
- * not a cell.
+ * a cell at that position, and each run has its own width. Text after a line's last tab is not a cell. `minWidths`
+ * gives each column a minimum width, and is updated with the widths used, so that a later call lines up with this one.
  */
 export function tabulate(lines: readonly string[], style: TabStyle, minWidths?: number[]): string {
   const rows = lines.map((line) => line.split("\t"))
@@ -47,7 +47,7 @@ const hasCell = (cells: readonly string[] | undefined, column: number): boolean 
   cells !== undefined && column < cells.length - 1
 
 const highSurrogate = /[\ud800-\udbff]/
-// Fast path: almost no cell contains surrogate pairs.
+// The length in code points. Almost no cell contains surrogate pairs, so the common case avoids building an array.
 const lengthOf = (text: string): number => (highSurrogate.test(text) ? Array.from(text).length : text.length)
 
 const padded = (cell: string, width: number | undefined): string =>

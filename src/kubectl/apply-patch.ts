@@ -50,7 +50,10 @@ function parseObject(annotation: string): JsonObject | undefined {
   }
 }
 
-/** The name of the schema with a type's merge metadata; "" for a type that is not compiled into kubectl. */
+/**
+ * The name of the schema that has a type's strategic merge metadata, or "" for a type that is not built in, such as a
+ * custom resource.
+ */
 const schemaOf = (kind: ResourceType): string => builtIn(kind)?.schema ?? ""
 
 export const patchType = (kind: ResourceType): string =>

@@ -34,7 +34,7 @@ export class Client {
     this.#connection = connection
   }
 
-  /** "https://10.0.0.10:6443" */
+  /** The API server's URL, such as "https://10.0.0.10:6443". */
   get server(): string {
     return this.#connection.endpoint.server
   }
@@ -48,7 +48,8 @@ export class Client {
   *attempt(method: Request["method"], path: string, body?: Json, contentType?: string): Run<Attempt> {
     const outcome = (yield { type: "http", request: this.#request(method, path, { body, contentType }) }) as Outcome
     const location = "error" in outcome || outcome.status !== 301 ? undefined : outcome.headers["location"]
-    // The proxy subresources redirect to the same path with a trailing slash.
+    // Follow a redirect within the server, because the proxy subresources redirect to the same path with a trailing
+    // slash.
     if (method === "GET" && location?.startsWith("/") && location !== path) return yield* this.attempt(method, location)
     return yield* this.#toAttempt(outcome)
   }
@@ -62,7 +63,10 @@ export class Client {
     }) as Outcome
   }
 
-  /** Creates an object. Exported manifests have a resourceVersion, which is dropped. Upstream: resource.Helper.Create. */
+  /**
+   * Creates an object. Any `resourceVersion` is dropped first, since a manifest saved from `kubectl get` has one.
+   * Upstream: resource.Helper.Create.
+   */
   *create(path: string, object: JsonObject): Run<Attempt> {
     if (!isObject(object["metadata"])) return yield* this.attempt("POST", path, object)
     const { resourceVersion: _exported, ...metadata } = object["metadata"]
@@ -79,7 +83,10 @@ export class Client {
     return yield* this.#toAttempt((yield { type: "watch", request: this.#request("GET", path, { accept }) }) as Outcome)
   }
 
-  /** Opens a bidirectional stream. Input is sent with the "upload" effect. */
+  /**
+   * Opens a bidirectional stream, as for `kubectl exec`. The command then sends input by yielding an "upload" request
+   * to the terminal.
+   */
   *upgrade(path: string): Run<Attempt> {
     const request = this.#request("POST", path, {})
     return yield* this.#toAttempt(
@@ -133,8 +140,8 @@ export class Client {
   }
 
   /**
-   * Gets an object in an accepted format. If its namespace does not exist, returns the namespace's NotFound error
-   * instead.
+   * Gets an object, in the format that `accept` asks for. If its namespace does not exist, returns the namespace's
+   * NotFound error instead.
    */
   *get(
     kind: ResourceType,
@@ -159,7 +166,7 @@ export class Client {
     return more.length === 0 ? first : { ...first, items: [first, ...more].flatMap(({ items }) => items) }
   }
 
-  /** Lists objects and returns the response body of each page, in an accepted format. */
+  /** Lists objects and returns the response body of each page, in the format that `accept` asks for. */
   *pages(kind: ResourceType, namespace: string, query: Query, accept = "application/json"): Run<readonly Json[]> {
     const pages: Json[] = []
     for (let from: string | undefined; ;) {

@@ -7,7 +7,7 @@ import { connectionFlags } from "./kubeconfig.ts"
 
 /** A kubectl command. Commands are defined in commands/ and listed in commands/index.ts. */
 export interface Command {
-  /** One to three words: "apply", "rollout restart", "create secret tls". */
+  /** The command's name, of one to three words: "apply", "rollout restart", "create secret tls". */
   readonly name: string
   /** Alternative names. */
   readonly aliases?: readonly string[]
@@ -15,7 +15,7 @@ export interface Command {
   readonly flags: readonly Flag[]
   /** The command needs no server, so no connection is resolved for it. */
   readonly local?: true
-  /** Returning means exit code 0. A failure throws a CommandError. */
+  /** Runs the command. A normal return means exit code 0, and a failure throws a `CommandError`. */
   run(call: Call): Run<void>
 }
 
@@ -42,7 +42,10 @@ export const commonFlags: readonly Flag[] = [
   ...connectionFlags,
 ]
 
-/** Flags of the real kubectl that would have no effect here. They are rejected rather than ignored. */
+/**
+ * Flags of the real kubectl that are not simulated. Unless a command declares one itself, it is rejected rather than
+ * silently ignored.
+ */
 export const flagsNotSimulated: readonly string[] = [
   "cache-dir",
   "disable-compression",
@@ -56,7 +59,7 @@ export const flagsNotSimulated: readonly string[] = [
   "username",
   "vmodule",
   "warnings-as-errors",
-  // Only some of the commands here support these.
+  // Some commands implement the following flags. The other commands reject them.
   "allow-missing-template-keys",
   "chunk-size",
   "edit",

@@ -129,13 +129,13 @@ function read(words: readonly string[]): ParsedWords {
   return { command, args: plain.slice(command?.name.split(" ").length ?? 0), flags, pendingFlag }
 }
 
-/** The longest command name that these words start with. */
+/** The command with the longest name that `words` start with, so "create secret tls" wins over "create". */
 const commandOf = (words: readonly string[]): Command | undefined =>
   commands
     .filter(({ name }) => name.split(" ").every((word, i) => word === words[i]))
     .toSorted((a, b) => b.name.length - a.name.length)[0]
 
-/** The subcommands that can follow these words: "rollout" has "status", "undo" … */
+/** The words that can follow `words` in a command's name, such as "status" and "undo" after "rollout". */
 function nextWords(words: readonly string[]): readonly Candidate[] {
   const next = commands.flatMap(({ name }) => {
     const own = name.split(" ")

@@ -4,8 +4,8 @@ import type { Json } from "../base/json.ts"
 import { goJson } from "../api/go-json.ts"
 
 /**
- * The suffix that `--append-hash` adds to a name: 40 bits of a hash of the object's content. It uses only digits and
- * consonants, so that it cannot spell a word. Upstream: kubectl's hash package.
+ * The suffix that `--append-hash` adds to a name: 40 bits of a hash of the object's content. Vowels and the digits 0, 1
+ * and 3 are replaced with consonants, so that it cannot spell a word. Upstream: kubectl's hash package.
  */
 export const contentHash = (content: Readonly<Record<string, Json>>): string =>
   bytesToHex(sha256(utf8ToBytes(goJson(content))))

@@ -33,7 +33,10 @@ export function addLiterals(sources: readonly string[], add: Add): void {
   for (const source of sources) add(...parseLiteral(source))
 }
 
-/** Reads `path` (the key is its base name) or `key=path`. A directory adds all of its files. */
+/**
+ * Adds the files that `--from-file` names, each as `path` or `key=path`. The key defaults to the file's base name. A
+ * directory adds all of its files.
+ */
 export function* addFiles(sources: readonly string[], add: Add): Run<void> {
   for (const source of sources) {
     const [key, path] = parseFileSource(source)
@@ -68,8 +71,8 @@ function parseFileSource(source: string): readonly [key: string, path: string] {
 }
 
 /**
- * Reads files of `KEY=value` lines. A key without a value takes it from the shell. `what` ("config") is used in error
- * messages.
+ * Adds the entries of `--from-env-file` files, which have `KEY=value` lines. A line with only a key takes its value
+ * from the shell's environment. `what` ("config" or "secret") is used in error messages.
  */
 export function* addEnvironmentFiles(sources: readonly string[], what: string, add: Add): Run<void> {
   for (const path of sources) {

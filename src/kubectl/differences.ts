@@ -4,13 +4,18 @@ import { toYaml } from "../api/yaml-writer.ts"
 
 /** An object's live state and its state after apply. `live` is null if the object does not exist. */
 export interface Compared {
-  /** "apps.v1.Deployment.shop.web" */
+  /**
+   * The file name shown in the diff, made of group, version, kind, namespace and name: "apps.v1.Deployment.shop.web".
+   */
   readonly name: string
   readonly live: JsonObject | null
   readonly merged: JsonObject
 }
 
-/** The directories to which the real kubectl writes both sides for `diff`. */
+/**
+ * The temporary directories in which the real kubectl writes the live and merged objects before it runs `diff`. Here
+ * they only appear in the output.
+ */
 export interface Folders {
   readonly live: string
   readonly merged: string

@@ -185,8 +185,9 @@ function listed(group: string, version: string, { resources = [] }: Listed): Res
 export const compiledTypes: ServedTypes = { ...builtinRegistry, all: builtinRegistry.kinds }
 
 /**
- * The compiled-in definition of a type: merge metadata, scale paths and simulated fields. Undefined for types that only
- * the server knows. Upstream: the scheme of compiled-in types.
+ * The built-in definition of a type, which kubectl knows without a server: its merge metadata, the paths of its scale
+ * subresource, and which fields are simulated. Undefined for types that only the server knows, such as custom
+ * resources. Upstream: kubectl's `Scheme`.
  */
 export const builtIn = ({ group, version, plural }: ResourceType): Kind | undefined =>
   builtinRegistry.byResource(group, version, plural)

@@ -18,8 +18,9 @@ export interface CommandOutput {
 }
 
 /**
- * The arguments and environment of a call: the files in the working directory by path, the kubeconfig, and the editor.
- * The server is assumed to serve the compiled-in types; discovery requests are sent only with `usesDiscovery`.
+ * The arguments and environment of one kubectl run: the files in the working directory by path, the kubeconfig, and the
+ * editor. The server is assumed to serve the built-in types, unless `usesDiscovery` is set, in which case kubectl sends
+ * discovery requests.
  */
 export type RunOptions = KubectlArgs & {
   readonly files?: Readonly<Record<string, string>>
@@ -34,8 +35,8 @@ const kubeconfigPath = `${home}/.kube/config`
 const defaultKubeconfig = JSON.stringify(kubeconfigOf("https://localhost:6443", "admin-token"))
 
 /**
- * Runs a command against a synchronous request handler, such as a snapshot, a recording or a test. Watches are not
- * supported, so commands that would wait return immediately.
+ * Runs kubectl against `handleRequest`, a synchronous stand-in for the API server that answers from a snapshot,
+ * recorded responses or a test. Watches are not supported, so commands that would wait return immediately.
  */
 export function runAgainst(
   { files = {}, kubeconfig = defaultKubeconfig, saveKubeconfig, edit, usesDiscovery = false, ...args }: RunOptions,
@@ -99,7 +100,10 @@ export function runAgainst(
   return { ...output, exit: step.value, documents }
 }
 
-/** Handles file effects on a read-only file system. */
+/**
+ * Answers a command's request to read a file ("file"), list a directory ("folder") or write a file ("keep"). The file
+ * system is read-only, so writes fail.
+ */
 function handleFileEffect(
   files: Readonly<Record<string, string>>,
   effect: FileEffect,

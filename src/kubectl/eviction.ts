@@ -14,11 +14,17 @@ import { pause } from "./waiting.ts"
 
 const kind = compiledIn("v1", "Pod")
 
-/** The intervals for retrying a refused eviction, and for polling a Pod until it is gone. */
+/**
+ * `retryInterval` is the delay before a refused eviction is retried. `pollInterval` is the delay between checks of
+ * whether a Pod is gone.
+ */
 const retryInterval = seconds(5)
 const pollInterval = seconds(1)
 
-/** A Pod that is being removed, with its next step and when that is due. */
+/**
+ * A Pod that is being removed. `next` is its next step, which is due at the time `at`: request the eviction ("evict"),
+ * or check whether the Pod is gone ("look").
+ */
 interface PendingPod {
   readonly pod: Pod
   readonly next: "evict" | "look"

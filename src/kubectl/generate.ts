@@ -61,13 +61,19 @@ export interface CreateOptions {
   readonly manager?: string
 }
 
-/** A created object, and the field order in which to print it. */
+/**
+ * A created object, and the order in which to print its fields: that of its Go type if kubectl generated it, or
+ * alphabetical if the server returned it.
+ */
 interface Created {
   readonly object: JsonObject
   readonly order: FieldOrder
 }
 
-/** Creates a generated object, whose fields must be in the order of its Go type. Prints nothing. */
+/**
+ * Sends a generated object to the server, unless this is a client dry run. Prints nothing. The object's fields must be
+ * in the order of its Go struct, because they may be printed in that order.
+ */
 export function* sendGenerated(
   call: Call,
   object: JsonObject,

@@ -76,7 +76,7 @@ type FieldsBySection = Readonly<Record<Section, readonly string[]>>
 /** Fields that are written even if they are empty. */
 const required: FieldsBySection = { clusters: ["server"], contexts: ["cluster", "user"], users: [] }
 
-/** The field order of the Go types. */
+/** The order of fields in client-go's kubeconfig structs, which `kubectl config view -o json` follows. */
 const fieldOrder: FieldsBySection = {
   clusters: [
     "server",
@@ -118,7 +118,7 @@ function entries(section: Section, all: readonly Named<JsonObject>[], form: Fiel
     .map(({ name, value }) => ({ name, [sections[section]]: filled(value) }))
 }
 
-/** A kubeconfig as one object, with its fields in the order of the Go types. */
+/** Converts a merged kubeconfig to one `Config` object, with its fields in the order of client-go's structs. */
 export function asObject({ clusters, users, contexts, currentContext }: Omit<Kubeconfig, "files">): JsonObject {
   return {
     kind: "Config",

@@ -39,7 +39,7 @@ export interface Named<T> {
 /** The server and credentials for a command's requests. */
 export interface Connection {
   readonly endpoint: Endpoint
-  /** The identity headers sent with every request. */
+  /** The authorization and impersonation headers sent with every request. */
   readonly headers: Readonly<Record<string, string>>
   /** The namespace of the context; "default" if it has none. */
   readonly namespace: string
@@ -183,7 +183,10 @@ export function* connect(flags: Flags): Run<Connection> {
   }
 }
 
-/** A plain number means seconds, and 0 means no timeout. Upstream: ParseTimeout. */
+/**
+ * Parses `--request-timeout`. A plain number means seconds, and 0 means no timeout. Upstream: clientcmd's
+ * `ParseTimeout`.
+ */
 function timeoutOf(text: string): Micros {
   const length = /^\d+$/.test(text) ? seconds(Number(text)) : parseDuration(text)
   if (length === undefined)

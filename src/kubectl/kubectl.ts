@@ -24,11 +24,14 @@ import { commandHelp, groupHelp, optionsHelp } from "./help/usage.ts"
 export interface KubectlArgs {
   readonly argv: readonly string[]
   readonly stdin?: string
-  /** The version that this kubectl reports, if it is not the simulated release. */
+  /** The version that this kubectl reports. Defaults to the Kubernetes release that Orrery simulates. */
   readonly release?: Release
 }
 
-/** Runs one command and returns its exit code. All I/O is yielded as effects. */
+/**
+ * Runs one command and returns its exit code. It does no I/O itself: it is a generator that yields requests (effects),
+ * such as sending an HTTP request or printing, for its caller to perform.
+ */
 export function* kubectl(args: KubectlArgs): Run<number> {
   try {
     const help = helpFor(args.argv)
@@ -103,7 +106,8 @@ function readFlags(command: Command, rest: readonly string[]): ReturnType<typeof
  */
 function commandOf(argv: readonly string[]): { readonly command: Command; readonly rest: readonly string[] } {
   const [first = ""] = argv
-  // An unknown leading flag might take a value, and the word after that might name a plugin.
+  // Reject an unknown leading flag, as the real kubectl does. It cannot tell whether the next word is that flag's value
+  // or the name of a plugin.
   if (
     /^--[^=]+$/.test(first) &&
     ![...commonFlags.map(({ name }) => name), ...flagsNotSimulated].includes(first.slice(2))

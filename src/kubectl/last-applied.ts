@@ -30,7 +30,10 @@ export function withoutLastApplied(object: JsonObject): JsonObject {
   return withAnnotations(object, annotations)
 }
 
-/** Like {@link withLastApplied}, for an object that kubectl generated. */
+/**
+ * Like {@link withLastApplied}, for an object that kubectl generated. The annotation keeps the fields in the order of
+ * the object's Go struct instead of sorting them.
+ */
 export function withLastAppliedOfType(object: JsonObject): JsonObject {
   const noted = { ...annotationsOf(object), [lastAppliedAnnotation]: `${goJsonOfType(object)}\n` }
   const { ownerReferences, ...metadata } = metadataOf(object)

@@ -74,7 +74,10 @@ export function* readManifests(call: Call, local = false): Run<Manifests> {
 
 const stdin = "STDIN"
 
-/** Reports the result for a document of standard input. */
+/**
+ * Tells the terminal whether one YAML document of standard input succeeded (`problem` is null) or failed. Prints
+ * nothing, and does nothing for a manifest from a file (`document` is undefined).
+ */
 export function* reportDocument(document: number | undefined, problem: Failure | null): Run<void> {
   if (document === undefined) return
   const status =
@@ -128,10 +131,16 @@ function* expandPath(call: Call, path: string): Run<readonly Source[]> {
   return found
 }
 
-/** macOS stores metadata in a binary `._NAME` beside each file of an archive or USB drive. */
+/**
+ * Whether a file in a directory is read as a manifest. Names that start with `._` are skipped, because macOS puts such
+ * binary metadata files beside each file in an archive or on a USB drive.
+ */
 const isManifestName = (name: string): boolean => /\.(json|yaml|yml)$/.test(name) && !name.startsWith("._")
 
-/** Client-side validation: an object without `apiVersion` and `kind` cannot be validated by any server. */
+/**
+ * Returns an error message if an object lacks `apiVersion` or `kind`. This is checked on the client, because no server
+ * can validate such an object.
+ */
 function validateTypeMeta(value: Json): string | undefined {
   if (!isObject(value)) return "invalid object to validate"
   const missing = ["apiVersion", "kind"]

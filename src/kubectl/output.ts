@@ -9,8 +9,8 @@ import { printerOf, printResult, type FieldOrder } from "./printers.ts"
 export type DryRun = "none" | "client" | "server"
 
 /**
- * The `--dry-run` values from before server-side dry run, which many tutorials still use. Upstream: GetDryRunStrategy;
- * `line` is the source line of its warning.
+ * The `--dry-run` values from before server-side dry run, which many tutorials still use. "unchanged" is the value of a
+ * bare `--dry-run`. `line` is the line of upstream's helpers.go that the warning names. Upstream: GetDryRunStrategy.
  */
 const deprecatedDryRunValues: Readonly<
   Record<string, { readonly means: DryRun; readonly line: number; readonly what: string }>
@@ -48,7 +48,7 @@ export function* logWarning(source: string, message: string): Run<void> {
 
 const dryRunWords: Readonly<Record<DryRun, string>> = { none: "", client: " (dry run)", server: " (server dry run)" }
 
-/** "deployment.apps/web", "pod/web". */
+/** An object's name as kubectl prints it, such as "deployment.apps/web" or "pod/web". */
 export const shownName = ({ group, kind }: GroupKind, name: string): string =>
   `${kind.toLowerCase()}${group ? `.${group}` : ""}/${name}`
 

@@ -43,7 +43,7 @@ function patched(object: JsonObject, text: string, type: string, schema: string)
   throw commandError(`invalid override type: ${goQuote(type)}`)
 }
 
-/** Reads "a=b,c=d". Upstream: generate.ParseLabels. */
+/** Parses labels written as "a=b,c=d". Upstream: generate.ParseLabels. */
 export function labelsFrom(text: string): Readonly<Record<string, Json>> {
   if (text === "") throw commandError("no label spec passed")
   return Object.fromEntries(

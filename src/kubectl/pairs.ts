@@ -9,7 +9,10 @@ export interface Pairs {
 const isPair = (word: string): boolean =>
   word.indexOf("=") > 0 || (word.endsWith("-") && word.length > 1 && !word.includes("="))
 
-/** Reads `TYPE NAME… KEY=VALUE… KEY-…`; `what` ("label") is for messages. Upstream: cmdutil.GetResourcesAndPairs. */
+/**
+ * Parses the arguments `TYPE NAME… KEY=VALUE… KEY-…`. `what`, such as "label", names the entries in error messages.
+ * Upstream: cmdutil.GetResourcesAndPairs.
+ */
 export function readPairs(args: readonly string[], what: string): Pairs & { readonly resources: readonly string[] } {
   const first = args.findIndex(isPair)
   const resources = first < 0 ? args : args.slice(0, first)

@@ -31,8 +31,8 @@ export interface Printed {
 export type Printer = (object: Json) => Printed
 
 /**
- * The order of printed fields: that of the Go type for objects that kubectl generated, or alphabetical for server
- * responses.
+ * The order of printed fields. "of the type" is the order of the Go struct, used for objects that kubectl generated.
+ * "by name" is alphabetical, used for server responses.
  */
 export type FieldOrder = "of the type" | "by name"
 
@@ -40,7 +40,7 @@ interface PrinterOptions {
   readonly order?: FieldOrder
   /** The formats that this command supports, if they differ from the common ones. */
   readonly formats?: readonly string[]
-  /** The format to use without `-o`. By default, `--template` on its own is a Go template. */
+  /** The format to use without `-o`. Defaults to "go-template", so that `--template` works on its own. */
   readonly defaultFormat?: string
 }
 

@@ -14,7 +14,7 @@ import { untilGone } from "./waiting.ts"
 /** Options for deleting objects. */
 export interface DeleteSettings {
   readonly dryRun: DryRun
-  /** Negative to use the object's own grace period. */
+  /** The grace period in seconds, or a negative number to use the object's own. */
   readonly gracePeriod: number
   readonly propagation: string
   /** Suppresses the output. */
@@ -29,7 +29,10 @@ export function propagationOf(cascade: string): string {
   throw commandError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`)
 }
 
-/** An object to delete, and the manifest that named it. */
+/**
+ * An object to delete. If a manifest named it, `source` is that file's name, and `document` is its index among the YAML
+ * documents of standard input, if it came from there.
+ */
 export type DeleteTarget = Target & { readonly source: string; readonly document: number | undefined }
 
 /** Deletes one object and reports it. Returns its UID if the response includes it. */

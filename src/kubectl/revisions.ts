@@ -92,7 +92,7 @@ function ofControllerRevision(schema: string, object: ApiObject, controllerRevis
   }
 }
 
-/** Removes the label that distinguishes the ReplicaSets of a Deployment. */
+/** Removes the `pod-template-hash` label, which distinguishes the ReplicaSets of a Deployment. */
 export function withoutHash(template: PodTemplate): PodTemplate {
   const { [hashLabel]: _hash, ...labels } = template.metadata?.labels ?? {}
   return { ...template, metadata: { ...template.metadata, labels } }

@@ -26,7 +26,10 @@ Example resource specifications include:
    '<resource> <name>'
    '<resource>'`
 
-/** Reads `pods`, `pods,services`, `pod web`, `pod/web svc/web`, `all`. Upstream: the resource builder's ResourceTypeOrNameArgs. */
+/**
+ * Parses resource arguments such as `pods`, `pods,services`, `pod web`, `pod/web svc/web` or `all`. Upstream: the
+ * resource builder's ResourceTypeOrNameArgs.
+ */
 export function* parseResourceArgs(call: Call, args: readonly string[]): Run<ResourceArgs> {
   const [types = "", ...names] = args
   if (args.length === 0) return { type: "nothing" }
@@ -98,7 +101,8 @@ export const usesSelector = ({ flags }: Call): boolean =>
 
 /**
  * The targets of a mutating command: the named objects, or those of the named kinds that match its selectors or
- * `--all`. Only targets that came from a list request include their object.
+ * `--all`. `bareKind` decides whether a kind without a name or selector is an error ("names") or means all its objects.
+ * Only targets that came from a list request include their `object`.
  */
 export function* selectTargets(
   call: Call,

@@ -5,7 +5,10 @@ import { commands } from "./commands/index.ts"
 
 const failingFile = new URL("transcripts-failing.txt", import.meta.url)
 
-/** Whether the step's command is implemented. Other steps are not compared yet. */
+/**
+ * Whether this kubectl implements the command of a step (one command recorded from the real kubectl). Other steps are
+ * not compared.
+ */
 const isKnown = ({ command }: Step): boolean => {
   const words = command.split(" ").slice(1)
   return commands.some(({ name, aliases = [] }) =>
@@ -14,7 +17,10 @@ const isKnown = ({ command }: Step): boolean => {
 }
 
 const transcripts = readTranscripts()
-/** `ORRERY_SHOW=describe/` prints the differences for the steps of that scene. */
+/**
+ * A pattern of step IDs, such as `ORRERY_SHOW=describe/`. For matching steps that differ from the recording, both
+ * outputs are printed.
+ */
 const shown = process.env["ORRERY_SHOW"]
 
 /** Replays the transcripts. Returns the IDs of the steps whose output differs from the recording. */
@@ -49,7 +55,7 @@ describe("the recorded commands of kubectl 1.36", () => {
   if (!transcripts)
     test.skip("need transcripts/kubectl-1.36.json: set ORRERY_SHARED to the folder that holds transcripts/", () => {})
   else
-    test("produce identical output, except for those on the list of known failures, which gives reasons and only shrinks", () => {
+    test("produce identical output, except for those listed with a reason in transcripts-failing.txt", () => {
       const { wrong, compared } = replay()
       console.log(`${compared - wrong.length} of ${compared} recorded commands agree`)
       expectKnownFailures(failingFile, wrong)

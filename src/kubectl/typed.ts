@@ -5,8 +5,8 @@ import { builtIn } from "./discovery.ts"
 import { commandError } from "../command-kit/errors.ts"
 
 /**
- * Round-trips an object through its compiled-in type: drops unknown fields and adds those that are always serialized.
- * Objects of other types are returned unchanged.
+ * Decodes an object with its built-in schema, as the real kubectl does with its Go type. This drops unknown fields and
+ * adds those that Go always serializes. Objects of other types, such as custom resources, are returned unchanged.
  */
 export function asTyped(kind: ResourceType, object: JsonObject): JsonObject {
   const known = builtIn(kind)

@@ -17,8 +17,8 @@ export interface Subject extends Target {
 
 /**
  * Fetches the objects that the arguments or `-f` name and calls `work` on each. A failure does not stop the others; all
- * failures are reported at the end. `bareKind` sets whether a kind without a name is an error or means all objects of
- * that kind. Upstream: a Visitor that continues on error.
+ * failures are reported at the end. `bareKind` decides whether a kind without a name is an error ("names") or means all
+ * objects of that kind. Upstream: a Visitor that continues on error.
  */
 export function* eachSubject(
   call: Call,
@@ -149,7 +149,7 @@ export function* patchSubject(
   dryRun: DryRun,
   subresource = "",
 ): Run<Attempt> {
-  // kubectl scale names no manager, so the API server uses the program's name.
+  // The real `kubectl scale` sends no field manager, so the API server records the program's name, "kubectl".
   const manager = call.command === "scale" ? "kubectl" : `kubectl-${call.command.split(" ")[0]}`
   const query = queryText({
     ...(dryRun === "server" ? { dryRun: "All" } : {}),

@@ -71,7 +71,10 @@ interface WatchEnded {
   readonly version: string | undefined
 }
 
-/** Reads a watch until `until` returns true (true), the deadline passes (false), or the watch ends. */
+/**
+ * Reads a watch's events. Returns true once `until` accepts one, false if the deadline `end` passes, and a `WatchEnded`
+ * if the watch ends first.
+ */
 function* readWatch(end: number, from: string, until: Until): Run<boolean | WatchEnded> {
   for (let version = from; ;) {
     const left = end - (yield* instantNow())
@@ -124,7 +127,10 @@ function* stop(result: boolean): Run<boolean> {
   return result
 }
 
-/** Sleeps. Returns false if the clock did not advance, as on a snapshot, where further waiting is pointless. */
+/**
+ * Sleeps for `time`. Returns false if the clock did not advance, as when kubectl runs against a snapshot of a cluster,
+ * where further waiting is pointless.
+ */
 export function* pause(time: Micros): Run<boolean> {
   const before = yield* instantNow()
   yield { type: "sleep", micros: time }

@@ -29,7 +29,7 @@ class Laptop {
     this.world.input(actorId(host, "line" in body || "run" in body ? 1 : 0), body as Body)
   }
 
-  /** Enters a command line and returns the ID of its run. */
+  /** Enters a command line and returns an ID for it, which `output` takes. */
   enter(line: string, stdin?: string): string {
     const run = `run-${++this.#entered}`
     this.input(laptopOf(topology), { type: "terminal/line", run, line, ...(stdin === undefined ? {} : { stdin }) })
@@ -174,7 +174,7 @@ describe("the laptop's terminal", () => {
     expect(laptop.output(waits)).toBe('pod "web" deleted from default namespace\nexit 0')
   })
 
-  it("limits the number of concurrent commands and reports when it is reached", () => {
+  it("limits the number of concurrent commands and reports an error at the limit", () => {
     const laptop = new Laptop()
     laptop.exec(
       "kubectl apply -f -",

@@ -35,9 +35,9 @@ import {
 
 /** A failure while a template runs. Its cause is the error of a function or of an included template, if any. */
 export class ExecutionError extends TemplateError {
-  /** "file:line:column" */
+  /** Where the error occurred, as "file:line:column". */
   readonly location: string
-  /** `executing "name" at <text>` */
+  /** What was running, as `executing "name" at <text>`. */
   readonly action: string
   readonly reason: string
 
@@ -49,14 +49,20 @@ export class ExecutionError extends TemplateError {
   }
 }
 
-/** The result of a missing map key, as in Go's option `missingkey`: no value, nil or an error. */
+/** Go's `missingkey` option: a missing map key gives no value ("invalid"), nil ("zero") or an error ("error"). */
 type MissingKey = "invalid" | "zero" | "error"
 
-/** Go has much higher limits or none. These keep a runaway template from freezing the page. */
+/**
+ * Limits on the steps and the nesting depth of a template run, which keep a runaway template from freezing the page. Go
+ * has much higher limits or none.
+ */
 const stepsMax = 2_000_000
 const depthMax = 100
 
-/** Building a long list or string counts as steps too, or a loop that doubles one would exhaust the memory. */
+/**
+ * Building a list or string costs steps in proportion to its length. Otherwise, a loop that keeps doubling one would
+ * exhaust memory before reaching `stepsMax`.
+ */
 const itemsPerStep = 2
 const charactersPerStep = 16
 
@@ -83,7 +89,10 @@ export class TemplateSet {
         this.templates.set(template.name, template)
   }
 
-  /** Appends a template's text to `output`, which keeps what came before an error. */
+  /**
+   * Runs the template `name`, appends its text to `output`, and returns all the text. If it throws, `output` still has
+   * the text produced before the error.
+   */
   execute(name: string, data: Value, output = { text: "" }): string {
     const template = this.templates.get(name)
     if (!template) throw new CallError(`template: no template ${goQuote(name)} associated with template "gotpl"`)
@@ -109,7 +118,10 @@ export class GoTemplate {
     this.#set.parse({ name: "output", text })
   }
 
-  /** The text for an object, up to the first error, and that error. */
+  /**
+   * Renders the template for an object. If it fails, returns the text produced so far and the error message in
+   * `problem`.
+   */
   text(object: Json): { readonly text: string; readonly problem?: string } {
     const output = { text: "" }
     this.#set.steps = 0
@@ -125,7 +137,10 @@ export class GoTemplate {
 type Branch = Part & { readonly type: "if" | "with" | "range" }
 type Ends = Jump | undefined
 
-/** The arguments of a call: its words, and then the result of the previous command of the pipeline. */
+/**
+ * The arguments of a call: those written after the function's name (`words`), followed by the result of the pipeline's
+ * previous command (`piped`).
+ */
 interface Arguments {
   readonly words: readonly Term[]
   readonly piped: readonly Value[]
@@ -198,7 +213,7 @@ class Execution {
     if (entries.length === 0) return this.run(elseBody, dot)
     for (const [key, value] of entries) {
       const ends = this.#scoped(() => {
-        // One variable is the value, two are the key and the value.
+        // With one variable, `range` assigns the value. With two, it assigns the key and the value.
         this.#assign(pipe, pipe.variables.length === 2 ? [key, value] : [value])
         return this.run(body, value)
       })
@@ -209,7 +224,7 @@ class Execution {
 
   #pipe(pipe: Pipe, dot: Value): Value {
     let piped: readonly Value[] = []
-    // Go unwraps interface values between commands, which turns nil into no value.
+    // A nil result is passed on as "no value" (undefined), because Go unwraps interface values between commands.
     for (const command of pipe.commands) piped = [this.#command(command, dot, piped) ?? undefined]
     this.#assign(pipe, piped)
     return piped[0]
@@ -250,7 +265,7 @@ class Execution {
     )
     try {
       const result = call(...values)
-      // `index` builds nothing.
+      // Charge for the size of the result, except for `index`, which returns an existing value.
       if (name !== "index") this.#count(stepsToBuild(result))
       return result
     } catch (error) {
@@ -268,7 +283,10 @@ class Execution {
     throw this.#error(place, `wrong type for value; expected ${type}; got ${got}`)
   }
 
-  /** The first value that settles the result; later ones are not evaluated. */
+  /**
+   * Evaluates `and` or `or`. Returns the first argument that decides the result, or else the last one. Later arguments
+   * are not evaluated.
+   */
   #shortCircuit(name: "and" | "or", { words, piped, dot, place }: Arguments): Value {
     if (words.length + piped.length === 0)
       throw this.#error(place, `wrong number of args for ${name}: want at least 1 got 0`)
@@ -299,7 +317,10 @@ class Execution {
     }
   }
 
-  /** A chain of fields. The last one gets the arguments, and must then be a method. */
+  /**
+   * Evaluates a chain of fields such as `.a.b.c`. If there are arguments, the last field receives them and must be a
+   * method.
+   */
   #fields({ of, fields, place }: Term & { readonly type: "fields" }, args: Arguments): Value {
     let value = of ? this.#value(of, args.dot) : args.dot
     for (const [i, name] of fields.entries()) {

@@ -3,7 +3,7 @@ import { TemplateError, type Source } from "./nodes.ts"
 /** A piece of a template: literal text, or the tokens of an action. `at` is a token's offset. */
 export type Piece =
   | { readonly type: "text"; readonly text: string }
-  /** `end` is the offset after its last token. */
+  /** `end` is the offset just after the action's last token. */
   | { readonly type: "action"; readonly tokens: readonly Token[]; readonly end: number }
 
 export interface Token {
@@ -50,7 +50,7 @@ function actionOf(tokens: readonly Token[]): Piece {
 }
 
 interface Action {
-  /** Undefined for a comment. */
+  /** The action's tokens, or undefined if the action is a template comment. */
   readonly tokens: readonly Token[] | undefined
   readonly end: number
   readonly trims: boolean

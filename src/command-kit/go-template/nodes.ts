@@ -13,7 +13,7 @@ export interface Template {
   readonly parts: Parts
 }
 
-/** A part of a template, in order of the text. */
+/** One element of a template's body: literal text, an action or a control structure. */
 export type Part =
   | { readonly type: "text"; readonly text: string }
   | { readonly type: "action"; readonly pipe: Pipe }
@@ -48,7 +48,7 @@ export type Term =
   | { readonly type: "dot" }
   | { readonly type: "constant"; readonly value: string | number | Float | boolean | null }
   | { readonly type: "function"; readonly name: string; readonly place: Place }
-  /** A chain of field accesses on `of`, or on the dot if `of` is undefined. */
+  /** A chain of field accesses on `of`, or on the current value (`.`) if `of` is undefined. */
   | {
       readonly type: "fields"
       readonly of: Term | undefined

@@ -4,7 +4,10 @@ import { at, lex, type Piece, type Token } from "./lex.ts"
 import type { Command, Part, Parts, Pipe, Source, Template, Term, TemplateError } from "./nodes.ts"
 import { Float } from "./values.ts"
 
-/** Parses a file of Go's text/template into its `define`s and the file itself. https://pkg.go.dev/text/template */
+/**
+ * Parses a file in Go's text/template syntax. Returns one template for each `define`, followed by one for the file
+ * itself. https://pkg.go.dev/text/template
+ */
 export function parseGoTemplate(source: Source, isFunction: (name: string) => boolean): readonly Template[] {
   return new Parser(source, isFunction).templates()
 }
@@ -92,7 +95,7 @@ class Parser {
     return { value: String(this.#quoted(token)), at: token.at }
   }
 
-  /** The body of a `define` or `block`, which sees no variables from outside. */
+  /** Parses the body of a `define` or `block`, which cannot see variables from outside. */
   #define(name: string): void {
     const outer = { known: this.#known, loops: this.#loops }
     this.#known = ["$"]
@@ -105,7 +108,7 @@ class Parser {
     this.#defined.push({ name, source: this.#source, parts })
   }
 
-  /** `{{template "name" data}}`, or `{{block "name" data}}`, which also defines it. */
+  /** Parses `{{template "name" data}}`, or `{{block "name" data}}`, which also defines the template that it calls. */
   #invocation(keyword: Token): Part {
     const context = `${keyword.text} clause`
     const name = this.#templateName(context)
@@ -190,12 +193,12 @@ class Parser {
     return { words, place: { at: first.at, text: this.#source.text.slice(first.at, end) } }
   }
 
-  /** A term and the fields that follow it without a space. */
+  /** Parses a term and any field accesses attached to it, as in `$x.a.b`. */
   #operand(context: string): Term {
     const token = this.#take() as Token
     const of = this.#term(token, context)
     const fields: string[] = []
-    // Upstream reports the position of the second field if there is more than one.
+    // For a chain such as `.a.b`, Go's errors report the position of `.b` and not of the start.
     let place = token.at
     for (let next = this.#peek(); next?.type === "field"; next = this.#peek()) {
       if (fields.length === 0) place = next.at

@@ -77,7 +77,7 @@ export const metadataPatch = ({ flags }: Call, fields: JsonObject): JsonObject =
   },
 })
 
-/** Records the reason for a rollout. It can always be replaced without `--overwrite`. */
+/** The annotation that records the reason for a rollout. It can always be replaced without `--overwrite`. */
 const changeCause = "kubernetes.io/change-cause"
 
 function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Failure | undefined> {

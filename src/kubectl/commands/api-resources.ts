@@ -14,7 +14,7 @@ export const apiResources: Command = {
   flags: [
     outputFlag,
     { name: "api-group", type: "text" },
-    // Has no effect: discovery is always cached.
+    // `--cached` is accepted but has no effect, because discovery is always cached.
     { name: "cached", type: "bool" },
     { name: "categories", type: "list" },
     { name: "namespaced", type: "bool" },
@@ -90,7 +90,7 @@ function tableOf(types: readonly ResourceType[], headers: boolean, wide: boolean
   return tabulate(headers ? [header, ...lines] : lines, tableStyle)
 }
 
-/** An APIResourceList of several groups. */
+/** Builds one APIResourceList with the types of all groups, for `-o json` and `-o yaml`. */
 const listOf = (types: readonly ResourceType[]): Json => ({
   kind: "APIResourceList",
   apiVersion: "v1",

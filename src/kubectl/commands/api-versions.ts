@@ -2,7 +2,7 @@ import { print } from "../../command-kit/effects.ts"
 import type { Command } from "../command.ts"
 import { usageError } from "../../command-kit/errors.ts"
 
-/** `kubectl api-versions`: the versions of all groups that the server serves. */
+/** `kubectl api-versions`: lists the API versions that the server serves, as "group/version". */
 export const apiVersions: Command = {
   name: "api-versions",
   flags: [],

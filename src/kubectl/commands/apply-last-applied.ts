@@ -116,7 +116,10 @@ export const editLastApplied: Command = {
   },
 }
 
-/** Replaces the subject's object with its last applied configuration. Empty if it has none. */
+/**
+ * Returns the subject (an object that the command targets) with its live content replaced by its last applied
+ * configuration. The list is empty if it has none.
+ */
 function asLastApplied(subject: Subject): Subject[] {
   const configuration = lastApplied(subject.object as unknown as JsonObject)
   return configuration === undefined

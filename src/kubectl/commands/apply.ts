@@ -65,7 +65,10 @@ interface Settings {
   readonly manager: string
 }
 
-/** JSON and YAML are printed as one document. */
+/**
+ * Whether output is held back until all objects are applied. With `-o json` or `-o yaml`, they are printed together as
+ * one document.
+ */
 const printsAtEnd = ({ flags }: Call): boolean => ["json", "yaml"].includes(flags.text("output"))
 
 function checkServerSide(call: Call, { dryRun }: Settings): void {
@@ -124,7 +127,10 @@ function* create(call: Call, { kind, namespace, object, source }: Manifest, sett
     : { ok: false, failure: withSource(made.failure, "creating", source) }
 }
 
-/** As in client-go's patcher, a conflict is retried five times, with a one-second delay after the first retry. */
+/**
+ * As in kubectl's patcher, a conflict is retried five times. The first retry is immediate, and each later one waits a
+ * second.
+ */
 const retriesMax = 5
 
 function* change(call: Call, manifest: Manifest, first: JsonObject, settings: Settings): Run<Result> {

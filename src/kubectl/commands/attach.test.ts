@@ -17,7 +17,7 @@ it("run --rm -it opens a shell in a new Pod and deletes the Pod when the shell e
   const run = laptop.enter("kubectl run debug --rm -it --image=busybox:1.37 -- sh", { shell: "1" })
   laptop.run(5)
   expect(laptop.output(run)).toBe(notice)
-  // The first prompt was printed before kubectl attached.
+  // The shell printed its first prompt before kubectl attached, so type an empty line to get another.
   type(laptop, run, "", "hostname", "cd /tmp", "exit")
   expect(laptop.output(run).slice(notice.length)).toBe(
     "/ # debug\n/ # /tmp # Session ended, resume using 'kubectl attach debug -c debug -i -t' command when the pod is running\npod \"debug\" deleted from default namespace\n[0]",

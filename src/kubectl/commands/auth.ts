@@ -75,7 +75,7 @@ const pathVerbs = ["get", "put", "post", "head", "options", "delete", "patch", "
 /** Resources that RBAC rules can name even if discovery does not list them. */
 const unserved = ["users", "groups", "serviceaccounts", "signers"]
 
-/** Warnings of this command end with an empty line. */
+/** Prints a warning followed by an empty line, as the real `kubectl auth can-i` does. */
 const warn = (text: string): Run<void> => printError(`Warning: ${text}\n\n`)
 
 function* pathAttributes({ flags }: Call, verb: string, path: string): Run<JsonObject> {
@@ -123,7 +123,7 @@ const shown = (words: readonly string[] = []): string => `[${words.join(" ")}]`
 const sortKey = ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: PolicyRule): string =>
   [verbs, apiGroups, resources, resourceNames, nonResourceURLs].map(shown).join()
 
-/** "deployments.apps/scale" */
+/** Formats a rule's first resource with its group and subresource, as in "deployments.apps/scale". */
 function resourceOf({ resources = [], apiGroups = [] }: PolicyRule): string {
   const [resource = "", ...subresource] = (resources[0] ?? "").split("/")
   return [apiGroups[0] ? `${resource}.${apiGroups[0]}` : resource, ...subresource].join("/")

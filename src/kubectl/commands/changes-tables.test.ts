@@ -15,7 +15,7 @@ import { readPairs } from "../pairs.ts"
 import { selectorObject } from "../selector-object.ts"
 import { existingTaints, parseTaints, reorganizeTaints, type Taint } from "../taints.ts"
 
-/** Runs a command against a store that holds one object. */
+/** Runs a command against a fake API server that holds one object. */
 const run = (argv: readonly string[], object: object): CommandOutput =>
   runAgainst({ argv }, snapshotServer([object as ApiObject]), instant(0))
 
@@ -132,7 +132,10 @@ function checkRestore(
   expect(restored.spec.template).toEqual(template)
 }
 
-/** Checks that declare their own row types. */
+/**
+ * Checks by the name of the upstream Go test. Unlike those in `checks`, each declares the type of its own table rows
+ * instead of using `Value`.
+ */
 const typedChecks: Readonly<Record<string, (row: never) => void>> = {
   TestCanBeExposed: ({ kind: { Kind, Group } }: { kind: { Kind: string; Group: string } }) =>
     expect(canBeExposed({ kind: Kind, group: Group })).toBe(true),
@@ -518,7 +521,8 @@ const checks: Readonly<Record<string, (value: Value) => void>> = {
     expect(stderr).toBe(expectedError ? `error: ${expectedError.$error}\n` : "")
   },
   TestParseLabels({ labels, expectErr, expected = {} }) {
-    // "ab" is not a pair, so it is parsed as a resource. The command fails later, when it looks that up.
+    // The upstream row "ab" is not a `key=value` pair, so it is parsed as a third resource argument, and the command
+    // would fail later when it looks that up. Count it as an error here.
     const read = pairs(labels, "label")
     expect(read === undefined || read.resources.length > 2).toBe(expectErr)
     if (!expectErr) expect(read?.set).toEqual(expected)

@@ -24,7 +24,8 @@ export const clusterInfo: Command = {
         (service["spec"] as { readonly ports?: readonly { readonly name?: string; readonly port: number }[] }).ports ??
         []
       const [port] = ports
-      // The URL goes through the API server's proxy, and names the Service's first port if it has one.
+      // The URL goes through the API server's proxy. It includes the name of the Service's first port, or its number if
+      // it is unnamed and there are several.
       const proxied =
         ports.length === 0 ? name : `${name}:${port?.name ?? (ports.length > 1 ? String(port?.port) : "")}`
       return `${textAt(labels, "kubernetes.io/name") || name} is running at ${call.client.server}/api/v1/namespaces/${namespace}/services/${proxied.replace(/:$/, "")}/proxy\n`

@@ -7,8 +7,8 @@ import { readKubeconfig, sections, type Kubeconfig, type Section } from "../kube
 import { argumentsOf } from "./config-contexts.ts"
 
 /**
- * A property path in a kubeconfig, such as `current-context` or `users.NAME.FIELD`. Only `unset` accepts a partial
- * path.
+ * A property path in a kubeconfig, such as `current-context` or `users.NAME.FIELD`. `field`, and `name` too, is "" if
+ * the path stops early, which only `config unset` accepts.
  */
 type PropertyPath =
   | { readonly type: "current" }

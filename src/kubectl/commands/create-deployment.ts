@@ -49,7 +49,7 @@ function deploymentOf(call: Call, name: string, made: readonly JsonObject[]): Js
   }
 }
 
-/** A container for each image, named after it. */
+/** Builds one container for each image, named after the image. */
 function* containersOf(images: readonly string[], command: readonly string[]): Run<readonly JsonObject[]> {
   const containers: JsonObject[] = []
   for (const image of images)
@@ -58,8 +58,8 @@ function* containersOf(images: readonly string[], command: readonly string[]): R
 }
 
 /**
- * The last path segment of an image, without tag and digest. Invalid characters become dashes; that can cause
- * collisions, so such a name gets a random suffix.
+ * Derives a container name from the last path segment of an image, without tag and digest. Underscores and dots become
+ * dashes, and such a name gets a random suffix because it could collide with another.
  */
 function* containerName(image: string): Run<string> {
   const name = ((image.split("/").at(-1) ?? "").split(":")[0] as string).split("@")[0] as string

@@ -38,7 +38,7 @@ export const createIngress: Command = {
   },
 }
 
-/** Matches host, path, service, port, "tls" and secret. */
+/** Matches a `--rule` value of the form `host/path=service:port[,tls[=secret]]`. */
 const rulePattern = /^([\w*\-.]*)(\/.*)=([\w-]+):([\w-]+)(,(tls)=?([\w-]+)?)?/
 
 function settingsOf({ flags }: Call): {
@@ -72,7 +72,7 @@ function backendOf(text: string): JsonObject {
 
 const hostOf = (rule: string): string => rule.slice(0, rule.indexOf("/"))
 
-/** A rule for each host, with all its paths. */
+/** Builds one Ingress rule for each host, with all the paths that the `--rule` flags give for it. */
 function rulesOf(rules: readonly string[]): readonly JsonObject[] {
   const paths = new Map<string, JsonObject[]>()
   for (const rule of rules) paths.set(hostOf(rule), [...(paths.get(hostOf(rule)) ?? []), pathOf(rule)])

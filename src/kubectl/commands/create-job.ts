@@ -103,7 +103,7 @@ function* fromCronJob(call: Call, name: string, from: string): Run<JsonObject> {
   }
 }
 
-/** Ensures that the template has a `metadata` field, even an empty one. */
+/** Ensures that a Job spec's Pod template has a `metadata` field, even an empty one. */
 const typedTemplate = (spec: JsonObject): JsonObject => ({
   ...spec,
   template: { metadata: {}, ...(spec["template"] as JsonObject) },

@@ -72,7 +72,7 @@ export const createClusterRole: Command = {
   },
 }
 
-/** `*` replaces all other verbs. */
+/** The verbs of `--verb`, without duplicates. If one is `*`, the others are dropped. */
 function verbsOf({ flags }: Call): readonly string[] {
   const verbs = flags.list("verb")
   return verbs.includes("*") ? ["*"] : [...new Set(verbs)]
@@ -112,7 +112,10 @@ function checkUrls(verbs: readonly string[], urls: readonly string[]): void {
   }
 }
 
-/** Verbs that apply only to certain resources. The server does not have to serve those resources. */
+/**
+ * Verbs that are valid only for the resources listed here, as "resource.group". The server does not have to serve those
+ * resources.
+ */
 const specialVerbs: Readonly<Record<string, readonly string[]>> = {
   use: ["podsecuritypolicies.policy", "podsecuritypolicies.extensions"],
   bind: ["roles.rbac.authorization.k8s.io", "clusterroles.rbac.authorization.k8s.io"],
@@ -120,7 +123,7 @@ const specialVerbs: Readonly<Record<string, readonly string[]>> = {
   impersonate: ["users.", "serviceaccounts.", "groups.", "userextras.authentication.k8s.io"],
 }
 
-/** One rule for each API group, in order. */
+/** Builds one RBAC rule for each API group in `--resource`, sorted by group. */
 function* resourceRules(call: Call, verbs: readonly string[]): Run<readonly JsonObject[]> {
   const groups = new Map<string, Set<string>>()
   for (const requested of parseResources(call)) {
@@ -149,7 +152,7 @@ interface ResourceOption {
   readonly subresource: string | undefined
 }
 
-/** Parses resources such as "deployments.apps/scale". A plain `*` replaces all others. */
+/** Parses the `--resource` values, such as "deployments.apps/scale". If one is a plain `*`, the others are dropped. */
 function parseResources({ flags }: Call): readonly ResourceOption[] {
   const all = flags.list("resource").map((text): ResourceOption => {
     const slash = text.indexOf("/")

@@ -10,7 +10,10 @@ import type { Flag } from "../../command-kit/flags.ts"
 import { createGenerated, generatorFlags, inKeyOrder, metadataFor, oneName } from "../generate.ts"
 import { goJsonOfType } from "../../api/go-json.ts"
 
-/** `kubectl create secret generic NAME`: like a ConfigMap, with a type. */
+/**
+ * `kubectl create secret generic NAME`: takes its data from the same flags as `create configmap`, and also accepts
+ * `--type`.
+ */
 export const createGenericSecret: Command = secretCommand(
   "generic",
   [...contentFlags, { name: "type", type: "text" }],
@@ -133,7 +136,9 @@ function* contentOf(path: string, prefix = ""): Run<string> {
 const hasPem = (text: string, label: string): boolean =>
   new RegExp(`-----BEGIN ${label}-----[\\s\\S]+-----END ${label}-----`).test(text)
 
-/** Upstream: Go's tls.X509KeyPair. */
+/**
+ * The error message for a certificate or key file that lacks the expected PEM block. Upstream: Go's `tls.X509KeyPair`.
+ */
 function noPem(what: "certificate" | "key", text: string): string {
   if (!/-----BEGIN .*-----/.test(text)) return `tls: failed to find any PEM data in ${what} input`
   const found = [...text.matchAll(/-----BEGIN (.*)-----/g)].map(([, label]) => label ?? "")

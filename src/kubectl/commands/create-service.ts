@@ -71,7 +71,7 @@ function serviceOf(call: Call, name: string, type: string): JsonObject {
   }
 }
 
-/** Reads "80", "80:8080" or "80:http". */
+/** Parses a `--tcp` value ("80", "80:8080" or "80:http") into `port` and `targetPort`. */
 function portsOf(pair: string): JsonObject {
   const [first = "", second] = pair.split(":")
   const port = parsePort(first)
@@ -86,7 +86,7 @@ function portsOf(pair: string): JsonObject {
   return { port, targetPort: Number(second) }
 }
 
-/** Upstream: k8s.io/utils/net.ParsePort, which returns Go's strconv errors. */
+/** Parses a port number, with Go's `strconv` error messages. Upstream: `ParsePort` in k8s.io/utils/net. */
 function parsePort(text: string): number {
   const failed = (why: string): Error => commandError(`strconv.ParseUint: parsing ${goQuote(text)}: ${why}`)
   if (!/^\d+$/.test(text)) throw failed("invalid syntax")

@@ -85,7 +85,10 @@ function* drainOne(call: Call, node: Subject): Run<readonly string[]> {
   return why
 }
 
-/** The drain decision for a Pod: remove it or skip it, with an optional warning, or fail the node's drain. */
+/**
+ * What a drain does with a Pod: evict it ("goes") or skip it ("stays"), with an optional warning, or fail the node's
+ * drain ("error").
+ */
 type PodDecision =
   | { readonly type: "goes" | "stays"; readonly warning?: string }
   | { readonly type: "error"; readonly why: string }
@@ -121,7 +124,10 @@ function* podsForDeletion(call: Call, node: string): Run<PodDeleteList> {
   }
 }
 
-/** Upstream: the filters of kubectl's drain helper. Only the last filter's warning is kept. */
+/**
+ * Decides what to do with one Pod, like the filters of upstream's drain helper. If several filters warn, only the last
+ * warning is kept, as upstream does.
+ */
 function* filterPod(call: Call, pod: Pod, now: number): Run<PodDecision> {
   const { flags } = call
   if (shouldSkipWait(pod, flags.int("skip-wait-for-delete-timeout", 0), now)) return { type: "stays" }

@@ -80,7 +80,10 @@ test.each<readonly [call: string, said: string]>([
   ).toBe(output),
 )
 
-/** Output specific to this kubectl: an unsupported feature must never appear to work. */
+/**
+ * These outputs are not taken from the real kubectl. They check that a feature either works or fails with an error, and
+ * never just appears to work.
+ */
 test.each<readonly [call: string, said: string]>([
   ["create clusterrole x --verb=get --resource=pods", "clusterrole.rbac.authorization.k8s.io/x created\n[0]"],
   ["apply -k . -f a.yaml", "error: only one of -f or -k can be specified\n[1]"],

@@ -191,7 +191,7 @@ it("forwards Ctrl-C to the container's terminal, and the shell keeps running", (
   const other = enter("kubectl exec -ti web -- sleep 1000")
   interrupt(other)
   expect(laptop.output(other)).toBe("command terminated with exit code 130\n[130]")
-  // An unresponsive kubelet does not block the terminal.
+  // If the kubelet hangs, a second Ctrl-C still ends kubectl, so the terminal is not blocked.
   const silent = enter("kubectl exec -ti web -- sh")
   laptop.machine("node-1", { type: "process/hang", process: "kubelet" })
   interrupt(silent)

@@ -75,7 +75,10 @@ function* exposeOne(call: Call, { kind, name, object }: Subject): Run<Failure | 
   }
 }
 
-/** Wraps an introspection error in a message that mentions `--selector`. */
+/**
+ * Calls `read`, which derives a selector from the exposed object. If that fails, wraps the error in a message that
+ * mentions `--selector`.
+ */
 function introspected<T>(read: () => T): T {
   try {
     return read()
@@ -94,11 +97,10 @@ interface ServiceParams {
   readonly labels: Labels
   /** The ports to expose, not yet parsed. */
   readonly requested: readonly string[]
-  /** The object's own ports, with their protocols. */
+  /** The ports that the exposed object declares, each with its protocols. */
   readonly known: ReadonlyMap<number, readonly string[]>
 }
 
-/** Builds the Service from the inputs and the flags. */
 function serviceOf(call: Call, { name, selector, labels, requested, known }: ServiceParams): JsonObject {
   const { flags } = call
   if (Object.keys(selector).length === 0) throw commandError("selector must be specified")

@@ -89,7 +89,9 @@ const ingressFlags = (value: Value): readonly string[] => [
 
 const secretFlags = (value: Value): readonly string[] => (value["appendHash"] === true ? ["--append-hash"] : [])
 
-/** A Service that can be exposed, with the ports and protocols of a row. */
+/**
+ * Builds a Service for `kubectl expose` to act on. `protocols` is a table row's list of ports, such as "80/TCP,53/UDP".
+ */
 function exposed(protocols: unknown): object {
   const pairs = (typeof protocols === "string" ? protocols : "")
     .split(",")
@@ -106,7 +108,10 @@ function exposed(protocols: unknown): object {
 const texts = (value: Value): Value =>
   Object.fromEntries(Object.entries(value).map(([key, item]) => [key, typeof item === "number" ? String(item) : item]))
 
-/** Exposes such a Service and checks the result. `params` is keyed by flag name. */
+/**
+ * Runs `kubectl expose` on the Service that {@link exposed} builds, and checks the result. `params` is keyed by flag
+ * name.
+ */
 function expectExposed(params: Value, expected: unknown, error: unknown): void {
   const flags = [
     "port",

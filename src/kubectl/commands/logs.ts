@@ -61,7 +61,7 @@ export const logs: Command = {
 }
 
 interface Settings {
-  /** The Pod, or the workload; empty with a selector. */
+  /** The Pod or workload argument, as typed. It is "" if `--selector` is used instead. */
   readonly subject: string
   readonly container: string
   readonly query: Readonly<Record<string, string | number | boolean | undefined>>
@@ -187,7 +187,10 @@ function* defaultContainerName(pod: Pod, quiet: boolean): Run<string> {
 
 const kind = { group: "", version: "v1", plural: "pods", namespaced: true } as const
 
-/** Query parameters are sorted by name. */
+/**
+ * The request path for one container's log. `container` comes first, so that the query parameters stay in alphabetical
+ * order.
+ */
 const pathOf = ({ query }: Settings, { pod, container }: Source): string =>
   objectPath(kind, pod.metadata.namespace ?? "", pod.metadata.name, "log") + queryText({ container, ...query })
 
@@ -214,7 +217,10 @@ function* follow(call: Call, settings: Settings, source: Source): Run<void> {
   }
 }
 
-/** The command that follows one of several logs. */
+/**
+ * The arguments of a `kubectl logs` command that follows a single container. To follow several logs, the terminal runs
+ * one such command for each, concurrently.
+ */
 function followCommand({ flags, namespace }: Call, { query }: Settings, { pod, container }: Source): readonly string[] {
   const prefix = flags.bool("prefix") || flags.bool("all-pods")
   const others = flags

@@ -3,8 +3,8 @@ import type { Command } from "../command.ts"
 import { commandError, type CommandError } from "../../command-kit/errors.ts"
 import type { Flag } from "../../command-kit/flags.ts"
 
-// Commands of the real kubectl that are not simulated. They fail as the real ones would, or else report that they are
-// not simulated.
+// Commands of the real kubectl that have no implementation here. `alpha` and `plugin list` answer as a real kubectl
+// without alpha commands or plugins does. The others report that they are not simulated.
 
 const notSimulatedError = (what: string, instead: string): CommandError =>
   commandError(`kubectl ${what} is not simulated: ${instead}`)

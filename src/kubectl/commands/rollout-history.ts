@@ -44,7 +44,7 @@ function* history(call: Call, subject: Subject, requested: number): Run<Failure 
   return undefined
 }
 
-/** With `-o`, prints the objects that store the revisions. */
+/** For `-o`, prints the ReplicaSets or ControllerRevisions that store the revisions. */
 function* printRevisionObjects(
   call: Call,
   revisions: readonly Revision[],

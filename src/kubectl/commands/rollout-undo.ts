@@ -78,7 +78,10 @@ function* undo(call: Call, subject: Subject): Run<Failure | undefined> {
   return undefined
 }
 
-/** A rollback does not update the last-applied annotation, so the next apply would merge against stale data. */
+/**
+ * Warns if the object is managed with `kubectl apply`. A rollback does not update the last-applied annotation, so the
+ * next apply would merge against stale data.
+ */
 function* warnOfApply({ kind, name, object }: Subject): Run<void> {
   if (object.metadata.annotations?.[lastAppliedAnnotation] === undefined) return
   yield* printError(
@@ -88,7 +91,10 @@ function* warnOfApply({ kind, name, object }: Subject): Run<void> {
 
 const textFailure = (message: string): Failure => ({ type: "text", message })
 
-/** The revision with the given number, or the previous one for 0. Returns an error message if there is none. */
+/**
+ * The revision numbered `requested`, or the previous revision if `requested` is 0. Returns an error message if there is
+ * none.
+ */
 function findRevision(revisions: readonly Revision[], requested: number, { kind, name }: Subject): Revision | string {
   if (requested !== 0)
     return (

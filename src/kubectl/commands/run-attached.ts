@@ -78,7 +78,9 @@ export function* printLog(call: Call, { kind, namespace, name }: Target, contain
   if (attempt.ok && typeof attempt.body === "string") yield* print(attempt.body)
 }
 
-/** Waits until the Pod meets a condition, and returns it. */
+/**
+ * Waits until `predicate` holds for the Pod, and returns the Pod. Throws if the Pod is deleted or the wait times out.
+ */
 export function* waitForPod(
   call: Call,
   target: Target,

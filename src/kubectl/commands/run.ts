@@ -56,7 +56,7 @@ export const run: Command = {
     const [name = ""] = call.args
     const pod = overridden(call, podOf(call, name))
     const made = yield* sendGenerated(call, pod, { manager })
-    // The Pod is reported last, even if creating its Service fails.
+    // Hold back any error from creating the Service, so that the Pod is still reported before the command fails.
     const failure = call.flags.bool("expose") ? yield* exposeRun(call, name) : undefined
     if (attaches(call)) yield* runAttached(call, made.object as unknown as ApiObject)
     else yield* reportCreated(call, made)
@@ -142,7 +142,10 @@ function portOf(text: string): number {
   return Number(text)
 }
 
-/** Reads "NAME=value". Upstream: generate/versioned's parseEnvs. */
+/**
+ * Parses an `--env` value ("NAME=value") into an environment variable. Upstream: `parseEnvs` in kubectl's
+ * generate/versioned package.
+ */
 export function variableOf(text: string): JsonObject {
   const equals = text.indexOf("=")
   const name = equals < 0 ? text : text.slice(0, equals)

@@ -58,7 +58,7 @@ function* scaleOne(call: Call, subject: Subject, replicas: number): Run<Failure 
   return undefined
 }
 
-/** Polls once a second until the desired number of replicas is reached. */
+/** Polls once a second until the desired number of replicas is reached. Returns false if the timeout passes first. */
 function* untilScaled(call: Call, { kind, namespace, name }: Subject, replicas: number, timeout: Micros): Run<boolean> {
   const end = (yield* instantNow()) + timeout
   for (;;) {

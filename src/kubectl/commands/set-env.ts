@@ -110,7 +110,10 @@ function changesOf({ stdin }: Call, words: readonly string[]): Changes {
 const variableOf = (text: string): JsonObject =>
   omitEmpty({ name: text.slice(0, text.indexOf("=")), value: text.slice(text.indexOf("=") + 1) })
 
-/** One variable for each key of the ConfigMap or Secret that `--from` names. */
+/**
+ * One environment variable for each key of the ConfigMap or Secret that `--from` names, limited to `--keys` if that is
+ * given.
+ */
 function* imported(call: Call): Run<readonly JsonObject[]> {
   const from = call.flags.text("from")
   if (from === "") return []
@@ -181,7 +184,10 @@ function changed({ flags }: Call, subject: Subject, object: JsonObject, { set, r
 const variablesOf = ({ env }: JsonObject): readonly JsonObject[] =>
   Array.isArray(env) ? (env as readonly JsonObject[]) : []
 
-/** A new variable replaces all existing ones of the same name. Removal wins if a variable is both set and removed. */
+/**
+ * Applies the changes to a container's variables. A new variable replaces all existing ones of the same name. Removal
+ * wins if a variable is both set and removed.
+ */
 function updatedVariables(
   before: readonly JsonObject[],
   set: readonly JsonObject[],

@@ -33,7 +33,10 @@ export const setSelector: Command = {
   },
 }
 
-/** A Service's selector supports only exact label values, not match expressions. */
+/**
+ * Returns the Service with the new selector. Throws for match expressions, because a Service's selector supports only
+ * exact label values.
+ */
 function withSelector(
   service: JsonObject,
   { matchLabels = {}, matchExpressions }: JsonObject,

@@ -168,7 +168,7 @@ function* verifyEmptyMetrics({ client, flags }: Call, namespace: string): Run<vo
   if (items.length > 0) throw commandError("metrics not available yet")
 }
 
-/** Sorts by the usage of the given resource, highest first, or else by name. */
+/** Sorts by usage of the resource `by`, highest first. If `by` is "", sorts by name. */
 function sorted<T extends PodMetrics | NodeMetrics>(
   metrics: readonly T[],
   by: string,

@@ -84,7 +84,7 @@ function goalOf(text: string): Goal {
 
 /** Parses `{.status.phase}=Running`: a path and its expected value. Without a value, the field only has to exist. */
 function fieldIs(text: string): (object: ApiObject) => boolean {
-  // A filter may hold "==".
+  // Split only at a single "=", because a JSONPath filter may contain "==".
   const [path = "", given, ...more] = text.split(/(?<!=)=(?!=)/)
   const value = given?.replaceAll(/^['"]+|['"]+$/g, "")
   if (more.length > 0)

@@ -8,14 +8,14 @@ import {
   type Quantity,
 } from "../../base/quantity.ts"
 
-/** Amounts by resource. */
+/** Quantities by resource name, such as "cpu" or "memory". */
 export type Amounts = ReadonlyMap<string, Quantity>
 
 const zero = quantityOf(0)
 
 /**
- * A Pod's total requests or limits. Init containers run one at a time; sidecars and regular containers run together.
- * Upstream: component-helpers' resource.
+ * A Pod's total requests or limits. Init containers run one at a time, so only the largest counts; sidecars and regular
+ * containers run together, so they add up. Upstream: the `resource` package of k8s.io/component-helpers.
  */
 export function podAmounts({ spec }: Pod, what: "requests" | "limits"): Amounts {
   let sidecars: Amounts = new Map()
@@ -60,7 +60,7 @@ export const listOf = (list: Readonly<Record<string, string | number>> | undefin
 
 export const amountText = (amounts: Amounts, name: string): string => formatQuantity(amounts.get(name) ?? zero)
 
-/** "100m (2%)": an amount and its share of the node's allocatable. */
+/** Formats an amount with its share of the node's allocatable resources, as in "100m (2%)". */
 export function shareText(amounts: Amounts, name: string, allocatable: Amounts): string {
   const [part, all] = [amounts.get(name)?.nanos ?? 0n, allocatable.get(name)?.nanos ?? 0n]
   return `${amountText(amounts, name)} (${all === 0n ? 0 : (part * 100n) / all}%)`

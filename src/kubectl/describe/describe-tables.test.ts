@@ -172,11 +172,14 @@ const checks: Readonly<Record<string, (value: Value, now: Instant) => void>> = {
   TestDescribeSeccompProfile: ({ pod, expect: parts }) => contains(podText(pod), parts),
 }
 
-/** Recording times are in whole seconds, and the times in the rows are slightly later. */
+/**
+ * The current time to use for a table row. `recordedAt`, when the row was captured from the upstream test, is truncated
+ * to whole seconds, and the timestamps in the row are slightly later, so add half a second.
+ */
 const recordingTime = (recordedAt: unknown): Instant =>
   instant((parseInstant(typeof recordedAt === "string" ? recordedAt : "") ?? 0) + 500_000)
 
-/** Known failures: a row without a recording time, and a volume type that was removed from Kubernetes. */
+/** Known failures: a row that lacks `recordedAt`, and a row for a volume type that was removed from Kubernetes. */
 const skippedCases: readonly string[] = [16, 19].map(
   (row) => `kubectl_pkg_describe/TestPersistentVolumeDescriber/${row}`,
 )

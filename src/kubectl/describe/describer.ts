@@ -18,7 +18,7 @@ export interface DescribeContext {
 export interface Describer {
   readonly kind: string
   readonly group: string
-  /** Whether to show the object's Events. Some kinds do not. */
+  /** Whether `kubectl describe` shows Events for this kind. */
   readonly events: boolean
   lines(object: ApiObject, ctx: DescribeContext): Run<Lines>
 }
@@ -71,7 +71,7 @@ export function* eventLines(ctx: DescribeContext, { kind, metadata }: ApiObject)
   return ["Events:", "  Type\tReason\tAge\tFrom\tMessage", "  ----\t------\t----\t----\t-------", ...lines]
 }
 
-/** Events from the newer API have no lastTimestamp, so they sort first. */
+/** The sort key of an Event. Events written through events.k8s.io have no `lastTimestamp`, so they sort first. */
 const lastOf = ({ lastTimestamp }: Event): number => parseInstant(lastTimestamp ?? "") ?? 0
 
 /** The time since an Event was last seen, with its count and total span: "3s (x4 over 5m)". */

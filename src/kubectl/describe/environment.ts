@@ -45,8 +45,8 @@ function variableLines({ name, value = "", valueFrom }: Variable, container: Con
 }
 
 /**
- * kubectl resolves only metadata fields; node and status fields stay empty. Upstream:
- * fieldpath.ExtractFieldPathAsString.
+ * The value of a `fieldRef`. As in the real kubectl, only metadata fields are resolved, and `spec` and `status` fields
+ * give "". Upstream: fieldpath.ExtractFieldPathAsString.
  */
 function fieldText({ metadata }: Pod, path: string): string {
   const [, map, key] = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path) ?? []

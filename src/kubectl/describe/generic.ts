@@ -62,7 +62,8 @@ const valueText = (value: Json): string =>
 const acronyms = ["API", "URL", "UID", "GUID"]
 
 /**
- * "creationTimestamp" → "Creation Timestamp", "apiVersion" → "API Version". Names with digits or dots are unchanged.
+ * Converts a field name to a title: "creationTimestamp" becomes "Creation Timestamp", and "apiVersion" becomes "API
+ * Version". Names with characters other than letters and hyphens are unchanged.
  */
 function titleOf(field: string): string {
   if (/[^\p{L}-]/u.test(field)) return field

@@ -41,7 +41,7 @@ const jobDescriber = plainDescriber<Served<IJob>>("Job", "batch", true, (job) =>
 
 const indexesMax = 50
 
-/** Truncates a long list after the entry that reaches the limit. */
+/** Shortens a Job's `completedIndexes` list at the first comma after `indexesMax` characters. */
 function truncateIndexes(indexes = ""): string {
   const comma = indexes.indexOf(",", indexesMax)
   return comma < 0 ? indexes || "<none>" : `${indexes.slice(0, comma + 1)}...`

@@ -24,7 +24,7 @@ export function templateLines({ metadata = {}, spec }: PodTemplate): Lines {
   ]
 }
 
-/** `schedulingGroup` is newer than the API types used here. */
+/** Describes `spec.schedulingGroup`. The cast is needed because that field is newer than the API types used here. */
 export function groupLines(spec: PodSpec, space: string): Lines {
   const { schedulingGroup } = spec as PodSpec & { readonly schedulingGroup?: { readonly podGroupName?: string } }
   return schedulingGroup ? [`${space}SchedulingGroup:`, `  PodGroupName:\t${schedulingGroup.podGroupName ?? ""}`] : []

@@ -59,8 +59,8 @@ interface Row {
 }
 
 /**
- * One line per resource, with all the verbs that its rules grant. Upstream: rbac's BreakdownRule and CompactRules,
- * sorted by string form.
+ * One line per resource, with all the verbs that the rules grant on it. The lines are sorted by the rules' Go string
+ * form, which starts with the verbs. Upstream: `BreakdownRule` and `CompactRules` in kubectl's rbac package.
  */
 function ruleLines(rules: readonly Rule[]): Lines {
   const found = new Map<string, Row & { readonly verbs: readonly string[] }>()

@@ -63,7 +63,7 @@ function portLines(
 
 const shownMax = 3
 
-/** The ready addresses of a port, three at most. */
+/** The ready endpoints for the Service port named `port`. At most three are listed, followed by a count of the rest. */
 export function endpointsText(slices: readonly EndpointSlice[], port: string): string {
   if (slices.length === 0) return "<none>"
   const found = slices.flatMap(({ ports, endpoints }) => {

@@ -66,7 +66,10 @@ const ownFields: readonly string[] = [
   "volumeMode",
 ]
 
-/** For cloud disks and legacy volume types, only the type is printed. */
+/**
+ * Describes a volume source that has no format of its own here, such as a cloud disk or a legacy volume type. Only its
+ * type is printed.
+ */
 function unknownSource(fields: readonly string[]): Lines {
   const source = fields.find((field) => !ownFields.includes(field))
   return [source === undefined ? "  <unknown>" : `    Type:\t${source}`]
@@ -74,7 +77,7 @@ function unknownSource(fields: readonly string[]): Lines {
 
 function affinityLines(affinity: NonNullable<IPersistentVolume["spec"]>["nodeAffinity"]): Lines {
   if (!affinity?.required) return ["Node Affinity:\t<none>"]
-  // The object may come from a server that does not fill in this field.
+  // `nodeSelectorTerms` is required by its type, but an object from another server may lack it.
   const { nodeSelectorTerms: terms = [] } = affinity.required as Partial<typeof affinity.required>
   if (terms.length === 0) return ["Node Affinity:\t", "  Required Terms:\t<none>"]
   return [

@@ -22,7 +22,7 @@ export const labelLines = (title: string, labels: Texts): Lines =>
       .map(([key, value]) => `${key}=${value}`),
   )
 
-/** The annotation that `kubectl apply` maintains is not shown. */
+/** Annotations that `kubectl describe` does not show. */
 const hiddenAnnotations = ["kubectl.kubernetes.io/last-applied-configuration"]
 const annotationMax = 140
 
@@ -74,7 +74,7 @@ export function controllerLines(object: ApiObject): Lines {
 export const orNone = (text: string | undefined | null): string =>
   text === undefined || text === null || text === "" ? "<none>" : text
 
-/** The name, and the namespace if there is one. */
+/** The "Name:" line, and the "Namespace:" line if the object has one. */
 export const headLines = ({ metadata }: ApiObject): Lines => [
   `Name:\t${metadata.name}`,
   ...(metadata.namespace ? [`Namespace:\t${metadata.namespace}`] : []),

@@ -41,7 +41,10 @@ export const deploymentDescriber: Describer = {
   },
 }
 
-/** The new ReplicaSet is the oldest one whose template matches the Deployment's. */
+/**
+ * The "OldReplicaSets:" and "NewReplicaSet:" lines. The new ReplicaSet is the oldest one whose template matches the
+ * Deployment's.
+ */
 function replicaSetLines({ spec }: Deployment, sets: readonly ReplicaSet[]): Lines {
   if (sets.length === 0) return []
   const current = sets

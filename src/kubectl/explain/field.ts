@@ -15,7 +15,7 @@ function resolve(schemas: Schemas, schema: Schema): { readonly schema: Schema; r
   return { schema: schemas[name] ?? {}, name: name.split(".").at(-1) ?? name }
 }
 
-/** "string", "PodSpec", "[]Container", "map[string]string": the type of a field as it is shown. */
+/** A field's type as `kubectl explain` shows it, such as "string", "PodSpec", "[]Container" or "map[string]string". */
 export function typeText(schemas: Schemas, field: Schema): string {
   const { schema, name } = resolve(schemas, field)
   if (schema.items) return `[]${typeText(schemas, schema.items)}`

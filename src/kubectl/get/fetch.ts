@@ -54,7 +54,7 @@ export function* fetchResources(call: Call, format: ResponseFormat): Run<FetchRe
         responses: yield* call.client.pages(kind, kind.namespaced ? call.namespace : "", query, format.accept),
       })
     } catch (error) {
-      // A user may be allowed to list only some of the types.
+      // A user may be allowed to list only some of the types, so remember a Forbidden error and continue with the rest.
       if (!(error instanceof CommandError) || !error.failures.every(isForbidden)) throw error
       failures.push(...error.failures)
     }

@@ -39,7 +39,8 @@ export function* showTables(call: Call, groups: readonly Group[]): Run<void> {
       yield* printError(allNamespaces ? "No resources found\n" : `No resources found in ${call.namespace} namespace.\n`)
     return
   }
-  // An empty table from the server still counts as one of the kinds in the output.
+  // Names get a kind prefix when the output has several kinds. As in the real kubectl, a kind for which the server
+  // returned an empty table counts too.
   const counted = call.flags.bool("server-print", true) ? all : nonEmpty
   const options = tableOptions(
     call,
@@ -64,7 +65,8 @@ const joined = (all: readonly Table[]): Table => ({
 function inOrder<T extends { readonly table: Table }>({ flags }: Call, all: readonly T[]): readonly T[] {
   const path = flags.text("sort-by")
   if (path === "") return all
-  // With several tables, the real kubectl tries to sort the tables themselves as objects.
+  // Sorting several tables always fails, because the real kubectl looks for the field in the tables themselves instead
+  // of in their rows.
   if (all.length > 1)
     throw commandError(
       `couldn't find any field with path ${goQuote(path.startsWith("{") ? path : `{${path}}`)} in the list of objects`,

@@ -13,7 +13,10 @@ const map = (name: string, resourceVersion: string): Json => ({
   data: { a: "b" },
 })
 const columns = ["Name", "Data", "Age"].map((name) => ({ name, priority: 0 }))
-/** The server sends column definitions only with the first row of a watch. */
+/**
+ * Builds a Table with one row, as a watch event carries it. The server sends column definitions only with the first row
+ * of a watch.
+ */
 const row = (name: string, first = false): Json => ({
   kind: "Table",
   columnDefinitions: first ? columns : null,

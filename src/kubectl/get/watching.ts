@@ -17,7 +17,10 @@ interface WatchTarget {
   readonly kind: ResourceType
   readonly namespace: string
   readonly name: string | undefined
-  /** Additional names. These objects are printed, and then the command fails because it can watch only one. */
+  /**
+   * Any further object names on the command line. As in the real kubectl, these objects are printed, and then the
+   * command fails because it can watch only one.
+   */
   readonly more: readonly string[]
 }
 

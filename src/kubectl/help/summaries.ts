@@ -1,4 +1,7 @@
-/** A command's one-line description and its argument syntax. The wording is our own. */
+/**
+ * A command's one-line description and its argument syntax. The text is written for Orrery, not copied from the real
+ * kubectl.
+ */
 interface Summary {
   readonly description: string
   readonly args?: string

@@ -62,7 +62,7 @@ describe("kubectl help and usage", () => {
     expect(run(line)).toMatchObject({ stdout: "", stderr, exit: 1 })
   })
 
-  test("-v up to 5 shows nothing more", () => {
+  test("-v up to 5 is accepted", () => {
     expect(run("get pods -v=5 --request-timeout=0").exit).toBe(0)
   })
 })

@@ -6,7 +6,7 @@ import { commandGroups, summaries } from "./summaries.ts"
 
 const optionsHint = 'Use "kubectl options" for a list of global command-line options (applies to all commands).\n'
 
-/** `kubectl get --help`. */
+/** The help text of one command, as `kubectl get --help` prints it. */
 export function commandHelp({ name, aliases = [], flags }: Command, commands: readonly Command[]): string {
   const { description = "", args = "" } = summaries[name] ?? {}
   const also =
@@ -48,7 +48,7 @@ function commandGroupLines(names: readonly string[]): string {
 const commandGroupText = (title: string, names: readonly string[]): string =>
   `${title}:\n${names.map((name) => `  ${(name.split(" ").at(-1) ?? "").padEnd(15)} ${summaries[name]?.description ?? ""}\n`).join("")}\n`
 
-/** `kubectl options`. */
+/** The text of `kubectl options`, which lists the flags that every command accepts. */
 export const optionsHelp = (): string =>
   `The following options can be passed to any command:\n\n${optionLines(commonFlags)}`
 

@@ -2,7 +2,7 @@ import { goQuote } from "../../api/go-text.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
 import { commandError } from "../../command-kit/errors.ts"
 
-/** Names the container that commands use if none is specified. */
+/** The annotation that names the container to use when a command specifies none. */
 const defaultAnnotation = "kubectl.kubernetes.io/default-container"
 
 /** Lists a Pod's containers for messages, marking init and ephemeral ones. */

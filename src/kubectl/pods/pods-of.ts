@@ -30,7 +30,7 @@ export function* objectNamed(call: Call, word: string): Run<{ readonly target: T
   return { target, attempt: yield* call.client.get(target.kind, target.namespace, target.name) }
 }
 
-/** Resolves `POD` to that Pod, or `TYPE/NAME` to the workload's most active Pod. */
+/** Resolves `POD` to that Pod, or `TYPE/NAME` to the workload's Pod that `byActivity` ranks first. */
 export function* resolvePod(call: Call, word: string): Run<Pod> {
   const timeout = podRunningTimeout(call, seconds(60))
   const { target, attempt } = yield* objectNamed(call, word)

@@ -13,7 +13,7 @@ export interface CustomColumn {
 /** An invalid column spec or path, with kubectl's error message. */
 export class ColumnsError extends Error {}
 
-/** Reads "NAME:.metadata.name,IMAGE:.spec.containers[*].image". */
+/** Parses a column spec such as "NAME:.metadata.name,IMAGE:.spec.containers[*].image". */
 export function columnsOfSpec(spec: string): readonly CustomColumn[] {
   if (spec === "") throw new ColumnsError("custom-columns format specified but no custom columns given")
   return spec.split(",").map((part) => {

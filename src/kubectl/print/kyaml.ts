@@ -1,6 +1,9 @@
 import { isObject, type Json, type JsonObject } from "../../base/json.ts"
 
-/** An object as KYAML: YAML with braces, quotes and commas everywhere; its keys stay in their order. Upstream: KEP-5295, sigs.k8s.io/yaml/kyaml. */
+/**
+ * Formats a value as KYAML, the YAML subset that always uses braces, quotes and commas. Keys keep their order.
+ * Upstream: KEP-5295, sigs.k8s.io/yaml/kyaml.
+ */
 export const toKyaml = (value: Json): string => `---\n${text(value, 0)}\n`
 
 const indentOf = (depth: number): string => "  ".repeat(depth)
@@ -25,12 +28,16 @@ function list(items: readonly Json[], depth: number): string {
   return `[\n${items.map((item) => `${indentOf(depth + 1)}${text(item, depth + 1)},\n`).join("")}${indentOf(depth)}]`
 }
 
-/** A multi-line string is written line by line, with folded line breaks. */
+/**
+ * Formats a string in double quotes. A multi-line string gets one output line per line, each ending in a backslash,
+ * which makes YAML ignore the line break.
+ */
 function quoted(value: string, depth: number): string {
   if (!value.includes("\n")) return `"${escaped(value, "\\n")}"`
   const ends = value.endsWith("\n")
   const lines = (ends ? value.slice(0, -1) : value).split("\n")
-  // Leading whitespace is escaped with a backslash. Other lines are indented by one space to stay aligned.
+  // A line that starts with whitespace is prefixed with a backslash, so that YAML keeps the whitespace. Other lines are
+  // prefixed with a space to stay aligned.
   const set = lines.map(
     (line, i) =>
       `${indentOf(depth)}${/^\s/u.test(line) ? "\\" : " "}${escaped(line, "")}${i < lines.length - 1 || ends ? "\\n" : ""}\\\n`,

@@ -92,7 +92,7 @@ export function tableText(
   )
 }
 
-/** "topology.kubernetes.io/zone" → "ZONE". */
+/** The column header for a label key: "topology.kubernetes.io/zone" gives "ZONE". */
 const labelHeader = (label: string): string => (label.split("/").at(-1) ?? label).toUpperCase()
 
 /** Truncates a cell after its first line. Upstream: printTable. */
