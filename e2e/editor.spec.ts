@@ -100,7 +100,7 @@ for (const colorScheme of sample(colorSchemes))
     await expectAccessible(page)
     await page.getByTestId("namespaces").click()
     await expect(page.getByRole("menu")).toBeVisible()
-    // A menu is rendered outside the landmarks.
+    // Skip axe's "region" rule, because a menu is rendered outside the page's landmarks.
     await expectAccessible(page, "region")
     await dismiss(page)
     await clickControl(page, "fresh-cluster")

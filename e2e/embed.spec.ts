@@ -159,7 +159,7 @@ test.describe("offline", () => {
   })
 })
 
-test("an embed whose manifest is missing fires failed", async ({ page, baseURL }) => {
+test("an embed whose manifest is missing fires its failed event", async ({ page, baseURL }) => {
   const server = await openDocumentation(
     page,
     baseURL ?? "",

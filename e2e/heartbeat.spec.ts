@@ -29,7 +29,7 @@ test("a frozen machine's Node turns Unknown and is tainted, and is Ready again a
 
   await cluster.advance(35)
   await expect.poll(() => heartbeatRing(page, "node-2")).toBeLessThan(0.4)
-  // Captions appear only while the cluster plays.
+  // Play instead of stepping, because the diagram's captions appear only while the cluster plays.
   await setSpeed(page, "10×")
   await page.getByTestId("play").click()
   await expect(nodeWithStatus(page, "node-2", "Unknown")).toBeVisible()
@@ -117,7 +117,7 @@ test("a right click on another item replaces the open menu", async ({ page }) =>
   await expect(diagramItem(page, "node-3")).toBeFocused()
 })
 
-// The next two tests play on the wall clock.
+// The next two tests let the cluster play in real time, instead of advancing it explicitly.
 
 test("the timeline pauses, steps by single events, speeds up and slows down", async ({ page, cluster }) => {
   const play = page.getByTestId("play")

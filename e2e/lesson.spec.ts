@@ -58,7 +58,7 @@ test("a long measured value does not make a lesson wider than its pane", async (
   await page.getByTestId("leave-out").click()
   await page.getByTestId("ahead").click()
   const text = page.getByTestId("lesson-text")
-  // The parameter is removed, so neither a reload nor a share link restarts the lesson.
+  // The `lesson` parameter is removed from the URL, so neither a reload nor a share link restarts the lesson.
   await expect(page).not.toHaveURL(/lesson=/)
   await expect(text).toContainText("Insufficient cpu")
   expect(await text.evaluate(({ scrollWidth }) => scrollWidth)).toBeLessThanOrEqual(

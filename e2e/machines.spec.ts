@@ -30,7 +30,8 @@ test("a machine is added to a zone, joins, is removed after a confirmation, and 
   await expectAccessible(page)
   const before = await positions()
   await page.getByTestId("delete-node-4").click()
-  // Too short for the cloud controller manager to delete the Node by itself.
+  // Two seconds are too short for the cloud controller manager to delete the Node by itself, so the button must have
+  // done it.
   await cluster.advance(2)
   await expect(orphanedNodes).toBeHidden()
   expect(await positions()).toEqual(before)

@@ -3,7 +3,10 @@ import { expect, test, type Page } from "@playwright/test"
 import { dismiss } from "./support/keyboard.ts"
 import { clickControl, diagramItem } from "./support/page.ts"
 
-/** Text that is not in the catalogue by design: lessons, scenarios, examples, exam curricula and React Flow's credit. */
+/**
+ * Text that is deliberately not in the message catalogue: lessons, scenarios, examples, exam curricula and React Flow's
+ * credit.
+ */
 const contentText = [
   "React Flow attribution",
   ...globSync(["lessons/**/*.{md,yaml}", "src/messages/exams.ts"]).map((file) => readFileSync(file, "utf8")),
@@ -32,11 +35,11 @@ async function untranslatedText(page: Page): Promise<readonly string[]> {
               (name) => node.getAttribute(name) ?? [],
             ),
           )
-        // A <wbr> only lets one text wrap.
+        // A <wbr> only marks where a text may wrap, so join the text nodes on both sides of it.
         else if (node.previousSibling?.nodeName === "WBR") texts.push(`${texts.pop()}${node.textContent}`)
         else texts.push(node.textContent ?? "")
       }
-      // Messages can be nested.
+      // The pseudo-locale wraps each catalogue message in ⟦ ⟧. Messages can be nested, so strip them repeatedly.
       const stripMessages = (text: string): string => {
         const rest = text.replaceAll(/⟦[^⟦⟧]*⟧/g, ",")
         return rest === text ? text : stripMessages(rest)

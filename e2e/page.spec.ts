@@ -43,7 +43,7 @@ test("applying the suggested example follows it in slow motion, with a caption f
   await expect(page.getByTestId("following")).toBeHidden()
 })
 
-/** Starts recording captions. The returned function reads the beginnings of the first four. */
+/** Starts recording the diagram's captions. The returned function reads the first four, each cut down to who acted. */
 async function recordCaptions(page: Page): Promise<() => Promise<readonly string[]>> {
   const recorded = await page.evaluateHandle(() => {
     const all: string[] = []
@@ -119,7 +119,7 @@ test("keys typed while a dialog loads trigger no shortcuts", async ({ page }) =>
   const release = await holdRequests(page, chunkContaining("palette-query"))
   await openMockEngine(page)
   await pressShortcut(page, "Control+k")
-  // These keys must not wait for the focus.
+  // Type with `page.keyboard`, which does not wait for an element to have the focus.
   await page.keyboard.type("be")
   release()
   await expect(page.getByTestId("palette")).toBeVisible()

@@ -10,7 +10,7 @@ test("a crash's failed requests are attributed, and it can be rewound, undone an
   await page.getByTestId("traffic-send").click()
   await cluster.advance(20)
   await expect(page.getByTestId("traffic-said")).toContainText("all requests succeed")
-  // This node runs no CoreDNS Pod, whose loss would also fail requests to healthy Pods.
+  // Crash node-1 because it runs no CoreDNS Pod. Losing one would also fail requests to healthy Pods.
   await openMenuByKeyboard(page, "node-1")
   await page.getByTestId("action-host/crash").click()
   await expect(page.getByTestId("undo-toast")).toContainText("You crashed the machine node-1.")
@@ -20,7 +20,7 @@ test("a crash's failed requests are attributed, and it can be rewound, undone an
     /^\d+ failed from .*at\s*nginx-\S+ \(node-1\)\s*until the Service stopped routing there\./,
   )
   await expect(page.getByTestId("traffic-said")).toContainText("all requests succeed")
-  // The timeline is updated at most four times a second.
+  // Wait for the crash's marker, because the timeline is updated at most four times a second.
   await cluster.waitForFrames(4)
   const track = page.getByTestId("track")
   const box = await track.boundingBox()

@@ -4,7 +4,7 @@ import { EngineDriver } from "./support/engine-driver.ts"
 import { focusAndPress, press } from "./support/keyboard.ts"
 import { expectAccessible, expectAccessibleWithForcedColors, shareLink, showEvents } from "./support/page.ts"
 
-/** A scenario can come from an untrusted author. */
+/** Markup that must be shown as plain text, since a scenario can come from an untrusted author. */
 const hostile = "<img src=x onerror=\"document.title='broken'\">"
 
 const scenario = `apiVersion: orrery.dev/v1alpha1

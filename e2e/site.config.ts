@@ -1,7 +1,10 @@
 import { mergeConfig } from "vite"
 import product from "../vite.config.ts"
 
-/** The production build plus the test pages. All browser tests share it, and it leaves `dist` alone. */
+/**
+ * The Vite configuration for the production build plus the test pages. All browser tests share this build, which does
+ * not write to `dist`.
+ */
 export default mergeConfig(product, {
   build: {
     outDir: "e2e/output/site",

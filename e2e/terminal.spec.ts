@@ -249,7 +249,7 @@ test("keys typed while the terminal or the palette loads are delivered to it", a
   const releaseTerminal = await holdRequests(page, chunkContaining("terminal-screen"))
   const releasePalette = await holdRequests(page, chunkContaining("palette-query"))
   const cluster = await EngineDriver.open(page)
-  // These keys must not wait for the focus.
+  // Type with `page.keyboard`, which does not wait for an element to have the focus.
   await page.getByTestId("tab-terminal").click()
   await page.keyboard.type("echo typed ahead\n")
   releaseTerminal()

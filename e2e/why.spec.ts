@@ -21,7 +21,7 @@ async function selectPod(page: Page, name: string): Promise<void> {
 }
 
 for (const { name, viewport, colorScheme } of sampleDisplays(0))
-  test(`causes and waiting reasons are readable and accessible: ${name}`, async ({ page }) => {
+  test(`the Why pane's causes and waiting reasons are readable and accessible: ${name}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     await page.setViewportSize(viewport)
     await openMockEngine(page)
@@ -91,7 +91,7 @@ test("a slow question shows progress, and one without an answer says so", async 
   await expectAccessible(page)
 })
 
-test("W without a selection explains what to select", async ({ page }) => {
+test("the W shortcut without a selection explains what to select", async ({ page }) => {
   await openMockEngine(page)
   await pressShortcut(page, "w")
   await expect(page.getByTestId("why")).toContainText("Select a Pod")

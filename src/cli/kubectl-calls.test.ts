@@ -10,7 +10,10 @@ import { masked, readCalls, type CallResult, type Call } from "../testing/kubect
 import { runKubectl } from "./kubectl/run.ts"
 
 const differingFile = new URL("kubectl-calls-differing.txt", import.meta.url)
-/** Events of the same second have no fixed order, so this call agrees only sometimes. Its exit code is compared. */
+/**
+ * Events of the same second have no fixed order, so the two kubectls only sometimes print the same for this call. Only
+ * its exit code is compared.
+ */
 const unorderedCall = "events --for pod/solo"
 const { files, calls } = readCalls(readFileSync(new URL("kubectl-calls.txt", import.meta.url), "utf8"))
 
@@ -53,7 +56,7 @@ class Side {
       mkdirSync(dirname(join(this.#folder, path)), { recursive: true })
       writeFileSync(join(this.#folder, path), this.#substitute(text))
     }
-    // Each side gets a copy that it may change, outside the default location.
+    // Each side gets its own copy of the kubeconfig, which it may change, outside the default location.
     writeFileSync(join(home, "config"), kubeconfig)
     const editor = join(home, "editor")
     writeFileSync(editor, '#!/bin/sh\nsed -i s/blue/edited/ "$1"\n', { mode: 0o755 })
@@ -61,7 +64,8 @@ class Side {
       HOME: home,
       KUBECONFIG: join(home, "config"),
       KUBE_EDITOR: editor,
-      // With a missing directory, `plugin list` differs on every machine, as its known difference requires.
+      // Add a missing directory to the PATH, so that `kubectl plugin list` differs between the two kubectls on every
+      // machine. It is listed as a known difference, which must always occur.
       PATH: [process.env["PATH"] ?? "", join(home, "missing")].join(delimiter),
     }
   }

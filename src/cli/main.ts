@@ -5,7 +5,7 @@ import { reportingErrors } from "./errors.ts"
 import { exitOnClosedPipe, stopWithNpm } from "./process-events.ts"
 import { readQuickJs } from "./quickjs.ts"
 
-/** Loaded on demand, so that kubectl starts without loading the simulator. */
+/** The subcommands. Each is loaded on demand, so that kubectl starts without loading the simulator. */
 const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ["start", async () => (await import("./commands/start.ts")).startCommand],
   ["build", async () => (await import("./commands/build.ts")).buildCommand],

@@ -11,7 +11,7 @@ import { readFileAt } from "./kubectl/files.ts"
 export interface Recorded {
   readonly recording: Recording
   readonly now: Micros
-  /** Absent if the simulation crashed at that time. */
+  /** The hash of the history up to `now`. It may be absent, for example if the simulation crashed at that time. */
   readonly hash?: string
   readonly outcomes: Outcomes | undefined
 }

@@ -12,7 +12,8 @@ const examples: { readonly [T in ClusterNews["type"]]: Omit<Extract<ClusterNews,
 }
 
 /**
- * Extracts the known fields of an event from the frame. Undefined if the message is not a valid event of this version.
+ * Extracts the known fields of an event from the embed's iframe. Undefined if the message is not a valid event of this
+ * protocol version.
  */
 export function readFrameEvent(
   message: unknown,

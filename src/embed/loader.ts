@@ -12,7 +12,10 @@ import { addRunButtons } from "./run-buttons.ts"
 const script = document.currentScript ?? document.querySelector('script[src*="embed.js"]')
 const home = new URL(script?.getAttribute("src") ?? "", document.baseURI)
 
-/** The height that the frame will request, so that the page does not shift when it does. */
+/**
+ * The height that the embedded iframe will request. The element starts with it, so that the host page does not shift
+ * later.
+ */
 const heightOf = (cluster: HTMLElement): number =>
   cluster.offsetWidth < 560 || cluster.matches("[lesson],[scenario]") ? 680 : 480
 
@@ -21,7 +24,10 @@ const silenceMillis = 20_000
 /** A frame is unloaded once it has been more than half a screen out of sight for this long. */
 const releaseMillis = 5_000
 
-/** A cluster in a frame, with a poster in its place until it is ready. */
+/**
+ * The `<orrery-cluster>` element: a cluster in an iframe, with a placeholder drawing (the poster) in its place until it
+ * is ready.
+ */
 class Cluster extends HTMLElement implements OrreryCluster {
   static readonly observedAttributes = ["theme"]
   readonly #sheet = new CSSStyleSheet()
@@ -30,9 +36,12 @@ class Cluster extends HTMLElement implements OrreryCluster {
   /** The start button, or the status text that replaced it. */
   #label: HTMLElement | undefined
   #frame: HTMLIFrameElement | undefined
-  /** In a sandbox the frame has no origin, and neither modules nor storage. */
+  /** Whether the frame is sandboxed. It then has no origin, and can use neither ES modules nor storage. */
   #sandboxed = false
-  /** Its `source` is the URL of the lesson or scenario. The frame may request files from that directory. */
+  /**
+   * The parameters in the frame's URL. The `source` parameter is the URL of the lesson or scenario, from whose
+   * directory the frame may request files.
+   */
   #parameters: URLSearchParams | undefined
   #state: "loading" | "ready" | "failed" = "loading"
   #queue: ClusterOrder[] = []
@@ -62,7 +71,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
     if (selector !== null) this.addRunButtons(selector)
   }
 
-  /** A frame that is moved within its page loads again. */
+  /** Goes back to the "loading" state, because an iframe loads again when it is moved within its page. */
   disconnectedCallback(): void {
     this.#connection.abort()
     clearTimeout(this.#silenceTimer)
@@ -132,7 +141,8 @@ class Cluster extends HTMLElement implements OrreryCluster {
     const frameEvent = readFrameEvent(data)
     if (!frameEvent) return
     const { type, detail } = frameEvent
-    // The page has seen this cluster's `ready` already, and may have acted on it.
+    // Do not dispatch `ready` for a frame restored from a snapshot. The host page has already seen that event, and may
+    // have acted on it.
     const isRestored = type === "ready" && this.#snapshot !== undefined
     if (type === "ready" || type === "failed") this.#settle(type)
     if (type === "resize") this.#restyle(Number(detail["height"]))
@@ -142,7 +152,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
   #showPoster(): void {
     const root = this.attachShadow({ mode: "open" })
     root.adoptedStyleSheets = [this.#sheet]
-    // The height depends on the width, which the element has only once it is styled.
+    // Apply the styles twice, because the height depends on the width, which the element has only once it is styled.
     this.#restyle()
     this.#restyle(heightOf(this))
     this.#label = document.createElement("button")
@@ -173,7 +183,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
   }
 
   async #open(frame: HTMLIFrameElement): Promise<void> {
-    // A restored frame must not depend on the network for files that it had.
+    // When restoring a snapshot, reuse the earlier parameters, so that files that were already fetched need no network.
     const parameters = (this.#snapshot ? this.#parameters : undefined) ?? (await frameParameters(this))
     if (frame !== this.#frame) return
     this.#parameters = parameters
@@ -200,7 +210,10 @@ class Cluster extends HTMLElement implements OrreryCluster {
     this.#scheduleRelease()
   }
 
-  /** Unloads a frame that stays out of sight, to free its memory. Any call or return before that cancels it. */
+  /**
+   * Schedules the unloading of a frame that stays out of sight, to free its memory. A command restarts the delay, and
+   * scrolling back near the frame cancels it.
+   */
   #scheduleRelease(): void {
     clearTimeout(this.#releaseTimer)
     this.#releaseTimer = 0
@@ -246,7 +259,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
   #send(request: ClusterOrder): void {
     if (this.#state === "ready") this.#post(request)
     else this.#queue.push(request)
-    // Later calls are for the new cluster.
+    // After a reset, queue later commands until the new cluster is ready.
     if (request.type === "reset") this.#state = "loading"
     if (this.#snapshot) this.start()
     this.#scheduleRelease()

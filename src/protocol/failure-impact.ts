@@ -5,16 +5,19 @@ import type { Outage } from "../resilience/failure-impact/outages.ts"
 export { capabilities } from "../resilience/failure-impact/contract.ts"
 export type { Finding, Findings }
 
-/** Which capabilities work while a component is down or, without a component, in the cluster's current state. */
+/**
+ * Which capabilities work while `component` is down. If `component` is undefined, the findings are for the cluster's
+ * current state.
+ */
 export interface FailureImpact {
   readonly component: Pick<Outage, "name" | "host" | "how" | "micros"> | undefined
   readonly findings: Findings
 }
 
 /**
- * Measures failure impact without affecting the world. "now" measures the current state. "first" and "next" take down
- * one component at a time, each starting from the time of "first". "none" ends the series. `address` is that of a
- * Service with Pods.
+ * Measures what still works when components fail, without affecting the open cluster. With `of: "now"` it measures the
+ * current state. "first" and "next" take down one component at a time, each starting from the time of "first". "none"
+ * ends the series. `address` is that of a Service with Pods, to which test traffic is sent.
  */
 export interface FailureImpactRequest {
   readonly type: "survey"
@@ -25,7 +28,7 @@ export interface FailureImpactRequest {
   readonly component?: string
 }
 
-/** The result is undefined if no component is left, or if the request was abandoned. */
+/** `impact` is undefined if no component is left to take down, or if the series was ended. */
 export interface FailureImpactResponse {
   readonly type: "surveyed"
   readonly id: number

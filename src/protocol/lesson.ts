@@ -4,7 +4,7 @@ import type { FileProblem, ScenarioFile } from "../cluster/scenario-file.ts"
 import type { Saved } from "./time.ts"
 import type { Block, Files, Lesson, Library, Problem } from "../lessons/contract.ts"
 
-/** Requests about lessons and scenarios. They do not need an open world. */
+/** Requests about lessons and scenarios. They do not need an open cluster. */
 export type LessonRequest =
   /** Finds the lessons and drills among imported files; answered by {@link Listed}. */
   | { readonly type: "lesson/list"; readonly id: number; readonly files: Files }
@@ -17,8 +17,8 @@ export type LessonRequest =
   /** Lists the faults that can be injected; answered by {@link FaultsListed}. */
   | { readonly type: "scenario/faults"; readonly id: number }
   /**
-   * Exports a recording as a scenario; answered by {@link ScenarioWritten}. `from` is the start time, if a scenario is
-   * running in it.
+   * Exports a recording as a scenario; answered by {@link ScenarioWritten}. If a scenario is running in the recording,
+   * `from` is the time at which it started.
    */
   | { readonly type: "scenario/write"; readonly id: number; readonly saved: Saved; readonly from: Micros | undefined }
 

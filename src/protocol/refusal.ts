@@ -2,7 +2,11 @@ import type { Reason } from "../base/reason.ts"
 import type { TopologyReason } from "../cluster/topology-inputs.ts"
 import type { TrafficReason } from "../traffic/flows.ts"
 
-/** What the user can do after a refusal. The page's message catalogue has the text. */
+/**
+ * What the user can do after a refusal; the page's message catalogue has the text. The value names the situation: the
+ * simulation has "stopped" or is still "opening", the recording is "full", there are too many "branches", the branch to
+ * delete is the one "shown", there is no "room" for more machines or zones, or the target is "gone".
+ */
 export type NextStep = "stopped" | "opening" | "full" | "branches" | "shown" | "room" | "gone"
 
 /** Why a request was refused. "problem" carries the error found in external data, unchanged. */
@@ -33,10 +37,13 @@ export interface Refused {
   /** The ID of the command line that was not run. */
   readonly run?: string
   readonly next?: NextStep
-  /** Opening another world failed, and the current one stays open. */
+  /** Opening another cluster failed, and the current one stays open. */
   readonly unopened?: true
-  /** A comparison was refused. The page retries when branches or worlds change, so the user is not notified. */
+  /**
+   * A comparison of branches was refused. The page retries when the branches or the cluster change, so the user is not
+   * notified.
+   */
   readonly compared?: true
-  /** A link was refused, so the UI that waits for it should show the reason. */
+  /** A request for a share link was refused, so the UI that waits for it should show the reason. */
   readonly shared?: true
 }

@@ -9,11 +9,11 @@ export type { ScenarioRunView } from "../scenarios/view.ts"
 
 /** Requests about running scenarios and lessons. */
 export type ScenarioRequest =
-  /** Sends an input to the scenario runner. It is recorded. */
+  /** Sends an input to the scenario runner. The input becomes part of the cluster's recording. */
   | { readonly type: "play"; readonly input: ScenarioInput }
   /**
-   * Runs until an expression is true, for `within` at most, then pauses. Runs at `speed`, or else at full speed.
-   * Answered by {@link Reached}, and not recorded.
+   * Runs until the expression `when` is true, for at most `within`, then pauses. If `speed` is undefined, it runs at
+   * full speed. Answered by {@link Reached}, and not recorded.
    */
   | {
       readonly type: "until"

@@ -7,7 +7,7 @@ export type { FlowSpec, TrafficInput } from "../traffic/flows.ts"
 
 /** Changes in the simulated user traffic. */
 export interface TrafficView {
-  /** The IDs of all flows. Any other flow has been removed. */
+  /** The IDs of all flows (streams of requests to one target). Any other flow has been removed. */
   readonly ids: readonly string[]
   /** The flows that changed. */
   readonly flows: readonly FlowView[]
@@ -25,7 +25,7 @@ export interface FlowView extends FlowSpec {
   readonly unsent: number
   /** Whether this replaces everything sent earlier about the flow. */
   readonly reset: boolean
-  /** The spans not sent before, oldest first. */
+  /** The counts for the time intervals that the page has not received yet, oldest first. */
   readonly spans: readonly SpanView[]
   /** The most recent traced requests, and the last failed request of each kind. */
   readonly paths: readonly PathView[]
@@ -36,12 +36,12 @@ export interface SpanView {
   readonly at: Micros
   readonly span: Micros
   readonly sent: number
-  /** Responses by status class, and failures by kind. */
+  /** `ok` counts responses by status class, and `errors` counts failures by kind. */
   readonly ok: Readonly<Record<string, number>>
   readonly errors: Readonly<Record<string, number>>
   /** A histogram of response latency, in the buckets that {@link percentile} reads. */
   readonly latency: Readonly<Record<number, number>>
-  /** Responses and failures by endpoint address and port. */
+  /** `endpoints` counts responses, and `failing` counts failures, by endpoint address and port. */
   readonly endpoints: Readonly<Record<string, number>>
   readonly failing: Readonly<Record<string, number>>
 }
@@ -66,7 +66,8 @@ export interface PathView {
   /** Set if it timed out because a NetworkPolicy dropped it. */
   readonly drop?: PolicyDrop
   /**
-   * The machines that it passed through, each with the destination on leaving and the netfilter chains that chose it.
+   * The machines that the request passed through. `to` is its destination on leaving each, and `chains` are the
+   * netfilter chains that chose that destination.
    */
   readonly steps: readonly {
     readonly host: string
@@ -85,10 +86,10 @@ export interface TrafficSeries {
   readonly sent: number
   readonly answered: number
   readonly failed: number
-  /** The failed requests whose DNS lookup failed. */
+  /** The number of failed requests whose DNS lookup failed. */
   readonly unnamed: number
   readonly at: readonly Micros[]
-  /** Requests per second. */
+  /** For each time in `at`, `ok` has the responses per second and `failures` the failures per second. */
   readonly ok: readonly number[]
   readonly failures: readonly number[]
 }

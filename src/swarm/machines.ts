@@ -18,7 +18,7 @@ export const machinesOf = (topology: Topology, ...roles: readonly string[]): rea
 export const machineNames = (topology: Topology, role: string): readonly string[] =>
   machinesOf(topology, role).map(({ name }) => name)
 
-/** Adds and removes workers during the faults. */
+/** The steps of a random test run that add and remove workers while its faults are active. */
 export function machineSteps(topology: Topology): readonly PlanStep[] {
   const random = new Random(topology.seed, "machines")
   const times = Array.from({ length: random.between(1, changesMax) }, () => random.time(faultsStart, faultsEnd))

@@ -9,12 +9,14 @@ import { registryFaultSteps } from "./registry-faults.ts"
 import { removeOutOfServiceTaints, storageSteps } from "./storage.ts"
 import type { Probe, Workload } from "./workloads/workload.ts"
 
-/** Everything that a run does to its cluster. */
+/** Everything that one random test run (a swarm run) does to its cluster. */
 export interface Plan {
   readonly topology: Topology
   /** In order of time. */
   readonly steps: readonly PlanStep[]
-  /** Run after the steps, each until it succeeds. They leave a desired state that the cluster can reach. */
+  /**
+   * Commands that run after the steps, each until it succeeds. They leave a desired state that the cluster can reach.
+   */
   readonly finalCommands: readonly Command[]
   readonly probes: readonly Probe[]
 }

@@ -177,7 +177,7 @@ export class ApiWorld {
     if (booted) this.run(3)
   }
 
-  /** An independent copy of the world, resumed from a checkpoint. */
+  /** An independent copy of the simulation, resumed from a checkpoint. */
   fork(from: WorldCheckpoint, observer?: Observer): World {
     return new World(this.#setup, { from, ...(observer ? { observer } : {}) })
   }

@@ -8,7 +8,7 @@ interface Handled {
   readonly actor: string
 }
 
-/** Records every event that a single-shard world handles, so that tests can follow causal chains. */
+/** Records every event that a simulation in a single worker handles, so that tests can follow causal chains. */
 export class EventRecorder {
   readonly #handled = new Map<EventId, Handled>()
   readonly #evidenceByEvent = new Map<EventId, Evidence[]>()

@@ -14,7 +14,10 @@ import {
   type View,
 } from "../controllers/runtime/contract.ts"
 
-/** Runs one controller against in-memory objects and its own memory, to test its decisions without a cluster. */
+/**
+ * Runs one controller against in-memory objects, to test its decisions without a cluster. `memory` holds what the
+ * controller remembers between reconciles.
+ */
 export class ControllerHarness {
   readonly objects = Object.fromEntries(
     Object.keys(sources).map((source) => [source, new Table<string, ApiObject>()]),

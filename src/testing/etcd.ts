@@ -163,7 +163,7 @@ export class EtcdWorld {
     if (booted) this.world.run((seconds(2) + 2 * fsyncMicros) as Micros)
   }
 
-  /** A copy of the world, resumed from a checkpoint. */
+  /** A copy of the simulation, resumed from a checkpoint. */
   fork(from: WorldCheckpoint): World {
     return new World(this.#setup, { from })
   }

@@ -17,8 +17,8 @@ import {
 import type { Split } from "../sim/world.ts"
 
 /**
- * State for a small world that tests the kernel and the network: every host makes calls, watches, writes to its disk
- * and draws random numbers.
+ * The state of the program in a small simulation that tests the event loop (the kernel) and the network. Every host
+ * makes calls, watches, writes to its disk and draws random numbers.
  */
 interface GossipState {
   readonly net: Sockets
@@ -98,7 +98,8 @@ const faultInjector: Program = {
 }
 
 /**
- * Six hosts in three zones and one outside them. With `injectsFaults`, the first host injects faults into the others.
+ * Six hosts: five in three zones, and the first outside any zone. With `injectsFaults`, the first host injects faults
+ * into the others.
  */
 export function gossipSetup(seed: number, injectsFaults = false): Setup {
   const hosts: HostSpec[] = Array.from({ length: hostCount }, (_, i) => ({
@@ -124,7 +125,10 @@ export function gossipSetup(seed: number, injectsFaults = false): Setup {
   }
 }
 
-/** Splits the gossip world into `shards` shards. Messages between them are cloned, as they are between workers. */
+/**
+ * Splits the hosts into `shards` groups that are simulated separately. Messages between the groups are cloned, as they
+ * are between workers.
+ */
 export function gossipSplit(setup: Setup, shards: number): Split {
   const shardOf = (host: HostId): number => (host - 1) % shards
   return { shards, shardOf, floor: floorBetweenHosts(defaultLatencies), carry: (events) => structuredClone(events) }

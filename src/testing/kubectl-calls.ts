@@ -1,6 +1,9 @@
 import { splitWords } from "../kubectl/words.ts"
 
-/** A kubectl call that both implementations run. Its ID is the command line, plus a number if that line is repeated. */
+/**
+ * A kubectl call that both the real kubectl and Orrery's run. Its ID is the command line, plus a number if that line is
+ * repeated.
+ */
 export interface Call {
   readonly id: string
   readonly args: readonly string[]
@@ -57,7 +60,7 @@ function linesUpTo(lines: string[], end: string): string {
     .join("")
 }
 
-/** Patterns for output that differs between the sides or over time, and their placeholders. */
+/** Patterns for output that differs between the two kubectls' environments or over time, and their placeholders. */
 const masks: readonly (readonly [RegExp, string])[] = [
   // Only our kubectl warns about fields that are not simulated, which is intended.
   [/^Warning: \S+: not simulated: .*\n/gm, ""],
@@ -88,7 +91,10 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/(?<=[\s(]|^)(?:\d+[smhdy]){1,2}(?=[\s,)]|$)/gm, "<age>"],
 ]
 
-/** Replaces side-specific values with placeholders, and normalizes column widths if those values affect them. */
+/**
+ * Replaces the values that are specific to one kubectl's environment (`sideNames`) or to one run with placeholders. It
+ * also normalizes column widths if those values affect them.
+ */
 export function masked(text: string, sideNames: Readonly<Record<string, string>>): string {
   const named = Object.entries(sideNames).reduce((all, [name, value]) => all.replaceAll(value, `<${name}>`), text)
   const whole = masks.reduce((all, [what, name]) => all.replace(what, name), named)

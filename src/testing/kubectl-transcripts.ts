@@ -80,7 +80,7 @@ export class Recorded {
     return instant(1_767_268_800_000_000 + this.#world.world.now)
   }
 
-  /** Runs a command of the recording, without its first word. */
+  /** Runs a recorded command line. Its first word, "kubectl", is dropped. */
   run(command: string, stdin?: string): CommandOutput {
     const [, ...argv] = splitWords(command) ?? []
     const respond = ({ method, path, body, headers }: Request): Outcome =>

@@ -42,7 +42,8 @@ export function podOf(pod: Partial<Pod> & { spec?: Partial<Pod["spec"]> }): Pod 
 }
 
 /**
- * Converts a table's Pod status. Its timestamps are opaque: each is appended to `times` and stored as its index there.
+ * Converts the Pod status from an upstream test table to the container runtime's view of the Pod. Timestamps are not
+ * parsed: each is appended to `times` and stored as its index there.
  */
 export function runtimeOf(status: TablePodStatus | undefined, times: string[] = []): RuntimePod {
   const timed = (key: "startedAt" | "finishedAt", text: string | undefined): Partial<RuntimeContainer> =>

@@ -23,7 +23,10 @@ export const objects: readonly JsonObject[] = [
 
 const junkValues: readonly Json[] = [null, {}, [], "", "x", 0, -1, true, [null], [{}], { a: null }]
 
-/** A copy of the value with its node at `position` replaced, or removed. */
+/**
+ * A copy of a JSON value in which one nested value is replaced, or removed if `replacement` is undefined. `position`
+ * counts the nested values in depth-first order.
+ */
 function corrupt(value: Json, position: number, replacement: Json | undefined): Json {
   const seen = { places: 0 }
   const visit = (node: Json): Json | undefined => {

@@ -4,8 +4,8 @@ import { formatEvent, formatPodChange } from "./pod-transcript.ts"
 import { sharedText } from "./tables.ts"
 
 /**
- * A recorded write to a Pod by a client other than the kubelet or the scheduler: its time in milliseconds since the
- * start, and the equivalent request.
+ * A Pod's creation, deletion or spec change by a client, from a recording of a real cluster. `t` is its time in
+ * milliseconds since the start, and `line` is the equivalent request.
  */
 export interface RecordedAction {
   readonly t: number
@@ -128,8 +128,8 @@ function takeEvent(
 }
 
 /**
- * Removes the text that differs between runs: a pull's duration and size, and the registry's host, which the recorded
- * runtime did not know.
+ * Removes the parts of an Event's text that differ between runs: an image pull's duration and size, UIDs, and the
+ * registry's host, which the recorded runtime did not know.
  */
 export const comparable = (text: string): string =>
   text

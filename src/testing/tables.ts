@@ -57,8 +57,8 @@ export const casesOf = (cases: readonly Case[], name: string, table?: string): r
 export type RowCheckers = Readonly<Record<string, (value: Row) => boolean | undefined>>
 
 /**
- * A suite that checks a table row by row, except for the upstream tests listed in `open`. The rows whose ids are in
- * `failing` must disagree.
+ * A suite that checks a table row by row. `open` lists the upstream tests that have no checker yet. The rows whose ids
+ * are in `failing` are known to disagree, and must still do so.
  */
 export function describeRows(
   name: string,

@@ -153,7 +153,7 @@ function rulesFor(endpoints: readonly string[]): { readonly nat: Chains; readonl
   })
 }
 
-/** Starts a traffic flow, by default to the Service. */
+/** The input that starts a stream of simulated user requests, by default to the Service. */
 export const start = (rest: Partial<FlowSpec> = {}): TrafficInput => ({
   type: "traffic/start",
   id: "f",

@@ -41,7 +41,7 @@ function play(
   }
 }
 
-describe("following", () => {
+describe("following an action in slow motion", () => {
   it("takes 350 ms for a hop between machines, however short, and 80 ms for one within a machine", () => {
     expect(play([flight(0, 1_000)]).moments).toEqual([[1_000, 350]])
     expect(play([flight(0, 20, true)]).moments).toEqual([[20, 80]])

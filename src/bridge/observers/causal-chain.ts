@@ -1,10 +1,10 @@
 import { never, type Micros } from "../../base/time.ts"
 
-/** The pending effects of the learner's last action. */
+/** The pending effects of the learner's last action, which the page follows in slow motion. */
 export interface CausalChain {
   /** The time of its next event, or `never` if there is none. */
   readonly at: Micros
-  /** Its in-flight messages: the earliest of each lane. */
+  /** Its in-flight messages: the earliest of each lane (see `Flight.lane`). */
   readonly flights: readonly Flight[]
 }
 
@@ -15,7 +15,8 @@ export interface Flight {
   /** Whether both processes are on the same machine. */
   readonly sameMachine: boolean
   /**
-   * Sender, receiver and kind of message, regardless of machine: "kubelet kube-apiserver request patch pods/status".
+   * The message's category, made of its sending process, receiving process and kind, regardless of machine: "kubelet
+   * kube-apiserver request patch pods/status".
    */
   readonly lane: string
 }
@@ -23,8 +24,8 @@ export interface Flight {
 /** The least wall time for a hop between machines. */
 const hopMillis = 350
 /**
- * One command causes about a hundred hops within a machine, each a fiftieth as long. This is just enough to see their
- * order.
+ * The least wall time for a hop between processes on one machine. It is just enough to see their order, because one
+ * command causes about a hundred such hops, each a fiftieth as long as a hop between machines.
  */
 const innerHopMillis = 80
 /** After the first message of a lane, the others play this many times faster, so identical Pods add little time. */
@@ -32,13 +33,16 @@ const repeatSpeedUp = 8
 /** After this wall time, playback accelerates: its speed doubles every {@link doublingMillis}. */
 const accelerateAfterMillis = 10_000
 const doublingMillis = 1_000
-/** A wait plays in real time, but takes no more wall time than this. */
+/** A wait with no message in flight plays in real time, but takes no more wall time than this. */
 const waitMillisMax = 350
-/** A longer wait (a back-off, a deadline, a toleration) ends slow motion. */
+/** A wait longer than this many simulated microseconds (a back-off, a deadline, a toleration) ends slow motion. */
 const waitMax = 30_000_000
 /** Slow motion ends after this much wall time, however large the action and however long controllers retry. */
 const followMillisMax = 15_000
-/** It also ends after this much simulated time, or a controller that retries forever would skip many minutes. */
+/**
+ * Slow motion also ends after this many simulated microseconds. Otherwise following a controller that retries forever
+ * would skip many minutes.
+ */
 const followedMax = 60_000_000
 
 /** The earliest message of each lane. */
@@ -54,7 +58,7 @@ export function earliestPerLane(flights: Iterable<Flight>): readonly Flight[] {
 /**
  * Paces slow motion along one causal chain. The first message of each kind is slow enough to see, repeats are faster,
  * and waits are compressed. A long chain accelerates. Following ends when the chain has no more events, at a long wait,
- * or after a simulated minute.
+ * after 15 seconds of wall time, or after a simulated minute.
  */
 export class ChainFollower {
   readonly #since: number

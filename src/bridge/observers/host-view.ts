@@ -16,7 +16,7 @@ import { viewCloudVolumes } from "./cloud-volume-view.ts"
 import { viewLoadBalancers } from "./load-balancer-view.ts"
 import { errorOf } from "../../cluster/process-errors.ts"
 
-/** The real state of the machines that a kernel runs, regardless of what the cluster reports. */
+/** The real state of the machines that this simulation kernel runs, regardless of what their Node objects report. */
 export function viewHosts(kernel: Kernel): HostView[] {
   return kernel.hosts.filter(({ id, removed }) => kernel.owns(id) && !removed).map((host) => viewHost(kernel, host))
 }
@@ -45,7 +45,10 @@ export function viewHost(kernel: Kernel, host: Host): HostView {
   }
 }
 
-/** A container runtime that is stopped and that the kubelet does not use is no fault, and is left out. */
+/**
+ * Whether a process is listed. A container runtime is left out if it is not installed, or if it is stopped and the
+ * kubelet does not use it, since that is not a fault.
+ */
 function isShown(host: Host, name: string): boolean {
   if (!runtimeUnits.includes(name)) return true
   const runtime = kubeletRuntime({ read: (key) => host.disk.view.get(key) })
@@ -82,7 +85,8 @@ function viewProcessStatus(host: Host, name: string): ProcessView {
           : "ended"
   const { leads, config, election } = (actor?.state ?? {}) as Partial<Candidate>
   const etcdRole = actor?.program === "etcd" ? raftRoleOf(actor.state) : undefined
-  // A hung process still considers itself the leader, but its Lease expires anyway.
+  // Show only a running process as the leader. A hung one still considers itself the leader, but its Lease expires
+  // anyway.
   const works = condition === "running" && host.condition === "up"
   const etcdAddress = actor?.program === "kube-apiserver" ? etcdAddressOf(actor.state) : undefined
   if (etcdAddress !== undefined && !host.spec.fileManaged?.some((each) => each.name === "etcd"))
@@ -99,11 +103,11 @@ function viewProcessStatus(host: Host, name: string): ProcessView {
     : { name, condition }
 }
 
-/** Whether a unit has yet to start for the first time on a new machine. */
+/** Whether a systemd unit has yet to start for the first time on a new machine. */
 const isNotYetStarted = ({ spec, actors }: Host, name: string): boolean =>
   spec.units.some((unit) => unit.name === name) && !actors.some((actor) => actor?.name === name)
 
-/** Whether the unit was stopped, or its static Pod manifest was moved away. */
+/** Whether the process's systemd unit was stopped, or its static Pod manifest was moved away. */
 function isStopped({ spec, stopped, disk }: Host, name: string): boolean {
   const staticPod = spec.fileManaged?.find((each) => each.name === name)
   return staticPod ? disk.view.get(staticPod.file) === undefined : stopped.includes(name)
@@ -117,7 +121,7 @@ function isCutOff(kernel: Kernel, host: HostId): boolean {
   const isIsolated = (one: HostId): boolean =>
     kernel.hosts.every(({ id, removed }) => id === one || removed || areApart(one, id))
   if (isIsolated(host)) return true
-  // The control plane's machines come first.
+  // The control plane's machines come first in `kernel.hosts`, so the index of the first other machine is their number.
   const planeCount = kernel.hosts.findIndex(({ spec }) => spec.facts["role"] !== "control-plane")
   const planes = kernel.hosts.slice(0, planeCount).filter(({ id }) => id !== host && !isIsolated(id))
   return planes.filter(({ id }) => areApart(host, id)).length > planes.length / 2

@@ -10,17 +10,20 @@ import { hostOf, slotOf, type ActorId, type Body, type Event } from "../../sim/t
 import type { Hop } from "../../protocol/protocol.ts"
 import { labelOf } from "./message-label.ts"
 
-/** The most hops in one frame. More cannot be drawn. */
+/**
+ * The most messages (hops) in one update to the page, since the diagram cannot draw more. Simulated user traffic is
+ * limited separately.
+ */
 const hopsMax = 300
 /**
- * Separate limits for user requests and responses, and for their failures, so that heavy traffic hides neither failures
- * nor other hops.
+ * `exchangesMax` limits the simulated users' requests and responses, and `failuresMax` their failures. The limits are
+ * separate, so that heavy traffic hides neither failures nor other hops.
  */
 const exchangesMax = 120
 const failuresMax = 60
 const lostMicros = 1_000
 
-/** Whether it is a message between processes. */
+/** Whether an event is a network message between processes. */
 export const isMessage = (event: Event): event is Event & { readonly body: Packet | Datagram } =>
   event.from !== 0 && (isPacket(event.body) || isDatagram(event.body))
 
@@ -91,7 +94,10 @@ export class MessageTap {
     })
   }
 
-  /** Records host-to-host network requests and their responses. */
+  /**
+   * Records an event if it is a request of simulated user traffic (an exchange) or the response to one. These are drawn
+   * between hosts, not processes.
+   */
   #exchanged({ at, from, seq, to, body, followed }: Event, now: Micros): void {
     if (from === 0 || !(isExchange(body) || isResponse(body))) return
     this.#addExchange(from, hostOf(to), body, {
@@ -150,8 +156,9 @@ export class MessageTap {
 
   #processName(actor: ActorId): string {
     const host = this.#kernel.hosts[hostOf(actor) - 1]
-    // For a host in another shard, only the units are known; their slots follow their start order. Static Pods have no
-    // fixed slot, but the API server is the only one that other hosts talk to.
+    // For a host that another worker simulates, its running processes are unknown. Its systemd units are known, and
+    // their process slots follow their start order. Static Pods have no fixed slot, but the API server is the only one
+    // that other hosts talk to.
     const staticPod = host?.spec.fileManaged?.find(({ name }) => name === "kube-apiserver")
     return slotOf(actor) === 0
       ? ""
@@ -174,7 +181,7 @@ function kindOf(frame: NetFrame): string {
   }
 }
 
-/** A frame's kind. For a request, this is its verb and resource. */
+/** The kind of a network frame. For an API request, this is its verb and resource. */
 function sortOf(frame: NetFrame): string {
   if (frame.type !== "request") return kindOf(frame)
   const { method, path } = frame.payload as Partial<HttpRequest>

@@ -7,7 +7,7 @@ import { inputOf } from "../worker/actions.ts"
 import { LocalShard } from "../shards/shard.ts"
 import type { SpanView, TrafficView } from "../../protocol/traffic.ts"
 
-/** A shard whose user machine sends traffic to a Service with two Pods. */
+/** A small simulation in which the simulated users' machine sends traffic to a Service with two Pods. */
 class Net {
   shard = new LocalShard(new Kernel(trafficSetup))
   #number = 0
@@ -37,7 +37,7 @@ class Net {
     return this.shard.takeUpdates([]).traffic
   }
 
-  /** Takes all pending spans. */
+  /** Takes the request counts for all time intervals (spans) that have not been reported yet. */
   all(): readonly SpanView[] {
     const spans: SpanView[] = []
     for (let view = this.takeTraffic(); view; view = this.takeTraffic())
@@ -68,7 +68,7 @@ it("reports the absence of traffic once, then only changes, in bounded batches",
   expect(sentOf([...(first?.flows[0]?.spans ?? []), ...(next?.flows[0]?.spans ?? []), ...rest])).toBeGreaterThan(610)
 })
 
-it("resends everything after the world is replaced, and reports the path of failed requests", () => {
+it("resends everything after a restore from a checkpoint, and reports the path of failed requests", () => {
   const net = new Net()
   net.input(3, 2, start() as Body)
   net.run(5)

@@ -7,10 +7,10 @@ import type { FlowState, TrafficState } from "../../traffic/types.ts"
 import type { Trace } from "../../traffic/traces.ts"
 import type { TrafficSeries, FlowView, PathView, TrafficView } from "../../protocol/traffic.ts"
 
-/** The most spans in one frame. The rest follow in the next. */
+/** The most spans (request counts for one time interval) in one update to the page. The rest follow in the next. */
 const spansMax = 300
 const paths = 5
-/** Limits the length of a branch's traffic series. */
+/** Limits the length of the series from `trafficSeriesOf`, which reads only the last ten times this many spans. */
 const seriesPointsMax = 1_000
 
 interface ReportedFlow {
@@ -20,7 +20,7 @@ interface ReportedFlow {
   head: string
 }
 
-/** Reports changes in the traffic that a kernel's user machine sends. */
+/** Reports changes in the traffic that the simulated users' machine sends. */
 export class TrafficWatch {
   readonly #kernel: Kernel
   readonly #reported = new Map<string, ReportedFlow>()
@@ -30,7 +30,10 @@ export class TrafficWatch {
     this.#kernel = kernel
   }
 
-  /** Returns undefined if nothing changed, or if the user machine runs in another shard. */
+  /**
+   * Returns the changes since the last call. Undefined if nothing changed, or if another worker simulates the users'
+   * machine.
+   */
   take(): TrafficView | undefined {
     const client = clientOf(this.#kernel)
     if (!client) return undefined
@@ -92,7 +95,10 @@ export class TrafficWatch {
     }
   }
 
-  /** A packet that goes to a node for an address other than the node's own was routed there. */
+  /**
+   * The next hop of a routed packet. If the packet goes to another node but `destination` is not that node's own
+   * address, it was routed there. Otherwise there is no next hop.
+   */
   #nextHop(from: HostId, next: HostId | undefined, destination: string): Pick<PathView["steps"][number], "nextHop"> {
     const spec = next === undefined || next === from ? undefined : this.#kernel.hosts[next - 1]?.spec
     const address = textAt(spec?.facts, "address")

@@ -4,7 +4,9 @@ import { Kernel } from "../../sim/kernel.ts"
 import { serveShard } from "./remote-shard.ts"
 import { LocalShard, type ShardSetup } from "./shard.ts"
 
-/** Asks the nodes' worker to open its shard of a world and serve it on `port`. */
+/**
+ * Asks the second worker to open its shard (the part of the simulated cluster with the nodes) and serve it on `port`.
+ */
 export interface OpenShardRequest extends ShardSetup {
   readonly port: MessagePort
 }

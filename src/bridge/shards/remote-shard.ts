@@ -9,7 +9,11 @@ import type { HostView } from "../../protocol/protocol.ts"
 import type { LocalShard, ShardUpdate, RunRequest, Shard, ShardStatus } from "./shard.ts"
 import type { TrafficSeries } from "../../protocol/traffic.ts"
 
-/** The requests to a shard in another worker, and its replies. */
+/**
+ * The requests to a shard (a part of the simulation) in another worker. Each calls the `LocalShard` method of the same
+ * name, except that "look" is `takeUpdates`, "courses" is `trafficSeries`, "keep" is `checkpoint` and "forget" is
+ * `discardCheckpoints`. "close" closes the port.
+ */
 type ShardRequest =
   | { readonly type: "run"; readonly request: RunRequest }
   | { readonly type: "look"; readonly logs: readonly LogRequest[] }

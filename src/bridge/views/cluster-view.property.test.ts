@@ -7,7 +7,10 @@ import type { WorkerResponse, Frame } from "../../protocol/protocol.ts"
 import type { SaveResponse } from "../../protocol/time.ts"
 import { caseCount } from "../../testing/case-count.ts"
 
-/** The state that the page shows after applying these frames, each of which is a delta. */
+/**
+ * The state that the page shows after applying the frames among these responses. Each frame holds the changes since the
+ * previous one.
+ */
 function pageStateOf(responses: readonly WorkerResponse[]): unknown {
   const shown = new Map<string, unknown>()
   for (const response of responses) {
@@ -81,7 +84,7 @@ it(
           if (played > 0) await play(page, played)
           await page.frame(...watched)
         }
-        // A step may stop in the middle of an instant. Recording completes the instant.
+        // A step may stop between two events of the same microsecond. `record` runs the rest of them.
         await page.record()
         const { now } = await drainFrames(page)
         page.send({ type: "save", id: 1 })

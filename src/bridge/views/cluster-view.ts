@@ -24,8 +24,8 @@ import type { HostView, ObjectView } from "../../protocol/protocol.ts"
 import type { LocalShard } from "../shards/shard.ts"
 
 /**
- * Lines to log, with the event that caused them. `input` marks inputs, which are tracked separately because they occur
- * in all shards.
+ * Lines for the event log, with the simulation event that caused them. `input` is true for the lines of a recorded
+ * input. Those are tracked by count instead of by `position`, because the input may be handled in another worker.
  */
 interface PendingLines {
   readonly position: EventPosition
@@ -36,28 +36,37 @@ interface PendingLines {
   readonly input: boolean
 }
 
-/** Observes etcd for the page and reports what changed since the last poll. It reads the world and never writes. */
+/**
+ * Observes etcd for the page and reports what changed since the last poll. It only reads the simulation, and never
+ * changes it.
+ */
 export class ClusterObserver {
   #kernel: Kernel
   readonly #eventFeed: EventFeed
   #revision = 0
   /** The event that produced each etcd revision since the last poll. */
   #revisionEvents: (readonly [revision: number, place: EventPosition])[] = []
-  /** The last event that was handled in this shard. */
+  /** The last event that was handled in this worker's part of the simulation (the local shard). */
   #last: EventPosition | undefined
   readonly #objects: ObjectTracker
-  /** Whether the objects are from before a seek, because etcd has not run since. */
+  /**
+   * Whether `#objects` is still from before the last move to another time (a seek), because etcd could not be read
+   * since.
+   */
   #stale = false
   /**
-   * Decisions made while handling the current event. They take its position, but are attributed to the event that they
-   * react to.
+   * The log lines for decisions that components made while handling the current event. They are ordered at that event's
+   * position, but attributed to the event that each decision reacts to.
    */
   #deciding: { readonly event: EventId; readonly lines: readonly Message[] }[] = []
   /** Decisions since the last poll. */
   #decided: PendingLines[] = []
   /** The names of the machines reported so far. */
   readonly #hosts = new Set<string>()
-  /** Whether a seek has happened, after which some of those machines may not exist. */
+  /**
+   * Whether there has been a seek since the last call of `goneHosts`. If so, some machines in `#hosts` may not exist at
+   * the new time.
+   */
   #moved = false
   #watched = new Map<string, JsonObject | undefined>()
   /** For each node found unresponsive, the Lease renewal time that the controller read. */
@@ -132,8 +141,9 @@ export class ClusterObserver {
   }
 
   /**
-   * Logs the changes and `inputs` since the last poll, skipping those already logged. Returns whether anything
-   * interesting happened, and whether anything happened at all. `whole` means that the current instant is complete.
+   * Logs the changes and `inputs` since the last poll, skipping those already logged. Returns whether anything notable
+   * happened (`interesting`), and whether anything was worth a log line at all (`busy`). `whole` means that all events
+   * of the current microsecond have been handled.
    */
   poll(inputs: readonly Input[], whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
     if (this.#stale) this.#refresh()

@@ -11,7 +11,9 @@ import { EventFeed } from "../history/event-feed.ts"
 import type { Compared, Curve, Difference } from "../../protocol/time.ts"
 import { ClusterObserver } from "./cluster-view.ts"
 
-/** Limits on the objects reported, the fields per object and the characters per value. */
+/**
+ * `objectsMax` limits the objects reported, `fieldsMax` the fields per object, and `valueMax` the characters per value.
+ */
 const objectsMax = 200
 const fieldsMax = 20
 const valueMax = 120
@@ -23,9 +25,9 @@ type Field = Difference["fields"][number]
 const eventsPerPoll = 200
 
 /**
- * Compares the current branch with another at the current time. The other branch runs in a scratch world that is then
- * discarded. `eventLogs` has the logs of both; the other's may end earlier. `yieldToTasks` is called regularly during
- * the replay.
+ * Compares the history's current branch with another at the current time. The other branch runs in a temporary copy of
+ * the simulation (a scratch world) that is then discarded. `eventLogs` has the logs of both; the other's may end
+ * earlier. `yieldToTasks` is called regularly during the replay.
  */
 export async function compareAt(
   history: History,
@@ -122,8 +124,8 @@ const rankOf = ({ only, fields }: Difference): number =>
   only ? 2 : fields.some(({ path }) => path.startsWith("spec.")) ? 0 : 1
 
 /**
- * Fields that differ between any two worlds and are not informative: UIDs, versions, timestamps and copies of other
- * fields.
+ * Fields that are not compared, because they differ between any two branches and are not informative: UIDs, versions,
+ * timestamps and copies of other fields.
  */
 const ignoredFields: ReadonlySet<string> = new Set([
   "uid",

@@ -10,7 +10,8 @@ import type { ConditionView, NodeView } from "../../protocol/protocol.ts"
 export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochMicros: number): NodeView {
   const conditions = listAt(node, "status", "conditions")
   const renewed = parseInstant(textAt(lease, "spec", "renewTime"))
-  // Status times have whole seconds. Until the Lease exists, the status is the only heartbeat.
+  // The Ready condition's `lastHeartbeatTime` also counts as a heartbeat, although it has only whole seconds. Until the
+  // Lease exists, it is the only one.
   const reported = parseInstant(
     textAt(
       conditions.find(({ type }) => type === "Ready"),

@@ -9,7 +9,7 @@ import type { NodeView, PodView, ResourceView } from "../../protocol/protocol.ts
 import { viewResource } from "./resource-view.ts"
 import { isCustom, pageKey } from "../../cluster/etcd-keys.ts"
 
-/** The object changes in one frame. */
+/** The object changes in one update to the page (a frame). */
 export interface ObjectUpdates {
   readonly nodes: readonly NodeView[]
   readonly pods: readonly PodView[]
@@ -49,7 +49,7 @@ export class ObjectTracker {
   apply({ key: stored, object, before }: ObjectChange): void {
     const either = object ?? before
     const key = pageKey(stored)
-    // A custom resource's kind may also be "Pod".
+    // Ignore the kind of a custom resource, which may have the name of a built-in one such as "Pod".
     const kind = isCustom(key) ? "" : either?.["kind"]
     const name = nameOf(either)
     if (kind === "Event") return
@@ -66,7 +66,7 @@ export class ObjectTracker {
     ;(object ? this.#changed : this.#gone).add(key)
   }
 
-  /** Replaces all objects after a seek. Those that differ from before are marked as changed. */
+  /** Replaces all objects after a move to another time. Those that differ from before are marked as changed. */
   replaceAll(objects: readonly ObjectChange[]): void {
     const present = new Set<string>()
     for (const change of objects) {

@@ -54,8 +54,8 @@ function lookOf(pod: Pod, nodeUnknown: boolean): Look {
 const normalWaitingReasons: readonly string[] = ["ContainerCreating", "PodInitializing"]
 
 /**
- * Whether a container exited with an error or is waiting because of one: CrashLoopBackOff, ErrImagePull,
- * CreateContainerConfigError …
+ * Whether a container exited with an error, or is waiting because of one, such as CrashLoopBackOff, ErrImagePull or
+ * CreateContainerConfigError.
  */
 function isFailing({ state }: ContainerStatus): boolean {
   const { waiting, terminated } = state ?? {}

@@ -9,7 +9,7 @@ import { listAt, numberAt, text, textAt } from "../../base/json-path.ts"
 import { modelTime } from "./pod-view.ts"
 import type { EndpointView, Look, ResourceView } from "../../protocol/protocol.ts"
 
-/** An object that is neither Pod nor Node. `slices`: the EndpointSlices of a Service. */
+/** The page's summary of an object that is neither a Pod nor a Node. For a Service, `slices` are its EndpointSlices. */
 export function viewResource(
   key: string,
   object: ApiObject,
@@ -37,7 +37,8 @@ export function viewResource(
     summary: known ? summaryOf(known, object) : "",
     createdAt: modelTime(metadata.creationTimestamp, epochMicros),
     deleting: metadata.deletionTimestamp !== undefined,
-    // Only their own controllers act on custom resources, so they never count as unsimulated.
+    // A custom resource is never flagged as not simulated, because on a real cluster too only its own controller would
+    // act on it.
     simulated: known?.simulated ?? true,
     ...(known?.subresources.includes("scale")
       ? { replicas: numberAt(object as unknown as JsonObject, "spec", "replicas") }
@@ -50,7 +51,10 @@ export function viewResource(
 const revisionOf = ({ metadata: { annotations = {} } }: ApiObject): number =>
   Number(annotations[revisionAnnotation] ?? annotations[templateGeneration] ?? 0)
 
-/** For each kind, the printer columns of its summary, their separator and a suffix. Other kinds have no summary. */
+/**
+ * How each kind is summarized: the `kubectl get` columns to show, the separator between them (`join`), and a suffix
+ * (`unit`, or `unitOfOne` after "1"). Other kinds have no summary.
+ */
 const summaries: Readonly<
   Record<
     string,
@@ -134,8 +138,8 @@ function lookOf(
 }
 
 /**
- * Failed: it cannot create Pods or makes no progress. Starting: a rollout is in progress. Not ready: it has lost Pods
- * since its rollout completed.
+ * The status shown for a Deployment. It is "failed" if it cannot create Pods or makes no progress, "starting" during a
+ * rollout, and "notReady" if it has lost Pods since its rollout completed.
  */
 function lookOfDeployment(object: JsonObject): Look | "none" {
   const desired = numberAt(object, "spec", "replicas")
@@ -160,7 +164,8 @@ const conditionOf = (object: JsonObject, type: string): JsonObject | undefined =
 const isTrue = (object: JsonObject, type: string): boolean => textAt(conditionOf(object, type), "status") === "True"
 
 /**
- * The distinct Pods behind a Service, sorted by key. An unset `ready` condition counts as ready (EndpointConditions).
+ * The distinct Pods behind a Service, sorted by key. An unset `ready` condition counts as ready, as the API's
+ * `EndpointConditions` specifies.
  */
 function endpointsOf(slices: readonly JsonObject[]): readonly EndpointView[] {
   const found = new Map<string, EndpointView>()

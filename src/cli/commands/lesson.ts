@@ -7,14 +7,17 @@ import { CliError, reportingErrors } from "../errors.ts"
 import { integerFlag, parseFlags } from "../flags.ts"
 import { preview } from "../site/preview.ts"
 
-/** Not the port of `orrery start`, so that drafts get browser storage of their own. */
+/**
+ * The default port of `orrery lesson preview`. It differs from that of `orrery start`, so that drafts get browser
+ * storage of their own.
+ */
 const previewPort = "4180"
 const seedsMax = 1_000
 const usage = `Usage: orrery lesson new DIR
        orrery lesson preview DIR [--port PORT]
        orrery lesson check [DIR] [--seeds N] [--only FILE] [--verbose]`
 
-/** `orrery lesson`. */
+/** `orrery lesson`: creates, previews or checks lessons. */
 export const lessonCommand: Command = {
   name: "lesson",
   summary: "Create, preview or check lessons",

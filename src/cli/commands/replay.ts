@@ -5,7 +5,7 @@ import type { World } from "../../sim/world.ts"
 import type { Command } from "../command.ts"
 import { nameOfSource, readRecorded, type Recorded } from "../recorded.ts"
 
-/** `orrery replay LINK|FILE`. */
+/** `orrery replay LINK|FILE`: replays a recording and compares the result with what was recorded. */
 export const replayCommand: Command = {
   name: "replay",
   summary: "Replay a recording and check that it turns out the same",

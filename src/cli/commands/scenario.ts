@@ -31,7 +31,7 @@ import { checkRecordTarget } from "../record-target.ts"
 const usage = `Usage: orrery scenario run FILE [--seeds N] [--from SEED] [--with SOLUTION] [--json] [--record FILE]
        orrery scenario grade SCENARIO RESULT... [--csv | --json]`
 
-/** `orrery scenario`. */
+/** `orrery scenario`: runs a scenario with one or more seeds, or grades students' results. */
 export const scenarioCommand: Command = {
   name: "scenario",
   summary: "Run a scenario, or grade students' results",
@@ -112,7 +112,7 @@ function read(args: readonly string[]): Options {
 interface Opened {
   readonly scenario: ScenarioFile
   readonly script: JsonObject
-  /** Found by reading the file, without running it. */
+  /** The warnings found by reading the file, without running it. */
   readonly fileWarnings: readonly string[]
 }
 
@@ -156,7 +156,7 @@ interface Verdict {
   readonly verdict: string
   readonly points: number
   readonly pointsMax: number
-  /** In simulated time. */
+  /** How long the run took, in simulated seconds. */
   readonly seconds: number
   readonly goals: readonly {
     readonly name: string
@@ -168,7 +168,7 @@ interface Verdict {
   readonly why: string
   /** The errors of steps that failed. */
   readonly problems?: readonly string[]
-  /** Opens the page at the time of the failure. */
+  /** A URL fragment that opens the page at the time of the failure. */
   readonly link?: string
 }
 
@@ -183,13 +183,14 @@ async function runScenario(
   if (!json) console.log(`${"SEED".padEnd(11)}${"VERDICT".padEnd(9)}${"POINTS".padEnd(9)}${"TIME".padEnd(10)}WHY`)
   for (let seed = first; seed < first + seeds; seed++) {
     const result = runner.run(script, seed)
-    // A warning that does not occur on every seed is due to chance, not a mistake in the file.
+    // Keep only the warnings that occur with every seed. The others are due to chance, not to a mistake in the file.
     commonWarnings = (commonWarnings ?? result.warnings).filter(({ path }) =>
       result.warnings.some((each) => each.path === path),
     )
     const verdict = verdictOf(seed, result)
     const isFirstFailure = verdict.verdict !== "passed" && verdicts.every((each) => each.verdict === "passed")
-    // Outcomes cost a replay, so only the run that is printed and recorded gets them.
+    // Computing the outcomes takes a replay, so add them only for the first failure, which is the run that is printed
+    // and recorded.
     const saved = isFirstFailure ? withOutcomes(savedOf(result), result) : savedOf(result)
     const link = verdict.verdict === "passed" ? undefined : await encodeLink({ saved, view: { plays: true } })
     const problems = stepProblems(result, solution === undefined ? [file] : [file, solution])
@@ -274,7 +275,9 @@ function savedOf({ scenarioRun: { goals }, until, recording }: RunResult): Saved
   return savedAt(recording, Math.max(recording.inputs.at(-1)?.at ?? 0, Math.min(...failures, until)) as Micros)
 }
 
-/** Adds the outcomes that another engine needs to check its replay. */
+/**
+ * Adds the outcomes (command results and final state) against which another version of the engine can check its replay.
+ */
 function withOutcomes(saved: Saved, { recording }: RunResult): Saved {
   const world = replay(recording, saved.now)
   const kernel = "error" in world ? undefined : world.kernels[0]

@@ -64,7 +64,7 @@ Serves the Kubernetes API over HTTPS on 127.0.0.1 until Ctrl-C. Writes a kubecon
   },
 }
 
-/** Loaded on demand, so that a server without a page starts sooner. */
+/** Serves the page for `--ui`. Its code is loaded on demand, so that a server without a page starts sooner. */
 async function openPage(port: number): Promise<PageServer> {
   const { builtSite } = await import("../site/built-site.ts")
   const { openLivePage } = await import("../site/live-page.ts")

@@ -3,7 +3,7 @@ import type { Command } from "../command.ts"
 import { reasonOf, reportingErrors } from "../errors.ts"
 import { integerFlag, parseFlags, seedMax } from "../flags.ts"
 
-/** `orrery swarm`. */
+/** `orrery swarm`: runs random workloads and faults for each seed, and checks that the cluster recovers. */
 export const swarmCommand: Command = {
   name: "swarm",
   summary: "Test that simulated clusters recover from random workloads and faults",
@@ -36,7 +36,7 @@ function runSwarm(args: readonly string[]): number {
   return passed === seeds ? 0 : 1
 }
 
-/** A failed assertion fails its seed, and the other seeds still run. */
+/** Runs one seed. A failed assertion is returned as that seed's problem, so that the other seeds still run. */
 function runSeed(seed: number): Pick<SwarmResult, "problems"> & Partial<SwarmResult> {
   try {
     return swarm(seed)

@@ -6,7 +6,7 @@ import { homeDirectory } from "./home.ts"
 
 type Variables = Readonly<Record<string, string | undefined>>
 
-/** A separate subfolder of the real kubectl's cache directory. */
+/** Orrery's cache folder, which is a subfolder of the real kubectl's cache directory. */
 const folderOf = (variables: Variables): string =>
   join(variables["KUBECACHEDIR"] ?? join(homeDirectory(variables), ".kube", "cache"), "orrery")
 const pathOf = (variables: Variables, key: string): string =>

@@ -69,7 +69,7 @@ async function handleRequest(
       return transport.drop()
     case "out":
       return request.stream === "stdout" ? environment.out(request.text) : environment.err(request.text)
-    // The result of each document is already in the printed output.
+    // Ignore the structured result for each document of a manifest, which is already in the printed output.
     case "document":
       return null
     case "instant":
@@ -93,7 +93,8 @@ async function handleRequest(
       return await runConcurrently(request.commands, environment)
     case "edit":
       return await edit(environment.variables, request.name, request.text)
-    // Bidirectional streams need SPDY or WebSockets, which this transport does not implement, so none is ever open.
+    // These requests are for bidirectional streams, which need SPDY or WebSockets. The transport implements neither, so
+    // no such stream is ever open.
     case "upload":
     case "send":
     case "listen":

@@ -3,9 +3,9 @@ import { pair, type Pair } from "./pair.ts"
 import { lineOf, type Mark, type Row, type Trace } from "./row.ts"
 import type { NotSimulated, Range, PeriodicRows, TraceScenario } from "./scenario.ts"
 
-/** Rows that were recorded at least this far apart must have the same order in the simulation. */
+/** Rows (API writes) that were recorded at least this far apart must have the same order in the simulation. */
 const orderMillis = 100
-/** The tolerance for a delay: in milliseconds, or as a fraction of the recorded delay. */
+/** The tolerance for a delay is at least `slackMillis`, and at least `slackFraction` of the recorded delay. */
 const slackMillis = 250
 const slackFraction = 0.05
 
@@ -23,7 +23,10 @@ export interface Comparison {
   readonly uncounted: readonly Row[]
 }
 
-/** Compares a simulated trace with a recorded one. Both have the same marks. */
+/**
+ * Compares the API writes of a simulation with those recorded on a real cluster. Both traces have the same marks, the
+ * labelled points in time from which delays are measured.
+ */
 export function compare(scenario: TraceScenario, recorded: Trace, simulatedTrace: Trace): Comparison {
   const { loadMillis } = scenario
   const ours = loadMillis === undefined ? simulatedTrace : alignSiblings(recorded, simulatedTrace)
@@ -152,8 +155,8 @@ function checkOrder(
 }
 
 /**
- * Kubelets of different nodes run independently. They cannot be distinguished once node names are removed from the
- * rows.
+ * Whether two rows may come in either order. Kubelets of different nodes run independently, and node names are removed
+ * from the rows, so this holds for any kubelet writes to different objects.
  */
 const areIndependent = (a: Row, b: Row): boolean => a.who === "kubelet" && b.who === "kubelet" && a.object !== b.object
 

@@ -11,7 +11,10 @@ const volatile = [
   "apiVersion",
 ]
 
-/** The recordings were made with a fake container runtime, which reports no user, unlike containerd. */
+/**
+ * Matches a container status's `user` field, which is not compared. The recordings were made with a fake container
+ * runtime, which reports no user, unlike containerd.
+ */
 const containerUser = /ontainerStatuses\[[^\]]*\]\.user\b/
 
 /** A timestamp in whole seconds. Two writes within one second may or may not change it. */

@@ -1,6 +1,6 @@
 import type { Body, Context, Program } from "../../sim/types.ts"
 
-/** Creates or removes a flag file. */
+/** An input that creates (`there`) or removes a flag file, which is a file whose existence an exec probe checks. */
 export interface Flag extends Body {
   readonly type: "recorder/flag"
   readonly path: string
@@ -15,8 +15,9 @@ interface Exec extends Body {
 const keyOf = (path: string): string => `recorder/${path}`
 
 /**
- * The recording used fake containers, whose probes all checked files on the recording machine. Here these files are on
- * each node's disk: the kubelet receives the flag inputs, and containers `cat` the files in `/tmp`.
+ * Wraps the kubelet and container programs so that probes can check flag files. The recording of a real cluster used
+ * fake containers, whose probes all checked files on the recording machine. Here the kubelet receives the `Flag` inputs
+ * and keeps these files on its node's disk, where a container's `cat` finds them.
  */
 export function withFlags(programs: Readonly<Record<string, Program>>): Readonly<Record<string, Program>> {
   const containers = ["web-server", "shell"].map(

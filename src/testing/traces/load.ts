@@ -1,10 +1,10 @@
 import type { Mark, Row, Trace } from "./row.ts"
 
 /**
- * Removes the effects of machine load from a trace: how many writes a controller's rapid updates of one object take,
- * and how often it tries to delete a collection in a namespace. One controller's writes to one status, or to a
- * Service's endpoints, that follow each other within `loadMillis` are merged into their net effect. So are its
- * collection deletions.
+ * Removes two effects of machine load from a trace of API writes (rows): how many writes a controller's rapid updates
+ * of one object take, and how often it tries to delete a collection in a namespace. One controller's writes to one
+ * status, or to a Service's endpoints, are merged into their net effect if they follow each other within twice
+ * `loadMillis`. So are its collection deletions.
  */
 export function netEffects(rows: readonly Row[], loadMillis: number): readonly Row[] {
   const open = new Map<string, Row>()
@@ -35,7 +35,10 @@ function isMergeableWrite({ who, verb, resource, subresource, fields }: Row): bo
   )
 }
 
-/** "+a" followed by "-a" cancels out. For a condition, the last value counts. */
+/**
+ * Merges the changed fields of two writes. Adding a field ("+a") and then removing it ("-a") cancels out. For a
+ * condition, the last value counts.
+ */
 function netFields(first: readonly string[], second: readonly string[]): readonly string[] {
   const fields = new Map(first.map((field) => [pathOf(field), field]))
   for (const field of second) {
@@ -53,14 +56,14 @@ function netFields(first: readonly string[], second: readonly string[]): readonl
 
 const pathOf = (field: string): string => field.replace(/^[+-]/, "").replace(/=.*$/, "")
 
-/** A masked generated name: its prefix and its number. */
+/** Matches a generated name whose random suffix has been replaced by a number, such as "web-hash#1-#2". */
 const generated = /[\w.-]*(?:hash#\d+)?[\w.-]*-#\d+/g
 
 /**
  * Renumbers the simulation's Pods to match the recording. Pods of one owner are interchangeable: which is bound or
  * ready first is arbitrary, and which is removed depends on the nodes that they share with Pods of other namespaces.
- * Each takes the number of the recorded Pod that was created between the same marks, in order, and from its deletion
- * on, that of the one that was deleted.
+ * Each Pod takes, in order, the number of a recorded Pod that was created between the same two actions (marks). From
+ * its deletion on, it takes the number of the recorded Pod that was deleted.
  */
 export function alignSiblings(recorded: Trace, ours: Trace): Trace {
   const [createdNames, deletedNames] = [
@@ -84,8 +87,8 @@ export function alignSiblings(recorded: Trace, ours: Trace): Trace {
 }
 
 /**
- * When a Pod was created or removed. It counts as removed once it is deleted, or marked as disrupted or not ready by
- * anything but its kubelet.
+ * When a Pod was created or removed. It counts as removed once anything but its kubelet deletes it, or sets its
+ * DisruptionTarget condition, or reports it as not ready.
  */
 interface PodEvent {
   readonly name: string
@@ -98,7 +101,10 @@ interface PodEvent {
 const isAction = ({ text }: Mark): boolean =>
   !/^\$ kubectl (-n \S+ )?(get|describe|rollout (status|history)) /.test(text)
 
-/** Whether the Pod was marked by the scheduler for preemption, or because its node became unreachable. */
+/**
+ * Whether the write is the scheduler setting a Pod's DisruptionTarget condition for preemption, or the node controller
+ * updating its status because its node became unreachable.
+ */
 const isMarked = ({ who, subresource, fields }: Row): boolean =>
   (who === "scheduler" && fields.some((field) => field.startsWith("+status.conditions[DisruptionTarget]"))) ||
   (who === "kcm:node-controller" && subresource === "status")
@@ -118,8 +124,8 @@ function podEventsIn({ rows, marks }: Trace, verb: "create" | "delete"): readonl
 }
 
 /**
- * Maps simulated names to recorded ones: first those of the same owner between the same marks, then the rest of that
- * owner.
+ * Maps simulated Pod names to recorded ones. It first pairs Pods of the same owner whose events lie between the same
+ * two actions, then the remaining Pods of that owner.
  */
 function namesBetween(recorded: readonly PodEvent[], simulated: readonly PodEvent[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>()

@@ -3,8 +3,8 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 const hashLabels = ["pod-template-hash", "controller-revision-hash", "controller.kubernetes.io/hash"]
 
 /**
- * Numbers generated names in order of appearance, so that two runs can be compared. It covers random name suffixes,
- * template hashes and the minute in a CronJob's Job names.
+ * Replaces generated names with numbered placeholders (masks) in order of appearance, so that two runs can be compared.
+ * It covers random name suffixes, template hashes and the minute in a CronJob's Job names.
  */
 export class Names {
   readonly #masks = new Map<string, string>()

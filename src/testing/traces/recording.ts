@@ -6,7 +6,7 @@ import { replayedWriteOf, type ReplayedWrite } from "./replayed-writes.ts"
 import { Names } from "./names.ts"
 import { rowsOf, type Mark, type Trace, type ObservedWrite } from "./row.ts"
 
-/** A line of NAME.jsonl: a mark, or one change to an object. */
+/** A line of NAME.jsonl: a mark (a labelled point in time, such as a command), or one change to an object. */
 interface Line {
   readonly t: number
   readonly mark?: string
@@ -44,7 +44,10 @@ export interface Recorded extends Trace {
   readonly replayedWrites: readonly ReplayedWrite[]
 }
 
-/** Reads the recording of a real control plane for the named scenario. `standIns` replaces some of its images. */
+/**
+ * Reads the recording of a real control plane for the named scenario. `standIns` maps image names in it to their
+ * replacements.
+ */
 export function readRecording(name: string, standIns: Readonly<Record<string, string>> = {}): Recorded {
   const replaced = (file: string | undefined): string | undefined =>
     Object.entries(standIns).reduce((content, [image, other]) => content?.replaceAll(image, other), file)
@@ -72,8 +75,9 @@ export function readRecording(name: string, standIns: Readonly<Record<string, st
 }
 
 /**
- * The recorder could not attribute the revisions of a collection's deletion, and gave each to the last request that
- * wrote the object. This removes them again: they were made before that request arrived, or after it was answered.
+ * Removes wrongly attributed revisions from the writes. The recorder could not attribute the revisions of a
+ * collection's deletion, and gave each to the last request that wrote the object. They are recognized by having been
+ * made before that request arrived, or after it was answered.
  */
 function withOwnRevisions(writes: readonly Write[]): readonly Write[] {
   const single = writes.flatMap(({ rv, t, took }) =>

@@ -2,7 +2,10 @@ import { isObject, type JsonObject } from "../../base/json.ts"
 import { asText, fieldsChanged } from "./fields.ts"
 import type { Names } from "./names.ts"
 
-/** One write request, successful or not. Generated names are masked. */
+/**
+ * One API write request, successful or not, in the form in which recorded and simulated runs are compared. Generated
+ * names are replaced by numbered placeholders.
+ */
 export interface Row {
   /** Milliseconds from the scenario's start to the response. */
   readonly t: number

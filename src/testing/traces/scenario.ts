@@ -3,7 +3,10 @@ import type { RuntimeDelays } from "../../cluster/topology.ts"
 import type { HostInput } from "../../sim/inputs.ts"
 import type { Row } from "./row.ts"
 
-/** Describes how to simulate one recorded scenario, and how to compare the result with the recording. */
+/**
+ * Describes how to simulate one scenario that was recorded on a real cluster, and how to compare the result with the
+ * recording. A row is one API write, and a mark is a labelled point in time, such as a command (see `row.ts`).
+ */
 export interface TraceScenario {
   /** The recording's name. */
   readonly name: string
@@ -25,7 +28,10 @@ export interface TraceScenario {
   readonly until: { readonly mark: string; readonly nth: number }
   /** Selects the rows to compare. */
   readonly rows: (row: Row) => boolean
-  /** Set if the recording machine was so busy that shorter delays, and the order within them, are meaningless. */
+  /**
+   * Set if the recording machine was so busy that delays below this many milliseconds, and the order of rows within
+   * them, are meaningless.
+   */
   readonly loadMillis?: number
   /** Removes from a row the details that differ between any two runs. */
   readonly normalize?: (row: Row) => Row
@@ -43,7 +49,10 @@ export interface TraceScenario {
   readonly deviations: readonly KnownDeviation[]
 }
 
-/** Fields with this path prefix, or whole rows. Recorded rows are listed, and simulated ones are ignored. */
+/**
+ * Something that is not simulated: the fields whose path starts with `name`, or the whole rows that `rows` selects.
+ * Such recorded rows are listed but not counted, and simulated ones are ignored.
+ */
 export type NotSimulated = { readonly why: string } & (
   | { readonly name: string }
   | { readonly rows: (row: Row) => boolean }
@@ -57,7 +66,7 @@ export interface ClusterSetup {
   /** Unrelated Pods and their CPU requests. They stand for other namespaces in the recorded cluster. */
   readonly others: readonly { readonly node: string; readonly cpu: string }[]
   readonly delays: RuntimeDelays
-  /** The number of nodes, and those that join later: their kubelets do not run at first. */
+  /** `nodes` is the number of nodes. `late` names those that join later, whose kubelets do not run at first. */
   readonly nodes: number
   readonly late: readonly string[]
   /** Replacements for recorded images. */
@@ -66,8 +75,8 @@ export interface ClusterSetup {
 
 export type MarkAction =
   /**
-   * Sends an input to a host, at the recorded delay after the previous mark. With `loses`, the host first loses its
-   * files under that prefix and its container processes.
+   * Sends an input to a host, at the recorded delay after the previous mark. If `loses` is set, the host first loses
+   * its container processes, and its files whose key starts with `loses`.
    */
   | { readonly mark: string; readonly host: string; readonly input: HostInput; readonly loses?: string }
   /** Waits for an observation: the mark's time is that of the first matching row after the previous mark. */
