@@ -5,6 +5,7 @@ import { groupResourceText, type ApiObject } from "../api/meta.ts"
 import { goQuote } from "../api/go-text.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { formatYamlError } from "../api/yaml-errors.ts"
+import { textAt } from "../base/json-path.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../base/json.ts"
 import { printError, type Run } from "../command-kit/effects.ts"
 import type { Attempt } from "./client.ts"
@@ -153,7 +154,7 @@ function* sendRound(
   const reasons: Reason[] = []
   let [retryable, missing] = [0, 0]
   for (const object of edited) {
-    const subject = subjects.find((each) => each.object.metadata.uid === (object as unknown as ApiObject).metadata.uid)
+    const subject = subjects.find((each) => each.object.metadata.uid === textAt(object, "metadata", "uid"))
     if (!subject)
       throw yield* preserveFile(file, text, {
         type: "text",

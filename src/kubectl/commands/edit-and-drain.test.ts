@@ -50,6 +50,13 @@ describe("kubectl edit", () => {
     })
   })
 
+  test("reports a file whose metadata was deleted", () => {
+    expect(edited(() => "apiVersion: v1\nkind: ConfigMap\n")).toMatchObject({
+      stderr: expect.stringContaining("no original object found") as string,
+      exit: 1,
+    })
+  })
+
   test("reopens an invalid file with the error at the top", () => {
     const { stderr, exit, texts } = edited((text) => text.replace("colour: red", "two words!: [1"))
     expect(texts[1]).toContain(
