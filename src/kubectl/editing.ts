@@ -1,7 +1,7 @@
 import { diffMerge } from "../api/patch/json-merge.ts"
 import { diffStrategic } from "../api/patch/strategic-diff.ts"
 import { definitionOf, patchSchemaOf } from "../api/schema/definition.ts"
-import { groupResourceText, type ApiObject } from "../api/meta.ts"
+import { groupResourceText } from "../api/meta.ts"
 import { goQuote } from "../api/go-text.ts"
 import { readDocuments } from "../api/yaml.ts"
 import { formatYamlError } from "../api/yaml-errors.ts"
