@@ -92,7 +92,10 @@ function parseField(text: string, limits: Bounds): Result<Field> {
   })
 }
 
-/** Parses "*", "5", "mon-fri", "10/5" (starting at 10), or a star with a step such as "/15". */
+/**
+ * Parses one comma-separated part of a field: "*", "5", "mon-fri", "10/5" (every 5, starting at 10), or a star followed
+ * by a step such as "/15".
+ */
 function parseRange(text: string, { min, max, names }: Bounds): Result<Field> {
   const [range = "", ...steps] = text.split("/")
   const [low = "", ...highs] = range.split("-")
@@ -129,12 +132,12 @@ function number(text: string, { min, names = [] }: Bounds): Result<number> {
 
 const day = 86_400_000_000
 
-/** As upstream, the search gives up after five years. */
+/** How far ahead `nextTime` searches. Like Kubernetes, it gives up after five years. */
 const horizon = 5 * 366 * day
 
 /**
- * The first scheduled time after an instant, in a time zone. Undefined if there is none within five years ("59 23 31 2
- * *").
+ * The first scheduled time after `after`, in the time zone `zone`. Undefined if there is none within five years, as for
+ * a schedule on February 31.
  */
 export function nextTime(schedule: Schedule, after: Instant, zone = "UTC"): Instant | undefined {
   if ("every" in schedule) return (Math.floor((after + schedule.every) / seconds(1)) * seconds(1)) as Instant
@@ -155,13 +158,16 @@ export function nextTime(schedule: Schedule, after: Instant, zone = "UTC"): Inst
 
 const afterMinute = (at: Instant): Instant => ((Math.floor(at / minutes(1)) + 1) * minutes(1)) as Instant
 
-/** If both the day of the month and the weekday are restricted, matching either is enough. */
+/**
+ * Whether a day matches the schedule. As in cron, if both the day of the month and the weekday are restricted, matching
+ * either is enough.
+ */
 function isDay({ date, weekday }: Fields, ofMonth: number, ofWeek: number): boolean {
   const [fitsDate, fitsWeekday] = [date.values.has(ofMonth), weekday.values.has(ofWeek)]
   return date.isWildcard || weekday.isWildcard ? fitsDate && fitsWeekday : fitsDate || fitsWeekday
 }
 
-/** The start of a day in a time zone. */
+/** The start of a day (`days` since 1970) in a time zone, but no earlier than the minute after `near`. */
 function midnight(days: number, near: Instant, zone: string): Instant {
   const guess = (days * day - zoneOffset(zone, near)) as Instant
   return Math.max(afterMinute(near), days * day - zoneOffset(zone, guess)) as Instant

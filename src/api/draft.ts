@@ -9,9 +9,10 @@ export function draftOf<T>(value: T): T {
   if (Array.isArray(value)) return value.map(draftOf) as T
   const copy: Record<string, unknown> = {}
   for (const key in value) {
-    // Sets of managed fields are never changed in place.
+    // Interned `fieldsV1` values (the field sets of `managedFields`) are shared instead of copied, because nothing
+    // changes them in place.
     const item = key === "fieldsV1" && isInterned(value[key]) ? value[key] : draftOf(value[key])
-    // A field of this name must not become the copy's prototype.
+    // A plain assignment to `__proto__` would set the copy's prototype, so define the property instead.
     if (key === "__proto__")
       Object.defineProperty(copy, key, { value: item, enumerable: true, configurable: true, writable: true })
     else copy[key] = item
@@ -31,7 +32,7 @@ export function shareUnchanged(draft: object, old: object): boolean {
   for (const key of keys) {
     const [item, was] = [(draft as Fields)[key], (old as Fields)[key]]
     if (item === was) continue
-    // A frozen part of the draft is left as it is.
+    // If this part of the draft is frozen, `Reflect.set` fails silently and leaves it as it is.
     if (isAlike(item, was) && Object.hasOwn(old, key) && shareUnchanged(item, was as object))
       Reflect.set(draft, key, was)
     else isSame = false
@@ -39,7 +40,10 @@ export function shareUnchanged(draft: object, old: object): boolean {
   return isSame
 }
 
-/** The same for a list. After an insertion, already shared items have moved to other indexes and are not compared. */
+/**
+ * `shareUnchanged` for a list. Frozen items are already shared. Once the lists are known to differ, such items are not
+ * compared, because an insertion or removal may have moved them to other indexes.
+ */
 function shareItems(draft: unknown[], old: readonly unknown[]): boolean {
   let isSame = draft.length === old.length
   for (const [i, item] of draft.entries()) {

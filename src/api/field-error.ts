@@ -7,7 +7,7 @@ export interface FieldError {
   readonly field: string
   /** The message without the field: "Invalid value: 5: must be less than 4". */
   readonly body: string
-  /** Set if clusters of profile 1 accept the value. */
+  /** Set if clusters of the first Orrery release (profile 1) accept the value, and so ignore this error. */
   readonly strictOnly?: true
 }
 
@@ -25,7 +25,7 @@ export type FieldErrorType =
   | "FieldValueTypeInvalid"
   | "InternalError"
 
-/** "spec.containers[0].name: Required value" */
+/** Formats an error with its field, such as "spec.containers[0].name: Required value". */
 export const fieldErrorText = (error: FieldError): string => `${error.field || "<nil>"}: ${error.body}`
 
 // A rejected value is printed with Go's %q for strings, and as JSON otherwise.
@@ -85,7 +85,7 @@ export const tooMany = (field: string, count: number, countMax: number): FieldEr
   body: `Too many: ${count}: must have at most ${countMax} item${countMax === 1 ? "" : "s"}`,
 })
 
-/** For a rule that the server itself could not evaluate. */
+/** An "Internal error" for a validation rule that the server itself could not evaluate. */
 export const internalFieldError = (field: string, detail: string): FieldError => ({
   type: "InternalError",
   field,

@@ -1,5 +1,5 @@
 const suffixLetters = "bcdfghjklmnpqrstvwxz2456789"
-/** 63 characters minus the suffix. */
+/** The maximum length of the prefix: 63 characters minus the five of the suffix. */
 const baseMax = 58
 
 /** A name made of a prefix and a suffix that encodes a random number below {@link suffixes}. */

@@ -3,12 +3,12 @@ import { isObject, type Json } from "../base/json.ts"
 /** JSON as Go's encoder writes it: keys sorted, and `<`, `>`, `&` and the two line separators escaped. */
 export const goJson = (value: Json): string => escaped(JSON.stringify(sorted(value)))
 
-/** The same, indented by four spaces, as in `-o json`. */
+/** Like `goJson`, but indented by four spaces, as in `kubectl get -o json`. */
 export const goJsonIndented = (value: Json): string => escaped(JSON.stringify(sorted(value), null, 4))
 
 /**
- * Variants for Go struct types that kubectl was compiled with: the fields keep their given order, which is the
- * struct's.
+ * Variants of `goJson` and `goJsonIndented` for values that the real kubectl holds in Go structs. Go writes a struct's
+ * fields in declaration order, so these do not sort the keys.
  */
 export const goJsonOfType = (value: Json): string => escaped(JSON.stringify(value))
 export const goJsonOfTypeIndented = (value: Json): string => escaped(JSON.stringify(value, null, 4))
@@ -20,7 +20,7 @@ const escaped = (text: string): string =>
 export function sorted(value: Json): Json {
   if (Array.isArray(value)) return value.map((item: Json) => sorted(item))
   if (!isObject(value)) return value
-  // JavaScript always puts integer-like keys first, which nearly always matches Go's order.
+  // JavaScript puts integer-like keys first however they are sorted here. That nearly always matches Go's order.
   return Object.fromEntries(
     Object.keys(value)
       .toSorted(byText)

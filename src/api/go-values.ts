@@ -17,7 +17,8 @@ export function goText(value: Json | undefined, nothing = "<nil>"): string {
 const wholeText = (value: number): string => (Number.isInteger(value) ? String(value) : goFloat(value))
 
 /**
- * Go's `%v` of a float: the shortest digits that round-trip, with an exponent below 1e-4 and from a million upwards.
+ * Formats a float like Go's `%v`: the shortest digits that round-trip. Exponent notation is used for values below 1e-4
+ * and from a million upwards.
  */
 function goFloat(value: number): string {
   const [digits = "", exponentText = "0"] = value.toExponential().split("e")

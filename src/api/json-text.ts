@@ -59,7 +59,7 @@ function scan(text: string): Scan {
   }
 }
 
-// Go allows ten times this depth, but only malicious input nests this deeply.
+// The maximum nesting depth. Go allows ten times as much, but only malicious input nests this deeply.
 const depthMax = 1_000
 
 /** Scans JSON text character by character. Upstream: encoding/json's scanner. */

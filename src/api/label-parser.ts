@@ -105,7 +105,7 @@ class Parser {
   #values(): string[] {
     if (!this.#take("(")) throw new SyntaxProblem(`found '${this.#peek().text}' expected: '('`)
     const values: string[] = []
-    // Nothing between commas or parentheses means the empty value.
+    // If there is nothing between two commas or parentheses, the value is the empty string.
     for (;;) {
       if (this.#at("word")) values.push(this.#next().text)
       else if (this.#is(",") || this.#is(")")) values.push("")

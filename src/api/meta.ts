@@ -2,7 +2,7 @@ import type { Json } from "../base/json.ts"
 
 /**
  * The fields of every Kubernetes object. Concrete kinds add their own, and {@link fieldsOf} reads those of an unknown
- * kind. Shared objects are frozen, so only a draft (see draft.ts) may be modified.
+ * kind. Shared objects are frozen, so only a mutable copy (a draft, see draft.ts) may be modified.
  */
 export interface ApiObject {
   apiVersion: string

@@ -53,7 +53,10 @@ function names(kind: Pick<Kind, "nameFormat">, metadata: ObjectMeta, path: strin
   return [...errors, ...format(metadata.name).map((why) => invalid(`${path}.name`, metadata.name, why))]
 }
 
-/** A generateName prefix may end in a dash, because a suffix follows. */
+/**
+ * Replaces the trailing dash of a `generateName` prefix, so that the prefix can be validated as a name. The dash is
+ * allowed, because a suffix follows it.
+ */
 export const maskTrailingDash = (prefix: string): string =>
   prefix.length > 1 && prefix.endsWith("-") ? `${prefix.slice(0, -2)}a` : prefix
 
@@ -110,7 +113,10 @@ function finalizers(list: readonly string[], path: string): FieldError[] {
 
 const plainName = /^[ -~]{0,128}$/
 
-/** A fast path for typical entries, because this runs on every write. */
+/**
+ * Whether a `managedFields` entry is clearly valid. This is a fast path for typical entries, because validation runs on
+ * every write.
+ */
 const isPlainEntry = ({ operation, fieldsType, manager = "", subresource = "" }: ManagedFieldsEntry): boolean =>
   (operation === "Update" || operation === "Apply") &&
   fieldsType === "FieldsV1" &&

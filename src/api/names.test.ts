@@ -199,7 +199,8 @@ function check({ test: name = "", table = "", value }: Case): void {
     const reasons = all(row.input).join("\n")
     const expected = (row.wantErrs ?? []).map(({ $error }) => $error)
     expect(reasons === "").toBe(expected.length === 0)
-    // The table has the reason after the value, if at all. Newer rules say "bytes" where older ones say "characters".
+    // Compare only the reason, which the table's errors give after the value, if at all. The table says "bytes" where
+    // Orrery's older message says "characters".
     for (const text of expected)
       expect(reasons.replace("253 characters", "253 bytes")).toContain(
         text.replace(/^test: Invalid value: ("[^"]*"|null)(: )?/, ""),

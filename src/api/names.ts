@@ -59,7 +59,10 @@ export const isLabel: Format = (value) =>
     reason.startsWith("a lower") && dotted.test(value) ? "must not contain dots" : reason,
   )
 
-/** RFC 1035 label: Services until 1.34, port names of Services. */
+/**
+ * RFC 1035 label: like an RFC 1123 label, but it must start with a letter. It applies to the names in a
+ * CustomResourceDefinition, and Kubernetes required it for Service names until 1.34.
+ */
 export const isLabel1035: Format = format(
   "[a-z]([-a-z0-9]*[a-z0-9])?",
   "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character",
@@ -146,7 +149,9 @@ const configMapKey = format(
 /** A key of a ConfigMap or Secret, which may become a file name. */
 export const isConfigMapKey: Format = (value) => [...configMapKey(value), ...dotErrors(value)]
 
-/** Since 1.34: any printable ASCII except "=". */
+/**
+ * The name of an environment variable. Since Kubernetes 1.34 it may contain any printable ASCII character except "=".
+ */
 export const isEnvironmentName: Format = (value) => [
   ...(value === "" ? ["environment variable name must be non-empty"] : []),
   ...(/^[ -<>-~]*$/.test(value)

@@ -7,7 +7,7 @@ import { podNotEnforced, podNotSimulated, volumeSources, volumesOf } from "./kin
 
 /** A field that is stored and served but has no effect. */
 export interface NotSimulated {
-  /** In the format of field errors: `spec.template.spec.volumes[0].nfs`, or "" for the whole object. */
+  /** The field's path, as in validation errors: `spec.template.spec.volumes[0].nfs`, or "" for the whole object. */
   readonly path: string
   /** What happens instead. It follows "not simulated:" in the warning. */
   readonly why: string
@@ -20,7 +20,10 @@ const wholeKind: readonly NotSimulated[] = Object.freeze([
 const noProvisioning = "there is no dynamic provisioning, so create PersistentVolumes manually"
 const localInstead = "each node uses its own local directory instead of network storage"
 
-/** The storage fields that have no effect in clusters of profile 1. */
+/**
+ * The storage fields that have no effect in clusters of the first Orrery release (profile 1, `firstRelease`), which
+ * have no CSI driver.
+ */
 const withoutCsi: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   StorageClass: { allowVolumeExpansion: noProvisioning, allowedTopologies: noProvisioning },
   PersistentVolume: {
@@ -35,8 +38,9 @@ const isSimulated = ({ kind, simulated }: Kind, firstRelease: boolean): boolean 
   simulated && !(firstRelease && kindsSinceProfile2.includes(kind))
 
 /**
- * The API server's warnings for a create, or for an update of `before`: one for each unsimulated field that the request adds, which would
- * otherwise seem to work. Objects that a controller manages are skipped, because their template has been warned about.
+ * The API server's warnings for a create, or for an update of `before`: one for each unsimulated field that the request
+ * adds, because the field would otherwise seem to work. Objects that a controller manages are skipped, because the
+ * warning was already given for their template.
  */
 export function notSimulatedWarnings(
   kind: Kind,
@@ -69,7 +73,8 @@ export function notSimulatedIn(kind: Kind, object: ApiObject, firstRelease = fal
   const spec = at(fields, kind.podSpec)
   if (!isObject(spec)) return own
   const ofPod = Object.entries(firstRelease ? { ...podNotSimulated, ...podNotEnforced } : podNotSimulated)
-    // kubeadm's static Pods all have HTTPS probes, which work as they should.
+    // Do not report HTTPS probes in mirror Pods (those owned by a Node). All of kubeadm's static Pods have such probes,
+    // and there they work.
     .filter(([path]) => !(controllerOf(object)?.kind === "Node" && path.endsWith("=HTTPS")))
     .flatMap(([path, why]) => found(spec, path, why))
   return [
@@ -95,7 +100,10 @@ function volumesNotSimulated(spec: Json): NotSimulated[] {
 const at = (fields: Json, path: string): Json | undefined =>
   path.split(".").reduce<Json | undefined>((value, name) => (isObject(value) ? value[name] : undefined), fields)
 
-/** `a.b=value` matches a field only if it has that value, and `a.b!=value` only if it has another. */
+/**
+ * The syntax of a listed path. `a.b` matches any non-empty value, `a.b=value` matches only that value, and `a.b!=value`
+ * only another one.
+ */
 const shape = /^([^!=]+)(?:(!?)=(.*))?$/
 
 /** Expands a path without indexes to every location that has a non-empty or matching value. */

@@ -20,7 +20,10 @@ export interface RequestInfo {
   readonly resource: string
   readonly subresource: string
   readonly name: string
-  /** The unparsed selector, or "" if the verb takes none or is given in the path. */
+  /**
+   * The unparsed selectors. They are "" if the verb takes no selector, or if the verb is part of the path, as in
+   * `/api/v1/watch/pods`.
+   */
   readonly fieldSelector: string
   readonly labelSelector: string
   /** The path segments, starting with the resource. */
@@ -46,8 +49,8 @@ const namespaceSubresources = ["status", "finalize"]
 const readerOf = memoised((method) => memoised((url) => deepFreeze(readRequestLine(method, url)), 2_000), 10)
 
 /**
- * Parses a request line. Throws {@link PathError} for `/api/v1/watch` and `/api/v1/proxy` without a resource. Memoized,
- * because clients repeat the same requests.
+ * Parses a request's method and URL. Throws {@link PathError} for `/api/v1/watch` and `/api/v1/proxy` without a
+ * resource. Memoized, because clients repeat the same requests.
  */
 export function requestInfo(method: string, url: string): RequestInfo {
   return readerOf(method)(url)

@@ -70,7 +70,8 @@ function create(kind: Kind, draft: ApiObject, context: RequestContext): ApiObjec
 
 const assigned = { address: "10.96.0.77", port: 30_077, uid: "0a1b2c3d-0000-4000-8000-000000000077" }
 
-// Stands in for the server's Service allocators. The tables mask the allocated values.
+// A stub for the API server's allocation of Service IPs and ports. Fixed values are enough, because the recorded
+// responses mask them.
 function allocate(draft: ApiObject, old?: ApiObject): Status | undefined {
   if (draft.kind !== "Service") return undefined
   const { spec } = draft as unknown as {
@@ -88,7 +89,7 @@ function allocate(draft: ApiObject, old?: ApiObject): Status | undefined {
   return undefined
 }
 
-// Stands in for the default admission plugins, as far as these tables show their effects.
+// A stub for the default admission plugins, covering only the effects that the recorded responses show.
 function admit(draft: ApiObject, isNew: boolean): void {
   if (draft.kind === "Node" && isNew) {
     const node = draft as unknown as { spec: { taints?: object[] } }
@@ -166,11 +167,11 @@ function normal(value: unknown, unordered: boolean): unknown {
     metadata?: Record<string, unknown>
   }
   for (const field of masked) delete body.metadata?.[field]
-  // A controller writes the status asynchronously.
+  // Ignore a CRD's status, which a controller writes asynchronously.
   if (body.kind === "CustomResourceDefinition") delete body.status
   if (body.status === "Failure") {
     delete body.metadata
-    // The rest of this message is a dump of Go values.
+    // Cut these messages after their first line, because the rest is a dump of Go values.
     const cut = (text = ""): string =>
       text.replace(/(may not change fields other than [^\n]*|may not be (?:changed|removed))\n[^]*$/, "$1")
     for (const cause of body.details?.causes ?? []) cause.message = cut(cause.message)

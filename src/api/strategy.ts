@@ -28,15 +28,15 @@ function resetStatus<T extends ApiObject>(kind: Kind<T>, draft: ApiObject): void
 }
 
 /**
- * Prepares an update. A write to the object keeps the old status, and a write to `/status` keeps everything else except
- * labels, annotations, finalizers and owners. The generation increments if the desired state changed.
+ * Prepares an update, in place. A write to the object keeps the old status, and a write to `/status` keeps everything
+ * except the status and the metadata. The generation increments if the desired state changed.
  */
 export function prepareForUpdate<T extends ApiObject>(kind: Kind<T>, draft: T, old: T, context: RequestContext): void {
   if (!context.lenient) dropDisabledFields(kind, draft)
   if (context.subresource === "status") keepAllBut(["status", "metadata", "apiVersion", "kind"], draft, old)
   else if (context.subresource === "" && kind.subresources.includes("status")) restoreField("status", draft, old)
   delete draft.metadata.generation
-  // A kind's rule may restore the old metadata, but not the old field owners.
+  // Keep the new `managedFields`, even if the kind's `prepareForUpdate` restores the old metadata.
   const { managedFields } = draft.metadata
   kind.prepareForUpdate(draft, old, context)
   if (managedFields) draft.metadata.managedFields = managedFields

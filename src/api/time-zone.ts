@@ -25,7 +25,8 @@ function open(zone: string): Intl.DateTimeFormat | undefined {
       minute: "2-digit",
       second: "2-digit",
     })
-    // Zone names are case-sensitive in Go, because they are file names.
+    // Reject a name that differs from the zone's only in case. `Intl` accepts it, but zone names are case-sensitive in
+    // Go, because they are file names.
     const { timeZone } = format.resolvedOptions()
     return timeZone !== zone && timeZone.toLowerCase() === zone.toLowerCase() ? undefined : format
   } catch {

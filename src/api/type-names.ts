@@ -3,11 +3,11 @@ import type { ResourceType } from "./resource-type.ts"
 /** Looks up resource types by any of their names. */
 export interface TypeNames<T extends ResourceType = ResourceType> {
   /**
-   * Resolves a lowercase resource name as kubectl does: "po", "pods", "pod", "deploy.apps", "deployments.v1.apps",
-   * "pods.v1.". The first match wins.
+   * Resolves a lowercase resource name as kubectl does, such as "po", "pods", "pod", "deploy.apps",
+   * "deployments.v1.apps" or "pods.v1.". The first match wins.
    */
   byName(name: string): T | undefined
-  /** `apiVersion` as objects carry it: "v1", "apps/v1". */
+  /** Looks up a type by the `apiVersion` ("v1", "apps/v1") and `kind` that its objects carry. */
   byKind(apiVersion: string, kind: string): T | undefined
   /** The types in a category, such as "all". */
   inCategory(category: string): T[]

@@ -26,7 +26,10 @@ export function toGoMessage(reason: string, text: string, position: number): str
 /** Matches an unrendered template expression, such as Helm's. YAML parses it as a mapping whose key is a mapping. */
 const templates = /\{\{-?\s*([^{}]*?)\s*-?\}\}/
 
-/** A second colon on the line reads as a mapping inside a scalar. */
+/**
+ * go-yaml's message for js-yaml's "bad indentation of a mapping entry". `rest` is the text from the error's position.
+ * If it starts with a colon, the line has a second colon, which go-yaml reads as a mapping inside a scalar.
+ */
 function badEntry(rest: string): string {
   if (/^[@`%]/.test(rest)) return "found character that cannot start any token"
   return /^:(\s|$)/.test(rest) ? "mapping values are not allowed in this context" : "did not find expected key"
@@ -42,9 +45,8 @@ function leftOpen(before: string): string {
 }
 
 /**
- * Formats an error as go-yaml does. Parser errors report the previous line, because go-yaml counts those from 0. Alias
- * and key errors have no line.
- * Upstream: the decoder's `fail`.
+ * Formats an error as go-yaml does. Parser errors ("did not find …") report the previous line, because go-yaml counts
+ * their lines from 0. Alias and key errors have no line. Upstream: the decoder's `fail`.
  */
 export function formatYamlError({ line, message }: { readonly line: number; readonly message: string }): string {
   const shown = /^(unknown anchor|invalid map key)/.test(message)

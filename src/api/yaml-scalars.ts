@@ -4,8 +4,8 @@ import { mapping, mergeKeyTags, sequence } from "./yaml-merge.ts"
 import { fraction, wholeNumber } from "./yaml-numbers.ts"
 
 /**
- * Numbers, booleans and nulls resolve as in Kubernetes' YAML library (go-yaml 2): YAML 1.1 (`yes`, `on`) with its own
- * number syntax. Timestamps stay strings.
+ * This file defines the js-yaml schema that resolves numbers, booleans and nulls as Kubernetes' YAML library (go-yaml
+ * 2) does: YAML 1.1 (`yes`, `on`) with go-yaml's own number syntax. Timestamps stay strings.
  */
 const digits = "+-.0123456789".split("")
 

@@ -1,8 +1,9 @@
 export type ScalarStyle = "plain" | "single" | "double" | "literal"
 
 /**
- * Chooses a string's style: plain if it would parse back as the same string, a literal block if it has several lines,
- * and quoted otherwise. The rules are those of libyaml's emitter (yaml_emitter_analyze_scalar), as go-yaml uses it.
+ * Chooses how to write a string in YAML: plain if it would parse back as the same string, as a literal block if it has
+ * several lines, and quoted otherwise. The rules are those of libyaml's emitter (yaml_emitter_analyze_scalar), as
+ * go-yaml uses it.
  */
 export function scalarStyle(value: string, readsAsText: boolean, place: "key" | "value"): ScalarStyle {
   const { plain, single, block } = analyze(value)

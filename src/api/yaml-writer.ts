@@ -53,7 +53,7 @@ function scalar(value: Json, depth: number, place: "key" | "value"): string {
   return Array.isArray(value) ? "[]" : "{}"
 }
 
-/** Go writes numbers from 1e21 upwards with an exponent of at least two digits. */
+/** Formats a number as Go does, whose exponents have at least two digits: 1e-7 becomes 1e-07. */
 const number = (value: number): string => String(value).replace(/e([+-])(\d)$/, "e$10$2")
 
 function text(value: string, depth: number, place: "key" | "value"): string {

@@ -50,7 +50,8 @@ function library({
   try {
     const value = evaluate(expression, undefined, () => {})
     if (expectRuntimeErr !== "") return false
-    // The rows do not include the contents of Go objects.
+    // The table's rows do not include the contents of Go objects, so for an object result only check whether it is an
+    // empty optional.
     return typeof expectResult === "object"
       ? isDeepStrictEqual(expectResult, {}) === isDeepStrictEqual(value, none)
       : (typeof value === "bigint" ? Number(value) : value) === expectResult

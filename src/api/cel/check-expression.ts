@@ -10,7 +10,10 @@ export type Names = Readonly<Record<string, string | { readonly schema: Schema }
 
 export type Checked = { readonly error: string; readonly strictOnly?: true } | { readonly type: string }
 
-/** Copies the `strictOnly` flag of a failed check to its field error. */
+/**
+ * If the check failed with `strictOnly`, copies that flag to the field error. Clusters of the first Orrery release
+ * ignore such errors.
+ */
 export const asChecked = (error: FieldError, checked: Checked): FieldError =>
   "error" in checked && checked.strictOnly ? { ...error, strictOnly: true } : error
 
@@ -35,7 +38,10 @@ const literals =
 const binaryOperator = String.raw`&&|\|\||[=!<>]=|[+*/%<>]`
 const missingOperand = new RegExp(String.raw`(?:^|(?:${binaryOperator})(?!=))\s*(${binaryOperator}|[)\]])`)
 
-/** For an expression that our parser cannot read, detects punctuation that is invalid in any CEL. */
+/**
+ * For an expression that Orrery's CEL parser cannot read, detects punctuation that a real server would certainly reject
+ * too. Anything else is accepted.
+ */
 function checkPunctuation(text: string): Checked {
   const bare = text.replaceAll(literals, (literal) => "x".repeat(literal.length))
   if (bare.includes("//")) return { type: "dyn" }

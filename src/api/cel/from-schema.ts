@@ -7,7 +7,10 @@ import type { Schema } from "../custom-resources/structural-schema.ts"
 import { listOf, type Key, type List, type Value } from "../../cel/values.ts"
 
 const text: Schema = { type: "string" }
-/** The fields that rules can read on every resource, whatever its schema declares. */
+/**
+ * The fields that validation rules (`x-kubernetes-validations`) can read on every resource, whatever its schema
+ * declares.
+ */
 const ofResources: Readonly<Record<string, Schema>> = {
   apiVersion: text,
   kind: text,

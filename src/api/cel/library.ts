@@ -132,7 +132,7 @@ const numberOf =
   ([version]) =>
     unwrap(version, "semver").numbers[place]
 
-/** The format of a name prefix, which may end in a dash. */
+/** Adapts a name format to validate a prefix such as `generateName`, which may end in a dash. */
 const prefixFormat =
   (format: Format): Format =>
   (text) =>

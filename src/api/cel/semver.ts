@@ -20,7 +20,9 @@ function versionOf(text: string): Version | undefined {
 const readVersion: (args: Parameters<LibraryFunction>[0]) => Version | undefined = ([text, isLoose]) =>
   versionOf(isLoose === true ? completed(textOf(text)) : textOf(text))
 
-/** Negative where `a` comes first. https://semver.org/#spec-item-11 */
+/**
+ * Compares two semantic versions. The result is negative if `a` is the earlier one. https://semver.org/#spec-item-11
+ */
 export function compareVersions(a: Version, b: Version): number {
   const different = a.numbers.findIndex((number, i) => number !== b.numbers[i])
   if (different >= 0) return (a.numbers[different] ?? 0n) < (b.numbers[different] ?? 0n) ? -1 : 1

@@ -15,7 +15,10 @@ const stepsMax = 1_000_000
 /** The result of evaluating an object's validation rules. */
 export interface RuleResults {
   readonly errors: readonly FieldError[]
-  /** Failures on unchanged values, which are ratcheted to warnings. */
+  /**
+   * Failures of rules on values that the update left unchanged. Validation ratcheting reports these as warnings instead
+   * of errors.
+   */
   readonly warnings: readonly string[]
 }
 
@@ -98,7 +101,7 @@ class RuleValidator implements RuleResults {
 
   validate(place: ValueContext): void {
     const { value, ruleSchema } = place
-    // Only the parent's rules apply to a null value.
+    // Skip a null value. Only the rules of its parent can check it.
     if (value === null) return
     this.#rules(place, ruleSchema["x-kubernetes-validations"] ?? [])
     for (const each of ruleSchema.allOf ?? []) this.validate({ ...place, ruleSchema: each, isUnchanged: () => false })
@@ -106,7 +109,9 @@ class RuleValidator implements RuleResults {
     else if (isObject(value)) for (const name of Object.keys(value)) this.#field(place, name, value[name] ?? null)
   }
 
-  /** Items can be matched with old ones only in lists of type "map". */
+  /**
+   * Validates the items of a list. An item can be matched with its old value only if `x-kubernetes-list-type` is "map".
+   */
   #items({ schema, ruleSchema, at, old, isUnchanged }: ValueContext, items: readonly Json[]): void {
     const inner = schemaOfItems(ruleSchema)
     if (!inner) return
@@ -133,7 +138,8 @@ class RuleValidator implements RuleResults {
     const inner = schemaOfField(ruleSchema, name)
     if (!inner) return
     const before = isObject(old) && Object.hasOwn(old, name) ? old[name] : undefined
-    // The old object is converted to the requested version, so these fields never count as unchanged.
+    // The root's `apiVersion` and `kind` never count as unchanged, because the old object was converted to the
+    // requested version.
     const isVersion = isRoot && (name === "apiVersion" || name === "kind")
     this.validate({
       value,

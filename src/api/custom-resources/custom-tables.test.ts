@@ -24,7 +24,10 @@ import { valueErrors } from "./value-errors.ts"
 import { knownFormat } from "./value-formats.ts"
 import { byVersionPriority } from "./version-order.ts"
 
-/** Whether a row passes. Each runner handles the columns of its own table. */
+/**
+ * Returns whether a row of an upstream test table passes. There is one runner for each Go test, because their rows have
+ * different fields.
+ */
 type Runner = (row: never) => boolean
 
 const tables = ["crd-definitions", "crd-pruning-and-defaulting", "crd-printer-columns", "crd-validation", "versions"]
@@ -55,7 +58,7 @@ interface Placed {
   readonly errorType: string
   readonly path: { readonly name: string; readonly parent?: Placed["path"] }
 }
-/** "root.array[1]" → "array[1]" */
+/** Formats an upstream field path without its root: "root.array[1]" becomes "array[1]". */
 const pathOf = ({ name, parent }: Placed["path"]): string =>
   parent && parent.name !== "root" ? `${pathOf(parent)}.${name}` : name
 const arePlaced = (errors: readonly FieldError[], expected: readonly Placed[] = []): boolean =>
@@ -254,7 +257,8 @@ const runners: Readonly<Record<string, Runner>> = {
       ([field, value]) => fieldValue(kindWith({ selectableFields }), obj, field) === value,
     ),
   Test_cellForJSONValue({ headerType, value, want = null }: { headerType: string; value: Json; want?: Json }) {
-    // The server stringifies any value, while upstream's function under test only receives strings.
+    // Orrery's `cellOf` converts any value to a string, as the server does, whereas the Go function that this table
+    // tests accepts only strings.
     if (headerType === "string" && typeof value !== "string")
       return cellOf(headerType, value, instant(0)) === JSON.stringify(value)
     return isSame(cellOf(headerType, value, parseInstant("2026-11-20T18:43:30Z") ?? instant(0)), want)

@@ -9,7 +9,7 @@ import { valueErrors } from "./value-errors.ts"
 /** The resource that encloses a schema. A default inside its metadata is validated as part of the whole resource. */
 interface EnclosingResource {
   readonly schema: Schema
-  /** Builds the resource with a value at the schema's position. */
+  /** Builds an example of the whole resource, with `value` at the position of the nested schema. */
   readonly holding: (value: Json) => Json
   readonly inMeta: boolean
 }

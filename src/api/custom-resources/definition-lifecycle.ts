@@ -18,7 +18,8 @@ export const crdLifecycle = {
   extend(registry: Registry, definitions: readonly ApiObject[]): Registry {
     const added: Kind[] = []
     for (const kind of definitions.flatMap((definition) => kindsOf(definition as Definition))) {
-      // Accepted names are normally unique, but a client can write any status.
+      // Skip a kind whose names are taken. The names in `status.acceptedNames` are normally unique, but a client can
+      // write any status.
       const isTaken =
         (registry.byResource(kind.group, kind.version, kind.plural) ?? registry.byKind(kind.apiVersion, kind.kind)) ||
         added.some(

@@ -10,7 +10,10 @@ import { isMessage } from "../kinds/string-formats.ts"
 import { internalForm } from "../kinds/internal-form.ts"
 import { isSingleSchema, structuralErrors, type Rule, type Schema } from "./structural-schema.ts"
 
-/** A nested schema, with its path and the restrictions that apply there. */
+/**
+ * A schema nested in a CRD's schema, with its path (`at`) and the restrictions that apply there. `inMeta` means inside
+ * a resource's `metadata`, `kind` or `apiVersion`. If `noDefault` is set, defaults are forbidden, and it says why.
+ */
 interface NestedSchema {
   readonly schema: Schema
   readonly at: string
@@ -31,7 +34,10 @@ const checks: readonly Check[] = [
   ...[placeErrors, typeErrors, setErrors, keyErrors].map(throughout),
 ]
 
-/** Upstream: validateCustomResourceDefinitionValidation. The cost limits of rules are in rule-limits.ts. */
+/**
+ * Validates the `openAPIV3Schema` of a CRD. The cost limits of CEL rules are checked in rule-limits.ts. Upstream:
+ * validateCustomResourceDefinitionValidation.
+ */
 export function schemaErrors(schema: Schema, at: string, old: Schema | undefined): FieldError[] {
   const errors = [
     ...(schema.nullable ? [forbidden(`${at}.nullable`, "nullable cannot be true at the root")] : []),
@@ -148,7 +154,10 @@ const refused: readonly (readonly [string, (place: NestedSchema) => boolean, str
 const hasBothProperties = ({ additionalProperties: others = true, properties = {} }: Schema): boolean =>
   others !== true && Object.keys(properties).length > 0
 
-/** Upstream: ValidateCustomResourceDefinitionOpenAPISchema. */
+/**
+ * Validates the keywords of one nested schema, without its children. Upstream:
+ * ValidateCustomResourceDefinitionOpenAPISchema.
+ */
 function placeErrors(place: NestedSchema): FieldError[] {
   const { schema, at, noDefault } = place
   return [
@@ -166,7 +175,10 @@ function placeErrors(place: NestedSchema): FieldError[] {
   ]
 }
 
-/** A map type is valid only on objects, and a list type only on arrays. */
+/**
+ * Validates `x-kubernetes-map-type`, which is allowed only on objects, or `x-kubernetes-list-type`, which is allowed
+ * only on arrays.
+ */
 function kindOfErrors(
   schema: Schema,
   field: "x-kubernetes-map-type" | "x-kubernetes-list-type",
@@ -232,7 +244,7 @@ function typeErrors({ schema: { type }, at }: NestedSchema): FieldError[] {
   return type ? oneOf(`${at}.type`, type, types) : []
 }
 
-/** The items of a set must be atomic. */
+/** If `x-kubernetes-list-type` is "set", requires items that are lists or objects to be atomic. */
 function setErrors({
   schema: { type: own, items, "x-kubernetes-list-type": listType },
   at,
@@ -242,13 +254,16 @@ function setErrors({
   const why = "must be atomic as item of a list with x-kubernetes-list-type=set"
   if (type === "array" && inner !== undefined && inner !== "atomic")
     return [invalid(`${at}.items.x-kubernetes-list-type`, inner, why)]
-  // Upstream prints the type of the list here.
+  // The error names the items' map type but prints their list type as the value, as upstream does.
   return type === "object" && mapType !== "atomic"
     ? [invalid(`${at}.items.x-kubernetes-map-type`, inner ?? null, why)]
     : []
 }
 
-/** Upstream: validateMapListKeysMapSet. */
+/**
+ * Rejects nullable items in a list of type "set" or "map", and map keys that are nullable or may be absent. Upstream:
+ * validateMapListKeysMapSet.
+ */
 function keyErrors({
   schema: { items, "x-kubernetes-list-type": listType, "x-kubernetes-list-map-keys": keys = [] },
   at,
@@ -294,7 +309,7 @@ function ruleErrors(
   ]
 }
 
-/** Without a message, the error shows the rule, which must then be a single line. */
+/** Validates a rule's `message`. Without one, errors show the rule itself, which must then be a single line. */
 const messageErrors = (rule: string, message: string, at: string): FieldError[] =>
   !message && /[\n\r]/.test(rule)
     ? [required(at, "message must be specified if rule contains line breaks")]
@@ -308,7 +323,10 @@ const isPathIn =
     ...(typeof schemaAt(schema, path) === "string" ? ["must be a valid path"] : []),
   ]
 
-/** The required result type of each expression in a rule, with the messages for a compile error and a wrong type. */
+/**
+ * For each CEL expression of a rule: its required result `type`, the message for a compile error (`unread`), and the
+ * message for a result of another type (`other`).
+ */
 const expressions = {
   rule: { type: "bool", unread: "compilation failed", other: "cel expression must evaluate to a bool" },
   messageExpression: {

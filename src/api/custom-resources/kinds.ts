@@ -151,7 +151,10 @@ function pruneDraft(draft: JsonObject, schema: Schema | undefined): readonly str
   return unknown
 }
 
-/** Checks a body's kind and apiVersion, which custom resources must state explicitly. */
+/**
+ * Checks a body's `kind` and `apiVersion`, which custom resources must state explicitly. `beginning` is the start of
+ * the body's text, for the error message.
+ */
 function checkTypeMeta(
   expected: { readonly apiVersion: string; readonly kind: string },
   body: JsonObject,
@@ -284,7 +287,10 @@ function finalizerNameWarnings(finalizer: string): readonly string[] {
   return [...isQualifiedName(finalizer).map(warning), ...plain]
 }
 
-/** A kind without a schema may have any fields, so none are listed. */
+/**
+ * The published OpenAPI schema of a custom kind. A kind without a schema may have any fields, so none are listed for
+ * it.
+ */
 function openApiOf(commonProperties: JsonObject, schema: Schema | undefined): JsonObject {
   if (!schema) return { type: "object" }
   return {

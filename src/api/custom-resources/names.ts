@@ -24,9 +24,9 @@ export function withCondition(definition: Definition, update: ConditionUpdate, n
 const empty: Names = { kind: "", plural: "" }
 
 /**
- * The CRD after the next step towards being served, or undefined if there is none. Names that are free in its group are
- * accepted first, and then it is established. Upstream has three controllers in the API server for this: naming,
- * establishing and API approval.
+ * The CRD after the next step towards being served, or undefined if there is none. First the names that are free in its
+ * group are accepted, then the CRD becomes Established, and then its API approval condition is set. Upstream has one
+ * controller in the API server for each of these steps.
  */
 export function nextStep(definition: Definition, all: readonly Definition[], now: Instant): Definition | undefined {
   return named(definition, all, now) ?? established(definition, now) ?? approved(definition, now)
@@ -88,7 +88,10 @@ function takenIn({ spec }: Definition, all: readonly Definition[]): Taken {
   }
 }
 
-/** Accepts each requested name that is free, and otherwise keeps the accepted one. Also returns the last conflict. */
+/**
+ * Accepts each requested name that is free. For a name that is taken, it keeps the previously accepted one. Also
+ * returns the last conflict.
+ */
 function accept(
   requested: Names,
   accepted: Names,

@@ -50,7 +50,10 @@ function rangeError(
 
 /** Validates a number, in the order of kube-openapi's checks. */
 export function numberErrors(value: number, schema: Schema, at: string): readonly NumberError[] {
-  /** Compares the value with a limit. For an integer value, a limit that is valid for the type is truncated first. */
+  /**
+   * Compares the value with a limit such as `minimum`. If the value is an integer and the limit is valid for the
+   * schema's type, the limit is truncated first.
+   */
   const against = (
     limit: number | undefined,
     what: string,

@@ -9,8 +9,8 @@ export type Fields = Record<string, Json>
 export const metaFields: readonly string[] = ["apiVersion", "kind", "metadata"]
 
 /**
- * The schema of a field: undefined for an unknown field, and an empty schema for one that may be any value without
- * fields.
+ * The schema of the field `name`; undefined for an unknown field. If `additionalProperties` is a boolean, an undeclared
+ * field gets an empty schema, which accepts any value but declares no nested fields.
  */
 export function schemaOfField(
   { properties = {}, additionalProperties: others }: Schema,
@@ -30,7 +30,10 @@ export function prune(value: Json, schema: Schema | undefined): readonly string[
   return unknown.toSorted()
 }
 
-/** `isKept`: the items of a list that preserves unknown fields preserve them too. */
+/**
+ * Prunes `value` in place and adds the removed paths to `unknown`. `isKept` is true for the items of a list with
+ * `x-kubernetes-preserve-unknown-fields`, because they preserve unknown fields too.
+ */
 function pruneAt(value: Json, schema: Schema | undefined, at: string, isKept: boolean, unknown: string[]): void {
   const keepsAll = isKept || schema?.["x-kubernetes-preserve-unknown-fields"] === true
   if (Array.isArray(value))
@@ -43,7 +46,7 @@ function pruneAt(value: Json, schema: Schema | undefined, at: string, isKept: bo
     const path = at === "" ? name : `${at}.${name}`
     if (known) pruneAt(value[name] as Json, known, path, false, unknown)
     else if (!keepsAll) {
-      // The meta fields of the root object are never reported as unknown.
+      // The root object's `apiVersion`, `kind` and `metadata` are never reported as unknown.
       if (at !== "" || !metaFields.includes(name)) unknown.push(path)
       delete (value as Fields)[name]
     }

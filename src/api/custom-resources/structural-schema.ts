@@ -43,7 +43,7 @@ export interface Schema {
   readonly "x-kubernetes-validations"?: readonly Rule[]
 }
 
-/** An expression that must hold for a value. */
+/** One entry of `x-kubernetes-validations`: a CEL expression that must hold for a value. */
 export interface Rule {
   readonly rule?: string
   readonly message?: string
@@ -76,7 +76,10 @@ export function structuralErrors(schema: Schema, at: string): FieldError[] {
   return errors.toSorted((a, b) => ((texts.get(a) ?? "") < (texts.get(b) ?? "") ? -1 : 1))
 }
 
-/** Upstream: validateStructuralInvariants. */
+/**
+ * Checks recursively that a schema declares its types and uses the Kubernetes extensions correctly. Upstream:
+ * validateStructuralInvariants.
+ */
 function shapeErrors(schema: Schema, level: Level, at: string): FieldError[] {
   const { type, items, properties = {}, additionalProperties: others } = schema
   const isResource = schema["x-kubernetes-embedded-resource"]
@@ -204,7 +207,10 @@ const forbiddenInChoices: Readonly<Record<string, string>> = {
   "x-kubernetes-validations": "must be empty",
 }
 
-/** Upstream: validateNestedValueValidation. */
+/**
+ * Checks that a member of allOf, anyOf, oneOf or not only adds constraints, and sets no type, default or extension.
+ * Upstream: validateNestedValueValidation.
+ */
 function narrowingErrors(schema: Schema, level: Level, at: string): FieldError[] {
   const fields = schema as Readonly<Record<string, unknown>>
   const isSet = (field: string): boolean =>
@@ -228,8 +234,8 @@ function narrowingErrors(schema: Schema, level: Level, at: string): FieldError[]
 }
 
 /**
- * Every field that an alternative mentions must also be declared outside of it. Upstream:
- * validateNestedValueValidationCompleteness.
+ * Every field that a member of allOf, anyOf, oneOf or not (`choice`) mentions must also be declared in the enclosing
+ * `schema`. Upstream: validateNestedValueValidationCompleteness.
  */
 function missingErrors(choice: Schema, schema: Schema | undefined, at: string, path: string): FieldError[] {
   if (!schema) return [required(at, `because it is defined in ${path}`)]

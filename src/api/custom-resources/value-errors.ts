@@ -8,7 +8,10 @@ import { numberErrors, typeOf } from "./number-errors.ts"
 import { schemaOfField, schemaOfItems } from "./shape.ts"
 import { hasFormat, knownFormat } from "./value-formats.ts"
 
-/** The corresponding old value, if it can be identified. Errors in unchanged values are ratcheted (KEP-4008). */
+/**
+ * The corresponding value before an update, if it can be identified. Errors in unchanged values are ignored (validation
+ * ratcheting, KEP-4008).
+ */
 export interface OldValue {
   readonly value: Json
 }
@@ -52,7 +55,7 @@ class Validator {
     found.add({ message, error: make(this.#field(at)) })
   }
 
-  /** "spec.size in body should be …" */
+  /** Adds an "Invalid value" error with a message such as "spec.size in body should be …". */
   #refuse(found: ValidationResult, at: string, value: unknown, why: string): void {
     const message = `${at} in body ${why}`
     this.#addError(found, at, message, (field) => invalid(field, value, message))
@@ -95,7 +98,7 @@ class Validator {
     const fits = types.includes(is.type) || (is.type === "integer" && types.includes("number"))
     const isPlain = typeof value === "string" || Array.isArray(value)
     if (!isPlain && format !== "" && !fits && is.format !== format) return wrong(format, is.format)
-    // With a format, a string or list is accepted for any non-numeric type.
+    // If the schema has a format and its type is not numeric, any string or list passes the type check.
     const isTrusted = isPlain && format !== "" && !types.includes("number") && !types.includes("integer")
     if (!fits && !isTrusted) return wrong(types.join(","), is.type)
     found.hits++
@@ -247,7 +250,10 @@ function itemBefore(
   return found === undefined ? undefined : { value: found }
 }
 
-/** Returns the pattern if the text does not match it, with the syntax error if the pattern is invalid. */
+/**
+ * Returns undefined if the text matches the schema's pattern. Otherwise returns the pattern for the error message,
+ * followed by its syntax error if it is invalid.
+ */
 function mismatch(text: string, schema: Schema & { readonly pattern: string }): string | undefined {
   try {
     return expressionOf(schema).test(text) ? undefined : schema.pattern
@@ -257,5 +263,5 @@ function mismatch(text: string, schema: Schema & { readonly pattern: string }): 
   }
 }
 
-/** Compiled once per schema. */
+/** The schema's `pattern` as a regular expression, compiled once per schema. */
 const expressionOf = derived((schema: Schema & { readonly pattern: string }) => RE2JS.compile(schema.pattern))

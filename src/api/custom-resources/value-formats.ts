@@ -14,8 +14,8 @@ const digitsOf = (text: string): readonly number[] => Array.from(text.replaceAll
 const isDate: Format = (text) => /^\d{4}-\d\d-\d\d$/.test(text) && parseInstant(`${text}T00:00:00Z`) !== undefined
 
 /**
- * Either labels followed by a top-level domain of letters only, or a single label, which may have a dash only after its
- * first character.
+ * Whether a text is a hostname: either labels followed by a top-level domain of letters only, or a single label in
+ * which only the second character may be a dash.
  */
 const isHostName: Format = (text) => {
   const labels = text.split(".")
@@ -41,7 +41,9 @@ const isIsbn13: Format = (text) =>
   /^\d{13}$/.test(text.replaceAll(/[\s-]/g, "")) &&
   digitsOf(text).reduce((sum, digit, i) => sum + digit * (i % 2 === 0 ? 1 : 3), 0) % 10 === 0
 
-/** Uses the Luhn checksum. */
+/**
+ * Whether a text is a credit card number: it must have a known issuer's prefix and length, and a valid Luhn checksum.
+ */
 const isCreditCard: Format = (text) => {
   const digits = digitsOf(text).toReversed()
   const doubled = digits.map((digit, i) => (i % 2 === 0 ? digit : digit > 4 ? digit * 2 - 9 : digit * 2))

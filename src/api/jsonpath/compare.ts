@@ -3,8 +3,8 @@ import { byText } from "../go-json.ts"
 import { JsonPathError } from "./nodes.ts"
 
 /**
- * Evaluates a comparison. Upstream uses the comparisons of Go's templates, which support only basic types and never mix
- * them.
+ * Evaluates a comparison in a JSONPath filter. kubectl uses the comparisons of Go's templates, which support only basic
+ * types and fail if the two operands have different types.
  */
 export function holds(left: Json, operator: string, right: Json): boolean {
   switch (operator) {

@@ -69,7 +69,7 @@ class Evaluation {
         found.push(values)
         continue
       }
-      // An empty loop runs once, with its output discarded, to find its end.
+      // A `{range}` over no values still runs once, with its output discarded, to find its `{end}`.
       const rounds = (values.length > 0 ? values : [null]).map((each) => this.block(i + 1, each, depth + 1))
       if (values.length > 0) found.push(...rounds.flatMap((round) => round.found))
       i = rounds.at(-1)?.end ?? i
@@ -159,7 +159,10 @@ function membersOf(value: Json): readonly Json[] {
   return typeof value === "string" ? [...utf8ToBytes(value)] : []
 }
 
-/** Limits the results, because repeated `..` steps find the same values many times. */
+/**
+ * The most values that a recursive descent (`..`) may find. Repeated `..` steps find the same values many times, so the
+ * results can grow very large.
+ */
 const valuesMax = 1_000_000
 
 function withAllBelow(values: readonly Json[]): readonly Json[] {

@@ -8,7 +8,7 @@ import { parseTemplate } from "./parse.ts"
 
 const failingFile = new URL("jsonpath-failing.txt", import.meta.url)
 
-/** These rows do not record whether missing keys are allowed, so that is derived from their titles. */
+/** Matches the titles of the rows that must run without `allowMissingKeys`. The table does not record that option. */
 const strict = /error on missing items|invalid filter|unterminated|redundant end/
 
 interface Value {

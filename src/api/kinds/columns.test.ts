@@ -23,7 +23,8 @@ interface Row {
 }
 const isObject = (value: unknown): value is ApiObject & { readonly items?: readonly ApiObject[] } =>
   typeof value === "object" && value !== null && "kind" in value && "apiVersion" in value
-// The recording's clock is a few seconds off, so seconds are ignored. Ages in years have no seconds.
+// Masks the seconds in ages, because the time at which the table was recorded is known only to a few seconds. Ages in
+// years have no seconds.
 const near = (cells: readonly Json[]): Json[] =>
   cells.map((cell) => (typeof cell === "string" ? cell.replace(/(\d+m)\d+s/, "$1").replace(/\b\d+s\b/, "Ns") : cell))
 const recorded = "2026-11-20T19:36:37Z"

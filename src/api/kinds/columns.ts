@@ -5,7 +5,7 @@ import { parseInstant } from "../../base/instant.ts"
 import type { ColumnOptions } from "../kind.ts"
 import type { ApiObject } from "../meta.ts"
 
-/** "3m10s" since an RFC 3339 time; "<unknown>" without one. */
+/** The time since an RFC 3339 timestamp as kubectl shows it, such as "3m10s". "<unknown>" without a valid timestamp. */
 export function ageOf(time: string | undefined | null, now: Instant): string {
   const at = time ? parseInstant(time) : undefined
   return at === undefined ? "<unknown>" : humanDuration(micros(now - at))

@@ -60,8 +60,8 @@ function fieldOf(word: string): Field {
 const ofPodsSecurity = ["hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers"]
 
 /**
- * The fields by lowercase name, with metadata flattened and a Pod's host namespace settings moved into its security
- * context.
+ * An object's fields by lowercase name, arranged as in the internal Go type: metadata is flattened, and a Pod's host
+ * namespace settings move into its security context.
  */
 function sourceOf(type: string, { metadata, ...value }: JsonObject): JsonObject {
   const all: Record<string, Json> = { ...value, ...(isObject(metadata) ? metadata : {}) }

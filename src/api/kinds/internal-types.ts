@@ -1,8 +1,8 @@
 /**
- * The fields of the server's internal types, in the order in which errors print them. A name may be followed by `=` and
- * its API name, then by its zero value (`?` null, `#` 0, `!` false, `:` a struct), then by its type if that is listed
- * here. Lowercase names are omitted when empty.
- * Upstream: each group's types.go in pkg/apis.
+ * The API server's internal Go types, which validation errors print. Each type starts with "Name:" and lists its fields
+ * in printed order. A field's name may be followed by `=` and its API name, then by its zero value (`?` null, `#` 0,
+ * `!` false, `:` a struct, nothing for ""), then by its type if that is listed here. Fields with lowercase names are
+ * omitted when empty. Upstream: each group's types.go in pkg/apis.
  */
 export const internalTypes = `
   PodTemplateSpec: name generateName namespace labels annotations ownerReferences finalizers Spec:PodSpec

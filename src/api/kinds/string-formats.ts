@@ -12,7 +12,7 @@ export const joinReasons =
 export const isKindName: Format = (name) =>
   joinReasons(isLabel1035)(name.toLowerCase()).map((why) => `may have mixed case, but should otherwise match: ${why}`)
 
-/** The message of a failed expression: empty, or a single line. */
+/** The format of the `message` that is shown when a CEL expression fails: empty, or a single line. */
 export const isMessage: Format = (text) => {
   if (text && !text.trim()) return ["must be non-empty if specified"]
   return /[\n\r]/.test(text.trim()) ? ["must not contain line breaks"] : []

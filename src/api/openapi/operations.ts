@@ -88,7 +88,7 @@ export interface Operation extends Omit<Action, "query"> {
   readonly query: readonly { readonly name: string; readonly type: Type }[]
   readonly id: string
   readonly description: string
-  /** "apps_v1" */
+  /** The OpenAPI tag of the group version, such as "apps_v1". */
   readonly tag: string
   readonly about: GroupVersionKind
   /** Schemas of the request body and the response, or undefined if there is none. */
@@ -185,7 +185,7 @@ function operation(
 
 const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
 
-/** "createAppsV1NamespacedDeployment", "readCoreV1NodeStatus". */
+/** An operation's ID, such as "createAppsV1NamespacedDeployment" or "readCoreV1NodeStatus". */
 function idOf({ group, version, kind, namespaced }: Kind, word: string, subresource: string, where: string): string {
   const scope = namespaced && where === "" ? "Namespaced" : ""
   return `${word}${capital(groupWord(group))}${capital(version)}${word === "deleteCollection" ? "Collection" : ""}${scope}${kind}${capital(subresource)}${where}`.replace(

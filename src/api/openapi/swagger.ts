@@ -12,7 +12,10 @@ export function swagger(routes: readonly Route[], schemas: Readonly<Record<strin
 
 const isNullable = (schema: Schema | undefined): boolean => (schema as JsonObject | undefined)?.["nullable"] === true
 
-/** A kind that preserves unknown fields at its root is published as any object. */
+/**
+ * Converts a top-level schema to v2. A kind that preserves unknown fields at its root is published as an object without
+ * declared fields.
+ */
 function v2Definition(schema: Schema): JsonObject {
   const kinds = schema["x-kubernetes-group-version-kind"]
   if (!kinds || !("x-kubernetes-preserve-unknown-fields" in schema)) return v2Schema(schema)
@@ -32,7 +35,8 @@ function v2Schema(schema: Schema): JsonObject {
   } = schema as Schema & JsonObject
   const { properties, items, additionalProperties: values, ...own } = rest as Schema
   const $ref = (schema.$ref ?? allOf?.[0]?.$ref)?.replace("#/components/schemas/", "#/definitions/")
-  // Clients would reject a null, or a field that is preserved but not declared, so such a schema is made less strict.
+  // OpenAPI v2 cannot express `nullable` or preserved unknown fields, so clients would reject such values. These
+  // schemas therefore lose their type, items and properties.
   const isOpen = isNullable(schema) || "x-kubernetes-preserve-unknown-fields" in own
   const older: Record<string, unknown> = { ...own, ...($ref && { $ref }) }
   if (isOpen) delete older["type"]

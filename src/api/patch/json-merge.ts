@@ -15,7 +15,7 @@ export function applyMerge(target: Json | undefined, patch: Json): Json {
   return result
 }
 
-/** Combines two merge patches, and the second wins. Nulls are kept, because they are deletions. */
+/** Combines two merge patches. Where they conflict, the second wins. Nulls are kept, because they are deletions. */
 function combineMerge(first: JsonObject, second: JsonObject): JsonObject {
   const result: Record<string, Json> = { ...first }
   for (const [key, value] of Object.entries(second)) {
@@ -51,7 +51,7 @@ export function mergeThreeWayJson(original: JsonObject, modified: JsonObject, cu
   return combineMerge(deletions, changes)
 }
 
-/** Keeps only the deletions of a merge patch, or everything except them. */
+/** If `nulls` is true, keeps only the deletions of a merge patch. Otherwise keeps everything except them. */
 export function filterNulls(patch: JsonObject, nulls: boolean): JsonObject {
   const kept: Record<string, Json> = {}
   for (const [key, value] of Object.entries(patch)) {
@@ -63,7 +63,7 @@ export function filterNulls(patch: JsonObject, nulls: boolean): JsonObject {
   return kept
 }
 
-// A field may have any name, including `__proto__`.
+// Sets a field of any name. A plain assignment to `__proto__` would set the prototype instead.
 function put(target: Record<string, Json>, key: string, value: Json): void {
   if (key === "__proto__")
     Object.defineProperty(target, key, { value, enumerable: true, configurable: true, writable: true })

@@ -7,15 +7,15 @@ import { PatchError } from "./patch-schema.ts"
 
 const operationsMax = 10_000
 /**
- * The total size, in characters of JSON, that a patch's copy operations may add. Each can copy the results of earlier
- * ones. Upstream: JSONPatchMaxCopyBytes.
+ * The total size, in characters of JSON, that a patch's copy operations may add. Without a limit the result could grow
+ * exponentially, because each can copy the results of earlier ones. Upstream: JSONPatchMaxCopyBytes.
  */
 const copiedMax = 3 * 1024 * 1024
 const known = new Set(["add", "remove", "replace", "move", "copy", "test"])
 
 /**
  * Applies a JSON patch (RFC 6902) to a copy. Throws {@link PatchError} if the patch is malformed or an operation does
- * not apply. As in upstream's library, removing a missing value is an error.
+ * not apply. As in Kubernetes, removing a missing value is an error.
  */
 export function applyJsonPatch(target: Json, patch: Json): Json {
   if (!Array.isArray(patch))
@@ -36,7 +36,8 @@ export function applyJsonPatch(target: Json, patch: Json): Json {
     const valueAt = (pointer: Json | undefined): Json | undefined =>
       Pointer.fromJSON(under(pointer)).get(holder) as Json | undefined
     if (op === "test") {
-      // The library would compute a minimal diff of the two values, which is very slow for long lists.
+      // Compare the values here, because `applyPatch` would compute a minimal diff of them, which is very slow for long
+      // lists.
       if (equalJson(valueAt(at) ?? null, operation["value"] ?? null)) continue
       throw new PatchError(`testing value ${at} failed: test failed`)
     }
@@ -48,7 +49,8 @@ export function applyJsonPatch(target: Json, patch: Json): Json {
     const parent = op === "replace" && at.startsWith("/") ? valueAt(at.slice(0, at.lastIndexOf("/"))) : undefined
     if (Array.isArray(parent) && valueAt(at) === undefined)
       throw new PatchError(`replace operation does not apply: doc is missing key: ${at}: missing value`)
-    // Unlike RFC 6902, upstream's library lets `replace` set a key that a map does not have yet.
+    // Unlike RFC 6902, Kubernetes lets `replace` set a key that a map does not have yet, so on a map it is run as
+    // `add`.
     const [failed] = applyPatch(holder, [rooted(isObject(parent) ? { ...operation, op: "add" } : operation)])
     if (failed) throw new PatchError(`${op} operation does not apply: doc is missing path: "${at}": missing value`)
   }
@@ -56,8 +58,8 @@ export function applyJsonPatch(target: Json, patch: Json): Json {
 }
 
 /**
- * Rewrites a pointer for the wrapped document, which sits under a root key so that it can be replaced as a whole. A
- * pointer without a leading slash resolves to nothing.
+ * Prefixes a JSON pointer with "/root". `applyJsonPatch` wraps the document under that key, so that a patch can replace
+ * it as a whole. A pointer without a leading slash resolves to nothing.
  */
 function under(pointer: Json | undefined): string {
   if (typeof pointer !== "string" || pointer === "") return "/root"

@@ -3,7 +3,7 @@
  * Built from the schema and our table of merge strategies (schema/), or by hand.
  */
 export interface PatchSchema {
-  /** Used in error messages. */
+  /** The name of the type, for error messages. */
   readonly name: string
   /** The merge settings of one field, or undefined if the type has no such field. */
   field(name: string): PatchField | undefined
@@ -17,13 +17,19 @@ export interface PatchField {
    * Whether the patch lists the fields to keep, so that the others are removed (for unions such as a volume's source).
    */
   readonly retainKeys: boolean
-  /** "" for lists of scalars and fields without a merge key. */
+  /**
+   * The field that identifies the items of a list, such as "name". It is "" for lists of scalars and fields without a
+   * merge key.
+   */
   readonly mergeKey: string
 }
 
 /** A patch that is malformed or does not apply. */
 export class PatchError extends Error {
-  /** The kind of failure: the patch is malformed, is too large, or does not apply. */
+  /**
+   * The kind of failure: the patch is malformed ("unreadable"), is too large, or does not apply to the object
+   * ("unfit").
+   */
   readonly fault: "unreadable" | "too large" | "unfit"
 
   constructor(message: string, fault: PatchError["fault"] = "unfit") {
@@ -43,7 +49,7 @@ export const orderPrefix = "$setElementOrder/"
 export const isMap = (value: unknown): value is Mutable =>
   typeof value === "object" && value !== null && !Array.isArray(value)
 
-/** The Go reflect kind of a JSON value. Only values of the same kind can merge. */
+/** The JSON type of a value, corresponding to Go's `reflect.Kind`. Only values of the same type can merge. */
 export const kindOfValue = (value: unknown): string =>
   Array.isArray(value) ? "list" : value === null ? "null" : isMap(value) ? "map" : typeof value
 

@@ -156,7 +156,8 @@ test("applying the strategic patch between two objects turns one into the other,
   )
 })
 
-// As in Kubernetes, removing a whole list from a manifest also removes the items that others added.
+// The generated list is never empty because, as in Kubernetes, removing a whole list from a manifest also removes the
+// items that others added.
 const named = fc.record(
   { mergingList: fc.uniqueArray(item, { selector: ({ name }) => name, minLength: 1 }) },
   { noNullPrototype: true },

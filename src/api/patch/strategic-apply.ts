@@ -15,7 +15,10 @@ import {
 } from "./patch-schema.ts"
 import type { Mutable, PatchSchema, Values } from "./patch-schema.ts"
 
-/** How directives are handled: executed when a patch is applied, and kept when two patches are combined. */
+/**
+ * How directives such as `$patch` and `$retainKeys` are handled: they are executed when a patch is applied, and kept
+ * when two patches are combined.
+ */
 type Mode = "apply" | "combine"
 
 /**
@@ -26,7 +29,7 @@ export function applyStrategic(original: Mutable, patch: Mutable, schema: PatchS
   return mergeMap(original, patch, schema, "apply")
 }
 
-/** Combines two patches into one, and the second wins. */
+/** Combines two patches into one. Where they conflict, the second wins. */
 export function combineStrategic(first: Mutable, second: Mutable, schema: PatchSchema): Mutable {
   return mergeMap(first, second, schema, "combine")
 }
@@ -96,7 +99,7 @@ function mergeOrdered(directive: string, result: Mutable, rest: Mutable, schema:
   delete rest[key]
 }
 
-// The patch's items must appear in the order of its directive.
+// Throws unless the patch's items appear in the order that its `$setElementOrder` directive gives.
 function checkOrder(patch: Values, order: Values, mergeKey: string): void {
   if (!patch.length || !order.length) return
   const id = (item: unknown): unknown => (mergeKey ? keyValue(item, mergeKey) : item)
@@ -144,7 +147,7 @@ function setOrDelete(result: Mutable, key: string, value: unknown, mode: Mode): 
 
 interface MergedList {
   readonly merged: Values
-  /** The server's item order to use for interleaving. */
+  /** The order of the items in the original object on the server, for `interleave`. */
   readonly serverOrder: Values
 }
 
@@ -170,12 +173,13 @@ function mergeList(
     if (at < 0) merged.push(withoutNulls(item, mode))
     else merged[at] = mergeMap(merged[at] as Mutable, item as Mutable, items, mode)
   }
-  // Upstream deletes and appends in place, so after a deletion new items count as if the server had had them last.
+  // Upstream deletes and appends items in the original slice. After a deletion, new items therefore take the freed
+  // places at its end, and are ordered as if the original list had had them there.
   const serverOrder = !replaced && kept.length < original.length ? merged.slice(0, original.length) : original
   return as(interleave(merged, patchItems, kept, mergeKey), serverOrder)
 }
 
-// Nulls in a new item have nothing to delete.
+// Removes the nulls and directives from an item that is being added, because they have nothing to act on in a new item.
 const withoutNulls = (item: unknown, mode: Mode): unknown => (mode === "apply" ? withoutDirectives(item, mode) : item)
 
 /** Executes the directive items in a patch's list, and removes them from it. */
@@ -203,8 +207,8 @@ function applyListDirectives(
 }
 
 /**
- * Cleans a value that a patch adds whole: removes the items and fields that only carry directives and, when applying,
- * nulls.
+ * Cleans a value that a patch adds as a whole. Removes the items and fields that only carry directives and, in "apply"
+ * mode, the nulls.
  */
 function withoutDirectives<T>(value: T, mode: Mode): T {
   const carries = (item: unknown): boolean => isMap(item) && Object.hasOwn(item, patchMarker)

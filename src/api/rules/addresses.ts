@@ -9,8 +9,9 @@ const mapped = (text: string): boolean =>
   /^[0:]+:ffff:/i.test(text) && text.includes(":") && parseAddress(text.split("/")[0] ?? "", true)?.family === 4
 
 /**
- * Validates an IP address in a legacy field. Leading zeros and IPv4-mapped IPv6 addresses are rejected, but other
- * non-canonical forms pass. The old object's values (`known`) always pass.
+ * Validates an IP address in a field that predates Kubernetes' strict IP validation. Leading zeros and IPv4-mapped IPv6
+ * addresses are rejected if `strict` is true, but other non-canonical forms pass. The old object's values (`known`)
+ * always pass.
  */
 export function validateAddress(
   path: string,

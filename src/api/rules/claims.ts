@@ -10,7 +10,7 @@ export type Claim = Served<IPersistentVolumeClaim>
 
 const accessModes = ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"]
 
-/** Upstream: core validation's ValidatePersistentVolumeClaimSpec. */
+/** Validates a PersistentVolumeClaim's spec. Upstream: core validation's ValidatePersistentVolumeClaimSpec. */
 export function validateClaimSpec(spec: IPersistentVolumeClaimSpec, path: string): FieldError[] {
   const { accessModes: modes = [], dataSource, dataSourceRef } = spec
   const errors = modes.length ? [] : [required(`${path}.accessModes`, "at least 1 access mode is required")]
@@ -24,7 +24,7 @@ export function validateClaimSpec(spec: IPersistentVolumeClaimSpec, path: string
     errors.push(...oneOf(`${path}.volumeMode`, spec.volumeMode, ["Block", "Filesystem"]))
   for (const field of ["dataSource", "dataSourceRef"] as const)
     if (spec[field]) errors.push(...sourceErrors(spec[field], `${path}.${field}`))
-  // Upstream passes a field path as the value, which prints as `{}`.
+  // These two errors show the value `{}`, because upstream passes a field path there, which prints that way.
   if (dataSource && dataSourceRef?.namespace)
     errors.push(invalid(path, {}, "may not be specified when dataSourceRef.namespace is specified"))
   else if (dataSource && dataSourceRef && sourceName(dataSource) !== sourceName(dataSourceRef))
@@ -65,7 +65,7 @@ function sourceErrors(
   return source.namespace ? [...errors, ...malformed(`${path}.namespace`, source.namespace, isLabel)] : errors
 }
 
-/** Upstream: SetDefaults_PersistentVolumeClaim. */
+/** Applies the defaults of a PersistentVolumeClaim. Upstream: SetDefaults_PersistentVolumeClaim. */
 export function claimDefaults(claim: Claim): void {
   claim.status = { ...claim.status, phase: claim.status?.phase || "Pending" }
   if (claim.spec) claim.spec.volumeMode ??= "Filesystem"

@@ -5,7 +5,7 @@ const marks: Readonly<Record<string, readonly string[]>> = {
   StorageClass: ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"],
 }
 
-/** Whether a class is marked as the default. */
+/** Whether an IngressClass or StorageClass is annotated as the default. */
 export const isDefaultClass = ({ kind, metadata }: ApiObject): boolean =>
   (marks[kind] ?? []).some((mark) => metadata.annotations?.[mark] === "true")
 
@@ -19,7 +19,10 @@ export function defaultClass(classes: readonly ApiObject[]): ApiObject | undefin
     )[0]
 }
 
-/** An object that can name a class, in a field or a legacy annotation. An empty name also counts as a choice. */
+/**
+ * An object that can name a StorageClass or IngressClass, in a field or a legacy annotation. An empty name also counts
+ * as naming one.
+ */
 export interface ClassConsumer extends ApiObject {
   spec?: { storageClassName?: string; ingressClassName?: string }
 }

@@ -118,7 +118,10 @@ function violations(
 
 type Named = readonly [name: string, amount: Amount]
 
-/** Reports the first amount that is beyond a bound. The first amount is required. */
+/**
+ * Reports the first of the amounts (a request or a limit) that violates a bound. It is also a violation if `amounts[0]`
+ * is not set.
+ */
 function beyond(
   rule: string,
   amounts: readonly [Named, Named?],

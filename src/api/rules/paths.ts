@@ -11,7 +11,10 @@ export const descending = (path: string, value: string): FieldError[] => [
   ...noBacksteps(path, value),
 ]
 
-/** Names that start with two dots are reserved for the kubelet, which uses them to update volumes. */
+/**
+ * Like `descending`, but also rejects a path that starts with two dots. The kubelet reserves such names for updating
+ * volumes.
+ */
 export function notReserved(path: string, value: string): FieldError[] {
   const errors = descending(path, value)
   if (value.startsWith("..") && !value.startsWith("../") && value !== "..")

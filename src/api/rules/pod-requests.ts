@@ -34,7 +34,7 @@ export function podRequests(
 ): Amounts {
   const infeasible = allocated && isResizeInfeasible(status)
   const statuses = allocated ? [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])] : []
-  // Resources with a Pod-level request need no assumed amount.
+  // `assumed` applies only to resources without a Pod-level request.
   const missing = Object.fromEntries(
     Object.entries(assumed).filter(([name]) => !podLevel || spec.resources?.requests?.[name] === undefined),
   )
@@ -107,7 +107,7 @@ export function plus(a: Amounts, b: Amounts): Record<string, number> {
   return sum
 }
 
-/** Resources that reach zero are omitted. */
+/** Subtracts `b` from `a`. Resources that reach zero are omitted. */
 export function minus(a: Amounts, b: Amounts): Record<string, number> {
   const rest: Record<string, number> = { ...a }
   for (const name in b) {

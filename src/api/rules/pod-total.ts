@@ -4,7 +4,8 @@ import type { PodSpec } from "../kinds/core/pod/types.ts"
 import { isHugePages, type ResourceList } from "./resources.ts"
 
 /**
- * The Pod-level amounts, or else the containers' sum, plus the overhead. Overhead is added only to limits that are set.
+ * A Pod's total requests or limits: the Pod-level amounts, or else the containers' sum, plus the Pod overhead. For
+ * limits, the overhead is added only to those that are set.
  */
 export function podTotal(spec: PodSpec, what: "requests" | "limits"): ResourceList {
   const whole = Object.fromEntries(

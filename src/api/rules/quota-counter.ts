@@ -25,7 +25,10 @@ export interface Counter {
   readonly growsBy: readonly string[]
 }
 
-/** Whether a scope's operator and values match an object with these classes. */
+/**
+ * Whether a scope's operator and values match an object whose PriorityClass or VolumeAttributesClass names are
+ * `classes`.
+ */
 export function selects({ operator, values = [] }: Scope, classes: readonly string[]): boolean {
   switch (operator) {
     case "Exists":

@@ -13,7 +13,7 @@ const serviceCounter: Counter = {
   usage(object) {
     const { type, ports = [], allocateLoadBalancerNodePorts } = (object as Service).spec ?? {}
     const isBalanced = type === "LoadBalancer"
-    // A load balancer without automatic node ports may still specify some.
+    // With `allocateLoadBalancerNodePorts: false`, only the node ports that the Service specifies itself are counted.
     const nodePorts =
       isBalanced && allocateLoadBalancerNodePorts === false ? ports.filter(({ nodePort }) => nodePort) : ports
     return {
@@ -69,7 +69,10 @@ function storageOf({ spec, status }: Claim): Quantity | undefined {
   return requested && allocated && compareQuantity(allocated, requested) > 0 ? allocated : requested
 }
 
-/** Resources that can also be limited by their bare names, which predate the `count/` syntax. */
+/**
+ * Resources whose count a quota can also limit by their bare name ("secrets" as well as "count/secrets"), because they
+ * predate the `count/` syntax.
+ */
 const countedBare = ["configmaps", "secrets", "replicationcontrollers", "resourcequotas"]
 
 const plainCounter = (resource: string): Counter => ({
@@ -79,8 +82,8 @@ const plainCounter = (resource: string): Counter => ({
 })
 
 /**
- * Resources with only an object count. Upstream counts every resource, but here only those that a controller already
- * watches.
+ * Resources for which a quota can limit only the number of objects. Upstream can count every resource, but Orrery
+ * counts only those that a controller already watches.
  */
 const plain = [
   ...countedBare,
@@ -93,7 +96,7 @@ const plain = [
   ...["replicasets", "deployments", "daemonsets", "statefulsets", "controllerrevisions"].map((name) => `${name}.apps`),
 ]
 
-/** By resource: "pods", "deployments.apps". */
+/** The quota counter of each resource, by names such as "pods" and "deployments.apps". */
 export const quotaCounters: ReadonlyMap<string, Counter> = new Map<string, Counter>([
   ["pods", podCounter],
   ["services", serviceCounter],

@@ -11,7 +11,10 @@ const compute = ["cpu", "memory", "ephemeral-storage"]
 const names = ["count/pods", "pods", ...compute.flatMap((name) => [name, `requests.${name}`, `limits.${name}`])]
 const requests = "requests."
 
-/** Only non-terminal Pods are charged, but `count/pods` includes all. Upstream: pkg/quota/v1/evaluator/core/pods.go. */
+/**
+ * How quotas count Pods. Only non-terminal Pods are charged, but `count/pods` includes all. Upstream:
+ * pkg/quota/v1/evaluator/core/pods.go.
+ */
 export const podCounter: Counter = {
   counts: (name) =>
     names.includes(name) ||

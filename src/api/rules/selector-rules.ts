@@ -14,7 +14,7 @@ interface SelectorLike {
   matchExpressions?: readonly Expression[]
 }
 
-/** Upstream: apis/meta/v1/validation's ValidateLabelSelector. */
+/** Validates a label selector. Upstream: apis/meta/v1/validation's ValidateLabelSelector. */
 export function validateSelector(selector: SelectorLike | undefined, path: string): FieldError[] {
   if (!selector) return []
   const expressions = (selector.matchExpressions ?? []).flatMap((expression, i) => {
@@ -28,7 +28,10 @@ export function validateSelector(selector: SelectorLike | undefined, path: strin
   return [...validateLabels(selector.matchLabels, `${path}.matchLabels`), ...expressions]
 }
 
-/** Validates a node selector expression, which also allows Gt and Lt. Preferred terms skip the check of `values`. */
+/**
+ * Validates a node selector expression, which also allows Gt and Lt. `checkValues` is false for preferred affinity
+ * terms, whose `values` need not be valid label values.
+ */
 export function validateNodeExpression(expression: Expression, path: string, checkValues: boolean): FieldError[] {
   return [
     ...operatorErrors(expression, path, true),

@@ -10,7 +10,9 @@ interface Taint {
 
 export const taintEffects = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
 
-/** Upstream: core validation's validateNodeTaints. */
+/**
+ * Validates a Node's taints, which must be unique by key and effect. Upstream: core validation's validateNodeTaints.
+ */
 export function validateTaints(taints: readonly Taint[], path: string): FieldError[] {
   const seen = new Set<string>()
   return taints.flatMap((taint, i) => {
@@ -23,7 +25,7 @@ export function validateTaints(taints: readonly Taint[], path: string): FieldErr
     )
     const id = `${taint.effect}:${taint.key}`
     if (seen.has(id)) {
-      // The server prints its internal form.
+      // The error prints the taint in the form of the server's internal Go type.
       const twice = duplicate(at, { Key: taint.key, Value: taint.value ?? "", Effect: taint.effect, TimeAdded: null })
       errors.push({ ...twice, body: `${twice.body}: taints must be unique by key and effect pair` })
     }

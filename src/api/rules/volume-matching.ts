@@ -69,11 +69,14 @@ export const ephemeralClaimName = ({ metadata }: Pod, volume: string): string =>
 export const claimNameOf = (pod: Pod, { name, ephemeral, persistentVolumeClaim }: PodVolume): string | undefined =>
   ephemeral ? ephemeralClaimName(pod, name) : persistentVolumeClaim?.claimName
 
-/** Like {@link claimsOf}, with the claims of generic ephemeral volumes. */
+/** Like {@link claimsOf}, but also includes the claims of generic ephemeral volumes. */
 export const allClaimsOf = (pod: Pod): readonly string[] =>
   (pod.spec.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? [])
 
-/** An ephemeral volume never uses a claim that merely has the right name. */
+/**
+ * The error if a Pod is not the owner of a claim, or undefined. An ephemeral volume never uses a claim that merely has
+ * the right name.
+ */
 export function whyNotOwned({ metadata: pod }: Pod, { metadata: claim }: Claim): string | undefined {
   if (claim.ownerReferences?.some(({ uid, controller }) => controller && uid === pod.uid)) return undefined
   return `PVC ${claim.namespace}/${claim.name} was not created for pod ${pod.namespace}/${pod.name} (pod is not owner)`
@@ -104,7 +107,7 @@ export function volumeFor(claim: Claim, volumes: readonly Volume[]): Volume | un
     return open.find(
       (volume) => volume.metadata.name === volumeName && (volume.spec?.claimRef || !volumeMismatch(claim, volume)),
     )
-  // A pre-bound volume matches whatever its class is.
+  // A pre-bound volume (one whose `claimRef` names this claim) matches whatever its storage class is.
   const preBound = open.find(
     (volume) =>
       volume.spec?.claimRef &&

@@ -9,7 +9,10 @@ const container = (more: { readonly [field: string]: Json } = {}): Json => ({
 })
 const into = "json: cannot unmarshal"
 
-/** A 1.36 server's error for each body, after "… in version "v1" cannot be handled as a …: ". */
+/**
+ * Invalid bodies, each with the error of a Kubernetes 1.36 server. The prefix "… in version "v1" cannot be handled as a
+ * …: " is left out.
+ */
 const refused: readonly (readonly [definition: string, body: Json, message: string])[] = [
   [
     "v1/Pod",
@@ -82,7 +85,8 @@ const refused: readonly (readonly [definition: string, body: Json, message: stri
   ["v1/Secret", { data: { a: 5 } }, `${into} number into Go struct field Secret.data of type []uint8`],
   ["v1/ConfigMap", { data: { a: true } }, `${into} bool into Go struct field ConfigMap.data of type string`],
   ["v1/ConfigMap", { metadata: [] }, `${into} array into Go struct field ConfigMap.metadata of type v1.ObjectMeta`],
-  // An error from a type's own decoder takes precedence over any type mismatch, wherever it occurs.
+  // An error from a type with a custom JSON decoder in Go (here IntOrString) takes precedence over any type mismatch,
+  // wherever it occurs.
   [
     "apps/v1/Deployment",
     { spec: { replicas: "3", strategy: { rollingUpdate: { maxSurge: true } } } },

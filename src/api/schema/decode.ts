@@ -10,7 +10,7 @@ import { definitionAt, definitionOf } from "./definition.ts"
 import type { Definition, FieldType } from "./definition.ts"
 import { DecodeError, isBase64, timeText } from "./scalars.ts"
 
-/** A decoded body: a normalized draft, and the paths of unknown fields. */
+/** A decoded request body: a normalized, mutable copy of the object, and the paths of its unknown fields. */
 export interface Decoded {
   readonly value: ApiObject
   readonly unknownFields: readonly string[]
@@ -80,7 +80,10 @@ type Draft = Record<string, unknown>
 
 class Decoder {
   readonly unknownFields: string[] = []
-  /** The first value of a wrong type. Decoding goes on, because a malformed time or amount further on has precedence. */
+  /**
+   * The error for the first value of a wrong type. Decoding continues, because a malformed time or quantity later in
+   * the body takes precedence.
+   */
   mismatch: string | undefined
 
   object(value: Json, definition: Definition, at: FieldLocation, type?: FieldType): Draft {
@@ -134,7 +137,7 @@ class Decoder {
     return map
   }
 
-  // A null item is kept, as its zero value.
+  // Decodes a list item or map entry. A null is not dropped, but becomes the zero value of its type.
   #item(value: Json, type: FieldType, at: FieldLocation): unknown {
     return value === null && type.is !== "any" && type.is !== "ref" ? zero(type) : this.#value(value, type, at)
   }
@@ -172,15 +175,16 @@ class Decoder {
 }
 
 /**
- * Types that nothing defaults or changes in a draft, with the frozen values that are known to be in normal form. A large
- * Service's controllers send thousands of these again with every write.
+ * The types whose values the decoded object may share with the input instead of copying, because defaulting never
+ * changes them. Each maps to the frozen values that are already known to be in normal form. The controllers of a large
+ * Service send thousands of these values again with every write.
  */
 const sharedTypes: ReadonlyMap<string, WeakSet<object>> = new Map([
   ["Endpoint", new WeakSet()],
   ["EndpointAddress", new WeakSet()],
 ])
 
-/** Whether a draft may hold the value itself instead of a decoded copy. */
+/** Whether the decoded object may hold `value` itself instead of a copy. See `sharedTypes`. */
 function isShared(value: Json, definition: Definition): boolean {
   const known = sharedTypes.get(definition.name)
   if (!known || !isObject(value)) return false
@@ -195,7 +199,10 @@ function isShared(value: Json, definition: Definition): boolean {
 /** Fields of a CRD's schema that hold a schema or something else, and so have no single type. */
 const schemaOrOther: readonly string[] = ["items", "additionalProperties", "additionalItems"]
 
-/** Such a field's schema in normal form. Go does not report unknown fields inside it. */
+/**
+ * Decodes one of the `schemaOrOther` fields if it holds a schema, and otherwise returns undefined. As in Go, unknown
+ * fields inside that schema are not reported.
+ */
 function nestedSchema(name: string, item: Json, definition: Definition): Draft | undefined {
   if (definition.name !== "JSONSchemaProps" || !isObject(item) || !schemaOrOther.includes(name)) return undefined
   const decoder = new Decoder()

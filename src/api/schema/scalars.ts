@@ -1,7 +1,10 @@
 import { goQuote } from "../go-text.ts"
 import { formatMicroTime, formatTime, parseInstant } from "../../base/instant.ts"
 
-/** An error from a type's own decoder. It stops decoding immediately. */
+/**
+ * An error from a type that has a custom JSON decoder in Go, such as a time or a quantity. It stops decoding
+ * immediately.
+ */
 export class DecodeError extends Error {}
 
 // The parts of Go's time layouts, in parsing order.

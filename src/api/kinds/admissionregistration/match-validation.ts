@@ -10,7 +10,8 @@ import { isPathSegment, isQualifiedName } from "../../names.ts"
 import { validateSelector } from "../../rules/selector-rules.ts"
 import { asChecked, checkExpression, type Names } from "../../cel/check-expression.ts"
 
-// Request matching, shared by webhooks and admission policies.
+// Defaulting and validation of the fields that select API requests. Admission webhooks and admission policies share
+// them.
 
 export const failurePolicies = ["Fail", "Ignore"]
 export const matchPolicies = ["Equivalent", "Exact"]
@@ -30,7 +31,7 @@ export function matchDefaults(match: IMatchResources | undefined): void {
   for (const rule of [...(match.resourceRules ?? []), ...(match.excludeResourceRules ?? [])]) rule.scope ??= "*"
 }
 
-/** Upstream: validateMatchResources. */
+/** Validates a MatchResources: its match policy, selectors and resource rules. Upstream: validateMatchResources. */
 export function matchErrors(
   { matchPolicy, namespaceSelector, objectSelector, resourceRules = [], excludeResourceRules = [] }: IMatchResources,
   at: string,
@@ -53,7 +54,9 @@ function namedRuleErrors(rule: INamedRuleWithOperations, at: string): FieldError
   ]
 }
 
-/** Upstream: validateRuleWithOperations. */
+/**
+ * Validates the operations, API groups, versions, resources and scope of a rule. Upstream: validateRuleWithOperations.
+ */
 export function ruleErrors(
   { operations: expected = [], apiGroups = [], apiVersions = [], resources = [], scope }: IRuleWithOperations,
   at: string,
@@ -130,7 +133,7 @@ export const requiredExpression = (
   detail = "",
 ): FieldError[] => (text?.trim() ? expressionErrors(field, text, names, expected) : [required(field, detail)])
 
-/** Upstream: validateMatchConditions. */
+/** Validates the names and CEL expressions of `matchConditions`. Upstream: validateMatchConditions. */
 export function conditionErrors(conditions: readonly IMatchCondition[], at: string, names: Names = {}): FieldError[] {
   return [
     ...(conditions.length > conditionsMax ? [tooMany(at, conditions.length, conditionsMax)] : []),

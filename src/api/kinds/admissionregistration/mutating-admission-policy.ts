@@ -15,7 +15,7 @@ import {
   type Policy,
 } from "./policies.ts"
 
-/** Upstream: validateMutatingAdmissionPolicySpec. */
+/** The MutatingAdmissionPolicy kind. Its validation follows upstream's validateMutatingAdmissionPolicySpec. */
 export const mutatingAdmissionPolicy = defineKind<Mutating>({
   kind: "MutatingAdmissionPolicy",
   group: "admissionregistration.k8s.io",
@@ -51,13 +51,16 @@ export const mutatingAdmissionPolicy = defineKind<Mutating>({
   },
 })
 
-/** For each patch type: the required field, the forbidden field and the expression's result type. */
+/**
+ * For each `patchType`: the field that is required (`own`), the field that is forbidden (`other`), and the result
+ * `type` of the CEL expression.
+ */
 const patches = {
   JSONPatch: { own: "jsonPatch", other: "applyConfiguration", type: "list" },
   ApplyConfiguration: { own: "applyConfiguration", other: "jsonPatch", type: "Object" },
 } as const
 
-/** Upstream: validateMutation. */
+/** Validates one entry of `spec.mutations`. Upstream: validateMutation. */
 function mutationErrors(mutation: IMutation, at: string, names: Names): FieldError[] {
   const { patchType } = mutation
   if (!patchType) return [required(`${at}.patchType`)]

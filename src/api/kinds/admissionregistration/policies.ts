@@ -67,7 +67,7 @@ export function definitionErrors(
   ]
 }
 
-/** A mutating policy cannot match DELETE. */
+/** Rejects the DELETE operation in resource rules, because a mutating policy cannot match it. */
 export function deletionErrors(match: IMatchResources | undefined, at: string): FieldError[] {
   const operations = (match?.resourceRules ?? []).flatMap((rule) => rule.operations ?? [])
   return operations.flatMap((operation) =>
@@ -75,7 +75,7 @@ export function deletionErrors(match: IMatchResources | undefined, at: string): 
   )
 }
 
-/** Upstream: validateParamKind. */
+/** Validates the `apiVersion` and `kind` of `spec.paramKind`. Upstream: validateParamKind. */
 const paramKindErrors = ({ apiVersion = "", kind }: IParamKind, at: string): FieldError[] => [
   ...paramVersionErrors(apiVersion, `${at}.apiVersion`),
   ...requiredFormat(`${at}.kind`, kind, isKindName),
@@ -102,7 +102,7 @@ const reserved = new Set(
 const isIdentifier: Format = (name) =>
   /^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name) && !reserved.has(name) ? [] : ["must be a valid CEL identifier"]
 
-/** Upstream: validateVariable. */
+/** Validates one entry of `spec.variables`. Upstream: validateVariable. */
 const variableErrors = ({ name, expression }: IVariable, at: string): FieldError[] => [
   ...(name?.trim() ? malformed(`${at}.name`, name, isIdentifier) : [required(`${at}.name`, "name is not specified")]),
   ...(expression?.trim() ? [] : [required(`${at}.expression`, "expression is not specified")]),

@@ -19,7 +19,10 @@ import { selectorCell } from "../workload-columns.ts"
 import { matchDefaults, matchErrors } from "./match-validation.ts"
 import { deletionErrors } from "./policies.ts"
 
-/** Also used for bindings of mutating policies, which have a subset of these fields. */
+/**
+ * A ValidatingAdmissionPolicyBinding. The type is also used for bindings of mutating policies, which have a subset of
+ * its fields.
+ */
 type Binding = Served<IValidatingAdmissionPolicyBinding>
 
 export const policyBindingRules = (mutating: boolean): Rules<Binding> => ({
@@ -37,7 +40,7 @@ export const policyBindingRules = (mutating: boolean): Rules<Binding> => ({
   },
 })
 
-/** Upstream: validateParamRef. */
+/** Validates a binding's `paramRef`, which needs either a name or a selector. Upstream: validateParamRef. */
 function paramRefErrors({ name, selector, parameterNotFoundAction: action }: IParamRef, at: string): FieldError[] {
   const exclusive = (field: string): FieldError[] =>
     name && selector ? [forbidden(`${at}.${field}`, "name and selector are mutually exclusive")] : []
@@ -56,7 +59,7 @@ function paramRefErrors({ name, selector, parameterNotFoundAction: action }: IPa
 const denyAndWarnMessage =
   "must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)"
 
-/** Upstream: validateValidationActions. */
+/** Validates `spec.validationActions`. Upstream: validateValidationActions. */
 function actionErrors(actions: readonly string[], at: string): FieldError[] {
   if (!actions.length) return [required(at, "at least one validation action is required")]
   const errors = actions.flatMap((action, i) => [

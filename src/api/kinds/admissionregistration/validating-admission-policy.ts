@@ -17,7 +17,7 @@ import {
   type Validating,
 } from "./policies.ts"
 
-/** Upstream: validateValidatingAdmissionPolicySpec. */
+/** The ValidatingAdmissionPolicy kind. Its validation follows upstream's validateValidatingAdmissionPolicySpec. */
 export const validatingAdmissionPolicy = defineKind<Validating>({
   kind: "ValidatingAdmissionPolicy",
   group: "admissionregistration.k8s.io",
@@ -72,7 +72,7 @@ export const validatingAdmissionPolicy = defineKind<Validating>({
   },
 })
 
-/** Upstream: validateValidation. */
+/** Validates one entry of `spec.validations`. Upstream: validateValidation. */
 function validationErrors(
   { expression, message = "", messageExpression, reason }: IValidation,
   at: string,
@@ -97,7 +97,7 @@ function messageExpressionErrors(text: string, at: string, names: Names): FieldE
 const annotationsMax = 20
 const valueBytesMax = 5 * 1_024
 
-/** Upstream: validateAuditAnnotation. */
+/** Validates one entry of `spec.auditAnnotations`. Upstream: validateAuditAnnotation. */
 const annotationErrors = (
   { key, valueExpression = "" }: Partial<IAuditAnnotation>,
   policy: string,

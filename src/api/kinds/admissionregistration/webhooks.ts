@@ -63,7 +63,10 @@ export const webhookRules = (mutating: boolean): Rules<Configuration> => ({
 const allowedSideEffects = ["None", "NoneOnDryRun"]
 const reviewVersions = ["v1", "v1beta1"]
 
-/** Upstream: validateValidatingWebhook. Some errors are tolerated if the old webhooks already had them. */
+/**
+ * Validates one webhook. Some errors are tolerated if the webhooks before the update (`old`) already had them.
+ * Upstream: validateValidatingWebhook.
+ */
 function hookErrors(
   hook: Webhook,
   at: string,
@@ -107,7 +110,10 @@ function hookErrors(
   ]
 }
 
-/** Upstream: util/validation's IsFullyQualifiedName. */
+/**
+ * The format of a webhook's name: a domain with at least three segments. Upstream: util/validation's
+ * IsFullyQualifiedName.
+ */
 const isFullName: Format = (name) => {
   const reasons = joinReasons(isSubdomain)(name)
   return reasons.length || name.split(".").length > 2
@@ -143,7 +149,10 @@ export function clientErrors({ url, service }: Partial<Webhook["clientConfig"]>,
   return service ? serviceErrors(service, `${at}.service`) : urlErrors(url ?? "", `${at}.url`)
 }
 
-/** Upstream: apiserver's ValidateWebhookURL. */
+/**
+ * Validates a webhook's URL: HTTPS, with a host, and without user, query or fragment. Upstream: apiserver's
+ * ValidateWebhookURL.
+ */
 function urlErrors(url: string, at: string): FieldError[] {
   const form = "; desired format: https://host[/path]"
   const [, scheme = "", user, host = "", query = "", fragment = ""] =
@@ -159,7 +168,10 @@ function urlErrors(url: string, at: string): FieldError[] {
   ]
 }
 
-/** Upstream: apiserver's ValidateWebhookService, which is called with the name and namespace swapped. */
+/**
+ * Validates a webhook's Service reference. A missing name is reported as a missing namespace and vice versa, because
+ * upstream calls ValidateWebhookService with those two arguments swapped.
+ */
 function serviceErrors({ name, namespace, path, port = 443 }: IServiceReference, at: string): FieldError[] {
   const why = isPortNumber(port).join(", ")
   return [

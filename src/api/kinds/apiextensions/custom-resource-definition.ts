@@ -111,7 +111,10 @@ function notSimulated({ spec }: Definition): string[] {
 const noUnknownFields =
   "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead"
 
-/** The fields that locate the kind's objects are immutable. Upstream: ValidateCustomResourceDefinitionUpdate. */
+/**
+ * Rejects changes to the group and plural and, once the CRD is Established, to the scope and kind, because they
+ * determine where its objects are stored and served. Upstream: ValidateCustomResourceDefinitionUpdate.
+ */
 function changeErrors({ scope, group, names }: Spec, { spec: old, status }: Definition): FieldError[] {
   const isEstablished = status?.conditions?.some(
     (condition) => condition.type === "Established" && condition.status === "True",
@@ -133,7 +136,10 @@ function noteStored(definition: Definition): void {
     definition.status = { ...status, storedVersions: [...(status.storedVersions ?? []), version] }
 }
 
-/** Converts to the server's internal form, which hoists the fields that all versions have in common. */
+/**
+ * Splits the versions as the real server's internal CRD type does: a field such as `schema` that is equal in all
+ * versions moves to `shared`. Error paths follow that form.
+ */
 function common(versions: readonly Version[]): {
   readonly shared: Partial<Shared>
   readonly versions: readonly Version[]
@@ -166,7 +172,7 @@ function limitErrors(spec: Partial<Spec>): FieldError[] {
   )
 }
 
-/** Upstream: validateCustomResourceDefinitionSpec. */
+/** Validates a CRD's spec. Upstream: validateCustomResourceDefinitionSpec. */
 function specErrors(spec: Partial<Spec>, old: Partial<Spec> | undefined): FieldError[] {
   const { shared: ofAll, versions } = common(spec.versions ?? [])
   const first = versions[0]?.name
@@ -232,8 +238,8 @@ function deprecationErrors({ deprecated, deprecationWarning: text }: Version, at
 }
 
 /**
- * Validates the fields that are either shared or per version. The server names the schema field differently in the two
- * cases.
+ * Validates the schema, subresources, printer columns and selectable fields, either of one version or shared by all. In
+ * error paths, `schemaField` is "schema" for one version and "validation" for the shared fields, as on a real server.
  */
 function sharedErrors(
   fields: Partial<Shared>,
@@ -265,7 +271,7 @@ const isPathUnder =
     return reasons.length || start.test(path) ? reasons : [`should be a json path under ${where}`]
   }
 
-/** Upstream: ValidateCustomResourceDefinitionSubresources. */
+/** Validates the JSON paths of the scale subresource. Upstream: ValidateCustomResourceDefinitionSubresources. */
 function scaleErrors({ specReplicasPath, statusReplicasPath, labelSelectorPath }: Scale, at: string): FieldError[] {
   return [
     ...requiredFormat(`${at}.specReplicasPath`, specReplicasPath, isPathUnder(".spec", /^\.spec\./)),
@@ -288,7 +294,7 @@ const isAmong =
   (word) =>
     words.includes(word) ? [] : [mustBeAmong(words)]
 
-/** Upstream: ValidateCustomResourceColumnDefinition. */
+/** Validates one entry of `additionalPrinterColumns`. Upstream: ValidateCustomResourceColumnDefinition. */
 function columnErrors({ name, type, format, jsonPath }: Column, at: string): FieldError[] {
   return [
     ...(name ? [] : [required(`${at}.name`)]),
@@ -301,7 +307,7 @@ function columnErrors({ name, type, format, jsonPath }: Column, at: string): Fie
 const selectableMax = 8
 const selectableTypes = ["string", "boolean", "integer"]
 
-/** Upstream: ValidateCustomResourceSelectableFields. */
+/** Validates `selectableFields` against the schema. Upstream: ValidateCustomResourceSelectableFields. */
 function selectableErrors(fields: readonly { readonly jsonPath: string }[], schema: Schema, at: string): FieldError[] {
   const paths = new Set<string>()
   const errors = fields.flatMap(({ jsonPath: path }, i) => {
@@ -330,7 +336,7 @@ function selectableErrors(fields: readonly { readonly jsonPath: string }[], sche
 
 const nameFormats = { plural: isWord, singular: isWord, kind: isKindName, listKind: isKindName }
 
-/** Upstream: ValidateCustomResourceDefinitionNames, plus the checks for required names. */
+/** Validates `spec.names`. Upstream: ValidateCustomResourceDefinitionNames, plus the checks for required names. */
 function nameErrors(names: Partial<Spec["names"]>, at: string): FieldError[] {
   const { kind, listKind, shortNames = [], categories = [] } = names
   const formats = Object.entries(nameFormats) as [keyof typeof nameFormats, Format][]
@@ -347,7 +353,7 @@ function nameErrors(names: Partial<Spec["names"]>, at: string): FieldError[] {
   ]
 }
 
-/** Upstream: validateCustomResourceConversion. */
+/** Validates `spec.conversion`. Upstream: validateCustomResourceConversion. */
 function conversionErrors({ strategy, webhook }: Conversion, old: Conversion | undefined, at: string): FieldError[] {
   const { clientConfig: client, conversionReviewVersions: versions = [] } = webhook ?? {}
   const errors = strategy ? oneOf(`${at}.strategy`, strategy, ["None", "Webhook"]) : [required(`${at}.strategy`)]
@@ -376,7 +382,10 @@ function conversionErrors({ strategy, webhook }: Conversion, old: Conversion | u
   ]
 }
 
-/** Upstream: ValidateCustomResourceDefinitionStoredVersions. */
+/**
+ * Checks that `status.storedVersions` includes the storage version and lists only versions of the spec. Upstream:
+ * ValidateCustomResourceDefinitionStoredVersions.
+ */
 function storedErrors(stored: readonly string[], versions: readonly Version[]): FieldError[] {
   const at = "status.storedVersions"
   if (!stored.length) return [invalid(at, null, "must have at least one stored version")]
@@ -392,7 +401,10 @@ function storedErrors(stored: readonly string[], versions: readonly Version[]): 
 const missingText = (name: string): string =>
   `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`
 
-/** Protected Kubernetes groups need an approval annotation. Upstream: validateAPIApproval. */
+/**
+ * Requires the API approval annotation on a CRD in a group under k8s.io or kubernetes.io. Upstream:
+ * validateAPIApproval.
+ */
 function approvalErrors({ metadata, spec }: Definition, old: Definition | undefined): FieldError[] {
   const text = metadata.annotations?.[approval] ?? ""
   const field = `metadata.annotations[${approval}]`

@@ -56,7 +56,8 @@ export const daemonSet = defineKind<DaemonSet>({
     spec.revisionHistoryLimit ??= 10
     templateDefaults(spec.template)
   },
-  // The annotation replaces a former spec field that counted changes to the template.
+  // These two methods maintain the template generation annotation, which replaces the `spec.templateGeneration` field
+  // of older Kubernetes API versions.
   prepareForCreate(draft) {
     const given = Number(draft.metadata.annotations?.[templateGeneration] ?? 0)
     draft.metadata.annotations = { ...draft.metadata.annotations, [templateGeneration]: String(Math.max(given, 1)) }

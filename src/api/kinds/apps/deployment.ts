@@ -59,7 +59,7 @@ export const deployment = defineKind<Deployment>({
       const errors = statusCounts(fields, counts, ["updatedReplicas", "readyReplicas", "availableReplicas"])
       return [...errors, ...collisionErrors(status?.collisionCount, old?.status?.collisionCount)]
     }
-    // An older API version had a rollback field, which this version keeps as an annotation.
+    // Validate the rollback annotation, in which apps/v1 keeps the `spec.rollbackTo` field of older API versions.
     const revision = notNegative(
       "spec.rollback.version",
       Number(metadata.annotations?.["deprecated.deployment.rollback.to"] ?? 0),

@@ -102,12 +102,15 @@ export const statefulSet = defineKind<StatefulSet>({
   },
 })
 
-/** rollingUpdate.maxUnavailable is disabled in 1.36, so the server drops it silently. */
+/**
+ * Drops `rollingUpdate.maxUnavailable` silently, as the server does, because that feature is disabled in Kubernetes
+ * 1.36.
+ */
 function dropDisabledFields({ spec }: StatefulSet): void {
   delete spec?.updateStrategy?.rollingUpdate?.maxUnavailable
 }
 
-/** Upstream: ValidateStatefulSetSpec. */
+/** Validates a StatefulSet's spec. Upstream: ValidateStatefulSetSpec. */
 function specErrors(spec: Spec): FieldError[] {
   const {
     podManagementPolicy: management,
@@ -172,7 +175,10 @@ function templateErrors({ selector, template, volumeClaimTemplates = [] }: Spec)
   )
 }
 
-/** The fields that determine the identity of Pods and their storage are immutable. */
+/**
+ * Rejects changes to any spec field outside `mutableFields`. The other fields determine the identity of the Pods and
+ * their storage.
+ */
 function changeErrors(spec: Spec, old: Spec): FieldError[] {
   const fixed = (of: Spec): Json =>
     Object.fromEntries(Object.entries(of).filter(([field]) => !mutableFields.includes(field))) as Json

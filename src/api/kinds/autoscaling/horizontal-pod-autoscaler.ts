@@ -46,7 +46,7 @@ export const horizontalPodAutoscaler = defineKind<Autoscaler>({
   },
 })
 
-/** Upstream: validateHorizontalPodAutoscalerSpec. */
+/** Validates a HorizontalPodAutoscaler's spec. Upstream: validateHorizontalPodAutoscalerSpec. */
 function specErrors(
   {
     minReplicas = 1,
@@ -91,7 +91,7 @@ function specErrors(
 const windowSecondsMax = 3_600
 const periodSecondsMax = 1_800
 
-/** Upstream: validateScalingRules. */
+/** Validates `behavior.scaleUp` or `behavior.scaleDown`. Upstream: validateScalingRules. */
 function scalingErrors(
   { stabilizationWindowSeconds: window, selectPolicy, policies = [], tolerance }: Scaling,
   at: string,

@@ -34,7 +34,10 @@ function versionError(apiVersion: string, needsGroup: boolean): string | undefin
   return needsGroup && !parseApiVersion(apiVersion).group ? "apiVersion must specify API group" : undefined
 }
 
-/** The target fields that each metric source accepts, with its error messages. */
+/**
+ * For each metric source: the target fields that it accepts (`wants`), the error message if none is set (`needs`), and
+ * the field and message of the error if two are set (`both`).
+ */
 const sources = {
   object: {
     type: "Object",
@@ -72,12 +75,12 @@ type SourceName = keyof typeof sources
 const sourceNames = Object.keys(sources) as SourceName[]
 const types = sourceNames.map((name) => sources[name].type).toSorted()
 
-/** Upstream: validateMetricSpec. */
+/** Validates one entry of `spec.metrics`. Upstream: validateMetricSpec. */
 export function metricErrors(metric: IMetricSpec, at: string): FieldError[] {
   const present = sourceNames.filter((name) => metric[name] !== undefined)
   const expected = sourceNames.find((name) => sources[name].type === metric.type)
   const errors = metric.type ? [] : [required(`${at}.type`, "must specify a metric source type")]
-  // Reported twice, as upstream does.
+  // An unsupported type is reported twice, here and below, as upstream does.
   if (!expected) errors.push(notSupported(`${at}.type`, metric.type ?? "", types))
   if (present[0]) errors.push(...sourceErrors(present[0], metric, `${at}.${present[0]}`))
   if (!expected) errors.push(notSupported(`${at}.type`, metric.type ?? "", types))

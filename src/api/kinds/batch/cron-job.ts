@@ -12,7 +12,10 @@ import { templateSpecDefaults } from "./job.ts"
 
 type Spec = NonNullable<CronJob["spec"]>
 
-/** Leaves room for the time suffix in Job names, and the further suffix in Pod hostnames. */
+/**
+ * The maximum length of a CronJob's name. It leaves room for the time suffix in Job names, and the further suffix in
+ * Pod hostnames.
+ */
 const nameMax = 52
 
 export const cronJob = defineKind<CronJob>({
@@ -61,7 +64,7 @@ export const cronJob = defineKind<CronJob>({
   },
 })
 
-/** Upstream: validateCronJobSpec. */
+/** Validates a CronJob's spec. Upstream: validateCronJobSpec. */
 function specErrors(spec: Spec, old: Spec | undefined): FieldError[] {
   const {
     schedule,
@@ -89,7 +92,7 @@ function specErrors(spec: Spec, old: Spec | undefined): FieldError[] {
   ]
 }
 
-/** A TZ prefix in the schedule is allowed only if the old schedule already had one. */
+/** Validates `spec.schedule`. A `TZ=` or `CRON_TZ=` prefix is allowed only if the old schedule already had one. */
 function scheduleErrors({ schedule, timeZone }: Spec, old: Spec | undefined): FieldError[] {
   const parsed = parseSchedule(schedule.replace(/^(CRON_)?TZ=\S* +/, ""))
   const errors = parsed.ok ? [] : [invalid("spec.schedule", schedule, parsed.error)]

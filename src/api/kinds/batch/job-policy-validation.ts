@@ -30,7 +30,7 @@ function requiredEnum(field: string, value: string | undefined, known: readonly 
   return known.includes(value) ? [] : [notSupported(field, value, known)]
 }
 
-/** Upstream: validatePodFailurePolicy. */
+/** Validates `spec.podFailurePolicy`. Upstream: validatePodFailurePolicy. */
 export function failurePolicyErrors(
   { podFailurePolicy, backoffLimitPerIndex, template }: Spec,
   at: string,
@@ -101,7 +101,7 @@ function exitCodeErrors(
   return isOrdered ? errors : [...errors, invalid(`${at}.values`, values, "must be ordered")]
 }
 
-/** Upstream: validateSuccessPolicy. */
+/** Validates `spec.successPolicy`. Upstream: validateSuccessPolicy. */
 export function successPolicyErrors(
   { successPolicy, completionMode, completions = 0 }: Spec,
   at: string,

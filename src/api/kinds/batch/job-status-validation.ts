@@ -91,7 +91,10 @@ function overlapError(facts: Facts, completions = 0): FieldError | false {
   )
 }
 
-/** Consistency rules. Each is checked only if one of the listed facts changed. */
+/**
+ * The consistency rules of a Job's status. Each lists the fields and conditions that it depends on, and is checked only
+ * if the update changed one of them.
+ */
 const contradictions: readonly (readonly [
   about: readonly (keyof Facts)[],
   find: (now: Facts, spec: Spec) => FieldError | false,

@@ -52,7 +52,8 @@ export const job = defineKind<Job>({
     if (!spec) return
     jobDefaults(spec)
     const labels = spec.template.metadata?.labels
-    // The Job and its template share one labels object until prepareForCreate adds labels to both.
+    // A Job without labels gets those of its template. Both deliberately share one object, by which `generateSelector`
+    // recognizes that the Job should get the generated labels too.
     if (labels && Object.keys(metadata.labels ?? {}).length === 0) metadata.labels = labels
   },
   prepareForCreate: generateSelector,
@@ -111,7 +112,8 @@ function generateSelector(draft: Job): void {
 function generatedSelectorErrors({ metadata: { name, uid = "" }, spec }: Job, old: Job | undefined): FieldError[] {
   if (!spec?.selector || spec.manualSelector) return []
   const before = old?.spec?.template.metadata?.labels
-  // Old Jobs have only the unprefixed labels.
+  // Jobs created by older Kubernetes versions have only the labels without the `batch.kubernetes.io/` prefix, so an
+  // update must not require the others.
   const isOld = old !== undefined && ![...namesLabels, ...uidLabels].every((key) => before?.[key] !== undefined)
   const labels = spec.template.metadata?.labels ?? {}
   const expected = Object.entries({
@@ -132,7 +134,7 @@ function generatedSelectorErrors({ metadata: { name, uid = "" }, spec }: Job, ol
   ]
 }
 
-/** Upstream: ValidateJobSpec, which requires a selector that matches the template. */
+/** Validates a Job's spec, and requires a selector that matches the template's labels. Upstream: ValidateJobSpec. */
 function specErrors(spec: Spec): FieldError[] {
   const { selector, template } = spec
   const parsed = selector && fromObject(selector)
@@ -153,7 +155,10 @@ function specErrors(spec: Spec): FieldError[] {
   ]
 }
 
-/** The hostnames of an indexed Job's Pods consist of the Job's name and their index. */
+/**
+ * Checks that the name of an indexed Job leaves room for valid Pod hostnames, which consist of that name and the Pod's
+ * index.
+ */
 function hostnameErrors({ metadata: { name }, spec }: Job): FieldError[] {
   if (spec?.completionMode !== "Indexed" || !spec.completions || spec.completions < 0) return []
   const longest = `${name}-${spec.completions - 1}`
@@ -183,8 +188,8 @@ function completionsErrors({ completionMode, completions, parallelism }: Spec, o
 }
 
 /**
- * A suspended Job without Pods may change its template's scheduling fields and resources. Upstream:
- * validatePodTemplateUpdate.
+ * Rejects changes to the Pod template, except that a suspended Job without Pods may change its scheduling fields and
+ * resources. Upstream: validatePodTemplateUpdate.
  */
 function templateChangeErrors({ template }: Spec, old: Spec, status: Job["status"]): FieldError[] {
   const isSuspended = status?.conditions?.some(
@@ -222,7 +227,10 @@ function immutablePart({ spec }: PodTemplate): Json {
   }
 }
 
-/** The first state that applies. Terminating takes precedence over non-terminal conditions. */
+/**
+ * The Status column: the first entry of `jobStates` that applies, or "Running". Terminating takes precedence over
+ * non-terminal conditions.
+ */
 function jobStatus({ metadata, status }: Job): string {
   const holds = (condition: string): boolean =>
     condition === ""

@@ -107,7 +107,10 @@ const usages = [
 ]
 const legacySigner = "kubernetes.io/legacy-unknown"
 
-/** Upstream: validateCertificateSigningRequest. Only the request's PEM envelope is checked, not its contents. */
+/**
+ * Validates the spec. Only the PEM envelope of `request` is checked, not its contents. Upstream:
+ * validateCertificateSigningRequest.
+ */
 function specErrors(
   {
     request,
@@ -159,7 +162,10 @@ function conditionErrors(conditions: Conditions, old: Conditions): FieldError[] 
   })
 }
 
-/** Upstream: validateCertificateSigningRequestUpdate. */
+/**
+ * Restricts changes to the status. Only the approval subresource may add or modify Approved and Denied, and only the
+ * status subresource may set the certificate, once. Upstream: validateCertificateSigningRequestUpdate.
+ */
 function changeErrors({ status }: SigningRequest, { status: old }: SigningRequest, subresource: string): FieldError[] {
   const at = "status.conditions"
   const errors = [...verdicts, "Failed"].flatMap((type) => {

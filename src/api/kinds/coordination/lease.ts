@@ -31,7 +31,7 @@ export const lease = defineKind<Lease>({
   },
 })
 
-// Upstream's error path repeats the field name.
+// Validates `spec.strategy`. The error path repeats the field name, as it does upstream.
 function strategyErrors(strategy: string): FieldError[] {
   const field = "spec.strategy.strategy"
   if (strategy.includes("/")) return isQualifiedName(strategy).map((why) => invalid(field, strategy, why))

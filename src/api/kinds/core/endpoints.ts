@@ -30,7 +30,8 @@ export const endpoints = defineKind<Endpoints>({
   },
   validate({ subsets = [] }, old) {
     const errors = subsets.flatMap((subset, i) => subsetErrors(subset, `subsets[${i}]`))
-    // Unchanged subsets are accepted, even if only an older server allowed them.
+    // An update that leaves the subsets unchanged is accepted even if they are invalid, because an older server may
+    // have allowed them.
     return old && equalJson(subsets as unknown as Json, (old.subsets ?? []) as unknown as Json) ? [] : errors
   },
 })
@@ -70,7 +71,10 @@ function addressErrors({ ip = "", hostname, nodeName }: Partial<Address>, at: st
   ]
 }
 
-/** Versions of an object share their unchanged addresses, which are validated once. */
+/**
+ * Whether an address is valid. The result is cached by reference: versions of an Endpoints object share their unchanged
+ * addresses, so each is validated once.
+ */
 const isValid = derived((address: Address): boolean => addressErrors(address, "").length === 0)
 
 function endpointsCell({ subsets = [] }: Endpoints): string {

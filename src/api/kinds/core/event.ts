@@ -85,7 +85,8 @@ export const eventsEvent = defineKind<EventsEvent>({
   },
 })
 
-// Field names where the two forms differ; upstream: apis/events/v1/conversion.go.
+// Maps the field names of events.k8s.io/v1 to those of core/v1, where they differ. Upstream:
+// apis/events/v1/conversion.go.
 const otherNames: Readonly<Record<string, string>> = {
   regarding: "involvedObject",
   note: "message",
@@ -106,7 +107,10 @@ function toCore(object: EventsEvent): Event {
 const fromCore = (object: Event): EventsEvent =>
   ({ ...renamed(object, coreNames), apiVersion: "events.k8s.io/v1" }) as EventsEvent
 
-/** Upstream: core validation's legacyValidateEvent. */
+/**
+ * The validation that both forms of an Event share. `controller` is the form's name for the reporting controller field.
+ * Upstream: core validation's legacyValidateEvent.
+ */
 function commonErrors(object: Event, controller: string): FieldError[] {
   const { involvedObject, metadata } = object
   const about = involvedObject?.namespace ?? ""

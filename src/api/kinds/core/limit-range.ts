@@ -48,7 +48,7 @@ function typeErrors(type: string, at: string): FieldError[] {
 
 const lists = ["max", "min", "default", "defaultRequest", "maxLimitRequestRatio"] as const
 
-/** Upstream: the body of ValidateLimitRange. */
+/** Validates one entry of `spec.limits`. Upstream: the loop body of ValidateLimitRange. */
 function limitErrors(limit: Limit, at: string): FieldError[] {
   const isOfPod = limit.type === "Pod"
   const nameErrors = isOfPod || limit.type === "Container" ? containerResourceName : resourceName
@@ -80,7 +80,10 @@ function limitErrors(limit: Limit, at: string): FieldError[] {
 function amountErrors(limit: Limit, name: string, at: string): FieldError[] {
   const [max, min, defaultLimit, request, ratio] = lists.map((list) => amountOf(limit[list] ?? {}, name))
   type Amount = typeof max
-  /** Rejects `low` above `high`. Which of the two upstream prints varies by case. */
+  /**
+   * Rejects `low` if it is above `high`. `printed` is the value that the error shows, because upstream is not
+   * consistent about which of the two that is.
+   */
   const above = (
     field: string,
     printed: Amount,

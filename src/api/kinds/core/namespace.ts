@@ -30,7 +30,8 @@ export const namespace = defineKind<Namespace>({
     const finalizers = draft.spec?.finalizers ?? []
     if (!finalizers.includes("kubernetes")) draft.spec = { ...draft.spec, finalizers: [...finalizers, "kubernetes"] }
   },
-  // Finalizers can be removed only through the finalize subresource.
+  // An ordinary update keeps the old `spec.finalizers`, because they can be changed only through the finalize
+  // subresource.
   prepareForUpdate(draft, old, { subresource }) {
     if (subresource === "" && old.spec) draft.spec = { ...draft.spec, ...old.spec }
     if (subresource === "finalize" && old.status) draft.status = old.status

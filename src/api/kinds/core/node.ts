@@ -101,7 +101,10 @@ const featureName = /^[A-Z][a-zA-Z0-9]*(\/[a-zA-Z][a-zA-Z0-9]*)*$/
 const featureFormatMessage =
   "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric characters and slashes"
 
-/** Upstream: validateNodeDeclaredFeatures. */
+/**
+ * Validates `status.declaredFeatures`, which must be sorted and without duplicates. Upstream:
+ * validateNodeDeclaredFeatures.
+ */
 function featureErrors(features: readonly string[]): FieldError[] {
   return features.flatMap((feature, i) => {
     const at = `status.declaredFeatures[${i}]`

@@ -88,7 +88,7 @@ const storageOf = (spec: Spec | undefined): string | number => spec?.resources?.
 const immutableText =
   "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims"
 
-/** Upstream: ValidatePersistentVolumeClaimUpdate. */
+/** Rejects changes to the immutable parts of a claim. Upstream: ValidatePersistentVolumeClaimUpdate. */
 function changeErrors(claim: Claim, old: Claim): FieldError[] {
   const [spec = {}, before = {}] = [claim.spec, old.spec]
   const isSmaller =
@@ -175,7 +175,7 @@ const resizeStates = [
   "NodeResizeInfeasible",
 ].toSorted()
 
-/** Upstream: ValidatePersistentVolumeClaimStatusUpdate. */
+/** Validates an update of a claim's status. Upstream: ValidatePersistentVolumeClaimStatusUpdate. */
 function statusErrors({ spec, status }: Claim): FieldError[] {
   const amounts = (field: "capacity" | "allocatedResources", check: (name: string) => FieldError[]): FieldError[] =>
     Object.entries(status?.[field] ?? {}).flatMap(([name, amount]) => {

@@ -113,7 +113,7 @@ function notePhase({ status }: Volume, now: Instant): void {
   if (status) status.lastPhaseTransitionTime = formatTime(now)
 }
 
-/** Upstream: ValidatePersistentVolumeSpec. */
+/** Validates a PersistentVolume's spec. Upstream: ValidatePersistentVolumeSpec. */
 function volumeSpecErrors(spec: Spec, name: string, at: string): FieldError[] {
   const { accessModes = [], persistentVolumeReclaimPolicy: policy, nodeAffinity, storageClassName, volumeMode } = spec
   const isRootRecycled = spec.hostPath && isRoot(spec.hostPath.path) && policy === "Recycle"
@@ -191,7 +191,7 @@ function mountOptionErrors({ metadata: { annotations }, spec }: Volume): FieldEr
   return [forbidden(`metadata.annotations.${mountOptions}`, "may not specify mount options for this volume type")]
 }
 
-/** Upstream: ValidatePersistentVolumeUpdate. */
+/** Rejects changes to the immutable parts of a PersistentVolume. Upstream: ValidatePersistentVolumeUpdate. */
 function changeErrors(spec: Spec, old: Spec): FieldError[] {
   const { controllerExpandSecretRef: _, ...withoutSecret } = spec.csi ?? {}
   const mayGetSecret = old.csi && !old.csi.controllerExpandSecretRef

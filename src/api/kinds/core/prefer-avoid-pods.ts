@@ -19,7 +19,7 @@ export function preferAvoidPodsErrors({ metadata }: ApiObject, old: ApiObject | 
       ? [invalid(`${at}.PodController.Controller`, false, "must point to a controller")]
       : []
   })
-  // Upstream validates an update twice.
+  // Each error of an update is reported twice, because upstream validates an update twice.
   return old ? [...errors, ...errors] : errors
 }
 

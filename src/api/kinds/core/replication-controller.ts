@@ -54,7 +54,7 @@ export const replicationController = defineKind<Controller>({
   },
 })
 
-/** Upstream: ValidatePodTemplateSpecForRC. */
+/** Validates the Pod template, whose labels must match the selector. Upstream: ValidatePodTemplateSpecForRC. */
 function templateErrors(template: PodTemplate, selector: Readonly<Record<string, string>>): FieldError[] {
   const at = "spec.template"
   const labels = template.metadata?.labels

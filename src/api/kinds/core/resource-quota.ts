@@ -88,7 +88,7 @@ const conflicts = (scopes: readonly string[], printed: unknown): FieldError[] =>
     .filter((pair) => pair.every((scope) => scopes.includes(scope)))
     .map(() => invalid("spec.scopes", printed, "conflicting scopes"))
 
-/** Upstream: validateResourceQuotaScopes. */
+/** Validates `spec.scopes`. Upstream: validateResourceQuotaScopes. */
 function scopesErrors(spec: Spec): FieldError[] {
   const { scopes = [] } = spec
   const errors = scopes.flatMap((scope) => [
@@ -102,7 +102,7 @@ const existing = ["BestEffort", "NotBestEffort", "Terminating", "NotTerminating"
 const existingText =
   "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity"
 
-/** Upstream: validateScopedResourceSelectorRequirement. */
+/** Validates `spec.scopeSelector`. Upstream: validateScopedResourceSelectorRequirement. */
 function selectorErrors(spec: Spec, at: string): FieldError[] {
   const expressions = spec.scopeSelector?.matchExpressions ?? []
   const errors = expressions.flatMap((requirement) => [
@@ -149,7 +149,10 @@ function valueErrors({ operator, values = [] }: Requirement, at: string): FieldE
   }
 }
 
-/** Formats usage as "cpu: 1/2, memory: 1Gi/4Gi", for either the limits or the other resources. */
+/**
+ * Formats usage as "cpu: 1/2, memory: 1Gi/4Gi". If `limits` is true it covers the `limits.*` resources, and otherwise
+ * all the others.
+ */
 function quotaCell({ status }: Served<IResourceQuota>, limits: boolean): string {
   const names = Object.keys(status?.hard ?? {})
     .filter((name) => name.includes("limits") === limits)

@@ -8,7 +8,8 @@ import { legacyVolumeErrors } from "./pod/legacy-volumes.ts"
 import type { Volume } from "./pod/types.ts"
 import { hostPathErrors, nfsErrors } from "./pod/volumes.ts"
 
-// In the order in which the server checks them. Any source after the first is forbidden.
+// The volume sources, in the order in which the server checks them. If a PersistentVolume sets several, all but the
+// first are reported as forbidden.
 const sources = [
   "hostPath",
   "gcePersistentDisk",

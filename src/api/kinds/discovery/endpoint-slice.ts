@@ -78,7 +78,10 @@ function endpointErrors(endpoints: readonly Partial<Endpoint>[], type: string): 
   )
 }
 
-/** Versions of a slice share their unchanged endpoints, which are validated once. */
+/**
+ * For each address type, a check of whether an endpoint is valid. Results are cached by reference: versions of a slice
+ * share their unchanged endpoints, so each is validated once.
+ */
 const validAs = new Map(
   ["IPv4", "IPv6"].map((type) => [
     type,

@@ -10,7 +10,10 @@ import { conditionErrors } from "./condition-validation.ts"
 type Level = Served<IPriorityLevelConfiguration>
 type LevelSpec = NonNullable<Level["spec"]>
 
-/** The annotation that an older API version uses for a value that this version has in a field. */
+/**
+ * The annotation with which v1beta3 marks a `nominalConcurrencyShares` of 0. It is forbidden in v1, where the field
+ * itself can hold 0.
+ */
 const zeroShares = "flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares"
 
 export const priorityLevelConfiguration = defineKind<Level>({
@@ -57,7 +60,10 @@ const catchAllSpec = {
   limited: { nominalConcurrencyShares: 5, lendablePercent: 0, limitResponse: { type: "Reject" } },
 } as const
 
-/** Upstream: ValidatePriorityLevelConfigurationSpec, plus the fixed specs of the two mandatory levels. */
+/**
+ * Validates the spec as upstream's ValidatePriorityLevelConfigurationSpec does, and checks the fixed specs of the two
+ * mandatory levels, "exempt" and "catch-all".
+ */
 function levelErrors(spec: LevelSpec, name: string): FieldError[] {
   const { type, limited, exempt } = spec
   const formOf = (level: LevelSpec): Json => internalForm("PriorityLevelConfigurationSpec", level)
@@ -150,7 +156,10 @@ function queuingErrors(
   ]
 }
 
-/** Whether the hash has enough bits to distinguish all shuffle-sharding hands. */
+/**
+ * Whether a request's hash has enough bits to choose `handSize` of the `queues`, as API Priority and Fairness does in
+ * shuffle sharding.
+ */
 function fitsHash(queues: number, handSize: number): boolean {
   let hands = 1n
   for (let dealt = 0; dealt < handSize && queues > 1; dealt++) {

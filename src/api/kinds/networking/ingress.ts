@@ -66,7 +66,8 @@ export const ingress = defineKind<Ingress>({
 })
 
 /**
- * Upstream: ValidateIngressSpec. Invalid secret names and wildcard host rules are tolerated if the old object had them.
+ * Validates an Ingress's spec. Invalid Secret names, and invalid rules for wildcard hosts, are tolerated if the old
+ * object already had such an error. Upstream: ValidateIngressSpec.
  */
 function specErrors({ rules = [], defaultBackend, tls = [], ingressClassName }: Spec, old: Spec = {}): FieldError[] {
   const secretErrors = (name: string | undefined, at: string): FieldError[] =>
@@ -110,7 +111,7 @@ function pathsErrors({ http }: IIngressRule, at: string): FieldError[] {
 const unwantedWithin = ["//", "/./", "/../", "%2f", "%2F"]
 const unwantedAtEnd = ["/..", "/."]
 
-/** Upstream: validateHTTPIngressPath. */
+/** Validates one path of a rule, and its backend. Upstream: validateHTTPIngressPath. */
 function pathErrors({ path = "", pathType, backend }: IHTTPIngressPath, at: string): FieldError[] {
   if (pathType === undefined) return [required(`${at}.pathType`, "pathType must be specified")]
   const wrong = (why: string): FieldError => invalid(`${at}.path`, path, why)
@@ -132,7 +133,7 @@ function pathErrors({ path = "", pathType, backend }: IHTTPIngressPath, at: stri
   }
 }
 
-/** Upstream: validateIngressBackend. */
+/** Validates a backend, which is either a Service or a resource. Upstream: validateIngressBackend. */
 function backendErrors({ resource, service }: IIngressBackend, at: string): FieldError[] {
   if (resource && service) return [invalid(at, "", "cannot set both resource and service backends")]
   if (resource) return objectErrors(resource, `${at}.resource`)
@@ -164,7 +165,10 @@ function statusErrors(status: Ingress["status"], old: Ingress["status"]): FieldE
   })
 }
 
-/** The hosts of the first rules that have one. Any further rule is counted in "more", whether or not it has a host. */
+/**
+ * The Hosts column: the first three hosts of the rules. As in kubectl's output, the number in "+ N more..." counts
+ * rules, whether or not they have a host.
+ */
 function hostsOf({ spec }: Ingress): string {
   const rules = spec?.rules ?? []
   const shown: string[] = []

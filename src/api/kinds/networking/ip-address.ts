@@ -10,7 +10,7 @@ import { nameColumn } from "../columns.ts"
 
 export type IPAddress = Served<IIPAddress>
 
-/** Reserves one Service address, which is the object's name. */
+/** The IPAddress kind. Each object reserves one Service address, which is the object's name. */
 export const ipAddress = defineKind<IPAddress>({
   kind: "IPAddress",
   group: "networking.k8s.io",
@@ -24,7 +24,7 @@ export const ipAddress = defineKind<IPAddress>({
     old ? immutable("spec.parentRef", internal(spec), internal(old.spec)) : parentErrors(spec),
 })
 
-// The server prints its internal form.
+// `parentRef` in the form of the server's internal Go type, which is how error messages print it.
 function internal(spec: IIPAddress["spec"]): object | null {
   const parent = spec?.parentRef
   return parent

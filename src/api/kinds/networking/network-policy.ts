@@ -29,7 +29,10 @@ export const networkPolicy = defineKind<Policy>({
   validate: ({ spec }, old) => (spec ? specErrors(spec, old?.spec ? blocksOf(old.spec) : []) : []),
 })
 
-/** The ingress and egress rules, each with the name of its peer field. */
+/**
+ * The ingress and egress rules in one form. `side` is the name of the field that holds the rule's peers: "from" or
+ * "to".
+ */
 const rulesOf = ({
   ingress = [],
   egress = [],
@@ -49,7 +52,10 @@ const blocksOf = (spec: Spec): string[] =>
     peers.flatMap(({ ipBlock }) => (ipBlock ? [ipBlock.cidr, ...(ipBlock.except ?? [])] : [])),
   )
 
-/** Upstream: ValidateNetworkPolicySpec. */
+/**
+ * Validates a NetworkPolicy's spec. `known` lists the CIDRs of the old object, which always pass. Upstream:
+ * ValidateNetworkPolicySpec.
+ */
 function specErrors(spec: Spec, known: readonly string[]): FieldError[] {
   const { podSelector, policyTypes = [] } = spec
   const errors = validateSelector(podSelector, "spec.podSelector")
@@ -100,7 +106,7 @@ function peerErrors(
     : errors
 }
 
-/** Upstream: ValidateIPBlock. */
+/** Validates an `ipBlock`: each `except` entry must be a strict subset of `cidr`. Upstream: ValidateIPBlock. */
 function blockErrors(
   { cidr, except = [] }: NonNullable<INetworkPolicyPeer["ipBlock"]>,
   at: string,

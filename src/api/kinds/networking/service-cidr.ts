@@ -39,7 +39,7 @@ function rangeErrors(cidrs: readonly string[]): FieldError[] {
   ]
 }
 
-// A second family may be added, but nothing else may change.
+// Validates an update of `spec.cidrs`. A CIDR of the second IP family may be added, but nothing else may change.
 function changeErrors(cidrs: readonly string[], old: readonly string[]): FieldError[] {
   const text = "field is immutable"
   const kept = old.flatMap((cidr, i) =>

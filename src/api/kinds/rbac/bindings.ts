@@ -20,7 +20,7 @@ const group = "rbac.authorization.k8s.io"
 
 type Binding = Served<IRoleBinding>
 
-/** The rules shared by RoleBindings and ClusterRoleBindings. */
+/** The defaulting and validation that RoleBindings and ClusterRoleBindings share. */
 export const roleBindingRules = (isNamespaced: boolean): Rules<Binding> => ({
   defaults({ roleRef, subjects = [] }) {
     roleRef.apiGroup ||= group
@@ -39,7 +39,7 @@ export const roleBindingRules = (isNamespaced: boolean): Rules<Binding> => ({
   },
 })
 
-/** Upstream: ValidateRoleBindingSubject. */
+/** Validates one subject of a binding. Upstream: ValidateRoleBindingSubject. */
 function subjectErrors({ kind, name, namespace, apiGroup }: ISubject, isNamespaced: boolean, at: string): FieldError[] {
   const errors = name ? [] : [required(`${at}.name`)]
   if (kind === "User" || kind === "Group") return [...errors, ...oneOf(`${at}.apiGroup`, apiGroup, [group])]

@@ -5,7 +5,7 @@ import { invalid, required, type FieldError } from "../../field-error.ts"
 export const rulesErrors = (rules: readonly IPolicyRule[], isNamespaced: boolean): FieldError[] =>
   rules.flatMap((rule, i) => ruleErrors(rule, isNamespaced, `rules[${i}]`))
 
-/** Upstream: ValidatePolicyRule. */
+/** Validates one rule, which covers either resources or non-resource URLs. Upstream: ValidatePolicyRule. */
 function ruleErrors(
   { verbs = [], nonResourceURLs: urls = [], apiGroups = [], resources = [], resourceNames = [] }: Partial<IPolicyRule>,
   isNamespaced: boolean,

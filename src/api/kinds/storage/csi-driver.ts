@@ -88,7 +88,7 @@ export const csiDriver = defineKind<Driver>({
   },
 })
 
-/** This field is disabled in 1.36, so the server drops it. */
+/** Drops `preventPodSchedulingIfMissing`, as the server does, because that feature is disabled in Kubernetes 1.36. */
 function dropDisabledFields({ spec }: Driver): void {
   delete (spec as { preventPodSchedulingIfMissing?: boolean }).preventPodSchedulingIfMissing
 }

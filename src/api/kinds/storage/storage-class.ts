@@ -59,7 +59,10 @@ export const storageClass = defineKind<StorageClass>({
   },
 })
 
-/** Upstream: validateAllowedTopologies, which reports an empty term as a duplicate once for every term. */
+/**
+ * Validates `allowedTopologies`. Like upstream's validateAllowedTopologies, it reports an empty term as a duplicate
+ * once for every term.
+ */
 function topologiesErrors(topologies: readonly Topology[]): FieldError[] {
   const seen: Json[] = topologies.map(() => ({}))
   return topologies.flatMap(({ matchLabelExpressions = [] }, i) => {

@@ -54,8 +54,8 @@ function appArmorErrors(key: string, value: string, spec: PodSpec, path: string)
 }
 
 /**
- * A profile that is set by both an annotation and a field must match. This is checked when a Pod or template is
- * created.
+ * A seccomp or AppArmor profile that is set by both an annotation and a field must be the same in both. This is checked
+ * when a Pod or template is created.
  */
 export function profileMismatches(annotations: Annotations, spec: PodSpec, path: string): FieldError[] {
   const { seccompProfile: ofPod, appArmorProfile: armorOfPod } = spec.securityContext ?? {}

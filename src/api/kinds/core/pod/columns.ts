@@ -33,14 +33,14 @@ interface Summary {
   lastRestart: string
 }
 
-/** Cached because three columns use it, and Pods are listed repeatedly. */
+/** The summary of each Pod, cached because three columns use it and Pods are listed repeatedly. */
 const summaries = new WeakMap<Pod, Summary>()
 
 function summary(pod: Pod): Summary {
   const known = summaries.get(pod)
   if (known) return known
   const made = summaryOf(pod)
-  // Only frozen Pods can be cached.
+  // Only a frozen Pod can be cached, because any other might still change.
   if (Object.isFrozen(pod)) summaries.set(pod, made)
   return made
 }

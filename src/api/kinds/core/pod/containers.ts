@@ -26,7 +26,7 @@ export interface ContainerContext {
   readonly volumes: ReadonlyMap<string, Volume>
 }
 
-/** Upstream: core validation's validateContainers. */
+/** Validates a Pod's regular containers. Upstream: core validation's validateContainers. */
 export function validateContainers(list: readonly Container[], context: ContainerContext, path: string): FieldError[] {
   if (!list.length) return [required(path)]
   const names = new Set<string>()
@@ -193,7 +193,10 @@ function hostPortConflicts(list: readonly Container[], path: string): FieldError
 
 const actions = ["Restart", "RestartAllContainers"]
 
-/** Since 1.35 a container may have its own restart policy, and restart rules by exit code. */
+/**
+ * Validates a container's own `restartPolicy` and its `restartPolicyRules` by exit code, which Kubernetes allows since
+ * 1.35.
+ */
 function restartErrors({ restartPolicy, restartPolicyRules: rules = [] }: Container, at: string): FieldError[] {
   const errors: FieldError[] = []
   if (restartPolicy === undefined) {

@@ -11,7 +11,7 @@ type Source = NonNullable<Variable["valueFrom"]>
 
 const sources = "`fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`"
 
-/** Upstream: core validation's ValidateEnv. */
+/** Validates a container's `env`. Upstream: core validation's ValidateEnv. */
 export function validateEnvironment(variables: readonly Variable[], path: string): FieldError[] {
   return variables.flatMap((variable, i) => [
     ...requiredFormat(`${path}[${i}].name`, variable.name, isEnvironmentName),
@@ -144,7 +144,7 @@ export function validateResourceRef(
   return errors
 }
 
-/** Upstream: core validation's ValidateEnvFrom. */
+/** Validates a container's `envFrom`. Upstream: core validation's ValidateEnvFrom. */
 export function validateEnvironmentSources(list: NonNullable<Container["envFrom"]>, path: string): FieldError[] {
   return list.flatMap(({ prefix, configMapRef, secretRef }, i) => {
     const at = `${path}[${i}]`

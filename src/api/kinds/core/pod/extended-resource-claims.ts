@@ -4,7 +4,7 @@ import type { Pod } from "./types.ts"
 
 type Claims = NonNullable<Pod["status"]["extendedResourceClaimStatus"]>
 
-/** Upstream: validatePodExtendedResourceClaimStatus. */
+/** Validates `status.extendedResourceClaimStatus`. Upstream: validatePodExtendedResourceClaimStatus. */
 export function extendedClaimErrors(
   { requestMappings = [], resourceClaimName }: Partial<Claims>,
   spec: Pod["spec"],

@@ -7,9 +7,9 @@ interface Term {
 }
 
 /**
- * Adds the values of the Pod's own labels to selectors that list only keys (`matchLabelKeys`, `mismatchLabelKeys`).
- * This happens once, on creation, so that the scheduler compares Pods of the same revision. Upstream: KEPs 3243 and
- * 3633.
+ * For each key in `matchLabelKeys` or `mismatchLabelKeys` of an affinity term or spread constraint, adds an expression
+ * with the Pod's own value of that label to the `labelSelector`. This happens once, on creation, so that the scheduler
+ * can compare Pods of the same revision. Upstream: KEPs 3243 and 3633.
  */
 export function resolveLabelKeys({ metadata, spec }: Pod): void {
   const { labels = {} } = metadata

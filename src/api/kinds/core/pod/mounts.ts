@@ -6,7 +6,10 @@ import type { Container, Volume } from "./types.ts"
 type Mount = NonNullable<Container["volumeMounts"]>[number]
 type Volumes = ReadonlyMap<string, Volume>
 
-/** Upstream: core validation's ValidateVolumeMounts, which omits the index from some field paths. */
+/**
+ * Validates a container's `volumeMounts`. Some error paths omit the mount's index, as in upstream's
+ * ValidateVolumeMounts.
+ */
 export function validateMounts(container: Container, volumes: Volumes, path: string): FieldError[] {
   const paths = new Set<string>()
   const devices = container.volumeDevices ?? []

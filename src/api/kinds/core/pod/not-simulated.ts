@@ -43,7 +43,7 @@ export const podNotSimulated: Readonly<Record<string, string>> = {
 
 const olderProfile = "this cluster has profile 1, which does not enforce it"
 
-/** Further fields that have no effect in clusters of profile 1. */
+/** Further fields that have no effect in clusters of the first Orrery release (profile 1). */
 export const podNotEnforced: Readonly<Record<string, string>> = {
   securityContext: olderProfile,
   ...ofContainers({ securityContext: olderProfile, "resources.limits": olderProfile, resizePolicy: olderProfile }),

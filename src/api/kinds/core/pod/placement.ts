@@ -29,7 +29,7 @@ const preferred = "preferredDuringSchedulingIgnoredDuringExecution"
 const weightErrors = (path: string, weight: number): FieldError[] =>
   weight >= 1 && weight <= 100 ? [] : [invalid(path, weight, "must be in the range 1-100")]
 
-/** Upstream: core validation's validateAffinity. */
+/** Validates node affinity, Pod affinity and Pod anti-affinity. Upstream: core validation's validateAffinity. */
 export function validateAffinity(affinity: Affinity, path: string): FieldError[] {
   const errors: FieldError[] = []
   const { nodeAffinity } = affinity
@@ -91,7 +91,8 @@ function podTermErrors(term: PodTerm, path: string): FieldError[] {
   ]
 }
 
-// The server adds one expression per key to the selector, so a second one for the same key came from the user.
+// Validates `matchLabelKeys` and `mismatchLabelKeys`. The server has already added one expression per key to the
+// selector, so a key was also in the user's selector only if it now occurs twice.
 function labelKeyErrors(
   match: readonly string[],
   mismatch: readonly string[],
@@ -120,7 +121,7 @@ function labelKeyErrors(
   return errors
 }
 
-/** Upstream: core validation's validateTopologySpreadConstraints. */
+/** Validates `topologySpreadConstraints`. Upstream: core validation's validateTopologySpreadConstraints. */
 export function validateSpread(constraints: readonly Constraint[], path: string): FieldError[] {
   return constraints.flatMap((constraint, i) => {
     const at = `${path}[${i}]`
@@ -154,7 +155,7 @@ export function validateSpread(constraints: readonly Constraint[], path: string)
   })
 }
 
-/** Upstream: core validation's ValidateTolerations; comparison operators are behind a gate that is off. */
+/** Validates `tolerations`. Upstream: core validation's ValidateTolerations. */
 export function validateTolerations(tolerations: readonly Toleration[], path: string): FieldError[] {
   return tolerations.flatMap((toleration, i) => {
     const at = `${path}[${i}]`
@@ -187,7 +188,7 @@ function operatorErrors(operator: string, value: string, at: string): FieldError
     }
     case "Exists":
       return value ? [invalid(`${at}.operator`, value, "value must be empty when `operator` is 'Exists'")] : []
-    // Comparisons are behind a gate that is off in 1.36.
+    // Lt and Gt are rejected, because their feature gate is off in Kubernetes 1.36.
     case "Lt":
     case "Gt":
       return [notSupported(`${at}.operator`, operator, ["Equal", "Exists", "Lt", "Gt"])]

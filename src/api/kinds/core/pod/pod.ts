@@ -47,7 +47,7 @@ export const pod = defineKind<Pod>({
   defaults: podDefaults,
   keepsStatusOnCreate: true,
   prepareForCreate(draft) {
-    // As in upstream's GetPodQOS, a QoS class in the body is trusted.
+    // As in upstream's GetPodQOS, a `qosClass` in the request body is kept instead of being computed.
     draft.status = { phase: "Pending", qosClass: draft.status?.qosClass || qosClassOf(draft.spec) }
     if (draft.spec.schedulingGates?.length) {
       draft.status.conditions = [
@@ -69,14 +69,15 @@ export const pod = defineKind<Pod>({
       else delete draft.metadata.ownerReferences
       if (old.metadata.deletionTimestamp) draft.metadata.deletionTimestamp = old.metadata.deletionTimestamp
       if (!draft.status.qosClass && old.status.qosClass) draft.status.qosClass = old.status.qosClass
-      // Digests of image volumes are behind a feature gate that is off in 1.36.
+      // Drop `volumeStatus`, which holds the digests of image volumes, because its feature gate is off in Kubernetes
+      // 1.36.
       for (const list of ["containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"] as const) {
         for (const { volumeMounts = [] } of draft.status[list] ?? [])
           for (const mount of volumeMounts) delete mount.volumeStatus
       }
     }
     if (subresource === "resize") dropNonResizeUpdates(draft, old)
-    // The resize and ephemeralcontainers subresources change only their own fields.
+    // Like resize above, the ephemeralcontainers subresource changes only its own fields.
     if (subresource === "ephemeralcontainers")
       draft.spec = { ...old.spec, ephemeralContainers: draft.spec.ephemeralContainers ?? [] }
     if (subresource !== "status") draft.status = old.status

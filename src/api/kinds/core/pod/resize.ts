@@ -32,7 +32,7 @@ export function dropNonResizeUpdates(draft: Pod, old: Pod): void {
   }
 }
 
-/** Upstream: ValidatePodResize. */
+/** Validates an update through the resize subresource. Upstream: ValidatePodResize. */
 export function resizeErrors({ spec, status }: Pod, old: Pod): FieldError[] {
   const supported = old.status.containerStatuses?.find(({ state }) => state?.running)
   return [
@@ -99,7 +99,10 @@ function containersErrors({ spec }: Pod, old: Pod): FieldError[] {
   ]
 }
 
-/** A regular init container runs only once, so a resize cannot restart it. */
+/**
+ * Rejects the resize of a regular init container whose resize policy is RestartContainer. It runs only once, so it
+ * cannot be restarted.
+ */
 const restartErrors = ({ resizePolicy = [] }: Container, at: string): FieldError[] =>
   resizePolicy.flatMap(({ restartPolicy }) =>
     restartPolicy === "RestartContainer"

@@ -24,7 +24,7 @@ const idErrors = (path: string, id: number | undefined): FieldError[] =>
 const optional = (path: string, value: string | undefined, supported: readonly string[]): FieldError[] =>
   value === undefined ? [] : oneOf(path, value, supported)
 
-/** Upstream: core validation's validatePodSpecSecurityContext. */
+/** Validates a Pod's `securityContext`. Upstream: core validation's validatePodSpecSecurityContext. */
 export function validatePodSecurity(context: PodContext, spec: PodSpec, path: string): FieldError[] {
   const errors = (["fsGroup", "runAsUser", "runAsGroup"] as const).flatMap((field) =>
     idErrors(`${path}.${field}`, context[field]),
@@ -45,7 +45,7 @@ export function validatePodSecurity(context: PodContext, spec: PodSpec, path: st
   ]
 }
 
-/** Upstream: core validation's ValidateSecurityContext. */
+/** Validates a container's `securityContext`. Upstream: core validation's ValidateSecurityContext. */
 export function validateSecurity(context: Context, hostUsers: boolean, path: string): FieldError[] {
   const errors = (["runAsUser", "runAsGroup"] as const).flatMap((field) => idErrors(`${path}.${field}`, context[field]))
   errors.push(...optional(`${path}.procMount`, context.procMount, ["Default", "Unmasked"]))

@@ -13,7 +13,7 @@ export function templateDefaults(template: PodTemplate | undefined): void {
   if (template?.spec) podSpecDefaults(template.spec)
 }
 
-/** Upstream: core validation's ValidatePodTemplateSpec. */
+/** Validates a Pod template's metadata and spec. Upstream: core validation's ValidatePodTemplateSpec. */
 export function validateTemplate(template: PodTemplate | undefined, path: string): FieldError[] {
   const { annotations = {}, labels } = template?.metadata ?? {}
   const spec = template?.spec ?? { containers: [] }

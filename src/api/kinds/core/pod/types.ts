@@ -28,6 +28,6 @@ export type Volume = IVolume
 export const isReady = ({ status }: Pod): boolean =>
   status?.conditions?.some(({ type, status: is }) => type === "Ready" && is === "True") ?? false
 
-/** An init container that keeps running beside the others: a sidecar. */
+/** Whether an init container is a sidecar, which keeps running beside the regular containers. */
 export const isSidecar = (container: Pick<Container, "restartPolicy"> | undefined): boolean =>
   container?.restartPolicy === "Always"

@@ -87,8 +87,8 @@ function tolerationErrors(spec: PodSpec, old: PodSpec): FieldError[] {
 }
 
 /**
- * The new spec with its mutable fields reset to their old values. A Pod with scheduling gates may narrow its node
- * selection.
+ * The new spec with its mutable fields reset to their old values, so that any remaining difference is a forbidden
+ * change. A Pod with scheduling gates may also narrow its node selection.
  */
 function withoutAllowed(spec: PodSpec, old: PodSpec): Readonly<Record<string, unknown>> {
   const images = (
@@ -126,7 +126,7 @@ function isSameSpec(spec: Readonly<Record<string, unknown>>, old: PodSpec): bool
   })
 }
 
-/** Upstream: core validation's ValidatePodStatusUpdate. */
+/** Validates an update of a Pod's status. Upstream: core validation's ValidatePodStatusUpdate. */
 export function statusChangeErrors(pod: Pod, old: Pod): FieldError[] {
   const { status, spec } = pod
   const errors: FieldError[] = []

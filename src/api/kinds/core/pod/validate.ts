@@ -11,7 +11,10 @@ import { validateOs, validatePodSecurity } from "./security.ts"
 import type { Container, PodSpec } from "./types.ts"
 import { validateVolumes } from "./volumes.ts"
 
-/** Upstream: core validation's ValidatePodSpec. `podName` is "" in templates; `isPod` is false there. */
+/**
+ * Validates the spec of a Pod or Pod template. For a template, `podName` is "" and `isPod` is false. Upstream: core
+ * validation's ValidatePodSpec.
+ */
 export function validatePodSpec(spec: PodSpec, podName: string, isPod: boolean, path: string): FieldError[] {
   const { errors, volumes } = validateVolumes(spec.volumes ?? [], podName, isPod, `${path}.volumes`)
   const context = { spec, volumes }
@@ -122,7 +125,8 @@ function claimErrors(list: NonNullable<PodSpec["resourceClaims"]>, path: string)
   })
 }
 
-// A template may leave hostPort unset, because each Pod defaults it.
+// With `hostNetwork`, each `hostPort` must equal its `containerPort`. A template may leave it unset, because each Pod
+// then gets it as a default.
 function hostPortErrors(spec: PodSpec, isPod: boolean, path: string): FieldError[] {
   return (spec.containers ?? []).flatMap(({ ports }, i) =>
     (ports ?? []).flatMap(({ hostPort = 0, containerPort }, j) => {

@@ -25,7 +25,8 @@ type Item = NonNullable<NonNullable<Volume["configMap"]>["items"]>[number]
 type File = NonNullable<NonNullable<Volume["downwardAPI"]>["items"]>[number]
 type Projection = NonNullable<NonNullable<Volume["projected"]>["sources"]>[number]
 
-// In the order in which the server checks them. Any source after the first is forbidden.
+// The volume sources, in the order in which the server checks them. If a volume sets several, all but the first are
+// reported as forbidden.
 const sources: readonly SourceName[] = [
   "emptyDir",
   "hostPath",
@@ -65,7 +66,10 @@ export interface CheckedVolumes {
   readonly volumes: ReadonlyMap<string, Volume>
 }
 
-/** Upstream: core validation's ValidateVolumes. `podName` is "" in templates and while a name is being generated. */
+/**
+ * Validates a Pod's volumes. `podName` is "" in templates and while a name is being generated. Upstream: core
+ * validation's ValidateVolumes.
+ */
 export function validateVolumes(
   list: readonly Volume[],
   podName: string,
@@ -218,7 +222,8 @@ function projectionErrors(list: readonly Projection[], path: string): FieldError
   })
 }
 
-// Upstream reports errors in the token's path under the field path of the whole projection.
+// Validates a projected ServiceAccount token. As upstream, errors in its `path` are reported on the whole projected
+// volume, not on the source.
 function tokenErrors(token: NonNullable<Projection["serviceAccountToken"]>, at: string, path: string): FieldError[] {
   const seconds = token.expirationSeconds ?? 0
   const field = `${at}.serviceAccountToken.expirationSeconds`

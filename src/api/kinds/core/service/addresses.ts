@@ -37,7 +37,8 @@ export function keepAllocated(spec: IServiceSpec, old: IServiceSpec): void {
   dropTypeDependentFields(spec, old)
 }
 
-// Ports are matched by name. A node port that the update still uses is not given to another port.
+// Gives each port without a `nodePort` the one that the old port of the same name had, unless the update uses that node
+// port for another port.
 function keepNodePorts(spec: IServiceSpec, old: IServiceSpec): void {
   const before = old.ports ?? []
   const kept = new Set(

@@ -9,7 +9,10 @@ const path = "spec.clusterIPs"
 /** Whether a Service has no cluster IP, so that its name resolves to its Pods. */
 export const isHeadless = ({ clusterIPs }: ServiceSpec): boolean => clusterIPs?.length === 1 && clusterIPs[0] === "None"
 
-/** Upstream: core validation's ValidateServiceClusterIPsRelatedFields. */
+/**
+ * Validates `clusterIP`, `clusterIPs`, `ipFamilies` and `ipFamilyPolicy`. Upstream: core validation's
+ * ValidateServiceClusterIPsRelatedFields.
+ */
 export function clusterIpErrors(spec: ServiceSpec, old: ServiceSpec | undefined): FieldError[] {
   if (spec.type === "ExternalName") return []
   const { clusterIP = "", clusterIPs = [], ipFamilies = [], ipFamilyPolicy } = spec

@@ -9,7 +9,10 @@ import { labelsCell } from "../../workload-columns.ts"
 export type Service = Served<IService>
 export type ServiceSpec = NonNullable<IService["spec"]>
 
-/** The API server allocates addresses and ports between preparation and validation. */
+/**
+ * The Service kind. The API server allocates cluster IPs and node ports after `prepareForCreate` or `prepareForUpdate`,
+ * and before `validate`.
+ */
 export const service = defineKind<Service>({
   kind: "Service",
   version: "v1",

@@ -12,7 +12,10 @@ import { clusterIpChangeErrors, clusterIpErrors, isHeadless } from "./cluster-ip
 
 type Service = Served<IService>
 
-/** Upstream: core validation's ValidateServiceCreate and ValidateServiceUpdate. */
+/**
+ * Validates a new Service or, if `old` is given, an update. Upstream: core validation's ValidateServiceCreate and
+ * ValidateServiceUpdate.
+ */
 export function validateService(object: Service, old: Service | undefined): FieldError[] {
   const { metadata, spec = {} } = object
   const change = old?.spec ? [...clusterIpChangeErrors(spec, old.spec), ...balancerChangeErrors(spec, old.spec)] : []
