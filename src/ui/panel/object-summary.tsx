@@ -255,8 +255,10 @@ function Conditions({ id, object }: { readonly id: string; readonly object: Json
 function ObjectEvents({ id }: { readonly id: string }) {
   const t = useText()
   const all = useWorld(({ lines }) => lines)
+  // After a rewind, the store still has the later lines.
+  const until = useWorld(({ now, end }) => (now < end ? now : Infinity))
   const lines = all
-    .filter(({ subject }) => subject === id)
+    .filter(({ subject, at }) => subject === id && at <= until)
     .slice(-listedMax)
     .reverse()
   return (
