@@ -20,3 +20,10 @@ export function drawFrom(stream: Stream, below: number): number {
   // Multiply and keep the high bits. The bias is under below / 2 ** 32, too small to affect any simulated quantity.
   return Math.floor(((stream.next() >>> 0) / 4294967296) * below)
 }
+
+const streamPrototype: unknown = Object.getPrototypeOf(xoroshiro128plus(0))
+
+export const isStream = (value: object): value is Stream => Object.getPrototypeOf(value) === streamPrototype
+
+/** Continues the stream whose `getState` returned these numbers. */
+export const streamFromState = (state: readonly number[]): Stream => xoroshiro128plusFromState(state)
