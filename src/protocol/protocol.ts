@@ -6,6 +6,7 @@ import type { Message } from "../why/message.ts"
 import type { LessonResponse, LessonRequest } from "./lesson.ts"
 import type { Evaluated, ScenarioRequest, ScenarioRunView, Reached } from "./scenario.ts"
 import type { ExamView, ResultResponse } from "./grading.ts"
+import type { SnapshotBytes, SnapshotWritten } from "./snapshot.ts"
 import type { Refused } from "./refusal.ts"
 import type { FailureImpactResponse, FailureImpactRequest } from "./failure-impact.ts"
 import type { TrafficInput, TrafficView } from "./traffic.ts"
@@ -30,12 +31,13 @@ export type WorkerRequest =
       readonly topology: JsonObject
       readonly start?: FastForward
       readonly workers?: number
+      readonly snapshot?: SnapshotBytes | undefined
     }
   /**
    * Opens a saved or shared world by replaying it to the time it was saved. Unreadable data is refused, and the open
-   * world stays.
+   * world stays. As with `boot`, the replay starts from `snapshot` if that lies on its way.
    */
-  | { readonly type: "open"; readonly from: Source }
+  | { readonly type: "open"; readonly from: Source; readonly snapshot?: SnapshotBytes | undefined }
   | { readonly type: "pace"; readonly playing: boolean; readonly speed: number }
   | { readonly type: "step" }
   /**
@@ -50,9 +52,9 @@ export type WorkerRequest =
   | { readonly type: "branch/delete"; readonly branch: number }
   /**
    * Requests the data needed to reopen this world. Answered by {@link SaveResponse}, even if the world has been
-   * replaced in the meantime.
+   * replaced in the meantime. With `snapshotKey`, a {@link SnapshotWritten} may follow.
    */
-  | { readonly type: "save"; readonly id: number }
+  | { readonly type: "save"; readonly id: number; readonly snapshotKey?: string | undefined }
   /** Asks for the result file of the exam. */
   | { readonly type: "result"; readonly id: number }
   /** Requests a link to the current time, including the page's view settings. */
@@ -154,6 +156,8 @@ export interface Booted {
   readonly engine: string
   /** For a saved or shared world, the time it was saved. It is replayed until then, and `opened` follows. */
   readonly until?: Micros
+  /** The time of the snapshot that it starts from, if any. */
+  readonly restoredAt?: Micros
   readonly kinds: readonly KindFacts[]
 }
 
@@ -530,6 +534,7 @@ export type WorkerResponse =
   | Refused
   | Recorded
   | SaveResponse
+  | SnapshotWritten
   | ResultResponse
   | Shared
   | Reached

@@ -52,8 +52,8 @@ export interface SaveResponse {
 
 /** The source of a world to reopen. It is untrusted, and validated field by field. */
 export type Source =
-  /** A {@link SaveResponse} that the browser stored. */
-  | { readonly type: "saved"; readonly saved: unknown }
+  /** A {@link SaveResponse} that the browser stored, and the key under which it may have a snapshot. */
+  | { readonly type: "saved"; readonly saved: unknown; readonly snapshotKey?: string }
   /** A link, or the fragment of one. */
   | { readonly type: "link"; readonly link: string }
   /** The text of a file. */

@@ -3,6 +3,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { differencesOf, testRecordings } from "./check-corpus.ts"
 import { testGrading } from "./check-grading.ts"
+import { testSnapshots } from "./check-snapshots.ts"
 import { corrections, pathOf, recordings } from "./files.ts"
 
 const ofKind = (kind: string): string[] => recordings.filter((name) => name.includes(`/${kind}/`))
@@ -13,6 +14,7 @@ const sample = (names: string[], size: number): string[] =>
 
 testRecordings([...sample(ofKind("lessons"), 4), ...sample(ofKind("drills"), 2), ...sample(ofKind("exams"), 1)])
 testGrading(sample(ofKind("drills"), 1))
+testSnapshots([...new Set(["5dc9d231/lessons/operators", ...sample(ofKind("lessons"), 2)])])
 
 test("the corpus has every lesson, drill and exam of 5dc9d231", () => {
   const count = (kind: string): number =>

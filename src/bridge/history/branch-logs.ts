@@ -23,6 +23,10 @@ export class BranchLogs {
     return eventLog
   }
 
+  set(branch: number, eventLog: EventLog): void {
+    this.#eventLogs.set(branch, eventLog)
+  }
+
   remove(branch: number): void {
     this.#eventLogs.delete(branch)
   }

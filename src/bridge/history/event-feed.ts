@@ -41,6 +41,12 @@ export class EventFeed {
     this.#resetLines = true
   }
 
+  /** Switches to a log from a snapshot, and numbers new lines after its own. */
+  resume(eventLog: EventLog): void {
+    this.#next = Math.max(this.#next, ...eventLog.lines.map(({ id }) => id + 1))
+    this.switchTo(eventLog)
+  }
+
   /** `event` is the event whose handling caused the lines, and `revision` is the etcd revision that it wrote. */
   add(at: Micros, messages: readonly Message[], event: EventId = nothing, revision?: number): void {
     if (messages.length === 0) return

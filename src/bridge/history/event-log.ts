@@ -6,6 +6,9 @@ import type { Curve, TimelineView } from "../../protocol/time.ts"
 /** An event's position in the total order. */
 export type EventPosition = Pick<Event, "at" | "from" | "seq">
 
+/** The contents of an event log, for a snapshot. */
+export type EventLogData = Pick<EventLog, "lines" | "dropped" | "activity" | "ready" | "inputsLogged">
+
 /** The most lines per branch. Beyond it, ordinary lines are dropped before interesting ones. */
 const linesMax = 3_000
 /** The number of lines left after trimming. */
@@ -27,6 +30,24 @@ export class EventLog {
   /** The position of the last logged event. Its `seq` is `never` if the whole instant is logged. */
   #covered: EventPosition = { at: 0 as Micros, from: 0 as Event["from"], seq: 0 }
   #inputsLogged = 0
+
+  /** Restores a log that covers everything through `at`. */
+  static from({ lines, dropped, activity, ready, inputsLogged }: EventLogData, at: Micros): EventLog {
+    const log = new EventLog()
+    log.#lines = lines
+    log.#dropped = dropped
+    log.#widthMicros = activity.widthMicros
+    log.#counts = activity.counts
+    log.#ready = ready
+    log.#inputsLogged = inputsLogged
+    log.markInstantCovered(at)
+    return log
+  }
+
+  toData(): EventLogData {
+    const { lines, dropped, activity, ready, inputsLogged } = this
+    return { lines, dropped, activity, ready, inputsLogged }
+  }
 
   get lines(): readonly EventLogLine[] {
     return this.#lines

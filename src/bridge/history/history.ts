@@ -1,9 +1,10 @@
 import { assert } from "../../base/assert.ts"
-import { type Micros } from "../../base/time.ts"
+import { minutes, type Micros } from "../../base/time.ts"
+import type { Checkpoint as KernelCheckpoint } from "../../sim/kernel.ts"
 import type { Input } from "../../sim/recording.ts"
 import type { Trace } from "../../sim/causes.ts"
 import type { ActorId, Body, EventId } from "../../sim/types.ts"
-import { Branches, type Branch } from "./branches.ts"
+import { Branches, isCheckpointOf, type Branch } from "./branches.ts"
 import { ShardedWorld, type Meter, type Checkpoint, type ShardLayout } from "../shards/sharded-world.ts"
 import type { CausalChain } from "../observers/causal-chain.ts"
 import type { LogRequest } from "../observers/log-watch.ts"
@@ -17,6 +18,20 @@ import type { TrafficSeries } from "../../protocol/traffic.ts"
 const eventsPerCancelCheck = 500
 /** While running forward, the number of events between checks for whether to take a checkpoint. */
 const eventsPerCheckpointCheck = 100
+/**
+ * The work that each event before a restored checkpoint is assumed to have taken. It exceeds any real figure, so that a
+ * replay of that past takes checkpoints all the way.
+ */
+const assumedMillisPerEvent = 1
+/** Replaying more than this of the past before a restored checkpoint takes seconds. */
+const longReplay = minutes(10)
+
+/** A checkpoint of a world with one shard, which another session can restore. */
+export interface PortableCheckpoint {
+  readonly kernel: KernelCheckpoint
+  readonly handled: number
+  readonly inputCount: number
+}
 
 /**
  * All branches of a world, and its state at the current time. Before the end of a branch, recorded inputs are replayed
@@ -32,6 +47,8 @@ export class History {
   #nextCheckpointId = 0
   /** The event count at the last check for whether to take a checkpoint. */
   #lastChecked = 0
+  /** The checkpoint from a snapshot. The time before it has checkpoints only as far as it has been replayed since. */
+  #restored: Checkpoint | undefined
 
   private constructor(world: ShardedWorld, branches: Branches, branch: number) {
     this.#world = world
@@ -163,6 +180,39 @@ export class History {
     return true
   }
 
+  /** The current state. Undefined in the middle of an instant, or if other workers hold a part of it. */
+  portableCheckpoint(): PortableCheckpoint | undefined {
+    if (this.#world.shards.length > 1 || this.nextAt <= this.now) return undefined
+    const inputs = this.receivedInputs
+    if ((inputs.at(-1)?.at ?? 0) > this.now) return undefined
+    return { kernel: this.local.kernel.checkpoint(), handled: this.eventsHandled, inputCount: inputs.length }
+  }
+
+  /** Moves a world with one shard to a checkpoint that lies on the current branch, without replaying. */
+  async restore({ kernel, handled, inputCount }: PortableCheckpoint): Promise<void> {
+    const { inputs } = this.branch
+    const id = this.#nextCheckpointId++
+    this.#restored = {
+      id,
+      now: kernel.now,
+      statuses: [this.local.adopt(id, kernel)],
+      handled,
+      workMillis: handled * assumedMillisPerEvent,
+      inputCount,
+      lastInput: inputs[inputCount - 1],
+    }
+    this.#checkpoints.add(this.#restored)
+    this.#branches.extend(this.#branch, inputs, kernel.now)
+    this.#world = await this.#world.fork(this.#restored, inputs)
+    this.onWorld(this.local)
+  }
+
+  /** If a seek would replay a long part of the past that a snapshot skipped, the time at which that replay starts. */
+  startOfLongReplay(branch: Branch, at: Micros): Micros | undefined {
+    const from = this.#checkpoints.nearest(branch, at)?.now ?? (0 as Micros)
+    return from < (this.#restored?.now ?? 0) && at - from > longReplay ? from : undefined
+  }
+
   /** Starts a branch at the current time, without the later inputs. The current state becomes its end. */
   fork(name?: string): Branch {
     const branch = this.#branches.fork(this.branch, this.#world.inputs, this.now, name)
@@ -188,8 +238,15 @@ export class History {
    * called regularly, since the replay may be long.
    */
   async scratch(branch: number, at: Micros, yieldToTasks: () => Promise<void>): Promise<ShardedWorld> {
-    const world = await this.#fork(this.#branches.get(branch), at)
-    await this.#reach(world, at, () => yieldToTasks().then(() => true))
+    const target = this.#branches.get(branch)
+    const world = await this.#fork(target, at)
+    await this.#reach(world, at, async () => {
+      // Keep checkpoints of the past that a snapshot skipped, so that it is replayed only once.
+      const isSkipped = world.now < Math.min(this.#restored?.now ?? 0, target.end)
+      if (isSkipped && this.#checkpoints.shouldAdd(target, world)) await this.#checkpoint(world)
+      await yieldToTasks()
+      return true
+    })
     return world
   }
 
@@ -260,6 +317,10 @@ export class History {
     const branch = this.#branches.extend(this.#branch, this.branch.inputs, world.now)
     if (Math.abs(world.eventsHandled - this.#lastChecked) < eventsPerCheckpointCheck) return
     this.#lastChecked = world.eventsHandled
+    // Later checkpoints count their work from the restored one's, so a replay that passes it must too.
+    const restored = this.#restored
+    if (restored && world.now >= restored.now && isCheckpointOf(branch, restored))
+      world.raiseWorkMillis(restored.workMillis)
     if (!this.#checkpoints.shouldAdd(branch, world)) return
     await this.#checkpoint(world)
     await this.#prune()

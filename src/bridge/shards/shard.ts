@@ -207,6 +207,12 @@ export class LocalShard implements Shard {
     this.#checkpoints.set(id, this.kernel.checkpoint())
   }
 
+  /** Keeps a checkpoint from a snapshot under `id`, and returns the status of a shard that starts from it. */
+  adopt(id: number, checkpoint: Checkpoint): ShardStatus {
+    this.#checkpoints.set(id, checkpoint)
+    return this.fork(id).run({ events: [], inputs: [], until: 0 as Micros, floor: undefined, eventsMax: 0 })
+  }
+
   discardCheckpoints(ids: readonly number[]): void {
     for (const id of ids) this.#checkpoints.delete(id)
   }

@@ -89,6 +89,11 @@ export class ShardedWorld {
     return this.#workMillis
   }
 
+  /** Counts at least this much work so far. */
+  raiseWorkMillis(millis: number): void {
+    this.#workMillis = Math.max(this.#workMillis, millis)
+  }
+
   /** The inputs submitted so far. */
   get inputs(): readonly Input[] {
     return this.#inputs.length === this.#submittedCount

@@ -44,11 +44,12 @@ export class Dispatcher {
   }
 
   async #boot(
-    { seed, topology, start, workers }: Extract<WorkerRequest, { type: "boot" }>,
+    { seed, topology, start, workers, snapshot }: Extract<WorkerRequest, { type: "boot" }>,
     before: Session | undefined,
   ): Promise<Session | undefined> {
     try {
-      return this.#replace(await Session.open(this.#env, newWorldOptions(seed, topology, { start, workers })), before)
+      const options = { ...newWorldOptions(seed, topology, { start, workers }), snapshot }
+      return this.#replace(await Session.open(this.#env, options), before)
     } catch (error) {
       this.#env.respond({
         type: "failed",
@@ -64,13 +65,18 @@ export class Dispatcher {
 
   /** Saved and shared data is external, so a failure to open it is a refusal, not a bug. */
   async #open(
-    { from }: Extract<WorkerRequest, { type: "open" }>,
+    { from, snapshot }: Extract<WorkerRequest, { type: "open" }>,
     before: Session | undefined,
   ): Promise<Session | undefined> {
     try {
       const read = await readSource(from)
-      if (read.ok)
-        return this.#replace(await Session.open(this.#env, savedWorldOptions(read.value.saved), read.value), before)
+      if (read.ok) {
+        const { saved } = read.value
+        // Links, files and the work of another engine are checked by replaying them.
+        const isOwn = from.type === "saved" && saved.engine === engineId
+        const options = { ...savedWorldOptions(saved), snapshot: isOwn ? snapshot : undefined }
+        return this.#replace(await Session.open(this.#env, options, read.value), before)
+      }
       this.#env.respond({ type: "refused", why: because("problem", { problem: read.error }), unopened: true })
     } catch (error) {
       this.#env.respond({ type: "refused", why: because("problem", { problem: String(error) }), unopened: true })

@@ -2,6 +2,9 @@ import { assert } from "../../base/assert.ts"
 import type { Micros } from "../../base/time.ts"
 import type { ActorId, Body } from "../../sim/types.ts"
 import type { Input } from "../../sim/recording.ts"
+import { etcdRevision } from "../../cluster/observe.ts"
+import { EventLog } from "../history/event-log.ts"
+import { hashInputs, type Origin, type WorldSnapshot } from "../history/world-snapshot.ts"
 import { BranchLogs, viewTimeline } from "../history/branch-logs.ts"
 import type { History } from "../history/history.ts"
 import { compareAt } from "../views/compare.ts"
@@ -55,6 +58,28 @@ export class ObservedHistory {
     return this.view.poll(this.history.branch.inputs, whole)
   }
 
+  /** A snapshot of the current state, which must have been polled. Undefined if none can be taken now. */
+  snapshot(origin: Omit<Origin, "inputs">): WorldSnapshot | undefined {
+    const { history } = this
+    // While etcd is down the page shows the objects that it last saw, and only a replay sees them again.
+    if (etcdRevision(history.local.kernel) === 0 && this.view.objects.all.size > 0) return undefined
+    const checkpoint = history.portableCheckpoint()
+    if (!checkpoint) return undefined
+    const log = this.eventFeed.eventLog
+    const eventLog = (history.now < log.coveredUntil ? log.upTo(history.now, checkpoint.inputCount) : log).toData()
+    return { ...origin, inputsHash: hashInputs(history.receivedInputs), checkpoint, eventLog }
+  }
+
+  /** Moves a world that was just opened to a snapshot of its current branch. */
+  async restore({ checkpoint, eventLog }: WorldSnapshot): Promise<void> {
+    const log = EventLog.from(eventLog, checkpoint.kernel.now)
+    this.#branchLogs.set(this.history.branch.id, log)
+    this.eventFeed.resume(log)
+    await this.history.restore(checkpoint)
+    // A pause that the scenario requested before the snapshot has been honored.
+    this.scenarioRuns.pauses()
+  }
+
   /** Returns the scenario run if it has changed, and adds its visible steps to the event log. */
   takeScenarioRun(): ScenarioRunView | null | undefined {
     const { scenarioRuns } = this
@@ -94,7 +119,10 @@ export class ObservedHistory {
     const at = Math.min(requested, target.end) as Micros
     const known = this.#branchLogs.of(target, history.branches).coveredUntil
     if (target === history.branch && history.now === at) return at
-    return (await history.seek(Math.min(at, known) as Micros, branch, shouldContinue)) ? at : undefined
+    const logged = Math.min(at, known) as Micros
+    // A seek shows nothing until it ends, so leave a long replay to the caller, who shows its progress.
+    const goal = history.startOfLongReplay(target, logged) ?? logged
+    return (await history.seek(goal, branch, shouldContinue)) ? at : undefined
   }
 
   /** Compares the current branch with another at the current time. */

@@ -9,6 +9,8 @@ import { LocalShard } from "../shards/shard.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import type { Saved } from "../../sim/recording.ts"
 import type { FastForward, SavedBranch } from "../../protocol/time.ts"
+import type { SnapshotBytes } from "../../protocol/snapshot.ts"
+import { decodeSnapshot, isOnTheWay, type WorldSnapshot } from "../history/world-snapshot.ts"
 import { firstMinute } from "./timing.ts"
 
 /** The parameters for opening a world. */
@@ -23,6 +25,8 @@ export interface WorldOptions {
   readonly start: FastForward
   /** Overrides the number of workers, to test that it does not affect the history. */
   readonly workers?: number | undefined
+  /** Skips a part of the initial fast-forward, if it fits. */
+  readonly snapshot?: SnapshotBytes | undefined
 }
 
 /** The options for a new world. */
@@ -52,11 +56,18 @@ export const savedWorldOptions = ({
   start: { until: now, resume: false },
 })
 
+interface OpenedWorld {
+  readonly topology: Topology
+  readonly history: History
+  /** The snapshot of the options, if the world can be moved to it. */
+  readonly snapshot: WorldSnapshot | undefined
+}
+
 /** Opens a world at time 0, in this worker and any others, or returns an error. */
 export async function openWorld(
   options: WorldOptions,
   env: Pick<WorkerEnvironment, "workers" | "openRemoteShards">,
-): Promise<{ readonly topology: Topology; readonly history: History } | { readonly error: string }> {
+): Promise<OpenedWorld | { readonly error: string }> {
   const { seed, topology: requested } = options
   const topology = readTopology({ ...requested, seed })
   if ("error" in topology) return topology
@@ -67,13 +78,10 @@ export async function openWorld(
     workers > 1
       ? env.openRemoteShards({ seed, topology: requested, epochMicros: options.epochMicros, shards: workers })
       : []
-  return {
-    topology,
-    history: await History.open(
-      [local, ...rest],
-      split ?? { shardOf: () => 0, floor: 1 as Micros },
-      options.branches,
-      options.branch,
-    ),
-  }
+  const layout = split ?? { shardOf: () => 0, floor: 1 as Micros }
+  const history = await History.open([local, ...rest], layout, options.branches, options.branch)
+  const snapshot = options.snapshot && workers === 1 ? await decodeSnapshot(options.snapshot) : undefined
+  const origin = { topology, epochMicros: options.epochMicros, inputs: history.branch.inputs }
+  const fits = snapshot !== undefined && isOnTheWay(snapshot, origin, options.start.until)
+  return { topology, history, snapshot: fits ? snapshot : undefined }
 }

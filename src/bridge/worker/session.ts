@@ -28,6 +28,7 @@ import { inputForScenario } from "../history/scenario-runs.ts"
 import type { Frame, WorkerRequest, TerminalRequest } from "../../protocol/protocol.ts"
 import { nextStepFor, refusalResponses, whyNot, type Refusal } from "./refusals.ts"
 import type { WorkerEnvironment } from "./environment.ts"
+import { SnapshotWriter } from "./snapshot-writer.ts"
 import { Timing } from "./timing.ts"
 import { DiagramFeed } from "../views/diagram-feed.ts"
 import { FileFeed } from "../views/file-feed.ts"
@@ -50,6 +51,7 @@ export class Session {
   readonly #history: History
   readonly #observed: ObservedHistory
   readonly #timing: Timing
+  readonly #snapshots: SnapshotWriter
   readonly #diagram: DiagramFeed
   readonly #files = new FileFeed()
   readonly #outbox = new Outbox()
@@ -77,14 +79,17 @@ export class Session {
     env: WorkerEnvironment,
     topology: Topology,
     options: WorldOptions,
-    history: History,
+    observed: ObservedHistory,
     from: LinkContents | undefined,
   ) {
+    const { history } = observed
     this.#env = env
     this.#topology = topology
     this.#epochMicros = options.epochMicros
     this.#history = history
-    this.#observed = new ObservedHistory(history, this.#soon)
+    this.#observed = observed
+    const isStored = from !== undefined && history.now > 0
+    this.#snapshots = new SnapshotWriter(env, observed, { topology, epochMicros: options.epochMicros }, isStored)
     this.#diagram = new DiagramFeed(history, this.#observed.view.objects, this.#soon)
     this.#timing = new Timing(env.wallMillis, history.now, options.start)
     this.#textSize = options.branches
@@ -101,15 +106,18 @@ export class Session {
       env.respond({ type: "refused", why: because("problem", { problem: world.error }), unopened: true })
       return undefined
     }
+    const observed = new ObservedHistory(world.history, () => new Promise(env.soon))
+    if (world.snapshot) await observed.restore(world.snapshot)
     env.respond({
       type: "booted",
       seed: options.seed,
       epochMicros: options.epochMicros,
       engine: engineId,
       ...(from ? { until: from.saved.now } : {}),
+      ...(world.snapshot ? { restoredAt: world.history.now } : {}),
       kinds: kindFacts(),
     })
-    const session = new Session(env, world.topology, options, world.history, from)
+    const session = new Session(env, world.topology, options, observed, from)
     session.#startLoop()
     return session
   }
@@ -213,7 +221,7 @@ export class Session {
       case "record":
         return this.#record()
       case "save":
-        return this.#save(request.id)
+        return this.#save(request)
       case "result":
         return this.#result(request.id)
       case "share":
@@ -386,7 +394,7 @@ export class Session {
     this.#env.respond({ type: "recorded", recording: this.#recording(), now: this.#history.now, hash })
   }
 
-  async #save(id: number): Promise<void> {
+  async #save({ id, snapshotKey }: Extract<WorldRequest, { type: "save" }>): Promise<void> {
     // Saving must not advance the world. In the middle of an instant, as after a step, there is no hash yet.
     const { now, nextAt } = this.#history
     this.#env.respond({
@@ -394,6 +402,7 @@ export class Session {
       id,
       saved: writeSaved(this.#saved(nextAt > now ? await this.#history.hash() : undefined)),
     })
+    if (snapshotKey !== undefined && !this.#stopped && !this.#timing.isSkipping) this.#snapshots.offer(snapshotKey)
   }
 
   async #result(id: number): Promise<void> {

@@ -223,9 +223,9 @@ export const readDebrief = async (markdown: string, saved: Saved): Promise<Debri
 export const listFaults = async (): Promise<FaultsListed | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "scenario/faults", id }))
 
-/** The data needed to reopen this world in its current state. */
-export const save = async (): Promise<Saved | undefined> =>
-  handle && (await pendingRequests.request(handle, (id) => ({ type: "save", id })))?.saved
+/** The data needed to reopen this world in its current state. A snapshot may follow under `snapshotKey`. */
+export const save = async (snapshotKey?: string): Promise<Saved | undefined> =>
+  handle && (await pendingRequests.request(handle, (id) => ({ type: "save", id, snapshotKey })))?.saved
 
 /** The file that a student hands in; undefined outside an exam. */
 export const examResult = async (): Promise<ExamResult | undefined> =>
@@ -310,6 +310,7 @@ function onMessage(response: WorkerResponse): void {
     case "recorded":
     case "shared":
     case "opened":
+    case "snapshot":
       return
   }
 }

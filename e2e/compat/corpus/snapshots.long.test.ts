@@ -1,0 +1,4 @@
+import { testSnapshots } from "./check-snapshots.ts"
+import { recordings } from "./files.ts"
+
+testSnapshots(recordings)
