@@ -171,7 +171,7 @@ test("a preview shows a saved change", async ({ page }) => {
 })
 
 test("a SCORM package reports status and score to the LMS", async ({ page }) => {
-  const files = new Map(scormPackage(readSite("e2e/output/site"), readCourse(directory), "notes"))
+  const files = new Map(await scormPackage(readSite("e2e/output/site"), readCourse(directory), "notes"))
   const launchPage = await page.evaluate(
     (xml) => new DOMParser().parseFromString(xml, "text/xml").querySelector("resource")?.getAttribute("href"),
     String(files.get("imsmanifest.xml")),

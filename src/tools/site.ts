@@ -9,6 +9,7 @@ import { noticesFor } from "./licenses/notices.ts"
 import { noticesPage } from "./licenses/render.ts"
 import { offlineManifestLine, offlineManifestOf, readSite, type OfflineManifest, type SiteFiles } from "./site-files.ts"
 import type * as SiteArchive from "./site-archive.ts"
+import type * as SiteBootCache from "./site-boot-cache.ts"
 import type * as SiteCourse from "./site-course.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
@@ -27,8 +28,12 @@ export function site(packages: Set<string>): Plugin {
       write("embed.js", await embedScript(plugins))
       write("embed.d.ts", read("src/protocol/embed.ts"))
       write("scorm.js", await classic(join(root, "src/embed/scorm.ts"), plugins))
-      for (const name of ["course", "scenario-archive"]) mkdirSync(join(folder, name), { recursive: true })
-      for (const [path, content] of [...(await builtinCourse()), ...(await scenarioArchive())])
+      for (const name of ["boot", "course", "scenario-archive"]) mkdirSync(join(folder, name), { recursive: true })
+      for (const [path, content] of [
+        ...(await builtinCourse()),
+        ...(await bootSnapshots()),
+        ...(await scenarioArchive()),
+      ])
         write(path, String(content))
       await writeSandboxed(folder, write, plugins)
       // The licences cover the service worker, and the service worker caches the licences.
@@ -53,6 +58,10 @@ export function site(packages: Set<string>): Plugin {
           next,
         )
       })
+      // The engine changes during development, so the development server has no snapshots.
+      middlewares.use("/boot/index.js", (_request, response) =>
+        response.setHeader("content-type", "text/javascript").end('document.currentScript.dataset.json = "{}"'),
+      )
       middlewares.use("/licenses.html", (_request, response) =>
         response.end("The licences page lists what a build contains. Run `npm run build` to generate it."),
       )
@@ -77,6 +86,14 @@ async function builtinCourse(): Promise<SiteFiles> {
 async function scenarioArchive(): Promise<SiteFiles> {
   const { archiveFiles } = (await import(new URL("site-archive.ts", import.meta.url).href)) as typeof SiteArchive
   return archiveFiles()
+}
+
+/** Imported at run time for the same reason. */
+async function bootSnapshots(): Promise<SiteFiles> {
+  const { builtinBootFiles } = (await import(
+    new URL("site-boot-cache.ts", import.meta.url).href
+  )) as typeof SiteBootCache
+  return builtinBootFiles()
 }
 
 /** The script that other pages load to embed clusters. */

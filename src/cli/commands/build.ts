@@ -9,6 +9,7 @@ import { writeSite } from "../site/write-site.ts"
 import { courseProblems, courseWarnings, readCourse } from "../site/course.ts"
 import { scormPackage, writePackage } from "../site/scorm.ts"
 import { builtinLessons } from "../lesson-folders.ts"
+import { withBootFiles } from "../../tools/site-boot.ts"
 import { withCourse } from "../../tools/site-course.ts"
 import type { Library } from "../../lessons/contract.ts"
 
@@ -28,7 +29,7 @@ An earlier build in the directory is replaced. Other files are never overwritten
   run: (args) => reportingErrors("build", () => build(args)),
 }
 
-function build(args: readonly string[]): number {
+async function build(args: readonly string[]): Promise<number> {
   const { values } = parseFlags({
     args: [...args],
     options: {
@@ -43,7 +44,7 @@ function build(args: readonly string[]): number {
   if (values.scorm !== undefined) {
     if (base !== "./") throw new CliError("--base cannot be used with --scorm: the LMS chooses the path")
     const file = resolve(values.out ?? `${values.scorm}.zip`)
-    writePackage(scormPackage(builtSite(), course ?? readCourse(builtinLessons), values.scorm), file)
+    writePackage(await scormPackage(builtSite(), course ?? readCourse(builtinLessons), values.scorm), file)
     console.log(`Wrote the SCORM 1.2 package ${file}`)
     return 0
   }
@@ -53,7 +54,7 @@ function build(args: readonly string[]): number {
   if (statSync(out, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new CliError(`--out: ${out} is not a directory`)
   const site = builtSite()
-  writeSite(withBase(course ? withCourse(site, course) : site, base), out)
+  writeSite(withBase(course ? await withBootFiles(withCourse(site, course), course) : site, base), out)
   console.log(`Wrote the site to ${out}. Serve it under ${base === "./" ? "any path" : base}`)
   return 0
 }

@@ -53,11 +53,11 @@ test("a preview changes only when a file does, and logs errors with their line",
   expect(log).toEqual([expect.stringContaining("no errors"), expect.stringMatching(/lesson\.md:\d+: /)])
 })
 
-test("a SCORM package lists its files, is reproducible and overwrites only an earlier package", () => {
+test("a SCORM package lists its files, is reproducible and overwrites only an earlier package", async () => {
   const directory = newCourse()
   const course = readCourse(directory)
-  expect(() => scormPackage(site, course, "typo")).toThrow("choose one of template")
-  const files = scormPackage(site, course, "template")
+  await expect(scormPackage(site, course, "typo")).rejects.toThrow("choose one of template")
+  const files = await scormPackage(site, course, "template")
   expect(String(files.get("imsmanifest.xml")).match(/<file /g)).toHaveLength(files.size - 1)
   const zip = join(directory, "intro.zip")
   writePackage(files, zip)

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname } from "node:path"
 import { unzipSync, zipSync } from "fflate"
 import type { Library } from "../../lessons/contract.ts"
+import { withBootFiles } from "../../tools/site-boot.ts"
 import { withCourse } from "../../tools/site-course.ts"
 import type { SiteFiles } from "../../tools/site-files.ts"
 import { CliError } from "../errors.ts"
@@ -9,7 +10,7 @@ import { CliError } from "../errors.ts"
 const launchPage = "orrery-scorm.html"
 
 /** The files of a SCORM 1.2 package that holds one lesson or drill. */
-export function scormPackage(site: SiteFiles, library: Library, id: string): SiteFiles {
+export async function scormPackage(site: SiteFiles, library: Library, id: string): Promise<SiteFiles> {
   const lessons = library.courses.flatMap((course) => course.lessons)
   const lesson = lessons.find((each) => each.id === id)
   const drills = lesson ? [] : library.drills.filter(({ name }) => name === id)
@@ -19,7 +20,8 @@ export function scormPackage(site: SiteFiles, library: Library, id: string): Sit
     throw new CliError(`--scorm: there is no lesson or drill ${id}; choose one of ${known.join(", ")}`)
   }
   const courses = lesson ? [{ title, lessons: [lesson] }] : []
-  const files = new Map(withCourse(site, { ...library, courses, drills }))
+  const course = { ...library, courses, drills }
+  const files = new Map(await withBootFiles(withCourse(site, course), course))
   files.set(launchPage, Buffer.from(pageFor(lesson ? "lesson" : "scenario", id, title)))
   return files.set("imsmanifest.xml", Buffer.from(manifestFor(id, title, [...files.keys()])))
 }

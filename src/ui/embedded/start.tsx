@@ -7,6 +7,7 @@ import type { EngineHandle } from "../../protocol/protocol.ts"
 import { setLanguage } from "../../messages/format.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
+import { withSnapshots } from "../saved-clusters/with-snapshots.ts"
 import { settings } from "../state/settings.ts"
 import { listenForShortcuts } from "../shortcuts.ts"
 import { startMessages } from "../text.ts"
@@ -25,9 +26,10 @@ import { markUsed, takeSnapshot, type Snapshot } from "./snapshot.ts"
 import { applyText, enqueue, openFromOptions, seekTo } from "./world.ts"
 
 /** Starts an embedded cluster with the options in the frame's URL. */
-export async function startEmbed(engine: EngineHandle): Promise<void> {
+export async function startEmbed(handle: EngineHandle): Promise<void> {
   const root = document.getElementById("root")
   if (!root) throw new Error("the frame has no element with the id root")
+  const engine = withSnapshots(handle)
   const options = readAddress(location.hash)
   // A frame that is opened in a tab of its own has no host page.
   const host = parent === window ? undefined : options.host

@@ -1,6 +1,6 @@
 import type { Micros } from "../../base/time.ts"
 import type { WorkerResponse, EngineHandle } from "../../protocol/protocol.ts"
-import type { Saved } from "../../protocol/time.ts"
+import { headStart, type Saved } from "../../protocol/time.ts"
 import { showView } from "../diagram/view.ts"
 import { applyDraft, draft, replaceDraft } from "../editor/draft.ts"
 import { checkLimits } from "../editor/limits.ts"
@@ -101,7 +101,9 @@ function continueWithoutContent(options: EmbedOptions, message: string): void {
   else openEmpty(options)
 }
 
-const openEmpty = ({ seed, profile }: EmbedOptions): void => openWorld(seed, profile === undefined ? {} : { profile })
+/** With a manifest it opens paused: from a snapshot, the first minute is over before a request to pause arrives. */
+const openEmpty = ({ seed, profile, manifest }: EmbedOptions): void =>
+  openWorld(seed, profile === undefined ? {} : { profile }, { until: headStart, resume: manifest === undefined })
 
 const hasBegun = ({ now, skipping }: World): boolean => now > 0 && !skipping
 

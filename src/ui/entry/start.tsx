@@ -12,6 +12,7 @@ import { openInitialContent, isNewcomer } from "../lesson/initial-content.ts"
 import { claimCluster } from "../saved-clusters/claim.ts"
 import { startAutosave } from "../saved-clusters/autosave.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
+import { withSnapshots } from "../saved-clusters/with-snapshots.ts"
 import { enableOffline } from "../offline/register.ts"
 import { listenForShortcuts } from "../shortcuts.ts"
 import { prefetchComponents } from "../lazy.tsx"
@@ -21,9 +22,10 @@ import { syncTheme } from "../state/theme.ts"
 const defaultSeed = 1
 
 /** Renders the page at once, while the engine boots its world. */
-export function startPage(engine: EngineHandle, claimed: Promise<SavedCluster | undefined> = claimCluster()): void {
+export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | undefined> = claimCluster()): void {
   const root = document.getElementById("root")
   if (!root) throw new Error("index.html has no element with the id root")
+  const engine = withSnapshots(handle)
   startMessages()
   document.documentElement.lang = setLanguage(navigator.language)
   syncTheme()

@@ -1,7 +1,14 @@
 import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
 import type { Micros } from "../../base/time.ts"
 import type { WorkerResponse, EngineHandle } from "../../protocol/protocol.ts"
-import { firstProfile, latestProfile, type Opened, type Saved, type Source } from "../../protocol/time.ts"
+import {
+  firstProfile,
+  latestProfile,
+  type FastForward,
+  type Opened,
+  type Saved,
+  type Source,
+} from "../../protocol/time.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { openSource, openWorld, pace, save } from "../engine/connection.ts"
 import { refuse, world } from "../engine/world.ts"
@@ -65,7 +72,8 @@ export async function startAutosave(
 function resume(cluster: SavedCluster): void {
   const saved = resumed(cluster)
   const playing = readLastPosition(cluster.id)?.playing ?? true
-  if (!isUntouchedSave(saved)) return open({ source: { type: "saved", saved }, id: cluster.id, playing, cluster })
+  if (!isUntouchedSave(saved))
+    return open({ source: { type: "saved", saved, snapshotKey: cluster.id }, id: cluster.id, playing, cluster })
   // It has no inputs to replay, so boot it again and run to the saved time.
   first = cluster.id
   profileOfFirst = saved.topology["profile"] ?? firstProfile
@@ -74,14 +82,14 @@ function resume(cluster: SavedCluster): void {
 }
 
 /** Starts a new cluster with its own ID. The previous one stays saved. */
-export async function createCluster(seed: number, topology: JsonObject): Promise<void> {
+export async function createCluster(seed: number, topology: JsonObject, start?: FastForward): Promise<void> {
   const id = newId()
   await lockCluster(id)
   // Cancel any restore in progress.
   pendingOpen = undefined
   savedClusters.setState({ id })
   setSelection(undefined)
-  openWorld(seed, topology)
+  openWorld(seed, topology, start)
 }
 
 /** Whether the open cluster is the new one that this page started with, and has had no inputs. */
@@ -99,7 +107,7 @@ export async function openSavedCluster(id: string): Promise<boolean> {
   const cluster = await clusterStore.find(id)
   if (!cluster || !(await lockCluster(id))) return false
   savedClusters.setState({ notice: undefined })
-  open({ source: { type: "saved", saved: resumed(cluster) }, id, playing: false, cluster })
+  open({ source: { type: "saved", saved: resumed(cluster), snapshotKey: id }, id, playing: false, cluster })
   return true
 }
 
@@ -146,7 +154,7 @@ export function share(): void {
 export async function saved(): Promise<Saved | undefined> {
   const { id } = savedClusters.getState()
   const isOpening = pendingOpen !== undefined
-  const session = await save()
+  const session = await save(isOpening || isEmbedded || id === "" ? undefined : id)
   if (session && !isOpening) void storeCluster(id, session)
   return session
 }

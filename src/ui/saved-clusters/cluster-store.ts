@@ -1,6 +1,7 @@
 import { createStore, del, delMany, entries, get, keys, set, type UseStore } from "idb-keyval"
 import { isObject, type Json } from "../../base/json.ts"
 import type { Saved } from "../../protocol/time.ts"
+import { removeSnapshot, withRoomFromSnapshots } from "./snapshot-store.ts"
 
 /** A cluster saved in the browser. */
 export interface SavedCluster {
@@ -70,6 +71,7 @@ export class ClusterStore {
       const originals = (await keys<string>(store)).filter((key) => key.startsWith(`original/${id}/`))
       await delMany([id, ...originals], store)
     })
+    await removeSnapshot(id)
   }
 
   /** Turns a cluster that cannot be opened into a backup. It stays in place if the backup cannot be written. */
@@ -88,7 +90,8 @@ export class ClusterStore {
   async #try<T>(action: (store: UseStore) => Promise<T>): Promise<T | undefined> {
     try {
       this.#store ??= createStore("orrery", "clusters")
-      return await action(this.#store)
+      const store = this.#store
+      return await withRoomFromSnapshots(() => action(store))
     } catch (error) {
       if (error instanceof DOMException && error.name === "QuotaExceededError") this.isFull = true
       else this.isPersistent = false

@@ -1,5 +1,6 @@
 import type { JsonObject } from "../../base/json.ts"
 import type { ScenarioInput } from "../../protocol/scenario.ts"
+import { headStart } from "../../protocol/time.ts"
 import { pace, sendToScenario } from "../engine/connection.ts"
 import { world, worldOpens, type World } from "../engine/world.ts"
 import { isEmbedded } from "./is-embedded.ts"
@@ -25,11 +26,10 @@ interface StartOptions {
 export async function startScenario({ seed, cluster, start, opened }: StartOptions): Promise<boolean> {
   const { booted: before } = world.getState()
   const isReady = canReuseCluster(cluster)
-  if (!isReady) await createCluster(seed, cluster)
+  // Pause after the first minute, so that a seed gives the same run on every machine and from the command line.
+  if (!isReady) await createCluster(seed, cluster, { until: headStart, resume: false })
   opened?.(savedClusters.getState().id)
   if (!(await waitForWorld(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
-  // Pause after the first minute, so that a seed gives the same run on every machine and from the command line.
-  if (!isReady) pace(false, 1)
   if (!(await waitForWorld(({ skipping, now }) => !skipping && now > 0))) return false
   const { refused: known } = world.getState()
   sendToScenario(start)

@@ -1,0 +1,16 @@
+import type { JsonObject } from "../../base/json.ts"
+import { bootIndexPath, bootKey, type BootIndex, type SnapshotBytes } from "../../protocol/snapshot.ts"
+import { loadSiteData } from "./site-data.ts"
+
+let index: BootIndex | undefined
+
+/** The site's snapshot of this new cluster after its first minute, if it has one. Rejects if a file cannot be loaded. */
+export async function loadBootSnapshot(seed: number, topology: JsonObject): Promise<SnapshotBytes | undefined> {
+  index ??= await loadSiteData<BootIndex>(bootIndexPath)
+  const path = index[bootKey(seed, topology)]
+  if (path === undefined) return undefined
+  const binary = atob((await loadSiteData<{ readonly base64: string }>(path)).base64)
+  const bytes = new Uint8Array(binary.length)
+  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i)
+  return bytes
+}
