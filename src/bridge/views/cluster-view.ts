@@ -91,7 +91,8 @@ export class ClusterObserver {
     this.#deciding = []
     this.#decided = []
     this.#revision = 0
-    this.#stale = true
+    // If no object has existed yet, as before `kubeadm init`, etcd's first writes are changes to log.
+    this.#stale = this.#objects.all.size > 0
     this.#moved = true
     this.#refresh()
   }
