@@ -70,7 +70,10 @@ test("an untouched cluster is booted again and run to its saved time; any other 
     { ...saved, now: 3600e6 },
     {},
   ]) {
-    expect(await requestFor(other)).toEqual({ type: "open", from: { type: "saved", saved: other } })
+    expect(await requestFor(other)).toEqual({
+      type: "open",
+      from: { type: "saved", saved: other, snapshotKey: "mine" },
+    })
   }
 })
 
