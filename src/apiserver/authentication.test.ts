@@ -42,7 +42,7 @@ test("a bearer token identifies the user, an unknown token gets a 401, and anony
   expect(world.audit.at(-1)).toMatchObject({ user: "system:anonymous", code: 403 })
 })
 
-test("an invalid token is rejected even if the request also states a user", () => {
+test("an invalid token is rejected even if the request also sets its `user` field", () => {
   const world = new ApiWorld()
   const n = world.send("GET", "/api/v1/pods", undefined, { headers: { authorization: "Bearer x" } })
   world.run(0.5)

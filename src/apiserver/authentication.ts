@@ -22,9 +22,9 @@ export const anonymous: User = deepFreeze({ name: anonymousName, groups: ["syste
 
 /**
  * The authentication stage. Returns the user identified by a client certificate or a bearer token. Invalid credentials
- * get a 401, and a request without any is anonymous. Simulated cluster components put their identity in `request.user`,
- * which is trusted unless their connection's certificate is invalid or ignored.
- * https://kubernetes.io/docs/reference/access-authn-authz/authentication/
+ * get a 401. A request without any is anonymous, or gets a 401 if `config.anonymousAuth` is off. Simulated cluster
+ * components put their identity in `request.user`, which is trusted unless their connection's certificate is invalid or
+ * the server ignores client certificates. https://kubernetes.io/docs/reference/access-authn-authz/authentication/
  */
 export function authenticate(
   state: ApiServerState,

@@ -15,7 +15,10 @@ import type { ApiServerState, DefinitionWork } from "./state.ts"
 import { submitLoopback } from "./submit.ts"
 
 const retry = seconds(1)
-/** Interval between checks for custom objects that are still held by finalizers. */
+/**
+ * Interval between checks of whether a terminating CRD still has custom objects, which their finalizers can keep from
+ * being deleted.
+ */
 const checkInterval = seconds(5)
 
 const definitionsIn = ({ definitions }: ApiServerState): readonly Definition[] => definitions as readonly Definition[]
@@ -66,8 +69,8 @@ const statusOf = (definition: Definition): LoopbackRequest => ({
 })
 
 /**
- * The next requests for a terminating CRD: first set the Terminating condition, then delete the objects in each
- * namespace.
+ * The next requests for a terminating CRD: one that sets the Terminating condition or, once that is set, one per
+ * namespace that deletes the custom objects. Empty if nothing is left to delete.
  */
 function removalOf(state: ApiServerState, context: Context, definition: Definition): readonly LoopbackRequest[] {
   const isBegun = conditionOf(definition, "Terminating")?.reason === "InstanceDeletionInProgress"

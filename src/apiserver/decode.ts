@@ -12,7 +12,10 @@ import { goName, mediaType, objectTypes, yamlType } from "./body.ts"
 import type { Exchange } from "./exchange.ts"
 import { goPackage } from "./output-formats.ts"
 
-/** Rejects a body that is too large or is not JSON, before it is decoded. */
+/**
+ * Rejects a body that is too large or is not a JSON value, before it is decoded. A text body counts as a JSON string,
+ * so its syntax is not checked here.
+ */
 export function checkBody({ body, headers }: HttpRequest, bytesMax: number): Status | undefined {
   if (Number(headers["content-length"] ?? 0) > bytesMax) return requestEntityTooLarge(bytesMax)
   if (body === undefined) return undefined

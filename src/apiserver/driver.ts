@@ -185,7 +185,10 @@ function sendToEtcd(
   return "later"
 }
 
-/** How long a request waits for etcd: the client's `timeout`, at most ten seconds. etcd itself gives up after seven. */
+/**
+ * How long a request waits for etcd: the client's `timeout` parameter, limited to between one and ten seconds, or ten
+ * seconds by default. etcd itself gives up after seven.
+ */
 function etcdTimeout({ origins, parentOf }: ApiServerState, flow: number): Micros {
   const info = origins.get(parentOf.get(flow) ?? flow)?.info
   const text = info && first(info.query, "timeout")

@@ -3,8 +3,8 @@ import { failure, timeout } from "../api/status.ts"
 import type { EtcdError } from "../etcd/client.ts"
 
 /**
- * Converts an etcd error to a Status. As upstream does for unknown errors, the message goes unchanged into a 500
- * without a reason.
+ * Converts an etcd error to a Status. An exceeded deadline becomes a 504 Timeout. Any other message goes unchanged into
+ * a 500 without a reason, as upstream does for unknown errors.
  */
 export const etcdFailure = ({ error }: EtcdError): Status =>
   error === "context deadline exceeded"

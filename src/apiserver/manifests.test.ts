@@ -27,7 +27,7 @@ const failing = readKnownFailures(beside("./manifests-failing.txt"))
 
 const textOf = (value: Json | undefined): string => (typeof value === "string" ? value : "")
 
-/** Yields every object of a served kind in the folder. */
+/** Yields every object in the folder's manifests whose kind is built in and can be listed. */
 function* objectsIn(
   folder: string,
 ): Generator<{ readonly file: string; readonly document: string; readonly kind: Kind; readonly object: JsonObject }> {

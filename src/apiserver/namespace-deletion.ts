@@ -11,7 +11,8 @@ const isNamespace = (object: ApiObject): object is Namespace =>
   object.kind === "Namespace" && object.apiVersion === "v1"
 
 /**
- * Whether a namespace may still contain objects. The namespace controller removes `spec.finalizers` once it is empty.
+ * Whether an object is a namespace that may still contain objects. The namespace controller removes `spec.finalizers`
+ * once the namespace is empty.
  */
 export const holdsContent = (object: ApiObject): boolean =>
   isNamespace(object) && Boolean(object.spec?.finalizers?.length)

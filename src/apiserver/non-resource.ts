@@ -30,8 +30,8 @@ const types = ["application/json"]
 const aggregatedType = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 
 /**
- * Serves non-resource paths: health, version, discovery and the list of paths. Upstream has a separate handler for
- * each.
+ * Serves non-resource paths: health, metrics, version, discovery, OpenAPI and the list of paths. Upstream has a
+ * separate handler for each.
  */
 export function* serveNonResource(server: Server, served: ServedArgs): RequestFlow<HandlerResult | Status> {
   const { info } = served
@@ -44,7 +44,7 @@ export function* serveNonResource(server: Server, served: ServedArgs): RequestFl
   return serveDiscovery(server, served, path) ?? openApi(server, served, path) ?? unknownPath(server, path)
 }
 
-/** The 404 for an unknown path: a Status under a built-in API group, and plain text elsewhere. */
+/** The 404 for an unknown path: a Status under `/api` or a built-in API group, and plain text elsewhere. */
 function unknownPath({ resources }: Server, path: string): HandlerResult | Status {
   const [, root, group = ""] = path.split("/")
   const isServed =
@@ -53,7 +53,7 @@ function unknownPath({ resources }: Server, path: string): HandlerResult | Statu
   return isServed ? noSuchResource() : pageNotFound
 }
 
-/** Serves the OpenAPI documents. A document's URL may include its hash. */
+/** Serves the OpenAPI documents, or returns undefined if the path names none. A hash in the URL's query is ignored. */
 function openApi(
   { resources: { registry } }: Server,
   served: ServedArgs,

@@ -24,7 +24,10 @@ export interface DeleteOptions {
 export const invalidOptions = (kind: string, errors: readonly FieldError[]): Status =>
   invalid({ group: "meta.k8s.io", kind }, "", errors)
 
-/** Reads the delete options from the body, or from the query if there is no body. They are never combined. */
+/**
+ * Reads the delete options from the body, or from the query if the body is missing or empty. The two sources are never
+ * combined.
+ */
 export function deleteOptions({ request, body: { value, problem }, info }: Exchange): DeleteOptions | Status {
   if (request.body !== undefined && !["", ...objectTypes].includes(mediaType(request)))
     return unsupportedMediaType(objectTypes)

@@ -74,7 +74,7 @@ export function* serveRequest(given: Server, served: ServedArgs): RequestFlow<Ha
       : pageNotFound
   if (info.namespace !== "" && !resource.kind.namespaced && info.resource !== "namespaces")
     return resource.kind.defined ? pageNotFound : noSuchResource()
-  // A HEAD request is authorized like a GET, but is then rejected with a 405.
+  // A HEAD request is authorized like a GET, but is then rejected with a 405 unless it is for the `proxy` subresource.
   const routed = request.method === "HEAD" ? methodNotAllowed() : handlerOf(served, resource)
   // The `proxy` subresource forwards every method and media type.
   const isProxy = info.subresource === "proxy" && resource.kind.subresources.includes("proxy")
@@ -110,8 +110,8 @@ const listTypes = [...objectTypes, "application/json;stream=watch"]
 const watchTypes = ["application/json", "application/json;stream=watch"]
 
 /**
- * The output format that the Accept header requests. Subresources that are not part of an object, such as a
- * ServiceAccount's `token`, cannot be converted.
+ * The output format that the Accept header requests. The response cannot be converted for a kind that has no `get`
+ * verb, or for a subresource that has its own kind and no `get` handler, such as a ServiceAccount's `token`.
  */
 function requestedFormat({ request, info }: ServedArgs, { kind }: Resource): OutputFormat | undefined | Status {
   const sub = info.subresource === "" ? undefined : subresourceOf(kind, info.subresource)
@@ -154,7 +154,7 @@ const verbs: Readonly<Record<string, Handler>> = {
   deletecollection: (exchange) => removeCollection(exchange),
 }
 
-/** Verbs that require an object name in the path. Without one they get a 405. */
+/** Verbs that require an object name in the path. Without a name, the request gets a 405. */
 const namedVerbs: readonly string[] = ["update", "patch"]
 
 /** Verbs that work across all namespaces. */

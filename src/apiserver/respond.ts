@@ -42,7 +42,7 @@ export function completeRequest(
   return undefined
 }
 
-/** Removes a request from the in-flight state. */
+/** Removes a request from the server's tables, and from the count of requests in flight. */
 export function forgetRequest(state: ApiServerState, flow: number, { stream, limit }: Origin): void {
   state.origins.delete(flow)
   if (stream) state.flowOfStream.delete(streamKey(stream))
@@ -133,7 +133,7 @@ export function recordAudit(
 /** The name in the request body, for creates that were rejected. */
 const nameIn = ({ request }: Origin): string => (request.body as Partial<ApiObject> | undefined)?.metadata?.name ?? ""
 
-/** Records a rejected request and its reason, so that the interface's "Why?" explanations can cite it. */
+/** Records a rejected request and its reason, so that the web page's "Why?" explanations can cite it. */
 function explain(context: Context, { request, info }: Origin, { code = 500, reason, message = "" }: Status): void {
   context.because({
     say: "apiserver/refused",

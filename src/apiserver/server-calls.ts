@@ -40,11 +40,11 @@ export type ServerCall =
   | { readonly type: "metrics" }
   | { readonly type: "instant" }
   | { readonly type: "uid" }
-  /** Records why a decision was made, for the interface's "Why?" explanations. It does not affect the request. */
+  /** Records why a decision was made, for the web page's "Why?" explanations. It does not affect the request. */
   | { readonly type: "explain"; readonly evidence: Evidence }
   /** Returns the etcd lease to attach new Events to. */
   | { readonly type: "event lease" }
-  /** Deletes each object in a child flow, and returns all results in the same order. */
+  /** Deletes the objects in parallel, each in a flow of its own, and returns all results in the same order. */
   | { readonly type: "remove all"; readonly removals: readonly Removal[] }
   /** Forwards a request to a kubelet. Returns the response, the head of a stream, or an error. */
   | {

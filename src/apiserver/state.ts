@@ -72,7 +72,8 @@ export interface EventLease {
 export interface Upkeep {
   /**
    * `identity` is the name of the server's identity Lease, and `holder` is its `holderIdentity`. `step` is the current
-   * action on it, where "release" deletes the Lease of a previous process. `failures` counts consecutive failed writes.
+   * action on that Lease, where "release" deletes the Lease of a previous process. `failures` counts consecutive failed
+   * writes.
    */
   readonly identity: string
   readonly holder: string

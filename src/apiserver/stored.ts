@@ -27,9 +27,9 @@ export const atRevision = (value: ApiObject, resourceVersion: string): ApiObject
   Object.freeze({ ...value, metadata: Object.freeze({ ...value.metadata, resourceVersion }) })
 
 /**
- * Strips the fields that etcd does not store. The draft must not be modified afterwards. It builds a new object because
- * `delete` would switch V8 to dictionary mode and slow down every later copy, hash and read, by 10 % in an idle cluster
- * of 1,000 nodes.
+ * Strips the fields that etcd does not store. The draft must not be modified afterwards. This builds a new object
+ * because `delete` would switch V8 to dictionary mode and slow down every later copy, hash and read, by 10 % in an idle
+ * cluster of 1,000 nodes.
  */
 export function toValue(draft: ApiObject): Json {
   const { resourceVersion: _revision, selfLink: _link, ...metadata } = draft.metadata

@@ -25,8 +25,8 @@ const at = (object: ApiObject, resourceVersion: string): ApiObject => ({
 })
 
 /**
- * Serves one request on a server whose cache lags etcd, as happens with several API servers. Returns its server calls
- * and the result.
+ * Serves one request on a server whose cache may lag etcd, as happens with several API servers. Returns the types of
+ * the calls that the request made to the server, and the result.
  */
 function serve(
   method: "PUT" | "DELETE",

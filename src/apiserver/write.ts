@@ -238,7 +238,10 @@ function whyPreconditionFails(
 export const uidMismatch = (key: string, expectedUid: string, uid: string | undefined): string =>
   `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${expectedUid}, UID in object meta: ${uid}`
 
-/** A terminating object is deleted when its last finalizer is removed (upstream: ShouldDeleteDuringUpdate). */
+/**
+ * Whether an update completes a deletion: the object is terminating, has no finalizers left, and has a grace period of
+ * 0. Upstream: ShouldDeleteDuringUpdate.
+ */
 function isFinished(draft: ApiObject): boolean {
   const { deletionTimestamp, finalizers, deletionGracePeriodSeconds = 0 } = draft.metadata
   return (

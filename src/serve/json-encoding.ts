@@ -4,8 +4,8 @@ import { isObject, type Json, type JsonObject } from "../base/json.ts"
 const known = new WeakMap<JsonObject, string>()
 
 /**
- * Serializes a body or a watch event. The text of each frozen object is cached for its lifetime, and lists and events
- * are assembled from those cached texts.
+ * Serializes a body or a watch event. The text of each frozen object is cached for as long as the object lives, and
+ * lists and events are assembled from those cached texts.
  */
 export function jsonText(value: Json): string {
   if (!isObject(value)) return written(value)

@@ -16,7 +16,10 @@ export type Listener = (output: GatewayOutput) => void
 
 /** Observes the cluster for the web page that `orrery serve --ui` shows. */
 export interface Observer {
-  /** The cluster handled the events of one instant, and its programs produced these outputs. */
+  /**
+   * Called after the cluster has handled the events due at one simulated time, with their number and the outputs that
+   * its programs produced.
+   */
   ran(events: number, outputs: readonly Json[]): void
   /** A client sent an API request. */
   requested(input: Input): void
@@ -29,7 +32,10 @@ const turnMillis = 8
  * because a Go client shows a timestamp up to two seconds in the future as an age of 0 s.
  */
 const aheadMax = 1_000_000
-/** The largest lag that the simulation catches up on. A longer one, as after the computer slept, is not made up. */
+/**
+ * The largest lag behind the wall clock that the simulation catches up on. A longer one, as after the computer slept,
+ * is not made up.
+ */
 const behindMillisMax = 10_000
 /** Longer waits are split into several Node timers. */
 const sleepMillisMax = 1_000
@@ -54,7 +60,7 @@ export class LiveCluster {
   #timer: NodeJS.Timeout | undefined
   #phase: "booting" | "running" | "stopped" = "booting"
 
-  /** `failed` is called if a failed assertion stops the simulation. */
+  /** `failed` is called if an exception, such as a failed assertion, stops the simulation. */
   constructor(cluster: Setup, speed: Speed, failed: (error: unknown) => void) {
     const { setup, gateway } = withGateway(cluster)
     this.kernel = new Kernel(setup)
@@ -71,7 +77,10 @@ export class LiveCluster {
     return this.kernel.now
   }
 
-  /** Simulated seconds per second while no client waits. */
+  /**
+   * Simulated seconds per wall-clock second. At the speed "max" this is 1, the rate that applies while no request is
+   * open.
+   */
   get speed(): number {
     return this.#speed === "max" ? 1 : this.#speed
   }
@@ -82,8 +91,8 @@ export class LiveCluster {
   }
 
   /**
-   * Runs at full speed, in time slices, until `done`, and then follows the wall clock. Returns false if it was stopped
-   * first.
+   * Runs at full speed, in time slices, until `done` returns true, and then follows the wall clock. Returns false if
+   * the cluster was stopped first.
    */
   async boot(done: () => boolean): Promise<boolean> {
     const limit = (): Micros => (done() ? this.kernel.now : this.kernel.nextAt)
@@ -187,7 +196,10 @@ export class LiveCluster {
     }
   }
 
-  /** The time to run up to: `target`, or later while clients are waiting. */
+  /**
+   * The time to run up to: `target`, which is the simulated time that the wall clock calls for, or later while clients
+   * are waiting.
+   */
   #limit(target: Micros): Micros {
     if (this.#speed === "max")
       return this.#listeners.size > 0 ? (Math.max(this.kernel.nextAt, target) as Micros) : target
@@ -205,7 +217,7 @@ export class LiveCluster {
     }
   }
 
-  /** Sleeps until the next event is due. */
+  /** Sleeps until the next event is due, but for at most `sleepMillisMax`. */
   #sleep(): void {
     const behind = this.kernel.nextAt - this.#limit(this.#pacer.target(performance.now()))
     const millis = Math.ceil(behind / 1_000 / this.speed)

@@ -16,7 +16,10 @@ import { jsonText } from "./json-encoding.ts"
 import { refuseUpgrade, serveUpgrade, type Upgrade } from "./streaming/upgrade.ts"
 import { clusterAuthorization } from "./token.ts"
 
-/** How long a client has to read its response before it is disconnected. */
+/**
+ * How long a client has to read the last data before it is disconnected, when the server shuts down or the client sent
+ * too much.
+ */
 const lingerMillis = 500
 
 /**
@@ -159,8 +162,8 @@ export class RequestHandler {
 
 /**
  * Converts a request for the simulation. The body stays text for the API server to parse, because it may be empty or
- * not JSON. The simulation has no protobuf, so such bodies are converted to JSON. If that fails, the API server rejects
- * them.
+ * not JSON. The simulation has no protobuf, so protobuf bodies are converted to JSON. If that fails, the body is passed
+ * on as text and the API server rejects it.
  */
 function requestOf(
   { method = "GET", url = "/", headers }: IncomingMessage,

@@ -44,8 +44,8 @@ function textOf(request: IncomingMessage, body: Json): string {
 }
 
 /**
- * Encodes header values as UTF-8, as Go does. A warning may quote any field name, and Node rejects characters above one
- * byte and some control characters.
+ * Encodes header values as UTF-8, as Go does, and replaces control characters with spaces. A warning may quote any
+ * field name, and Node rejects characters above one byte and some control characters.
  */
 export const wireHeaders = (headers: HttpResponse["headers"]): Readonly<Record<string, string>> =>
   Object.fromEntries(

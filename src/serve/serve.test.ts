@@ -54,7 +54,7 @@ it("starts with Ready workers and a clock that matches the wall clock", async ()
   expect(Date.parse(creationTimestamp)).toBeLessThan(Date.now() + 1_500)
 })
 
-it("streams a watch as lines of JSON, and ends it when it stops", async () => {
+it("streams a watch as lines of JSON, and ends the watch when the server stops", async () => {
   serving = await Serving.start()
   const watch = await serving.open(`${configMaps}?watch=true`)
   expect(watch.headers["transfer-encoding"]).toBe("chunked")
@@ -91,7 +91,7 @@ it("fails if the port is in use", async () => {
     new AbortController().signal,
   )
   await expect(other).rejects.toThrow("EADDRINUSE")
-  // The running server's kubeconfig is untouched, since both may use the same path.
+  // The failed server must not remove the running server's kubeconfig, because two servers may be given the same path.
   expect(existsSync(kubeconfig)).toBe(true)
 })
 

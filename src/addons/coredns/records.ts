@@ -75,8 +75,8 @@ export function answerOf(question: DnsQuery, zone: Zone, leads: readonly string[
 const reverse = ".in-addr.arpa"
 
 /**
- * Reverse lookup ("10.0.96.10.in-addr.arpa"). Returns undefined if no Service has the address, which may be outside the
- * cluster.
+ * Answers a reverse lookup, such as "10.0.96.10.in-addr.arpa". Returns undefined if the address is not the cluster IP
+ * of any Service, because it may then lie outside the cluster.
  */
 function reverseLookup({ id, name }: DnsQuery, zone: Zone): DnsResponse | undefined {
   const address = name.slice(0, -reverse.length).split(".").reverse().join(".")

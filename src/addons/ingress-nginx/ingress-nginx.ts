@@ -63,7 +63,7 @@ interface IngressState {
   readonly services: Informer
   readonly slices: Informer
   readonly secrets: Informer
-  /** The certificate warnings that were logged last. */
+  /** The certificate warnings found by the last check, kept so that each is logged only when it first appears. */
   warnings?: readonly string[]
   next: number
   /** Whether an injected fault makes the health check fail. */
@@ -76,12 +76,16 @@ const httpsPort = 443
 /** The port of the health check (`--healthz-port`). */
 const healthPort = 10254
 /**
- * `connectMax` is how long to wait for an endpoint (nginx's `proxy_connect_timeout`). When it passes, the
- * "ingress/late" timer fires. `triesMax` is the maximum number of endpoints to try.
+ * `connectMax` is how long to wait for an endpoint to respond before the "ingress/late" timer fires and the next
+ * endpoint is tried (nginx's `proxy_connect_timeout`). `triesMax` is the maximum number of endpoints to try for one
+ * request.
  */
 const connectMax = seconds(5)
 const triesMax = 3
-/** Interval between updates of the addresses in each Ingress's status. */
+/**
+ * The Ingresses' status addresses are updated at multiples of this interval after the process started, if any are out
+ * of date.
+ */
 const statusPeriod = seconds(60)
 /** The controller's own Service. Its endpoints are the addresses at which the controller is reachable. */
 const ownService = "ingress-nginx/ingress-nginx-controller"
@@ -294,7 +298,7 @@ function backendsOf({ services, slices }: IngressState, name: string, port: numb
   return (service && endpointsOf(service, objectsOf<EndpointSlice>(slices), port)) ?? []
 }
 
-/** Retries with another endpoint after one failed to respond. */
+/** Retries a request with another endpoint after one failed to respond. Responds with 504 after `triesMax` tries. */
 function tryNextEndpoint(state: IngressState, context: Context, number: number): void {
   context.cancel(`late/${number}`)
   const proxied = state.proxied.get(number)

@@ -46,9 +46,8 @@ export const annotationOf = ({ metadata }: Ingress, name: string): string | unde
 
 /**
  * Routes a request as ingress-nginx does. An exact host beats a wildcard host, which beats a rule without a host. Then
- * an exact path beats the longest prefix, and the older Ingress wins a tie. Returns undefined if nothing matches.
- *
- * https://kubernetes.io/docs/concepts/services-networking/ingress/#path-types
+ * an exact path beats the longest prefix, and the older Ingress wins a tie. If no path matches, an Ingress's default
+ * backend is used. Returns undefined if none applies.
  */
 export function routeOf(ingresses: readonly Ingress[], host: string, url: string): Route | undefined {
   const [path = "/"] = url.split(/[?#]/)
@@ -85,7 +84,10 @@ function routeTo(ingress: Ingress, { service }: Backend, path: string): Route | 
     : undefined
 }
 
-/** With a rewrite target, nginx treats the path as a regular expression. An invalid one is matched literally. */
+/**
+ * The rule's path as a regular expression, which is how nginx treats it if the Ingress has a rewrite target. Returns
+ * undefined if there is no rewrite target or the expression is invalid, and the path is then matched literally.
+ */
 const patternOf = ({ ingress, path }: Found): RE2JS | undefined =>
   annotationOf(ingress, "rewrite-target") ? compiled(`^${path.path ?? "/"}`, RE2JS.CASE_INSENSITIVE) : undefined
 

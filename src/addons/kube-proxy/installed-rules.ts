@@ -1,7 +1,7 @@
 import { deepFreeze } from "../../base/freeze.ts"
 import type { Chains, Rule, Tables } from "../../net/netfilter.ts"
 
-/** A chain that kube-proxy creates but never uses. If it is missing, the tables were flushed. */
+/** An empty chain that kube-proxy creates only to detect a flush. If it is missing, the tables were flushed. */
 export const canary = "KUBE-PROXY-CANARY"
 
 /** The chains that every sync rewrites. */

@@ -118,7 +118,7 @@ export const kubeProxy: Program<KubeProxyState> = {
   },
 }
 
-/** Whether the rules have been written once. The health check reports this. */
+/** Whether the rules have been written at least once. The health check reports this. */
 export const isSynced = ({ syncedAt }: KubeProxyState): boolean => syncedAt !== undefined
 
 function initialState(

@@ -136,7 +136,7 @@ function endpointsOf(slices: readonly EndpointSlice[], name: string, protocol: s
 
 /**
  * The endpoints that receive traffic: the ready ones or, if there are none, those that are terminating but still
- * serving. Upstream: CategorizeEndpoints.
+ * serving. If `node` is given, only the endpoints on that node are considered. Upstream: CategorizeEndpoints.
  */
 export function servingOf(endpoints: readonly Endpoint[], node?: string): readonly Endpoint[] {
   const existing = node === undefined ? endpoints : endpoints.filter((each) => each.node === node)

@@ -38,8 +38,8 @@ const [mark, reject, drop, accept]: readonly Target[] = [
 ]
 
 /**
- * The jumps from the built-in chains to kube-proxy's chains. They do not depend on any Service. Upstream:
- * iptablesJumpChains.
+ * The rules that do not depend on any Service, such as the jumps from the built-in chains to kube-proxy's chains.
+ * Upstream: iptablesJumpChains.
  */
 const hooks: Tables = deepFreeze({
   nat: {

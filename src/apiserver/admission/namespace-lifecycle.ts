@@ -8,7 +8,7 @@ const immortal = ["default", "kube-system", "kube-public"]
 const namespaces = { group: "", resource: "namespaces" }
 
 /**
- * Rejects creating objects in a missing or terminating namespace, and deleting the three system namespaces.
+ * Rejects creating objects in a missing or terminating namespace, and deleting the namespaces in `immortal`.
  * https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#namespacelifecycle
  */
 export const namespaceLifecycle: AdmissionPlugin = {

@@ -29,7 +29,7 @@ export interface Attributes {
   readonly warnings: string[]
 }
 
-/** After a webhook or policy has changed an object, all mutating plugins run a second time. */
+/** Tracks the second pass of the mutating plugins, which is needed after a webhook or policy has changed the object. */
 export interface Reinvocation {
   isNeeded: boolean
   isSecondPass: boolean

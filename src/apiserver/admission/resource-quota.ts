@@ -38,9 +38,9 @@ export const resourceQuota: AdmissionPlugin = {
 }
 
 /**
- * Charges the write to every ResourceQuota under the etcd prefix `from`. Each pass checks all quotas that are not yet
- * charged and then updates one, so nothing is charged if the first check fails. A conflict repeats the pass. One of the
- * concurrent writers always succeeds, so the loop terminates.
+ * Charges the write to every ResourceQuota under the etcd prefix `from` whose usage it changes. Each pass checks all
+ * quotas that are not yet charged and then updates one, so nothing is charged if any quota rejects the write in the
+ * first pass. A conflict repeats the pass. One of the concurrent writers always succeeds, so the loop terminates.
  */
 function* chargeAll(attributes: Attributes, counter: Counter, from: string): RequestFlow<Status | undefined> {
   const charged = new Set<string>()

@@ -21,8 +21,9 @@ const mirrorAnnotation = "kubernetes.io/config.mirror"
 const tokenSeconds = 3_607
 
 /**
- * Assigns each Pod a ServiceAccount of its namespace, which must exist, and adds the account's pull secrets and a token
- * volume. An account's list of mountable secrets, deprecated since 1.32, is not enforced.
+ * Assigns each new Pod, except a mirror Pod, a ServiceAccount of its namespace, which must exist. Adds a token volume
+ * unless automounting is disabled, and the account's pull secrets if the Pod has none. An account's list of mountable
+ * secrets, deprecated since 1.32, is not enforced.
  * https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#serviceaccount-admission-controller
  */
 export const serviceAccount: AdmissionPlugin = {

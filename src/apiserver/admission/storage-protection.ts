@@ -6,8 +6,8 @@ const finalizers: Readonly<Record<string, string>> = {
 }
 
 /**
- * Adds a finalizer that keeps volumes and claims from being deleted while in use. A controller removes it. Upstream:
- * StorageObjectInUseProtection.
+ * Adds a finalizer to new PersistentVolumes and claims, which keeps them from being deleted while in use. A controller
+ * removes the finalizer. Upstream: StorageObjectInUseProtection.
  */
 export const storageProtection: AdmissionPlugin = {
   name: "StorageObjectInUseProtection",

@@ -13,7 +13,10 @@ function bookmark({ kind }: Resource, revision: number, annotations?: Readonly<R
   }
 }
 
-/** Marks the end of the initial events of a watch that requested them (KEP-3157). */
+/**
+ * The bookmark that marks the end of a watch's initial events, if the client requested them with `sendInitialEvents`
+ * (KEP-3157).
+ */
 export const initialEventsEnd = (resource: Resource, revision: number): WatchEvent =>
   bookmark(resource, revision, { "k8s.io/initial-events-end": "true" })
 

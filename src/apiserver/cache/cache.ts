@@ -55,10 +55,13 @@ function remove(
   return { type: "DELETED", at, revision, key, object: atRevision(previous, String(revision)), previous }
 }
 
-/** Drops changes beyond the age or size limit. As upstream, `cache.floor` rises to the last dropped revision. */
+/**
+ * Drops up to two of the oldest revisions if the history exceeds its age or size limit, but keeps at least
+ * `config.historyMin`. As upstream, `cache.floor` rises to the last dropped revision.
+ */
 export function trimHistory(cache: ResourceCache, now: Micros, config: ApiServerConfig): void {
   const { history } = cache
-  // Drop up to two changes per change added, so that the history shrinks when writes slow down.
+  // This runs once per added change. Dropping up to two revisions lets the history shrink when writes slow down.
   for (let dropped = 0; dropped < 2 && history.size > config.historyMin; dropped++) {
     const [revision, events] = history.first() as [number, readonly CacheEvent[]]
     if (history.size <= config.historyMax && now - (events[0]?.at ?? 0) < config.historyMicros) return

@@ -150,7 +150,10 @@ function noteDefinitions(state: ApiServerState): void {
 const servedKindsOf = (definition: Definition): Json =>
   [definition.spec, definition.status?.acceptedNames ?? null, isTrue(definition, "Established")] as unknown as Json
 
-/** Ends the watches on a CRD's objects when the served kinds change, so that clients reconnect. */
+/**
+ * Handles a change to a CRD. If it was added or deleted, or its served kinds changed, ends the watches on its objects
+ * so that clients reconnect.
+ */
 function onDefinition(state: ApiServerState, context: Context, { type, object, previous }: CacheEvent): void {
   noteDefinitions(state)
   const { spec } = object as Definition

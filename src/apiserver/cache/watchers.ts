@@ -61,9 +61,9 @@ const indexedFields: Readonly<Record<string, string>> = {
 }
 
 /**
- * The key under which a watcher is indexed. It names the narrowest scope that applies: one object ("="), one value of
- * an indexed field (">"), a namespace ("@"), some fields of all objects ("!"), or the whole resource. {@link
- * hasNarrowScopes} relies on how these separators sort.
+ * The key under which a watcher is indexed. It names the first scope that applies: one object ("="), one value of an
+ * indexed field (">"), a namespace ("@"), the fields in `reads` of all objects ("!"), or the whole resource.
+ * `hasNarrowScopes` relies on how these separators sort.
  */
 function scopeOf({ resource, namespace, fields, labels, reads }: WatchPlan): string {
   const name = exactField(fields, "metadata.name")

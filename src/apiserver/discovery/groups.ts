@@ -51,7 +51,7 @@ export interface SubresourceInfo {
   readonly verbs: readonly string[]
 }
 
-/** The kinds of one group version, each with its subresources, sorted by name. */
+/** The kinds of one group version, sorted by plural name, each with its subresources. */
 export const resourcesIn = (
   registry: Registry,
   group: string,

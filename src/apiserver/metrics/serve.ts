@@ -68,7 +68,10 @@ interface Summary {
   }[]
 }
 
-/** Fetches the summaries of these nodes, skipping nodes that are not Ready. */
+/**
+ * Fetches the stats summaries of these nodes, by node name. Omits nodes that are not Ready or whose kubelet does not
+ * respond successfully.
+ */
 function* summariesOf(nodes: readonly Node[]): RequestFlow<ReadonlyMap<string, Summary>> {
   const targets = nodes.flatMap((node) => {
     const kubelet = addressOf(node)

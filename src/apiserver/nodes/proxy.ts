@@ -88,7 +88,7 @@ export function onUpload(
   if (proxy) upload(context, net, proxy.kubelet, items)
 }
 
-/** Cancels the kubelet request of a client that disconnected. */
+/** Cancels the request that was forwarded to a kubelet for a client that has disconnected. */
 export function dropProxy(state: ApiServerState, context: Context, client: Handle): void {
   const flow = state.proxies.byStream.get(streamKey(client)) ?? 0
   const proxy = state.proxies.open.get(flow)

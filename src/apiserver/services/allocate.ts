@@ -116,7 +116,7 @@ function* serviceBlocks({ config }: Exchange): RequestFlow<readonly Cidr[]> {
   return blocksOf(ranges.length > 0 ? ranges : [config.serviceCidr])
 }
 
-/** Picks a free address. A dry run returns the first address of a block instead of a random one. */
+/** Picks a free address at random. A dry run instead returns the network address of the first block. */
 function* chooseAddress(
   blocks: readonly Cidr[],
   taken: ReadonlySet<string>,
@@ -197,8 +197,8 @@ interface PortChange {
 }
 
 /**
- * Updates the allocated ports with compare-and-swap, and retries on conflict. A conflict means that another writer made
- * progress.
+ * Updates the allocated ports with compare-and-swap, and retries on conflict. The retries need no limit, because each
+ * conflict means that another writer succeeded.
  */
 function* changePorts(change: (taken: readonly number[]) => MaybeFlow<PortChange>): RequestFlow<Status | undefined> {
   for (;;) {

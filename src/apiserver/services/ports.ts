@@ -108,7 +108,7 @@ function* allocatePort(
     claimed.add(requested)
     return requested
   }
-  // A dry run allocates nothing and returns numbers outside the range.
+  // A dry run allocates nothing and returns a port outside the range.
   const offset = portOffset(size)
   const index = dryRun
     ? size + 1 + claimed.size

@@ -3,17 +3,15 @@ import { addressAt, formatAddress, networkOf, parseAddress, parseCidr, sizeOf, t
 // The ranges of cluster IPs and node ports. The low part of each, called the static band, is reserved for explicit
 // requests until the rest is exhausted (KEP-3070, KEP-3668).
 
-/** The addresses of Services: `--service-cluster-ip-range`. */
+/** The default of `--service-cluster-ip-range`, from which Services get their cluster IPs. */
 export const serviceCidr = "10.96.0.0/12"
-/** `--service-node-port-range` */
+/** The default of `--service-node-port-range`. */
 export const nodePorts: { readonly base: number; readonly size: number } = Object.freeze({ base: 30_000, size: 2_768 })
 
-/**
- * The size of the static band of a port range, which is allocated last. Upstream: portallocator's calculateRangeOffset.
- */
+/** The size of the static band of a port range. Upstream: portallocator's calculateRangeOffset. */
 export const portOffset = (size: number): number => staticPart(size, 32, 128)
 
-/** The size of the static band of a CIDR, which is allocated last. Upstream: ipallocator's calculateRangeOffset. */
+/** The size of the static band of a CIDR. Upstream: ipallocator's calculateRangeOffset. */
 export const addressOffset = (cidr: Cidr): number =>
   staticPart(Math.min(Number(sizeOf(cidr)), Number.MAX_SAFE_INTEGER), 16, 256)
 
@@ -60,7 +58,10 @@ export const addressesIn = (block = defaultBlock): { readonly size: number; read
   offset: addressOffset(block),
 })
 
-/** The address at an index. The index must be less than the size from {@link addressesIn}. */
+/**
+ * The address at an index, where index 0 is the block's second address. The index must be less than the size from
+ * {@link addressesIn}, and -1 gives the network address.
+ */
 export const serviceAddress = (index: number, block = defaultBlock): string =>
   formatAddress(addressAt(block, index + 1))
 

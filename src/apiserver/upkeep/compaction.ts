@@ -23,8 +23,9 @@ export function armCompaction({ config }: ApiServerState, context: Context): voi
 }
 
 /**
- * Runs every five minutes. Tries to update `turnKey`, which succeeds only if no other server has done so since this one
- * last saw it. The winner compacts etcd up to the revision of its previous attempt.
+ * Runs every `config.compactionMicros`, five minutes by default. Tries to update `turnKey`, which succeeds only if no
+ * other server has done so since this one last saw it. The winner compacts etcd up to the revision of its previous
+ * attempt.
  */
 export function takeCompactionTurn(state: ApiServerState, context: Context): void {
   const { compactionTurn: operand, compactionRevision } = state.upkeep

@@ -25,8 +25,8 @@ const collection = "/apis/networking.k8s.io/v1/ipaddresses"
 
 /**
  * Reconciles IPAddress objects with Services: deletes leaked addresses and recreates missing ones. It runs with each
- * renewal of the server's Lease, every ten seconds, and writes only if something is wrong. Upstream's equivalent, the
- * repair loop of `ipallocator`, runs on every change and checks all Services every three minutes.
+ * renewal of the server's Lease, every ten seconds, and writes only if it finds such an address. Upstream's equivalent,
+ * the repair loop of `ipallocator`, runs on every change and checks all Services every three minutes.
  */
 export function repairAddresses(driver: ApiDriver, state: ApiServerState, context: Context): void {
   if (state.upkeep.repairs.length > 0) return

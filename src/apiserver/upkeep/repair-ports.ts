@@ -62,8 +62,8 @@ export function onPortsResponse(
 }
 
 /**
- * Returns the `ports` that the list should contain. `unused` counts, for each port that no Service uses, the checks
- * that have found it so.
+ * Returns the `ports` that the list should contain. `unused` counts, for each of them that no Service uses, the
+ * consecutive checks that have found it unused.
  */
 function reconcilePorts(
   listed: readonly number[],

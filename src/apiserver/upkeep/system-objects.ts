@@ -22,8 +22,8 @@ const systemTimer = "system-objects"
 const retry = seconds(1)
 
 /**
- * Runs `checks` in order from index `from`, and sends the repair request for the first object that is wrong.
- * `onSystemObjectResponse` then continues with the next check.
+ * Runs `checks` in order from index `from`, and sends the repair request for the first object that is missing or out of
+ * date. `onSystemObjectResponse` then continues with the next check.
  */
 export function ensureSystemObjects(driver: ApiDriver, state: ApiServerState, context: Context, from = 0): void {
   for (let i = from; i < checks.length; i++) {

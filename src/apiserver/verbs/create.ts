@@ -112,7 +112,7 @@ export function* newObject(
     ...(yield* podLimitWarnings(exchange, draft)),
     ...notSimulatedWarnings(kind, draft, undefined, exchange.config.firstRelease),
   )
-  // A dry run skips this check, because upstream makes it in the storage layer, which a dry run never reaches.
+  // A dry run skips this check, because upstream performs it in the storage layer, which a dry run never reaches.
   if (metadata.resourceVersion && !exchange.dryRun)
     return failure(500, undefined, "resourceVersion should not be set on objects to be created")
   return draft

@@ -120,8 +120,9 @@ function changeOf({ resource, config }: Exchange, options: DeleteOptions, curren
 const isDefinition = ({ prefix }: Resource): boolean => prefix === definitionsPrefix
 
 /**
- * Marks an object for graceful deletion, and returns "marked". The grace period of a terminating object can only be
- * shortened, so otherwise it is left alone and the result is "pending". Returns "none" if no grace period applies.
+ * Marks an object for graceful deletion, or shortens the grace period of one that is already terminating, and returns
+ * "marked". Returns "pending", and changes nothing, if the object is already terminating and the request does not
+ * shorten its grace period. Returns "none" if no grace period applies.
  */
 function markGraceful(
   { metadata }: ApiObject,

@@ -8,8 +8,8 @@ import { readStored } from "../lookup.ts"
 import { objectKey, serve } from "../resources.ts"
 
 /**
- * GET of an object. With a resourceVersion it is read from the cache, once that is at least as new. Without one it is
- * read from etcd.
+ * GET of an object. If the request has a resourceVersion, the object is read from the watch cache once the cache has
+ * reached that version. Otherwise it is read from etcd.
  */
 export function* get(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const object = yield* readOne(exchange)

@@ -41,7 +41,7 @@ export function* list(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const last = items.length < selected.length ? items.at(-1) : undefined
   if (last) {
     metadata.continue = continueToken(found.revision, `${keyIn(exchange, last)}\0`)
-    // The remaining count is only reported without selectors.
+    // The remaining count is reported only for a list without selectors.
     if (options.labels.length + options.fields.length === 0)
       metadata.remainingItemCount = selected.length - items.length
   }
@@ -56,7 +56,10 @@ export function* list(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   )
 }
 
-/** Reads the objects of a list from its start, before selectors and the limit are applied. */
+/**
+ * Reads the objects of a list, before selectors and the limit are applied. A continued list is read from the revision
+ * and key in its continue token.
+ */
 export function* find(
   exchange: Exchange,
   options: Pick<ListOptions, "version" | "match" | "fields" | "limit">,

@@ -39,7 +39,7 @@ const patchTypesOf = ({ schema }: Kind): readonly string[] =>
 
 /**
  * PATCH of an object or a subresource. The patch is applied to the latest version, and reapplied if that changes
- * concurrently. Only a patch that sets a resourceVersion can conflict.
+ * concurrently. A concurrent write therefore normally causes a conflict only if the patch sets a resourceVersion.
  */
 export function* patch(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const { resource } = exchange
@@ -114,7 +114,7 @@ export function patchedDraft(exchange: Exchange, type: string, current: ApiObjec
 /**
  * For a status patch that leaves a Pod's spec alone, empties the spec so that it need not be decoded. This saves most
  * of the work and is safe: a status write keeps the stored spec, and neither defaulting nor admission of the status
- * depends on it.
+ * depends on the spec.
  */
 function withoutKeptSpec({ resource, info }: Exchange, patched: JsonObject, current: ApiObject): JsonObject {
   return info.subresource === "status" &&

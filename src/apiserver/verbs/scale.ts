@@ -90,7 +90,10 @@ function* rescale(
   return isFailure(outcome) ? outcome : ok(scaleOf(resource.kind, serve(resource, outcome.object)), exchange)
 }
 
-/** A copy of the object with the Scale's replicas, and with its uid and resourceVersion as preconditions. */
+/**
+ * A copy of the object with the Scale's replicas. The Scale's uid and resourceVersion, if set, are copied too and act
+ * as preconditions.
+ */
 function scaled({ scale: paths }: Kind, current: ApiObject, { metadata, spec }: Scale): ApiObject | Status {
   const draft = draftOf(current)
   if (metadata.uid) draft.metadata.uid = metadata.uid

@@ -15,8 +15,9 @@ const timeoutSecondsMin = 1_800
 
 /**
  * GET of a collection with `watch`. If `resourceVersion` is absent or "0", the watch starts with all existing objects.
- * Otherwise it starts with the changes after that revision. With `sendInitialEvents` it sends all objects and then a
- * bookmark that marks their end. https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-watch
+ * Otherwise it starts with the changes after that revision. `sendInitialEvents` overrides this choice. If it is true
+ * and bookmarks are allowed, a bookmark marks the end of the existing objects.
+ * https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-watch
  */
 export function* watch(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const options = listOptions(exchange)

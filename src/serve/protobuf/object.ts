@@ -141,7 +141,7 @@ function readSpecialType(bytes: Uint8Array, type: "quantity" | "intOrString" | "
   }
 }
 
-/** The fields of a message with at most three fields, none of them repeated. */
+/** The values of fields 1 to 3 of a message, none of which may be a repeated field. */
 function firstThree(bytes: Uint8Array): readonly [WireValue | undefined, WireValue | undefined, WireValue | undefined] {
   const values: WireValue[] = []
   for (const { number, value } of fieldsIn(bytes)) values[number - 1] = value
