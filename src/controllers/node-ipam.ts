@@ -9,9 +9,9 @@ const cursor = "@cursor"
 const taken = (index: number): string => `@cidr/${index}`
 
 /**
- * The node IPAM controller: assigns each Node a Pod CIDR. It continues round-robin from the last one assigned, so a
- * Node that registers again gets a different one. A Node is reconciled when it is new or has no CIDR. Deleting a Node
- * also queues the Nodes that are waiting for a CIDR.
+ * The node IPAM controller: assigns each Node a Pod CIDR. It continues round-robin from the last CIDR assigned, so a
+ * Node that registers again usually gets a different one. A Node is reconciled when it is new or has no CIDR. Deleting
+ * a Node also queues the Nodes that are waiting for a CIDR.
  */
 export const nodeIpam: Controller = {
   name: "node-ipam",

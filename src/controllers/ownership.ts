@@ -75,9 +75,9 @@ interface ClaimOptions<T> {
 }
 
 /**
- * Finds the objects that an owner controls and selects. Objects that no longer match are released and matching orphans
- * are adopted, unless the owner or the orphan is being deleted. Upstream also re-reads the owner from the API server
- * before adopting.
+ * Finds the objects that an owner controls and selects. Unless the owner is being deleted, objects that no longer match
+ * are released, and matching orphans that are not being deleted are adopted. Upstream also re-reads the owner from the
+ * API server before adopting.
  */
 export function claim<T extends ApiObject>(
   owner: ApiObject,

@@ -59,7 +59,7 @@ export const taintEviction: Controller = {
     const seconds = tolerationSeconds(noExecuteTaints(node), pod.spec?.tolerations ?? [])
     if (!node || seconds === undefined)
       return { ...settled, ...forget, ...(scheduled ? { events: [newEvent(pod, "Cancelling deletion of")] } : {}) }
-    // A scheduled eviction keeps its time, even if more taints are added.
+    // A scheduled eviction keeps its time if more taints are added, unless one of them is not tolerated at all.
     const at = seconds === 0 ? view.now : (scheduled?.at ?? ((view.now + seconds * 1_000_000) as Micros))
     if (at > view.now)
       return {

@@ -32,7 +32,7 @@ import { lastDue, nextSyncTime } from "./times.ts"
 
 /**
  * The CronJob controller: creates a Job at each scheduled time, subject to the concurrency policy, and deletes old
- * Jobs. Woken by changes to CronJobs and their Jobs, and 100 ms after each scheduled time.
+ * Jobs. A CronJob is reconciled when it or one of its Jobs changes, and 100 ms after each scheduled time.
  */
 export const cronJob: Controller = {
   name: "cronjob",
@@ -172,7 +172,10 @@ function createDueJob({ own, jobs, seen, key, view }: SyncInput): Plan {
   }
 }
 
-/** Deletes old Jobs, updates the status, and waits for the next scheduled time. */
+/**
+ * Deletes old Jobs and updates the status. If neither is needed, waits for the next scheduled time, unless `isIdle` is
+ * set.
+ */
 function cleanUpAndUpdateStatus({ own, jobs, seen, key, view }: SyncInput, isIdle: boolean, plan: Plan): Plan {
   const events = [
     ...(plan.events ?? []),

@@ -11,7 +11,8 @@ export type Status = NonNullable<CronJob["status"]>
 type Reference = NonNullable<Status["active"]>[number]
 
 /**
- * The name of the Job for the scheduled time `at`. It depends only on that time, so a retry cannot create a second Job.
+ * The name of the Job for the scheduled time `at`. It depends only on the CronJob's name and that time, so a retry
+ * cannot create a second Job.
  */
 export const jobName = ({ metadata }: CronJob, at: Instant): string => `${metadata.name}-${Math.floor(at / 60_000_000)}`
 
@@ -114,7 +115,10 @@ export function computeStatus(
   }
 }
 
-/** Finished Jobs beyond the history limits, earliest start first. Upstream: cleanupFinishedJobs. */
+/**
+ * The finished Jobs beyond the history limits: the completed ones, then the failed ones, each in order of start time.
+ * Upstream: cleanupFinishedJobs.
+ */
 export function outdated({ spec }: CronJob, jobs: readonly Job[]): readonly Job[] {
   const beyond = (end: string, limit: number | undefined): readonly Job[] => {
     const ended = jobs.filter((job) => finishedConditionOf(job)?.type === end).toSorted(byStart)

@@ -5,7 +5,10 @@ import type { CronJob } from "../../api/kinds/batch/job-types.ts"
 
 /** A CronJob's most recent scheduled time, and how many earlier ones were missed. */
 export interface Due {
-  /** The start of the search: the last schedule time, or the CronJob's creation. */
+  /**
+   * The start of the search: the last schedule time or else the CronJob's creation, moved forward to the starting
+   * deadline if that applies and is later.
+   */
   readonly since: Instant
   readonly at: Instant | undefined
   readonly missed: "none" | "few" | "many"

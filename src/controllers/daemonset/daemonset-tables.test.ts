@@ -67,7 +67,10 @@ function checksFailedPods(value: Row): boolean {
   )
 }
 
-/** The table encodes ownership in Pod names, so this only checks that the expected Pods are grouped by node. */
+/**
+ * Checks a row of TestGetNodesToDaemonPods. The row encodes ownership in Pod names, so this only checks that grouping
+ * the expected Pods by node loses none of them.
+ */
 function groups(value: Row): boolean | undefined {
   const desired = given<readonly Pod[] | undefined>(value, "wantedPods")
   if (!desired || given<boolean>(value, "includeDeletedTerminal")) return undefined

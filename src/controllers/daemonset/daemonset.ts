@@ -30,7 +30,7 @@ import { affinityTo, tolerationsOf, eligibilityOf } from "./placement.ts"
 import { stateOf, labelsOf, manage, rollingUpdateStep, statusOf, type DaemonSetState, type PodChanges } from "./pods.ts"
 import { checkDaemonSetWrites } from "./invariants.ts"
 
-/** The most Pods to create, and to delete, in one reconcile. */
+/** The maximum number of Pods to create, and also to delete, in one reconcile. */
 const burst = 250
 const backoffFirst = seconds(1)
 const backoffMax = minutes(15)
@@ -42,8 +42,8 @@ type Failures = Readonly<Record<string, { readonly at: Micros; readonly wait: Mi
  * The DaemonSet controller: runs a Pod on every eligible node, and stores its templates as ControllerRevisions. A
  * template change is rolled out within maxSurge and maxUnavailable, or with OnDelete as old Pods are deleted. A
  * DaemonSet is reconciled when it, its Pods, its revisions or an orphan that it selects changes, and when a new Node or
- * a change of labels or taints affects where it should run. Deleting a Node triggers no reconcile, but the deletion of
- * the Node's Pods does.
+ * a change of a Node's labels or taints affects where it should run. Deleting a Node triggers no reconcile, but the
+ * deletion of the Node's Pods does.
  */
 export const daemonSet: Controller = {
   name: "daemonset",
@@ -167,7 +167,10 @@ function waitForNextSync(
       }
 }
 
-/** Creates and deletes Pods. The status is updated once the cache shows them, or if a request is refused. */
+/**
+ * Creates and deletes Pods. The status is updated by a later reconcile, once the cache shows these changes, or right
+ * away if a request is refused.
+ */
 function applyChanges(
   set: DaemonSet,
   say: string,

@@ -24,8 +24,8 @@ export function historyOf(set: DaemonSet, revisions: readonly ControllerRevision
 export const hashOf = ({ metadata }: ControllerRevision): string => metadata.labels?.[hashLabel] ?? metadata.name
 
 /**
- * The writes that make the current revision the newest and delete its duplicates. If there are duplicates, the Pods are
- * first relabelled with the current revision's hash.
+ * The writes that make the current revision the newest and delete its duplicates. If there are duplicates and some Pods
+ * lack the current revision's hash, returns only the writes that relabel those Pods.
  */
 export function repairWrites({ current, duplicates, old }: History, pods: readonly Pod[]): readonly Write[] {
   if (!current) return []

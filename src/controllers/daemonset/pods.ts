@@ -82,8 +82,8 @@ function byKeepOrder(a: Pod, b: Pod): number {
 export type FailureBackoff = (node: string) => Micros | undefined
 
 /**
- * Ensures one Pod on each eligible node and none on the others, and deletes terminated Pods. Upstream:
- * podsShouldBeOnNode.
+ * The changes that ensure one Pod on each eligible node, delete the Pods of nodes where they may not stay, and delete
+ * terminated Pods. A node may keep a second Pod during a surge. Upstream: podsShouldBeOnNode.
  */
 export function manage(state: DaemonSetState, backoffUntil: FailureBackoff): PodChanges {
   const known = new Set(state.nodes.map(({ metadata }) => metadata.name))
@@ -168,8 +168,8 @@ function replace(state: DaemonSetState, names: readonly string[], maxUnavailable
 }
 
 /**
- * With surge: creates up to maxSurge new Pods beside old ones, and deletes an old Pod once its replacement is
- * available.
+ * With surge: creates new Pods beside old ones, and deletes an old Pod once its replacement is available. maxSurge
+ * limits only the new Pods whose old Pod is still available.
  */
 function surgeUp(
   state: DaemonSetState,

@@ -138,7 +138,7 @@ describe("a Deployment", () => {
     )
   })
 
-  it("only scales while it is paused", () => {
+  it("is scaled but not rolled out while it is paused", () => {
     const world = deployed(2)
     expect(
       Workloads.plain(

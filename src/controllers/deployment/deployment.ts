@@ -55,9 +55,10 @@ interface Rollout {
 }
 
 /**
- * The Deployment controller: keeps one ReplicaSet per template, and scales the newest up while scaling the older ones
- * down. A Deployment is reconciled when it, its ReplicaSets or an orphaned ReplicaSet that it selects changes. With the
- * Recreate strategy, the deletion of one of its Pods also triggers a reconcile.
+ * The Deployment controller: keeps one ReplicaSet per template, and scales the one with the current template (the new
+ * ReplicaSet) up while scaling the others down. A Deployment is reconciled when it, its ReplicaSets or an orphaned
+ * ReplicaSet that it selects changes. With the Recreate strategy, the deletion of one of its Pods also triggers a
+ * reconcile.
  */
 export const deployment: Controller = {
   name: "deployment",
@@ -95,7 +96,8 @@ export const deployment: Controller = {
 
 /**
  * The write that must precede any scaling, if one is needed. It records a pause or resume in the Progressing condition,
- * or updates the revision on the new ReplicaSet and the Deployment.
+ * updates the new ReplicaSet's annotations and `minReadySeconds`, or records that ReplicaSet's revision and a missing
+ * Progressing condition on the Deployment.
  */
 function syncMetadata({ deployment: own, newSet, old, view }: Rollout): Plan | undefined {
   const paused = pauseConditions(own, view.instant)

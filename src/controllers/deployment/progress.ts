@@ -155,7 +155,10 @@ const deadlineOf = ({ spec }: Deployment, { lastUpdateTime }: Condition): Instan
   (((lastUpdateTime ? parseInstant(lastUpdateTime) : undefined) ?? 0) +
     (spec?.progressDeadlineSeconds ?? 0) * 1_000_000) as Instant
 
-/** When to check the progress deadline; undefined if no rollout is in progress. */
+/**
+ * When to check the progress deadline. Undefined if there is no deadline, no rollout is in progress, or the deadline
+ * has already been exceeded.
+ */
 export function nextCheck(deployment: Deployment, status: Status): Instant | undefined {
   const current = conditionIn(status.conditions, progressing)
   if (
@@ -181,8 +184,9 @@ function failureIn(sets: readonly ReplicaSet[]): Condition | undefined {
 }
 
 /**
- * The conditions after recording a pause or resume on Progressing; undefined if it is already recorded. Paused time
- * does not count towards the deadline.
+ * The conditions after recording a pause or resume in the Progressing condition, so that paused time does not count
+ * towards the progress deadline. Undefined if there is nothing new to record, the Deployment has no deadline, or it has
+ * already exceeded it.
  */
 export function pauseConditions(deployment: Deployment, now: Instant): readonly Condition[] | undefined {
   if (!hasDeadline(deployment)) return undefined

@@ -102,8 +102,8 @@ export function withoutUnhealthy(old: readonly ReplicaSet[], max: number): reado
 }
 
 /**
- * The new ReplicaSet sizes after the Deployment was scaled. A single active ReplicaSet gets all replicas. During a
- * rollout, the active ReplicaSets are scaled proportionally.
+ * The new ReplicaSet sizes after the Deployment was scaled. If only one ReplicaSet has replicas, it gets all of them.
+ * During a rolling update, the ReplicaSets that have replicas are scaled proportionally.
  */
 export function rescale(
   deployment: Deployment,

@@ -84,8 +84,9 @@ function multipleBudgetsEvent({ metadata }: Pod, { metadata: { name: budget } }:
 }
 
 /**
- * When a live Pod's DisruptionTarget condition became true. Undefined if it has none, or if the kubelet set it, because
- * the kubelet may need longer than `staleTimeout` to terminate the Pod.
+ * When a Pod's DisruptionTarget condition became true. Undefined if it is not true, or if the Pod is terminating or has
+ * finished. Also undefined if the kubelet set the condition, because the kubelet may need longer than `staleTimeout` to
+ * terminate the Pod.
  */
 function markedAt(pod: Pod | undefined): Instant | undefined {
   const { phase, conditions = [] } = pod?.status ?? {}

@@ -33,8 +33,9 @@ const deletionTimeout = minutes(2)
 const kind = { apiVersion: "policy/v1", kind: "PodDisruptionBudget" }
 
 /**
- * The disruption controller: counts a budget's Pods and computes how many may be evicted, which the API server checks
- * on each eviction. Woken by changes to budgets and to the Pods that they select. Upstream: pkg/controller/disruption.
+ * The disruption controller: counts a PodDisruptionBudget's Pods and computes how many may be evicted, which the API
+ * server checks on each eviction. A budget is reconciled when it or a Pod that it selects changes. Upstream:
+ * pkg/controller/disruption.
  */
 export const disruption: Controller = {
   name: "disruption",

@@ -11,7 +11,10 @@ export interface Expected {
   readonly count: number
   /** The number that must be healthy. */
   readonly healthy: number
-  /** The number of Pods without a controller, which a percentage cannot account for. */
+  /**
+   * The number of Pods without a controller, which are missing from `count` when it is based on the controllers'
+   * desired replicas.
+   */
   readonly unmanaged: number
 }
 

@@ -35,9 +35,9 @@ const component = "endpoint-controller"
 const overCapacity = "endpoints.kubernetes.io/over-capacity"
 
 /**
- * The endpoints controller: maintains the legacy Endpoints object of each Service. Woken by Services, by changes to a
- * Pod's address, readiness, deletion or labels, and by deletions (but not edits) of Endpoints. At startup it also
- * deletes Endpoints whose Service is gone.
+ * The endpoints controller: maintains the legacy Endpoints object of each Service. A Service is reconciled when it
+ * changes, when a Pod's address, readiness, deletion or labels change, and when its Endpoints object is deleted (but
+ * not when it is edited). At startup the controller also deletes Endpoints whose Service is gone.
  */
 export const endpoints: Controller = {
   name: "endpoints",
@@ -133,7 +133,7 @@ function isCurrent({ subsets = [], metadata }: Endpoints, desired: readonly Subs
   )
 }
 
-/** The Pods whose subset or readiness has changed. */
+/** The Pods whose subset or readiness has changed, or all Pods if the number of subsets has changed. */
 function movedPods(
   pods: readonly Pod[],
   before: readonly Subset[],

@@ -14,8 +14,8 @@ export type ServicePort = NonNullable<ServiceSpec["ports"]>[number]
 export const headlessLabel = "service.kubernetes.io/headless"
 
 /**
- * Whether the controllers manage this Service's endpoints. The endpoints of a Service without a selector are managed by
- * someone else, and an ExternalName Service has none.
+ * Whether the endpoints and EndpointSlice controllers manage this Service's endpoints. The endpoints of a Service
+ * without a selector are managed by its user or another controller, and an ExternalName Service has none.
  */
 export const hasOwnEndpoints = (service: Service): boolean =>
   service.spec?.type !== "ExternalName" && selectorOf(service) !== undefined
@@ -40,9 +40,9 @@ const servicesOf = (pod: Pod, view: View): readonly string[] =>
     .map(keyOf)
 
 /**
- * The Services whose endpoints a Pod change may affect. A change of address, readiness or deletion affects those that
- * select the Pod. A change of labels affects those that start or stop selecting it. Other changes are ignored.
- * Upstream: endpointslice's GetPodUpdateProjectionKey.
+ * The Services whose endpoints a Pod change may affect. A change of address or readiness, or any change to a
+ * terminating Pod, affects those that select the Pod. A change of labels affects those that start or stop selecting it.
+ * Other updates are ignored. Upstream: endpointslice's GetPodUpdateProjectionKey.
  */
 export function affectedServices(
   { object, before }: Pick<SourceChange, "object" | "before">,
@@ -73,7 +73,10 @@ const labelsAndHostname = ({ metadata, spec }: Pod): Json => [
   spec?.subdomain ?? "",
 ]
 
-/** Whether a Pod should be listed as an endpoint. Terminated Pods and Pods without an IP are not. */
+/**
+ * Whether a Pod should be listed as an endpoint. Finished Pods and Pods without an IP are not listed, and terminating
+ * Pods only if `includeTerminating` is set.
+ */
 export function hasEndpoint({ metadata, status }: Pod, includeTerminating: boolean): boolean {
   if (status?.phase === "Failed" || status?.phase === "Succeeded") return false
   if (!status?.podIP && !status?.podIPs?.length) return false

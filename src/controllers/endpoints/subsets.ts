@@ -149,7 +149,8 @@ export const portOf = (
 ): Port => ({ ...(name ? { name } : {}), port, protocol, ...(appProtocol === undefined ? {} : { appProtocol }) })
 
 /**
- * Truncates to 1,000 addresses, ready ones first and proportionally across subsets. Returns undefined if they all fit.
+ * Truncates the subsets to 1,000 addresses in total. It keeps ready addresses in preference to others, and cuts each
+ * subset proportionally. Returns undefined if all addresses fit.
  */
 export function truncated(subsets: readonly Subset[]): readonly Subset[] | undefined {
   const count = (of: "addresses" | "notReadyAddresses"): number =>

@@ -11,7 +11,10 @@ export type Port = NonNullable<EndpointSlice["ports"]>[number]
 
 export const zoneOf = ({ metadata }: Node): string => metadata.labels?.["topology.kubernetes.io/zone"] ?? ""
 
-/** Converts a Pod to an endpoint. A terminating Pod is not ready, but may still be serving. */
+/**
+ * Converts a Pod to an endpoint. A terminating Pod may still be serving, but is not ready unless the Service sets
+ * `publishNotReadyAddresses`.
+ */
 export function endpointOf(pod: Pod, node: Node | undefined, service: Service, addressType: string): Endpoint {
   const serving = isReady(pod)
   const terminating = pod.metadata.deletionTimestamp !== undefined
@@ -48,7 +51,9 @@ export const hashOf = derived(({ addresses, hostname = "", targetRef }: Endpoint
   JSON.stringify([addresses.toSorted(), hostname, targetRef?.namespace ?? "", targetRef?.name ?? ""]),
 )
 
-/** Whether two endpoints with the same hash are equal, ignoring hints. */
+/**
+ * Whether two endpoints with the same `hashOf` also have the same node, zone, conditions and target. Hints are ignored.
+ */
 export function equalBeyondHash(a: Endpoint, b: Endpoint): boolean {
   const facts = ({ nodeName, zone, conditions = {}, targetRef }: Endpoint): Json => {
     const { resourceVersion: _revision, ...target } = targetRef ?? {}

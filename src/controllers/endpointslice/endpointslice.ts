@@ -131,7 +131,9 @@ const filtersOf = derived<Service, Record<"listed" | "ready", (pods: readonly Po
 
 const isReady = ({ status }: Pod): boolean => conditionIn(status.conditions, "Ready")?.status === "True"
 
-/** Describes the new or changed Pods, for the message that explains this write to the user. */
+/**
+ * Describes up to five of the new or changed Pods, for the message that explains the EndpointSlice writes to the user.
+ */
 function describeChanges(pods: readonly Pod[]): JsonObject {
   const descriptions = pods
     .slice(0, 5)
@@ -143,8 +145,8 @@ function describeChanges(pods: readonly Pod[]): JsonObject {
 }
 
 /**
- * A Service's address types. Services from before dual-stack have no ipFamilies, so the type is inferred from the
- * cluster IP.
+ * A Service's address types. A Service from before dual-stack has no ipFamilies, so its type is inferred from its
+ * cluster IP, and it gets both types if it is headless.
  */
 export function addressTypes({ spec }: Service): readonly string[] {
   if (spec?.ipFamilies?.length) return spec.ipFamilies

@@ -143,7 +143,10 @@ function bestFit(fillings: readonly Filling[], count: number): Filling | undefin
 const unreserved = (labels: Readonly<Record<string, string>> = {}): Json =>
   Object.fromEntries(Object.entries(labels).filter(([key]) => !reserved.includes(key)))
 
-/** The Service's labels, plus the service-name and managed-by labels. */
+/**
+ * The labels of a Service's slices: the Service's own, plus the service-name and managed-by labels, and the headless
+ * label if the Service is headless.
+ */
 function labelsFor(service: Service): Record<string, string> {
   const own = unreserved(service.metadata.labels) as Record<string, string>
   return {
@@ -199,7 +202,10 @@ export function isSamePlaceholder(a: Draft, b: Draft): boolean {
   return equalJson(facts(a), facts(b))
 }
 
-/** Turns a delete of one of the Service's own slices and a create into a single update. */
+/**
+ * Merges pairs of a delete and a create into updates, which reuse the deleted slice's name. Only slices that the
+ * Service owns are reused.
+ */
 function reuse(service: Service, { create, update, remove }: Changes): Changes {
   const fresh = [...create]
   const renamed: Draft[] = []

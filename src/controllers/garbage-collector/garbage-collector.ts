@@ -29,9 +29,9 @@ import {
 
 /**
  * The garbage collector: deletes objects whose owners are all gone. With foreground deletion, an owner is removed after
- * its dependents. With orphan deletion, the dependents' references to it are removed first. An object is reconciled
- * when it is added, starts terminating, or changes owners or finalizers. Deleting an owner also queues its dependents,
- * and deleting a dependent or changing its owners queues its previous owners.
+ * its blocking dependents. With orphan deletion, the dependents' references to the owner are removed first. An object
+ * is reconciled when it is added with owners, starts terminating, or changes owners or finalizers. Deleting an owner
+ * also queues its dependents, and deleting a dependent or changing its owners queues its previous owners.
  */
 export const garbageCollector: Controller = {
   name: "garbage-collector",
@@ -73,7 +73,10 @@ function affectedKeys({ source, key, object, before }: SourceChange<AnySource>, 
 const deletionState = ({ metadata }: ApiObject): string =>
   `${metadata.deletionTimestamp !== undefined} ${metadata.finalizers?.join() ?? ""}`
 
-/** Removes the owner references from an object's dependents, then its orphan finalizer. */
+/**
+ * Orphan deletion: removes the references to an object from its dependents, and removes its orphan finalizer once no
+ * dependent is left.
+ */
 function orphan(item: Item, view: View): Plan {
   const { uid = "" } = item.object.metadata
   const dependents = dependentsOf(uid, view)

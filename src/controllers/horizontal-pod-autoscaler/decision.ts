@@ -25,7 +25,7 @@ import type { Settings } from "./settings.ts"
 
 export type Autoscaler = Served<IHorizontalPodAutoscaler>
 
-/** The status as Go serializes it: `currentMetrics` is null until the controller has measured them. */
+/** The status as Go serializes it: `currentMetrics` is null if the last sync evaluated no metrics. */
 export interface AutoscalerStatus {
   readonly currentReplicas?: number
   readonly desiredReplicas: number
@@ -393,7 +393,10 @@ function rescaled(
   }
 }
 
-/** Sets a condition in place. lastTransitionTime changes only with the status. Upstream: setConditionInList. */
+/**
+ * Sets a condition, which keeps its position if it is already in the list. lastTransitionTime changes only with the
+ * status. Upstream: setConditionInList.
+ */
 export function withCondition(conditions: readonly Condition[], next: Condition, now: Instant): readonly Condition[] {
   const at = conditions.findIndex(({ type }) => type === next.type)
   const since = at >= 0 && conditions[at]?.status === next.status ? conditions[at].lastTransitionTime : formatTime(now)

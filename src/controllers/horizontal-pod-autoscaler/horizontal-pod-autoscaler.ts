@@ -91,7 +91,7 @@ const clearedResponses = (key: string, view: View): Readonly<Record<string, null
     ].map((each) => [each, null]),
   )
 
-/** Waits for the next sync. The first comes one full period after the autoscaler appears. */
+/** Waits for the next sync. An autoscaler's first sync comes one full period after it appears. */
 function waitForNextSync(
   { autoscaler, key, view }: SyncInput,
   due = plus(view.now, period),
@@ -221,7 +221,9 @@ function withoutScale(input: SyncInput, why: string): Plan {
   return report(input, { ...status, conditions }, [{ type: "Warning", reason: "FailedGetScale", message: why }])
 }
 
-/** Writes the status if it has changed. */
+/**
+ * Ends a sync without a rescale: records the Events, writes the status if it has changed, and schedules the next sync.
+ */
 function report(
   input: SyncInput,
   status: AutoscalerStatus,

@@ -18,7 +18,7 @@ export interface Tolerance {
 /** The replica count that one metric proposes. */
 export interface Proposal {
   readonly replicas: number
-  /** The average usage per Pod, in thousandths. */
+  /** The usage in thousandths: the average per Pod, or the total if it comes from `byTotal`. */
   readonly usage: number
   /** The average usage as a percentage of the requests. */
   readonly utilization?: number
@@ -161,7 +161,8 @@ function proposed(workload: Workload, samples: Samples, resource: string, { load
   const waits = unready.size > 0 && ratio > 1
   if (!waits && missing.size === 0)
     return isWithin(tolerance, ratio) ? stay : success({ replicas: Math.ceil(ratio * ready), ...usageFields })
-  // Missing samples dampen the change: they count as zero when scaling up, and as fully used when scaling down.
+  // Missing samples dampen the change: they count as zero when scaling up, and as the value from `guess` when scaling
+  // down.
   if (ratio !== 1) for (const name of missing) values.set(name, ratio < 1 ? guess(name) : 0)
   if (waits) for (const name of unready) values.set(name, 0)
   const second = load(values)

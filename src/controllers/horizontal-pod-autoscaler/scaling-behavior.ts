@@ -45,7 +45,7 @@ export interface LimitedReplicas {
 
 const before = (now: Instant, time: Micros): Instant => (now - time) as Instant
 
-/** Appends to a log, reusing the slot of the last expired entry so that the log stays bounded. */
+/** Adds an entry to a log. It overwrites the last expired entry if there is one, so that the log stays bounded. */
 function logged<T>(log: readonly T[], next: T, isOld: (entry: T) => boolean): readonly T[] {
   const old = log.findLastIndex(isOld)
   return old < 0 ? [...log, next] : log.with(old, next)
@@ -163,7 +163,10 @@ function policyLimitOf(
 const changedIn = (log: readonly Rescale[], periodSeconds: number, now: Instant): number =>
   log.reduce((sum, { change, at }) => (at > before(now, seconds(periodSeconds)) ? sum + change : sum), 0)
 
-/** Records a scale event for as long as the longest policy period. Upstream: storeScaleEvent. */
+/**
+ * Records a scale event, which is kept for at least the longest policy period. Nothing is recorded for an autoscaler
+ * without `spec.behavior`. Upstream: storeScaleEvent.
+ */
 export function withRescale(
   history: ScalingHistory,
   behavior: Behavior | undefined,

@@ -5,7 +5,7 @@ export type Indexes = ReadonlySet<number>
 
 export const indexAnnotation = "batch.kubernetes.io/job-completion-index"
 
-/** Parses a list of indexes, skipping invalid entries and those beyond `completions`. */
+/** Parses a list of indexes, skipping invalid entries and indexes that are not below `completions`. */
 export function indexesIn(text: string | undefined, completions: number): Indexes {
   const found = new Set<number>()
   for (const part of (text ?? "").split(",")) {

@@ -50,8 +50,9 @@ const orphan = "orphan/"
 
 /**
  * The Job controller: runs Pods until enough have succeeded or too many have failed. A finalizer keeps each finished
- * Pod until its uid is in the status, so that it is counted exactly once. Woken immediately by Job spec changes and by
- * orphaned Pods, whose finalizer it removes. Changes to Pods and Job statuses are batched for one second.
+ * Pod until its uid is in the status, so that it is counted exactly once. A change to a Job's spec is reconciled
+ * immediately, while changes to its Pods and its status are batched for one second. The controller also removes the
+ * finalizer from Pods whose Job is gone.
  */
 export const job: Controller = {
   name: "job",

@@ -18,8 +18,8 @@ export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.in
 export const waitsForEnd = ({ spec }: Job): boolean => spec?.podReplacementPolicy === "Failed"
 
 /**
- * Whether a Pod counts as failed. Unless `podReplacementPolicy` is Failed, so does a deleted Pod that has not
- * succeeded, since it may never report a final phase.
+ * Whether a Pod counts as failed. Its phase is Failed, or it is being deleted without having succeeded and may never
+ * report a final phase. The second case does not count if `podReplacementPolicy` is Failed.
  */
 export const isFailed = (pod: Pod, job: Job): boolean =>
   pod.status?.phase === "Failed" ||
@@ -74,8 +74,9 @@ export function failsIndex(job: Job, pod: Pod): boolean {
 }
 
 /**
- * The last failed Pod of each index. It is kept until its replacement exists and has taken over its failure count.
- * Upstream: getPodsWithDelayedDeletionPerIndex.
+ * By completion index, the failed Pods that must keep their finalizer until a replacement exists and has taken over
+ * their failure count. Only the latest Pod of an unfinished index qualifies. Upstream:
+ * getPodsWithDelayedDeletionPerIndex.
  */
 export function podsWithDelayedDeletion(
   job: Job,

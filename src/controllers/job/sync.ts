@@ -39,7 +39,7 @@ export interface PodChanges {
   readonly wait: Micros
 }
 
-/** The most Pods to create or delete in one sync. */
+/** The maximum number of Pods to create or delete in one sync. */
 const burst = 500
 
 const uncountedIn = ({ status }: Job): readonly string[] => [
@@ -175,7 +175,7 @@ function restartsTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
   return restarts >= Math.max(1, spec.backoffLimit ?? 6)
 }
 
-/** When activeDeadlineSeconds expires; Infinity if there is no deadline or the Job is not started. */
+/** When activeDeadlineSeconds expires. Infinity if the Job has no deadline, has not started or is suspended. */
 export function deadlineOf({ spec, status }: Job): number {
   const began = status?.startTime && !spec?.suspend ? parseInstant(status.startTime) : undefined
   return began === undefined || spec?.activeDeadlineSeconds === undefined

@@ -42,8 +42,8 @@ function withPodCounts(
 }
 
 /**
- * Whether a finished Pod's finalizer can be removed. A failed Pod may still be needed to pass its failure count to its
- * replacement.
+ * Whether a Pod's finalizer can be removed: the Job is being deleted or is finishing, or the Pod has finished. A failed
+ * Pod in `kept` is still needed, to pass its failure count to its replacement.
  */
 function canRemoveFinalizer({ job, kept }: JobState, pod: Pod, isFinishing: boolean): boolean {
   if (job.metadata.deletionTimestamp !== undefined || isFinishing || pod.status?.phase === "Succeeded") return true

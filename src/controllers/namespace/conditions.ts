@@ -16,7 +16,10 @@ export interface DeletionResult {
   readonly undiscovered?: readonly string[]
 }
 
-/** The conditions of a terminating namespace, in order, with their reasons and messages when there is no problem. */
+/**
+ * The conditions of a terminating namespace, in order, each with the reason and message that it has when there is no
+ * problem.
+ */
 const healthy: readonly (readonly [type: string, reason: string, message: string])[] = [
   ["NamespaceDeletionDiscoveryFailure", "ResourcesDiscovered", "All resources successfully discovered"],
   ["NamespaceDeletionGroupVersionParsingFailure", "ParsedGroupVersions", "All legacy kube types successfully parsed"],

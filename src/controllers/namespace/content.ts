@@ -49,7 +49,7 @@ function typesIn(reply: Reply | undefined): readonly NamespacedType[] {
       readonly verbs: readonly string[]
     }[]
   }
-  // Skips read-only resources, such as metrics.
+  // Skip cluster-scoped resources, subresources, and read-only resources such as metrics.
   return resources
     .filter(({ name, namespaced, verbs }) => namespaced && !name.includes("/") && verbs.includes("deletecollection"))
     .map(({ name }) => ({ ...parseApiVersion(groupVersion), plural: name, namespaced: true }))
@@ -94,8 +94,8 @@ export function remainingOf(kind: NamespacedType, { items }: Deleted, namespace:
 }
 
 /**
- * The longest grace period of a Pod that has not terminated, or 0 if that much time has passed since the namespace was
- * deleted.
+ * The longest grace period, in seconds, of the Pods that have not terminated, or 0 if that much time has passed since
+ * the namespace was deleted.
  */
 function graceLeft(pods: readonly Pod[], { metadata }: Namespace, now: Instant): number {
   const running = pods.filter(({ status }) => status?.phase !== "Succeeded" && status?.phase !== "Failed")

@@ -26,7 +26,10 @@ import {
   type Remaining,
 } from "./content.ts"
 
-/** The delay before deleting content, because other components may not have seen the namespace's deletion yet. */
+/**
+ * The delay before deleting a namespace's content, because other components may not have seen the namespace's deletion
+ * yet.
+ */
 const initialDelay = seconds(5)
 const retryFirst = millis(5)
 const retryMax = seconds(60)
@@ -41,7 +44,10 @@ interface Progress {
   readonly uid: string
   /** The last resourceVersion of the namespace that was processed. */
   readonly seen: string
-  /** When the next attempt is due; undefined during an attempt. */
+  /**
+   * When the next attempt is due. It is cleared when an attempt starts, and set again if the namespace changes
+   * meanwhile.
+   */
   readonly due: Micros | undefined
   readonly step: "idle" | "pods" | "types" | "rest" | "empty"
   readonly failures: number
@@ -59,7 +65,8 @@ interface Progress {
 export const namespace: Controller = {
   name: "namespace",
   account: "namespace-controller",
-  // 20 times the default QPS and 100 times the burst, because it sends a request for every type.
+  // These are 20 times the default QPS and 100 times the default burst, because the controller sends a request for
+  // every resource type.
   qps: 400,
   burst: 3_000,
   workers: 10,
@@ -160,7 +167,10 @@ function afterPods(found: Namespace, progress: Progress, view: View): Plan {
   return discover(found, { ...progress, step: "types" }, view)
 }
 
-/** Discovers the API groups that are not built in, and their types. */
+/**
+ * Discovers the API groups that are not built in, and their types. Once all are known, deletes the objects of every
+ * type other than Pods.
+ */
 function discover(found: Namespace, progress: Progress, view: View): Plan {
   const { name } = found.metadata
   const key = (path: string): string => `${name}|${path}`

@@ -48,7 +48,7 @@ export interface Health {
    * (excluded).
    */
   readonly counted: ZoneMembership
-  /** The most recently started update of its NoSchedule taints. */
+  /** The most recently started update of the node's NoSchedule taints. */
   readonly swap: TaintUpdate | undefined
 }
 
@@ -116,7 +116,7 @@ export function observeHealth(node: Node, previous: Health | undefined, view: Vi
   const renewed = leaseOf(node, view)?.spec?.renewTime ?? ""
   const uid = node.metadata.uid ?? ""
   const { heartbeat, counted } = healthFactsOf(node)
-  // As upstream, a Node recreated under the same name between two ticks still counts as registered.
+  // As upstream, a Node that is recreated under the same name between two ticks keeps its `known` flag.
   if (!previous || previous.uid !== uid)
     return {
       uid,

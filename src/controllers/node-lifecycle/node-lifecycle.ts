@@ -146,8 +146,8 @@ function lacksTaint(node: Node): boolean {
 }
 
 /**
- * The work that waits for a monitor tick: registering a new node, untainting a recovered one, and queueing others for a
- * taint.
+ * The work that waits for a monitor tick: registering a new node, removing the NoExecute taints of a recovered one,
+ * replacing a wrong NoExecute taint, and queueing a node that is not ready for such a taint.
  */
 function atMonitorTick(key: string, node: Node, health: Health, view: View): Plan {
   const graceEndsAt = unknownAt(node, health, view)
@@ -161,13 +161,13 @@ function atMonitorTick(key: string, node: Node, health: Health, view: View): Pla
     return graceEndsAt > view.now ? inGrace(node, graceEndsAt, view) : settled
   if (!isMonitorTick(view))
     return { type: "wait", until: nextMonitorTick(view), why: "node-lifecycle/next-look", read: [readOf(node)] }
-  // A wrong NoExecute taint is replaced immediately. Only new ones wait for the zone's rate limit.
+  // A wrong NoExecute taint is replaced in this tick. Only a node that has none waits for its zone's rate limit.
   return (hasWrongTaint ? applyNoExecuteTaint(node, view) : removeNoExecuteTaints(node, view)) ?? settled
 }
 
 /**
- * Registers a node that the controller sees for the first time. Its NoExecute taints are removed, and queued again if
- * they still apply.
+ * Registers a node that the controller sees for the first time. Its NoExecute taints are removed, and it is queued for
+ * a new one if it is not ready.
  */
 function registerNode(key: string, node: Node, health: Health, view: View): Plan {
   const events = [nodeEvent(node, "RegisteredNode", `Node ${key} event: Registered Node ${key} in Controller`)]

@@ -18,7 +18,8 @@ import { conditionOf, type Node } from "./health.ts"
 
 /*
  * Marks the Pods of an unresponsive node as not ready, since its kubelet cannot. Services then stop sending them
- * traffic long before they are evicted. A kubelet that reports NotReady itself still reports its Pods' readiness.
+ * traffic long before they are evicted. A node that goes from Ready to NotReady needs none of this, because its kubelet
+ * still reports its Pods' readiness.
  */
 
 const ofNode = "@pods-of/"

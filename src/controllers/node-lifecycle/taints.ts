@@ -67,7 +67,10 @@ export function noExecuteTaintFor(node: Node): string | undefined {
 export const hasEvictionTaint = (node: Node, key: string): boolean =>
   taintsOf(node).some((taint) => taint.key === key && taint.effect === "NoExecute")
 
-/** Adds the NoExecute taint for the node's Ready status, and removes the other one. */
+/**
+ * The next write towards the right NoExecute taint for the node's Ready status: it adds that taint if it is missing,
+ * and otherwise removes the wrong one. Undefined if neither is needed.
+ */
 export function applyNoExecuteTaint(node: Node, view: View): Plan | undefined {
   const desired = noExecuteTaintFor(node)
   return swapTaints(

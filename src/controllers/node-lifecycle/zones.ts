@@ -81,8 +81,8 @@ export function affectedZones(before: ZoneCounts, now: ZoneCounts): readonly str
 }
 
 /**
- * Adds NoExecute taints to a zone's nodes one at a time, at the rate that its state allows. Removes them if all zones
- * are down.
+ * Adds NoExecute taints to a zone's queued nodes one at a time, at the rate that the zone's state allows. Removes these
+ * taints if all zones are down.
  */
 export function reconcileZone(key: string, view: View): Plan {
   const zone = key.slice(prefix.length)

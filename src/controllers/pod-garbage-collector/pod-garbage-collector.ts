@@ -149,7 +149,10 @@ export function excess(pods: readonly Pod[], max: number): readonly Pod[] {
   return ended.toSorted((a, b) => (order(a) < order(b) ? -1 : 1)).slice(0, Math.max(0, ended.length - max))
 }
 
-/** Marks a Pod as Failed, since no kubelet will, and deletes it with no grace period. */
+/**
+ * Deletes a Pod with no grace period. If the Pod has not terminated, it is first marked as Failed, since no kubelet
+ * will do that.
+ */
 function forceDelete(pod: Pod, say: string, view: View, message?: string): Plan {
   const { namespace, name, uid = "", generation } = pod.metadata
   const path = objectPath(sources.pods, namespace, name)

@@ -15,7 +15,7 @@ const readyCondition = (pod: Pod): Condition | undefined => pod.status?.conditio
 
 const instantOf = (text: string | undefined): Instant | undefined => (text ? parseInstant(text) : undefined)
 
-/** When the Pod has been ready for minReadySeconds; undefined if it is not ready. */
+/** The time at which a ready Pod will have been ready for minReadySeconds. Undefined if it is not ready. */
 export function availableAt(pod: Pod, minReadySeconds: number): Instant | undefined {
   const condition = readyCondition(pod)
   if (condition?.status !== "True") return undefined

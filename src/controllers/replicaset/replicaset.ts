@@ -47,12 +47,12 @@ const replicationControllerKind: OwnerKind = {
 const ownerKindOf = ({ kind }: ReplicaSet): OwnerKind =>
   kind === replicationControllerKind.kind.kind ? replicationControllerKind : replicaSetKind
 
-/** The most Pods to create or delete in one reconcile. */
+/** The maximum number of Pods to create or delete in one reconcile. */
 const burst = 500
 
 /**
  * The ReplicaSet controller: maintains the desired number of Pods, adopts matching orphans, and releases Pods that no
- * longer match. Woken by changes to ReplicaSets, their Pods, and orphaned Pods that they select.
+ * longer match. A ReplicaSet is reconciled when it, its Pods or an orphaned Pod that it selects changes.
  */
 export const replicaSet: Controller = controllerOver("replicaset", replicaSetKind)
 /** A second instance of the same controller manages the legacy ReplicationControllers. */
@@ -191,7 +191,7 @@ function shrink(set: ReplicaSet, active: readonly Pod[], surplus: number, view: 
   }
 }
 
-/** Picks the Pods to delete. If all are deleted, no sorting is needed. */
+/** Picks `count` of `pods` to delete, in the scale-down order. `related` is used to prefer Pods on crowded nodes. */
 export function podsToDelete(
   pods: readonly Pod[],
   related: readonly Pod[],
@@ -210,8 +210,8 @@ export function podsToDelete(
 }
 
 /**
- * The active Pods of all ReplicaSets with the same owner. Scaling down prefers Pods on nodes that have many of these,
- * whether from old or new ReplicaSets.
+ * The active Pods of all ReplicaSets that have the same owner as `set`, or only its own if it has no owner. Scaling
+ * down prefers Pods on nodes that have many of these, whether from old or new ReplicaSets.
  */
 function relatedPods(set: ReplicaSet, active: readonly Pod[], view: View): readonly Pod[] {
   const owner = controllerOf(set)

@@ -18,8 +18,8 @@ const sourceOf = new Map(counted.map((source) => [counterFor(source), source]))
 
 /**
  * The resource quota controller: writes a quota's hard limits and usage to its status. The API server's admission
- * plugin counts new usage itself, so a quota is reconciled only when its limits change, when usage drops, and every
- * five minutes. Upstream: pkg/controller/resourcequota.
+ * plugin counts new usage itself, so a quota is reconciled only when it is created or its limits change, when usage
+ * drops, and every five minutes. Upstream: pkg/controller/resourcequota.
  */
 export const resourceQuota: Controller = {
   name: "resourcequota",

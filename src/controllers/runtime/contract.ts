@@ -174,9 +174,9 @@ export interface Reply {
 }
 
 /**
- * One request that a controller asks to send, including reads. `sees` names the cached object that must reflect the
- * response before the controller reconciles the same key again. If `sees.key` is absent, it is the object in the
- * response.
+ * One request that a controller asks to send, which may also be a read. `sees` names the cached object that must
+ * reflect the response before the controller reconciles the same work queue key again. If `sees.key` is absent, that is
+ * the object in the response.
  */
 export interface Write {
   readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE"
@@ -246,13 +246,14 @@ interface WriteOrdering {
   readonly slowStart?: true
   /** Sends the writes one at a time, continuing after failures. */
   readonly inTurn?: true
-  /** Sent when all writes have succeeded. */
+  /** Sent when all of the plan's `writes` have succeeded, before any `stages`. */
   readonly afterwards?: Write
   /** Further batches, each sent once the previous one has succeeded. */
   readonly stages?: readonly (readonly Write[])[]
   /**
-   * Sent if a write was rejected, with {@link serverMessagePlaceholder} in its body replaced by the server's message.
-   * The reconcile is still retried with back-off.
+   * Sent if one of the plan's `writes` failed, but not if `afterwards` or a later stage did. {@link
+   * serverMessagePlaceholder} in its body is replaced by the server's message. The reconcile is still retried with
+   * back-off.
    */
   readonly otherwise?: Write
 }

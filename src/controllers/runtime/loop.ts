@@ -51,8 +51,8 @@ export interface ControllerState {
   readonly queue: Workqueue
   readonly memory: Table<string, unknown>
   /**
-   * Work queue keys that are not reconciled again yet, because their writes are still in flight or not yet in the
-   * cache.
+   * Work queue keys that may not be reconciled again yet, because their writes are still in flight or not yet in the
+   * cache, or because they wait to retry a conflict.
    */
   readonly held: Table<string, HeldKey>
   readonly recorders: Record<string, Recorder>
@@ -83,7 +83,7 @@ interface HeldKey {
   readonly until: Micros | undefined
   /** Events to be recorded when all writes have succeeded. */
   readonly events: readonly ControllerEvent[]
-  /** Revisions that the caches must have caught up with. */
+  /** The successful writes that the caches do not show yet. */
   readonly unseen: readonly {
     readonly source: AnySource
     readonly key: string
@@ -504,7 +504,10 @@ function hasSeen(informer: Informer | undefined, { key, uid, revision, gone }: H
   return !informer.listing && Number(informer.revision) >= revision
 }
 
-/** Releases the keys whose writes the caches now show. At most one key per worker is held. */
+/**
+ * Releases the keys whose writes the caches now show. Scanning all held keys is cheap, because there is at most one per
+ * worker.
+ */
 function releaseObserved(host: LoopHost, context: Context, controller: Controller, state: ControllerState): void {
   if (state.held.size === 0) return
   for (const [key, held] of state.held.clone().entries()) {
@@ -516,8 +519,9 @@ function releaseObserved(host: LoopHost, context: Context, controller: Controlle
 }
 
 /**
- * Releases a key once all its writes have responses and are in the cache. A failed key is requeued after its back-off
- * or conflict delay. Other keys are reconciled once more, after the batching delay if the controller has one.
+ * Releases a key once all its writes have responses and, unless one failed, are in the cache. A failed key is requeued
+ * after its back-off or conflict delay. Other keys are reconciled once more, after the batching delay if the controller
+ * has one. Without batching, a key whose namespace is terminating is not requeued.
  */
 function release(context: Context, { batching }: Controller, state: ControllerState, key: string): void {
   const held = state.held.get(key)

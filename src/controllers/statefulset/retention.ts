@@ -32,8 +32,9 @@ export function hasUnexpectedController(claim: Claim, set: StatefulSet, pod: Pod
 }
 
 /**
- * The owner whose deletion should also delete a PersistentVolumeClaim, according to the retention policy: its Pod if
- * that is being scaled down, otherwise its StatefulSet. Undefined if the claim is retained.
+ * The owner whose deletion should also delete a PersistentVolumeClaim, according to the retention policy. This is its
+ * Pod if `whenScaled` is Delete and the Pod is being scaled down, or else its StatefulSet if `whenDeleted` is Delete.
+ * Undefined if the claim is retained.
  */
 function desiredOwnerOf(set: StatefulSet, pod: Pod): OwnerReference | undefined {
   const { whenDeleted, whenScaled } = policyOf(set)

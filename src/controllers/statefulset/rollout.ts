@@ -40,7 +40,10 @@ export function isInOrdinalRange(set: StatefulSet, pod: Pod): boolean {
 export const revisionFor = ({ set, current, update }: StatefulSetState, ordinal: number): ControllerRevision =>
   set.spec?.updateStrategy?.type === "RollingUpdate" && ordinal < startOf(set) + partitionOf(set) ? current : update
 
-/** The most Pods to create in one reconcile. Upstream sends all the requests and lets its rate limiter delay them. */
+/**
+ * The maximum number of Pods to create in one reconcile. Upstream sends all the requests and lets its rate limiter
+ * delay them.
+ */
 const burst = 500
 
 /**
@@ -75,7 +78,9 @@ export function podChangesOf(state: StatefulSetState): PodChanges {
   return changes(old ? 1 : 0)
 }
 
-/** The highest-ordinal Pod with an old revision, if all Pods above it are available. */
+/**
+ * The highest-ordinal Pod with an old revision, if it is not below the partition and all Pods above it are available.
+ */
 function nextOld(
   { set, update }: StatefulSetState,
   end: number,

@@ -39,8 +39,9 @@ const byController = { "pv.kubernetes.io/bound-by-controller": "yes" }
 
 /**
  * The PersistentVolume controller: permanently binds each claim to the smallest suitable volume. It retries unbound
- * claims every 15 s, and records an Event each time. It creates no volumes, but annotates a claim so that its
- * StorageClass's provisioner does. Upstream: kube-controller-manager's persistentvolume-binder-controller.
+ * claims every 15 s, with an Event that says why they are not bound. It creates no volumes, but annotates a claim so
+ * that its StorageClass's provisioner creates one. Upstream: kube-controller-manager's
+ * persistentvolume-binder-controller.
  */
 export const volumeBinder: Controller = {
   name: "persistentvolume-binder",
@@ -102,7 +103,8 @@ function syncClaim(key: string, view: View): Plan {
   if (claim.spec?.volumeName && claim.metadata.annotations?.[boundMark]) return syncBoundClaim(claim, view)
   const own = view.get<StorageClass>("storageClasses", claim.spec?.storageClassName ?? "")
   const volume = volumeFor(claim, view.list<Volume>("persistentVolumes"))
-  // A WaitForFirstConsumer claim is bound only to the volume that the scheduler has reserved for it.
+  // A WaitForFirstConsumer claim is bound only to a volume that is reserved for it, for example by the scheduler, or
+  // that the claim names in `volumeName`.
   const isNamed = !view.firstRelease && claim.spec?.volumeName
   if (volume && (!waitsForConsumer(own) || volume.spec?.claimRef || isNamed)) return bind(claim, volume)
   const defaultStorageClass = namesStorageClass(claim) ? undefined : defaultClass(view.list("storageClasses"))
@@ -310,7 +312,10 @@ function syncBoundClaim(claim: Claim, view: View): Plan {
   }
 }
 
-/** Sets a volume's phase: Available without a claim, or Released, with its data intact, once its claim is gone. */
+/**
+ * Sets a volume's phase: Available without a claim, or Released once its claim is gone. Then applies the reclaim policy
+ * to a released volume, except in clusters of the first Orrery release.
+ */
 function syncVolume(name: string, view: View): Plan {
   const volume = view.get<Volume>("persistentVolumes", name)
   if (!volume) return settled
