@@ -1,6 +1,6 @@
 import type { KindFacts } from "../protocol/protocol.ts"
 
-/** The fields of an object that determine its commands. Every view can supply them. */
+/** The fields of an object that determine which kubectl commands the page offers for it. */
 export interface Commandable {
   readonly kind: string
   readonly apiVersion: string

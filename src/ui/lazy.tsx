@@ -81,7 +81,8 @@ function Loading({ placeholder }: Pick<LazyOptions, "placeholder">) {
   const long = useDelayedFlag(placeholder === undefined, delayMillis)
   useEffect(() => {
     if (placeholder !== undefined) return
-    // Keys typed now are meant for the dialog that is loading, so keep them from triggering page shortcuts.
+    // A component without a placeholder is a dialog. Keys pressed while it loads are meant for it, so keep them from
+    // triggering page shortcuts.
     const keep = (event: KeyboardEvent): void => event.stopPropagation()
     addEventListener("keydown", keep, true)
     return () => removeEventListener("keydown", keep, true)

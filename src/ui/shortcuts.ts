@@ -3,7 +3,10 @@ import { settings } from "./state/settings.ts"
 
 const actions = offeredActions.map(([, action]) => action)
 
-/** Handles the page's shortcuts unless a field, menu or dialog needs the key. Ctrl-K works everywhere. */
+/**
+ * Handles the page's shortcuts, unless a field, menu or dialog needs the key. The command palette's shortcut works even
+ * there, except for Ctrl-K in the terminal.
+ */
 export function listenForShortcuts(): void {
   addEventListener("keydown", openPalette, true)
   addEventListener("keydown", (event) => {
@@ -29,8 +32,9 @@ function openPalette(event: KeyboardEvent): void {
 }
 
 /**
- * Whether the focused element has no use for the key. Space toggles playback in the diagram, and elsewhere presses the
- * focused button.
+ * Whether a key may trigger a page shortcut: the focused element has no use for it, and it is Escape or single-key
+ * shortcuts are enabled. Space toggles playback on an element of the diagram, but is left to any other focused button,
+ * link or tab.
  */
 function isFree({ key, target }: KeyboardEvent): boolean {
   const element = target instanceof Element ? target : document.body

@@ -1,4 +1,4 @@
-/** How long keystrokes are buffered if the field never appears. */
+/** Buffering stops after this long if no input field has taken the keystrokes. */
 const timeoutMillis = 10_000
 
 /** The characters that a terminal receives for these keys. */

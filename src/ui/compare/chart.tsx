@@ -76,7 +76,7 @@ export function Chart({ compared, names }: Props) {
   )
 }
 
-/** The user's actions on both branches, as far as the page has received them. */
+/** The user's actions on both branches, limited to those that the page has received from the simulation. */
 function useBranchActions({ branches: [first, second] }: Compared): BranchActions {
   const marks = useWorld((state) => state.marks)
   const elsewhere = useWorld((state) => state.marksByBranch)

@@ -118,7 +118,10 @@ function LineLegend({ dashed }: { readonly dashed: boolean }) {
 /** The shortest interval between refreshes while time runs. */
 const gapMillis = 1_500
 
-/** The comparison with a branch. It is refreshed whenever the time or the current branch changes. */
+/**
+ * Compares the current branch with `branch`. The result is refreshed, at most once per `gapMillis`, when the simulated
+ * time or the current branch has changed.
+ */
 function useCompared(branch: number | undefined): Compared | undefined {
   const [compared, setCompared] = useState<Compared>()
   useEffect(() => {

@@ -30,8 +30,8 @@ export function alignCurves(
 }
 
 /**
- * The time range to plot: both outcomes and some time before the fork. Until the branches diverge, the whole history is
- * shown.
+ * The time range to plot: from some time before the fork to the end of the longer branch. If neither branch extends
+ * past the fork, the range starts at time 0.
  */
 export function timeRangeOf({
   forkedAt,

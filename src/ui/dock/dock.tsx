@@ -40,7 +40,7 @@ const contents: Readonly<Record<Tab, ComponentType>> = {
 function scrollTabIntoView(tab: HTMLElement | null): void {
   const row = tab?.closest("[data-tabs]")
   if (!tab || !row) return
-  // Scroll no farther than needed, and keep clear of the first tab, which may be sticky.
+  // Scroll no farther than needed. The first tab may be sticky, so do not scroll this tab underneath it.
   const most = tab.offsetLeft - (tab.parentElement?.firstElementChild?.clientWidth ?? 0)
   row.scrollLeft = Math.max(Math.min(row.scrollLeft, most), tab.offsetLeft + tab.offsetWidth - row.clientWidth)
 }

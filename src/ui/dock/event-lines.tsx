@@ -89,8 +89,8 @@ export function EventLines() {
 }
 
 /**
- * The shortest interval between updates of the list. Faster would be unreadable, and its layout costs as much as a
- * whole frame.
+ * The shortest interval between updates of the list. Faster updates would be unreadable, and laying out the list costs
+ * as much as a whole frame.
  */
 const throttleMillis = 250
 

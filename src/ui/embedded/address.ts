@@ -24,7 +24,10 @@ export interface EmbedOptions {
    * Undefined means the latest.
    */
   readonly profile?: number | undefined
-  /** Whether to restore a snapshot. The embed's custom element on the host page keeps one when it unloads the frame. */
+  /**
+   * Whether to restore the state that an earlier frame had. The embed's custom element on the host page keeps a
+   * snapshot of that state when it unloads the frame.
+   */
   readonly restore?: true | undefined
   /** The name of a lesson. */
   readonly lesson: string | undefined

@@ -20,7 +20,7 @@ interface Props {
 
 /** The embedded page: the diagram, the timeline, and the panes that its author chose. */
 export function EmbeddedApp({ panes, reset, openInNewTab }: Props) {
-  // Also show a pane that the user opens, even if the author left it out.
+  // Also show a pane that the user opens, even if the author left it out, unless the author chose no panes at all.
   const sheet = useSettings((state) => state.sheet)
   const tabs = panes.length === 0 || panes.includes(sheet) ? panes : [...panes, sheet]
   return (

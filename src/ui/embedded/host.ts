@@ -18,7 +18,10 @@ export const commandFrom = (
   host: { readonly window: unknown; readonly origin: string },
 ): ClusterOrder | undefined => (source === host.window && origin === host.origin ? readCommand(data) : undefined)
 
-/** Exchanges events and commands with the host page at `origin`, and with no other window. */
+/**
+ * Exchanges events and commands with the parent window at `origin`, and with no other window. The host page can also
+ * ask for a snapshot of the embed's state.
+ */
 export function connectToHost(
   origin: string,
   handleCommand: (command: ClusterOrder) => void,

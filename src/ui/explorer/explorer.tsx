@@ -9,7 +9,7 @@ import { KindGroup } from "./kind-group.tsx"
 import { NamespaceFilter } from "./namespace-filter.tsx"
 import { groupsOf, hasWorkloads } from "./tree.ts"
 
-/** All objects of the cluster by kind, each with the objects that it owns. */
+/** Lists the objects in the visible namespaces by kind, each with the objects that it owns. */
 export function Explorer() {
   const t = useText()
   const search = useSettings((state) => state.search)

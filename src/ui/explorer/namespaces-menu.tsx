@@ -22,7 +22,8 @@ export function NamespacesMenu(props: MenuProps) {
 
 /** The number of Pods in a namespace. It is computed only while the menu is open. */
 function Count({ namespace }: { readonly namespace: string }) {
-  // "0" sorts right after "/", so it ends the key range.
+  // The keys from "pods/NAMESPACE/" up to "pods/NAMESPACE0" are exactly this namespace's Pods, because "0" is the
+  // character after "/".
   const prefix = `pods/${namespace}/`
   const count = useWorld(({ pods }) => pods.keys(prefix, `pods/${namespace}0`).length)
   return <span className="ml-auto pl-4 font-mono text-tiny text-muted">{count > 0 && count}</span>

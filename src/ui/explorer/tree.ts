@@ -1,7 +1,10 @@
 import type { PodView, ResourceView } from "../../protocol/protocol.ts"
 import type { World } from "../engine/world.ts"
 
-/** A kind and its objects that have no owner. Owned objects are listed under their owners. */
+/**
+ * A kind and its top-level objects. Except during a search, an object whose owner exists is listed under that owner
+ * instead.
+ */
 export interface Group {
   readonly kind: string
   readonly roots: readonly (PodView | ResourceView)[]
@@ -55,7 +58,10 @@ export function groupsOf(tables: ExplorerTables, { hiddenNamespaces, search }: F
     .sort((a, b) => rankOf(a.kind) - rankOf(b.kind) || (a.kind < b.kind ? -1 : 1))
 }
 
-/** Whether the visible namespaces have any Pod or workload. Until they do, the explorer suggests a first step. */
+/**
+ * Whether the visible namespaces have a Pod, Deployment, DaemonSet, ReplicaSet or StatefulSet. While they have none,
+ * the explorer suggests a first step.
+ */
 export function hasWorkloads(tables: ExplorerTables, hiddenNamespaces: readonly string[]): boolean {
   const shown = (views: Iterable<PodView | ResourceView>): boolean =>
     [...views].some(({ namespace }) => !hiddenNamespaces.includes(namespace))

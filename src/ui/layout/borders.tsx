@@ -2,8 +2,8 @@ import { Group, Panel as Space, Separator } from "react-resizable-panels"
 import { settings, useSettings, type SizedPane } from "../state/settings.ts"
 
 /**
- * The resize handles between panes, for pointer and keyboard. They are an overlay, between empty spacers of the panes'
- * sizes, so the page is usable before they load and nothing shifts when they do.
+ * The resize handles between panes, for pointer and keyboard. They lie in an overlay, between empty spacers that have
+ * the panes' sizes. The page is therefore usable before this component loads, and nothing shifts when it has loaded.
  */
 export function Borders() {
   const panelOpen = useSettings((state) => state.panelOpen)

@@ -26,8 +26,8 @@ export function CommandToast() {
     const timer = setTimeout(() => setDismissedId(id), shownMillis)
     return () => clearTimeout(timer)
   }, [id, ended, failed])
-  // In the compact layout, show the toast only after the command ends, because it would cover the diagram while that
-  // shows the command's effects.
+  // In the compact layout, show the toast only after the command ends. Before that, it would cover the diagram, which
+  // is showing the command's effects.
   if (!last || dismissedId === id || (compact && !ended)) return null
   return (
     <output

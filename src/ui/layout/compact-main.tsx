@@ -13,7 +13,8 @@ const sheetHeights = {
   writing: "h-[62%] [@media(min-height:560px)]:h-[52%]",
 } as const
 /**
- * Lessons and the editor are used together with the diagram, so in a short, wide window they are placed side by side.
+ * Classes that place the lesson or the editor beside the diagram in a short, wide window, because both are used
+ * together with the diagram.
  */
 const beside = {
   main: "wide-low:flex-row",

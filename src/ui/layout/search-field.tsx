@@ -3,7 +3,10 @@ import type { KeyboardEvent } from "react"
 import { useText } from "../text.ts"
 import { settings, useSettings } from "../state/settings.ts"
 
-/** Filters by part of a name. Other objects are dimmed in the diagram and left out of the list. Escape clears it. */
+/**
+ * Filters objects by part of their name. Objects that do not match are dimmed in the diagram and left out of the object
+ * list. Escape clears the search.
+ */
 export function SearchField({ className = "", testId }: { readonly className?: string; readonly testId: string }) {
   const t = useText()
   const search = useSettings((state) => state.search)

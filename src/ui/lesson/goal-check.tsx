@@ -118,8 +118,8 @@ function whyNot(t: Text, goal: Goal | undefined): string {
 }
 
 /**
- * Returns the goal as passed. A task that the learner has completed stays done, even if the open cluster has no record
- * of that.
+ * Returns the goal as passed. A task that the learner has completed stays done, even if the goal has not passed in the
+ * cluster that is open now.
  */
 const asPassed = (goal: Goal): Goal =>
   goal.state === "passed" ? goal : { ...goal, state: "passed", within: undefined }

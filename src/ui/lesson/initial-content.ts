@@ -9,8 +9,8 @@ const firstLesson = "first-minutes"
 const key = "been-here"
 
 /**
- * Whether this is the browser's first visit, and not from a shared link. It returns true only once. Without working
- * storage it returns false, or every visit would count as the first.
+ * Whether this is the browser's first visit, and not from a shared link. It returns true at most once. If storage does
+ * not work it returns false, because otherwise every visit would count as the first.
  */
 export function isNewcomer(): boolean {
   const isNew = storage.getItem(key) === null && location.hash.length < 2
@@ -57,7 +57,8 @@ export async function openInitialContent(newcomer: boolean, clusterReady: Promis
 /** Removes a handled parameter from the URL, so that a later reload does not go back to it. */
 function removeUrlParameter(parameter: string): void {
   const address = new URL(location.href)
-  // An exam link must still work after a reload. Starting the exam removes it.
+  // Keep the parameter of an exam link, so that the link still works after a reload. It is removed when the exam
+  // starts.
   if (parameter === "scenario" && address.searchParams.has("exam")) return
   address.searchParams.delete(parameter)
   history.replaceState(null, "", address)

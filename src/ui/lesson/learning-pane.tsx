@@ -9,8 +9,8 @@ import { LessonPane } from "./lesson-pane.tsx"
 import { useProgress } from "./progress.ts"
 
 /**
- * The pane next to the diagram. It shows the exam if there is one, else a scenario that is chosen or running, else the
- * open lesson or the course page.
+ * The pane next to the diagram. It shows the exam if there is one. Otherwise it shows the open lesson, or else a
+ * scenario that is chosen or running, or else the course page.
  */
 export function LearningPane() {
   const here = useSavedClusters(({ id }) => id)
@@ -18,8 +18,8 @@ export function LearningPane() {
   const isLesson = useLessonStore(
     ({ lesson, preparing, problems }) => lesson !== undefined || preparing || problems.length > 0,
   )
-  // Ask the running scenario too, because a shared link may open the cluster of another user's lesson, which is not in
-  // this user's progress.
+  // Also check whether the running scenario belongs to a lesson. A shared link may open the cluster of another user's
+  // lesson, which is not in this user's progress.
   const playsLesson = useWorld(({ scenarioRun }) => scenarioRun?.isOfLesson === true)
   const isOfLesson =
     useProgress(({ journeys }) => Object.values(journeys).some(({ cluster }) => cluster !== "" && cluster === here)) ||

@@ -113,7 +113,7 @@ test("a lesson that resumes in a new cluster keeps the learner's answers", async
   expect(requests).toContainEqual({ type: "play", input: { type: "play/answer", id: "back", answer: "b" } })
 })
 
-test("a lesson whose cluster is open in another tab is not restarted in this one", async () => {
+test("a lesson whose cluster is open in another browser tab is not restarted in this tab", async () => {
   savedClusters.setState({ id: "another", clusters: [{ id: "mine" } as SavedCluster] })
   await answered(openLesson("10-first-minutes"))
   expect(world.getState().refused?.message).toContain("open in another tab")

@@ -85,11 +85,15 @@ function isHalfDone(lesson: Lesson): boolean {
 
 const scriptId = ({ script }: Lesson): string => fingerprint(JSON.stringify(script), 1)
 
-/** Keeps the learner's place in a lesson whose cluster was deleted, or was not part of an imported file. */
+/**
+ * Resumes a lesson at the learner's current step in a new cluster. Its own cluster was deleted, or was not included in
+ * the file from which the progress was imported.
+ */
 async function resumeInNewCluster(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
   const { attempts, walk } = lessonRecordOf(lesson)
-  // Drop the values filled into the steps after the last completed one, so that the current task names the new
-  // cluster's objects. `explain` steps keep the values that were measured.
+  // Drop the values that were filled into the text of the steps after the last completed one. They are evaluated again,
+  // so that the current task names the new cluster's objects. `explain` steps keep their values, which describe what
+  // has already happened.
   const lastDone = Math.max(...Object.keys(walk.past).map(Number))
   const values = Object.fromEntries(
     Object.entries(walk.values).filter(
@@ -218,7 +222,10 @@ export async function watch(lesson: Lesson, step: number, speed?: number): Promi
   await advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
 }
 
-/** Gives the editor's space to the diagram, unless a terminal command waits for an edit. The draft is kept. */
+/**
+ * Closes the side panel if it shows the editor, to give the diagram more space, unless a terminal command waits for an
+ * edit. The editor's text is kept.
+ */
 function hideIdleEditor(): void {
   if (settings.getState().panel === "editor" && !draft.getState().task) settings.setState({ panelOpen: false })
 }
@@ -247,7 +254,10 @@ function checkpointNow(): NonNullable<LessonRecord["checkpoint"]> {
   return { at: now, branch }
 }
 
-/** Returns the cluster and the text to the start of the current step. The attempt so far stays on its own branch. */
+/**
+ * Rewinds the cluster to the start of the current step, and resets the step's input and hints. The attempt so far stays
+ * on its own branch of the history.
+ */
 export function restartStep(lesson: Lesson): void {
   const { checkpoint, hints, walk } = lessonRecordOf(lesson)
   const step = currentStep(lesson)
@@ -255,8 +265,8 @@ export function restartStep(lesson: Lesson): void {
   const branch = world.getState().timeline?.branches.find(({ id }) => id === checkpoint.branch)
   seek(micros(checkpoint.at), branch?.id)
   fork(translateMessage("course>restartBranch"))
-  // Send the answers again, because the one that opened this step reached the cluster just after the checkpoint and is
-  // not on the new branch. `setLostMarks` does the same for the step's marks.
+  // Send the learner's predictions again. The one that opened this step reached the cluster just after the checkpoint,
+  // so the new branch lacks it. `setLostMarks` restores the step's marks for the same reason.
   resendAnswers(walk)
   pace(step.type === "check" && !isTimed(step), 1)
   if (step.type === "check") setLessonRecord(lesson.id, { hints: { ...hints, [step.goal]: 0 } })
@@ -270,21 +280,21 @@ export function rewind(mark: string): void {
 }
 
 /**
- * Whether marks may be missing: the lesson was resumed and its last changes may not have been saved, or a new branch
- * forked before a mark.
+ * Whether the cluster may lack some of the lesson's marks. That happens when a lesson resumes in a cluster whose last
+ * changes were not saved, or when a new branch forks before a mark.
  */
 let marksMayBeMissing = false
 
 /**
- * Sets again the marks of earlier steps that the cluster lacks, because later steps may measure time from them. It also
- * updates an outdated lesson script in the cluster, and resumes the lesson's pending effects. It waits until the
+ * Restores the marks of opened steps that the cluster lacks, because later steps may measure time from them. It also
+ * updates an outdated lesson script in the cluster, and applies the lesson's pending effects. It does nothing until the
  * cluster is back at its saved time.
  */
 function setLostMarks(lesson: Lesson): void {
   const state = world.getState()
   const { scenarioRun } = state
-  // Wait while the cluster is being replayed, when it refuses inputs, and while the page shows the past, where later
-  // marks do not exist yet.
+  // Do nothing yet if the cluster is being replayed, because it refuses inputs then, or if the page shows the past,
+  // where later marks do not exist yet.
   if (
     !marksMayBeMissing ||
     !isHere(lesson) ||
@@ -344,8 +354,8 @@ function subscribeOnce(): void {
 }
 
 /**
- * Resumes the simulation after the learner's action, since the lesson paused it for reading or rewinding. In a step
- * with a time limit, a read-only kubectl command runs it for only one second.
+ * Resumes the simulation after the learner acts in a `check` step, since the lesson paused it for reading or rewinding.
+ * If the step has a time limit and the action is a read-only kubectl command, the simulation runs for only one second.
  */
 function resumeAfter({ about }: EventLogLine, step: Step | undefined): void {
   if (isTimed(step) && /^kubectl (?:get|describe|explain|logs|events|top)\b/.test(String(about["line"] ?? "")))

@@ -17,7 +17,7 @@ export interface LessonState {
   readonly restarts: number
   /** Whether the lesson was opened automatically for a newcomer, who is offered a way to skip it. */
   readonly isWelcome: boolean
-  /** A goal was reached while a small screen showed another tab. */
+  /** Whether a goal was reached while a small screen showed a tab other than the lesson. */
   readonly hasUnseenGoal: boolean
   /**
    * The step that is running the simulation until a condition is true (a `run` step): its index, its start time, and

@@ -22,8 +22,8 @@ import { Watching } from "./watching.tsx"
 import { Blocks, type Values } from "./words.tsx"
 
 /**
- * The steps of a lesson up to the current one; the next appear when it is done. If `isElsewhere`, the open cluster is
- * not the lesson's, and nothing is highlighted in the diagram.
+ * Shows the lesson's steps up to the current one. Later steps appear when the current one is done. If `isElsewhere`,
+ * the open cluster is not the lesson's, and nothing is highlighted in the diagram.
  */
 export function LessonView({
   lesson,
@@ -39,8 +39,8 @@ export function LessonView({
   const wait = waiting(lesson, lessonRecord.walk)
   const text = useRef<HTMLDivElement>(null)
   const spotlight = useSpotlight(lesson, lessonRecord, isElsewhere)
-  // Switch to the diagram view named by the latest step that names one, or else by the lesson. This happens once, so
-  // the reader is then free to switch.
+  // Switch to the diagram view that the latest opened step names, or else to the lesson's default view. The switch
+  // happens once per such step, so the reader can then choose another view.
   const viewSource = lesson.steps.slice(0, open).findLast((step) => step.view) ?? lesson
   useEffect(() => void showView(viewSource.view), [viewSource])
   useEffect(() => {
@@ -73,7 +73,10 @@ export function LessonView({
   )
 }
 
-/** The index where the current part begins: after the last completed or skipped step. */
+/**
+ * The index of the first step of the current part. That part consists of the steps after the last completed or skipped
+ * one.
+ */
 const partIn = ({ past }: LessonRecord["walk"]): number =>
   Math.max(0, ...Object.keys(past).map((step) => Number(step) + 1))
 

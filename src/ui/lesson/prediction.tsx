@@ -18,7 +18,7 @@ interface Props {
   readonly explained: boolean
 }
 
-/** A question asked before something happens. The answer is saved, and shown later next to the outcome. */
+/** Asks the learner to predict what will happen. The answer is saved, and shown later next to the outcome. */
 export function Prediction({ lesson, step, prediction, values, waits, guess, explained }: Props) {
   const t = useText()
   const [again, setAgain] = useState(false)

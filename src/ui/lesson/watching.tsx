@@ -16,7 +16,10 @@ interface Props {
   readonly run: Extract<Step, { type: "run" }>
   readonly values: Values
   readonly waits: boolean
-  /** The simulated time until the step's condition became true; undefined if the step was skipped. */
+  /**
+   * How much simulated time the step's condition took to become true; undefined if the step is unfinished or was
+   * skipped.
+   */
   readonly lasted: number | undefined
 }
 

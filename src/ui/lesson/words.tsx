@@ -230,8 +230,8 @@ function Rewind({ mark, children }: { readonly mark: string; readonly children: 
 }
 
 /**
- * A code block with one action: commands are inserted into the terminal, manifests open in the editor, and fragments
- * are copied.
+ * A code block with one button: a command is inserted into the terminal, a manifest or named file opens in the editor,
+ * and anything else is copied to the clipboard.
  */
 export function Code({
   language,

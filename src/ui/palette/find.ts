@@ -17,12 +17,15 @@ export interface Target {
 }
 
 const shownMax = 60
-/** Above this many targets, only those that the query names are searched. */
+/**
+ * If there are more targets than this, the search covers only those whose name or alias contains a word of the query,
+ * and at most this many.
+ */
 const targetsMax = 500
 
 /**
- * The actions that match every word of a query. Those whose name begins with the first word come first. An empty query
- * returns `entries`, the page's own actions.
+ * The actions that match every word of a query, up to `shownMax`. Those whose name begins with the first word come
+ * first. An empty query returns `entries`, the page's own actions.
  */
 export function find(entries: readonly Entry[], targets: readonly Target[], query: string): readonly Entry[] {
   const words = query
@@ -30,7 +33,7 @@ export function find(entries: readonly Entry[], targets: readonly Target[], quer
     .split(/\s+/)
     .filter((word) => word !== "")
   if (words.length === 0) return entries
-  // "pod/web" matches the name web.
+  // Use only the part of a word after its last slash, so that "pod/web" matches the name "web".
   const parts = words.map((word) => word.slice(word.lastIndexOf("/") + 1)).filter((part) => part !== "")
   const named =
     targets.length <= targetsMax

@@ -10,8 +10,8 @@ import { confirmRemoval, type Zone } from "../topology/removal.ts"
 import type { Action } from "./action.ts"
 
 /**
- * The actions on the whole cluster, in menu groups. They include the actions on the diagram's zone boxes, so that those
- * are available from the keyboard.
+ * The actions on the whole cluster, in menu groups. The actions that the diagram offers on each zone are included, so
+ * that they are available from the keyboard.
  */
 export const actionsOfCluster = (t: Text, zones: readonly Zone[]): readonly (readonly Action[])[] => [
   isLive

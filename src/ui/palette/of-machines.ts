@@ -82,8 +82,8 @@ export const actionsOfProcess = (t: Text, host: HostView, process: ProcessView):
   machineActions(t, processActions(host, process))
 
 /**
- * Whether a process is drawn with its own menu, as control plane components are. Other processes use their machine's
- * menu.
+ * Whether the diagram draws a process with its own menu, as it does for control plane components. The actions on other
+ * processes are in their machine's menu.
  */
 export const isDrawn = ({ role }: HostView, { inContainer }: ProcessView): boolean =>
   role === "control-plane" && !inContainer

@@ -160,7 +160,7 @@ export const offeredActions = Object.entries<PageAction>(pageActions).filter(
   ([id]) => !isLive || liveActions.includes(id),
 )
 
-/** The shortcuts that the diagram handles itself. */
+/** The shortcuts that the diagram handles itself. They are listed here for the help dialog. */
 export const diagramKeys = [
   { shown: "← ↑ ↓ →", does: "help>press>move" },
   { shown: "Enter", does: "help>press>open" },

@@ -4,7 +4,7 @@ import { peek } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 
-/** The refresh interval while the tab is shown. Each refresh reads the whole output. */
+/** The interval between refreshes while the Describe tab is shown. Each refresh reads the whole output. */
 const againMillis = 2_000
 
 /** The current output of kubectl describe for an object. It is read without affecting the simulation or its history. */

@@ -2,7 +2,7 @@ import { CircleDashed } from "lucide-react"
 import type { ReactNode } from "react"
 import { setSelection } from "../state/settings.ts"
 
-/** A note that an object is not simulated or runs a placeholder. */
+/** A note that an object is not simulated, or that a Pod runs a placeholder instead of its image's real program. */
 export function Remark({ children }: { readonly children: ReactNode }) {
   return (
     <p className="mt-2 flex gap-2 rounded-card border border-dashed border-line-strong px-2.5 py-1.5 text-small text-muted">

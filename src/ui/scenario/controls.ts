@@ -22,7 +22,10 @@ import { beginLoad } from "../lesson/lesson-store.ts"
 /** The speed for running a scenario to its end. */
 export const fastForwardSpeed = 100
 
-/** A seed for another variation of a drill, short enough to read out. */
+/**
+ * Returns a random seed for another variation of a scenario. It has at most four digits, so that it is easy to read
+ * aloud.
+ */
 export const newSeed = (): number => 1 + Math.floor(Math.random() * 9_999)
 
 /** Reads a scenario. If it is invalid, the pane lists its errors. */
@@ -91,7 +94,8 @@ async function runIfValid(read: ScenarioSource | undefined): Promise<boolean> {
 
 /** Runs the current scenario again from the start. */
 export async function runAgain(seed?: number): Promise<void> {
-  // After a reload, or when opened from a link, the scenario comes from the recording.
+  // `lastSetup` is missing after a reload, or if the cluster was opened from a link. In that case, recover the scenario
+  // from the cluster's recording.
   const last = scenarioStore.getState().lastSetup ?? (await exportScenario())?.setup
   if (last) await startRun({ ...last, seed: seed ?? last.seed })
 }
@@ -176,8 +180,8 @@ export const takeHint = (hint: number): void => sendToScenario({ type: "play/hin
 let isWatched = false
 
 /**
- * Subscribes once to track the run's progress, report it to the host page, and pause when it ends so that the user can
- * read the verdict.
+ * On the first call, subscribes to the simulation's state. The subscription tracks the run's progress, reports it to
+ * the page that embeds Orrery, and pauses when the run ends so that the user can read the verdict.
  */
 export function watchRun(): void {
   if (isWatched) return

@@ -10,7 +10,10 @@ import { injectFault } from "./controls.ts"
 
 const field = "w-full min-w-0 rounded-card border border-line-strong bg-canvas px-2 py-1 text-text"
 
-/** A form for injecting a fault, built from its published settings and the available targets. */
+/**
+ * A form for injecting a fault. Its fields are built from the schema of the fault's settings and from the available
+ * targets.
+ */
 export function FaultForm({ faults }: { readonly faults: readonly FaultFacts[] }) {
   const t = useText()
   const [kind, setKind] = useState(faults[0]?.kind)

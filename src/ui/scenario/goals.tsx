@@ -34,7 +34,10 @@ export const Goals = ({ scenarioRun: { goals, hides, description } }: { readonly
 interface RowProps {
   readonly goal: Goal
   readonly isRevealed: boolean
-  /** Whether the scenario states its task in words. If not, the expression is all there is to read. */
+  /**
+   * Whether the scenario describes its task in words. If not, the goal's expression starts expanded, because nothing
+   * else explains the goal.
+   */
   readonly isDescribed: boolean
 }
 

@@ -63,7 +63,7 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
 
 const seedMax = 2 ** 31 - 1
 
-/** The run options: the seed, and whether to hide the scenario's actions. */
+/** The run options: the seed, and whether to hide the faults and commands that the scenario performs. */
 export function RunOptions({ seed, onSeed }: { readonly seed: number; readonly onSeed: (seed: number) => void }) {
   const t = useText()
   const hides = useScenarioStore((state) => state.hides)

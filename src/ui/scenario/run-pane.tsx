@@ -139,7 +139,7 @@ export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: Scenar
   )
 }
 
-/** The scenario's faults and commands, as far as they are revealed. */
+/** Lists the faults and commands that the scenario has performed. If it hides them (`hides`), a button reveals them. */
 export function Causes({ scenarioRun: { steps, hides, endedAt } }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
   const lines = useWorld((state) => state.lines)

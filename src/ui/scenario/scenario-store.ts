@@ -18,7 +18,7 @@ export interface ScenarioSource {
 
 /** The page's state for scenarios. The run itself comes from the engine. */
 export interface ScenarioState {
-  /** The drill that was opened last. */
+  /** The drill (a scenario from the course) that was opened last. */
   readonly drill: DrillTitle | undefined
   /** The title of the scenario read last, if it fell back on the built-in shop.yaml. */
   readonly usesBuiltinShop: string | undefined
@@ -37,7 +37,7 @@ export interface ScenarioState {
   readonly faults: readonly FaultFacts[]
   /** Whether the scenario's cluster and setup are still being prepared. */
   readonly preparing: boolean
-  /** Whether to hide the scenario's actions until it ends. */
+  /** Whether to hide the faults and commands that the scenario performs until it ends. */
   readonly hides: boolean
   /**
    * The most recent state of the run, and the branch of the history that it is on. It keeps the run's outcome visible

@@ -5,8 +5,8 @@ import type { TimelineView } from "../../protocol/time.ts"
 const barPixels = 4
 
 /**
- * The activity along the timeline, as bar heights from 0 to 1. Heights follow the square root, because a rollout writes
- * a hundred times as much as an idle minute and both should be visible.
+ * The activity along the timeline, as bar heights from 0 to 1. Each height is proportional to the square root of its
+ * count, because a rollout causes a hundred times as many writes as an idle minute and both should be visible.
  */
 export function densityOf(
   { widthMicros, counts }: TimelineView["activity"],
@@ -15,7 +15,8 @@ export function densityOf(
 ): readonly number[] {
   const bars = Array.from({ length: Math.max(1, Math.floor(pixels / barPixels)) }, () => 0)
   counts.forEach((count, i) => {
-    // A bucket wider than a bar is spread over the bars that it covers.
+    // Each count covers `widthMicros` of time. If that is wider than a bar, spread the count over the bars that it
+    // covers.
     const from = Math.min(bars.length - 1, Math.floor(((i * widthMicros) / span) * bars.length))
     const to = Math.min(bars.length, Math.max(from + 1, Math.round((((i + 1) * widthMicros) / span) * bars.length)))
     for (let bar = from; bar < to; bar++) bars[bar] = (bars[bar] ?? 0) + count / (to - from)

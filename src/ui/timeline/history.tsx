@@ -28,7 +28,8 @@ export function HistoryBanner() {
   const t = useText()
   const clock = useWorld(({ booted, now }) => clockText(booted?.epochMicros ?? 0, now))
   const ago = useWorld(({ now, end }) => (now < end ? spanText(t, end - now) : ""))
-  // After a lesson's rewind the learner should try again from here, so returning is not the primary action.
+  // In a lesson, the learner rewinds in order to try again, so "return to the present" is not styled as the primary
+  // button.
   const isInLesson = useLessonStore(({ lesson }) => lesson !== undefined)
   if (!useHistory()) return null
   const quiet = "border border-on-accent hover:bg-on-accent hover:text-accent"

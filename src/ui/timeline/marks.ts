@@ -42,7 +42,10 @@ export function categoryOf({ tone, say }: Pick<EventLogLine, "tone" | "say">): M
   return /^(host|process|link|fault)\//.test(say) ? "fault" : "write"
 }
 
-/** Groups marks for a track of this width. Each group shows the user's own action if it has one, or else a failure. */
+/**
+ * Groups marks that would overlap on a track of this width. Each group shows its mark of the highest rank: the user's
+ * own action if it has one, or else a failure, or else a change.
+ */
 export function groupMarks(marks: readonly EventLogLine[], span: Micros, pixels: number): readonly MarkGroup[] {
   const groups: { from: number; lines: EventLogLine[] }[] = []
   for (const line of marks) {

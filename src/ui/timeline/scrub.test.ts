@@ -72,7 +72,7 @@ test("scrubbing seeks once per animation frame, to the latest time only", () => 
   expect(playbackRequests()).toHaveLength(1)
 })
 
-test("the playhead stays at its target until that time is shown, and while it is held", () => {
+test("the playhead stays at its target while it is dragged, and clears the target once that time is shown", () => {
   startDrag(seconds(120))
   scrubTo(seconds(40))
   runAnimationFrame()
@@ -83,7 +83,7 @@ test("the playhead stays at its target until that time is shown, and while it is
   expect(scrub.getState().target).toBeUndefined()
 })
 
-test("returning to the present resumes playback only if it was playing before", () => {
+test("returning to the present resumes playback only if the simulation was playing before the rewind", () => {
   scrubTo(seconds(60))
   runAnimationFrame()
   respond({ ...emptyFrame, playing: false })

@@ -15,7 +15,8 @@ interface Scrub {
 }
 
 /**
- * The most updates from the engine (frames) to wait for a seek to show: one that was already in flight, and the next.
+ * The most updates from the engine (frames) to wait for before the result of a seek is shown. One frame may already
+ * have been in flight, and the next one shows the new time.
  */
 const framesMost = 2
 
@@ -31,7 +32,7 @@ let wasPlaying = false
 /** Seeks to a time, at most once per animation frame. The latest call wins. */
 export function scrubTo(time: Micros): void {
   const { playing, skipping } = world.getState()
-  // A seek pauses the engine, so only the first call sees whether it was really playing.
+  // A seek pauses the engine, so record whether it was playing only on the first call that leaves the present.
   if (!inHistory(world.getState()) && scrub.getState().target === undefined) wasPlaying = playing || skipping
   scrub.setState({ target: time })
   if (isScheduled) return
@@ -57,7 +58,10 @@ onFrame(() => {
   if (framesLeft <= 0 || world.getState().now === time) scrub.setState({ target: undefined })
 })
 
-/** Returns to the end of this branch, and resumes playback if it was playing before. */
+/**
+ * Returns to the present, which is the end of the history's current branch. Playback resumes if the simulation was
+ * playing when the user left the present.
+ */
 export function toPresent(): void {
   const { end, speed } = world.getState()
   scrubTo(end)

@@ -10,11 +10,14 @@ import { isUndoable, undo } from "./undo.ts"
 
 const shownMillis = 12_000
 
-/** Shows the last action with an Undo button. Commands that have their own toast offer Undo there instead. */
+/**
+ * Shows the last undoable action with an Undo button. A command that has its own toast offers Undo there instead,
+ * through `UndoCommand`.
+ */
 export function UndoToast() {
   const line = useRecentUndoable()
-  // Of the commands ("terminal/line"), only `kubectl apply` gets this toast. In an embed none does, because a command
-  // may come from the host page's author rather than the reader.
+  // Of the commands ("terminal/line"), only `kubectl apply` gets this toast. In an embed no command gets it, because
+  // the command may come from the host page's author rather than the reader.
   if (!line || (line.say === "terminal/line" && (isEmbedded || !isApply(line)))) return null
   return (
     <output

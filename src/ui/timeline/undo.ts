@@ -16,7 +16,10 @@ const destroying = [
   "link/partition",
 ] as const
 
-/** The kubectl verbs that change or delete existing objects. `onlyReads` exempts read-only uses such as `--dry-run`. */
+/**
+ * The kubectl verbs whose commands can be undone, because they change or delete existing objects. `onlyReads` exempts
+ * read-only uses such as `--dry-run`.
+ */
 const changing: readonly string[] = [
   "apply",
   "delete",
@@ -76,7 +79,7 @@ export function undo(t: Text, line: EventLogLine): void {
 }
 
 /**
- * The last time at which an input recorded at `at` has not happened yet. No two inputs share a microsecond, so this
- * excludes only that input.
+ * The last time at which an action recorded at `at` has not happened yet. No two recorded actions share a microsecond,
+ * so rewinding to this time keeps all earlier ones.
  */
 const justBefore = (at: Micros): Micros => micros(Math.max(0, at - 1))

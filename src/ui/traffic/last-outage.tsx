@@ -12,7 +12,7 @@ import { latencyText } from "./stats.ts"
 import { endOf, lastOutage } from "./outage.ts"
 import { PolicyLinks } from "./policy-links.tsx"
 
-/** The most endpoints listed. */
+/** The most failing endpoints listed. */
 const placesMax = 3
 
 /** Describes the last outage and what ended it. Renders nothing if no request has failed. */

@@ -37,7 +37,10 @@ export function targetOf(
   return port === "80" && called !== address ? called : `${called}:${port}`
 }
 
-/** The address and port of a user-created Service with ready Pods; undefined if there is none. */
+/**
+ * The cluster IP and port of the first user-created Service with ready Pods; undefined if there is none, or if that
+ * Service has no cluster IP.
+ */
 export function servedAddress(resources: {
   values(): Iterable<Pick<ResourceView, "kind" | "namespace" | "name" | "summary" | "look">>
 }): string | undefined {

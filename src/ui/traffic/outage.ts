@@ -41,8 +41,8 @@ export function lastOutage({ spans }: Pick<FlowView, "spans">, now: Micros): Out
 }
 
 /**
- * The change to the Service's endpoints that ended an outage. It may precede the last failures, because pending
- * requests still had to time out.
+ * The event log line for the change to the Service's endpoints that ended an outage, if there is one. The change may
+ * precede the last failures, because requests that were already pending still had to time out.
  */
 export function endOf(
   { until, isOngoing }: Outage,

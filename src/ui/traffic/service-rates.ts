@@ -37,7 +37,7 @@ export function serviceRateOf(
   return total
 }
 
-/** The active flow to a Service, or else its last one; undefined if there has been none. */
+/** The first running flow to a Service, or else its last stopped one; undefined if there has been none. */
 export function flowTo(
   flows: Flows,
   { name, namespace, summary }: Pick<ResourceView, "name" | "namespace" | "summary">,
@@ -64,5 +64,5 @@ export const serviceOfFlow = (
     ({ kind, name, namespace, summary }) => kind === "Service" && targetsService(target, name, namespace, summary),
   )
 
-/** Rounds a time down to the second, so that ten-second statistics update no more often than that. */
+/** Rounds a time down to the second, so that the window of the ten-second statistics moves only once per second. */
 export const secondOf = (now: Micros): Micros => micros(now - (now % 1_000_000))

@@ -75,7 +75,10 @@ export function seriesOf(spans: readonly SpanView[], until: Micros, width: Micro
   return figures
 }
 
-/** The table has at most this many rows for the latest seconds, and as many again for earlier seconds with failures. */
+/**
+ * The traffic table has at most this many rows for the latest seconds, and as many again for earlier seconds with
+ * failures.
+ */
 const rowsMax = 60
 
 /**

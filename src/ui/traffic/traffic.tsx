@@ -86,7 +86,7 @@ export function Traffic() {
         </div>
       )}
       <Outcome flow={flow} />
-      {/* Hide the outage summary next to a request trace, which needs the space to show all its hops. */}
+      {/* Hide the outage summary while a request trace is shown, because the trace needs the space for all its hops. */}
       {part !== "path" && <LastOutage flow={flow} />}
       <section
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable

@@ -6,7 +6,7 @@ import { useWorld } from "../engine/world.ts"
 import { serviceRateOf, secondOf, type ServiceRate } from "./service-rates.ts"
 import { shareText } from "./stats.ts"
 
-/** A Service's recent traffic, updated once per simulated second. */
+/** A Service's recent traffic, over a time window that advances once per simulated second. */
 export function useServiceRate(service: ResourceView | undefined): ServiceRate | undefined {
   const traffic = useWorld((state) => (state.traffic.size === 0 ? undefined : state.traffic))
   const second = useWorld(({ now, traffic: { size } }) => (size === 0 ? micros(0) : secondOf(now)))

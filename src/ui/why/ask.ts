@@ -14,8 +14,8 @@ function ask(whyQuestion: WhyQuestion): void {
 const nameOf = (key: string): string => key.slice(key.lastIndexOf("/") + 1)
 
 /**
- * The translation context that selects the wording of a question about a Pod: unscheduled, failed or any other. It is
- * "" for other objects.
+ * The translation context that selects the wording of a question about a Pod: "pending" if it is unscheduled, "failed"
+ * if it has failed, and otherwise "Pod". It is "" for other objects.
  */
 function contextOf(pod: PodView | undefined): string {
   if (!pod) return ""
@@ -64,7 +64,10 @@ export function askSelection(): void {
   else askObject(key)
 }
 
-/** The object to explain for a selection: a machine's Node, or the Lease of a process with leader election. */
+/**
+ * The key of the object to explain for a selection: the selected object itself, a machine's Node, or the Lease of a
+ * process with leader election. Undefined if there is no such object.
+ */
 export function keyToAsk(selection: string): string | undefined {
   const { hosts, nodes } = world.getState()
   const subject = subjectOf(selection, hosts)

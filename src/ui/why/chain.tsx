@@ -8,7 +8,10 @@ import { useText } from "../text.ts"
 import { clockText, elapsedText } from "../time.ts"
 import { goToCause, selectSubject } from "./navigate.ts"
 
-/** A causal chain from effect to cause, one sentence per row. Each row seeks to its time. */
+/**
+ * A causal chain from effect to cause, one sentence per row. Clicking a row selects its subject and moves the
+ * simulation to its time.
+ */
 export function ChainView({ chain: { sentences } }: { readonly chain: Chain }) {
   const t = useText()
   return (

@@ -13,7 +13,10 @@ export function selectSubject(subject: string): void {
   if (part !== undefined) settings.setState({ selection: part })
 }
 
-/** Seeks to a sentence's time and selects its subject. */
+/**
+ * Selects a sentence's subject and moves the simulation to its time. In a cluster run by `orrery serve` (`isLive`),
+ * which cannot rewind, it only selects the subject.
+ */
 export function goToCause(at: Micros | undefined, subject: string): void {
   selectSubject(subject)
   if (at !== undefined && !isLive) seek(at)

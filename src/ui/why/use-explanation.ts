@@ -17,7 +17,7 @@ export interface ExplanationState {
    * response arrived.
    */
   readonly state: "asked" | "slow" | "very slow" | "answered" | "lost"
-  /** Undefined if nothing is known. */
+  /** Undefined until the answer arrives, and if the engine has no explanation. */
   readonly explanation: Explanation | undefined
   readonly askedAt: Micros
 }

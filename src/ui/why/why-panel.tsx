@@ -128,8 +128,8 @@ function Nothing() {
 }
 
 /**
- * Shows what the object is waiting for, followed by the chains of causes. The waits come first because the user can act
- * on them.
+ * Shows what the object is waiting for (`blockers`), followed by the chains of causes. The blockers come first because
+ * the user can act on them.
  */
 function ExplanationView({ explanation: { subject, chains, blockers } }: { readonly explanation: Explanation }) {
   const t = useText()

@@ -3,7 +3,10 @@ import { lazyComponent } from "../lazy.tsx"
 
 const Tip = lazyComponent(async () => (await import("./tip.tsx")).Tip, { silent: true })
 
-/** Shows tooltips for icon buttons. One instance serves the whole page, which keeps the buttons cheap. */
+/**
+ * Shows tooltips for icon buttons. One instance serves the whole page, so that no button has to render its own tooltip
+ * components.
+ */
 export function Tips() {
   const [button, setButton] = useState<HTMLElement>()
   useEffect(() => {
