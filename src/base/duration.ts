@@ -1,8 +1,8 @@
 import type { Micros } from "./time.ts"
 
 /**
- * Parses a Go time.Duration such as "1h30m", "1.5s" or "300ms", or returns undefined. Truncates to microseconds, but
- * never to 0, which often means "forever".
+ * Parses a Go time.Duration such as "1h30m", "1.5s" or "300ms", or returns undefined. Truncates to microseconds, except
+ * that a nonzero duration below 1 µs becomes 1 µs, because callers often read 0 as "forever".
  */
 export function parseDuration(text: string): Micros | undefined {
   if (/^[+-]?0$/.test(text)) return 0 as Micros

@@ -1,10 +1,10 @@
 /**
- * Freezes a JSON-like value recursively and returns it. A frozen value is assumed to be deeply frozen, so shared parts
- * cost nothing. Never freeze shallowly elsewhere.
+ * Freezes a JSON-like value recursively and returns it. An object that is already frozen is assumed to be deeply frozen
+ * and is skipped, so other code must not freeze an object whose nested objects are unfrozen.
  */
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== "object" || value === null || Object.isFrozen(value)) return value
-  // Freeze first, and recurse only into objects. The other order takes V8 off its fast paths.
+  // Freeze the object before visiting its fields. The reverse order takes V8 off its fast paths.
   Object.freeze(value)
   if (Array.isArray(value)) {
     // Loop by index, because `for...in` converts each index to a string.

@@ -69,7 +69,7 @@ const cachedSizeMin = 60
 /** Counts the values hashed so far. Its increase while hashing an object is that object's size. */
 const visited = { values: 0 }
 
-/** A 32-bit structural hash of a JSON-like value. Hashes of large frozen objects in it are cached. */
+/** A 32-bit structural hash of a JSON-like value. The hashes of large frozen objects within the value are cached. */
 export function hashValue(value: unknown): number {
   visited.values++
   switch (typeof value) {
@@ -100,7 +100,7 @@ function hashObject(value: object): number {
   if (cached !== undefined) return cached
   const before = visited.values
   const h = Array.isArray(value) ? hashItems(value) : hashFields(value as Record<string, unknown>)
-  // Check this last, because `Object.isFrozen` costs as much as hashing a small object.
+  // Check the size first, because `Object.isFrozen` costs as much as hashing a small object.
   if (visited.values - before >= cachedSizeMin && Object.isFrozen(value)) hashCache.set(value, h)
   return h
 }

@@ -85,8 +85,8 @@ function daysOfMonth(year: number, month: number): number {
 }
 
 /**
- * Converts a proleptic Gregorian date to a day number. The calculation starts years in March, so the leap day comes
- * last.
+ * Converts a proleptic Gregorian date to days since 1970-01-01. The calculation starts years in March, so the leap day
+ * comes last.
  */
 export function daysSince1970(year: number, month: number, date: number): number {
   const y = month <= 2 ? year - 1 : year

@@ -1,7 +1,7 @@
 /**
  * Memoizes a pure function of a string. Callers share results and must not mutate them. `undefined` is not cached, and
  * the cache is cleared when it holds `max` results. The cache is not part of the simulation's state and never affects
- * its results. Strings longer than `lengthMax` are not cached, so a client cannot exhaust memory.
+ * the simulation's outcome. Strings longer than `lengthMax` are not cached, so large inputs cannot exhaust memory.
  */
 export function memoised<T>(compute: (text: string) => T, max = 10_000, lengthMax = 1_000): (text: string) => T {
   const known = new Map<string, T>()

@@ -1,4 +1,7 @@
-/** Why an action was rejected. `say` is a key in the page's message catalogue, and `about` holds its parameters. */
+/**
+ * Why a user's action was rejected. `say` is the key of a message in the user interface's message catalogue, and
+ * `about` holds that message's parameters.
+ */
 export interface Reason<MessageKey extends string = string> {
   readonly say: MessageKey
   readonly about: Readonly<Record<string, string | number>>

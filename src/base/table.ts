@@ -7,7 +7,7 @@ type Key = string | number
  * is a lower bound for its child. The first child takes all keys less than the second key.
  */
 interface Node {
-  /** Only the table with this token may mutate the node. Other tables copy it first. */
+  /** The token of the table that may mutate this node. A table with a different token copies the node first. */
   readonly owner: object
   readonly isLeaf: boolean
   keys: Key[]
@@ -124,7 +124,8 @@ function indexIn({ isLeaf, keys }: Node, key: Key): number {
   let high = keys.length
   while (low < high) {
     const middle = (low + high) >> 1
-    // The two branches are deliberately identical: JavaScript engines optimize a comparison that sees only one type.
+    // The two branches of the `?:` are deliberately identical: each sees keys of only one type, which lets JavaScript
+    // engines optimize the comparison.
     if (typeof key === "number" ? key < (keys[middle] as number) : key < (keys[middle] as string)) high = middle
     else low = middle + 1
   }
@@ -159,7 +160,7 @@ function put(node: Node, key: Key, value: unknown): boolean {
   return isNew
 }
 
-/** Splits an overfull node and returns its upper half. */
+/** If the node is overfull, splits it and returns its upper half. */
 function overflowOf(node: Node): Node | undefined {
   const { owner, isLeaf, keys, items } = node
   if (keys.length <= itemsMax) return undefined
@@ -181,8 +182,8 @@ function without(node: Node, key: Key, owner: object): Node | undefined {
   return own
 }
 
-// Replaces the arrays with copies. An array that grows in place reserves room for 16 more items, which would double the
-// memory of most tables.
+// Inserts into copies of the arrays, because an array that grows in place reserves room for 16 more items, which would
+// double the memory of most tables.
 function insert(node: Node, index: number, key: Key, item: unknown): void {
   node.keys = node.keys.toSpliced(index, 0, key)
   node.items = node.items.toSpliced(index, 0, item)
@@ -237,7 +238,8 @@ function* entriesOf(node: Node, from: Key | undefined, below: Key | undefined): 
 function greatest(node: Node, limit: Key | undefined): [Key, unknown] | undefined {
   const index = limit === undefined ? node.keys.length - 1 : indexIn(node, limit)
   if (node.isLeaf) return index < 0 ? undefined : [node.keys[index] as Key, node.items[index]]
-  // A child's separator key may have been deleted, so the entry may be in the previous child.
+  // A child's key is only a lower bound, and its smallest entries may have been deleted. If all that remain are above
+  // `limit`, the entry is the last one of the previous child.
   return (
     greatest(node.items[index] as Node, limit) ??
     (index > 0 ? greatest(node.items[index - 1] as Node, undefined) : undefined)

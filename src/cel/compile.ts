@@ -33,7 +33,7 @@ export interface Expression<S> {
   text(value: Json): string
   /**
    * Shows the expression's comparisons with their current operands, such as "2 >= 3". Returns "" if there are no
-   * comparisons, or if they all hold and the expression still does not.
+   * comparisons, or if they are all true and the whole expression is not.
    */
   evidence(state: S, variables: Variables, fuel?: number): string
 }
@@ -101,7 +101,8 @@ export function compile<S>(text: string, vocabulary: Vocabulary<S>): Expression<
       }
       const holds = (node: Node): boolean =>
         attempt(() => valueOf(node, state, variables, fuel / (comparisons.length + 1)), NoValue) === true
-      // Some other part of the condition is false, so showing the comparisons would mislead.
+      // Every comparison is true, so some other part of the condition has failed, and showing the comparisons would
+      // mislead.
       if (comparisons.every(holds) && !holds(root)) return ""
       return comparisons.map(({ left, operator, right }) => `${operand(left)} ${operator} ${operand(right)}`).join(", ")
     },
@@ -118,7 +119,10 @@ function attempt<T, E>(action: () => T, expected: new (...args: never[]) => E): 
   }
 }
 
-/** The comparisons in a condition of the form `a && b && ...`. Comparisons under `||` or `!` are left out. */
+/**
+ * The comparisons (or other binary operations, such as `in`) in a condition of the form `a && b && ...`. Those under
+ * `||` or `!` are left out.
+ */
 function comparisonsIn(node: Node): readonly Extract<Node, { type: "operator" }>[] {
   if (node.type === "both") return [...comparisonsIn(node.left), ...comparisonsIn(node.right)]
   return node.type === "operator" ? [node] : []

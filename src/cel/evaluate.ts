@@ -32,8 +32,8 @@ const typeNames = new Set(
 )
 
 /**
- * Macros that evaluate an expression for each item. They bind one variable (a list item or map key) or two (an index or
- * key, and its value).
+ * Macros that evaluate an expression for each item of a list or map, or for the value of an optional. They bind one
+ * variable (a list item, a map key or the optional's value) or two (an index or key, and its value).
  */
 const macros = new Set(
   "all exists exists_one existsOne filter map transformList transformMap transformMapEntry optMap optFlatMap".split(
@@ -51,7 +51,8 @@ export interface Expression {
 }
 
 /**
- * Parses an expression. On failure, returns the names of its unknown functions, or the whole text if it does not parse.
+ * Parses an expression. If it calls functions that `library` lacks, returns their names instead. If it does not parse,
+ * returns a list that holds only `text`.
  */
 export function readExpression(text: string, library: Library): Expression | readonly string[] {
   try {
@@ -86,7 +87,10 @@ function nameOfCall(
   return whole !== undefined && Object.hasOwn(library, whole) ? whole : name
 }
 
-/** A dotted name such as "google.protobuf.Duration", unless its first identifier is a bound variable. */
+/**
+ * The dotted name that a node spells, such as "google.protobuf.Duration". Undefined if the node is not such a name, or
+ * if its first identifier is a bound variable.
+ */
 function chainOf(node: Node, names: Bindings | undefined): string | undefined {
   if (node.type === "name") return find(node.name, names) ? undefined : node.name
   const outer = node.type === "field" && !node.optional ? chainOf(node.of, names) : undefined
@@ -135,8 +139,8 @@ class Evaluator {
   }
 
   run(node: Node, names: Bindings | undefined): Value {
-    // Lenient mode charges for the items that it visits, but not for each syntax node. That is safe because the parser
-    // limits the number of nodes.
+    // Lenient mode charges for the items that it visits, but not for each syntax node. The parser limits the number of
+    // nodes, so the uncharged work per item is bounded.
     if (this.#host.lenient) return widened(this.#value(node, names), this.#host.types?.get(node))
     this.#spend(1)
     return this.#value(node, names)

@@ -36,7 +36,7 @@ export function operate(operator: Operator, left: Value, right: Value, spend: Sp
   }
 }
 
-/** The cost of traversing a value once. */
+/** The cost, in evaluation steps, of traversing a string or list once. Other values cost nothing. */
 export const sizeOf = (value: Value): number =>
   (typeof value === "string" ? value.length : isList(value) ? value.items.length : 0) / 10
 

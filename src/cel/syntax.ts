@@ -10,7 +10,8 @@ export type Node = { readonly at: number } & (
   // A "list" node can hold "optional" nodes, as in "[?a]". Such an item is omitted if it is an empty optional.
   | { readonly type: "list"; readonly items: readonly Node[] }
   | { readonly type: "optional"; readonly of: Node }
-  // `message`: the type name of an object such as `Object.spec{replicas: 1}`, whose keys are field names.
+  // On a "map" node, `message` is set if the literal constructs an object, as in `Object.spec{replicas: 1}`. It holds
+  // the type name, and the keys are then field names.
   | { readonly type: "map"; readonly entries: readonly (readonly [Node, Node])[]; readonly message?: string }
   | { readonly type: "choice"; readonly condition: Node; readonly yes: Node; readonly no: Node }
   | { readonly type: "both" | "either"; readonly left: Node; readonly right: Node }
@@ -68,7 +69,7 @@ function tokensOf(text: string): readonly Token[] {
   return [...tokens, { type: "end", text: "the end", at: text.length }]
 }
 
-/** Parses a Common Expression Language (CEL) expression. Throws an {@link ExpressionError}. */
+/** Parses a Common Expression Language (CEL) expression. Throws an {@link ExpressionError} if it is invalid. */
 export function parse(text: string): Node {
   return new Parser(tokensOf(text)).whole()
 }
@@ -257,7 +258,10 @@ class Parser {
   }
 }
 
-/** The name of a type that mutating admission policies can construct, if the node is one. */
+/**
+ * If the node names a type that mutating admission policies can construct, such as `Object.spec` or `JSONPatch`,
+ * returns that name.
+ */
 function messageName(node: Node): string | undefined {
   if (node.type === "name") return node.name === "Object" || node.name === "JSONPatch" ? node.name : undefined
   const outer = node.type === "field" ? messageName(node.of) : undefined

@@ -60,7 +60,7 @@ export interface Url {
   readonly query: string
 }
 
-/** An evaluation error, with cel-go's message. */
+/** An evaluation error. For errors that cel-go also reports, the message is cel-go's. */
 export class NoValue extends Error {}
 
 export const noOverload = (): NoValue => new NoValue("no such overload")

@@ -41,8 +41,8 @@ export interface ApiClient {
   /** The credentials from the component's kubeconfig, if it has read one. The object is frozen. */
   identity?: Identity
   /**
-   * The latest request that failed or was denied. It is cleared when a request succeeds, and tracked only if `identity`
-   * is set.
+   * The latest request to the API server that failed on the network or was denied. Any response other than a denial
+   * clears it. It is tracked only if `identity` is set.
    */
   failure?: RequestFailure | undefined
   tried: number
@@ -51,7 +51,10 @@ export interface ApiClient {
   /** The open connections to other servers, by `RequestOptions.server`. */
   otherConnections?: Table<string, string>
   nextWaiting: number
-  /** Each requester's token bucket: its tokens at a given time. Negative if tokens are reserved in advance. */
+  /**
+   * Each requester's token bucket, by requester name: the number of tokens at a given time. The number is negative
+   * while waiting requests have reserved future tokens.
+   */
   readonly budgets: Table<string, readonly [tokens: number, at: Micros]>
   /** Requests waiting for a rate-limit token or a Retry-After delay. */
   readonly waiting: Table<number, { readonly pending: PendingRequest; readonly cause: EventId }>
@@ -66,15 +69,15 @@ export interface Identity extends Credentials {
 }
 
 /**
- * Returns the client set up to connect and authenticate with `credentials` from a kubeconfig. If there are none,
- * returns it unchanged.
+ * Returns a copy of the client that connects and authenticates with `credentials` from a kubeconfig. Without
+ * credentials, returns the client unchanged.
  */
 export const withCredentials = (client: ApiClient, credentials: Credentials | undefined, { name }: User): ApiClient =>
   credentials ? { ...client, identity: Object.freeze({ ...credentials, replaces: name }) } : client
 
 /**
- * Makes the client authenticate with `certificate` instead of a token. Closes its connection, so that the next request
- * opens a new one.
+ * Makes the client authenticate with `certificate` instead of a token, and closes its connection so that the next
+ * request opens a new one. Does nothing if the client has no `identity`.
  */
 export function switchToCertificate(context: Context, net: Sockets, client: ApiClient, certificate: string): void {
   if (!client.identity) return
@@ -102,7 +105,10 @@ interface PendingRequest {
   readonly timeout: Micros
   readonly streaming: boolean
   readonly attempt: number
-  /** Whether a rate-limit token has been reserved for this attempt. Each attempt needs one. */
+  /**
+   * Whether a rate-limit token was reserved for this attempt before it began to wait. If not, it reserves one when the
+   * wait ends.
+   */
   readonly paid: boolean
   readonly server?: string
 }
@@ -254,8 +260,8 @@ export function unwatch(context: Context, net: Sockets, client: ApiClient, match
 }
 
 /**
- * Handles a client timer or network event, and returns undefined for any other. `replies` belong to this client's
- * requests. `others` are the remaining deliveries, such as incoming requests.
+ * Handles this client's timer or a network event, and returns undefined for any other event. `replies` belong to this
+ * client's requests. `others` are the remaining deliveries, such as incoming requests.
  */
 export function receiveReplies(
   context: Context,
@@ -352,8 +358,8 @@ function sendWaiting(context: Context, net: Sockets, client: ApiClient, number: 
   if (!waiting) return
   const { pending, cause } = waiting
   client.waiting.delete(number)
-  // Record the request's cause as the event that first issued it, or the response that is being retried, and not as
-  // this timer.
+  // The simulator records the cause of every message. Use the event that first issued the request, or the response that
+  // led to this retry, instead of this timer.
   context.onBehalf(cause, () => (pending.paid ? send : throttle)(context, net, client, pending))
 }
 

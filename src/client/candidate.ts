@@ -29,7 +29,7 @@ import type { ElectionSettings } from "../config/leader-election.ts"
 export interface CandidateConfig {
   readonly server: string
   readonly limited?: boolean
-  /** The address of its Pod, if that is not on the host's network. */
+  /** The IP address of the component's Pod, if the Pod does not use the host's network. */
   readonly source?: string
   /** False for `--leader-elect=false`: the component starts working at once and holds no Lease. */
   readonly leaderElect?: boolean
@@ -45,15 +45,18 @@ export interface Candidate<C extends CandidateConfig = CandidateConfig> {
   readonly election: Election
   /** Records the LeaderElection Event. */
   readonly events: Recorder
-  /** Whether this process is the leader. Process listings show it. */
+  /**
+   * Whether this process does the leader's work, because it was elected or because leader election is off. Process
+   * listings show it.
+   */
   leads: boolean
 }
 
-/** The callbacks that run while a component is the leader. */
+/** The callbacks of a component. They run only while it is the leader. */
 export interface LeaderCallbacks<S extends Candidate = Candidate> {
   /**
-   * Called when the candidate is elected. It adds the fields that only a leader needs to `elected`, and starts the
-   * component's work.
+   * Called when the candidate is elected, or at startup if leader election is off. It adds the fields that only a
+   * leader needs to `elected`, and starts the component's work.
    */
   begin(elected: Candidate, context: Context): void
   onTimer(state: S, context: Context, body: Body): void
@@ -70,8 +73,8 @@ interface Component {
 }
 
 /**
- * Builds a program that campaigns for a Lease and runs the callbacks while it is the leader. Like real components, it
- * exits when it loses the Lease, and relies on its supervisor to restart it.
+ * Builds a program that competes for a Lease and runs the callbacks while it is the leader. Like real components, it
+ * exits when it loses the Lease, and relies on being restarted, for example by the kubelet.
  */
 export function candidate<S extends Candidate>(
   { name, source = name, requester, graceful = false }: Component,

@@ -32,7 +32,7 @@ export interface EventDraft {
 /** A recorder's caches for deduplicating, aggregating and rate-limiting Events. */
 export interface Correlation {
   readonly known: LruCache<Observed>
-  /** Per object and reason: the recent distinct messages, and the time of the last one. */
+  /** Per object, event type and reason: the recent distinct messages, and the time of the last event. */
   readonly similar: LruCache<{ readonly last: Micros; readonly messages: readonly string[] }>
   /** Per object and event type: the spam filter's tokens at a given time. */
   readonly spam: LruCache<readonly [tokens: number, at: Micros]>
@@ -98,7 +98,7 @@ function isCombined(similar: Correlation["similar"], key: string, message: strin
   const before = cached && now - cached.last <= similarWithin ? cached.messages : []
   const messages = before.includes(message) ? before : [...before, message]
   const many = messages.length >= similarMax
-  // Upstream drops an arbitrary message; we drop the oldest.
+  // Once the list is full, upstream drops an arbitrary message. This drops the oldest.
   lruSet(similar, key, Object.freeze({ last: now, messages: Object.freeze(many ? messages.slice(1) : messages) }))
   return many
 }

@@ -67,7 +67,10 @@ export function record(context: Context, net: Sockets, client: ApiClient, self: 
   sendNext(context, net, client, self)
 }
 
-/** Handles the reply to a write. An Event that has expired is recreated, and one that the server rejects is dropped. */
+/**
+ * Handles the reply to a write. If the Event being patched no longer exists, it is created again. A network failure is
+ * retried, up to `triesMax` attempts in all. An Event that the server rejects is dropped.
+ */
 export function onRecorderReply(
   context: Context,
   net: Sockets,

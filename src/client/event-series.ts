@@ -19,11 +19,12 @@ export interface SeriesDraft {
 }
 
 /**
- * Writes events.k8s.io/v1 Events, like client-go's newer recorder. Repeats of an event for the same resourceVersion of
- * an object become a series, even if the note differs. A series is written when it starts, then at most every 30
- * minutes.
- * Unlike upstream, we do not write the final count six minutes after a series ends. If an event repeats while it is
- * being created, we patch it after the create succeeds; upstream may patch too early, and then creates it.
+ * Writes events.k8s.io/v1 Events, like client-go's newer recorder. If an event repeats within six minutes for the same
+ * resourceVersion of an object, it becomes a series, even if the note differs. A series is written when it starts, then
+ * at most every 30 minutes.
+ * There are two differences from upstream. The final count is not written when a series ends. And a repeat that occurs
+ * while the Event is being created is patched in after the create succeeds, whereas upstream may patch too early and
+ * then fall back to creating the Event.
  */
 export interface SeriesRecorder {
   readonly controller: string
@@ -60,7 +61,7 @@ export const seriesRecorder = (controller: string, instance: string, requester: 
 export const isSeriesTag = (tag: unknown): tag is SeriesTag =>
   typeof tag === "object" && tag !== null && "series" in tag
 
-/** Creates an Event, or adds it to an existing series. */
+/** Creates an Event or, if the same one occurred in the last six minutes, counts the repeat in that Event's series. */
 export function recordSeries(
   context: Context,
   net: Sockets,

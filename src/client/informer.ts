@@ -38,7 +38,10 @@ export interface Informer {
   /** By "namespace/name", or "name". */
   readonly cache: Table<string, ApiObject>
   readonly indexed: Indexed
-  /** The objects received so far during a list. */
+  /**
+   * The objects received so far during a list, which is the start of a watch that delivers all existing objects. They
+   * replace the cache when the list is complete.
+   */
   readonly incoming: Table<string, ApiObject>
   listing: boolean
   /** Whether the first list has completed. */
@@ -78,7 +81,7 @@ interface InformerTimer extends Body {
 /** The backoff of client-go's reflector: 800 ms after a failure, doubling up to 30 s, with jitter. */
 const backoffFirst = millis(800)
 const backoffMax = seconds(30)
-/** The backoff starts over after this long, even if every attempt has failed. */
+/** The backoff returns to its first delay this long after the first failure, even if every attempt since has failed. */
 const backoffReset = minutes(2)
 /** A watch that ends sooner than this without any event counts as a failure. */
 const healthyDurationMin = seconds(1)
@@ -156,7 +159,8 @@ export function onInformerInput(
   if (reply.type === "events") return takeEvents(context, self, reply.items as readonly WatchItem[])
   if (reply.type === "answer" && reply.response.status === 200) return []
   if (reply.type === "answer" && reply.response.status === 410) self.revision = ""
-  // A healthy watch resumes immediately, even if its connection broke. Otherwise, back off.
+  // Reopen the watch immediately if it delivered events, even if its connection then broke, or if it ended normally
+  // after at least `healthyDurationMin`. In every other case, back off.
   rewatch(
     context,
     self,

@@ -8,10 +8,10 @@ import { sendRequest, type ApiClient, type Requester, type ApiReply } from "./ap
 import { defaultElection, jitterFactor, type ElectionSettings } from "../config/leader-election.ts"
 
 /**
- * One candidate in a leader election, following client-go. By default, the Lease lasts 15 s and is renewed every 2 s,
- * and a leader steps down if a renewal keeps failing for 10 s. A candidate trusts only its own clock: it takes the
- * Lease after seeing it unchanged for the full 15 s. A leader steps down at most 12 s (2 + 10) after its last renewal,
- * so two leaders overlap only if a process is frozen.
+ * One candidate in a leader election, following client-go. By default, the Lease lasts 15 s and is renewed every 2 s. A
+ * leader steps down if a renewal keeps failing for 10 s. A candidate trusts only its own clock: it takes the Lease
+ * after seeing it unchanged for the full 15 s. A leader steps down at most 12 s (2 + 10) after its last renewal. Two
+ * leaders therefore overlap only if a process is frozen.
  */
 export interface Election {
   readonly component: string
@@ -23,8 +23,9 @@ export interface Election {
   lease: ApiObject | undefined
   observedAt: Micros
   /**
-   * Simulation events, used to record causes. `observedBy` is the response that showed the Lease's last change, and
-   * `loopCause` is the event that started this candidate's retry loop.
+   * The simulator records which event caused each action. `observedBy` is the response that showed the Lease's last
+   * change. `loopCause` is the event that started the retry loop: the start of the campaign or, for a leader, the
+   * response that elected it.
    */
   observedBy: EventId
   loopCause: EventId
@@ -146,8 +147,8 @@ export function onElectionReply(
 }
 
 /**
- * Records a successful acquire or renew. The deadline counts from when the request was sent, because other candidates
- * count from when the Lease was written.
+ * Records a successful acquire or renew. The deadline counts from when the request was sent. Other candidates count
+ * from when they observe the change, which is always later.
  */
 function held(context: Context, self: Election, lease: ApiObject): ElectionOutcome {
   observe(self, lease, context)
@@ -157,7 +158,7 @@ function held(context: Context, self: Election, lease: ApiObject): ElectionOutco
   const elected = self.state === "leader" ? "none" : "elected"
   if (elected === "elected") self.loopCause = context.cause
   // If this process was frozen until past the deadline, the Lease may already belong to another process. A candidate
-  // then stays a candidate and retries. A leader exits, because the deadline timer below fires at once.
+  // then stays a candidate and retries. A leader loses its leadership, because the deadline timer below fires at once.
   if (elected === "elected" && context.now >= deadline) return "none"
   self.state = "leader"
   context.backgroundTimer("election/deadline", Math.max(context.now + 1, deadline) as Micros, {
@@ -167,7 +168,8 @@ function held(context: Context, self: Election, lease: ApiObject): ElectionOutco
 }
 
 /**
- * Releases the Lease on shutdown, as the scheduler does. The outcome is "released" once the request succeeds or fails.
+ * Releases the Lease on shutdown, as the scheduler does. A process that is not the leader gets "released" at once. A
+ * leader gets it from {@link onElectionReply}, whether the request succeeds or fails.
  */
 export function release(context: Context, net: Sockets, client: ApiClient, self: Election): ElectionOutcome {
   context.cancel("election/turn")
@@ -179,8 +181,8 @@ export function release(context: Context, net: Sockets, client: ApiClient, self:
 }
 
 /**
- * Acquires a free Lease. The recorded cause of the write is the last observed change of the Lease: its release or its
- * final renewal.
+ * Writes this candidate as the holder of a Lease that is released, expired or already its own. The cause that the
+ * simulator records for the write is the last observed change of the Lease, such as its release or final renewal.
  */
 function takeOver(context: Context, net: Sockets, client: ApiClient, self: Election): void {
   const { holderIdentity = "", leaseDurationSeconds: duration = leaseDurationSeconds } = specOf(self.lease)

@@ -4,7 +4,7 @@ import type { EventId } from "../sim/types.ts"
 
 /**
  * The simulation events that caused a key to be queued. If a key is added repeatedly while it waits, only the first
- * four are kept.
+ * four distinct events are kept.
  */
 export type Triggers = readonly EventId[]
 

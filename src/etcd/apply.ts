@@ -17,7 +17,7 @@ type Response = EtcdResponses[keyof EtcdResponses] | EtcdFailure
 
 /**
  * Applies committed entries in log order. Then sends each watcher its changes in one message, and responds to the
- * clients.
+ * clients that proposed the entries.
  */
 export function apply(state: MemberState, context: Context, committed: readonly Pending[]): void {
   const outbox: Outbox = new Map()

@@ -71,8 +71,8 @@ export function watch(
 }
 
 /**
- * Call this for every "broken" connection. Returns true if it was the etcd connection; the next request then uses the
- * next endpoint.
+ * Call this for every "broken" delivery. Returns true if the broken connection was the one to etcd; the next request
+ * then uses the next endpoint.
  */
 export function onConnectionBroken(etcd: EtcdClient, connection: string): boolean {
   if (etcd.connection !== connection) return false
@@ -96,8 +96,8 @@ export const messagesOf = (delivery: Extract<Delivery, { type: "chunk" }>): read
   delivery.items as readonly WatchMessage[]
 
 /**
- * Returns the connection, opening it if necessary. gRPC backs off for a second or more between attempts; here every
- * request attempts to connect.
+ * Returns the connection, opening it if necessary. Real gRPC backs off for a second or more between connection
+ * attempts. Here, every request that finds no connection makes an attempt at once.
  */
 function connected(context: Context, net: Sockets, etcd: EtcdClient): string {
   if (etcd.connection !== "") return etcd.connection

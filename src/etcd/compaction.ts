@@ -5,7 +5,8 @@ import { bytesOfVersion } from "./size.ts"
 
 /**
  * Discards the superseded versions and tombstones that only revisions before `revision` need. `revision` itself can
- * still be read and watched from. Costs O(log revisions) per dropped revision, regardless of how much remains.
+ * still be read and watched from. Each dropped change costs logarithmic time, and the changes that remain are not
+ * visited.
  */
 export function compact(
   state: MvccState,

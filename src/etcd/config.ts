@@ -15,7 +15,7 @@ export const storageVersion = "3.6.0"
 /** A member's configuration. */
 export interface EtcdConfig {
   readonly name: string
-  /** The URLs that it advertises. */
+  /** The URLs that the member advertises to its peers and to clients. */
   readonly peerUrl: string
   readonly clientUrl: string
   /** The ports that it listens on. */
@@ -33,9 +33,12 @@ export interface EtcdConfig {
   readonly initialMembers: readonly Member[] | string
   readonly initialState: "new" | "existing"
   readonly forceNewCluster: boolean
-  /** Entries applied between snapshots. etcd's default is 10,000, but a snapshot costs nothing here. */
+  /**
+   * The number of entries applied between snapshots. etcd's default is 10,000. The default here is lower, because a
+   * simulated snapshot costs nothing.
+   */
   readonly snapshotCount: number
-  /** Entries before the snapshot that are kept for members that are behind. */
+  /** The number of log entries before the snapshot that are kept, so that members that are behind can catch up. */
   readonly catchUpEntries: number
   readonly quotaBytes: number
   /**
@@ -48,8 +51,8 @@ export interface EtcdConfig {
 }
 
 /**
- * Fills in defaults. For a member that is not configured by command-line flags, `config.others` gives its peers'
- * addresses by name, and the names also serve as member IDs.
+ * Builds a member's configuration from `config`, filling in defaults. If `config` has no `initialMembers`, they are
+ * this host and the peers in `config.others` (addresses by name), and the names also serve as member IDs.
  */
 export function configOf(context: Context, config: Json): EtcdConfig {
   const { others = {}, ...given } = (isObject(config) ? config : {}) as Partial<EtcdConfig> & {

@@ -64,7 +64,7 @@ class FaultRun {
     if (first?.type === "put") this.arrivals.set(first.value as number, at)
   }
 
-  /** Runs a step some microseconds after the previous one. */
+  /** Runs or schedules a step, at a simulated time after that of the previous step. */
   run(step: Step): void {
     const { world } = this
     const after = (micros: number): Micros => (this.#at = Math.max(this.#at, world.world.now) + 1 + micros) as Micros
@@ -100,7 +100,7 @@ class FaultRun {
     return n
   }
 
-  /** Waits for the member to restart. */
+  /** Runs the simulation until four seconds after the last step, which is long enough for the member to restart. */
   settle(): void {
     this.world.world.run((this.#at + seconds(4)) as Micros)
   }
@@ -143,7 +143,7 @@ class FaultRun {
     )
   }
 
-  /** The writes that arrived less than one fsync before a host crash, and so cannot have reached the disk. */
+  /** The writes that arrived at most one fsync's duration before a host crash, and so cannot have reached the disk. */
   unsynced(): number[] {
     return [...this.arrivals]
       .filter(([, at]) => this.crashes.some((crash) => at < crash && crash <= at + fsync))

@@ -77,8 +77,8 @@ function handle(state: MemberState, body: Body, context: Context): void {
 /** Runs after every event, and resumes any work that the event has unblocked. */
 function resumePendingWork(state: MemberState, context: Context): void {
   const { group, early } = state
-  // Once a new leader has applied an entry of its own term, it has also applied every entry committed before. Only then
-  // does it set `state.leader`, which lets it serve requests.
+  // Once a new leader has applied an entry of its own term, it has also applied every entry committed earlier. Only
+  // then does it set `state.leader`, which lets it serve requests.
   if (group.role === "leader" && state.leader === "" && state.appliedTerm === state.term) {
     state.leader = state.id
     state.lessor = promote(state.store, context.now, electionTimeout)
@@ -224,8 +224,8 @@ function whyRejected(
 function onClientRequest(state: MemberState, context: Context, client: Handle, request: EtcdRequest): void {
   const isLocal = isMaintenance(request) || ("serializable" in request && request.serializable === true)
   // Requests wait in a queue while there is no leader. Maintenance requests and serializable reads need no leader, but
-  // etcd serves even those only after the member has joined a quorum and published its client URL (`publishAt` is then
-  // `never`).
+  // etcd serves even those only after the member has joined a quorum and published its client URL, which sets
+  // `publishAt` to the constant `never`.
   if (state.leader === "" && !(isLocal && state.publishAt === never)) queue(state, context, client, request)
   else serve(state, context, client, request)
 }
@@ -313,8 +313,8 @@ const servesAsLearner = (request: QueuedRequest): boolean =>
   request.type === "status" || (request.type === "range" && request.serializable === true)
 
 /**
- * Serves a read. A serializable read is answered at once, as is any read on the leader of a single-member cluster,
- * whose applied state is already linearizable. Other reads wait for Raft's ReadIndex check.
+ * Serves a read. A serializable read is answered at once. So is any read on the leader of a single-member cluster,
+ * because its applied state is already linearizable. Other reads wait for Raft's ReadIndex check.
  */
 function read(state: MemberState, context: Context, client: Handle, request: ReadOnlyRequest): void {
   const isLoneLeader = isAlone(state.group) && state.group.role === "leader"
@@ -357,7 +357,10 @@ function submitToLeader(
   }
 }
 
-/** Proposes a write, unless it would exceed the quota. */
+/**
+ * Proposes a write. If the write needs space and would exceed the quota, or the NOSPACE alarm is already raised,
+ * rejects it instead and makes sure that the alarm is raised.
+ */
 function write(state: MemberState, context: Context, client: Handle | undefined, proposal: Proposal): void {
   const full = whyFull(state.store, state.config, proposal)
   if (!full) return void propose(state, context, proposal, client)

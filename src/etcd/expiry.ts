@@ -21,7 +21,9 @@ export function armExpiry(state: MemberState, context: Context): void {
   if (context.armed(expiryTimer) !== checkAt) context.backgroundTimer(expiryTimer, checkAt, { type: "etcd/leases" })
 }
 
-/** Proposes revoking the expired leases. The next check is scheduled once the log is synced. */
+/**
+ * Proposes revoking up to `revokedMax` expired leases. The member schedules the next check when its log is next synced.
+ */
 export function onExpiryTimer(state: MemberState, context: Context): void {
   for (const id of expired(state.lessor, context.now).slice(0, revokedMax)) {
     if (!propose(state, context, { type: "lease/revoke", id }, undefined)) break

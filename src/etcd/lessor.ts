@@ -44,7 +44,7 @@ export function forget(lessor: Lessor, id: LeaseId): void {
   else lessor.expiring.delete(at)
 }
 
-/** When the next lease expires, or `never`. */
+/** When the next lease expires, or the constant `never` if there are no leases. */
 export const nextExpiry = (lessor: Lessor): Micros => lessor.expiring.first()?.[0] ?? never
 
 /** The leases that have expired by `now`, earliest first. They remain in the lessor until {@link forget} is called. */

@@ -27,8 +27,8 @@ const pendingMax = 5_000
 
 /**
  * Appends a proposal to the leader's log. The client gets its response when the entry is applied, which requires a
- * quorum to have synced it to disk. On each member that takes one fsync, or two if one is already running. If too many
- * entries are pending, responds with an error and returns false.
+ * quorum to have synced it to disk. On each member, syncing takes one fsync, or two if one is already running. If too
+ * many entries are pending, responds with an error and returns false.
  */
 export function propose(state: MemberState, context: Context, proposal: Proposal, client: Handle | undefined): boolean {
   if (state.pending.size >= pendingMax) {
@@ -73,7 +73,10 @@ export function truncateFrom(state: MemberState, context: Context, index: number
   state.synced = Math.min(state.synced, state.last)
 }
 
-/** Schedules an fsync of all pending state, and returns the sequence number of that fsync. */
+/**
+ * Makes sure that an fsync will cover everything changed so far, and returns that fsync's sequence number. It starts at
+ * once, or after the one that is running.
+ */
 export function persist(state: MemberState, context: Context): number {
   if (state.syncing) state.unsynced = true
   else flush(state, context)
@@ -81,8 +84,8 @@ export function persist(state: MemberState, context: Context): number {
 }
 
 /**
- * Writes the new entries to the WAL and starts an fsync. Entries proposed in the meantime are batched into the next
- * one.
+ * Writes the new entries to the write-ahead log (WAL) and starts an fsync. Entries proposed while it runs are batched
+ * into the next fsync.
  */
 export function flush(state: MemberState, context: Context): void {
   const { disk } = context

@@ -19,16 +19,16 @@ import { memberOf } from "./membership.ts"
 import type { WatchIndex } from "./watch-index.ts"
 
 /**
- * A log entry that is not applied yet, with the client to respond to. `client` is undefined if the member proposed it
- * itself.
+ * A log entry that is not applied yet. `client` is the request to respond to. It is undefined if no request is waiting,
+ * as for an entry that the member proposed itself, received from the leader or recovered from disk.
  */
 export interface Pending {
   readonly entry: Entry
   readonly client: Handle | undefined
   readonly since: Micros
   /**
-   * The simulation event of the request that proposed the entry. It is recorded as the cause of the entry's effects,
-   * even if the entry shares an fsync with others.
+   * The simulation event that added the entry, such as the client's request. The simulator records it as the cause of
+   * the entry's effects. This holds even if the entry shares an fsync with others.
    */
   readonly cause: EventId
 }
@@ -43,7 +43,7 @@ export interface Watch {
   readonly prevKv: boolean
   /** The period of its progress notifications; 0 for none. */
   readonly progressMicros: Micros
-  /** Whether no changes were sent since its progress timer last fired. */
+  /** True if no changes have been sent since the watch was opened or its progress timer last fired. */
   readonly quiet: boolean
 }
 
@@ -63,7 +63,10 @@ export interface MemberState {
    * outstanding.
    */
   probes: number
-  /** When the member next checks that the cluster knows its name and client URL; `never` once it does. */
+  /**
+   * When the member next checks that the cluster knows its name and client URL. It is the constant `never` after a
+   * check has found them in the membership.
+   */
   publishAt: Micros
   /** TLS settings for peer connections, or undefined without TLS. */
   peerTls: ClientTls | undefined
@@ -171,7 +174,7 @@ export function newMember(config: EtcdConfig, recovered: Recovered, now: Micros)
 export const headerOf = ({ clusterId, id, leader, term, applied, store }: MemberState): Header =>
   Object.freeze({ cluster: clusterId, member: id, leader, term, index: applied, revision: store.revision })
 
-/** A member's name, or its ID if it has not started yet. */
+/** A member's name, or its ID if it has no name yet because it has not started. */
 export const nameOf = ({ group }: Pick<MemberState, "group">, id: string): string =>
   memberOf(group.membership, id)?.name || id
 

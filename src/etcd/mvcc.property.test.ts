@@ -311,8 +311,8 @@ class Pair {
       return
     }
     expect(missed).toEqual(this.model.changesFrom(from, keys))
-    // Do not add a watch that starts at a future revision. The index knows only keys, and it is the code that sends
-    // events, not tested here, that skips changes before the start revision.
+    // Do not add a watch that starts beyond the next revision. The index matches only keys, so it would also deliver
+    // the changes before the start revision. The code that skips those is not tested here.
     if (from > this.store.revision + 1) return
     addWatcher(this.index, keys, this.watchers.length)
     this.watchers.push({ keys, from, received: [...(missed as readonly Change[])], open: true })

@@ -8,7 +8,7 @@ import { bytesOfVersion } from "./size.ts"
 /**
  * etcd's multi-version (MVCC) store. Every revision since the last compaction can be read and watched. Live versions
  * are indexed by key, and changes by revision. Each change holds the version that it replaced, so an old revision is
- * read by walking back from the live version, and compaction only drops the start of the log. The store is mutated in
+ * read by walking back from the live version, and compaction only drops the start of `log`. The store is mutated in
  * place and cloned in O(1).
  * etcd itself keeps a B-tree from keys to revisions in memory, and the versions in bbolt.
  * https://etcd.io/docs/v3.6/learning/data_model/
@@ -32,8 +32,8 @@ export interface MvccState {
   /** The approximate size of all readable versions. See `quota.ts`. */
   bytes: number
   /**
-   * The highest value that `bytes` had at any compaction. It models the size of the database file, which shrinks only
-   * when it is defragmented.
+   * The highest value that `bytes` had just before a compaction. The larger of the two models the size of the database
+   * file, which shrinks only when it is defragmented.
    */
   allocatedBytes: number
   /** The ID of the member that raised the NOSPACE alarm, or "" if there is no alarm. */

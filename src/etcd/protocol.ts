@@ -29,7 +29,10 @@ export interface ReadRequest extends RangeRequest {
   readonly serializable?: boolean
 }
 
-/** A request that changes the store, and so goes through the Raft log. Read-only transactions bypass the log. */
+/**
+ * A request that changes the store or the membership, and so goes through the Raft log. Read-only transactions bypass
+ * the log.
+ */
 export type Proposal =
   | ({ readonly type: "txn" } & TransactionRequest)
   | { readonly type: "compact"; readonly revision: Revision }
@@ -61,14 +64,15 @@ export interface WatchRequest extends KeyRange {
 }
 
 /**
- * Requests a {@link WatchMessage} with the current revision. When it arrives, all earlier changes have been delivered.
+ * Requests a {@link WatchMessage} with the current revision. When that message arrives, all earlier changes have been
+ * delivered.
  */
 export interface ProgressRequest {
   readonly type: "progress"
   readonly watch: number
 }
 
-/** Served by the receiving member, even without quorum. */
+/** A request that the receiving member serves itself, even if it has lost quorum. */
 export type MaintenanceRequest =
   | { readonly type: "status" }
   | { readonly type: "defragment" }
@@ -96,7 +100,7 @@ export interface Header {
   /** The leader's ID, or empty if unknown. */
   readonly leader: string
   readonly term: number
-  /** The log entry that was last applied. */
+  /** The index of the log entry that was last applied. */
   readonly index: number
   readonly revision: Revision
 }

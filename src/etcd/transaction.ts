@@ -45,8 +45,8 @@ export type OperationResult =
   | { readonly type: "delete"; readonly deleted: number; readonly previous: readonly KeyValue[] }
 
 /**
- * Runs `success` if every condition holds, and otherwise `failure`. All operations share one revision, and each sees
- * the earlier ones.
+ * Runs `success` if every condition holds, and otherwise `failure`. All writes share one revision. Each operation sees
+ * the earlier ones, except for a read at an explicit revision.
  */
 export interface TransactionRequest {
   readonly compare: readonly Compare[]
@@ -93,7 +93,7 @@ function whyRefused(state: MvccState, operation: Operation): TransactionError | 
   return undefined
 }
 
-/** A read whose revision {@link whyRefused} has checked. */
+/** Performs a read. It cannot fail, because {@link whyRefused} has checked its revision. */
 const read = (state: MvccState, request: RangeRequest): OperationResult => ({
   type: "range",
   ...(range(state, request) as RangeResult),

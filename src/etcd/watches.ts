@@ -13,7 +13,7 @@ export interface ProgressTimer extends Body {
   readonly watch: number
 }
 
-/** The changes to send, by watch ID, and the request that caused each one. */
+/** The changes to send, by watch ID, with the simulation event that caused each change. */
 export type Outbox = Map<number, { readonly changes: Change[]; readonly causes: EventId[] }>
 
 /**
@@ -23,8 +23,8 @@ const progressInterval = minutes(10)
 const progressJitter = seconds(60)
 
 /**
- * Opens a watch and immediately replays the changes since its start revision. etcd catches up such watchers every 100
- * ms instead. If the start revision is compacted, responds with an error and ends the stream.
+ * Opens a watch and immediately replays the changes since its start revision, whereas real etcd replays them in a loop
+ * that runs every 100 ms. If the start revision is compacted, responds with an error and ends the stream.
  */
 export function openWatch(state: MemberState, context: Context, stream: Handle, request: WatchRequest): void {
   const { startRevision, prevKv = false, progressNotify } = request

@@ -10,7 +10,8 @@ const trackedMax = 1_000
 
 /**
  * Adds the conntrack entry for a flow (a TCP connection or UDP exchange). When the table exceeds twice `trackedMax`, it
- * is cut back to `trackedMax`. The oldest entries go first and open connections last, as Linux spares "assured" flows.
+ * is cut back to `trackedMax`. Flows that are not open are evicted before open ones, because Linux spares established
+ * ("assured") flows. Within each group, the oldest go first.
  */
 export function track(tracked: Table<number, TrackedFlow>, flow: number, entry: TrackedFlow): void {
   tracked.set(flow, entry)

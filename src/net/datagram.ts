@@ -16,7 +16,10 @@ export interface Datagram extends Body {
   readonly passage?: PacketHeader
 }
 
-/** An ICMP error for a datagram sent to a port with no listener. It may be lost too. */
+/**
+ * An ICMP error for a datagram that a netfilter rule rejected, or that was sent to a port with no listener. Like a
+ * datagram, it may be lost.
+ */
 export interface DatagramRefused extends Body {
   readonly type: "datagram/refused"
   readonly port: number

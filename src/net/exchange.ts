@@ -17,8 +17,8 @@ export interface Exchange extends LocalRequest {
 }
 
 /**
- * Sent to the client when an exchange is refused, reset or unreachable. A dropped exchange produces nothing, so the
- * client needs its own timeout.
+ * Sent to the client when an exchange is refused, reset or unreachable. A dropped exchange is never reported as failed,
+ * so the client needs its own timeout.
  */
 export interface ExchangeFailed extends Body {
   readonly type: "exchange/failed"
@@ -54,8 +54,8 @@ export interface RetryOpen extends Body {
    */
   readonly dropped?: { readonly at: Micros; readonly by: PolicyDrop }
   /**
-   * The route of the last attempt, if its SYN left this host. The retry reuses it, because connection tracking keeps
-   * the destination that NAT chose.
+   * The route of the last attempt, set if its SYN was routed on this host and then dropped by the receiving host's
+   * NetworkPolicies. The retry reuses the route, because connection tracking keeps the destination that NAT chose.
    */
   readonly way?: RoutingResult
 }

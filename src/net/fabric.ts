@@ -29,8 +29,8 @@ export type FabricInput =
   | { readonly type: "net/unrule"; readonly id: string }
 
 /**
- * Creates the simulated network between hosts (the fabric). It reads `address` and `zone` from each host's `facts`, and
- * derives the latency between two hosts from their zones.
+ * Creates the simulated network between hosts (the fabric). It reads `address` and `zone` from the `facts` in each
+ * host's spec, and derives the latency between two hosts from their zones.
  */
 export function fabric(latencies: Latencies = defaultLatencies): Fabric {
   return {
@@ -57,8 +57,9 @@ function applyInput(state: State, body: Body): boolean {
 }
 
 /**
- * The binding names that can receive a local request, most specific first. A process that binds port "*" of a TCP
- * address gets the requests for all ports that nothing else has bound.
+ * The names under which a process may have bound `binding`, the destination of a request from the same host, most
+ * specific first. A process that binds port "*" of a TCP address gets the requests for all ports that nothing else has
+ * bound.
  */
 const localNames = (binding: string): readonly string[] =>
   binding.startsWith("tcp/") ? [binding, binding.replace(/:\d+$/, ":*")] : [binding]
@@ -74,7 +75,8 @@ function bindingsOf(host: HostId, state: State, body: Body, stack: State): reado
       ? body.passage
       : undefined
   if (!header) return isLocal(body) ? localNames(body.binding) : noBindings
-  // If the host filters traffic to this address, deliver to its network stack first, so that the rules are applied.
+  // If the host filters traffic to this address, match no process yet. The packet then goes to `refuse`, which applies
+  // the host's rules and, if they accept it, delivers it again with `admitted` set.
   const { network } = stack as { readonly network?: HostNetwork }
   return network && !header.admitted && isFiltered(network, header.to.address)
     ? noBindings
@@ -82,8 +84,8 @@ function bindingsOf(host: HostId, state: State, body: Body, stack: State): reado
 }
 
 /**
- * Handles a message that no process accepts. The host forwards traffic for other destinations. Like TCP, it sends a
- * reset if the port or process does not exist.
+ * Handles a message that no process accepts. Traffic for other destinations is forwarded, and traffic for a port with
+ * no listener is refused. A packet for a connection whose process has exited gets a TCP reset.
  */
 function refuse(stack: Context, event: Event): void {
   const { body } = event

@@ -43,8 +43,8 @@ export function forwardOpen(stack: Context, packet: Packet, header: PacketHeader
 const states: Readonly<Partial<Record<Packet["frame"]["type"], FlowState>>> = { accept: "open", close: "over" }
 
 /**
- * Forwards a frame, preserving order. If the frame is dropped, this host stops tracking the connection, and later
- * frames get a reset.
+ * Forwards a frame, preserving order. If a network fault drops the frame, this host stops tracking the connection, and
+ * later frames get a reset.
  */
 export function forwardFrame(stack: Context, forwarded: ForwardedPacket): void {
   const {

@@ -62,7 +62,7 @@ export interface HostNetwork {
   readonly routes: Table<number, Route>
   /** The netfilter (iptables) rules. The object is frozen, and replaced as a whole. */
   tables: Tables
-  /** Whether the rules may block packets to local processes. See {@link isGuarded}. */
+  /** Whether user-written rules in `tables` may block packets to local processes. See {@link isGuarded}. */
   guarded: boolean
   /**
    * The NetworkPolicy rules that this host enforces. Frozen. Absent unless a NetworkPolicy selects a Pod on this host.
@@ -70,9 +70,12 @@ export interface HostNetwork {
   policyFilter?: PolicyFilter
   /** The connections that NetworkPolicies recently dropped, newest first. Frozen. */
   policyDrops?: readonly DroppedConnection[]
-  /** When each source was last added to an iptables `recent` list, by "NAME SOURCE". */
+  /**
+   * When each source address was last added to an iptables `recent` list. The key is the list's name, a space and the
+   * address.
+   */
   readonly recent: Table<string, Micros>
-  /** Connection tracking: flows by their numbers (conntrack.ts). */
+  /** The connection tracking table, by flow number (see {@link newFlow}). */
   readonly tracked: Table<number, TrackedFlow>
   /** The source port of the next flow that begins here. */
   nextPort: number
@@ -139,8 +142,8 @@ export function remember(network: HostNetwork, name: string, source: string, now
 }
 
 /**
- * Allocates a flow number, which is the same on every host along the path. It combines the originating host with a
- * source port that no open connection uses.
+ * Allocates the number of a new flow (a TCP connection or UDP exchange), which is the same on every host along the
+ * path. It combines the originating host with a source port that no open connection uses.
  */
 export function newFlow(context: Context): number {
   const network = networkOf(context)

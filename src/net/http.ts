@@ -10,14 +10,14 @@ export interface User {
 
 /** A request to an API server, with a real method, path and query, and a JSON body. */
 export interface HttpRequest {
-  /** External clients may send other methods too. */
+  /** Clients outside the simulation may send methods that are not listed here. */
   readonly method: "GET" | "HEAD" | "POST" | "PUT" | "PATCH" | "DELETE"
   readonly path: string
   /** Lower-case names. */
   readonly headers: Readonly<Record<string, string>>
   readonly body?: Json
   readonly user: User
-  /** The certificate, in PEM, of a client that has proved that it holds the key. */
+  /** The client's TLS certificate, in PEM. Set only if the client has proved that it holds the private key. */
   readonly clientCertificate?: string
 }
 

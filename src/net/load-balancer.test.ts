@@ -1,7 +1,10 @@
 import { describe, expect, it } from "vitest"
 import { healthAfter } from "./load-balancer.ts"
 
-/** Whether a server is up ("u") or down ("d") after each check. "+" is a successful check. */
+/**
+ * Returns whether a server is up ("u") or down ("d") after each health check. In `checks`, "+" is a success and "-" a
+ * failure.
+ */
 function up(checks: string): string {
   let health = 2
   return checks

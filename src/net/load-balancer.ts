@@ -88,9 +88,9 @@ const check: HttpRequest = deepFreeze({
 
 /**
  * A TCP load balancer like HAProxy. It pairs each client connection with a connection to a healthy server (`GET
- * /readyz`), chosen round-robin, and relays messages in order until either breaks. If no server is healthy, it closes
- * connections immediately. If a server does not accept within five seconds, it tries the next one, once. An open
- * connection stays on its server even if that becomes unhealthy.
+ * /readyz`), chosen round-robin, and relays messages in order until either breaks. If no server is healthy, it closes a
+ * connection at its first request. If a server refuses the connection or does not accept it within five seconds, the
+ * load balancer tries the next one, once. An open connection stays on its server even if that server becomes unhealthy.
  */
 export const loadBalancer: Program<LoadBalancerState> = {
   name: "haproxy",
@@ -189,7 +189,7 @@ function onDelivery(state: LoadBalancerState, context: Context, delivery: Delive
   if (delivery.type === "chunk") return push(context, net, tag.client, delivery.items)
   if (delivery.type === "response") respond(context, net, tag.client, delivery.payload, delivery.more ? "more" : "done")
   else if (delivery.type === "ended") end(context, net, tag.client)
-  // A failure caused by a broken connection is handled with the "broken" delivery.
+  // The remaining case is "failed". If the connection broke, the "broken" delivery that follows cleans up.
   else return
   if (delivery.type === "ended" || !delivery.more) state.open.delete(keyOf(tag.client))
 }

@@ -33,7 +33,7 @@ export function notifyLocally(context: Context, notification: LocalNotification)
   context.send(actorId(context.host, 0), 0, (context.now + 1) as Micros, notification)
 }
 
-/** The host's reply when the name is not bound. */
+/** Sends {@link LocalRefused} in reply to a request for a name that is not bound. A notification gets no reply. */
 export function refuseLocally(stack: Context, body: LocalRequest | LocalNotification): void {
   if (!("from" in body)) return
   const refused: LocalRefused = { type: "local/refused", tag: body.tag }

@@ -101,9 +101,9 @@ export interface Verdict {
 const blockingTargets: readonly Target["type"][] = ["drop", "reject"]
 
 /**
- * Whether user-written rules may block packets to this host's processes. Only then is every packet checked, including
- * those of open connections. kube-proxy's chains are ignored, because they only reject addresses on which no process
- * listens.
+ * Whether user-written rules may block packets to this host's processes: a chain has the policy DROP, or a rule drops
+ * or rejects. Only then must the host check every packet, including those of open connections. kube-proxy's chains
+ * ("KUBE-") are ignored, because they only reject addresses on which no process listens.
  */
 export function isGuarded({ filter, policies = {} }: Tables): boolean {
   const own = Object.entries(filter).filter(([chain]) => !chain.startsWith("KUBE-"))
@@ -116,8 +116,8 @@ export function isGuarded({ filter, policies = {} }: Tables): boolean {
 /** The maximum jump depth, which stops loops. kube-proxy's chains go four deep. */
 const depthMax = 16
 /**
- * The maximum number of rules evaluated per packet. Chains that jump to each other repeatedly drop the packet instead
- * of hanging the simulation.
+ * The maximum number of rules evaluated in one traversal. Beyond it the packet is dropped, so that chains that jump to
+ * each other cannot hang the simulation.
  */
 const rulesMax = 20_000
 

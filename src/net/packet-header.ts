@@ -60,7 +60,7 @@ export const isRelay = (body: Body): body is Relay => body.type === "relay"
 /** The hop limit, which ends routing loops like an IP packet's TTL. */
 const hopsMax = 8
 
-/** The binding names under which a process on this host may be listening for an endpoint. */
+/** The names that a process on this host may have bound in order to listen on an endpoint, most specific first. */
 export function bindingNamesOf(
   { places }: FabricState,
   host: HostId,
@@ -120,8 +120,8 @@ export function decideForwarding(stack: Context, header: PacketHeader): Forwardi
 }
 
 /**
- * The source and destination to check against network faults between Pods, when a packet is forwarded. Undefined if NAT
- * did not change the destination, because the faults were then already applied on the previous hop.
+ * The source and destination of a forwarded packet, to match against injected network faults between Pods. Undefined if
+ * NAT did not change the destination, because the faults were then already applied on the previous hop.
  */
 export const redirected = (before: PacketHeader, after: PacketHeader): Addresses | undefined =>
   before.to.address === after.to.address ? undefined : [after.client, after.to.address]

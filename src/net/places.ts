@@ -42,7 +42,10 @@ export interface Rule {
   readonly from: readonly string[]
   readonly to: readonly string[]
   readonly oneWay?: boolean
-  /** If set, `from` and `to` are Pod IPs instead of hosts, as with tc or iptables in a Pod's network namespace. */
+  /**
+   * If set, `from` and `to` are Pod IPs instead of hosts, as with tc or iptables in a Pod's network namespace. `oneWay`
+   * then has no effect.
+   */
   readonly pods?: true
   readonly effect: Effect
 }
@@ -67,8 +70,8 @@ export interface Place {
 }
 
 /**
- * The state of the simulated network (the fabric). Only the simulation's inputs change it, so it is identical in every
- * worker (shard) that runs part of the cluster.
+ * The state of the simulated network (the fabric). A large simulation is split across workers (shards). They all apply
+ * the same changes at the same simulated time, so their copies of this state are identical.
  */
 export interface FabricState {
   /** Every host that has ever existed, indexed by host number minus one. */
@@ -86,8 +89,8 @@ export interface FabricState {
 export const fabricOf = (context: Context): FabricState => context.fabric as FabricState
 
 /**
- * The host that has this address. Failing that, the host that owns the address's /24, as declared by `block` in its
- * `facts`.
+ * The host that has this address, or else the host that owns the address's /24. A host declares such a range with
+ * `block` in the `facts` of its spec.
  */
 export const hostAt = (context: Context, address: string): HostId | undefined =>
   fabricOf(context).addresses.get(address) ?? fabricOf(context).addresses.get(address.replace(/\d+$/, "0/24"))

@@ -21,11 +21,11 @@ export type RoutingResult =
       /** The netfilter chains traversed, for request tracing. */
       readonly chains: readonly string[]
     }
-  /** A rule rejects it. The sender gets "connection refused" immediately. */
+  /** A netfilter rule rejects the packet. The sender gets "connection refused" immediately. */
   | { readonly type: "rejected"; readonly chains: readonly string[] }
   /** The CIDR is on-link, but the address is unused. The sender gets "no route to host" after three seconds. */
   | { readonly type: "unreachable"; readonly chains: readonly string[] }
-  /** It has no next hop, or a rule drops it. The sender gets no reply. */
+  /** The packet has no next hop, or a netfilter rule or NetworkPolicy (`drop`) drops it. The sender gets no reply. */
   | { readonly type: "lost"; readonly chains: readonly string[]; readonly drop?: PolicyDrop }
 
 /**
@@ -44,7 +44,7 @@ export function routePacket(
   const network = networkOf(context)
   const arrives = passing || network.interfaces.has(source)
   const own = ownAddress(context)
-  // A Pod's own loopback address is not the node's.
+  // A loopback address means this node only for packets that the node itself sends. In a Pod, it means the Pod.
   const isForNode = to.address === own || (isLoopback(to.address) && !arrives)
   const mapped = isForNode ? hostPortTarget(network, to) : undefined
   if (isLoopback(to.address) && !mapped)
@@ -54,7 +54,8 @@ export function routePacket(
   const nat = walk(network.tables.nat, arrives ? "PREROUTING" : "OUTPUT", packet, environment)
   const target: Endpoint = nat.to ? { protocol: to.protocol, ...nat.to } : (mapped ?? to)
   const route = target.address === own ? undefined : routeFor(network.routes, target.address)
-  // A sandbox is reached through the route for its CIDR. On a host with no routes at all, it is always reachable.
+  // The packet stays on this host if it is for the host's own address, or for a local Pod whose route is on-link (has
+  // no `via`). On a host with no routes at all, local Pods need no route.
   const isOwn =
     target.address === own ||
     (network.interfaces.has(target.address) && (route ? route.via === undefined : network.routes.size === 0))
@@ -69,7 +70,8 @@ export function routePacket(
   const host = isOwn ? context.host : hostAt(context, route?.via ?? target.address)
   const leaving = walk(network.tables.nat, "POSTROUTING", after, environment, nat.marked)
   const seen = leaving.masquerade ? own : source
-  // Track a forwarded flow only if its replies must return through this host.
+  // Track every TCP or UDP flow that starts on this host. Track a forwarded one only if NAT rewrote it, because only
+  // then must its replies return through this host.
   if (to.protocol !== "icmp" && (!passing || target !== to || seen !== source))
     track(network.tracked, flow, {
       protocol: to.protocol,

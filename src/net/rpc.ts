@@ -30,7 +30,7 @@ export interface Handle {
   readonly stream: number
 }
 
-/** A network event for a process. A reply carries the caller's tag rather than a callback. */
+/** A network event for a process. A reply carries the `tag` that the caller passed with its request. */
 export type Delivery =
   | { readonly type: "request"; readonly handle: Handle; readonly payload: unknown; readonly peer: ActorId }
   /** `more` means that this is the first response (the head) of a stream, which stays open. */
@@ -63,7 +63,9 @@ interface NetTimer extends Body {
 /** Listens on a TCP port of this host. Returns false if another process has bound it. */
 export const listen = (context: Context, port: number): boolean => context.bind(`tcp/${port}`)
 
-/** Sends a request. A "response" or "failed" delivery with `tag` arrives within `timeout`. */
+/**
+ * Sends a request. Unless the caller cancels it, a "response" or "failed" delivery with `tag` arrives within `timeout`.
+ */
 export function call(
   context: Context,
   net: Sockets,
@@ -206,7 +208,10 @@ function onPacket(context: Context, net: Sockets, packet: Packet): readonly Deli
   return onFrame(context, net, packet, frame)
 }
 
-/** Whether this host's rules accept incoming packets on a connection. */
+/**
+ * Whether this host's netfilter rules accept an incoming packet on a connection. After one packet is dropped, all later
+ * ones are dropped too, because TCP delivers in order.
+ */
 function acceptsInput(context: Context, net: Sockets, connection: Connection): boolean {
   const { role, client, target, inputDropped } = connection
   const isClient = role === "client"
@@ -363,8 +368,8 @@ function onDeadline(context: Context, net: Sockets, timer: NetTimer): readonly D
 }
 
 /**
- * Handles an idle connection. A client sends a ping. A server closes it, because a live client would have pinged by
- * now.
+ * Handles a connection's idle timer. If nothing has been received for too long, a client sends a ping. A server closes
+ * the connection instead, because a live client would have pinged by now.
  */
 function onIdle(context: Context, net: Sockets, connection: Connection): readonly Delivery[] {
   const { id, role, lastReadAt, lastSentAt } = connection

@@ -11,15 +11,15 @@ export type LinkOutcome =
 export type Addresses = readonly [source: string, destination: string]
 
 /**
- * A message that is lost this many times in a row is dropped, as in a partition. A later retransmission sees the link's
- * state at that time.
+ * A message that is lost this many times in a row is dropped, as in a partition. If the sender retransmits it later,
+ * the faults in force at that time apply.
  */
 const lossesMax = 10
 
 /**
  * Decides whether and when a message arrives, by applying the network faults (rules) at the time of sending. Random
- * numbers come from the sender's streams. Returns the hop's latency and the number of lost attempts, or that the
- * message is dropped. Connections retransmit after a loss; datagrams do not.
+ * numbers come from the sending process's own random streams. Returns the hop's latency and the number of lost
+ * attempts, or that the message is dropped. Connections retransmit after a loss; datagrams do not.
  */
 export function sampleLink(context: Context, to: HostId, addresses?: Addresses): LinkOutcome {
   const state = fabricOf(context)

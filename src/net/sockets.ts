@@ -18,7 +18,10 @@ export interface NetError {
 /** The unit of data on a connection. `stream` numbers the client's calls, as in HTTP/2. */
 export type Frame =
   | { readonly type: "open"; readonly passage: PacketHeader; readonly tls?: ClientTls }
-  /** `via` lists the intermediate hosts, nearest first. */
+  /**
+   * `via` lists the hosts that apply NAT between the client and the server, starting with the one nearest to the
+   * client.
+   */
   | { readonly type: "accept"; readonly via: readonly HostId[] }
   | { readonly type: "request"; readonly stream: number; readonly payload: unknown }
   | { readonly type: "response"; readonly stream: number; readonly payload: unknown; readonly more?: true }
@@ -97,7 +100,7 @@ export interface ForwardedPacket extends Body {
   readonly for: ActorId
   readonly incarnation: number
   readonly flow: number
-  /** The remaining hosts after the next one. */
+  /** The intermediate hosts that remain after the one that receives this message. */
   readonly via: readonly HostId[]
 }
 
@@ -140,8 +143,8 @@ export const noSockets = (): Sockets => ({
 })
 
 /**
- * The error for a dial timeout. If `address` is a host name instead of an IP address, the error is a DNS timeout,
- * because `dial` gets no answer for a name that is not a machine's.
+ * The error for a dial timeout. If `address` is a host name instead of an IP address, the error reports a DNS timeout.
+ * `dial` does not resolve names, so dialling one always times out.
  */
 export const dialTimeoutOf = ({ address, port }: Pick<Connection, "address" | "port">): NetError => ({
   code: "timeout",
@@ -181,8 +184,9 @@ const retriesMax = 15
 const blockedMax = 1_000
 
 /**
- * Starts connecting to a port, through this host's rules and routes. Calls made in the meantime are queued. It may fail
- * later with "refused", "unreachable" or "timeout". `source` is the dialling Pod's address, and defaults to the host's.
+ * Starts connecting to a port, through this host's rules and routes, and returns the connection's ID. Calls made in the
+ * meantime are queued. The connection may fail later with "refused", "unreachable", "timeout" or "tls". `source` is the
+ * dialling Pod's address, and defaults to the host's.
  */
 export function dial(
   context: Context,
@@ -257,7 +261,10 @@ export function put(net: Sockets, connection: Connection): void {
   net.connections.set(connection.id, connection)
 }
 
-/** Sends a frame, or queues it behind frames that a partition blocks. */
+/**
+ * Sends a frame. The frame is queued instead if the connection is still opening, earlier frames are waiting, or the
+ * network drops it.
+ */
 export function transmit(context: Context, net: Sockets, id: string, frame: Frame): void {
   const connection = net.connections.get(id)
   if (!connection) return
@@ -317,7 +324,10 @@ export function retry(context: Context, net: Sockets, id: string): "open" | "giv
   return "open"
 }
 
-/** Sends a blocked frame, attributed to its original causes rather than the retry timer. */
+/**
+ * Sends a blocked frame. The simulator records the events that first produced the frame as its causes, instead of the
+ * retry timer.
+ */
 function postBlocked(context: Context, connection: Connection, { frame, causes }: Blocked): Micros | undefined {
   let arrival: Micros | undefined
   context.onBehalf(causes, () => (arrival = post(context, connection, frame)))
@@ -373,8 +383,8 @@ function post(context: Context, connection: Connection, frame: Frame): Micros | 
 }
 
 /**
- * Sends a close or reset from a host's network stack, for a connection that no process there owns. The network may drop
- * it.
+ * Sends a close or reset directly, without a connection record: for example for a refused connection, or one whose
+ * process has exited. The network may drop it.
  */
 export function sendClose(
   stack: Context,

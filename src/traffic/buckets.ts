@@ -19,9 +19,11 @@ export interface Bucket {
   readonly ok: Counts
   /** Failed requests, by {@link Failure}. */
   readonly errors: Counts
-  /** Responses by {@link latencySlot}. */
+  /** The latencies of the responses below 500, as counts by {@link latencySlot}. */
   readonly latency: Readonly<Record<number, number>>
-  /** `endpoints` counts responses, and `failing` counts failures, by the endpoint's address and port if known. */
+  /**
+   * `endpoints` counts responses below 500, and `failing` counts failures, by the endpoint's address and port if known.
+   */
   readonly endpoints: Counts
   readonly failing: Counts
 }
@@ -74,8 +76,8 @@ export function addEndpoint(counts: Record<string, number>, key: string, by = 1)
 export const closeBucket = (counts: OpenBucket): Bucket => ({ ...counts, span: tick })
 
 /**
- * The histogram slot for a latency in whole microseconds. There are four slots per doubling, so each is at most 25%
- * wide.
+ * The histogram slot for a latency in whole microseconds. There are four slots per doubling, so the latencies in one
+ * slot differ by at most 25%.
  */
 export function latencySlot(micros: Micros): number {
   if (micros < 4) return Math.max(0, micros)
@@ -90,7 +92,10 @@ export function slotEnd(slot: number): Micros {
   return ((5 + (slot % 4)) * (1 << (octave - 2)) - 1) as Micros
 }
 
-/** The latency percentile for `permille`, from 1 to 1,000. Undefined if there are no responses. */
+/**
+ * The latency at the percentile `permille / 10` (990 gives p99), rounded up to the end of its slot. Undefined if there
+ * are no responses.
+ */
 export function percentile(latency: Bucket["latency"], permille: number): Micros | undefined {
   const slots = Object.keys(latency)
     .map(Number)

@@ -50,7 +50,7 @@ import { keepTrace, type Trace } from "./traces.ts"
 const openMax = 50_000
 /** The limit on idle keep-alive connections per flow. */
 const idleMax = 100
-/** Requests due within this many microseconds of each other are sent together. */
+/** The minimum delay of the send timer, in microseconds. Requests that fall due in the meantime are sent together. */
 const paceMin = 1_000
 /**
  * If a flow falls this many microseconds behind, for example after a hang, it restarts its schedule instead of catching
@@ -288,8 +288,8 @@ const nameOf = (name: string, { addresses, server, micros }: DnsEntry): Trace["n
 })
 
 /**
- * The address of the named node, or of the next worker in turn. Removed workers are included, because an external
- * client does not know that they are gone.
+ * The address of the named node or, without a name, of the next worker node in round-robin order. Spare machines are
+ * skipped. Removed workers are included, because an external client does not know that they are gone.
  */
 function nodeAddress(context: Context, flow: FlowState, name: string | undefined): string | undefined {
   const { places } = fabricOf(context)

@@ -5,7 +5,10 @@ import { sendDatagram } from "../net/datagram.ts"
 import { clusterDns, isDnsResponse, isDnsQuery, timeoutSeconds, type DnsQuery } from "../net/resolver.ts"
 import type { Context } from "../sim/types.ts"
 
-/** A DNS cache and its pending queries. Like a local resolver, it keeps each response for its TTL. */
+/**
+ * A DNS cache and its pending queries. Like a local resolver, it keeps each response for its TTL, and one without
+ * addresses for `missingSeconds`.
+ */
 export interface DnsCache {
   readonly known: Table<string, DnsEntry>
   readonly pending: Table<string, PendingQuery>
@@ -13,7 +16,7 @@ export interface DnsCache {
 }
 
 export interface DnsEntry {
-  /** Empty if the name does not exist. */
+  /** Empty if the response had no addresses, for example because the name does not exist. */
   readonly addresses: readonly string[]
   readonly until: Micros
   /** The server that responded, and how long it took. */
@@ -31,7 +34,10 @@ export const emptyDnsCache = (): DnsCache => ({ known: new Table(), pending: new
 const missingSeconds = 5
 const namesMax = 1_000
 
-/** Returns the cached entry for a name. Otherwise sends a query, unless one is pending, and returns undefined. */
+/**
+ * Returns the cached entry for a name, if it has not expired. Otherwise returns undefined, and sends a query unless an
+ * earlier one is pending and has not timed out.
+ */
 export function lookUp(names: DnsCache, context: Context, name: string): DnsEntry | undefined {
   const known = names.known.get(name)
   if (known && known.until > context.now) return known
@@ -65,7 +71,7 @@ export function cacheResponse(names: DnsCache, context: Context, payload: Json):
   return name
 }
 
-/** Handles a refused DNS query, and returns its name. */
+/** Handles a refused DNS query. Returns the queried name, or undefined if no query for it was pending. */
 export function failQuery(names: DnsCache, payload: Json): string | undefined {
   return isDnsQuery(payload) && names.pending.delete(payload.name) ? payload.name : undefined
 }

@@ -12,7 +12,7 @@ export interface FlowSpec {
   readonly id: string
   /**
    * Where to send the requests: a Service ("web", "web.shop", "web.shop.svc.cluster.local:8080"), an address
-   * ("10.96.0.7:80"), one node ("node-2:30080"), or each node in turn ("node:30080").
+   * ("10.96.0.7:80"), one node ("node-2:30080"), or each worker node in turn ("node:30080").
    */
   readonly target: string
   /** Requests per second. */
@@ -93,7 +93,7 @@ export function runningAfter(running: RunningFlows, input: TrafficInput): Runnin
 export type Target =
   | { readonly type: "name"; readonly name: string; readonly port: number }
   | { readonly type: "address"; readonly address: string; readonly port: number }
-  /** Without a name, targets each node in turn. */
+  /** Without a name, targets each worker node in turn. */
   | { readonly type: "node"; readonly name: string | undefined; readonly port: number }
 
 const label = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?"

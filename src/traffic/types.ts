@@ -14,7 +14,7 @@ export interface InFlightRequest {
   /** The address and port that this host's rules chose, if known. "" during the DNS lookup. */
   readonly endpoint: string
   readonly traced: boolean
-  /** For a traced request, its path through this machine's rules. */
+  /** For a traced request, its first hop: the netfilter chains that it traversed on this machine. */
   readonly steps: readonly Hop[]
   readonly name: Trace["name"]
   /** Whether it reused an open connection. */
@@ -52,7 +52,9 @@ export interface FlowState {
   readonly latencies: Record<string, number>
   now: OpenBucket
   readonly history: History
-  /** When a request was last traced. */
+  /**
+   * The start of the 100 ms bucket in which a request was last traced. Only the first request of each bucket is traced.
+   */
   tracedAt: Micros
   readonly traces: Table<number, Trace>
   /** The latest trace for each kind of failure. */

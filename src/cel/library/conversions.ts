@@ -84,8 +84,9 @@ function size([value]: readonly Value[]): Value {
 }
 
 /**
- * Builds a getter such as `getHours`. For a timestamp, the getter returns that component, in UTC or at an offset
- * ("-08:00"). For a duration, it returns the whole duration in `unit`s.
+ * Builds a getter such as `getHours`. For a timestamp, the getter returns the number of `unit`s since the start of the
+ * enclosing period `within` (hours within a day), in UTC or at an offset such as "-08:00". For a duration, it returns
+ * the whole duration in `unit`s.
  */
 const part =
   (unit: bigint, within: bigint): LibraryFunction =>

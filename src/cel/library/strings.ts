@@ -89,7 +89,7 @@ function split([text, between, limit]: readonly Value[]): Value {
   return listOf(most === 0 ? [] : [...parts.slice(0, most - 1), parts.slice(most - 1).join(textOf(between))])
 }
 
-/** The successive matches of a pattern, up to `most`. */
+/** The first `most` matches of a pattern, or all of them if `most` is negative. */
 function found(text: string, pattern: string, most: number, spend: Spend): readonly string[] {
   const expression = regexOf(pattern)
   const parts: string[] = []

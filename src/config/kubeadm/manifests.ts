@@ -1,4 +1,5 @@
-// The control plane's static Pods: `kubeadm init phase control-plane` and `kubeadm init phase etcd`.
+// Generates the manifests of the control plane's static Pods, like `kubeadm init phase control-plane` and `kubeadm init
+// phase etcd`.
 import { toYaml } from "../../api/yaml-writer.ts"
 import type { JsonObject } from "../../base/json.ts"
 import {

@@ -14,12 +14,15 @@ import type { LogPosition, VoteReply, VoteRequest } from "./messages.ts"
 import { startReplication } from "./replication.ts"
 
 /**
- * How long watches stay open without a leader. They then end, so clients know that they may be missing changes. An
- * election takes less time.
+ * How long watches stay open without a leader. They then end, so clients know that they may be missing changes. A
+ * normal election is shorter than this, and so does not interrupt watches.
  */
 const leaderlessMax = seconds(3)
 
-/** Handles the election timeout by starting a pre-vote. A single member skips the pre-vote. */
+/**
+ * Handles the election timeout by starting a pre-vote, which asks the other voters whether they would vote for this
+ * member. The only member of a cluster skips the pre-vote, and a learner never campaigns.
+ */
 export function campaign(state: MemberState, context: Context): void {
   const { group } = state
   // Do not campaign while a committed membership change is not applied yet, because this member's view of the
@@ -86,8 +89,8 @@ export function requestVotes(state: MemberState, context: Context): void {
 }
 
 /**
- * Becomes a candidate in a new term and votes for itself. Vote requests are sent only after the term and vote are
- * synced.
+ * Becomes a candidate in a new term and votes for itself. The only member of a cluster becomes the leader at once. Any
+ * other member requests votes after the term and its vote are synced to disk.
  */
 function becomeCandidate(state: MemberState, context: Context): void {
   const { group } = state

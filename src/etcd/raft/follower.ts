@@ -26,7 +26,7 @@ export function resetElectionTimer(state: MemberState, context: Context): void {
 
 /**
  * Becomes a follower in `term`. `leader` is "" if it is not known yet. Returns whether the term is new, in which case
- * it must be synced before any message is sent.
+ * the term must be synced to disk before the member replies.
  */
 export function becomeFollower(state: MemberState, context: Context, term: number, leader: string): boolean {
   const { group } = state
@@ -60,7 +60,10 @@ function stepDown(state: MemberState, context: Context): void {
     context.onBehalf(cause, () => sendResponse(state, context, client, { error: "etcdserver: leader changed" }))
 }
 
-/** Holds a reply, or a round of vote requests, until the WAL has synced the state that it depends on. */
+/**
+ * Holds `response` until the write-ahead log has synced what it `needs`: the entries up to `index` and, with
+ * `hardState`, the term and vote. An undefined `response` stands for a round of vote requests.
+ */
 export function sendAfterSync(
   state: MemberState,
   context: Context,

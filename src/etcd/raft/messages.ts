@@ -69,7 +69,10 @@ export interface AppendRequest {
   readonly commit: number
   /** The last log index that the receiver has acknowledged so far. A receiver whose log is shorter has lost data. */
   readonly acknowledged: number
-  /** The leader's latest ReadIndex round, which confirms that it is still the leader. */
+  /**
+   * The number of the leader's latest round of heartbeats for linearizable reads (Raft's ReadIndex). The follower
+   * echoes it, which confirms that the sender is still the leader.
+   */
   readonly round: number
 }
 
@@ -98,7 +101,10 @@ export interface RestoreRequest {
   readonly round: number
 }
 
-/** ReadIndex: requests the leader's commit index. A follower that has applied it can serve a linearizable read. */
+/**
+ * ReadIndex: requests the leader's commit index. A follower that has applied its log up to that index can serve a
+ * linearizable read.
+ */
 export interface IndexRequest {
   readonly type: "peer/index"
 }

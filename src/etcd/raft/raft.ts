@@ -19,7 +19,7 @@ export interface Progress {
   /** Whether entries are in flight. */
   readonly sending: boolean
   readonly lastContactAt: Micros
-  /** The last ReadIndex round that it acknowledged. */
+  /** The last round of heartbeats (see `RaftState.round`) that the follower acknowledged. */
   readonly round: number
   readonly learner: boolean
 }
@@ -29,12 +29,18 @@ export const newProgress = (next: number, now: Micros, learner: boolean): Progre
 
 export type ReadOnlyRequest = ReadRequest | MemberListRequest | ({ readonly type: "txn" } & TransactionRequest)
 
-/** A linearizable read. It waits until a quorum has confirmed the leader in `round`, and entry `index` is applied. */
+/**
+ * A linearizable read. It waits until a quorum has answered heartbeat round `round`, which confirms the leader, and log
+ * entry `index` is applied.
+ */
 export interface WaitingRead {
   readonly round: number
   readonly index: number
   readonly client: Handle
-  /** Undefined for a follower's ReadIndex request; the follower performs the read itself. */
+  /**
+   * Undefined if `client` is a follower that asked for the commit index (ReadIndex). The follower then performs the
+   * read itself.
+   */
   readonly request: ReadOnlyRequest | undefined
   readonly cause: EventId
 }
@@ -68,14 +74,17 @@ export interface RaftState {
   isVoter: boolean
   alone: boolean
   role: "follower" | "candidate" | "leader"
-  /** The member that it voted for in this term, or empty. */
+  /** The ID of the member that this one voted for in the current term, or "". */
   vote: string
   /** The commit index. A majority has the entries up to here, and no future leader can replace them. */
   commit: number
-  /** When the election timer was last reset. `randomizedTimeout` is its current duration. */
+  /**
+   * When the election timeout last restarted, for example on a message from the leader. `randomizedTimeout` is the
+   * timeout's current duration.
+   */
   lastContactAt: Micros
   randomizedTimeout: Micros
-  /** When it last had a leader. */
+  /** When this member last heard from a leader, or when it started. */
   leaderSeenAt: Micros
   /**
    * Whether this member has recorded the loss of the leader for the "Why?" explanation, so that it does so only once.
@@ -143,7 +152,7 @@ export const isAlone = ({ alone }: RaftState): boolean => alone
 
 export const majorityOf = ({ size }: RaftState): number => quorumOf(size)
 
-/** Whether this many members, including this one, form a quorum. */
+/** Whether `members` voters, a count that includes this member, form a quorum. */
 export const isMajority = (group: RaftState, members: number): boolean => members >= majorityOf(group)
 
 /**

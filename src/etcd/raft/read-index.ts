@@ -34,7 +34,10 @@ export function readLater(
   else if (group.round === group.confirmed) confirmLeadership(state, context)
 }
 
-/** Starts a heartbeat round that confirms leadership for all waiting reads. */
+/**
+ * Starts a round of heartbeats. When a quorum has answered it, leadership is confirmed for the reads that are waiting
+ * now.
+ */
 function confirmLeadership(state: MemberState, context: Context): void {
   state.group.round++
   broadcastAppend(state, context)

@@ -167,7 +167,7 @@ export function onAppendReply(
   const before = group.progress.get(peer)
   if (!before || term !== state.term) return
   const sending = before.sending && !carries
-  // No response. The next heartbeat retries.
+  // The request failed or was rejected. The next heartbeat retries it.
   if (!response) return group.progress.set(peer, Object.freeze({ ...before, sending }))
   const match = response.matches ? Math.max(before.match, response.match) : before.match
   const next = response.matches ? Math.max(before.next, match + 1) : Math.min(before.next, response.match + 1)
@@ -186,7 +186,10 @@ export function onAppendReply(
   if (!sending && next <= state.last) sendAppend(state, context, peer)
 }
 
-/** Commits the entries that a quorum has. Entries of earlier terms are committed only with one of the current term. */
+/**
+ * On the leader, commits the entries that a quorum has; entries of earlier terms are committed only together with one
+ * of the current term. On any member, then applies the committed entries.
+ */
 export function advanceCommit(state: MemberState, context: Context): void {
   const { group } = state
   if (group.role === "leader") {

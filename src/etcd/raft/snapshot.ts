@@ -9,8 +9,8 @@ import { reconfigure } from "./configuration.ts"
 import type { RestoreRequest } from "./messages.ts"
 
 /**
- * Replaces this member's store, configuration and log with the leader's snapshot. Watches end if the changes that they
- * missed are compacted.
+ * Replaces this member's store, membership and log with the leader's snapshot. Open watches receive the changes that
+ * they missed, or end if those changes are compacted.
  */
 export function restore(state: MemberState, context: Context, { last, image, membership }: RestoreRequest): void {
   const { revision } = state.store
