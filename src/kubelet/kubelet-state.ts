@@ -84,7 +84,10 @@ export interface StatusLoop {
   /** The time from which the loop's ticks are counted. Chosen at random when the loop starts. */
   origin: Micros
   reportedAt: Micros | undefined
-  /** Jitter added to the five minutes after reporting a change, to spread out the reports of a cluster's kubelets. */
+  /**
+   * Jitter for the five-minute interval that follows the report of a change. It spreads out the reports of a cluster's
+   * kubelets.
+   */
   delay: number
   busy: boolean
   /** Whether to check the status again when the request in flight completes. */

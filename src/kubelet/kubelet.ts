@@ -61,8 +61,7 @@ const requesterOf = (name: string): Requester =>
 
 /**
  * The node agent. It registers the Node, renews its Lease every 10 s, reports its status on change and every five
- * minutes, and runs the Pods bound to its node. It is woken only by its own timers, by changes to its Node and its
- * Pods, and by its containers' processes.
+ * minutes, and runs the Pods bound to its node.
  */
 export const kubelet: Program<KubeletState> = {
   name: "kubelet",

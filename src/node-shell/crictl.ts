@@ -301,7 +301,8 @@ const endSandboxes =
     const running = found.find(({ sandbox }) => sandbox.ready)
     if (removes && running && !has("-f", "--force"))
       return failed(`pod sandbox "${running.sandbox.id}" is running, please stop it first`)
-    // Only a Pod's newest sandbox has containers.
+    // The runtime's stop and remove calls apply to a whole Pod, so they are sent only if the Pod's newest sandbox was
+    // selected. Older sandboxes have no containers.
     for (const { uid, pod } of found.filter(({ sandbox, pod: { sandboxes } }) => sandbox === sandboxes[0])) {
       sendToRuntime(context, runtime, {
         type: "cri/StopContainer",

@@ -17,8 +17,8 @@ interface Entry {
 const ignoredFlags = "exbaq"
 
 /**
- * The `journalctl` command. Prints the logs of the machine's services, and systemd's last action on each. `-f` runs a
- * shell loop that prints the new lines every second, using `--cursor-file`.
+ * The `journalctl` command. Prints the logs of the machine's services, with systemd's line for the last start or stop
+ * of each. `-f` runs a shell loop that prints the new lines every second, using `--cursor-file`.
  */
 export const journalctl: TerminalCommand = (args, here) => {
   const given = parseOptions(args)
@@ -42,7 +42,8 @@ export const journalctl: TerminalCommand = (args, here) => {
     .filter(({ at }) => at > from && at >= (since ?? 0) && at <= (until ?? at))
     .toSorted((a, b) => a.at - b.at)
   if (cursor !== undefined) here.files.write(cursor, String(here.context.now))
-  // When following, `-n` applies only to the first poll. Later polls print all new lines.
+  // `-f` repeats this command every second. `-n` applies only to the first run, when there is no cursor yet. Later runs
+  // print all new lines.
   const shown = lines === undefined || from >= 0 ? all : all.slice(Math.max(0, all.length - lines))
   if (shown.length === 0) return done(0, cursor === undefined ? "-- No entries --\n" : "")
   return done(0, (reverse ? shown.toReversed() : shown).map(({ text }) => `${text}\n`).join(""))

@@ -54,8 +54,8 @@ export const unitFileOf = (name: string): UnitFile =>
   (Object.hasOwn(unitFiles, name) ? unitFiles[name] : undefined) ?? plainUnit(name)
 
 /**
- * Whether a process is hidden from listings because it only exists in the simulator: the node shell itself, and the
- * agents that set up the cluster and scenarios.
+ * Whether a process is hidden from listings because it only exists in the simulator: the node shell itself, the
+ * "kubeadm" process that sets up the cluster, and the agent that scenarios use.
  */
 const isHidden = ({ name }: ProcessFacts): boolean => ["node-shell", "scenario-agent", "kubeadm"].includes(name)
 

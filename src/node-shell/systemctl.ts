@@ -27,7 +27,7 @@ const verbs = [
 type Verb = (typeof verbs)[number]
 type UnitVerb = Exclude<Verb, "list-units" | "daemon-reload">
 
-/** The accepted flags. Except for --now, they affect only how output is displayed. */
+/** The accepted flags. All but --now only concern the display of output, and are ignored. */
 const acceptedFlags: readonly string[] = [
   "--no-pager",
   "-l",
@@ -64,7 +64,8 @@ export const systemctl: TerminalCommand = (args, here) => {
     output: result.map(({ output }) => output).join(verb === "status" ? "\n" : ""),
     errors: result.map(({ errors }) => errors).join(""),
   }
-  // systemctl waits for its jobs, so they must be finished when the command exits.
+  // systemctl waits for the jobs that it queues with systemd, so the command sleeps for `jobMicros`, unless it has an
+  // error or a warning to print.
   const isJob = !failed && ["start", "stop", "restart", "enable", "disable"].includes(verb)
   const starts = verb === "start" || verb === "restart" || (verb === "enable" && args.includes("--now"))
   const warnings = names

@@ -64,8 +64,8 @@ function rejectionOn({ pod, plugins, states }: Attempt, node: NodeInfo): Rejecti
 }
 
 /**
- * Runs the filters for a node. The Pod must fit with the nominated Pods of equal or higher priority, and also without
- * them, since they may be scheduled elsewhere.
+ * Runs the filters for a node. Preemption may have nominated other Pods to it. The Pod must fit both with those of
+ * equal or higher priority and without them, since they may end up elsewhere.
  */
 export function runFilters(attempt: Attempt, node: NodeInfo, snapshot: Snapshot): Rejection | undefined {
   const { pod } = attempt
@@ -81,8 +81,8 @@ export function runFilters(attempt: Attempt, node: NodeInfo, snapshot: Snapshot)
 export const priorityOf = ({ spec }: Pod): number => spec.priority ?? 0
 
 /**
- * A copy of a node on which to try adding and removing Pods. If `snapshot` is given, the filters also take the node's
- * nominated Pods into account.
+ * A copy of a node on which to try adding and removing Pods. If `snapshot` is given, the filters also take into account
+ * the Pods that preemption has nominated to the node.
  */
 export function whatIf(attempt: Attempt, from: NodeInfo, snapshot?: Snapshot): WhatIf {
   let node = from

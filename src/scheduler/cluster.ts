@@ -45,8 +45,8 @@ export const emptyCluster = (): Cluster => ({
 
 const uidOf = ({ metadata }: ApiObject): string => metadata.uid ?? ""
 
-// Caches the nodes as a list beside the table, because a scheduling cycle reads many nodes and few change between
-// cycles.
+// Caches the ordered list of nodes for each `infos` table, because a scheduling cycle reads many nodes and few change
+// between cycles.
 const lists = new WeakMap<
   Table<string, NodeInfo>,
   { readonly zones: readonly Zone[]; readonly nodes: NodeInfo[]; readonly places: ReadonlyMap<string, number> }

@@ -56,8 +56,9 @@ const feasibleMin = 100
 const percentageMin = 5
 
 /**
- * How many feasible nodes to find before the search stops (`percentageOfNodesToScore`). Below 100 nodes, all of them.
- * Otherwise a share that by default falls from 50% to 5% as the cluster grows, but at least 100.
+ * How many feasible nodes to find before the search stops. Below 100 nodes, all of them. Otherwise `percentage`
+ * (`percentageOfNodesToScore`) of the nodes, but at least 100. The default percentage falls from 50 to 5 as the cluster
+ * grows.
  */
 export function feasibleNodesToFind(nodes: number, percentage = 0): number {
   if (nodes < feasibleMin) return nodes
@@ -123,7 +124,8 @@ export function decide(
 }
 
 /**
- * The Pod's nominated node, if it passes the filters. It is tried first because it is likely the only one that fits.
+ * The node that preemption nominated for the Pod, if it passes the filters. It is tried first because it is likely the
+ * only one that fits.
  */
 function nominatedNode(attempt: Attempt, snapshot: Snapshot): NodeInfo | undefined {
   const node = snapshot.node(attempt.pod.status?.nominatedNodeName ?? "")

@@ -36,7 +36,8 @@ export function recordDecision(decisions: Decisions, uid: string, pod: string, a
   const previous = decisions.byPod.get(uid)
   if (previous) decisions.order.delete(previous.number)
   const number = decisions.next++
-  // The long lists are frozen where they are built. Deep-freezing them again would cost more than the decision itself.
+  // A shallow freeze is enough, because the long lists inside were frozen where they were built. Deep-freezing them
+  // again would cost more than the decision itself.
   const record: DecisionRecord = {
     number,
     at,

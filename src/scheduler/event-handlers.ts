@@ -42,8 +42,8 @@ const watched: Readonly<Record<"pods" | "nodes" | "csinodes" | Source, Watched>>
 }
 
 /**
- * Informers for the resources that the scheduler reads, if the cluster serves them. Clusters that keep the first Orrery
- * release's behaviour (`firstRelease`) do not watch CSINodes.
+ * Informers for the resources that the scheduler reads, except those that the simulated API server lacks. Clusters that
+ * keep the first Orrery release's behaviour (`firstRelease`) do not watch CSINodes.
  */
 export function newInformers(firstRelease: boolean): Readonly<Record<string, Informer>> {
   const served = Object.entries(watched).filter(
@@ -93,7 +93,7 @@ function onNode(state: SchedulerState, context: Context, before: Node | undefine
 }
 
 function onPod(state: SchedulerState, context: Context, before: Pod | undefined, after: Pod | undefined): void {
-  // The Pod was deleted and recreated between two observations.
+  // The UID changed, so the Pod was deleted and recreated with the same name between two informer updates.
   if (before && after && before.metadata.uid !== after.metadata.uid) {
     onPod(state, context, before, undefined)
     return onPod(state, context, undefined, after)

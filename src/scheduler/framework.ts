@@ -20,7 +20,7 @@ export interface Snapshot {
   nodesWithImage(name: string): number
   /** The Pods that are nominated to a node and not bound yet. */
   nominatedOn(node: string): readonly PodInfo[]
-  /** The cached objects of another kind that plugins read. */
+  /** The cached objects of a resource other than Pods and Nodes. */
   list(source: Source): readonly ApiObject[]
   /**
    * Set in clusters that keep the first Orrery release's behaviour (`Setup.firstRelease`). They have no CSI storage and
@@ -106,7 +106,7 @@ export interface FailedAttempt {
   rejectionOf(node: string): Rejection
   /** Starts a dry run on a copy of the node, to test whether the Pod fits once other Pods are removed or added. */
   dryRun(node: NodeInfo): WhatIf
-  /** A random integer in [0, below) from the scheduler's stream. */
+  /** A random integer in [0, below), from the scheduler's deterministic random stream. */
   draw(below: number): number
 }
 

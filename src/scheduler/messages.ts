@@ -6,7 +6,7 @@ export interface Diagnosis {
   readonly rejections: ReadonlyMap<string, Rejection>
   /** The rejection that applies to the nodes that were not evaluated, if any. */
   readonly others?: Rejection
-  /** The PreFilter message, if no node was evaluated. */
+  /** The PreFilter message, if PreFilter rejected the Pod for all nodes. */
   readonly preFilterMessage?: string
   /** The PostFilter message. */
   readonly postFilterMessage?: string
@@ -29,7 +29,7 @@ export function fitMessage({ nodes, rejections, others, preFilterMessage, postFi
   return `${head}${reasons.length > 0 ? ` ${reasons.join(", ")}.` : ""}${after}`
 }
 
-/** The named nodes whose rejection has this code. Nodes without their own rejection use `others`. */
+/** The nodes in `names` whose rejection has this code. A node without its own rejection uses `others`. */
 export function nodesOfCode(
   names: readonly string[],
   { rejections, others }: Pick<Diagnosis, "rejections" | "others">,

@@ -9,7 +9,10 @@ export interface PodInfo {
   readonly pod: Pod
   readonly uid: string | undefined
   readonly requests: Amounts
-  /** The requests with defaults for containers that have none. Scoring uses these, so that such Pods are spread too. */
+  /**
+   * The requests, with default amounts for containers that request no CPU or memory. Scoring uses these, so that Pods
+   * without requests are also spread over the nodes.
+   */
   readonly weights: Amounts
   readonly ports: readonly HostPort[]
 }

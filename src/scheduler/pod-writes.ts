@@ -82,7 +82,7 @@ export function markUnscheduled(
   return true
 }
 
-/** Sets nominatedNodeName on a Pod that must wait for PreBind. */
+/** Sets a Pod's `nominatedNodeName`. Used while its binding waits for the PreBind writes to take effect. */
 export function setNominatedNode(state: SchedulerState, context: Context, pod: Pod, node: string): void {
   if (pod.status?.nominatedNodeName !== node)
     patchStatus(state, context, pod, { nominatedNodeName: node }, { scheduling: "status" })

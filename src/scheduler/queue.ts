@@ -7,8 +7,8 @@ import type { QueuedPodInfo, Rejection } from "./framework.ts"
 
 /**
  * The Pods waiting to be scheduled: active Pods, Pods in back-off, and unschedulable Pods, which wait for a relevant
- * event or five minutes. If the active queue is empty, a Pod may skip its back-off, except after an error. Upstream:
- * the scheduling queue of pkg/scheduler/backend/queue.
+ * event or five minutes. If the active queue is empty, a Pod in back-off is tried early, unless an error caused its
+ * back-off. Upstream: the scheduling queue of pkg/scheduler/backend/queue.
  */
 export interface Queue {
   readonly entries: Table<string, Entry>
@@ -42,7 +42,7 @@ export interface Entry extends QueuedPodInfo {
   readonly rejectedBy: readonly string[]
   /** The name of the plugin that keeps the Pod out of the active queue; empty if none does. */
   readonly gatedBy: string
-  /** The event that moved it to its current queue. */
+  /** The simulation event that last queued the Pod. It is recorded as the cause of the next scheduling attempt. */
   readonly trigger: EventId
 }
 
@@ -76,7 +76,8 @@ export function backoffDuration(failures: number, first = backoffFirst as number
 }
 
 /**
- * When a Pod's back-off ends, rounded down to a whole second so that Pods within one second are ordered by priority.
+ * When a Pod's back-off ends. It is rounded down to a whole second, so that Pods whose back-offs end in the same second
+ * are ordered by priority.
  */
 export function backoffUntil(
   { at, errors, timesRejected }: Pick<Entry, "at" | "errors" | "timesRejected">,
@@ -169,8 +170,8 @@ function withdraw(queue: Queue, { where, order, uid }: Entry): void {
 }
 
 /**
- * Marks a popped Pod as unschedulable, until a cluster event that is relevant to the plugins that rejected it. While
- * `gatedBy` is set, no event requeues the Pod.
+ * Marks a popped Pod as unschedulable. It waits for a cluster event that is relevant to the plugins that rejected it,
+ * or until it is overdue. While `gatedBy` is set, neither requeues the Pod.
  */
 export function markRejected(
   queue: Queue,
@@ -229,7 +230,7 @@ export function requeue(queue: Queue, rules: QueueRules, uid: string, now: Micro
   else addActive(queue, rules, next)
 }
 
-/** Ungates a Pod. It stays unschedulable until a relevant event. */
+/** Clears a Pod's `gatedBy`. The Pod stays unschedulable until a relevant cluster event, or until it is overdue. */
 export function ungate(queue: Queue, uid: string): void {
   const entry = queue.entries.get(uid)
   if (entry) put(queue, { ...entry, gatedBy: "" })
@@ -261,7 +262,10 @@ export const overdue = ({ unschedulable, entries }: Queue, now: Micros): readonl
     .keys()
     .filter((uid) => (unschedulable.get(uid) as number) + unschedulableMax < now && !entries.get(uid)?.gatedBy)
 
-/** When the next Pod becomes overdue. */
+/**
+ * The earliest time at which an ungated Pod will have been unschedulable for five minutes; undefined if there is no
+ * such Pod.
+ */
 export function nextOverdue({ unschedulable, entries }: Queue): Micros | undefined {
   let first: number | undefined
   for (const [uid, at] of unschedulable.entries())

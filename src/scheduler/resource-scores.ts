@@ -54,7 +54,7 @@ export function allocationOf(
 ): readonly Allocation[] {
   return resources.map(({ name }, i) => {
     const requested = requests[i] as number
-    // Extended resources that the Pod does not request are excluded from the score.
+    // Extended resources and huge pages are excluded from the score if the Pod does not request them.
     if (requested === 0 && (isExtendedResource(name) || isHugePages(name))) return excluded
     const without = used[name] ?? 0
     return { withPod: without + requested, without, allocatable: allocatable[name] ?? 0 }

@@ -221,8 +221,8 @@ function scoreResult(item: Case): unknown {
 }
 
 /**
- * Runs a queueing hint row. Upstream's tests call one hint function by name, so the matching hints are picked from the
- * row's `event`.
+ * Runs a queueing hint row. Upstream's tests call one hint function by name. Ours have no names, so they are selected
+ * by the row's `event`.
  */
 function hintResult(item: Case): unknown {
   const { pod, snapshot, plugin } = given(item)

@@ -84,7 +84,8 @@ function arm({ queue, freeAt, isReporting }: SchedulerState, context: Context): 
   const next = hasNoReadyPod(queue) ? nextBackoff(queue) : freeAt
   if (next !== undefined && !isReporting && context.armed("turn") !== next)
     context.timer("turn", Math.max(next, context.now + 1) as Micros, cycleTimer)
-  // The flush timer for long-unschedulable Pods is only armed if one can become overdue.
+  // The "flush" timer retries Pods that have been unschedulable for five minutes. It is armed only while an ungated Pod
+  // is unschedulable.
   if (queue.unschedulable.size === 0) return context.cancel("flush")
   if (context.armed("flush") !== undefined) return
   const at = nextOverdue(queue)

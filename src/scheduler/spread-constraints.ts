@@ -32,7 +32,10 @@ export type Unsatisfiable = "DoNotSchedule" | "ScheduleAnyway"
 /** The default constraints for Pods that have none. */
 export interface SpreadDefaults {
   readonly constraints: readonly ITopologySpreadConstraint[]
-  /** Whether these are Kubernetes' built-in defaults, which also count nodes that lack a topology label. */
+  /**
+   * Whether these are Kubernetes' built-in defaults. With those, scoring does not ignore nodes that lack a topology
+   * label.
+   */
   readonly builtIn: boolean
 }
 
@@ -161,6 +164,6 @@ export function countOn(node: NodeInfo, selector: LabelSelector | undefined, key
   return count
 }
 
-/** The cache key for a node's counts. */
+/** The `key` under which {@link countOn} caches its result for this constraint and namespace. */
 export const countKey = ({ selector }: Constraint, namespace: string): string =>
   `${namespace} ${selector ? selectorText(selector) : ""}`

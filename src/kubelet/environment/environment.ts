@@ -22,8 +22,8 @@ export const tooLong = refusal("argument list too long")
 const defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 /**
- * Builds a container's environment, or returns an error: `envFrom` ConfigMaps and Secrets, then `env` in order (each
- * variable can reference earlier ones), then the Service variables of its namespace. Upstream:
+ * Builds a container's environment, or returns an error. `env` overrides `envFrom`, which overrides the Service
+ * variables in `services`. A value in `env` can reference earlier variables and the Service variables. Upstream:
  * makeEnvironmentVariables.
  */
 export function environmentOf(

@@ -8,7 +8,7 @@ interface InitScan {
   readonly facts: ContainerFacts
   readonly actions: PodActions
   readonly inits: readonly Container[]
-  /** Whether a container later than the current one has already started. */
+  /** Whether a container that comes after the one being examined, in startup order, has already started. */
   laterStarted: boolean
   hasInitialized: boolean
   /** Whether initialization has failed permanently: an init container failed and will not be restarted. */

@@ -48,8 +48,8 @@ const restartsItself = ({ restartPolicy, restartPolicyRules }: Container): boole
   (restartPolicy !== undefined && restartPolicy !== "Never") || (restartPolicyRules?.length ?? 0) > 0
 
 /**
- * Whether the container should be started or restarted: never while its Pod is being deleted, and always if it has not
- * run yet.
+ * Whether the container should be started or restarted. False while its Pod is being deleted. Otherwise true if it has
+ * not run yet, its state is unknown, or it has exited and its restart rules or policy require a restart.
  */
 export function shouldStart(container: Container, pod: Pod, runtime: RuntimePod): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false

@@ -50,8 +50,8 @@ export const newRuntimeLink = (origin: Micros): RuntimeLink => ({
 const versionTag = "version"
 
 /**
- * Sends a CRI Version call at startup to check that the runtime is there. If none responds, the kubelet exits and is
- * restarted.
+ * Sends a CRI Version call at startup to check that the runtime is there. If the call is refused or times out, the
+ * kubelet exits and is restarted.
  */
 export function findRuntime(context: Context): void {
   sendToRuntime(context, { type: "cri/Version" }, versionTag)
@@ -169,8 +169,9 @@ export const isDown = ({ lostAt, origin }: RuntimeLink, now: Micros): boolean =>
   lostAt !== undefined && now >= lastOnGrid(origin, healthCheckPeriod, lostAt) + runtimeDownTimeout
 
 /**
- * Whether a Pod's sync must wait for the runtime. Until the runtime counts as down, each Pod gets one more sync with
- * its last known state.
+ * Whether a Pod's sync must wait because the runtime does not respond. Until the runtime counts as down, a Pod may sync
+ * once after the last successful relist, using the state from that relist. `syncedAt` is when the Pod's last sync
+ * ended.
  */
 export function isBlockedByRuntime(
   { runtime, pods }: KubeletState,

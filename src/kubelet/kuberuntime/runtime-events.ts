@@ -78,7 +78,10 @@ function onRuntimeBack(state: KubeletState, context: Context): void {
   resumeBlockedWorkers(state, context)
 }
 
-/** Removes Pods from the runtime that are neither in the API server nor in a static Pod manifest. */
+/**
+ * Removes the Pods that the runtime has but the kubelet has no worker for. Such a Pod is neither in the API server nor
+ * in a static Pod manifest.
+ */
 export function removeOrphanedPods(state: KubeletState, context: Context): void {
   for (const [uid] of podsIn(context.disk)) if (!state.pods.workers.has(uid)) removePodFromNode(context, uid)
   closeOrphanedLogStreams(state, context)

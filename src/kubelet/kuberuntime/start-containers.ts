@@ -46,7 +46,7 @@ export function* startContainers({ pod, actions }: SyncView, delays: Delays): Sy
   for (const i of actions.initToStart) {
     const container = spec.initContainers?.[i]
     const ok = note(yield* startOne(view(container), delays))
-    // An init container that fails to start blocks the later ones. A restarting sidecar does not.
+    // An init container that fails to start blocks all later containers, unless it is a sidecar.
     if (!ok && container?.restartPolicy !== "Always") return { changed, failure }
   }
   for (const i of actions.toStart) note(yield* startOne(view(spec.containers[i]), delays))
@@ -55,7 +55,10 @@ export function* startContainers({ pod, actions }: SyncView, delays: Delays): Sy
 
 type Outcome = "started" | SyncFailure
 
-/** Of two failures, picks the one that decides the retry: a back-off wins, and of two back-offs the shorter. */
+/**
+ * Of two failures, picks the one that decides when the sync is retried. A back-off takes precedence over other
+ * failures, and a shorter back-off over a longer one.
+ */
 function pickFailure(before: SyncFailure | undefined, next: SyncFailure): SyncFailure {
   if (before?.type === "backoff" && next.type === "backoff") return before.leftMicros <= next.leftMicros ? before : next
   return before?.type === "backoff" ? before : next
@@ -137,7 +140,10 @@ function* runPostStartHook({ pod, container, path }: Starting, id: string, delay
   return false
 }
 
-/** Pulls the images of the volumes that a container mounts. Upstream pulls them once for the whole Pod. */
+/**
+ * Pulls the images of the image volumes that a container mounts. Returns false if one is unavailable. Upstream pulls
+ * them once for the whole Pod.
+ */
 function* ensureVolumeImages(starting: Starting): SyncFlow<boolean> {
   if (!starting.pod.spec.volumes?.some(({ image }) => image)) return true
   for (const { name, image } of yield* request<readonly Volume[]>({ type: "image volumes" })) {

@@ -55,7 +55,8 @@ export function* syncTerminatedPod(): SyncFlow {
 }
 
 /**
- * Stops all of a Pod's containers within one grace period: regular containers together, then sidecars in reverse order.
+ * Stops all of a Pod's running containers within one grace period: first all but the sidecars, together, then the
+ * sidecars one at a time in reverse order.
  */
 export function* stopContainers(pod: Pod, runtime: RuntimePod, delays: Delays, graceSeconds?: number): SyncFlow<void> {
   const ephemeral = (pod.spec.ephemeralContainers ?? []) as readonly Container[]
@@ -85,7 +86,7 @@ export function* stopContainer(pod: Pod, kill: Kill, delays: Delays): SyncFlow<v
 
 /**
  * Signals the containers to stop, each after its preStop hook, and kills those still running when the grace period
- * expires.
+ * expires. With no grace period left, the hooks are skipped.
  */
 function* stopGroup(pod: Pod, kills: readonly Kill[], graceMicros: Micros, delays: Delays): SyncFlow<void> {
   const startedAt = yield* request<Micros>({ type: "now" })

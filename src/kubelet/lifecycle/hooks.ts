@@ -124,8 +124,8 @@ export interface HooksDone {
 }
 
 /**
- * Handles a hook's outcome. Any HTTP response counts as success. Returns undefined if other hooks are still running or
- * no flow is waiting.
+ * Handles the outcome of an exec or httpGet hook. Any HTTP response counts as success. Returns undefined if other hooks
+ * are still running or no flow is waiting.
  */
 export function onHookOutcome(state: KubeletState, context: Context, { tag, result }: Outcome): HooksDone | undefined {
   const end = tag.indexOf("/", tagPrefix.length)

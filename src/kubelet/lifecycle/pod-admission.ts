@@ -16,9 +16,9 @@ export interface Refusal {
 }
 
 /**
- * Checks whether a bound Pod fits beside the node's other Pods, since the scheduler's view may have been stale. Static
- * Pods skip the taint check, and critical Pods the resource check (a real kubelet preempts other Pods for them).
- * Upstream: pkg/kubelet/lifecycle/predicate.go.
+ * Checks a bound Pod's resource requests, node affinity and tolerations of NoExecute taints against the node, since the
+ * scheduler's view may have been stale. Static Pods skip the taint check. Critical Pods skip the resource check (a real
+ * kubelet preempts other Pods for them). Upstream: pkg/kubelet/lifecycle/predicate.go.
  */
 export function whyRefused(pod: Pod, others: readonly Pod[], node: Node): Refusal | undefined {
   const shortage = isCritical(pod) ? undefined : shortageFor(pod, others, amountsOf(node.status?.allocatable))

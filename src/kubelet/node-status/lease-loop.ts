@@ -23,7 +23,10 @@ const namespace = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/lease
 
 export const newLeaseLoop = (): LeaseLoop => ({ lease: undefined, call: undefined, cause: nothing, tries: 0, waits: 0 })
 
-/** Renews the Lease. A cached Lease is updated directly, since it has no other writer; otherwise it is read first. */
+/**
+ * Renews the Lease. A cached Lease is updated directly, since only this kubelet writes it. If none is cached, the Lease
+ * is read first.
+ */
 export function renewLease(state: KubeletState, context: Context): void {
   if (state.lease.call !== undefined) return
   if (state.lease.cause === nothing) state.lease.cause = context.cause

@@ -22,7 +22,7 @@ export interface KubeletConfig {
   }
   readonly labels: Readonly<Record<string, string>>
   readonly eviction?: EvictionSettings
-  /** Whether the network is ready only while the node has a CNI configuration. */
+  /** If true, the node's network counts as ready only while the node has a CNI configuration. */
   readonly checksCni?: boolean
   /** The version of the binary that was started. */
   readonly version?: string
@@ -35,7 +35,7 @@ export interface KubeletConfig {
    */
   readonly credentials?: Credentials
   readonly runtimeEndpoint?: string
-  /** Set if the credentials are those of the bootstrap kubeconfig. */
+  /** Set if `credentials` come from the bootstrap kubeconfig, which is used to request the first client certificate. */
   readonly bootstraps?: true
   readonly rotatesCertificate?: boolean
   /** The directory of static Pod manifests. Empty if the kubelet runs no static Pods. */
@@ -219,8 +219,8 @@ export const conditionsOf = (node: JsonObject | undefined): readonly Condition[]
   ((node?.["status"] as JsonObject | undefined)?.["conditions"] ?? []) as unknown as readonly Condition[]
 
 /**
- * Whether a status differs from the stored one, ignoring heartbeat times. An unchanged status waits for the five-minute
- * report.
+ * Whether a status differs from that of the stored Node, ignoring the conditions' timestamps. An unchanged status is
+ * only reported every five minutes.
  */
 export function statusDiffers(status: JsonObject, stored: JsonObject | undefined): boolean {
   const known = (stored?.["status"] ?? {}) as JsonObject

@@ -16,7 +16,10 @@ import { runtimeErrors } from "../kuberuntime/runtime-client.ts"
 const updatePeriod = seconds(10)
 /** nodeStatusReportFrequency: how often the kubelet reports an unchanged status. */
 const reportPeriod = minutes(5)
-/** Until the node is first ready, the kubelet checks its status every 100 ms. */
+/**
+ * The delay before the status check that follows the creation of the CSINode. A real kubelet checks its status at this
+ * interval until the node is first ready.
+ */
 const fastPeriod = millis(100)
 /** The delay from the first report until the runtime reports that its network is ready. */
 const networkMicros = millis(5)
@@ -179,7 +182,7 @@ function patchOf(next: JsonObject, node: JsonObject | undefined): JsonObject {
     ([key, value]) => key === "conditions" || JSON.stringify(value) !== JSON.stringify(known[key]),
   )
   const status = Object.fromEntries(differing)
-  // A merge patch keeps keys that it omits, so a resource removed from the capacity must be set to null.
+  // A merge patch keeps keys that it omits, so a resource that is no longer allocatable must be set to null.
   const [before, after] = [known["allocatable"], status["allocatable"]]
   if (isObject(before) && isObject(after))
     status["allocatable"] = {

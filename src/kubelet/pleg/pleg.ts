@@ -68,8 +68,8 @@ export const resumeSync = (state: KubeletState, context: Context, flow: number, 
   resume(podDriver, state, context, flow, result)
 
 /**
- * Resumes a flow that waits for containers to exit. `all` is true if they all have, and false if the grace period
- * expired.
+ * Resumes a flow that waits for containers to exit. `all` is true if they all have exited, and false if the wait timed
+ * out or the runtime refused the call to stop them.
  */
 export function finishExitWait(state: KubeletState, context: Context, flow: number, all: boolean): void {
   if (!state.pods.exitWaits.delete(flow)) return
@@ -214,7 +214,7 @@ export function terminatePod(state: KubeletState, context: Context, worker: Work
     state.pods.exitWaits.delete(flow)
     forgetHooks(state, context, flow)
   }
-  // If a sync was cancelled, the runtime is inspected again immediately.
+  // After a cancelled sync, the runtime counts as inspected, so the next sync does not wait for a relist.
   scheduleSync(state, context, flow === 0 ? next : putWorker(state.pods, next, { inspected: true }))
 }
 

@@ -65,8 +65,8 @@ function masked(lines: readonly string[], namespace: string): string[] {
 }
 
 /**
- * If the runs may end at different points (`open`), truncates each list of `history` to the length that both runs
- * reached, but to no less than half the length of the list in `other`.
+ * Truncates each list of `history` to the length that both runs reached, but to no less than half the length of the
+ * list in `other`. Does so only if `open` is true, which means that the runs may end at different points.
  */
 function common(history: PodUpdates, other: PodUpdates, open: boolean): PodUpdates {
   if (!open) return history

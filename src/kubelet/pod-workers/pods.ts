@@ -251,9 +251,9 @@ function onPodAdded(state: KubeletState, context: Context, uid: string, pod: Pod
 }
 
 /**
- * Why the kubelet rejects a new Pod; undefined if it admits the Pod. A Pod that already has a sandbox was admitted
- * earlier. Clusters that keep the first Orrery release's behaviour (`firstRelease`) skip the sysctl, OS and hostPort
- * checks.
+ * Why the kubelet rejects a new Pod; undefined if it admits the Pod. Nothing is checked if the Node is not cached yet,
+ * or if the Pod has a sandbox and so was admitted earlier. Clusters that keep the first Orrery release's behaviour
+ * (`firstRelease`) skip the sysctl, OS and hostPort checks.
  */
 function refusalOf(state: KubeletState, context: Context, uid: string, pod: Pod): Refusal | undefined {
   const node = state.nodes.cache.get(context.hostName) as Node | undefined
@@ -266,7 +266,7 @@ function refusalOf(state: KubeletState, context: Context, uid: string, pod: Pod)
   )
 }
 
-/** Retries deferred resizes, since resources may have been freed. */
+/** Retries the in-place resizes that did not fit on the node, since resources may have been freed. */
 function retryResizes(state: KubeletState, context: Context): void {
   for (const worker of state.pods.workers.values())
     if (worker.deferred && !allocate(state, context, worker, worker.deferred.pod).deferred)
@@ -308,7 +308,10 @@ function onOutcome(state: KubeletState, context: Context, outcome: Outcome): voi
   else if (isHookOutcome(outcome)) resumeAfterHooks(state, context, onHookOutcome(state, context, outcome))
 }
 
-/** Handles a probe result: records its Event and, if the result changed, updates the Pod's status immediately. */
+/**
+ * Records a probe's Event, if it has one. If the probe's result changed and the Pod is not terminating, also updates
+ * the Pod's status and schedules a sync.
+ */
 function onProbeUpdate(state: KubeletState, context: Context, update: ProbeUpdate | undefined): void {
   const worker = update && state.pods.workers.get(update.uid)
   if (!update || !worker) return

@@ -62,7 +62,7 @@ export type WorkerStage = "sync" | "ending" | "cleaning" | "over"
  */
 export interface StatusRecord {
   readonly status: PodStatus
-  /** The status returned by the last write; undefined once the watch has delivered it. */
+  /** The status returned by the last write. It is cleared once the Pod watch has caught up with that write. */
   readonly written: PodStatus | undefined
   readonly writtenRevision: string
 }

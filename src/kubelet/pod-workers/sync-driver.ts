@@ -204,7 +204,8 @@ function onContainer(
 }
 
 /**
- * The parameters of the "Why?" explanation of a container start. `context: "again"` selects the wording for a restart.
+ * The parameters of the message that explains a container's start to the user. `context: "again"` selects the wording
+ * for a restart.
  */
 function startOf({ disk }: Context, { uid }: Worker, container: string): JsonObject {
   const restarts = latest(podIn(disk, uid), container)?.restartCount ?? 0
@@ -288,8 +289,8 @@ function imageOf({ pods }: KubeletState, context: Context, { uid, pod }: Worker,
 }
 
 /**
- * Checks whether an exited container is in restart back-off, and if so records CrashLoopBackOff for its status.
- * Upstream: doBackOff.
+ * Returns the remaining restart back-off of an exited container, and records CrashLoopBackOff for its status. If no
+ * back-off remains, increases it for the next exit and returns undefined. Upstream: doBackOff.
  */
 function checkRestartBackoff(
   { pods }: KubeletState,

@@ -36,7 +36,7 @@ export function* syncPod({ delays }: { readonly delays: Delays }): SyncFlow {
   return { changed, ended: false, failure: started.failure ?? (resized?.ok === false ? { type: "error" } : undefined) }
 }
 
-/** Stops the containers that should no longer run. Returns whether it stopped any. */
+/** Stops the containers that should no longer run. Returns whether it stopped or removed any. */
 function* killContainers({ pod, runtime, actions }: SyncView, delays: Delays): SyncFlow<boolean> {
   if (actions.toReset.length > 0) {
     for (const { id, container, kill } of actions.toReset)

@@ -60,7 +60,10 @@ export type SyncRequest =
   | { readonly type: "end probes" }
   /** Applies new requests and limits to running containers. */
   | { readonly type: "resize" }
-  /** Mounts the Pod's volumes that can be mounted now, and updates their contents; see {@link Mounted}. */
+  /**
+   * Mounts the Pod's volumes that can be mounted now, and updates their contents. Returns those that cannot be mounted
+   * yet, as {@link Mounted}.
+   */
   | { readonly type: "mount" }
   /** Waits until an attach or a mount may have finished, or for `micros`. */
   | { readonly type: "await mount"; readonly micros: Micros }

@@ -52,7 +52,10 @@ export const isProbeOutcome = ({ tag }: Outcome): boolean => tag.startsWith("pro
 const probeOf = (container: Container, kind: ProbeKind): Probe | undefined =>
   kind === "startup" ? container.startupProbe : kind === "liveness" ? container.livenessProbe : container.readinessProbe
 
-/** Creates a probe worker for each of the Pod's probes, and schedules those of running containers. */
+/**
+ * Creates the Pod's missing probe workers. For each container instance that has newly started running, resets its
+ * workers and schedules their first probes.
+ */
 export function ensureProbes(state: KubeletState, context: Context, { uid, pod }: Worker): void {
   const { probes } = state.pods
   for (const container of everyContainer(pod.spec)) {
@@ -268,7 +271,7 @@ export function onProbeOutcome(
   const { probe, target } = resolved
   const worker = put(state, key, { ...resolved.worker, inFlight: false })
   context.cancel(`late/${key}`)
-  // An exec probe cannot run without the runtime, so this is not a failure of the container.
+  // The container runtime refused the call, so the exec probe never ran. This does not count as a probe failure.
   if (target.type === "exec" && result.type === "refused")
     return {
       uid: worker.uid,
@@ -357,8 +360,8 @@ function refused(target: ProbeTarget, probe: Probe): string {
 }
 
 /**
- * Records a probe's outcome. The result changes once the success or failure threshold is reached. Upstream: doProbe of
- * the prober's workers.
+ * Records a probe's outcome. The worker's `result` changes only once enough consecutive probes have had that outcome to
+ * reach the success or failure threshold. Upstream: doProbe of the prober's workers.
  */
 function recordResult(
   state: KubeletState,
@@ -416,7 +419,7 @@ export function probeResult(
   return worker?.result
 }
 
-/** A Pod's probe results, for its container statuses. */
+/** Looks up a Pod's startup and readiness results, for generating its container statuses. */
 export function probeView(state: KubeletState, uid: string): ProbeView {
   const hasSucceeded = (container: Container, id: string, kind: ProbeKind): boolean | undefined =>
     probeOf(container, kind) ? probeResult(state, uid, id, kind) === "success" : undefined

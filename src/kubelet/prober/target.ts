@@ -35,7 +35,7 @@ export function urlOf(scheme: string, host: string, port: number, path: string):
 
 type CustomHeaders = Partial<Pick<WebRequest, "agent" | "host" | "headers">>
 
-/** The parts of a request that an action's `httpHeaders` set. */
+/** The request fields that the `httpHeaders` of a probe or lifecycle hook set. */
 export function customHeaders(httpGet: Probe["httpGet"]): CustomHeaders {
   if (!httpGet?.httpHeaders?.length) return {}
   const all = Object.fromEntries(httpGet.httpHeaders.map(({ name, value }) => [name.toLowerCase(), value]))

@@ -133,7 +133,7 @@ function logOf(
     return { status: 404, message: `container "${request.container}" not found in pod "${request.pod}"\n` }
   const id = instanceOf(pods.statuses.get(uid)?.status ?? pod.status, request)
   if (typeof id !== "string") return id
-  // The kubelet needs the runtime to locate the log.
+  // The log is unavailable if the runtime does not respond or no longer has the container instance.
   if (runtime.lostAt !== undefined || !podIn(disk, uid).containers.some((record) => record.id === id))
     return { status: 400, message: `unable to retrieve container logs for ${id}` }
   return { uid, container: id }
@@ -174,7 +174,8 @@ const waitingMessages: Readonly<Record<string, string>> = {
 function partOf(request: ContainerRequest, { now, epochMicros }: Context): LogOptions {
   const number = (name: string): number | undefined => {
     const text = first(request.query, name)
-    // The API server validates these parameters, but clients can also reach the kubelet's port directly.
+    // Ignore a malformed number. The API server validates these parameters, but clients can also reach the kubelet's
+    // port directly.
     return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : undefined
   }
   const [tailLines, limitBytes, sinceSeconds, sinceTime] = [

@@ -116,7 +116,7 @@ export function hangUpExec(state: KubeletState, context: Context, stream: Handle
   sendToProcess(context, execution, { type: "container/hangup" })
 }
 
-/** Ends the exec sessions of a container that has exited. */
+/** Ends the exec and attach sessions of a container that has exited. */
 export function executionsEnded(state: KubeletState, context: Context, container: string): void {
   for (const execution of state.server.executions.values())
     if (execution.container === container) finish(state, context, execution, { type: "exit", code: execution.code })

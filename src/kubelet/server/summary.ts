@@ -69,7 +69,7 @@ export function summaryOf({ config }: KubeletState, context: Context): Json {
   }
 }
 
-/** A container's usage at the sample taken at time `at`. Undefined if the container started after that sample. */
+/** A container's usage at the sample taken at time `at`. Undefined unless the container started before that sample. */
 function usedBy(
   context: Context,
   { id, image, startedAt = 0 as Micros }: RuntimeContainer,

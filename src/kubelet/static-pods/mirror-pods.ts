@@ -27,8 +27,9 @@ export function syncMirrors(state: KubeletState, context: Context): void {
 }
 
 /**
- * Syncs one mirror Pod. A mirror that is terminating or belongs to an older manifest is deleted and recreated. One
- * whose static Pod is removed and has stopped is deleted. No mirror is created before the Node exists.
+ * Syncs one mirror Pod: creates it if it is missing, provided that the Node exists. A mirror that is terminating or
+ * belongs to an older manifest is deleted and recreated. A mirror is also deleted once its manifest is gone and its
+ * static Pod has stopped.
  */
 export function syncMirror(state: KubeletState, context: Context, key: string): void {
   const { pods } = state

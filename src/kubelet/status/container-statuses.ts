@@ -108,7 +108,7 @@ function containerStatus(
     ? fromRuntime(input, container, newest, older, before)
     : withoutInstance(input, container, before)
   if (areInits && newest?.state === "exited" && newest.exitCode === 0) return status
-  // A container that should start, but failed to on the last attempt, is waiting.
+  // Report the container as waiting if it should be started but the last attempt to start it failed.
   const failure = shouldStart(container, pod, runtime) ? input.failureOf(container.name) : undefined
   if (!failure) return status
   const lastState = status.state?.terminated ? status.state : (status.lastState ?? {})
@@ -230,8 +230,8 @@ function mountsOf({ volumeMounts }: Container): Pick<ContainerStatus, "volumeMou
 }
 
 /**
- * Sets `started` and `ready` from the probe results. Without probes, a running container is both. An init container is
- * ready once it has succeeded.
+ * Sets `started` and `ready` from the probe results. Without probes, a running container is both. An init container
+ * other than a sidecar is ready once it has succeeded.
  */
 function withProbeResults(
   { probes }: StatusInput,

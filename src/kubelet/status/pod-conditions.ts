@@ -83,7 +83,10 @@ export function podReady(
     : { type: "Ready", status: "False", reason: "ReadinessGatesNotReady", message: closed.join(", ") }
 }
 
-/** "Initialized": the init containers have succeeded, the sidecars have started. */
+/**
+ * "Initialized": the init containers have succeeded and the sidecars have started, or a regular container has already
+ * started.
+ */
 export function initialized({ spec }: Pick<Pod, "spec">, statuses: Statuses | undefined, phase: Phase): ConditionState {
   const type = "Initialized"
   const inits = spec.initContainers ?? []

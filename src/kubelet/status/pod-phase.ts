@@ -27,8 +27,9 @@ interface Count {
 }
 
 /**
- * Computes a Pod's phase from its container statuses: Pending until each regular container has started once, then
- * Running until all have terminated for good. See "Pod phase" in the Pod lifecycle documentation.
+ * Computes a Pod's phase from its container statuses. It is Pending until each regular container has started once, then
+ * Running until all have terminated and none will restart, then Succeeded or Failed. An init container that fails and
+ * will not restart makes it Failed at once. See "Pod phase" in the Pod lifecycle documentation.
  */
 export function podPhase({ spec, statuses, isTerminal, hasInitialized, isStatic = false }: PhaseInput): Phase {
   const count: Count = {

@@ -36,7 +36,9 @@ interface WriteTag {
  * watch cache, but waits as long as the read would take.
  */
 const readMicros = millis(1)
-/** The status manager's sync period. It retries failed writes and reverts changes by other clients. */
+/**
+ * The interval of the status manager's periodic sync, which retries failed writes and reverts changes by other clients.
+ */
 const statusPeriod = seconds(10)
 
 export const isWriteTag = (tag: unknown): tag is WriteTag =>
@@ -119,12 +121,15 @@ function setStatus({ pods }: KubeletState, context: Context, uid: string, status
   queue(pods, context, uid)
 }
 
-/** Queues the Pod for the status writer, which also deletes its object if that is due. */
+/**
+ * Queues the Pod for {@link writeNextStatus}, which patches its status or, once a terminating Pod is cleaned up,
+ * deletes its API object.
+ */
 export const queueWrite = ({ pods }: KubeletState, context: Context, uid: string): void => queue(pods, context, uid)
 
 /**
- * Queues the Pod for the status manager's next periodic sync, instead of writing at once. For a Pod that was deleted
- * after it had terminated, the API server normally removes the object before then.
+ * Like {@link queueWrite}, but waits for the status manager's next periodic sync. If the Pod was deleted after it had
+ * terminated, the API server normally removes its object before then, so no request is needed.
  */
 export const queuePeriodicWrite = ({ pods }: KubeletState, context: Context, uid: string): void =>
   queue(pods, context, uid, nextOnGrid(pods.workOrigin, statusPeriod, context.now))

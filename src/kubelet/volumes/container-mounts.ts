@@ -43,7 +43,7 @@ export function containerMounts(
   return success(mounts)
 }
 
-/** Resolves subPath or subPathExpr. Every variable in an expression must be set. */
+/** Resolves subPath or subPathExpr. Every variable in an expression must have a non-empty value. */
 function subPathOf({ subPath = "", subPathExpr }: VolumeMount, env: Environment): Result<string> {
   if (!subPathExpr) return success(subPath)
   const missing = new Set<string>()

@@ -14,7 +14,7 @@ export interface Sources {
   readonly surroundings: DownwardApiContext
   /** Looks up a ConfigMap, Secret or claim in the Pod's namespace, or a PersistentVolume. */
   readonly object: (plural: SourcePlural, name: string) => Result<ApiObject | undefined>
-  /** The service account's token for a source of a projected volume. */
+  /** Looks up the service account token for a `serviceAccountToken` source of a projected volume. */
   readonly token: (source: TokenSource) => Result<string>
 }
 

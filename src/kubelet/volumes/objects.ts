@@ -141,7 +141,8 @@ export function onObjectWatchEvent(
       : undefined
   const wasSynced = own.synced
   const changes = onInformerInput(context, state.net, state.client, own, event)
-  // The claim names its volume and the volume names its driver, so each may need another watch.
+  // A claim names its PersistentVolume, which in turn names its CSIDriver, so a change to either may require another
+  // watch.
   if (key.startsWith("persistentvolume") && changes.length > 0)
     for (const worker of state.pods.workers.values())
       if (keysOf(state, worker.pod).includes(key)) registerPod(state, context, worker.pod)

@@ -29,7 +29,7 @@ export interface Token {
   readonly renewAt: Micros
 }
 
-/** A CSI volume that a Pod of this node needs. Frozen. */
+/** One Pod's use of a CSI volume on this node. Frozen. */
 export interface CsiUse {
   readonly uid: string
   readonly csi: CsiSource

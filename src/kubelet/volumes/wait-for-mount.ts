@@ -11,7 +11,10 @@ const mountTimeout = seconds(123)
 const retryFirst = millis(500)
 const retryMax = seconds(122)
 
-/** Mounts all of a Pod's volumes before it starts, and updates them on later syncs. Upstream: WaitForAttachAndMount. */
+/**
+ * Mounts a Pod's volumes or updates their contents, retrying until all are mounted or `mountTimeout` expires. `isNew`
+ * is true if the Pod has no sandbox yet. Upstream: WaitForAttachAndMount.
+ */
 export function* mountVolumes(pod: Pod, isNew: boolean): SyncFlow<SyncFailure | undefined> {
   const { volumes = [] } = pod.spec
   if (volumes.length === 0) return undefined
@@ -29,7 +32,7 @@ export function* mountVolumes(pod: Pod, isNew: boolean): SyncFlow<SyncFailure | 
     for (const message of messages) yield* request({ type: "event", kind: "Warning", reason: "FailedMount", message })
     const left = startedAt + mountTimeout - now
     if (messages.length === 0) {
-      // The kubelet records no Event while it waits for an attach, even when the wait times out.
+      // An attach or a mount is still in progress. The kubelet records no Event for that, even when the wait times out.
       if (left <= 0) return { type: "error" }
       yield* request({ type: "await mount", micros: left as Micros })
       continue

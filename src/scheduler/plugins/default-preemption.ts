@@ -68,7 +68,10 @@ const isPreempted = ({ metadata, status }: Pod): boolean =>
       type === "DisruptionTarget" && is === "True" && reason === "PreemptionByScheduler",
   )
 
-/** Searches from a random offset until there are enough candidates. Also returns why other nodes were rejected. */
+/**
+ * Finds the nodes on which preemption would make the Pod fit, searching from a random offset until there are enough.
+ * Also returns why it would not help on the other nodes that were tried.
+ */
 export function findCandidates(
   failed: FailedAttempt,
   { minCandidateNodesPercentage = 10, minCandidateNodesAbsolute = 100 }: PreemptionArgs,
@@ -98,9 +101,9 @@ export function findCandidates(
 }
 
 /**
- * The minimal set of victims on a node, or why preemption does not help there. Removes all lower-priority Pods in a dry
- * run, then adds back ("reprieves") as many as possible: first those protected by a disruption budget, and in each
- * group the most important first.
+ * The victims on a node, or why preemption does not help there. Removes all lower-priority Pods in a dry run, then adds
+ * back ("reprieves") each one that still lets the pending Pod fit. Those protected by a disruption budget are tried
+ * first, and within each group the most important first.
  */
 function victimsOn(
   failed: FailedAttempt,

@@ -3,8 +3,8 @@ import { plugin, scoreMax } from "../framework.ts"
 
 const mebibyte = 1024 * 1024
 /**
- * The total size of a Pod's images on a node is clamped between `minThreshold` and `maxContainerThreshold` times the
- * number of images.
+ * For scoring, the weighted size of a Pod's images on a node is clamped to at least `minThreshold`, and to at most
+ * `maxContainerThreshold` for each image of the Pod.
  */
 const minThreshold = 23 * mebibyte
 const maxContainerThreshold = 1_000 * mebibyte

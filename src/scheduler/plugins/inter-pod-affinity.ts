@@ -44,8 +44,8 @@ interface AffinityArgs {
 
 /**
  * Places Pods near or away from other Pods, within a topology domain such as a host or a zone. Required terms filter
- * nodes, preferred terms score them, and the terms of existing Pods apply too. A rejected Pod is requeued when another
- * Pod is added, relabelled or deleted, and when a node changes the domains.
+ * nodes, preferred terms score them, and the terms of existing Pods apply too. A rejected Pod may be requeued when a
+ * Pod is added, relabelled or deleted, and when a node is added or its topology labels change.
  */
 export const interPodAffinity = ({
   hardPodAffinityWeight = 1,
@@ -145,7 +145,8 @@ function filterNode(
   const { affinity, antiAffinity } = termsOf(pod)
   const has = (domains: Domains, term: PodTerm): boolean => domains.has(domainOf(node, term) ?? "")
   if (affinity.some((term) => domainOf(node, term) === undefined)) return affinityUnmet
-  // The first of a group of Pods with affinity to each other has no match yet, and may go anywhere.
+  // If no existing Pod matches the affinity terms but this Pod matches them itself, it is the first of its group and
+  // may go in any domain.
   const isFirst = affinityCounts.size === 0 && allTermsMatch(affinity, pod, namespaces)
   if (!isFirst && affinity.some((term) => !has(affinityCounts, term))) return affinityUnmet
   if (antiAffinity.some((term) => has(antiAffinityCounts, term))) return antiAffinityUnmet
@@ -184,13 +185,19 @@ function scoreDomains(pod: Pod, snapshot: Snapshot, hasTerms: boolean, hardWeigh
   return domains
 }
 
-/** Scales scores linearly from the lowest, which may be negative, to the highest. */
+/**
+ * Scales scores linearly so that the lowest, which may be negative, becomes 0 and the highest 100. If all are equal,
+ * all become 0.
+ */
 function normalizeMinMax(scores: readonly number[]): readonly number[] {
   const [least, most] = [Math.min(...scores), Math.max(...scores)]
   return scores.map((score) => (most === least ? 0 : Math.trunc(scoreMax * ((score - least) / (most - least)))))
 }
 
-/** Whether an added, updated or deleted Pod now satisfies this Pod's affinity, or no longer conflicts with it. */
+/**
+ * Whether an added, updated or deleted Pod now satisfies `pod`'s affinity, or no longer conflicts with it. A change to
+ * `pod` itself always counts.
+ */
 function isSchedulableAfterPodChange(
   pod: Pod,
   before: Pod | undefined,
@@ -213,7 +220,9 @@ function isSchedulableAfterPodChange(
   )
 }
 
-/** Whether a node's labels create a new topology domain, or move the node out of one. */
+/**
+ * Whether a node was added, or its topology labels changed, in a way that may satisfy one of the Pod's required terms.
+ */
 function isSchedulableAfterNodeChange(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
   const { affinity, antiAffinity } = termsOf(pod)
   const differs = ({ topologyKey }: PodTerm): boolean =>

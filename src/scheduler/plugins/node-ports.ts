@@ -5,7 +5,8 @@ const name = "NodePorts"
 const rejection = reject(name, "Unschedulable", "node(s) didn't have free ports for the requested pod ports")
 
 /**
- * Prevents host port conflicts on a node. Requeues when a node is added, or a Pod with a conflicting port is deleted.
+ * Prevents host port conflicts on a node. A rejected Pod is requeued when a node is added, or a bound Pod with a
+ * conflicting port is deleted.
  */
 export const nodePorts = plugin<readonly HostPort[]>({
   name,

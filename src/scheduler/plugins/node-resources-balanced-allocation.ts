@@ -3,8 +3,8 @@ import { podInfo } from "../node-info.ts"
 import { allocationOf, balance, defaultStrategy, requestsFor, type WeightedResource } from "../resource-scores.ts"
 
 /**
- * Prefers nodes whose resource usage the Pod would make more balanced. The score, from 50 to 100, reflects the change
- * in balance. Pods without requests are skipped.
+ * Prefers nodes on which the Pod would even out the requested shares of the resources (CPU and memory by default). The
+ * score, from 50 to 100, reflects the change in balance. Pods that request none of these resources are skipped.
  */
 export function balancedAllocation({
   resources = defaultStrategy.resources,

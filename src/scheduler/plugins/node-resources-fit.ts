@@ -16,7 +16,8 @@ export interface FitArgs {
 
 /**
  * Filters out nodes without enough unrequested resources for the Pod, and scores the rest by the strategy (least
- * allocated by default). Requeues when a node is added or grows, and when a Pod is deleted or scaled down.
+ * allocated by default). A rejected Pod is requeued when a node that is large enough is added or grows, and when a Pod
+ * is deleted or lowers its requests.
  */
 export function nodeResourcesFit({
   scoringStrategy = defaultStrategy,
@@ -65,7 +66,7 @@ function shortage(requests: Amounts, { allocatable, requested, pods }: NodeInfo)
     const capacity = allocatable[resource] ?? 0
     if (amount <= capacity - (requested[resource] ?? 0)) continue
     reasons.push(`Insufficient ${resource}`)
-    // The Pod would not fit even if the node were empty.
+    // Preemption cannot help if the Pod would not fit even on the empty node.
     unresolvable ||= amount > capacity
   }
   if (reasons.length === 0) return undefined

@@ -7,8 +7,8 @@ const name = "NodeUnschedulable"
 const rejection = reject(name, "UnschedulableAndUnresolvable", "node(s) were unschedulable")
 
 /**
- * Filters out cordoned nodes unless the Pod tolerates the taint. Requeues when a node is added or uncordoned, or the
- * Pod gains the toleration.
+ * Filters out cordoned nodes, unless the Pod tolerates the `node.kubernetes.io/unschedulable` taint. A rejected Pod is
+ * requeued when a schedulable node is added, a node is uncordoned, or the Pod gains the toleration.
  */
 export const nodeUnschedulable = plugin({
   name,

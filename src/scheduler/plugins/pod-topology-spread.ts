@@ -42,9 +42,12 @@ export interface SpreadScores extends Omit<Spread, "least"> {
    * and a few large ones score comparably.
    */
   readonly weights: readonly number[]
-  /** The cache key of each constraint's per-node counts. */
+  /** For each constraint, the key under which `countOn` caches a node's number of matching Pods. */
   readonly keys: readonly string[]
-  /** The names of the nodes that lack a constraint's topology label. They score 0. */
+  /**
+   * The names of the nodes that lack a constraint's topology label. They score 0. Empty if the built-in default
+   * constraints apply.
+   */
   readonly ignored: ReadonlySet<string>
 }
 

@@ -2,7 +2,9 @@ import { plugin, reject } from "../framework.ts"
 
 const name = "SchedulingGates"
 
-/** Keeps a Pod out of the active queue while it has scheduling gates. Requeues when the last gate is removed. */
+/**
+ * Keeps a Pod out of the active queue while it has scheduling gates. The Pod is requeued when its last gate is removed.
+ */
 export const schedulingGates = plugin({
   name,
   preEnqueue({ spec }) {

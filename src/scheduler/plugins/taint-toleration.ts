@@ -7,9 +7,9 @@ const name = "TaintToleration"
 const rejection = reject(name, "UnschedulableAndUnresolvable", "node(s) had untolerated taint(s)")
 
 /**
- * Filters out nodes with untolerated taints, and lowers the score for PreferNoSchedule taints. `comparing` enables the
- * Gt and Lt operators (a feature gate that is off in 1.36). Requeues when a node is added or loses the taint, or the
- * Pod's tolerations change.
+ * Filters out nodes with untolerated NoSchedule or NoExecute taints, and lowers the score for untolerated
+ * PreferNoSchedule taints. `comparing` enables the Gt and Lt operators (a feature gate that is off in 1.36). A rejected
+ * Pod is requeued when its tolerations change, or when a node is added or changed so that the Pod tolerates its taints.
  */
 export function taintToleration({ comparing = false }: { readonly comparing?: boolean } = {}): Plugin {
   const repels = (pod: Pod, node: Node | undefined): boolean =>
