@@ -38,7 +38,7 @@ export class BatchRunner {
     this.#booted = boot(topology)
   }
 
-  /** Runs a script to its end. */
+  /** Runs a script until it ends or times out. A script with tasks gets its time limit in addition to `runTimeout`. */
   run(script: JsonObject, seed: number): RunResult {
     const cluster = this.#booted.fork()
     cluster.sendToRunner({ type: "play/start", script, seed })

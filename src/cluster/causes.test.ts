@@ -172,7 +172,7 @@ describe("the cause of an event", () => {
     }
   })
 
-  it("is the previous leader's last renewal when a new leader takes over", () => {
+  it("is the kill of the previous leader when a new leader takes over the expired Lease", () => {
     const { lab, witness: recorder } = cluster()
     const { now } = lab.world
     lab.fault(1, "process/kill", "kube-controller-manager")

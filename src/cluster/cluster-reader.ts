@@ -15,8 +15,8 @@ import { readOnMachine } from "./scenario-agent.ts"
 import { resources } from "./etcd-keys.ts"
 
 /**
- * Read access to the state of the simulated processes. The scenario runner has it from inside the simulation, and other
- * code from outside.
+ * Read access to the state of the simulated processes. The scenario runner provides it from inside the simulation, and
+ * `readerOfKernel` from outside.
  */
 interface StateSource {
   readonly now: Micros

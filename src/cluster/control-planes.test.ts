@@ -15,7 +15,9 @@ const planes = (topology: Partial<Topology> = {}): Lab => {
   return lab
 }
 
-/** The hosts on which the component currently holds the leader Lease. */
+/**
+ * The hosts on which the component considers itself the leader. A hung instance may do so after its Lease has expired.
+ */
 const leaders = (lab: Lab, component: string): readonly number[] =>
   [first, second].filter(
     (host) => (lab.process(host, component)?.state as { readonly leads?: boolean } | undefined)?.leads === true,

@@ -47,8 +47,8 @@ const objectsIn = (file: string): readonly JsonObject[] =>
     .filter(isObject)
 
 /**
- * Summarizes what `kubectl get pods` would show. Identical lines are counted. A crash-looping Pod always shows as
- * "restarts".
+ * Summarizes what `kubectl get pods` would show. Identical lines are counted. A Running Pod with a restarted container
+ * shows as "restarts", whatever its current status.
  */
 function podSummary(pods: readonly Pod[]): string {
   const lines = pods.map((each) => {

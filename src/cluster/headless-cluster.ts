@@ -20,7 +20,10 @@ import { scenarioRunnerOf, terminalAt } from "./hosts.ts"
 import { readerOfKernel } from "./cluster-reader.ts"
 import type { Topology } from "./topology.ts"
 
-/** The scenario runner's evaluation interval. */
+/**
+ * The default interval between the checks of `runUntil`. It equals the interval at which the scenario runner evaluates
+ * goals.
+ */
 const period = 100_000 as Micros
 /** The timeout of a terminal command. */
 const commandTimeout = seconds(120)
@@ -189,7 +192,9 @@ export class HeadlessCluster {
     return (this.#kernel.inspect("traffic")[0] as TrafficState | undefined)?.flows ?? {}
   }
 
-  /** The cluster's objects, read from etcd. */
+  /**
+   * A reader of the cluster's current state: its objects in etcd, its traffic counts, and its machines' files and logs.
+   */
   get reader(): ClusterReader {
     return readerOfKernel(this.#kernel)
   }

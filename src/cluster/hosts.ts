@@ -151,7 +151,7 @@ const monitorUnit: Unit = {
   takesMessages: true,
 }
 
-/** Whether the machine has a shell. */
+/** Whether the machine has a root shell (`consoleUnit`). */
 export const hasConsole = ({ units }: Pick<HostSpec, "units">): boolean =>
   units.some(({ name }) => name === consoleUnit.name)
 

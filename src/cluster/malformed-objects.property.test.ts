@@ -7,7 +7,7 @@ import { Lab } from "../testing/lab.ts"
 import { kindOf, malformedObject } from "../testing/malformed-objects.ts"
 import { caseCount } from "../testing/case-count.ts"
 
-/** Renames the object, if it has a name. */
+/** Renames the object, if it has a name of at least two characters. */
 function named(object: Json, name: string): Json {
   const metadata = isObject(object) ? object["metadata"] : undefined
   return isObject(object) && isObject(metadata) && typeof metadata["name"] === "string" && metadata["name"].length > 1

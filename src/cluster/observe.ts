@@ -62,7 +62,8 @@ export function etcdCluster(
 /**
  * Whether etcd's data was restored from a snapshot or lost since `revision`, so that the difference cannot be expressed
  * as a list of changes. A lower revision counts only on the leader: a restarting member is also briefly behind, but
- * does not become leader until it has caught up.
+ * does not become leader until it has caught up. Always false if `revision` is 0, or if the member is not
+ * `administered` (as in clusters of the first Orrery release).
  */
 export function isReplacedSince(kernel: Kernel, revision: number): boolean {
   const member = latestMember(kernel)
@@ -153,7 +154,7 @@ export function servedUnder(kernel: Kernel, prefix: string): readonly ApiObject[
   return (storeOf(kernel)?.live.values(prefix, prefixEnd(prefix)) ?? []).map(objectOf)
 }
 
-/** Every object of a kind, by key. */
+/** Every object of a kind, in key order. */
 export function objectsOf(kernel: Kernel, kind: string): readonly JsonObject[] {
   const store = storeOf(kernel)
   return store ? everyObject(store).flatMap(({ object }) => (object?.["kind"] === kind ? [object] : [])) : []

@@ -3,7 +3,7 @@ import { addonProcesses } from "./addons/index.ts"
 
 /**
  * The processes that a user can stop and start on a machine: its static Pod components, then the services that its init
- * system runs.
+ * system runs, except hidden ones.
  */
 export const stoppableProcesses = ({ units, fileManaged = [] }: HostSpec): readonly string[] =>
   [...fileManaged, ...units.filter(({ hidden }) => !hidden)].map(({ name }) => name)

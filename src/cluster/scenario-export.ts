@@ -62,8 +62,8 @@ const listedLengthMax = 160
  */
 export function writeScenario(saved: Saved, begunAt: Micros = headStart): ExportedScenario {
   const started = startedScenarioIn(saved)
-  // A run without a seed was started in an existing cluster, to inject faults by hand. In that case the actions before
-  // the run are exported too.
+  // If the recorded "play/start" has no seed, the run was started in an existing cluster, to inject faults by hand. In
+  // that case the actions before the run are exported too.
   const startedAt = startIn(saved)?.["seed"] === undefined ? headStart : begunAt
   const topology = topologyOf(saved) ?? defaultTopology
   const builder = new TimelineBuilder(startedAt, hostsOf(topology), started?.script ?? {})
@@ -119,7 +119,9 @@ function omittedHeader(omitted: readonly string[]): string {
   return `# Omitted because a scenario cannot express these actions:\n${lines.join("")}`
 }
 
-/** Drops undefined and empty fields, to keep the file readable. */
+/**
+ * Drops undefined and empty fields, to keep the file readable. A number or boolean has no keys, so it is dropped too.
+ */
 const nonEmpty = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([name, value]) =>
@@ -154,7 +156,10 @@ const editorCommand = /^(?:vi|vim|nano|emacs|code|edit)\s+([\w./~-]+)$/
 
 type Line = Extract<TerminalInput, { readonly type: "terminal/line" }>
 
-/** A command typed on the laptop, as known so far. Continuation lines and standard input may still follow. */
+/**
+ * A command that the user entered on the laptop, as known so far. Continuation lines and standard input may still
+ * follow.
+ */
 interface Entry {
   line: string
   stdin: string | undefined
@@ -255,7 +260,10 @@ class TimelineBuilder {
     this.#open.delete(key)
   }
 
-  /** Sets the duration of a scripted fault that was ended early. Returns false if the script gives it no start time. */
+  /**
+   * Sets the duration of a scripted fault that was ended early. Returns false if the script has no step of that name,
+   * or gives the step no start time (`at`).
+   */
   #endScripted(name: string, at: Micros): boolean {
     const index = this.timeline.findIndex((step) => step["name"] === name)
     const step = this.timeline[index]
@@ -310,7 +318,8 @@ class TimelineBuilder {
       })
     }
     if (input.type === "terminal/interrupt") {
-      // Remove the interrupted command from the timeline, because nothing would interrupt it in a replay.
+      // Remove an interrupted `run` step from the timeline, because nothing would interrupt its command in a replay.
+      // Other kinds of step stay.
       const index = "run" in step.do ? this.timeline.indexOf(step) : -1
       if (index < 0) return
       this.timeline.splice(index, 1)
@@ -324,7 +333,10 @@ class TimelineBuilder {
     step.do = this.#runAction(entry)
   }
 
-  /** A `run` action with the line as typed, in its original shell. The first shell needs no name. */
+  /**
+   * A `run` action with the line as the user entered it, in its original shell. The first shell is the scenario's
+   * default shell, so the action does not name it.
+   */
   #runAction({ line, stdin, shell }: Pick<Entry, "line" | "stdin" | "shell">): JsonObject {
     if (!this.#shells.includes(shell)) this.#shells.push(shell)
     const number = this.#shells.indexOf(shell) + 1

@@ -101,7 +101,7 @@ export function readSolution(
       )
 }
 
-/** Parses a scenario file, or returns all its problems with line and field. Never throws. */
+/** Parses a scenario file, or returns the problems found, each with its line and field. Never throws. */
 export function readScenarioFile(
   source: string,
   files: Files,

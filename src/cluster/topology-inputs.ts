@@ -55,14 +55,15 @@ export function nextZone(
 }
 
 /**
- * The hosts that an input adds or removes; undefined if it is not a topology input. A rejected input changes nothing.
+ * The hosts that an input adds or removes, or that the cloud launches with "topology/launch-node". Undefined for any
+ * other body. A rejected input changes nothing.
  */
 export function changeOf(topology: Topology, members: readonly HostEntry[], body: Body): HostChange | undefined {
   if (body.type === "topology/launch-node") return launchOf(members, (body as Body & { readonly node: string }).node)
   if (!isTopologyInput(body)) return undefined
   if (refusalOf(members, body)) return { joins: [], leaves: [] }
   if (body.type !== "topology/add-node") return { joins: [], leaves: removedHostsOf(members, body) }
-  // Names and addresses are never reused: they derive from the number of workers ever added.
+  // Names and addresses are never reused: they derive from the number of workers so far, including removed ones.
   const worker = addedWorker(topology, members.filter(isWorker).length, body.zone)
   const needsRegistry = worker.units.length > 0 && !members.some(({ spec }) => spec.name === "registry")
   return { joins: needsRegistry ? [registry(topology), worker] : [worker], leaves: [] }

@@ -53,7 +53,10 @@ export interface Topology {
    * works as fast as it can.
    */
   readonly clientLimits: boolean
-  /** Where the machines run; the cloud if absent. Profile 1 is always on bare metal. Read it through `hasCloud`. */
+  /**
+   * Where the machines run. The default is the cloud, but some clusters are always on bare metal, such as those of
+   * profile 1, with a manual setup or without workers. Read it through `hasCloud`.
+   */
   readonly provider?: "cloud" | "bare-metal"
   /** How many workers a cluster autoscaler may add. There is no autoscaler if this is absent or 0. */
   readonly autoscaledNodes?: number

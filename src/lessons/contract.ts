@@ -109,8 +109,8 @@ export type Step = {
 )
 
 /**
- * A button on a highlighted element: its label, and the kubectl command that it runs. Without a command, an object
- * opens its "Why?" explanation and a machine's component opens its menu.
+ * A button on a highlighted element: its label (`words`), and the kubectl command that it runs (`line`). Without a
+ * command, the button opens the "Why?" explanation of an object, or the menu of a machine's component.
  */
 export interface SuggestedAction {
   readonly words: string

@@ -53,6 +53,6 @@ const flattenInlines = (words: readonly Inline[]): readonly Inline[] =>
 export const filledIn = (text: Template, values: ReadonlyMap<string, string>): string =>
   text.map((part) => (typeof part === "string" ? part : (values.get(part.value) ?? "…"))).join("")
 
-/** Whether a code block is a complete manifest rather than a fragment. */
+/** Whether a code block is a manifest rather than a fragment: it is YAML with a top-level `apiVersion`. */
 export const isManifest = (language: string, text: string): boolean =>
   language === "yaml" && /^(?:\{\s*)?apiVersion:/m.test(text)

@@ -45,7 +45,7 @@ export function resume(lesson: Lesson, state: LessonState): Transition {
 /** Whether a step waits for the learner. Later steps open only when it is finished. */
 export const waits = ({ type }: Step): boolean => type === "predict" || type === "run" || type === "check"
 
-/** The index of the waiting step; undefined at the end of the lesson. */
+/** The index of the step that is waiting for the learner; undefined if there is none, as at the end of the lesson. */
 export function waiting({ steps }: Lesson, { open, past }: LessonState): number | undefined {
   const last = open - 1
   const step = steps[last]
@@ -72,7 +72,10 @@ export function guess(lesson: Lesson, state: LessonState, step: number, answer: 
   return [next, [{ type: "answer", id: prediction.id, guess: answer }, ...effects]]
 }
 
-/** Finishes the waiting step and opens the steps after it. */
+/**
+ * Finishes `step` and opens the steps after it, up to the next one that waits. Does nothing unless `step` is the
+ * waiting step.
+ */
 export function finishStep(lesson: Lesson, state: LessonState, step: number, how: "done" | "skipped"): Transition {
   if (waiting(lesson, state) !== step) return [state, []]
   return advance(lesson, { ...state, past: { ...state.past, [step]: how } })
@@ -131,7 +134,7 @@ export function verdictIn(
     : { prediction, guess: answer, truth, verdict: verdictOf(prediction, answer, truth) }
 }
 
-/** Grades a guess. */
+/** Grades a guess: a choice by equality, and a number by its relative distance from the correct value. */
 export function verdictOf({ choices }: Pick<Prediction, "choices">, answer: string, truth: string): Verdict {
   if (choices.length > 0) return answer === truth ? "right" : "wrong"
   const [given, right] = [Number(answer), Number(truth)]

@@ -23,8 +23,8 @@ export const firstRecap = (lesson: string, prediction: string, now: number): Rec
 })
 
 /**
- * Reschedules a question: at the next interval after a correct answer, tomorrow after a wrong one. Undefined after the
- * last interval.
+ * Reschedules a question: at the next interval after a correct answer, and tomorrow after a wrong one. Returns
+ * undefined after a correct answer at the last interval, because the question is then not asked again.
  */
 export function nextRecap(recap: Recap, right: boolean, now: number): Recap | undefined {
   const remembered = right ? recap.remembered + 1 : 0

@@ -31,8 +31,9 @@ import { traffic } from "./traffic.ts"
 import { whyMessages } from "./why.ts"
 
 /**
- * Every text that the page shows. `line` holds the lines of the event log, under the keys that the simulation emits,
- * such as "pod/created". `noticed` uses the same keys, and names the component that each line is attributed to.
+ * The English message catalogue of the page. `line` holds the lines of the event log, under the keys that the
+ * simulation emits, such as "pod/created". `noticed` uses the same keys, and names the component or user that a line is
+ * attributed to.
  */
 export const en = {
   addons,

@@ -1,7 +1,7 @@
 /**
- * Explanations of components' decisions, by the key (`say`) under which the component records the decision. Each is a
- * full sentence that names the component and what it observed. A suffix such as `_cordoned` selects a variant by the
- * decision's `context` value.
+ * Explanations of components' decisions, by the key (`say`) under which the component records the decision. Each is in
+ * full sentences, and most name the component and what it observed. A suffix such as `_cordoned` selects a variant by
+ * the decision's `context` value.
  */
 export const evidenceLines = {
   "operator/write":

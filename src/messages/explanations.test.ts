@@ -188,7 +188,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains a Pod that is Pending because of a taint", () => {
+  it("explains a Pod that is Pending because the only node that it selects is cordoned", () => {
     expect(
       explanationsOf(
         { web: deployment("web", { replicas: 1, pod: { nodeSelector: { "kubernetes.io/hostname": "node-1" } } }) },

@@ -83,7 +83,10 @@ export function formatLine({ say, about }: Pick<Message, "say" | "about">): {
 const toTimeOfDay = (value: string | number): string | number =>
   typeof value === "string" && /^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(value) ? value.slice(11, 19) : value
 
-/** Formats a line of the event log as one string that starts with the component it is attributed to. */
+/**
+ * Formats a line of the event log as one string. It starts with the component or user that the line is attributed to,
+ * if there is one.
+ */
 export function lineText(line: Pick<Message, "say" | "about" | "tone">): string {
   const { who, what } = formatLine(line)
   if (who === "") return what

@@ -4,7 +4,7 @@ import { requestLines } from "./requests.ts"
 import { gatewayLines } from "./network.ts"
 import { whyNotLines } from "./why.ts"
 
-/** Who each of the `objectLines` is attributed to. The event log shows this name before the line. */
+/** The attributions of those `objectLines` that have one. The event log shows this name before the line. */
 const objectActors = {
   "http/request": "{{client}}",
   "http/request_unnamed": "An API client",
@@ -38,7 +38,7 @@ const objectActors = {
   "etcd/elected": "etcd",
 } as const
 
-/** Event log lines about API objects, and about commands and requests from the learner's laptop. */
+/** Event log lines about API objects and etcd, and about commands and requests from the learner's laptop. */
 const objectLines = {
   "http/request": "sent {{method}} {{path}}",
   "http/request_unnamed": "sent {{method}} {{path}}",
@@ -182,7 +182,10 @@ const topologyLines = {
     "removed all machines in {{zone}}. Their Node objects remain until you or a cloud controller manager deletes them.",
 } as const
 
-/** The component that each event log line is attributed to. */
+/**
+ * The component, user or scenario that an event log line is attributed to, by the line's key. Some lines have no
+ * attribution.
+ */
 export const noticed = {
   ...topologyActors,
   ...trafficActors,
@@ -223,7 +226,7 @@ export const noticed = {
   "link/heal": "You",
 } as const
 
-/** All event log lines, by the key that the simulation emits for them. */
+/** All event log lines and the sentences of "Why?" explanations, by the key that the simulation emits for them. */
 export const line = {
   ...topologyLines,
   ...trafficLines,

@@ -6,11 +6,12 @@ export interface GoalState {
   readonly state: "waiting" | "open" | "passed" | "failed"
   /** When the goal opened and its time limit began. Until then it is "waiting". */
   readonly openedAt: Micros | undefined
-  /** The time since which its condition has held continuously. */
+  /** For an `Eventually` goal, the time since which its condition has held continuously. */
   readonly holdsSince: Micros | undefined
   /**
-   * Whether the condition has been false, or without a value, at any time since the goal opened. A repair only counts
-   * if something was broken.
+   * For an `Eventually` goal, whether the condition has been false, or without a value, at any time since the goal
+   * opened. Until then the goal cannot pass before its deadline, because the fault that it tests may not have taken
+   * effect yet.
    */
   readonly broken: boolean
   /** Whether the condition of an `Always` or `Never` goal has evaluated to true or false at least once. */
@@ -44,8 +45,9 @@ export const opened = (goal: GoalState, now: Micros): GoalState =>
 
 /**
  * A goal's state after one more evaluation. An `Eventually` goal passes once its condition has held for `stable`. If
- * the condition has held from the start and the goal has a deadline, it passes only at that deadline. `Always` and
- * `Never` goals fail at the first violation, and pass at their deadline or at the end of the run.
+ * the condition has held from the start and the goal has a deadline, it passes no earlier than that deadline. `Always`
+ * and `Never` goals fail at the first violation, and are otherwise decided at their deadline. An `AtEnd` goal stays
+ * open.
  */
 export function advanceGoal(goal: Goal, before: GoalState, holds: Holds, now: Micros): GoalState {
   const state = opened(before, now)
@@ -82,7 +84,10 @@ function advanceInvariant(
   return isPastDeadline ? decided(state, typeof holds === "boolean" ? "passed" : "failed", now) : state
 }
 
-/** Decides an undecided goal at the end of the run. An `Always` or `Never` goal that never opened passes. */
+/**
+ * Decides an undecided goal at the end of the run. An `Eventually` goal fails, and the others are judged by the current
+ * value of their condition. An `Always` or `Never` goal that never opened passes.
+ */
 export function finalizeGoal({ mode }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
   const isPassed =
     mode === "AtEnd"

@@ -171,8 +171,9 @@ function isStale(
   if (before.traffic !== traffic && uses.has("traffic")) return true
   const revision = store?.revision ?? 0
   if (before.revision === revision) return false
-  // The list of changes cannot be used if etcd is down or was down at the last evaluation. Nor can it if the revision
-  // went back, which happens when the member with the highest revision is gone.
+  // Look for changes under the key prefixes that the condition read. That check is not possible if etcd is down or was
+  // down at the last evaluation, or if the revision went back, which happens when the member with the highest revision
+  // is gone. A condition that calls `etcd()` is stale after any write.
   if (
     !store ||
     before.revision === 0 ||

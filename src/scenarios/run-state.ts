@@ -54,7 +54,10 @@ export interface RunState {
   /** The number of manifests applied so far. */
   applied: number
   params: Readonly<Record<string, Json>>
-  /** Incremented whenever a field below that conditions can read changes. */
+  /**
+   * Incremented at every input to the runner and every timeline step, which can change the marks, answers and steps
+   * that conditions read. A new value invalidates the cached results of conditions.
+   */
   version: number
   readonly marks: Table<string, Micros>
   readonly answers: Table<string, string>
@@ -77,8 +80,8 @@ export interface RunState {
   messages: readonly Message[]
   focus: readonly string[]
   /**
-   * True from the start of the clock until the script's `openWhen` holds. Meanwhile the scenario is shown as being
-   * prepared.
+   * True from the start of the clock until the script's `openWhen` holds, a step requests a pause, or the wait times
+   * out. Meanwhile the scenario is shown as being prepared.
    */
   isOpening?: boolean
   /** When a step last requested a pause. */
@@ -87,8 +90,8 @@ export interface RunState {
   hints: readonly number[]
   revealed: boolean
   /**
-   * The traffic counts at the latest evaluation (`traffic`), and at the latest mark, or named checkpoint
-   * (`trafficAtMark`).
+   * The traffic counts at the latest evaluation (`traffic`), and the baseline that conditions count from
+   * (`trafficAtMark`). The baseline is taken when the clock starts and at each mark (named checkpoint).
    */
   traffic: Readonly<Record<string, FlowCount>>
   trafficAtMark: Readonly<Record<string, FlowCount>>

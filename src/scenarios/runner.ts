@@ -179,7 +179,7 @@ function update({ runState, context }: RunContext, script: JsonObject): void {
   scheduleTick(context)
 }
 
-/** Reseeds the randomness of all actors, from the next instant on. */
+/** Reseeds the randomness of all actors. It takes effect after the short delay of `sendInput`. */
 function reseed(ctx: RunContext, seed: number): void {
   const chance: ReseedInput = { type: "chance/seed", seed }
   sendInput(ctx, { to: 0 as ActorId, body: chance })
@@ -216,7 +216,7 @@ const flowNamesOf = ({ traffic, steps }: RunContext["scenario"]): readonly strin
   ]),
 ]
 
-/** Advances the setup by one phase at a time, then starts the clock. */
+/** Advances the setup through every phase that is already complete. After the last phase, it starts the clock. */
 function advanceSetup(ctx: RunContext): void {
   const { runState, scenario, context } = ctx
   const next = (phase: RunState["phase"]): void => {
@@ -296,7 +296,8 @@ function tick(ctx: RunContext): void {
   expireSamples(context, runState)
   for (const step of dueSteps(ctx)) runStep(ctx, step)
   const hasPodFaults = syncPodFaults(ctx)
-  // Keep ticking after the run has ended while Pod faults are active, because faults last until their duration is over.
+  // Keep ticking after the run has ended while Pod faults are active: they last until their duration is over, and must
+  // still be applied to new containers.
   if (runState.phase !== "playing") return hasPodFaults ? scheduleTick(context) : undefined
   if (scenario.taskList) return tickWithTasks(ctx, scenario.taskList, hasPodFaults)
   if (runState.isOpening && isOpened(ctx)) runState.isOpening = false
@@ -357,8 +358,10 @@ function evaluateGoals(ctx: RunContext): void {
 }
 
 /**
- * Whether the run can end: every goal that is `Eventually` or has a deadline is decided, and the timeline is finished.
- * While other goals could still change the verdict, steps that affect the cluster get time to take effect.
+ * Whether the run can end. It needs at least one goal that is `Eventually` or has a deadline, and all such goals must
+ * be decided. The timeline must be finished, except for steps with a `when` trigger, and no undecided goal may be
+ * waiting for its first file, log or probe result. If some goal is undecided and none has failed, the run also waits
+ * for the `observationPeriod` of each step that affects the cluster.
  */
 function isComplete(ctx: RunContext): boolean {
   const { runState, scenario, context } = ctx
@@ -419,6 +422,6 @@ function onAgentReply(ctx: RunContext, reply: AgentReply): void {
   if (step !== undefined && "error" in reply.result) reportProblem(ctx, step, reply.result.error)
 }
 
-/** The step that started a command or an agent call. */
+/** The step that started the command, or the task on a machine (such as a ping), that has this ID. */
 const stepOf = ({ runState }: RunContext, id: string): string | undefined =>
   runState.steps.keys().find((name) => `${id}/`.startsWith(`${lineName(runState, name)}/`))

@@ -24,7 +24,10 @@ export interface ScenarioRunView {
   readonly description: string
   /** The author's explanation, in Markdown. Absent until the scenario has ended or was revealed. */
   readonly debrief?: string
-  /** "setting": the clock has not started yet. "broken": the script cannot run, and `why` has the reason. */
+  /**
+   * "setting": the clock has not started yet, or the run is still waiting for the script's `openWhen`. "broken": the
+   * script cannot run, and `why` has the reason.
+   */
   readonly status: "setting" | "playing" | "passed" | "failed" | "ended" | "broken"
   /** The name of the first goal that failed or, if the status is "broken", the error. */
   readonly why: string
@@ -213,8 +216,8 @@ function mentions({ action }: TimelineStep, param: string): boolean {
 }
 
 /**
- * Whether the hint at `index` is offered to the learner. A goal's hints are offered in order, each after its own delay,
- * until the goal is decided.
+ * Whether the hint at `index` is offered to the learner. A hint is offered once its delay has passed and the earlier
+ * hints for its goal have been opened, until the goal is decided. An opened hint stays offered.
  */
 function isOffered(
   { hints, startedAt, goals }: RunState,

@@ -13,8 +13,8 @@ const named = (name: string): readonly Kind[] => [builtinRegistry.byName(name)].
 const deployments = named("deployments.apps")
 
 /**
- * Whether the applied workloads are up: every Deployment is fully rolled out and available, and every Pod is ready or
- * has succeeded.
+ * Whether the applied workloads are up: outside the system namespaces, every Deployment is fully rolled out and
+ * available, and every Pod is ready or has succeeded.
  */
 export function areWorkloadsReady(store: EtcdReader): boolean {
   const userObjects = (kind: Kind): readonly JsonObject[] =>

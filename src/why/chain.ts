@@ -229,8 +229,8 @@ function* findCauseInTrace(cursor: Cursor, seen: ReadonlySet<number>): HistoryQu
 }
 
 /**
- * Picks the decision behind the last reported item, among the decisions made while handling one event. Prefers one by
- * the component that made the write.
+ * Among the decisions made while handling one event, picks the one behind the cursor's change or decision. Prefers a
+ * decision by the component that wrote the cursor's change.
  */
 function decisionBehind(evidence: readonly Evidence[], cursor: Cursor): Evidence | undefined {
   const all = evidence.filter((each) => isRelevantDecision(each, cursor))
@@ -238,8 +238,9 @@ function decisionBehind(evidence: readonly Evidence[], cursor: Cursor): Evidence
 }
 
 /**
- * Whether a decision is behind the last reported item. For a change, it must have read the object or its owner. For
- * another decision, it must be by the same component about the same object.
+ * Whether a decision may be behind the cursor's decision or change. If the cursor has a decision, this must be a
+ * different kind of decision by the same component about the same object. If it has only a change, this decision must
+ * have read the changed object or its owner. If it has neither, any decision is relevant.
  */
 function isRelevantDecision({ say, read }: Evidence, { change, decision }: Cursor): boolean {
   const keys = read.map(keyOfRead)
@@ -252,7 +253,10 @@ function isRelevantDecision({ say, read }: Evidence, { change, decision }: Curso
   return !change || keys.includes(change.key) || (change.owner !== "" && keys.includes(change.owner))
 }
 
-/** Whether a change may have caused the last reported item. */
+/**
+ * Whether a change may have caused the cursor's decision or change. The decision must have read the changed object or
+ * its owner. Without a decision, the change must be to the object of the cursor's change, or to that object's owner.
+ */
 function isRelated({ key, owner }: Change, { change, decision }: Cursor): boolean {
   if (decision) return decision.read.map(keyOfRead).some((each) => each === key || each === owner)
   return !change || key === change.key || key === change.owner
@@ -276,7 +280,10 @@ function* newestRead(read: readonly Read[], seen: ReadonlySet<number>): HistoryQ
   return newest && { change: newest }
 }
 
-/** The object's previous notable change. Repeats, as in a crash loop, are reported only once. */
+/**
+ * The object's previous notable change. Updates of a kind that the chain has already reported, as in a crash loop, are
+ * skipped and returned in `passed`.
+ */
 function* lastChange({ key, revision }: Change, seen: ReadonlySet<number>): HistoryQuery<Before | undefined> {
   const changes = (yield* requestChanges(key)).filter(isNotable)
   const reported = new Set(changes.filter((change) => seen.has(change.revision)).map(nameOf))

@@ -24,8 +24,8 @@ export interface Sentence extends Message {
 }
 
 /**
- * A causal chain from effect to cause: each sentence caused the one before it. It ends at an external action, or with
- * `say: "why/lost"` where the history is no longer recorded.
+ * A causal chain from effect to cause: each sentence caused the one before it. It usually ends at an external action,
+ * in a process's normal operation ("why/began"), or where the history is no longer recorded ("why/lost").
  */
 export interface Chain {
   /** The message key of the question that the chain answers: "why>here", "why>placed", "why>state". */

@@ -108,7 +108,10 @@ export class Ledger {
     return (this.#ofEvent.get(event) ?? []).flatMap((revision) => this.#changes.get(revision) ?? [])
   }
 
-  /** The retained changes of an object, oldest first. */
+  /**
+   * The retained changes of an object, oldest first. Empty for a Kubernetes Event, because Events are not indexed by
+   * key.
+   */
   byKey(key: string): readonly Change[] {
     return (this.#ofKey.get(key) ?? []).flatMap((revision) => this.#changes.get(revision) ?? [])
   }

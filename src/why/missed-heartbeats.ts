@@ -14,7 +14,9 @@ import { remark, sentenceOfStep, sentenceOfInput } from "./sentences.ts"
 interface MissedHeartbeat {
   readonly host: string
   readonly process: string
-  /** When it last renewed its Lease; undefined if it has no Lease. */
+  /**
+   * When the kubelet last renewed its Lease, or "" if it never did. Undefined for an etcd member, which has no Lease.
+   */
   readonly renewed: string | undefined
 }
 

@@ -21,7 +21,8 @@ export const isSignificant = ({ what, lines }: Change): boolean =>
 
 /**
  * Describes a change by the last of its event log lines that is marked interesting. There can be several, since one
- * status update can make a Pod both running and ready.
+ * status update can make a Pod both running and ready. If none is marked, it uses the first line, and without any
+ * lines, a generic sentence.
  */
 export function sentenceOfChange(change: Change): Sentence {
   const { at, event, kind, name, key, what, lines } = change

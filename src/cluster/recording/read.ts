@@ -180,8 +180,8 @@ function readBranch(fields: FieldReader, before: readonly SavedBranch[], tracker
 }
 
 /**
- * Reads the inputs that follow `first`, the inputs shared with the parent branch. They must be in order, and each must
- * be valid for the cluster as the earlier inputs left it.
+ * Reads a branch's own inputs, which follow those that it shares with its parent (`first`). Each input must be in
+ * order, and valid for the cluster as the earlier inputs left it.
  */
 function readInputs(fields: FieldReader, first: readonly Input[], tracker: InputTracker): readonly Input[] {
   const list = fields.list("inputs", inputsMax - first.length)

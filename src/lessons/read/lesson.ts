@@ -15,7 +15,10 @@ import type { ReportProblem } from "./blocks.ts"
 /** The maximum number of problems reported for one lesson. */
 const problemsMax = 50
 
-/** Reads a lesson from its folder, in `language` if a translation exists. Returns all problems if it is invalid. */
+/**
+ * Reads a lesson from its folder, in `language` if a translation exists. If it is invalid, returns the problems found,
+ * up to `problemsMax`.
+ */
 export function readLesson(files: Files, language = ""): Lesson | { readonly problems: readonly Problem[] } {
   const file = Object.hasOwn(files, `lesson.${language}.md`) ? `lesson.${language}.md` : "lesson.md"
   const problems: Problem[] = []

@@ -44,7 +44,10 @@ export function assembleSteps(
   )
 }
 
-/** The hints that name the goal, and those that follow its check and name no goal. */
+/**
+ * The hints for the check on `line`: those that name its goal, and those that name no goal and lie between it and the
+ * next check.
+ */
 function hintsAfter(line: number, goal: string, found: readonly (LocatedStep | Hint)[]): readonly (readonly Block[])[] {
   const next = found.find((step) => step.type === "check" && step.line > line)?.line ?? Infinity
   return found.flatMap((step) =>

@@ -17,8 +17,8 @@ type Problems = { readonly problems: readonly Problem[] }
 
 /**
  * Builds the script that the scenario runner executes for a lesson, from the lesson's goals, its checkpoints
- * (`:::mark`), the manifests in `start/` and its scenario file. Returns all problems if the script is invalid. `file`
- * is the file with the front matter.
+ * (`:::mark`), the manifests in `start/` and its scenario file. Returns the problems found if the script is invalid.
+ * `file` is the file with the front matter.
  */
 export function readScript(
   files: Files,

@@ -64,8 +64,8 @@ export function outagesOf(machines: readonly Machine[]): readonly Outage[] {
 }
 
 /**
- * The outage of one process on these hosts. Use "hung" for a process in a container: the kubelet would restart it if it
- * were stopped, so it is frozen instead.
+ * The outage of one process on these hosts. Use "hung" for an add-on's container, such as kube-proxy: the kubelet would
+ * restart it if it were stopped, so it is frozen instead.
  */
 function outageOf(process: string, how: "stopped" | "hung", hosts: readonly string[], micros: Micros): Outage {
   const [fail, recover] =

@@ -25,7 +25,10 @@ export interface EvalContext {
   readonly params: Readonly<Record<string, Json>>
 }
 
-/** The request counts of a stream of user traffic since it began or, if later, since the latest mark. */
+/**
+ * The request counts of a stream of user traffic since the latest of three times: the start of the stream, the start of
+ * the scenario's clock, and the latest mark.
+ */
 export interface TrafficStats {
   readonly sent: number
   readonly succeeded: number

@@ -1,7 +1,10 @@
 import { noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** Stops every API server. Running workloads continue, but nothing can read or change the cluster's state. */
+/**
+ * Stops the targeted API servers, by default all. Without any API server, running workloads continue, but no client can
+ * read or change the cluster's state.
+ */
 export const apiUnavailable: MachineFault = {
   hits: "machines",
   roles: ["control-plane"],

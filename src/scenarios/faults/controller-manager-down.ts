@@ -1,7 +1,10 @@
 import { noSettings, toHosts } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
-/** Stops the controller manager. No Pod is replaced, no node's health is evaluated, and no endpoint changes. */
+/**
+ * Stops the targeted controller managers, by default all. Without any, Pods are not replaced, node health is not
+ * evaluated, and endpoints are not updated.
+ */
 export const controllerManagerDown: MachineFault = {
   hits: "machines",
   roles: ["control-plane"],

@@ -5,7 +5,10 @@ import type { ContainerFault } from "./fault.ts"
 /** CoreDNS's process name on its machine. */
 const program = "coredns"
 
-/** Freezes every CoreDNS process. Names no longer resolve, but IP addresses still work. */
+/**
+ * Freezes the targeted CoreDNS processes, by default all. Without any, names no longer resolve, but IP addresses still
+ * work.
+ */
 export const dnsFailure: ContainerFault = {
   hits: "pods",
   component: { namespace: "kube-system", selector: "k8s-app=kube-dns" },

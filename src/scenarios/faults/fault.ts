@@ -51,8 +51,8 @@ interface Common<W> {
 }
 
 /**
- * A fault on machines, the services that they run or the network links between them. It acts once when it begins and
- * once when it ends.
+ * A fault on machines, the services that they run or the network links between them. It acts when it begins and when it
+ * ends, and in between only as `reinjectAfter` describes.
  */
 export interface MachineFault<W = unknown> extends Common<W> {
   readonly hits: "machines"
@@ -102,7 +102,10 @@ interface OnPods<W> extends Common<W> {
    * the result of `cannot`.
    */
   caveat?(pod: JsonObject): string | undefined
-  /** Restricts the fault to the Pods of a system component. The target then only selects their machines. */
+  /**
+   * Restricts the fault to the Pods of a system component. The target's `names` then refer to the machines that those
+   * Pods run on.
+   */
   readonly component?: { readonly namespace: string; readonly selector: string }
 }
 

@@ -8,7 +8,10 @@ import { allHosts, peers } from "./links.ts"
 
 const settings = record({ to: peers, delay: optional(duration), jitter: optional(duration) })
 
-/** Delays every message on the machines' links by `delay` (200 ms by default), plus up to `jitter`. */
+/**
+ * Delays every message between the target machines and those in `to` (all by default) by `delay` (200 ms by default),
+ * plus up to `jitter`.
+ */
 export const latency: MachineFault<Shaped<typeof settings>> = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd"],

@@ -3,7 +3,10 @@ import { addRule, removeRule } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 import { allHosts, linkSettings } from "./links.ts"
 
-/** Drops all packets to and from the machines. They keep running, and the other machines appear down to them. */
+/**
+ * Drops all packets between the target machines and those in `to` (all by default). Both sides keep running, and each
+ * appears down to the other.
+ */
 export const partition: MachineFault<Shaped<typeof linkSettings>> = {
   hits: "machines",
   roles: ["worker", "control-plane", "etcd"],

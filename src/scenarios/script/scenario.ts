@@ -33,7 +33,10 @@ export interface Scenario {
   readonly stops: readonly { readonly when: Condition; readonly verdict: "Passed" | "Failed" }[]
   /** The variables and functions available to its expressions. */
   readonly vocabulary: Vocabulary<EvalContext>
-  /** The CEL cost limit for one condition. All conditions are evaluated ten times a second. */
+  /**
+   * The CEL cost limit for one condition. It is a share of the limit for one tick, because every condition may be
+   * evaluated at each tick, ten times a second.
+   */
   readonly fuel: number
 }
 
@@ -63,7 +66,7 @@ type ParseResult = { readonly play: Scenario } | { readonly problems: readonly P
 /** A frozen script is parsed only once. */
 const readFrozen = derived<JsonObject, ParseResult>(parse)
 
-/** Parses a script, or returns all its problems with their field paths. */
+/** Parses a script, or returns the problems found, with their field paths. */
 export function readScenario(script: Json): ParseResult {
   return isObject(script) && Object.isFrozen(script) ? readFrozen(script) : parse(script)
 }

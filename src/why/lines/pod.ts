@@ -4,9 +4,9 @@ import type { ObjectChange } from "../../cluster/observe.ts"
 import type { Message } from "../message.ts"
 
 /**
- * The event log lines for a change to a Pod. Changes of condition, phase or readiness are marked interesting, so the
- * page's "Next event" button stops at them. Creation and deletion are not, because a controller's decision or the
- * learner's command has already reported them.
+ * The event log lines for a change to a Pod. Scheduling, container restarts and failures to start, and changes of phase
+ * or readiness are marked interesting, so the page's "Next event" button stops at them. Creation and deletion are not,
+ * because a controller's decision or the learner's command has already reported them.
  */
 export function linesOfPod({ key: subject, object, before }: ObjectChange): readonly Message[] {
   const name = nameOf(object ?? before)

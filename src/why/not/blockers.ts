@@ -19,7 +19,7 @@ import type { DiagnosisContext, Diagnosis, Subject } from "./diagnosis.ts"
 import { pendingClaim } from "./storage.ts"
 import { unsimulatedKind } from "./unsimulated-kind.ts"
 
-/** All diagnoses. Each has its own file. */
+/** All diagnoses. An object's reasons are listed in this order. */
 const diagnoses: readonly Diagnosis[] = [
   unsimulatedKind,
   namespaceDeletion,

@@ -14,7 +14,10 @@ import {
 } from "./diagnosis.ts"
 import { volumeWaits } from "./storage.ts"
 
-/** A scheduled Pod that is not ready: its kubelet is not reporting, or its containers have problems. */
+/**
+ * Why a scheduled Pod is not working: for example, its Node is gone, it has failed, or its volumes, containers or
+ * readiness gates are not ready. A kubelet that is not reporting is a reason even if the Pod still appears ready.
+ */
 export const boundPod: Diagnosis = {
   kinds: ["Pod"],
   reasons(subject, ctx) {

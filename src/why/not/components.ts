@@ -6,7 +6,10 @@ import { clockOf, reason, sinceOf } from "./diagnosis.ts"
 /** Every control plane component needs etcd and the API server in order to write and to watch. */
 const sharedDependencies = ["etcd", "kube-apiserver"] as const
 
-/** Why a control plane component is not working, or undefined if it is. Its Lease shows when it last worked. */
+/**
+ * Why a control plane component is not working: etcd, the API server or the component itself has no working instance.
+ * Undefined if it is working. The component's Lease shows when it last worked.
+ */
 export function componentOutage(
   ctx: ClusterSnapshot,
   component: "kube-scheduler" | "kube-controller-manager" | "cloud-controller-manager",

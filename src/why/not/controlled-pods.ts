@@ -54,7 +54,10 @@ function inOrder({ object }: Subject, pods: readonly JsonObject[]): readonly Rea
   return first ? [reason("not/in-order", { name: nameOf(first) }, keyOf(first))] : []
 }
 
-/** A DaemonSet with too few ready Pods. Also lists the nodes that its template or their taints exclude. */
+/**
+ * A DaemonSet's missing and unready Pods. Even if it has none of those, it lists the nodes that run no Pod because the
+ * Pod template does not select them or does not tolerate their taints.
+ */
 export const daemonSetPods: Diagnosis = {
   kinds: ["DaemonSet"],
   reasons(subject, ctx) {

@@ -74,7 +74,10 @@ function heldBy(subject: Subject, finalizer: string, ctx: DiagnosisContext): rea
   ]
 }
 
-/** The dependents that block the subject's deletion, because their owner reference sets `blockOwnerDeletion`. */
+/**
+ * The dependents of built-in kinds that block the subject's deletion, because their owner reference sets
+ * `blockOwnerDeletion`.
+ */
 function dependents({ object, namespace }: Subject, ctx: DiagnosisContext): readonly JsonObject[] {
   const uid = textAt(object, "metadata", "uid")
   return deletableResources()

@@ -59,7 +59,7 @@ export const namespaceDeletion: Diagnosis = {
   },
 }
 
-/** The objects in the namespace, except Events. */
+/** The objects of built-in kinds in the namespace, except Events. Custom resources are not included. */
 function contents({ name }: Subject, ctx: DiagnosisContext): ReturnType<DiagnosisContext["list"]> {
   const kinds = builtinRegistry.kinds.filter(
     ({ namespaced, view, verbs, kind }) => namespaced && !view && verbs.includes("delete") && kind !== "Event",

@@ -5,7 +5,10 @@ import type { Reason } from "../contract.ts"
 import type { ProcessState, ClusterSnapshot } from "./snapshot.ts"
 import { clockOf, conditionOf, isDeleting, reason, sinceOf, type Diagnosis } from "./diagnosis.ts"
 
-/** A Node that is not ready: what the cluster reports, together with the machine's real state. */
+/**
+ * A Node that is not ready, or that still appears Ready although its heartbeats have stopped: what the cluster reports,
+ * together with the machine's real state.
+ */
 export const nodeNotReady: Diagnosis = {
   kinds: ["Node"],
   reasons(subject, ctx) {

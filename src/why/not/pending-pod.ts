@@ -18,7 +18,10 @@ import { claimWaits } from "./storage.ts"
 
 const ownScheduler = "default-scheduler"
 
-/** An unscheduled Pod: it is gated, its scheduler is unavailable, or every node was rejected. */
+/**
+ * Why a Pod is unscheduled: it is gated, its scheduler is unavailable, its binding is in progress or was refused, every
+ * node was rejected, it waits for a PersistentVolumeClaim, or it is still in the scheduling queue.
+ */
 export const pendingPod: Diagnosis = {
   kinds: ["Pod"],
   reasons(subject, ctx) {

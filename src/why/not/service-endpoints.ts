@@ -69,7 +69,10 @@ function unlisted(
   ]
 }
 
-/** The Pod whose labels best match the selector, if any Pod has one of its keys. */
+/**
+ * The message values that name the Pod whose labels best match the selector. Empty if no Pod has any of the selector's
+ * keys.
+ */
 function nearest(selector: Labels, pods: readonly JsonObject[]): Record<string, string> {
   let best: { readonly pod: JsonObject; readonly score: number } | undefined
   for (const pod of pods) {
