@@ -1,5 +1,5 @@
-// Commands such as kubectl are generators. They perform I/O by yielding requests (effects) to the terminal, the same
-// ones as any other terminal command.
+// Commands such as kubectl are generators, which perform I/O by yielding requests (effects) to the terminal. They use
+// the same effects as every other terminal command, so this file re-exports them.
 export {
   printError,
   instantNow,

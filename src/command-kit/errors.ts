@@ -11,7 +11,10 @@ export type Failure =
   /** With `bare`, the message is printed without "error: ". */
   | { readonly type: "text"; readonly message: string; readonly bare?: true }
 
-/** Ends a command, with the failures that remain to be printed. Caught at the top level, in kubectl.ts. */
+/**
+ * Ends a command, with the failures that remain to be printed. It is caught at the program's top level, such as
+ * kubectl.ts.
+ */
 export class CommandError extends Error {
   readonly failures: readonly Failure[]
   readonly exit: number

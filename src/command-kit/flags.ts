@@ -76,7 +76,7 @@ const falses = ["0", "f", "F", "false", "FALSE", "False"]
 
 /**
  * Parses a command line as Go's pflag does: `--name=value`, `--name value`, `-n value`, `-nvalue`, `-n=value`, combined
- * short flags, and `--` to end flag parsing. Throws kubectl's error for invalid input.
+ * short flags, and `--` to end flag parsing. Throws a command error with pflag's message for invalid input.
  */
 export function parseFlags(argv: readonly string[], known: readonly Flag[]): ParsedArgs {
   const values = new Map<string, string[]>()

@@ -11,7 +11,10 @@ import { lastApplied } from "./last-applied.ts"
 import type { Manifest } from "./manifests.ts"
 import { goJson } from "../api/go-json.ts"
 
-/** Removes null fields. They must not be sent on create, or the next apply would find them missing. */
+/**
+ * Removes null fields, except inside lists. In a manifest for `kubectl apply`, null means "delete this field", so it is
+ * not sent when the object is created.
+ */
 export function withoutNulls(value: Json): Json {
   if (!isObject(value)) return value
   return Object.fromEntries(
@@ -20,8 +23,9 @@ export function withoutNulls(value: Json): Json {
 }
 
 /**
- * Computes the three-way patch, or returns an error message. Uses the kind's strategic merge metadata, or JSON merge if
- * it has none.
+ * Computes the patch for `kubectl apply` by a three-way merge of the last-applied annotation, the manifest (`modified`)
+ * and the live object (`current`). It is a strategic merge patch for a built-in kind, and a JSON merge patch for any
+ * other. Returns an error message if the merge fails.
  */
 export function patchFor(kind: ResourceType, current: JsonObject, modified: JsonObject): JsonObject | string {
   const annotation = lastApplied(current) ?? "{}"

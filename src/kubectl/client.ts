@@ -54,7 +54,10 @@ export class Client {
     return yield* this.#toAttempt(outcome)
   }
 
-  /** Sends another program's request with this client's credentials. */
+  /**
+   * Forwards another program's request with this client's credentials, as `kubectl proxy` does, and returns the raw
+   * outcome.
+   */
   *relay(method: Request["method"], path: string, headers: Request["headers"], body: string | undefined): Run<Outcome> {
     const request = this.#request(method, path, { body })
     return (yield {
@@ -140,8 +143,8 @@ export class Client {
   }
 
   /**
-   * Gets an object, in the format that `accept` asks for. If its namespace does not exist, returns the namespace's
-   * NotFound error instead.
+   * Gets an object, in the format that `accept` asks for. If it is not found because its namespace does not exist,
+   * returns the namespace's NotFound error instead.
    */
   *get(
     kind: ResourceType,
@@ -203,7 +206,10 @@ export function validateName(name: string): Failure | undefined {
     : { type: "text", message: `invalid resource name ${goQuote(name)}: [${reasons.join(" ")}]` }
 }
 
-/** Adds the resource and the selectors to the error of a list request. */
+/**
+ * Adds the resource and the selectors to a BadRequest or NotFound error from a list request. Other failures are
+ * returned unchanged.
+ */
 function withListContext(
   failure: Failure,
   { group, version, plural }: ResourceType,

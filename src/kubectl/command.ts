@@ -98,7 +98,7 @@ export const filenameFlags: readonly Flag[] = [
   { name: "recursive", short: "R", type: "bool" },
 ]
 export const selectorFlag: Flag = { name: "selector", short: "l", type: "text" }
-/** Every command that prints objects with `-o` also takes `--show-managed-fields`. */
+/** Returns the `--show-managed-fields` flag for a command that has `-o`, and no flags for any other command. */
 export const printFlagsOf = ({ flags }: Command): readonly Flag[] =>
   flags.some(({ name }) => name === "output") ? [{ name: "show-managed-fields", type: "bool" }] : []
 export const outputFlag: Flag = { name: "output", short: "o", type: "text" }

@@ -4,7 +4,7 @@ import { commands } from "./commands/index.ts"
 import type { ServedTypes } from "./discovery.ts"
 import type { Flag } from "../command-kit/flags.ts"
 
-/** A completion for the word being typed. `what` describes it. */
+/** A tab completion for the word at the cursor. `what` describes it. */
 export interface Candidate {
   readonly text: string
   readonly what?: string
@@ -21,7 +21,7 @@ export interface CompletionContext {
   readonly containers: (pod: string, namespace: string) => readonly string[]
   /** The contexts of the kubeconfig. */
   readonly contexts: () => readonly string[]
-  /** The file paths that start with the typed prefix. */
+  /** The file paths that start with `prefix`. */
   readonly paths: (prefix: string) => readonly string[]
 }
 
@@ -76,7 +76,7 @@ const resourceCommands: readonly string[] = [
 ]
 const outputs = ["json", "yaml", "name", "wide", "jsonpath=", "custom-columns=", "go-template="]
 
-/** The completions for `current`, the word being typed after `kubectl` and `words`. */
+/** The completions for `current`, the word at the cursor. `words` are the words between `kubectl` and it. */
 export function completions(words: readonly string[], current: string, ctx: CompletionContext): readonly Candidate[] {
   const { command, args, flags, pendingFlag } = read(words)
   const namespace = flags.get("namespace") ?? ctx.namespace
@@ -209,7 +209,7 @@ function argumentsOf(
     : namesOf(types.byName(first.toLowerCase())).filter(({ text }) => !args.includes(text))
 }
 
-/** The distinct candidates that start with the typed text, including an exact match. */
+/** The distinct candidates that start with `current`, including an exact match. */
 function matching(current: string, candidates: readonly Candidate[]): readonly Candidate[] {
   const seen = new Set<string>()
   return candidates.filter(({ text }) => text.startsWith(current) && !seen.has(text) && seen.add(text))

@@ -35,7 +35,7 @@ export function addLiterals(sources: readonly string[], add: Add): void {
 
 /**
  * Adds the files that `--from-file` names, each as `path` or `key=path`. The key defaults to the file's base name. A
- * directory adds all of its files.
+ * directory adds the files directly inside it.
  */
 export function* addFiles(sources: readonly string[], add: Add): Run<void> {
   for (const source of sources) {

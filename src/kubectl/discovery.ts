@@ -9,7 +9,10 @@ import type { Run } from "../command-kit/effects.ts"
 import type { Client } from "./client.ts"
 import { CommandError } from "../command-kit/errors.ts"
 
-/** The types that a server serves, with lookup by any name that a user may type. */
+/**
+ * The types that a server serves, with lookup by any name that kubectl accepts for them, such as the plural or a short
+ * name.
+ */
 export interface ServedTypes extends TypeNames {
   readonly all: readonly ResourceType[]
 }

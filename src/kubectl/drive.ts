@@ -13,7 +13,9 @@ export interface CommandOutput {
   readonly stdout: string
   readonly stderr: string
   readonly exit: number
-  /** The result for each document of standard input. */
+  /**
+   * The outcome for each YAML document of a manifest read from standard input: null for success, or the error's Status.
+   */
   readonly documents: readonly { readonly index: number; readonly status: Status | null }[]
 }
 
@@ -35,8 +37,9 @@ const kubeconfigPath = `${home}/.kube/config`
 const defaultKubeconfig = JSON.stringify(kubeconfigOf("https://localhost:6443", "admin-token"))
 
 /**
- * Runs kubectl against `handleRequest`, a synchronous stand-in for the API server that answers from a snapshot,
- * recorded responses or a test. Watches are not supported, so commands that would wait return immediately.
+ * Runs kubectl against `handleRequest`, a synchronous stand-in for the API server. It may answer from a snapshot of a
+ * cluster, from recorded responses or from a test. Watches are not supported and the clock stays at `now`, so commands
+ * that would wait return immediately.
  */
 export function runAgainst(
   { files = {}, kubeconfig = defaultKubeconfig, saveKubeconfig, edit, usesDiscovery = false, ...args }: RunOptions,

@@ -34,7 +34,10 @@ interface Reason {
 /** The result of sending one round of edits. */
 interface Round {
   readonly reasons: readonly Reason[]
-  /** The number of objects whose update can be retried unchanged. `missing` counts those that no longer exist. */
+  /**
+   * The number of objects whose update failed for a reason other than Invalid or NotFound, and so can be retried
+   * unchanged. `missing` counts those that no longer exist.
+   */
   readonly retryable: number
   readonly missing: number
 }

@@ -21,7 +21,7 @@ export function referenceText(source: JsonObject): string {
   return `resource field ${container === "" ? "" : `${container}/`}${at("resourceFieldRef", "resource")}`
 }
 
-/** Resolves `valueFrom` references and records the failures, grouped by reason. */
+/** Resolves the `valueFrom` references of environment variables, and records the failures, grouped by reason. */
 export class Resolver {
   readonly #call: Call
   readonly #subject: Subject

@@ -159,7 +159,10 @@ function* checkDeleted(call: Call, pod: Pod, timedOut: boolean): Run<Step | stri
   return { pod, next: "look", after: pollInterval }
 }
 
-/** Whether a Pod's deletionTimestamp is more than `seconds` in the past, so that drain skips waiting for it. */
+/**
+ * Whether a Pod's deletionTimestamp is more than `seconds` whole seconds in the past, so that drain skips waiting for
+ * it. Always false if `seconds` is not positive.
+ */
 export function shouldSkipWait({ metadata }: Pod, seconds: number, now: number): boolean {
   const deleted = parseInstant(metadata.deletionTimestamp ?? "")
   return seconds > 0 && deleted !== undefined && (now - deleted) / 1_000_000 >= seconds + 1

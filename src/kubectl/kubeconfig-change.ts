@@ -30,7 +30,7 @@ export function* changeEntries(kubeconfig: Kubeconfig, changes: readonly Change[
   }
 }
 
-/** Sets the current context, or unsets it if `name` is "". */
+/** Sets the current context, or unsets it in every file if `name` is "". */
 export function* changeCurrent(kubeconfig: Kubeconfig, name: string): Run<void> {
   if (name === kubeconfig.currentContext) return
   const withCurrentContext = kubeconfig.files.filter(({ config }) => (config["current-context"] ?? "") !== "")

@@ -21,7 +21,10 @@ export interface Kubeconfig {
   readonly users: readonly Named<JsonObject>[]
   readonly contexts: readonly Named<JsonObject>[]
   readonly currentContext: string
-  /** The files that were read. New entries are written to the first one with any content. */
+  /**
+   * The files that were read, in order, including any that do not exist yet. New entries are written to the first one
+   * with any content, or else to the last.
+   */
   readonly files: readonly ConfigFile[]
 }
 
@@ -64,8 +67,8 @@ export const connectionFlags: readonly Flag[] = [
 ]
 
 /**
- * Reads the files named by `--kubeconfig` or KUBECONFIG, or the one in the home directory. With `toChange`, the
- * `--kubeconfig` file may be missing.
+ * Reads and merges the files named by `--kubeconfig` or KUBECONFIG, or else the one in the home directory. A missing
+ * file counts as empty, except that a missing `--kubeconfig` file is an error unless `toChange` is set.
  */
 export function* readKubeconfig(flags: Flags, toChange = false): Run<Kubeconfig> {
   const explicit = flags.text("kubeconfig")
@@ -149,8 +152,8 @@ const defaultServer = "http://localhost:8080"
 export const unconnected: Connection = { endpoint: { server: defaultServer }, headers: {}, namespace: "default" }
 
 /**
- * Resolves the connection from the flags and the kubeconfig. Flags take precedence. Upstream: clientcmd's
- * DirectClientConfig.
+ * Resolves the connection from the flags and the kubeconfig. Flags take precedence, except over certificates and keys
+ * that are embedded in the kubeconfig. Upstream: clientcmd's DirectClientConfig.
  */
 export function* connect(flags: Flags): Run<Connection> {
   const within = flags.given("request-timeout") ? timeoutOf(flags.text("request-timeout")) : micros(0)
@@ -252,7 +255,7 @@ function* endpointOf(
   }
 }
 
-/** Loads a certificate or key from inline kubeconfig data or from a file. */
+/** Loads a certificate or key from the base64 `data` in a kubeconfig or, if that is empty, from the file at `path`. */
 function* pem(path: string, data: string, what: string): Run<string | undefined> {
   if (data !== "") return decodeBase64(data)
   if (path === "") return undefined

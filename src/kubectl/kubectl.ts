@@ -106,8 +106,8 @@ function readFlags(command: Command, rest: readonly string[]): ReturnType<typeof
  */
 function commandOf(argv: readonly string[]): { readonly command: Command; readonly rest: readonly string[] } {
   const [first = ""] = argv
-  // Reject an unknown leading flag, as the real kubectl does. It cannot tell whether the next word is that flag's value
-  // or the name of a plugin.
+  // Reject an unknown leading flag, as the real kubectl does, because kubectl cannot tell whether the next word is that
+  // flag's value or the name of a plugin.
   if (
     /^--[^=]+$/.test(first) &&
     ![...commonFlags.map(({ name }) => name), ...flagsNotSimulated].includes(first.slice(2))

@@ -31,8 +31,9 @@ export interface Manifests {
 }
 
 /**
- * Reads the objects that `-f` names, expands lists and fills in namespaces. With `local`, objects are left as written
- * and only compiled-in types are known. Upstream: cli-runtime's resource builder.
+ * Reads the objects that `-f` names, expands lists, applies `--selector` and fills in namespaces. With `local`, the
+ * server is not contacted: only built-in types are known, and objects are left as written. Upstream: cli-runtime's
+ * resource builder.
  */
 export function* readManifests(call: Call, local = false): Run<Manifests> {
   const manifests: Manifest[] = []

@@ -38,7 +38,10 @@ function pairsOf(words: readonly string[], what: string): Pairs {
   return { set, removed }
 }
 
-/** Parses `KEY=VALUE… KEY-…` without resources before them. Upstream: cmdutil.ParsePairs. */
+/**
+ * Parses `KEY=VALUE…` arguments that have no resources before them. `KEY-` is accepted too if `removes` is set.
+ * Upstream: cmdutil.ParsePairs.
+ */
 export function parsePairs(words: readonly string[], what: string, removes: boolean): Pairs {
   const wrong = words.find((word) => word.indexOf("=") <= 0 && !(removes && word.endsWith("-") && word.length > 1))
   if (wrong !== undefined) throw commandError(`invalid ${what} format: ${wrong}`)

@@ -81,7 +81,7 @@ function* printerFor(
 ): Run<Printer> {
   const { format, argument } = parseOutputFlag(call, defaultFormat)
   const template = argument || call.flags.text("template")
-  // Templates see managedFields; JSON and YAML show them only on request.
+  // Templates receive managedFields. JSON, YAML and KYAML include them only with `--show-managed-fields`.
   const shown = (object: Json): Json => (call.flags.bool("show-managed-fields") ? object : withoutManagedFields(object))
   switch (formats.includes(format) ? format : "") {
     case "json":
@@ -198,7 +198,7 @@ function* readColumns(spec: string, isFile: boolean): Run<readonly CustomColumn[
   )
 }
 
-/** Headers are printed only once, before the first object. */
+/** A printer for custom columns. If `headers` is set, it prints them only once, before the first object. */
 function customPrinter(columns: readonly CustomColumn[], headers: boolean): Printer {
   let isFirst = headers
   return (object) => {
@@ -224,7 +224,7 @@ export function parseOrFail<T>(
   }
 }
 
-/** Prints the text, and then throws if there was a problem. */
+/** Prints the text, and then throws `problem` as an error if it is set. */
 export function* printResult({ text, problem }: Printed): Run<void> {
   yield* print(text)
   if (problem !== undefined) throw commandError(problem)

@@ -1,7 +1,10 @@
 import { parseQuantity } from "../base/quantity.ts"
 import { commandError } from "../command-kit/errors.ts"
 
-/** Parses `cpu=1,memory=64Mi`. Quantities are not canonicalized. */
+/**
+ * Parses a list such as `cpu=1,memory=64Mi`, keeping each quantity as written. `why` builds the error message for a
+ * malformed pair.
+ */
 export function quantitiesOf(text: string, why: (wrong: string) => string): Readonly<Record<string, string>> {
   const found: Record<string, string> = {}
   for (const pair of text === "" ? [] : text.split(",")) {

@@ -78,7 +78,10 @@ function* setOne(
   return []
 }
 
-/** Runs a change and returns its result, or its failures prefixed with the object's name. */
+/**
+ * Runs a change and returns its result or its failures. A failure that does not already start with "error: " is
+ * prefixed with the object's name.
+ */
 function tryChange(
   { kind, name }: Subject,
   change: () => JsonObject | undefined,

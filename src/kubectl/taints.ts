@@ -53,7 +53,7 @@ function parseTaint(text: string): Taint {
   return { key, ...(value === "" ? {} : { value }), effect: effect ?? "" }
 }
 
-/** The keys of the added taints that already exist with the same effect. */
+/** The keys of the added taints that already exist with the same effect, joined with commas. */
 export const existingTaints = (before: readonly Taint[], added: readonly Taint[]): string =>
   added.flatMap((taint) => before.filter((own) => same(own, taint)).map(() => taint.key)).join(",")
 
@@ -67,7 +67,10 @@ export interface Reorganized {
   readonly missing: readonly string[]
 }
 
-/** Applies taint changes. New taints come first, followed by the remaining ones. */
+/**
+ * Applies taint changes. Added taints come first, followed by the node's existing taints that were not replaced or
+ * removed.
+ */
 export function reorganizeTaints(
   before: readonly Taint[],
   { added, removed }: TaintChanges,

@@ -86,7 +86,7 @@ Example resource specifications include:
 
 export const localFlag: Flag = { name: "local", type: "bool" }
 
-/** The objects exactly as the `-f` manifests define them. With `--local`, no server is contacted. */
+/** For `--local`: the objects exactly as the `-f` manifests define them, without contacting the server. */
 export function* localSubjects(call: Call, args: readonly string[]): Run<readonly Subject[]> {
   if (dryRunOf(call) === "server")
     throw commandError("cannot specify --local and --dry-run=server - did you mean --dry-run=client?")
@@ -101,7 +101,9 @@ export function* localSubjects(call: Call, args: readonly string[]): Run<readonl
   }))
 }
 
-/** Calls `work` on the `-f` manifests with `--local`, and on the server's objects otherwise. */
+/**
+ * Calls `work` on each object. With `--local`, the objects come from the `-f` manifests, and otherwise from the server.
+ */
 export function* eachOrLocal(
   call: Call,
   args: readonly string[],

@@ -22,7 +22,7 @@ export function* endOfStream({ client }: Call): Run<number> {
   return (yield* instantNow()) + (client.limit ?? week)
 }
 
-/** The next events of a stream; "over" if it has ended or the deadline has passed. */
+/** The next events of the open stream, or "over" if the stream has ended or the deadline `end` has passed. */
 export function* nextBefore(end: number): Run<WatchBatch> {
   const left = end - (yield* instantNow())
   const events = left > 0 ? yield* nextOf(left as Micros) : "over"

@@ -1,7 +1,7 @@
 /**
- * Splits a line into words as a POSIX shell does. Whitespace separates words, and single quotes preserve everything.
- * Double quotes preserve all but backslashes before `"`, `\`, `$` and backquotes. A backslash escapes one character.
- * Nothing is expanded. Undefined if a quote is not closed.
+ * Splits a line into words as a POSIX shell does, but expands nothing. Whitespace separates words, and a backslash
+ * escapes the next character. Inside single quotes, every character is literal. Inside double quotes, a backslash
+ * escapes only `"`, `\`, `$` and a backquote. Returns undefined if a quote is not closed.
  */
 export function splitWords(line: string): string[] | undefined {
   const words: string[] = []

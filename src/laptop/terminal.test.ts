@@ -64,7 +64,7 @@ const pod =
   "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  terminationGracePeriodSeconds: 4\n  containers: [{name: web, image: busybox, command: [sleep, '1000']}]\n"
 
 describe("the laptop's terminal", () => {
-  it("applies a manifest over the network and reports the result of each document", () => {
+  it("applies a manifest over the network and reports whether each of its YAML documents succeeded", () => {
     const laptop = new Laptop()
     const text = `${settings}---\napiVersion: v1\nkind: Nonsense\nmetadata: {name: x}\n---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 99999}]}\n`
     expect(laptop.exec("kubectl apply -f -", text)).toBe(

@@ -82,7 +82,10 @@ export class TemplateSet {
     this.missingKey = missingKey
   }
 
-  /** Adds a template and those that it defines. Throws a {@link TemplateError}. */
+  /**
+   * Parses a file, and adds it and the templates that it defines to this set. Throws a {@link TemplateError} if the
+   * file is invalid.
+   */
   parse(source: Source): void {
     for (const template of parseGoTemplate(source, (name) => Object.hasOwn(this.functions, name)))
       if (template.name === source.name || template.parts.length > 0 || !this.templates.has(template.name))
@@ -265,7 +268,7 @@ class Execution {
     )
     try {
       const result = call(...values)
-      // Charge for the size of the result, except for `index`, which returns an existing value.
+      // Count steps for the size of the result, except for `index`, which returns an existing value and builds nothing.
       if (name !== "index") this.#count(stepsToBuild(result))
       return result
     } catch (error) {
@@ -355,7 +358,10 @@ class Execution {
 
 const placeOf = (term: Term | undefined): Place | undefined => (term && "place" in term ? term.place : undefined)
 
-/** The entries that `range` iterates over: a list, a map in key order, or a count. Undefined for anything else. */
+/**
+ * The entries that `range` iterates over: a list, a map in key order, or a count. Nil has no entries. Undefined for
+ * anything else.
+ */
 function entriesOf(value: Value): readonly (readonly [Value, Value])[] | undefined {
   if (isNil(value)) return []
   if (typeof value === "number" && Number.isInteger(value))

@@ -27,7 +27,7 @@ function render(template: string, allowMissingKeys = true): string {
   }
 }
 
-// The expected output is that of the real kubectl for templates of this shape.
+// The expected output is what the real kubectl prints for such templates.
 test.each([
   [
     "{{.kind}} {{.metadata.labels}} {{.nosuch}} {{.metadata.none}} {{.nosuch.deeper}}",

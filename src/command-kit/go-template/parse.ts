@@ -14,7 +14,7 @@ export function parseGoTemplate(source: Source, isFunction: (name: string) => bo
 
 interface List {
   readonly parts: Parts
-  /** The action that ended the list: `{{end}}` or `{{else …}}`. */
+  /** The action that ended the list: `{{end}}` or `{{else …}}`. Undefined if the file ended first. */
   readonly end: "end" | "else" | undefined
 }
 
@@ -130,7 +130,10 @@ class Parser {
     return { type, pipe, body: then.parts, otherwise: elseBody }
   }
 
-  /** Parses what follows `{{else`. `{{else if …}}` and `{{else with …}}` share the outer `{{end}}`. */
+  /**
+   * Parses what follows `{{else`. An `{{else if …}}` in an `if`, or an `{{else with …}}` in a `with`, shares the outer
+   * `{{end}}`.
+   */
   #otherwise(type: "if" | "with" | "range"): Parts {
     const [word] = this.#skipSpace()
     if (word?.type === "word" && word.text === type && type !== "range") {

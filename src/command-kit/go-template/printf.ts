@@ -6,7 +6,7 @@ import { CallError, Float, isList, toJson, typeName, unwrapped, valueText, type 
 const verb = /%([-+# 0]*)(\d+)?(?:\.(\d+)?)?(.)/gsu
 
 const widthMax = 1_000_000
-/** The most digits that JavaScript formats. */
+/** The highest precision that JavaScript's `toFixed` and similar methods accept. */
 const precisionMax = 100
 
 /** Go's `fmt.Sprintf` for the values that templates have. https://pkg.go.dev/fmt */

@@ -50,7 +50,7 @@ export const annotate: Command = {
   },
 }
 
-/** Rejects `--resource-version` unless the command targets a single object. */
+/** Rejects `--resource-version` unless the command line names a single object or uses `-f`. */
 export function checkVersion(call: Call, resources: readonly string[]): void {
   if (call.flags.text("resource-version") === "") return
   const isSingle =

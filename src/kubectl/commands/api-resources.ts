@@ -47,7 +47,7 @@ export const apiResources: Command = {
   },
 }
 
-/** Keeps only the first version of each type. */
+/** Keeps only the first version of each type. Discovery lists the preferred version first. */
 function preferred(types: readonly ResourceType[]): readonly ResourceType[] {
   const first = new Map<string, ResourceType>()
   for (const type of types)

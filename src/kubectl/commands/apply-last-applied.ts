@@ -117,8 +117,8 @@ export const editLastApplied: Command = {
 }
 
 /**
- * Returns the subject (an object that the command targets) with its live content replaced by its last applied
- * configuration. The list is empty if it has none.
+ * Returns a list with one copy of the subject (an object that the command targets), whose live content is replaced by
+ * its last applied configuration. The list is empty if the object has no such configuration.
  */
 function asLastApplied(subject: Subject): Subject[] {
   const configuration = lastApplied(subject.object as unknown as JsonObject)

@@ -18,8 +18,8 @@ import { fieldValidation, validateFlag } from "../validation.ts"
 import { untilGone } from "../waiting.ts"
 
 /**
- * `kubectl apply -f`: updates objects to match their manifests and keeps fields that other clients added. The client
- * merges, unless `--server-side` is given.
+ * `kubectl apply -f`: creates or updates objects to match their manifests, and keeps fields that other clients added.
+ * kubectl computes the merge itself, unless `--server-side` leaves that to the API server.
  */
 export const apply: Command = {
   name: "apply",
@@ -168,8 +168,8 @@ function* change(call: Call, manifest: Manifest, first: JsonObject, settings: Se
 const isInvalid = (failure: Failure): boolean => failure.type === "status" && failure.status.reason === "Invalid"
 
 /**
- * With `--force`, deletes and re-creates an object that cannot be patched. Restores the original if the create fails.
- * Upstream: the patcher's deleteAndCreate.
+ * Deletes and re-creates an object whose patch was invalid or kept conflicting, for `--force`. If the create fails,
+ * re-creates the original object instead. Upstream: the patcher's deleteAndCreate.
  */
 function* deleteAndCreate(
   call: Call,

@@ -28,8 +28,8 @@ const notice =
   "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.\n"
 
 /**
- * Attaches the terminal to a container of a Pod, by default the first, until the session ends. Upstream:
- * AttachOptions.Run.
+ * Attaches the terminal to the container that `-c` names, or to the Pod's default container, until the session ends.
+ * Upstream: AttachOptions.Run.
  */
 export function* attachTo(call: Call, pod: Pod): Run<void> {
   const { flags } = call

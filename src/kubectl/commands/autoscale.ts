@@ -53,7 +53,10 @@ function metricsOf({ flags }: Call): readonly JsonObject[] {
   ]
 }
 
-/** Parses a percentage of the request ("70%") or a quantity. A number without a unit means millicores or mebibytes. */
+/**
+ * Parses an autoscaling target: a percentage of the container's resource request ("70%") or a quantity. A whole number
+ * without a unit means millicores or mebibytes.
+ */
 function targetOf(text: string, resource: "cpu" | "memory"): JsonObject {
   if (text.endsWith("%")) {
     const digits = text.slice(0, -1)

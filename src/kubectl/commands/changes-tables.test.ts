@@ -133,8 +133,8 @@ function checkRestore(
 }
 
 /**
- * Checks by the name of the upstream Go test. Unlike those in `checks`, each declares the type of its own table rows
- * instead of using `Value`.
+ * Checks, keyed by the name of the upstream Go test. Unlike the functions in `checks`, each declares the type of its
+ * own table rows instead of using `Value`.
  */
 const typedChecks: Readonly<Record<string, (row: never) => void>> = {
   TestCanBeExposed: ({ kind: { Kind, Group } }: { kind: { Kind: string; Group: string } }) =>

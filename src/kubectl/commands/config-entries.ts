@@ -80,7 +80,10 @@ function without(value: JsonObject, fields: readonly string[]): JsonObject {
   return Object.fromEntries(Object.entries(value).filter(([field]) => !fields.includes(field)))
 }
 
-/** Sets a field to a file's path, or with `--embed-certs` to its contents. */
+/**
+ * If the flag named `field` is given, sets that field of a kubeconfig entry to the flag's file path. With
+ * `--embed-certs`, stores the file's contents in `FIELD-data` instead.
+ */
 function* withFile(flags: Flags, field: string, value: JsonObject, kubeconfig: string): Run<JsonObject> {
   if (!flags.given(field)) return value
   const path = flags.text(field)

@@ -7,8 +7,8 @@ import { readKubeconfig, sections, type Kubeconfig, type Section } from "../kube
 import { argumentsOf } from "./config-contexts.ts"
 
 /**
- * A property path in a kubeconfig, such as `current-context` or `users.NAME.FIELD`. `field`, and `name` too, is "" if
- * the path stops early, which only `config unset` accepts.
+ * A property path in a kubeconfig, such as `current-context` or `users.NAME.FIELD`. `field` is "" if the path ends at
+ * the name, and `name` is "" if it ends at the section. Only `config unset` accepts such paths.
  */
 type PropertyPath =
   | { readonly type: "current" }

@@ -7,7 +7,7 @@ import { asObject } from "../kubeconfig-change.ts"
 import { readKubeconfig, withResolvedPaths, type Kubeconfig, type Named } from "../kubeconfig.ts"
 import { printResult, printerOf } from "../printers.ts"
 
-/** `kubectl config view`: prints the merged kubeconfig, with secrets redacted. */
+/** `kubectl config view`: prints the merged kubeconfig. Secrets are redacted unless `--raw` or `--flatten` is given. */
 export const configView: Command = {
   name: "config view",
   local: true,
@@ -72,7 +72,7 @@ function withoutSecrets({ clusters, users, ...rest }: Shown): Shown {
   return { ...rest, clusters: hidden(clusters), users: hidden(users) }
 }
 
-/** Embeds the files that the kubeconfig refers to. */
+/** Embeds the certificate and key files that the kubeconfig refers to, for `--flatten`. */
 function* flattened({ clusters, users, ...rest }: Shown): Run<Shown> {
   const fill = function* (all: readonly Named<JsonObject>[], fields: readonly string[]): Run<Named<JsonObject>[]> {
     const filled: Named<JsonObject>[] = []

@@ -59,7 +59,7 @@ function* containersOf(images: readonly string[], command: readonly string[]): R
 
 /**
  * Derives a container name from the last path segment of an image, without tag and digest. Underscores and dots become
- * dashes, and such a name gets a random suffix because it could collide with another.
+ * dashes. A name that was changed in this way gets a random suffix, because it could collide with another.
  */
 function* containerName(image: string): Run<string> {
   const name = ((image.split("/").at(-1) ?? "").split(":")[0] as string).split("@")[0] as string

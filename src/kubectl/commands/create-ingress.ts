@@ -85,7 +85,10 @@ function pathOf(rule: string): JsonObject {
   return { path: prefix ? path.slice(0, -1) : path, pathType: prefix ? "Prefix" : "Exact", backend: backendOf(service) }
 }
 
-/** Groups hosts by the Secret that holds their certificate. Each host appears once. */
+/**
+ * Builds `spec.tls` from the rules that have a `tls` option, grouping hosts by the Secret that holds their certificate.
+ * Only the first such rule for each host counts.
+ */
 function tlsOf(rules: readonly string[]): readonly JsonObject[] {
   const hosts = new Map<string, string[]>()
   const seen = new Set<string>()

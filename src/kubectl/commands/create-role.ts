@@ -29,7 +29,10 @@ export const createRole: Command = {
   },
 }
 
-/** `kubectl create clusterrole NAME`: like `create role`, but cluster-wide and with non-resource URLs. */
+/**
+ * `kubectl create clusterrole NAME`: like `create role`, but cluster-wide. It also accepts non-resource URLs or an
+ * aggregation rule.
+ */
 export const createClusterRole: Command = {
   name: "create clusterrole",
   flags: [

@@ -8,7 +8,7 @@ import { dryRunOf } from "../output.ts"
 import { propagationOf, remove, waitForRemoval, type DeleteTarget, type DeleteSettings } from "../removal.ts"
 import { selectTargets, usesSelector, type Target } from "../targets.ts"
 
-/** `kubectl delete`: deletes objects by name, selector or manifest, and waits until they are gone. */
+/** `kubectl delete`: deletes objects by name, selector or manifest, and by default waits until they are gone. */
 export const deleteCommand: Command = {
   name: "delete",
   flags: [

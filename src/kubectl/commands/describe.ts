@@ -51,7 +51,7 @@ export const describe: Command = {
 interface Subject {
   readonly kind: ResourceType
   readonly object: ApiObject
-  /** Whether the requested name matched only a prefix of the object's name. */
+  /** Whether the object was found because its name starts with the requested name, and not by an exact match. */
   readonly isPrefixMatch?: boolean
 }
 
@@ -113,7 +113,10 @@ function placeholderImages({ spec, status }: Pod): readonly NotSimulated[] {
   })
 }
 
-/** Lists the parts of an object that are stored but have no effect. The real kubectl has no such section. */
+/**
+ * Lists the fields of an object that the simulator stores but ignores, and a Pod's images that run as placeholders. The
+ * real kubectl has no such section.
+ */
 function notSimulatedLines(kind: ResourceType, object: ApiObject): readonly string[] {
   const known = builtIn(kind)
   const found = [

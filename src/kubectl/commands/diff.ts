@@ -101,8 +101,9 @@ function* create(call: Call, { kind, namespace, object }: Manifest): Run<JsonObj
 const attemptsMax = 4
 
 /**
- * Dry-runs the apply patch with the resourceVersion that was read, so that both sides of the diff are based on the same
- * version.
+ * Returns the object as `kubectl apply` would leave it, by sending the patch as a server-side dry run. The patch
+ * includes the resourceVersion that was read, so the server reports a conflict if the object has changed since. After a
+ * conflict, the object is read again.
  */
 function* merge(call: Call, manifest: Manifest, live: JsonObject): Run<JsonObject> {
   const { kind, namespace, name, object, source } = manifest

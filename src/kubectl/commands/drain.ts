@@ -15,8 +15,8 @@ import { dryRunOf, report } from "../output.ts"
 import { setUnschedulable, nodesOf } from "./cordon.ts"
 
 /**
- * `kubectl drain`: cordons a node and evicts its Pods. The Pods are listed once, and the command ends when they are
- * gone.
+ * `kubectl drain`: cordons nodes and evicts their Pods. It evicts only the Pods that it finds when it starts on a node,
+ * and ends when those are gone.
  */
 export const drain: Command = {
   name: "drain",

@@ -81,8 +81,8 @@ test.each<readonly [call: string, said: string]>([
 )
 
 /**
- * These outputs are not taken from the real kubectl. They check that a feature either works or fails with an error, and
- * never just appears to work.
+ * These outputs are not taken from the real kubectl. They check that a feature either works or fails with an error,
+ * instead of being silently ignored.
  */
 test.each<readonly [call: string, said: string]>([
   ["create clusterrole x --verb=get --resource=pods", "clusterrole.rbac.authorization.k8s.io/x created\n[0]"],

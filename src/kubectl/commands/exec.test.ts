@@ -123,7 +123,7 @@ it("runs commands in containers, returns their exit codes, and reports why a com
   `)
 })
 
-it("forwards typed lines to a shell until it exits or its input ends", () => {
+it("forwards the lines that the user enters to a shell, until it exits or its input ends", () => {
   const laptop = new Laptop()
   laptop.exec(
     "kubectl apply -f -",

@@ -73,7 +73,7 @@ import { version } from "./version.ts"
 import { wait } from "./wait.ts"
 import { certificateApprove, certificateDeny } from "./certificate.ts"
 
-/** All commands, in kubectl's order. Subcommands come before their parent command. */
+/** All commands, in roughly the order of `kubectl help`. */
 export const commands: readonly Command[] = [
   createClusterIpService,
   createClusterRole,

@@ -61,7 +61,7 @@ export const logs: Command = {
 }
 
 interface Settings {
-  /** The Pod or workload argument, as typed. It is "" if `--selector` is used instead. */
+  /** The Pod or workload argument, as given on the command line. It is "" if `--selector` is used instead. */
   readonly subject: string
   readonly container: string
   readonly query: Readonly<Record<string, string | number | boolean | undefined>>
@@ -188,8 +188,8 @@ function* defaultContainerName(pod: Pod, quiet: boolean): Run<string> {
 const kind = { group: "", version: "v1", plural: "pods", namespaced: true } as const
 
 /**
- * The request path for one container's log. `container` comes first, so that the query parameters stay in alphabetical
- * order.
+ * The request path for one container's log. The `container` parameter comes first, so that the query parameters are in
+ * alphabetical order, as the real kubectl sends them.
  */
 const pathOf = ({ query }: Settings, { pod, container }: Source): string =>
   objectPath(kind, pod.metadata.namespace ?? "", pod.metadata.name, "log") + queryText({ container, ...query })
@@ -204,7 +204,10 @@ function* read(call: Call, settings: Settings, source: Source): Run<void> {
 /** An empty log may arrive as a response without a body. */
 const textOf = (body: Json): string => (typeof body === "string" ? body : "")
 
-/** Follows a log to its end. If the container has not started, retries every second until the timeout. */
+/**
+ * Follows a log to its end. If the server responds with an error, for example because the container has not started,
+ * retries every second until the timeout.
+ */
 function* follow(call: Call, settings: Settings, source: Source): Run<void> {
   const until = (yield* instantNow()) + settings.timeout
   for (;;) {

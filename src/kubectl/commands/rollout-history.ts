@@ -44,7 +44,10 @@ function* history(call: Call, subject: Subject, requested: number): Run<Failure 
   return undefined
 }
 
-/** For `-o`, prints the ReplicaSets or ControllerRevisions that store the revisions. */
+/**
+ * For `-o`, prints the ReplicaSets or ControllerRevisions that store the revisions: all of them, or only revision
+ * `requested` if it is not 0.
+ */
 function* printRevisionObjects(
   call: Call,
   revisions: readonly Revision[],

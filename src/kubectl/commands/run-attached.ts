@@ -14,8 +14,8 @@ import { watchUntil } from "../waiting.ts"
 import { attachTo } from "./attach.ts"
 
 /**
- * `kubectl run` with -i or --attach: attaches to the new Pod, exits with its exit code, and with --rm deletes it.
- * Upstream: RunOptions.Run.
+ * `kubectl run` with -i or --attach: attaches to the new Pod and, with --rm, deletes it afterwards. With
+ * `--restart=Never`, kubectl then exits with the container's exit code. Upstream: RunOptions.Run.
  */
 export function* runAttached(call: Call, created: ApiObject): Run<void> {
   const { name, namespace = "" } = created.metadata

@@ -58,7 +58,10 @@ function* scaleOne(call: Call, subject: Subject, replicas: number): Run<Failure 
   return undefined
 }
 
-/** Polls once a second until the desired number of replicas is reached. Returns false if the timeout passes first. */
+/**
+ * Polls once a second until both `spec.replicas` and `status.replicas` equal `replicas`. Returns false if the timeout
+ * passes first.
+ */
 function* untilScaled(call: Call, { kind, namespace, name }: Subject, replicas: number, timeout: Micros): Run<boolean> {
   const end = (yield* instantNow()) + timeout
   for (;;) {

@@ -15,7 +15,8 @@ export const setSelector: Command = {
     const selector = selectorObject(expression)
     const subjects = yield* setSubjects(call, call.args.slice(0, -1))
     const version = call.flags.text("resource-version")
-    // Clear the resourceVersion that was read, so that the patch always includes `--resource-version`.
+    // With `--resource-version`, clear the resourceVersion that was read. The patch holds only fields that differ, so
+    // it would otherwise omit a version that equals the current one.
     const unversioned = subjects.map((subject) =>
       version === ""
         ? subject

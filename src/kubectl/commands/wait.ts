@@ -119,7 +119,10 @@ interface Condition {
   readonly observedGeneration?: Json
 }
 
-/** Whether the object has a condition with that type and status, observed for its current generation. */
+/**
+ * Whether the object has a condition with that type and status, both given in lower case. A condition that was observed
+ * for an older generation of the object does not count.
+ */
 function hasCondition(object: ApiObject, name: string, status: string): boolean {
   const { status: { conditions = [], observedGeneration } = {} } = object as unknown as {
     status?: { conditions?: readonly Condition[]; observedGeneration?: Json }

@@ -14,8 +14,10 @@ export type Amounts = ReadonlyMap<string, Quantity>
 const zero = quantityOf(0)
 
 /**
- * A Pod's total requests or limits. Init containers run one at a time, so only the largest counts; sidecars and regular
- * containers run together, so they add up. Upstream: the `resource` package of k8s.io/component-helpers.
+ * A Pod's total requests or limits: the larger of what it needs while running and while starting. While running,
+ * regular containers and sidecars add up. While starting, init containers run one at a time, each with the sidecars
+ * before it. Pod-level resources replace the total, and overhead is added. Upstream: the `resource` package of
+ * k8s.io/component-helpers.
  */
 export function podAmounts({ spec }: Pod, what: "requests" | "limits"): Amounts {
   let sidecars: Amounts = new Map()

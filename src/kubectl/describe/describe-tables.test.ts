@@ -173,8 +173,8 @@ const checks: Readonly<Record<string, (value: Value, now: Instant) => void>> = {
 }
 
 /**
- * The current time to use for a table row. `recordedAt`, when the row was captured from the upstream test, is truncated
- * to whole seconds, and the timestamps in the row are slightly later, so add half a second.
+ * The current time to use for a table row. `recordedAt` is when the row was captured from the upstream test, truncated
+ * to whole seconds. The timestamps in the row can be slightly later than that, so half a second is added.
  */
 const recordingTime = (recordedAt: unknown): Instant =>
   instant((parseInstant(typeof recordedAt === "string" ? recordedAt : "") ?? 0) + 500_000)

@@ -45,8 +45,8 @@ function variableLines({ name, value = "", valueFrom }: Variable, container: Con
 }
 
 /**
- * The value of a `fieldRef`. As in the real kubectl, only metadata fields are resolved, and `spec` and `status` fields
- * give "". Upstream: fieldpath.ExtractFieldPathAsString.
+ * The value of a `fieldRef`. Only the name, namespace, UID and single labels or annotations are resolved. Any other
+ * path gives "", as `spec` and `status` fields do in the real kubectl. Upstream: fieldpath.ExtractFieldPathAsString.
  */
 function fieldText({ metadata }: Pod, path: string): string {
   const [, map, key] = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path) ?? []

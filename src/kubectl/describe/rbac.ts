@@ -59,8 +59,9 @@ interface Row {
 }
 
 /**
- * One line per resource, with all the verbs that the rules grant on it. The lines are sorted by the rules' Go string
- * form, which starts with the verbs. Upstream: `BreakdownRule` and `CompactRules` in kubectl's rbac package.
+ * One line per resource, resource name or non-resource URL, with all the verbs that the rules grant on it. The lines
+ * are sorted by verbs first, because upstream sorts rules by their Go string form. Upstream: `BreakdownRule` and
+ * `CompactRules` in kubectl's rbac package.
  */
 function ruleLines(rules: readonly Rule[]): Lines {
   const found = new Map<string, Row & { readonly verbs: readonly string[] }>()

@@ -77,7 +77,7 @@ function unknownSource(fields: readonly string[]): Lines {
 
 function affinityLines(affinity: NonNullable<IPersistentVolume["spec"]>["nodeAffinity"]): Lines {
   if (!affinity?.required) return ["Node Affinity:\t<none>"]
-  // `nodeSelectorTerms` is required by its type, but an object from another server may lack it.
+  // `nodeSelectorTerms` is required by its type, but kubectl may be given an object that lacks it.
   const { nodeSelectorTerms: terms = [] } = affinity.required as Partial<typeof affinity.required>
   if (terms.length === 0) return ["Node Affinity:\t", "  Required Terms:\t<none>"]
   return [

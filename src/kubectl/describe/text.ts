@@ -5,7 +5,10 @@ import { controllerOf } from "../../api/meta.ts"
 import { fromObject, selectorText, type SelectorObject } from "../../api/selectors.ts"
 import { byText } from "../../api/go-json.ts"
 
-/** The lines of a description. Cells end in tabs, and each level is indented by two spaces. */
+/**
+ * The lines of `kubectl describe` output. Tabs separate the cells that are later aligned in columns, and each level of
+ * nesting is indented by two spaces.
+ */
 export type Lines = readonly string[]
 
 type Texts = Readonly<Record<string, string>> | undefined

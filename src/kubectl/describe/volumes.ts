@@ -14,7 +14,7 @@ export function volumeLines(volumes: readonly Volume[], inTemplate: boolean): Li
 
 type Source = keyof Omit<Volume, "name">
 
-/** The description of a volume's source and its fields, in Kubernetes' order. */
+/** The lines for a volume's source: its type, then its fields in the order that the real kubectl prints them. */
 export function sourceLines(volume: Volume): Lines {
   const format = (type: string, ...fields: readonly (readonly [string, string | boolean | undefined])[]): Lines => [
     `    Type:\t${type}`,

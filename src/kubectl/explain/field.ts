@@ -6,7 +6,8 @@ export type Schemas = Readonly<Record<string, Schema>>
 const prefix = "#/components/schemas/"
 
 /**
- * Follows a schema's `$ref` and returns the target with its name. A schema without a reference is returned unchanged.
+ * Follows a schema's `$ref` and returns the target with its short name, such as "PodSpec". A schema without a reference
+ * is returned unchanged, with an empty name.
  */
 function resolve(schemas: Schemas, schema: Schema): { readonly schema: Schema; readonly name: string } {
   const reference = schema.$ref ?? (schema.allOf?.length === 1 ? schema.allOf[0]?.$ref : undefined)

@@ -85,7 +85,9 @@ function headline(schemas: Schemas, { required = [] }: Schema, name: string, fie
 const valuesText = (values: readonly string[]): string =>
   `enum: ${values.slice(0, valuesMax).map(valueText).join(", ")}${values.length > valuesMax ? ", ...." : ""}`
 
-/** All nested fields, indented by level. A recursive type is not expanded again. */
+/**
+ * The lines for `--recursive`: all nested fields, indented by level. A type that contains itself is not expanded again.
+ */
 function tree(schemas: Schemas, schema: Schema, indent: number, ancestors: readonly Schema[]): readonly string[] {
   return sorted(schema).flatMap(([name, field]) => {
     const inner = elementSchema(schemas, field)

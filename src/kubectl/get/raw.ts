@@ -16,7 +16,7 @@ export function* raw(call: Call): Run<void> {
   if (!path.startsWith("/"))
     throw commandError(`--raw must be a valid URL path: parse ${goQuote(path)}: invalid URI for request`)
   const body = yield* call.client.send("GET", path)
-  // API objects are printed on one line; other JSON is indented.
+  // JSON with a `kind` field is an API object, and is printed on one line. Other JSON is indented.
   if (typeof body === "string") yield* print(body)
   else yield* print(isObject(body) && "kind" in body ? `${goJsonOfType(body)}\n` : JSON.stringify(body, null, 2))
 }

@@ -10,7 +10,10 @@ import type { ResponseFormat, Group } from "./fetch.ts"
 export const isTable = ({ flags }: Call): boolean =>
   (flags.text("output") === "" && flags.text("template") === "") || flags.text("output") === "wide"
 
-/** The response format to request. Sorting a table needs the full object in each row. */
+/**
+ * The response format to request: a server-side Table for table output, and plain JSON otherwise. With `--sort-by`,
+ * each row must include the full object.
+ */
 export function responseFormatOf({ flags }: Call): ResponseFormat {
   const accept = isTable({ flags } as Call) && flags.bool("server-print", true) ? tableType : "application/json"
   return { accept, query: accept === tableType && flags.text("sort-by") !== "" ? { includeObject: "Object" } : {} }
@@ -61,7 +64,9 @@ const joined = (all: readonly Table[]): Table => ({
   rows: all.flatMap(({ rows }) => rows),
 })
 
-/** Applies `--sort-by`. If a table cannot be sorted, the real kubectl ignores the error and prints no rows. */
+/**
+ * Applies `--sort-by`. If a table cannot be sorted, it gets no rows and no error is reported, as in the real kubectl.
+ */
 function inOrder<T extends { readonly table: Table }>({ flags }: Call, all: readonly T[]): readonly T[] {
   const path = flags.text("sort-by")
   if (path === "") return all

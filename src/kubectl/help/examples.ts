@@ -1,4 +1,4 @@
-/** Example command lines for the help, each with a description. They can be run with little or no change. */
+/** Example command lines for `kubectl COMMAND --help`, by command, each with a description. */
 export const examples: Readonly<Record<string, readonly (readonly [does: string, line: string])[]>> = {
   annotate: [
     ["Annotate a Pod", "kubectl annotate pod web-1 note='to be looked at'"],

@@ -16,7 +16,7 @@ function listed({ spec }: Pod): string {
   ].join(", ")
 }
 
-/** The names of a Pod's containers, in start order. */
+/** The names of a Pod's init, regular and ephemeral containers, in that order. */
 export const containerNames = ({ spec }: Pod): readonly string[] =>
   [spec.initContainers, spec.containers, spec.ephemeralContainers].flatMap((list) =>
     (list ?? []).map(({ name }) => name),

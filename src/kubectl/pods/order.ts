@@ -28,7 +28,10 @@ export const byLogging: PodComparator = (a, b) =>
   restarts(b) - restarts(a) ||
   times(a.metadata.creationTimestamp ?? undefined, b.metadata.creationTimestamp ?? undefined)
 
-/** Prefers the best Pod to exec into or attach to. Upstream: podutils.ActivePods, reversed. */
+/**
+ * Prefers the best Pod to exec into or attach to: scheduled, running, ready, not terminating, ready for longest, fewest
+ * restarts, oldest. Upstream: podutils.ActivePods, reversed.
+ */
 export const byActivity: PodComparator = (a, b) =>
   flags(Boolean(a.spec.nodeName), Boolean(b.spec.nodeName)) ||
   phase(a) - phase(b) ||

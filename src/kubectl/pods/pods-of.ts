@@ -41,8 +41,8 @@ export function* resolvePod(call: Call, word: string): Run<Pod> {
 }
 
 /**
- * The Pods that an object selects, sorted by `order`. Waits for one if there are none. Upstream:
- * polymorphichelpers.GetPodList.
+ * The Pods that an object selects, sorted by `order`. If there are none, waits up to `timeout` for the first to appear.
+ * Upstream: polymorphichelpers.GetPodList.
  */
 export function* podsOf(
   call: Call,

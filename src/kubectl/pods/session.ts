@@ -27,8 +27,8 @@ export interface SessionOptions {
 const pods = { group: "", version: "v1", plural: "pods", namespaced: true } as const
 
 /**
- * Streams to and from a process in a container and returns its exit code. Prints its output, or appends its standard
- * output to `captured`.
+ * Streams to and from a process in a container and returns its exit code. The process's output is printed, except that
+ * its standard output is appended to `captured` if that is given.
  */
 export function* streamSession(
   call: Call,
@@ -67,7 +67,10 @@ export function* resolveContainer({ flags }: Call, pod: Pod, prefix = ""): Run<s
   return containerNamed(pod, name, prefix)
 }
 
-/** Whether standard input is a terminal rather than a pipe. */
+/**
+ * Whether standard input is a terminal rather than a pipe. If it is a pipe, also prints a notice, unless `--quiet` is
+ * set.
+ */
 export function* hasTerminal({ stdin, flags }: Call): Run<boolean> {
   if (stdin === undefined) return true
   if (!flags.bool("quiet"))

@@ -20,7 +20,10 @@ function map(value: JsonObject, depth: number): string {
   return `{\n${keys.map((key) => `${indentOf(depth + 1)}${needsQuotes(key) ? `"${escaped(key, "\\n")}"` : key}: ${text(value[key] as Json, depth + 1)},\n`).join("")}${indentOf(depth)}}`
 }
 
-/** In a list of lists or maps, the first item starts on the same line as the bracket. */
+/**
+ * Formats a list. If every item is a list or map, each starts on the same line as the bracket or the end of the
+ * previous item. Otherwise each item has its own line.
+ */
 function list(items: readonly Json[], depth: number): string {
   if (items.length === 0) return "[]"
   if (items.every((item) => typeof item === "object" && item !== null))

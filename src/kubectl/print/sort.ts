@@ -7,8 +7,8 @@ import { JsonPath } from "../../api/jsonpath/evaluate.ts"
 import { JsonPathError } from "../../api/jsonpath/nodes.ts"
 
 /**
- * Sorts objects by the value at a JSONPath, those without a value first. Returns a problem if they cannot be sorted.
- * Upstream: kubectl's SortObjects.
+ * Sorts objects by the value at a JSONPath, those without a value first. Returns an error message in `problem` if they
+ * cannot be sorted. Upstream: kubectl's SortObjects.
  */
 export function sortedBy<T>(objects: readonly T[], path: string): readonly T[] | { readonly problem: string } {
   if (objects.length < 2) return objects
