@@ -3,9 +3,9 @@ import type { Disk } from "../sim/types.ts"
 import { logKey } from "./files/disk-layout.ts"
 
 /**
- * A container's log, which the runtime stores on the node's disk. It keeps the newest 256 kB, whereas a real runtime
- * rotates 10 MiB files. A line that repeats at a fixed interval, such as a probe's access log line, is stored as one
- * entry with a count.
+ * A container's log, which the runtime stores on the node's disk. It keeps the newest 256 Ki characters, whereas a real
+ * runtime rotates 10 MiB files. A line that repeats at a fixed interval, such as a probe's access log line, is stored
+ * as one entry with a count.
  */
 export interface Log {
   readonly chars: number
@@ -16,7 +16,7 @@ interface LogEntry {
   readonly at: Micros
   readonly text: string
   readonly count: number
-  /** The interval between repetitions, or 0 if there is only one. */
+  /** The interval between repetitions, or 0 if `count` is 1. */
   readonly every: number
 }
 
@@ -56,7 +56,7 @@ export function appendLog(disk: Disk, container: string, text: string, at: Micro
   const last = chunks.at(-1) ?? []
   const repeated = withRepeat(last, text, at)
   const begins = !repeated && (last.length === 0 || last.length >= chunkMax)
-  // Freeze as we build, so that the disk need not traverse the whole log to freeze it.
+  // Freeze the new parts here, so that `disk.write` need not traverse the whole log to freeze it.
   const newest =
     repeated ??
     frozenWith(begins ? [] : last, begins ? 0 : last.length, Object.freeze({ at, text, count: 1, every: 0 }))

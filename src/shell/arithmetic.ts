@@ -9,8 +9,8 @@ export interface ArithmeticScope {
 }
 
 /**
- * Evaluates an integer arithmetic expression (POSIX shell, section 2.6.4). A non-numeric operand gives NaN. Division by
- * zero exits the shell.
+ * Evaluates an integer arithmetic expression (POSIX shell, section 2.6.4). An operand that is neither a number nor a
+ * variable with a numeric or empty value gives NaN. Division by zero exits the shell.
  */
 export function evaluate(sum: Arithmetic, scope: ArithmeticScope): number {
   switch (sum.type) {

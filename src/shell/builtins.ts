@@ -21,8 +21,8 @@ type BuiltinResult =
   | { readonly type: "source"; readonly body: Script; readonly parameters: readonly string[] }
 
 /**
- * A builtin command. `variables` has the shell's variables plus those assigned in front of the command, as in `IFS=:
- * read`.
+ * A builtin command. `variables` has the shell's variables plus those assigned in front of the command, such as `IFS`
+ * in `IFS=: read`.
  */
 type Builtin = (
   args: readonly string[],

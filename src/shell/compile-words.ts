@@ -10,7 +10,9 @@ import { unreachable } from "../base/assert.ts"
 import { NotSimulated, type Operation, type Part, type Arithmetic, type Text } from "./script.ts"
 import { descriptorPath } from "./variables.ts"
 
-/** Registers a command substitution, and returns the slot that will hold its output. */
+/**
+ * Registers a command substitution, and returns the number of the slot in the shell's state that will hold its output.
+ */
 export type Capture = (script: ParsedScript) => number
 
 /** Compiles a word into parts that can be expanded repeatedly. */

@@ -304,7 +304,10 @@ function assignment(unit: Unit, { name, value, append = false, index }: ParsedAs
 const texts = (unit: Unit, word: Word): readonly Text[] =>
   (unit.options.dialect === "bash" ? expandBraces(word) : [word]).map((each) => text(unit, each))
 
-/** Compiles a command argument. In one like `name=value`, the value is compiled as a word of its own. */
+/**
+ * Compiles a command argument. If the parser reads it as an assignment, as in `export name=value`, the value is
+ * expanded without field splitting.
+ */
 function argument(unit: Unit, word: Command["args"][number]): readonly Text[] {
   if (word.type === "Word") return texts(unit, word)
   if (word.value.type !== "Word" || word.index || word.append) throw new NotSimulated(word.text)
@@ -408,7 +411,7 @@ function countingLoop(unit: Unit, { initialize, test, update, body }: Arithmetic
 
 interface LoopParts {
   readonly test?: () => void
-  /** The step that leaves the loop when it is done. */
+  /** Builds the step that jumps to `target`, the end of the loop, when the loop is done. */
   readonly exit: (target: number) => Step
   readonly update?: () => void
 }

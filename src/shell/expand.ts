@@ -103,7 +103,7 @@ function subscriptOf(text: Text, ctx: ExpansionContext): Arithmetic {
 
 interface Field {
   text: string
-  /** The text with its quoted parts escaped, if it contains a glob. */
+  /** The field as a glob pattern, with its quoted parts escaped. Undefined if it has no unquoted `*`, `?` or `[`. */
   pattern: string | undefined
 }
 
@@ -144,7 +144,7 @@ function fields(text: Text, ctx: ExpansionContext): readonly Field[] {
     part.operation?.type !== "length" &&
     part.operation?.type !== "default" &&
     (spreadOf(part) === "@" || (spreadOf(part) === "*" && !part.quoted))
-  // "$@" without parameters expands to no word at all.
+  // "$@" without parameters expands to no word at all, so in this case the quotes alone must not create an empty field.
   const quotedList = text.some((part) => isList(part) && part.quoted)
   for (const part of text) {
     const values = isList(part) ? everyOf(part, ctx) : [partText(part, ctx)]
@@ -262,7 +262,10 @@ function trimmed(value: string, operator: string, pattern: string): string {
   return front ? value.slice(length) : value.slice(0, value.length - length)
 }
 
-/** ${NAME/pattern/word} and its variants: replaces the longest match at each position. */
+/**
+ * ${NAME/pattern/word} and its variants. Replaces the longest match: the first one (`/`), every one (`//`), or the one
+ * at the start (`/#`) or the end (`/%`).
+ */
 function replaced(value: string, operator: string, pattern: string, word: string): string {
   if (operator === "/#" || operator === "/%") {
     const rest = trimmed(value, operator === "/#" ? "##" : "%%", pattern)

@@ -1,15 +1,18 @@
 import type { Script } from "./script.ts"
 import type { ShellState } from "./state.ts"
 
-/** The script that a shell is running: the body of the innermost function call, or its own. */
+/**
+ * The script that a shell is running: the body of the innermost function, sourced script or trap, or `own` if there is
+ * none.
+ */
 export function scriptOf({ frames }: ShellState, own: Script): Script {
   const call = frames.findLast(({ type }) => type === "call")
   return call?.type === "call" ? call.body : own
 }
 
 /**
- * Closes the innermost frame (an open capture, redirection, subshell or call), and restores the state that it had
- * changed.
+ * Closes the innermost frame (an open capture, redirection, subshell or call), and restores the state from before that
+ * frame. A capture's text is stored in its slot.
  */
 export function popFrame(state: ShellState): ShellState {
   const frame = state.frames.at(-1)

@@ -44,7 +44,7 @@ export interface CommandRequest {
   readonly tested: boolean
 }
 
-/** Commands for the shell's host to run concurrently. See {@link pipelineCode}. */
+/** A pipeline, whose stages the shell's host runs concurrently. {@link pipelineCode} combines their exit codes. */
 export interface PipelineRequest {
   readonly type: "pipeline"
   readonly stages: readonly Script[]
@@ -87,7 +87,7 @@ export interface Progress {
 const stepsMax = 1_000
 const outputMax = 100_000
 
-/** Runs the script until it needs a command run, or ends. */
+/** Runs the script until it needs a command, pipeline or job to be started, needs more input, pauses, or ends. */
 export function advance(
   script: Script,
   before: ShellState,
@@ -110,7 +110,10 @@ export function advance(
   return { state, output, wants: { type: "pause" } }
 }
 
-/** Handles the end of the script, or returns from a function. */
+/**
+ * Handles the end of the running script: returns from the innermost call if there is one, and otherwise exits the
+ * shell.
+ */
 function atEnd(state: ShellState): Progress {
   const calls = state.frames.findLastIndex(({ type }) => type === "call")
   return calls < 0 ? { state, output: [], wants: { type: "exit", code: state.code } } : proceed(unwindTo(state, calls))

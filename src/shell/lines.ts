@@ -1,6 +1,9 @@
 import { parse } from "unbash"
 
-/** Whether a command is incomplete: a quote, block or here-document is open, or a pipe has no right side yet. */
+/**
+ * Whether a command is incomplete: it ends in a backslash, a quote, block or here-document is open, or a pipe has no
+ * right side yet.
+ */
 export function isIncomplete(source: string): boolean {
   if (/(^|[^\\])(\\\\)*\\$/.test(source)) return true
   const script = parse(source)
@@ -35,7 +38,10 @@ function nodesOf(value: unknown): readonly Node[] {
   return Array.isArray(value) ? inner : [value as Node, ...inner]
 }
 
-/** Expands the aliases in a line, as a shell does. Each is expanded only once. */
+/**
+ * Expands the aliases that are used as command names in a line, as a shell does. An alias is not expanded again within
+ * its own expansion.
+ */
 export function expandAliases(source: string, aliases: Readonly<Record<string, string>>): string {
   const places = new Map(
     nodesOf(parse(source)).flatMap(({ type, name }): readonly (readonly [pos: number, text: string])[] => {

@@ -21,8 +21,8 @@ export type Step =
   | { readonly type: "unless"; readonly ok: boolean; readonly target: number }
   | { readonly type: "code"; readonly code: number | "negated" }
   /**
-   * Captures the output up to the matching "close" step in `slot`, for a command substitution or as the next command's
-   * input.
+   * Captures the output of the steps up to the matching "close" step, and stores it in `slot`. It is used for a command
+   * substitution or as the input of a pipeline's next command.
    */
   | { readonly type: "capture"; readonly slot: number }
   /** Applies these redirections to all commands up to the matching "close" step. */
@@ -41,7 +41,7 @@ export type Step =
   | { readonly type: "calculate"; readonly sum: Arithmetic }
   /** `[[ word =~ expression ]]`. */
   | { readonly type: "regex"; readonly word: Text; readonly expression: Text }
-  /** Applies `set -e` to the code of a compound command. */
+  /** If `set -e` is on, ends the shell if the preceding compound command, such as a subshell, failed. */
   | { readonly type: "check" }
   /**
    * "keep code" saves the last exit code in `slot`, "keep success" saves 0, and "restore code" makes the saved value

@@ -91,7 +91,10 @@ const outputOfFirst = /^\/proc\/1\/fd\/([12])$/
 const isSpecialFile = (path: string): boolean =>
   path === "/dev/null" || Object.hasOwn(outputs, path) || outputOfFirst.test(path)
 
-/** Writes text to a sink. Returns the updated frames, and any text for the shell's own output. */
+/**
+ * Writes text to a sink. Returns the frames, updated if the text was captured, any text for the shell's own output, and
+ * any write error.
+ */
 export function deliver(
   { frames, dialect }: Pick<ShellState, "frames" | "dialect">,
   sink: Sink,

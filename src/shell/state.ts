@@ -79,8 +79,8 @@ export interface OutputChunk {
   readonly fd: 1 | 2
   readonly text: string
   /**
-   * Set if the text goes to the output of PID 1, a container's main process, instead of the writer's own (as with `>
-   * /proc/1/fd/1`).
+   * Set if the text goes to the output of PID 1, a container's main process, instead of the writer's own output.
+   * Redirecting to /proc/1/fd/1 does this.
    */
   readonly first?: true
 }

@@ -35,7 +35,7 @@ export type TerminalInput =
 /** A terminal's outputs, in order. */
 export type TerminalOutput =
   | { readonly type: "terminal/out"; readonly run: string; readonly stream: "stdout" | "stderr"; readonly text: string }
-  /** The result for one document of an applied manifest: the server's error Status, or null. */
+  /** The result of applying one document of a manifest: the server's error Status, or null on success. */
   | {
       readonly type: "terminal/document"
       readonly run: string
@@ -62,7 +62,10 @@ export type TerminalOutput =
        * Set if background jobs that the line started are still running. They may print more output with the same `run`.
        */
       readonly jobs?: true
-      /** Lines that were typed while the line ran and that it did not read. They are the shell's next commands. */
+      /**
+       * Lines that the user entered while this command line ran, and that it did not read. They become the shell's next
+       * commands.
+       */
       readonly unread?: string
     }
 

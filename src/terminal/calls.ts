@@ -23,8 +23,8 @@ export const idle: Omit<CallState, "process"> = deepFreeze({
 })
 
 /**
- * Updates the call state of a command, identified by the ID of its generator flow (see `sim/flows.ts`). Does nothing if
- * the command has ended.
+ * Updates the network call state of a command. `flow` is the ID of the command's generator flow (see `sim/flows.ts`).
+ * Does nothing if the command has ended.
  */
 export function updateCall(state: TerminalState, flow: number, fields: Partial<CallState>): void {
   const callState = state.calls.get(flow)
@@ -57,7 +57,7 @@ export function payloadOf(request: Request): HttpRequest {
   }
 }
 
-/** Whether a connection to one endpoint can be reused for the other. */
+/** Whether a connection to endpoint `a` can be reused for `b`. */
 export const isSameEndpoint = (a: Endpoint | undefined, b: Endpoint): boolean =>
   a?.server === b.server &&
   a.insecure === b.insecure &&

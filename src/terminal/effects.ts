@@ -40,7 +40,10 @@ export type WatchBatch = readonly WatchEvent[] | "over"
 export type Effect =
   | { readonly type: "http"; readonly request: Request }
   | { readonly type: "out"; readonly stream: "stdout" | "stderr"; readonly text: string }
-  /** Reports the result for one document of the given manifest. `status` is null on success. */
+  /**
+   * Reports the result of applying the YAML document at `index` in the manifest that the command is processing.
+   * `status` is null on success.
+   */
   | { readonly type: "document"; readonly index: number; readonly status: Status | null }
   | { readonly type: "instant" }
   /**
@@ -52,15 +55,15 @@ export type Effect =
   | { readonly type: "next"; readonly withinMicros: Micros }
   | { readonly type: "unwatch" }
   /**
-   * Sends the command's input on the open stream: `text` as the complete input or, if it is null, typed lines until end
-   * of input. With `tty`, Ctrl-C is sent too.
+   * Sends the command's input on the open stream. `text` is the complete input. If it is null, the command's standard
+   * input is forwarded as it arrives, until it ends. With `tty`, Ctrl-C is forwarded too.
    */
   | { readonly type: "upload"; readonly text: string | null; readonly tty?: boolean }
   /** Sends one item on the open stream. */
   | { readonly type: "send"; readonly item: object }
   /**
-   * Listens on a loopback port. "next" then also returns each {@link Connection}. The result is false if the port is in
-   * use, and null if the driver has no ports.
+   * Listens on a loopback port. The "next" effect then also returns each incoming {@link Connection}. The result is
+   * false if the port is in use, and null if the driver does not support listening.
    */
   | { readonly type: "listen"; readonly port: number }
   /** Responds to a connection, or closes it if `result` is null. */
@@ -136,7 +139,7 @@ export function* readFolder(path: string): Run<readonly string[] | FileProblem> 
   return (yield { type: "folder", path }) as readonly string[] | FileProblem
 }
 
-/** The timeout for waiting "forever". */
+/** The timeout for a wait that should have no practical limit. */
 export const week = seconds(7 * 86_400)
 
 export function* nextOf(withinMicros: Micros): Run<WatchBatch> {

@@ -139,8 +139,8 @@ function readInput({ state }: Terminal, flow: number): { readonly now: string | 
 }
 
 /**
- * Passes a command's available input to it if it is prompting, or forwards the input on its stream if it is uploading.
- * The command is woken when there is more.
+ * Passes the available standard input to a command that waits on an "input" effect (`prompting`), or forwards it on the
+ * command's stream after an "upload" effect (`uploading`). The command is woken when more input arrives.
  */
 export function sendTyped(terminal: Terminal, flow: number): void {
   const callState = terminal.state.calls.get(flow)
@@ -242,7 +242,10 @@ function performLocally(
   }
 }
 
-/** Runs each command as a child process of the requester, with empty input. */
+/**
+ * Runs the requesting program once for each argument list in `commands`, concurrently. Each is a child process of
+ * `parent`, with empty input.
+ */
 function runTogether(
   terminal: Terminal,
   parent: number,
@@ -337,9 +340,9 @@ export function deliverItems(terminal: Terminal, flow: number, items: readonly u
 }
 
 /**
- * Whether the browser page can download a URL for this command line. That needs a line that a user typed into a shell
- * on the learner's machine (the laptop), not over ssh. Clusters that keep the first Orrery release's behaviour
- * (`firstRelease`) never download.
+ * Whether the browser page can download a URL for this command line. That needs a line that a user entered in a shell
+ * on the learner's machine (the laptop), not over ssh and not with its input already supplied. Clusters that keep the
+ * first Orrery release's behaviour (`firstRelease`) never download.
  */
 function canDownload({ state, context }: Terminal, name: string): boolean {
   const run = state.runs.get(name)

@@ -44,7 +44,7 @@ export interface ProgramArgs {
 
 /** The machine-specific parts of a terminal. */
 export interface Machine {
-  /** Whether one of its commands comes with a package that is not installed. */
+  /** Whether one of the machine's commands is unavailable because its package is not installed. */
   readonly isUninstalled?: (command: string, context: Context) => boolean
   /** The initial state of a new shell on the named machine. */
   readonly shell: (hostName: string) => Shell

@@ -264,8 +264,8 @@ function endRun(terminal: Terminal, { run, activity }: Process, exit: number): v
   // next failure.
   const options = left.options.filter((option) => option !== "errexit")
   terminal.state.shells.set(name, deepFreeze({ ...inheritedFrom(left), options, code: exit }))
-  // Typed input that the line did not read goes back to the shell, unless Ctrl-C discarded it. Input that was supplied
-  // with the line (`closed`) was not typed, so it is dropped.
+  // Input that the user entered but the command line did not read goes back to the shell, unless Ctrl-C discarded it.
+  // Input that was supplied together with the command line (`closed`) is dropped.
   const unread = closed || exit === interruptedExit ? "" : typed.join("")
   endLine(terminal, { run, exit, by, errors }, left.directory, unread)
 }

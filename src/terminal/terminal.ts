@@ -33,10 +33,10 @@ const runsMax = 100
 const shellsMax = 50
 /** The maximum number of lines kept for `history`. */
 const enteredMax = 500
-/** The limit on unread typed input, in characters. */
+/** The maximum size, in characters, of the input that the user has entered and a command line has not read yet. */
 const typedMax = 1_000_000
 
-/** The exit code of `timeout`. */
+/** The exit code of `timeout` when the time limit expires. */
 const timedOut = 124
 
 type Line = Extract<TerminalInput, { readonly type: "terminal/line" }>
@@ -168,8 +168,8 @@ function begin(terminal: Terminal, run: string, line: string): void {
 }
 
 /**
- * Handles typed text, or end of input if `text` is null. If the command line is still incomplete, the text continues
- * it. Otherwise it is input for the running command.
+ * Handles text that the user enters, or end of input if `text` is null. If the command line is still incomplete, the
+ * text continues it. Otherwise it is input for the running command.
  */
 function typed(terminal: Terminal, run: string, text: string | null): void {
   const record = terminal.state.runs.get(run)

@@ -21,7 +21,7 @@ export interface TerminalState {
   readonly calls: Table<number, CallState>
   /** Recently entered lines, oldest first, for `history`. */
   entered: readonly string[]
-  /** The open shells by name, as their last lines left them. */
+  /** The state of each named shell, as its last command line left it. */
   readonly shells: Table<string, Shell>
   /** Background jobs, by their process. */
   readonly jobs: Table<number, Job>
@@ -36,7 +36,7 @@ export interface Job {
   /** The job number, as in `%1`. */
   readonly number: number
   readonly text: string
-  /** Null while it runs. */
+  /** The job's exit code, or null while it runs. */
   readonly code: number | null
 }
 
@@ -55,12 +55,17 @@ export interface SshSession {
 /** The state that a shell keeps between lines. */
 export type Shell = Pick<ShellState, "variables" | "directory" | "functions" | "aliases" | "code"> & Partial<Inherited>
 
-/** A line that was entered and has not ended. */
+/** A command line that was entered and has not ended. */
 export interface Run {
   readonly shell: string | undefined
-  /** Unread typed input. Null is an end of input (Ctrl-D). */
+  /**
+   * The standard input that the user has entered, or that was supplied with the line, and that has not been read yet.
+   * Null marks an end of input (Ctrl-D).
+   */
   readonly typed: readonly (string | null)[]
-  /** No more input will be typed. */
+  /**
+   * Whether the line accepts no more input, because its input was supplied with it or it does not run in a named shell.
+   */
   readonly closed: boolean
   /** The text so far of an incomplete line. */
   readonly partialLine: string | undefined
@@ -70,7 +75,10 @@ export interface Run {
    */
   readonly by: number | undefined
   readonly errors: string
-  /** Hints about pasted characters, printed if the line fails. */
+  /**
+   * Hints about suspicious characters in the line, which probably came from pasting. They are printed if the line
+   * fails.
+   */
   readonly hints?: string
   /** For a background job: the ID of the line that started it, under which its output is shown. */
   readonly screen?: string
@@ -143,7 +151,10 @@ export interface Pipe {
 export interface CallState {
   readonly process: number
   readonly connection: string
-  /** The last request and its number of attempts, for retrying after Retry-After. */
+  /**
+   * The request that awaits its response, or null. It is kept, with its number of `attempts` below, for retrying after
+   * Retry-After.
+   */
   readonly request: Request | null
   readonly attempts: number
   readonly watch: Handle | null
@@ -169,6 +180,9 @@ export interface CallState {
    */
   readonly tty: boolean
   readonly interrupted: boolean
-  /** The number of network requests that it has made. */
+  /**
+   * A counter that numbers the command's TCP exchanges, pings and DNS queries, so that late or duplicate results are
+   * ignored.
+   */
   readonly requestCount: number
 }

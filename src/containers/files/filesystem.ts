@@ -12,7 +12,7 @@ export interface FileSystem {
   /** A file's contents, or undefined if it does not exist. */
   read(path: string): string | undefined
   isDirectory(path: string): boolean
-  /** The names in a directory, in order. */
+  /** The names in a directory, sorted. */
   list(path: string): readonly string[]
   /** Writes a file. On failure, returns the C library's error message. */
   write(path: string, text: string): string | undefined
@@ -139,7 +139,10 @@ export function removeBelow(disk: Disk, directory: string): void {
     for (const key of Array.from(disk.entries(prefix, prefixEnd(prefix)), ([each]) => each)) disk.remove(key)
 }
 
-/** Matches an already normalized path: single slashes, and no name that starts with a dot. */
+/**
+ * Matches an absolute path that needs no normalizing: it has no repeated or trailing slash, and no name that starts
+ * with a dot.
+ */
 const normalizedPath = /^(?:\/[^/.][^/]*)+$/
 
 /** Normalizes a path by resolving ".", ".." and repeated slashes. */
@@ -171,7 +174,7 @@ export function locate({ disk, mounts }: View, path: string): FileLocation {
 /** The node's own view of its files. It has no mounts and no container layer, so a path is also its disk key. */
 const hostView = ({ disk, hostFiles = {} }: View): View => ({ disk, mounts: [], layer: "", image: hostFiles })
 
-/** The disk key for a resolved path. */
+/** The disk key of a path that is stored in the container's writable layer or on the node's disk. */
 export const keyOf = ({ layer }: View, location: Exclude<FileLocation, { type: "files" }>, path: string): string =>
   location.type === "layer" ? layer + path : location.key
 

@@ -8,9 +8,12 @@ import type { Files } from "./tree.ts"
 export type Mount = {
   readonly path: string
   readonly readOnly: boolean
-  /** The group that owns a volume that the kubelet writes. */
+  /** The group that owns the files of a "tree" or "files" volume, from the Pod's `fsGroup`. */
   readonly fsGroup?: number
-  /** Set if a "tree" or "files" volume is reported as being on the node's disk. Most are in memory (tmpfs). */
+  /**
+   * Set if a "tree" or "files" volume is reported as being on the node's disk. Otherwise it is reported as being in
+   * memory (tmpfs).
+   */
   readonly onDisk?: true
 } &
   /** `tmpfsBytes` is the size limit of a memory-backed `emptyDir` volume. */

@@ -66,8 +66,8 @@ const serverOf = ({ env }: Parameters<Image["own"]>[0], version: string): Parame
     greeting: `Kubernetes Bootcamp App Started At: ${stamps.milli} | Running On:  ${host} \n\n`,
     access: "bootcamp",
     takenCode: 1,
-    // The exit code on SIGTERM is 128 + 15. The real image runs a shell as PID 1, which does not forward the signal to
-    // the server.
+    // On SIGTERM the container exits with 143 (128 + 15). The server does not shut down by itself, because the real
+    // image runs a shell as PID 1, which does not forward the signal.
     termCode: 143,
   }
 }

@@ -18,17 +18,18 @@ function othersOf(process: ProcessConfig): Readonly<Record<string, string>> {
 }
 
 /**
- * Whether this container is a member of the cluster's etcd: it has `--initial-cluster` or, since kubeadm's Pod stays a
- * member without that flag, `--peer-trusted-ca-file`. The second check needs `process.security`, which is absent in
- * clusters of the first Orrery release (profile 1).
+ * Whether this container is a member of the cluster's etcd: it has `--initial-cluster` or `--peer-trusted-ca-file`. The
+ * second flag identifies kubeadm's etcd Pod even after the first has been removed. It counts only if `process.security`
+ * is set, which it is not in clusters of the first Orrery release (profile 1).
  */
 const isMember = (process: ProcessConfig): boolean =>
   flagOf(process, "initial-cluster") !== undefined ||
   (process.security !== undefined && flagOf(process, "peer-trusted-ca-file") !== undefined)
 
 /**
- * The etcd image. A member of the cluster's etcd uses the host's data directory. Its snapshot interval is chosen by the
- * simulation, in which snapshots cost nothing. Any other etcd container only responds on its ports and stores nothing.
+ * The etcd image. A member of the cluster's etcd uses the host's data directory. Its snapshot interval is set by the
+ * simulation and not by a flag; simulated snapshots cost nothing. Any other etcd container only responds on its ports
+ * and stores nothing.
  */
 export const etcd: Image = {
   ...member,

@@ -27,7 +27,7 @@ export interface Image extends ImageUsers, Userland {
   readonly sizeBytes: number
   readonly entrypoint: readonly string[]
   readonly cmd: readonly string[]
-  /** Whether it contains a shell and the common commands. */
+  /** Whether the image contains a shell and the common commands. */
   readonly commands: boolean
   /** The image's files and environment variables. */
   readonly files?: Readonly<Record<string, string>>
@@ -51,8 +51,9 @@ export function launch(
 }
 
 /**
- * The command that the image's entrypoint script would exec: its arguments, prefixed with the image's default command
- * if they start with a flag or a configuration file.
+ * The command that the image's entrypoint script would exec: its arguments, prefixed with the image's default
+ * executable if they start with a flag or a configuration file. Returns `argv` unchanged if it does not run such a
+ * script with arguments.
  */
 function afterEntrypoint(process: ProcessConfig, { cmd }: Pick<Image, "cmd">): readonly string[] {
   const { argv } = process

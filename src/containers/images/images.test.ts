@@ -8,7 +8,10 @@ import { parseReference } from "./reference.ts"
 
 const epoch = 1_767_268_800_000_000
 
-/** Runs one Pod on one node, and returns its first container's log, state and restart count. */
+/**
+ * Runs one Pod on one node, and returns its first container's log, exit code, termination message, readiness and
+ * restart count.
+ */
 function runPod(
   spec: object,
   seconds: number,

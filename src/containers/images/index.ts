@@ -16,7 +16,9 @@ export type Found =
 /** The tag or repository does not exist, or the image is for another platform. */
 export type Missing = "no tag" | "no repository" | "no platform"
 
-/** Registries that serve another one's images. */
+/**
+ * Registries that serve another registry's images, as pairs of a pattern and its replacement in the repository name.
+ */
 const mirrors: readonly (readonly [RegExp, string])[] = [
   [/^(k8s\.gcr\.io|gcr\.io\/google[_-]containers)\//, "registry.k8s.io/"],
   [/^(public\.ecr\.aws\/docker|mirror\.gcr\.io|index\.docker\.io)\/library\//, "docker.io/library/"],
@@ -99,7 +101,10 @@ export function standIn(image: string): boolean {
   return found?.type === "image" && found.standIn !== undefined
 }
 
-/** The first error in a list of declarations, prefixed with its index. Undefined if the list is valid. */
+/**
+ * The first error in a list of image declarations, prefixed with the declaration's index. Undefined if the list is
+ * valid.
+ */
 export function problemOfDeclarations(
   declarations: readonly DeclaredImage[],
   firstRelease: boolean,

@@ -19,8 +19,8 @@ export const isAttached = (context: Context, { container }: ProcessConfig, reque
   attachedTo(context, container).some((each) => isSame(each, request))
 
 /**
- * Handles input, end of input or a disconnect from an attached client. The container's stdin closes only if it has
- * `stdinOnce`. Otherwise it stays open for the next client.
+ * Handles input, end of input or a disconnect from an attached client. End of input or a disconnect closes the
+ * container's stdin only if the container has `stdinOnce`. Otherwise stdin stays open for the next client.
  */
 export function onAttachedInput(
   runs: Runs,

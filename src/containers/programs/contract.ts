@@ -55,7 +55,8 @@ export interface ProcessConfig {
 
 /**
  * A request to a container's process. It comes from the node's kubelet or, if it has a packet header (`passage`), over
- * the network. The response is an {@link Outcome}. A local call takes one simulation event each way.
+ * the network. The response is an {@link Outcome}. A request from the kubelet and its response take one simulation
+ * event each.
  */
 export type ProcessRequest = Body & {
   readonly from: ActorId
@@ -140,7 +141,10 @@ export interface Outcome extends Body {
     | ProtocolReply
 }
 
-/** Notifies watchers that results which a process marked as `steady` are no longer valid. */
+/**
+ * Notifies a poller, such as the kubelet's prober, that the results which the process `actor` marked as `steady` are no
+ * longer valid.
+ */
 export interface AnswersChanged extends LocalNotification {
   readonly type: "answers/changed"
   readonly actor: ActorId

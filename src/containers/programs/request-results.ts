@@ -14,7 +14,10 @@ export interface RequestProgress {
   readonly spec: RequestSpec
   /** The resolved address. */
   readonly address: string
-  /** The candidate names that did not resolve, with their DNS response codes. */
+  /**
+   * The names that were tried, such as the host with each search domain, and did not resolve, with their DNS response
+   * codes.
+   */
   readonly missed: readonly Pick<DnsResponse, "name" | "code">[]
 }
 
@@ -128,8 +131,8 @@ function curl(spec: Get, end: RequestOutcome, { files, waitedMicros }: FormatCon
 }
 
 /**
- * Writes the response body to its destination, unless `failure` rejects the status. curl prints the body for any
- * status.
+ * Writes the response body to the file `spec.into` or to standard output, unless `failure` returns an error for the
+ * status. By default, curl prints the body for any status.
  */
 function page(
   { result }: Extract<RequestOutcome, { readonly type: "got" }>,
@@ -175,10 +178,13 @@ function nc(
 
 const second = 1_000_000
 const millisOf = (micros: number): string => (micros / 1_000).toFixed(3)
-/** The maximum number of round-trip times kept for an endless ping. */
+/** The maximum number of round-trip times that one `ping` command keeps. The oldest are dropped first. */
 const timesMax = 1_000
 
-/** Prints the result of one ping and schedules the next a second after it. After the last, prints the statistics. */
+/**
+ * Prints the result of one ping, and schedules the next for a second after this one was sent. After the last, prints
+ * the statistics. The first call only prints the heading.
+ */
 function pinged(
   { address }: RequestProgress,
   spec: Ping,

@@ -130,7 +130,7 @@ function serverOf(request: Request, files: FileSystem): string {
   return servers[Math.max(0, request.tries - 1) % servers.length] ?? ""
 }
 
-/** Queries the name server for the current candidate name. */
+/** Queries the next name server for the current candidate name. */
 function queryDns(context: Context, config: RequestSource, run: number, request: Request): Request | CommandOutput {
   const [name] = request.candidates
   if (name === undefined) return ended(context, config, request, { type: "unresolved", server: undefined })
@@ -196,7 +196,7 @@ export function cancelRequestTimers(context: Context, run: number): void {
   context.cancel(`request/${run}`)
 }
 
-/** Retries after a DNS timeout, and gives up after all attempts, as musl and glibc do. */
+/** Retries after a DNS query has timed out or been refused, and gives up after all attempts, as musl and glibc do. */
 function onDnsTimeout(context: Context, config: RequestSource, run: number, request: Request): Request | CommandOutput {
   if (request.tries < attempts * serversOf(request, filesOf(context, config)).length)
     return queryDns(context, config, run, request)

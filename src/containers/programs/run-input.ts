@@ -1,7 +1,10 @@
 import type { Context } from "../../sim/types.ts"
 import { change, wake, type Runs } from "./run-state.ts"
 
-/** Thrown when a command needs all of its input but more may arrive. The command is restarted when it does. */
+/**
+ * Thrown when a command needs all of its input but more may still arrive. The command is rerun when more input arrives
+ * or the input is closed.
+ */
 export class InputPending extends Error {}
 
 /**
@@ -39,7 +42,10 @@ function putBack(runs: Runs, number: number, text: string): void {
   if (shell) change(runs, number, { shell: { ...shell, input: text } })
 }
 
-/** Lets a run that reads its parent's input take one more line of it. Later lines stay for whichever run reads next. */
+/**
+ * If a run inherits its parent's input, moves one line of it to the run, unless the run already has a complete line.
+ * Later lines stay with the parent, for whichever run reads next.
+ */
 export function inheritLine(runs: Runs, number: number): void {
   const run = runs.active.get(number)
   if (!run?.inheritsInput || !run.shell.open || run.shell.input.includes("\n")) return

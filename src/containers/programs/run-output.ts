@@ -12,7 +12,8 @@ const outputMax = 1_000_000
 
 /**
  * Routes the output of a run (a running shell, see run-state.ts) to the next pipeline stage, its parent run (which may
- * redirect it), its exec caller, or the container's log.
+ * redirect it), its exec caller, or the container's log. Output written to /proc/1/fd (`piece.first`) always goes to
+ * the log.
  */
 export function routeOutput(
   runs: Runs,
@@ -86,7 +87,10 @@ export function applyResult(
   return runs.active.has(number)
 }
 
-/** Ends a run and its children. A nested script's background jobs keep running. */
+/**
+ * Ends a run and its children, except that a nested script's background jobs keep running under its parent. Reports the
+ * exit code to the parent run or the exec's caller. If there is neither, the container exits.
+ */
 export function endRun(runs: Runs, context: Context, config: ProcessConfig, number: number, code: number): void {
   const run = runs.active.get(number)
   if (!run) return

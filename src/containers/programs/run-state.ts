@@ -9,8 +9,8 @@ import type { ExecCaller } from "./contract.ts"
 import type { Request } from "./requests.ts"
 
 /**
- * The progress of one of an image's command-line tools (see `tools/`): the results of the effects that it has requested
- * so far, and input that it has taken but not yet read as a line.
+ * The progress of one of an image's command-line tools (see `tools/`): the results of the operations that it has
+ * requested so far, such as network calls, and input that it has taken but not yet read as a line.
  */
 interface ToolProgress {
   readonly results: readonly unknown[]
@@ -75,7 +75,10 @@ export interface Run {
   readonly inheritsInput: boolean
   /** Whether it is blocked until more input arrives. */
   readonly needsInput: boolean
-  /** The state of a command that reads line by line. */
+  /**
+   * The state of a command that reads line by line: the incomplete last line (`held`) and the command's own state
+   * (`inner`).
+   */
   readonly filter: { readonly held: string; readonly inner: unknown } | undefined
   /**
    * For a pipeline: `left` is the number of stages still running, and `codes` has the exit codes of the finished ones,
@@ -153,8 +156,8 @@ export function wake(context: Context, run: number, micros = 1, argv?: readonly 
 }
 
 /**
- * Whether the run's current command is the last one in it and in all enclosing shells. If so, the main process execs
- * that command, as minimal shells do.
+ * Whether the run's current command is the last one in it and in all enclosing shells, up to the container's main
+ * process. If so, the main process can exec that command, as minimal shells do.
  */
 export function isLast(runs: Pick<Runs, "active">, number: number): boolean {
   const run = runs.active.get(number)

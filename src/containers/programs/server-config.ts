@@ -5,7 +5,10 @@ import type { HandlerName } from "./servers/index.ts"
 /** The configuration of a simulated server. */
 export interface ServerConfig extends ProcessConfig {
   readonly server: {
-    /** The program that starts the server and handles its requests, in place of the fields below. */
+    /**
+     * The image-specific handler that starts the server and handles its requests. If it is set, it takes the place of
+     * the fields below that describe responses.
+     */
     readonly handler?: HandlerName
     /** Whether it listens on every port of the Pod that no other process has bound. */
     readonly anyPort?: boolean
@@ -15,7 +18,7 @@ export interface ServerConfig extends ProcessConfig {
     readonly ignoresTerm?: boolean
     /** Its document root, if any. */
     readonly root?: string
-    /** The page for any path that has no other. Without it, such paths return 404. */
+    /** The page for any path that matches neither a fixed page nor a file. Without it, such paths return 404. */
     readonly otherwise?: string
     /** Fixed pages by path. */
     readonly pages?: Readonly<Record<string, string>>

@@ -49,7 +49,8 @@ export function nextLine(
 /** The next line to run. Null at end of input, or undefined if it has not arrived yet. */
 function lineOf({ shell: { input, open }, session }: Run): string | null | undefined {
   if (input === "") return open ? undefined : null
-  // A piped script is complete, so run all of it at once. Its commands may span lines.
+  // The input is closed and is not a terminal, so it holds a complete piped script. Run all of it at once, because its
+  // commands may span lines.
   if (!open && !session?.tty) return input
   const length = input.indexOf("\n")
   return length < 0 ? (open ? undefined : input) : input.slice(0, length)
@@ -67,5 +68,8 @@ function promptOf(
     : `${directory === "/root" ? "~" : directory} # `
 }
 
-/** Appends a no-op step. Reaching it shows that the line finished normally, rather than a command exiting the shell. */
+/**
+ * Appends a no-op step to a line's script. If the shell reaches it, the line finished normally. If not, a command such
+ * as `exit` ended the shell.
+ */
 const finishesLine = (script: Script): Script => [...script, { type: "jump", target: script.length + 1 }]

@@ -20,8 +20,8 @@ interface ShellProcess {
   program: string
   memory: State
   /**
-   * A "process/impaired" fault that arrived before the script exec'd its server. It is passed to the server when that
-   * starts.
+   * A "process/impaired" fault that arrived before the script exec'd its server. It is passed to the server once the
+   * server starts.
    */
   impaired?: Body
 }

@@ -35,7 +35,8 @@ export function kill(
   const term: TermSignal = { type: "signal/term" }
   for (const each of numbers)
     if (each !== "1") deliverSignal(runs, context, config, Number(each), signal)
-    // The kernel does not deliver a signal to a container's PID 1 unless it has a handler for it.
+    // Only TERM is sent to PID 1. The kernel delivers a signal to a container's PID 1 only if that process has a
+    // handler for it.
     else if (signal === "TERM") context.send(context.self, 0, (context.now + 1) as Context["now"], term)
   return done(0)
 }

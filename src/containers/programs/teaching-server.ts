@@ -72,11 +72,11 @@ interface TeachingServer {
   /** When its queued CPU work finishes. */
   busyUntil: Micros
   next: number
-  /** Set by an injected fault. Every request then gets a 503. */
+  /** Set by an injected fault. Every HTTP GET then gets a 503, unless the server hangs or is shutting down. */
   failing: boolean
 }
 
-/** The default CPU time per request, which is negligible. */
+/** The CPU time charged per request if `processorMillis` is 0. It delays the response only while the node is busy. */
 const defaultCpuMicros = 500
 
 /** The memory used per request in flight. */

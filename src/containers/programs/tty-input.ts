@@ -7,10 +7,13 @@ import { change, releaseClients, type Runs } from "./run-state.ts"
 import { nextLine } from "./sessions.ts"
 import { deliverSignal } from "./signals.ts"
 
-/** Ctrl-C as a terminal sends it. It interrupts the foreground command and discards earlier typed input. */
+/**
+ * Ctrl-C as a terminal sends it. It interrupts the foreground command, and discards the input that was entered before
+ * it.
+ */
 const interruptKey = "\x03"
 
-/** Sends typed input to a run (a running shell, see run-state.ts), handling Ctrl-C. */
+/** Sends the text that the user enters to a run (a running shell, see run-state.ts), handling Ctrl-C. */
 export function typeInput(runs: Runs, context: Context, config: ProcessConfig, number: number, text: string): void {
   const last = text.lastIndexOf(interruptKey)
   if (last >= 0) interrupt(runs, context, config, innermostShell(runs, number) ?? number)
@@ -27,8 +30,8 @@ function innermostShell(runs: Runs, number: number): number | undefined {
 }
 
 /**
- * Handles Ctrl-C. An interactive shell kills its foreground command and prompts again. Any other run is terminated,
- * unless it is the container's PID 1.
+ * Handles Ctrl-C. An interactive shell kills its foreground command and prompts again. An exec ends with code 130. Any
+ * other run gets SIGINT, which the container's main process ignores unless it has a trap.
  */
 function interrupt(runs: Runs, context: Context, config: ProcessConfig, number: number): void {
   const run = runs.active.get(number)

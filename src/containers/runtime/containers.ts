@@ -64,7 +64,7 @@ export function createContainer(
     createdAt: context.now,
   }
   const { containers } = podIn(context.disk, uid, state.name)
-  // Keep the last exited instance and its log, for the container's lastState.
+  // Keep the container's previous instance and its log, for its `lastState`, and remove any older ones.
   const others = containers.filter(({ name }) => name !== requested.name)
   const [last, ...older] = containers.filter(({ name }) => name === requested.name)
   for (const each of older) wipe(context, each.id)

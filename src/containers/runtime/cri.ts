@@ -131,7 +131,10 @@ export function respondToCall(context: Context, { from, tag }: Caller, result: R
   if (tag) context.send(from, 0, (context.now + 1) as Micros, response)
 }
 
-/** Sent to the watcher of the host's processes when the runtime detects that a container has exited. */
+/**
+ * Sent to the process that watches the host's processes, normally the kubelet, when the runtime detects that a
+ * container has exited.
+ */
 export interface ContainerEnded extends LocalNotification {
   readonly type: "cri/ended"
   readonly uid: string

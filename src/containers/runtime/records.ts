@@ -32,7 +32,7 @@ export interface RuntimeContainer {
   /** Its process, while it runs. */
   readonly process?: ActorId
   readonly exitCode: number
-  /** The runtime's reason for the exit: Completed, Error, OOMKilled or StartError. */
+  /** The runtime's reason for the exit, such as Completed, Error, OOMKilled or StartError. */
   readonly reason: string
   readonly message: string
   /** The image as written in the Pod spec. If that changes, the container is replaced. */
@@ -94,8 +94,8 @@ export const kubeletRuntime = (disk: Pick<Disk, "read">): RuntimeName =>
   (disk.read(kubeletRuntimeKey) as RuntimeName | undefined) ?? "containerd"
 
 /**
- * The prefix of each runtime's disk keys. Runtimes share neither containers nor images. The functions below default to
- * the kubelet's runtime.
+ * The prefix of each runtime's disk keys. Runtimes share neither containers nor images. Where `runtime` is optional
+ * below, it defaults to the kubelet's runtime.
  */
 export const storeRoots: Readonly<Record<RuntimeName, string>> = {
   containerd: "runtime/",

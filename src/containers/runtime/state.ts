@@ -13,7 +13,10 @@ import { imageKey, podIn, podKey, type RuntimePod, type StoredImage } from "./re
 export interface RuntimeConfig {
   /** The registry's address. */
   readonly registry?: string
-  /** If set, every pull takes exactly this long. */
+  /**
+   * If set, each pull takes this long regardless of the image's size, unless the node already has the image or the
+   * registry takes longer to respond.
+   */
   readonly pullMicros?: Micros
 }
 

@@ -43,7 +43,7 @@ const dateFormats: Readonly<Record<string, string>> = {
   "--utc": "",
 }
 
-/** `date`, in UTC as in containers. It cannot show other times or set the clock. */
+/** `date`, in UTC as in containers. It only prints the current time: `-d` and setting the clock are not simulated. */
 export const date: Command = (args, { now, time }) => {
   const odd = args.find((arg) => !arg.startsWith("+") && !Object.hasOwn(dateFormats, arg))
   if (odd !== undefined) return failed("date", `${odd} is not simulated: use date or date +FORMAT`)

@@ -95,7 +95,7 @@ const mkdir: Command = withOptions(
   },
 )
 
-/** `cp` and `mv`. Neither ever prompts before overwriting, so -f is accepted but has no effect. */
+/** `cp` and `mv`. Neither prompts before overwriting, so -f has no effect, and -i fails if the target exists. */
 const transfer = (command: "cp" | "mv"): Command =>
   withOptions(
     command,

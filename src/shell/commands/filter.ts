@@ -18,7 +18,8 @@ export interface FilterSetup {
   readonly filter: Filter<unknown>
   readonly files: readonly string[]
   /**
-   * Formats the output for each of several files, for example to add its name. The files are then filtered separately.
+   * Formats the output for each of several files, for example to add the file's name. If it is set, the files are
+   * filtered separately instead of as one input.
    */
   readonly each?: (output: string, file: string, place: number) => string
   /** Applies `each` even to a single file. */
@@ -49,7 +50,7 @@ export const filter = <S>(
   end: (state) => (state === refused ? { output: "", code: 1, errors: `${unknownContents}\n` } : end(state as S)),
 })
 
-/** A filter that also accepts the placeholders for large files. */
+/** Like {@link filter}, but it does not fail on the placeholder of a large file. */
 export const uncheckedFilter = <S>(
   start: S,
   line: Filter<S>["line"],
@@ -78,8 +79,8 @@ export const withoutNewline = (line: string): string => (line.endsWith("\n") ? l
 export const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("")
 
 /**
- * The maximum output of a filter for one chunk of input, in characters. Beyond that the filter exits with code 1, as it
- * would on a write error.
+ * The maximum output of a filter for one chunk of input, in characters. Beyond that the filter exits with code 1, as a
+ * real command does on a write error.
  */
 const outputMax = 10_000_000
 

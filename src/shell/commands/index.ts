@@ -25,8 +25,8 @@ import { basename, dirname, echo, expr, printf, seq } from "./words.ts"
 export { feed, type FilterSetup } from "./filter.ts"
 
 /**
- * Wraps a command so that options not listed in `spec` are rejected. The others are passed to it as separate words, in
- * their short form.
+ * Wraps a command so that options not listed in `spec` are rejected. The listed ones are passed to it as separate
+ * words, in their short form.
  */
 const checked = <Ctx, Result>(
   name: string,

@@ -16,8 +16,8 @@ const classes: Readonly<Record<string, string>> = {
 export const backreferenceError = "backreferences in patterns are not simulated"
 
 /**
- * Compiles POSIX basic or extended regular expressions, one per line. Returns undefined if they are invalid, or an
- * error for a backreference. `wrap` adds source around the pattern.
+ * Compiles POSIX basic or extended regular expressions, one per line, as alternatives. Returns undefined if they are
+ * invalid, or an error for a backreference. `wrap` can surround the translated RE2 source, for example with anchors.
  */
 export function compilePosixRegex(
   pattern: string,

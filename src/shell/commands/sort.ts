@@ -5,7 +5,10 @@ const byCodeUnits = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 
 
 type Compare = (a: string, b: string) => number
 
-/** `sort`, by whole lines or by key fields. Ties are broken by the whole line, as in the C locale. */
+/**
+ * `sort`, by whole lines or by key fields. Except with -s or -u, ties are broken by comparing the whole lines, as in
+ * the C locale.
+ */
 export const sort: FilterCommand = (args) => {
   const keys = args.flatMap((arg, i) => (/^-k./.test(arg) ? [arg.slice(2)] : args[i - 1] === "-k" ? [arg] : []))
   const { flags, values, rest } = valuesOf(args, "kt")

@@ -61,7 +61,10 @@ function unary(operator: string, word: string, files: FileSystem): boolean {
   }
 }
 
-/** The orderings for which each operator is true: less, equal or greater. */
+/**
+ * For each operator, the results of comparing its operands that make it true: "<" for less, "=" for equal and ">" for
+ * greater.
+ */
 const comparisons: Readonly<Record<string, string>> = {
   "=": "=",
   "==": "=",

@@ -111,7 +111,7 @@ function converted(kind: string, value: string, precision: string | undefined): 
   }
 }
 
-/** The maximum number of values that `seq` prints, because its output is held in memory. */
+/** The maximum number of values that `seq` prints. Any more are left out, because the output is held in memory. */
 const lengthMax = 100_000
 
 export const seq: Command = (args) => {

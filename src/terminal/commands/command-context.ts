@@ -2,7 +2,10 @@ import { formatTime, instantAt, type Instant } from "../../base/instant.ts"
 import { withDescriptors, type ShellState } from "../../shell/index.ts"
 import type { TerminalCommandContext, Terminal } from "../machine.ts"
 
-/** Thrown when a command reads its input before that is complete. The command is run again once it is. */
+/**
+ * Thrown when a command reads its input before all of it has arrived. The command is run again once the input is
+ * complete.
+ */
 export class InputNeeded extends Error {}
 
 /** Builds the context for a command that a shell runs. */

@@ -20,8 +20,8 @@ const edit: TerminalCommand = (args) => {
 }
 
 /**
- * Bash's `complete`. Completion for kubectl and its aliases is always on, so registering it succeeds. Other completions
- * are not simulated.
+ * Bash's `complete`. Completion for kubectl and its aliases is always on, so a call that registers `__start_kubectl`
+ * succeeds and does nothing. Other completions are not simulated.
  */
 const complete: TerminalCommand = (args) =>
   args.includes("__start_kubectl")

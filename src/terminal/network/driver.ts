@@ -22,8 +22,8 @@ interface Late extends Body {
 const timeoutMax = minutes(24 * 60)
 
 /**
- * The number of request IDs reserved for each running program (a generator flow, see `sim/flows.ts`). It is more than
- * any program needs.
+ * The number of request IDs reserved for each running program (a generator flow, see `sim/flows.ts`). A request's ID is
+ * the flow's ID times this number, plus the program's request count.
  */
 const requestsPerFlow = 10_000
 
@@ -50,7 +50,8 @@ export function sendNetworkRequest(
   const late: Late = { type: "network/late", id }
   context.timer(timer, (context.now + Math.min(timeoutMax, Math.max(1, request.withinMicros))) as Micros, late)
   if (request.type === "exchange") {
-    // The containers of a Pod listen on its address, which is also what their localhost reaches.
+    // The containers of a Pod listen on the Pod's address, so a request from a Pod to localhost goes there, unless the
+    // Pod uses the host network.
     const isLoopback = request.address.startsWith("127.")
     const client = podAddress === undefined ? {} : { client: isLoopback ? "127.0.0.1" : podAddress }
     const loopback = podAddress === undefined || podAddress === ownAddress(context) ? "127.0.0.1" : podAddress

@@ -26,7 +26,9 @@ export type ExchangePayload =
   | WebRequest
   | { readonly type: "container/request"; readonly protocol: "dns"; readonly message: DnsQuery }
 
-/** The network effects that programs can yield, besides kubectl's requests. */
+/**
+ * The effects that network programs, such as curl, dig and ssh, can yield in addition to the general {@link Effect}s.
+ */
 export type NetworkEffect =
   | RpcEffect
   | {
@@ -99,8 +101,8 @@ export function* resolve(
       last = { server, name, answer }
       if (typeof answer === "object") break
     }
-    // Stop at the first name that has records. Also stop if the servers did not respond, since they would not for the
-    // next name either.
+    // Stop at the first name that has records. Also stop if no server responded, since a query for the next name would
+    // fail in the same way.
     if (typeof last.answer === "string" || hasRecords(last.answer)) return last
   }
   return last

@@ -4,7 +4,8 @@ import type { ProgramArgs } from "../machine.ts"
 import { addressOf, type NetworkRun } from "./effects.ts"
 
 /**
- * Pings an address once a second, -c times. A Service's address does not reply, because its rules match only its ports.
+ * Pings an address once a second, as often as -c says or else indefinitely. A Service's address does not reply, because
+ * the iptables rules for it match only the Service's ports.
  */
 export function* ping({ argv }: ProgramArgs): NetworkRun<number> {
   let [count, wait, host] = [Infinity, 10, ""]

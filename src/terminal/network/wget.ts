@@ -120,7 +120,7 @@ function* wget(argv: readonly string[], flavour: Flavour): NetworkRun<number> {
     trusts: has("no-check-certificate") || flavour === busybox,
   }
   let url = first
-  // Only GNU wget tries again, and only after a timeout.
+  // Only GNU wget tries again, only after a timeout, and only if -t allows more than one try.
   let triesLeft = flavour === gnu ? Number(value("t") ?? 1) : 1
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const outcome = yield* transfer({ ...request, url })

@@ -31,8 +31,8 @@ export interface Get {
   /** Printed after the body, with `%{http_code}` replaced by the status. */
   readonly suffix?: string
   /**
-   * Whether an error status fails the command without printing the body. For nc, whether it reports refused
-   * connections.
+   * For curl, whether an HTTP error status fails the command without printing the body. For nc, whether it reports
+   * refused connections.
    */
   readonly fail?: boolean
 }

@@ -62,7 +62,7 @@ function withOwnPath(result: ContainerCommandResult, file: string): ContainerCom
   return isDefault ? { ...result, parameters: [file] } : result
 }
 
-/** Runs one command: one of the image's, or a script that is a file. */
+/** Runs one of the image's built-in commands, or a script file. */
 export function runCommand(
   [file = "", ...args]: readonly string[],
   ctx: ContainerCommandContext,

@@ -7,8 +7,8 @@ import { mayPing } from "./capabilities.ts"
 const defaultTimeoutSeconds = 10
 
 /**
- * Pings an address once a second. The command is rerun for each ping, with arguments from {@link argvOf} whose last one
- * holds the results so far.
+ * Pings a host once a second. The command is rerun for each ping with the arguments from {@link argvOf}, the last of
+ * which holds the results so far.
  */
 export const ping: Command = (args, { process }) => {
   const {
