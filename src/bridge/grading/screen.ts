@@ -1,6 +1,6 @@
 import { textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
-import type { Micros } from "../../base/time.ts"
+import { seconds, type Micros } from "../../base/time.ts"
 import { hostsOf } from "../../cluster/hosts.ts"
 import { actorAt } from "../../cluster/recording/addresses.ts"
 import { inputsOf } from "../../cluster/recording/branch-inputs.ts"
@@ -16,7 +16,16 @@ interface Violation {
   readonly description: string
 }
 
-/** Splits a recording into the inputs to replay on the instructor's cluster, beginning with `start`, and the rest. */
+/**
+ * How long before the start a student may have typed. The page starts the scenario as soon as it sees that the cluster
+ * has booted, and a line typed during the boot can get in first. The limit is too short to prepare anything.
+ */
+const setupMax = seconds(2)
+
+const wasTypedDuringSetup = ({ at, body }: Input<string>, start: Input<string>): boolean =>
+  /^terminal\/(line|type|interrupt|eof)$/.test(body.type) && start.at - at <= setupMax
+
+/** Splits a recording into the inputs to replay on the instructor's cluster, including `start`, and the rest. */
 export function screenInputs(
   { script, topology }: ScenarioFile,
   saved: Saved<string>,
@@ -31,7 +40,7 @@ export function screenInputs(
     const { at, body } = input
     const to = actorAt(members, input.to)
     const forbid = (description: string): void => void violations.push({ at, type: body.type, description })
-    if (input.number < start.number) forbid("acted before the scenario started")
+    if (input.number < start.number && !wasTypedDuringSetup(input, start)) forbid("acted before the scenario started")
     else if (input !== start && !isAllowedInput(body.type, allowed)) forbid(describe(input))
     else if (to === undefined) forbid(`used ${input.to}, which the scenario's cluster does not have`)
     else {
