@@ -32,6 +32,8 @@ export const share = {
     full: "Browser storage is full, so your latest changes are not saved. Save this cluster as a file from Share, or delete clusters you no longer need.",
     progressUnsaved:
       "Your progress could not be saved because browser storage is full or blocked. Use Export progress to keep it.",
+    editorUnsaved:
+      "The editor's text could not be saved because browser storage is full. It will be lost when you close this tab.",
     lessonClusterMissing:
       "This lesson's cluster is not in this browser, so you continue in a new one. Your answers are kept, but you may need to repeat earlier changes to the cluster.",
     another_unknown:

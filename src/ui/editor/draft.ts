@@ -6,14 +6,15 @@ import { runLine } from "../state/command-log.ts"
 import { check } from "../engine/connection.ts"
 import type { CommandResult } from "../engine/pending-requests.ts"
 import { world, type World } from "../engine/world.ts"
-import { storage } from "../state/storage.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
 import type { LimitExceeded } from "./limits.ts"
 import { marksOf, type Mark, type Outcomes } from "./marks.ts"
 import sample from "../../../lessons/examples/web.yaml?raw"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { isManifestName, shellPath } from "./files/paths.ts"
-import { mergeTabs, parseTabs, type FileTab } from "./files/tab.ts"
+import type { FileTab } from "./files/tab.ts"
 import { writeFile } from "./files/write-file.ts"
+import { StoredText } from "./stored-text.ts"
 
 /** The editor's text and its validation state. */
 export interface Draft {
@@ -42,17 +43,15 @@ interface Task {
   readonly done: (edited: string | null) => void
 }
 
-const key = "draft"
-const tabsKey = "editor-tabs"
-const initialText = storage.getItem(key) ?? (isEmbedded ? "" : sample)
+/** The editor's texts in browser storage. */
+export const storedText = new StoredText(isEmbedded ? "" : sample)
 
 /** The prefix of the Apply button's commands. */
 export const applyCommand = "kubectl apply -f"
 
 export const draft = createStore<Draft>()(() => ({
-  text: initialText,
-  scratch: initialText,
-  tabs: parseTabs(storage.getItem(tabsKey)),
+  ...storedText.initial,
+  text: storedText.initial.scratch,
   path: undefined,
   before: undefined,
   refused: undefined,
@@ -117,7 +116,7 @@ export function clearSample(): void {
   const { scratch, path, task } = draft.getState()
   if (scratch !== sample) return
   draft.setState({ scratch: "", ...(path === undefined && !task && { ...noFeedback, text: "" }) })
-  save()
+  saveDraft()
 }
 
 /** The text that "Restore previous text" offers. It belongs to the scratch tab. */
@@ -188,14 +187,16 @@ export function isManifest({ task, path }: Draft): boolean {
 /** Whether the editor holds an operator's JavaScript, which is deployed instead of applied. */
 export const isOperator = ({ task, path }: Draft): boolean => isOperatorFile(task?.name ?? path ?? "")
 
-let saved = draft.getState()
+/** Whether a scratch text holds nothing that the user wrote. */
+export const isPlaceholder = (scratch: string): boolean => scratch.trim() === "" || scratch === sample
 
-/** Stores only what this page changed, because other browser tabs share the storage. */
-function save(): void {
-  const state = draft.getState()
-  if (state.scratch !== saved.scratch) storage.setItem(key, state.scratch)
-  storage.setItem(tabsKey, JSON.stringify(mergeTabs(parseTabs(storage.getItem(tabsKey)), saved.tabs, state.tabs)))
-  saved = state
+let wasSaved = true
+
+/** Stores the texts, and shows a notice when that starts to fail. */
+export function saveDraft(): void {
+  const isSaved = storedText.save(draft.getState())
+  if (wasSaved && !isSaved && !isEmbedded) savedClusters.setState({ notice: { say: "editorUnsaved", values: {} } })
+  wasSaved = isSaved
 }
 
 const validateAfterMillis = 250
@@ -209,7 +210,7 @@ export function watchDraft(): () => void {
   let timers: ReturnType<typeof setTimeout>[] = []
   const schedule = (): void => {
     timers.forEach(clearTimeout)
-    timers = [setTimeout(() => void validate(), validateAfterMillis), setTimeout(save, saveAfterMillis)]
+    timers = [setTimeout(() => void validate(), validateAfterMillis), setTimeout(saveDraft, saveAfterMillis)]
   }
   const stops = [
     draft.subscribe((state, before) => {
@@ -220,12 +221,12 @@ export function watchDraft(): () => void {
       if (booted && booted !== before.booted) schedule()
     }),
   ]
-  addEventListener("pagehide", save)
+  addEventListener("pagehide", saveDraft)
   void validate()
   return () => {
     timers.forEach(clearTimeout)
-    removeEventListener("pagehide", save)
+    removeEventListener("pagehide", saveDraft)
     for (const stop of stops) stop()
-    save()
+    saveDraft()
   }
 }

@@ -13,6 +13,7 @@ export interface Notice {
     | "sameOutcomes"
     | "full"
     | "progressUnsaved"
+    | "editorUnsaved"
     | "lessonClusterMissing"
     | "damaged"
     | "restarted"
@@ -29,6 +30,8 @@ interface SavedClustersState {
   readonly notice: Notice | undefined
   /** The target time, while a saved world is being replayed. */
   readonly until: Micros | undefined
+  /** Whether a lesson, drill or exam is waiting for its cluster to boot. */
+  readonly isAwaitingStart: boolean
   /** The requested share link, or why there is none. */
   readonly shared: { readonly link?: string; readonly refused?: string } | undefined
   readonly shareOpen: boolean
@@ -39,6 +42,7 @@ export const savedClusters = createStore<SavedClustersState>()(() => ({
   clusters: [],
   notice: undefined,
   until: undefined,
+  isAwaitingStart: false,
   shared: undefined,
   shareOpen: false,
 }))

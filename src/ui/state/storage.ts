@@ -1,35 +1,78 @@
 import { isEmbedded } from "./is-embedded.ts"
 
 const prefix = "orrery."
-const memory = new Map<string, string>()
+
+/** Whether a write failed because the browser's storage is full. */
+export const isQuotaError = (error: unknown): boolean =>
+  error instanceof DOMException && error.name === "QuotaExceededError"
 
 /**
- * localStorage, with an in-memory fallback for frames and modes in which it throws. An embed always uses memory, so
+ * Web storage, with an in-memory fallback for frames and modes in which it throws. An embed always uses memory, so
  * that it starts as its author configured it and stores nothing.
  */
-export const storage = {
+class WebStorage {
+  readonly #memory = new Map<string, string>()
+  readonly #area: () => Storage
+
+  constructor(area: () => Storage) {
+    this.#area = area
+  }
+
   getItem(key: string): string | null {
-    if (isEmbedded) return memory.get(key) ?? null
-    try {
-      return localStorage.getItem(prefix + key) ?? memory.get(key) ?? null
-    } catch {
-      return memory.get(key) ?? null
-    }
-  },
-  /** Returns false if the value is held only in memory. */
+    return this.#try((area) => area.getItem(prefix + key)) ?? this.#memory.get(key) ?? null
+  }
+
+  /** Returns false if the value will not outlast the page. If storage is full, the key keeps its earlier value. */
   setItem(key: string, value: string): boolean {
-    memory.set(key, value)
-    if (isEmbedded) return false
     try {
-      localStorage.setItem(prefix + key, value)
-      return true
-    } catch {
-      return false
+      if (!isEmbedded) {
+        this.#area().setItem(prefix + key, value)
+        return true
+      }
+    } catch (error) {
+      if (isQuotaError(error)) return false
     }
-  },
+    this.#memory.set(key, value)
+    return false
+  }
+
+  /** The parsed value of a key; undefined if it is missing or not JSON. */
+  getJson(key: string): unknown {
+    try {
+      return JSON.parse(this.getItem(key) ?? "")
+    } catch {
+      return undefined
+    }
+  }
+
+  removeItem(key: string): void {
+    this.#memory.delete(key)
+    this.#try((area) => area.removeItem(prefix + key))
+  }
+
+  /** The stored keys that start with this text. */
+  keys(start: string): readonly string[] {
+    const all = this.#try((area) => Object.keys(area)) ?? []
+    return all.filter((key) => key.startsWith(prefix + start)).map((key) => key.slice(prefix.length))
+  }
+
   /** Calls the listener when another tab changes that key. */
   onOtherTab(key: string, listener: () => void): void {
     if (isEmbedded || typeof addEventListener === "undefined") return
     addEventListener("storage", (event) => event.key === prefix + key && listener())
-  },
+  }
+
+  #try<T>(action: (area: Storage) => T): T | undefined {
+    try {
+      return isEmbedded ? undefined : action(this.#area())
+    } catch {
+      return undefined
+    }
+  }
 }
+
+/** localStorage, which all tabs share. */
+export const storage = new WebStorage(() => localStorage)
+
+/** sessionStorage, which belongs to this tab, survives a reload and has a quota of its own. */
+export const tabStorage = new WebStorage(() => sessionStorage)

@@ -12,11 +12,12 @@ export interface FileTab {
 export const syncTab = (tab: FileTab, onDisk: string | undefined): FileTab =>
   onDisk !== undefined && (tab.text === tab.base || tab.text === onDisk) ? { ...tab, text: onDisk, base: onDisk } : tab
 
-const isEdited = (tab: FileTab | undefined): boolean => tab !== undefined && tab.text !== tab.base
+/** Whether a tab has changes that are not in its file. */
+export const isEdited = (tab: FileTab | undefined): boolean => tab !== undefined && tab.text !== tab.base
 
 /**
  * Applies this page's changes since it `saved` to the `stored` tabs, which another browser tab may have changed.
- * Only a later edit of the same file replaces the other page's unsaved edit.
+ * Only a later edit of the same file takes the place of the other page's unsaved edit.
  */
 export function mergeTabs(
   stored: readonly FileTab[],
@@ -41,5 +42,6 @@ export function parseTabs(stored: string | null): readonly FileTab[] {
   }
 }
 
-const isTab = (value: unknown): value is FileTab =>
+/** Whether a stored or imported value is a tab. */
+export const isTab = (value: unknown): value is FileTab =>
   isObject(value) && ["path", "text", "base"].every((field) => typeof value[field] === "string")
