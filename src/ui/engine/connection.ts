@@ -54,6 +54,18 @@ export const clock = new ModelClock()
 
 const pendingRequests = new PendingRequests()
 const frameListeners = new Set<() => void>()
+const inputListeners = new Set<() => void>()
+/** The requests that add an input to the recording. */
+const inputRequests: ReadonlySet<WorkerRequest["type"]> = new Set([
+  "act",
+  "play",
+  "run",
+  "type",
+  "interrupt",
+  "eof",
+  "edited",
+  "downloaded",
+])
 let handle: EngineHandle | undefined
 /** The keys that components watch, in addition to those of the selection. */
 const watches = new Set<{ readonly keys: readonly string[] }>()
@@ -81,6 +93,7 @@ export function connect(engine: EngineHandle): void {
     ...engine,
     send(request) {
       engine.send(request)
+      if (inputRequests.has(request.type)) for (const listener of inputListeners) listener()
       frameScheduler.soon()
     },
   }
@@ -102,6 +115,9 @@ export function onFrame(listener: () => void): () => void {
   frameListeners.add(listener)
   return () => frameListeners.delete(listener)
 }
+
+/** Calls the listener after each request that adds an input to the recording. */
+export const onInput = (listener: () => void): void => void inputListeners.add(listener)
 
 export function pace(playing: boolean, speed: number): void {
   world.setState({ speed })

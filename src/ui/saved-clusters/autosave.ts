@@ -19,10 +19,11 @@ import { whyRefused } from "../text.ts"
 import { isUntouchedSave, saveLastPosition, readLastPosition, resumed, clusterStore } from "./claim.ts"
 import { savedClusters, type Notice } from "./state.ts"
 import { replayNotice } from "./replay-notice.ts"
-import { scheduleSaves } from "./schedule-saves.ts"
+import { saveAfterInputs, scheduleSaves } from "./schedule-saves.ts"
 import type { SavedCluster } from "./cluster-store.ts"
 import { restartFromSave } from "./restart.ts"
 import { lockCluster, newId } from "./tab-lock.ts"
+import { dropUnwritten, keepUnwritten } from "./unwritten.ts"
 import { diagramView, showView } from "../diagram/view.ts"
 
 /** A world that is being opened. The outcome decides which cluster is saved under which ID. */
@@ -53,9 +54,8 @@ export async function startAutosave(
   addEventListener("pagehide", onPageHide)
   document.addEventListener("visibilitychange", onPageHide)
   addEventListener("hashchange", () => void openAddress())
-  saveSoon = scheduleSaves(() => {
-    if (!pendingOpen && !world.getState().failed) void saved()
-  })
+  saveSoon = scheduleSaves(() => void saveIfOpen())
+  if (!isEmbedded) saveAfterInputs(saveIfOpen)
   const cluster = await claimed
   if (cluster) resume(cluster)
   else {
@@ -124,6 +124,7 @@ export async function addCluster(cluster: SavedCluster): Promise<string> {
 }
 
 export async function deleteCluster(id: string): Promise<void> {
+  dropUnwritten(id)
   await clusterStore.remove(id)
   await refresh()
 }
@@ -157,6 +158,10 @@ export async function saved(): Promise<Saved | undefined> {
   const session = await save(isOpening || isEmbedded || id === "" ? undefined : id)
   if (session && !isOpening) void storeCluster(id, session)
   return session
+}
+
+async function saveIfOpen(): Promise<void> {
+  if (!pendingOpen && !world.getState().failed) await saved()
 }
 
 function open(pending: PendingOpen): void {
@@ -262,7 +267,7 @@ function applySharedView(view: JsonObject): void {
 async function storeCluster(id: string, session: Saved): Promise<void> {
   // An embed stores nothing.
   if (id === "" || isEmbedded) return
-  await clusterStore.put({ id, saved: session, keptAt: Date.now() })
+  if (await clusterStore.put({ id, saved: session, keptAt: Date.now() })) dropUnwritten(id)
   await refresh()
   if (clusterStore.isFull) savedClusters.setState({ notice: { say: "full", values: {} } })
   if (world.getState().timeline?.branches.some(({ inputs }) => inputs > 0)) requestPersistence()
@@ -292,5 +297,6 @@ function onPageHide(): void {
   const { id } = savedClusters.getState()
   if (id === "" || pendingOpen || !isOpen) return
   saveLastPosition(id, { branch, now, playing })
+  keepUnwritten(clusterStore, id)
   void saved()
 }

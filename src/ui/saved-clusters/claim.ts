@@ -4,6 +4,7 @@ import { epochMicros, latestProfile, type Saved, type SavedBranch } from "../../
 import { storage } from "../state/storage.ts"
 import { isListable, ClusterStore, type SavedCluster } from "./cluster-store.ts"
 import { lockCluster, newId, previousClusterId } from "./tab-lock.ts"
+import { recoverUnwritten } from "./unwritten.ts"
 
 /** A tab's position when it closed. It is written synchronously, because the worker can no longer respond. */
 export interface LastPosition {
@@ -19,6 +20,7 @@ export const clusterStore = new ClusterStore()
  * has open.
  */
 export async function claimCluster(): Promise<SavedCluster | undefined> {
+  await recoverUnwritten(clusterStore)
   const previousId = previousClusterId()
   const previous = previousId === undefined ? undefined : await clusterStore.find(previousId)
   if (previous && (await lockCluster(previous.id, true))) return previous

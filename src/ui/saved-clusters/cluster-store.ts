@@ -2,6 +2,7 @@ import { createStore, del, delMany, entries, get, keys, set, type UseStore } fro
 import { isObject, type Json } from "../../base/json.ts"
 import type { Saved } from "../../protocol/time.ts"
 import { removeSnapshot, withRoomFromSnapshots } from "./snapshot-store.ts"
+import { isQuotaError } from "../state/storage.ts"
 
 /** A cluster saved in the browser. */
 export interface SavedCluster {
@@ -23,6 +24,7 @@ export interface Backup {
  * damaged or from another release: the engine validates them when they are opened.
  */
 export class ClusterStore {
+  /** Saves that have not reached IndexedDB. Written ones are not cached, because another tab may continue them. */
   readonly #memory = new Map<string, SavedCluster>()
   /** Clusters whose stored entry needs no further backup. */
   readonly #backedUp = new Set<string>()
@@ -32,25 +34,35 @@ export class ClusterStore {
   /** Whether the last write exceeded the storage quota. */
   isFull = false
 
-  async put(cluster: SavedCluster): Promise<void> {
+  /** Returns whether the cluster's latest save is now in IndexedDB. */
+  async put(cluster: SavedCluster): Promise<boolean> {
     this.#memory.set(cluster.id, cluster)
     await this.#try(async (store) => {
       if (!this.#backedUp.has(cluster.id)) await backUpOriginal(cluster, store)
       this.#backedUp.add(cluster.id)
-      await set(cluster.id, this.#memory.get(cluster.id) ?? cluster, store)
+      const latest = this.#memory.get(cluster.id)
+      if (!latest) return
+      await set(cluster.id, latest, store)
+      if (this.#memory.get(cluster.id) === latest) this.#memory.delete(cluster.id)
       this.isFull = false
     })
+    return !this.#memory.has(cluster.id)
+  }
+
+  /** A cluster's latest save, if it is still being written or could not be written. */
+  unwritten(id: string): SavedCluster | undefined {
+    return this.#memory.get(id)
   }
 
   async find(id: string): Promise<SavedCluster | undefined> {
-    const found: unknown = await this.#try((store) => get(id, store))
-    return this.#memory.get(id) ?? asSavedCluster(found)
+    return this.#memory.get(id) ?? asSavedCluster(await this.#try((store) => get(id, store)))
   }
 
   /** All clusters, the most recently saved first. */
   async all(): Promise<readonly SavedCluster[]> {
+    const unwritten = [...this.#memory.values()]
     const stored = (await this.#entries()).flatMap(([, value]) => asSavedCluster(value) ?? [])
-    const all = new Map([...stored, ...this.#memory.values()].map((cluster) => [cluster.id, cluster]))
+    const all = new Map([...stored, ...unwritten, ...this.#memory.values()].map((cluster) => [cluster.id, cluster]))
     return [...all.values()].filter(({ saved }) => isListable(saved)).toSorted((a, b) => b.keptAt - a.keptAt)
   }
 
@@ -93,7 +105,7 @@ export class ClusterStore {
       const store = this.#store
       return await withRoomFromSnapshots(() => action(store))
     } catch (error) {
-      if (error instanceof DOMException && error.name === "QuotaExceededError") this.isFull = true
+      if (isQuotaError(error)) this.isFull = true
       else this.isPersistent = false
       return undefined
     }

@@ -1,6 +1,7 @@
+import { onInput } from "../engine/connection.ts"
 import { world, type World } from "../engine/world.ts"
 
-/** The delay before saving after an action, and the interval between saves while only time passes. */
+/** The delay before saving after the timeline has changed, and the interval between saves while only time passes. */
 const soonMillis = 400
 const oftenMillis = 15_000
 
@@ -27,6 +28,25 @@ export function scheduleSaves(save: () => void): () => void {
     else if (state.now !== before.now) within(oftenMillis)
   })
   return () => within(soonMillis)
+}
+
+/**
+ * Requests a save right behind each input. The engine answers in order, so the page has the save before it shows the
+ * input's effect. Inputs during a save share the next one.
+ */
+export function saveAfterInputs(save: () => Promise<unknown>): void {
+  let isSaving = false
+  let isOutdated = false
+  const saveNow = (): void => {
+    isOutdated = isSaving
+    if (isSaving) return
+    isSaving = true
+    void save().then(() => {
+      isSaving = false
+      if (isOutdated) saveNow()
+    })
+  }
+  onInput(saveNow)
 }
 
 /** A fingerprint of the branches and their input counts, to detect new actions. */

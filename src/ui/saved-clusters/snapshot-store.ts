@@ -2,6 +2,7 @@
 // never open.
 import { clear, createStore, del, delMany, get, set, type UseStore } from "idb-keyval"
 import type { SnapshotBytes } from "../../protocol/snapshot.ts"
+import { isQuotaError } from "../state/storage.ts"
 
 /** A snapshot takes about a megabyte. Clusters that were used less recently are replayed. */
 const snapshotsMax = 10
@@ -39,7 +40,7 @@ export async function withRoomFromSnapshots<T>(write: () => Promise<T>): Promise
   try {
     return await write()
   } catch (error) {
-    if (!(error instanceof DOMException && error.name === "QuotaExceededError")) throw error
+    if (!isQuotaError(error)) throw error
     await attempt(clear)
     return write()
   }
