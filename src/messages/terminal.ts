@@ -1,6 +1,7 @@
 /** Texts of the terminal. */
 export const terminal = {
   loading: "Loading the terminal…",
+  held: "This command will run as soon as the cluster is ready. Ctrl+C cancels it.",
   paused: "The simulation is paused. Press Play to continue this command.",
   task: {
     title: "Editing {{name}} for a terminal command",

@@ -19,20 +19,21 @@ interface StartOptions {
   readonly opened?: (id: string) => void
 }
 
+let latestStart: StartOptions | undefined
+
 /**
  * Opens a new cluster, or reuses an untouched one, and runs the scenario's setup. Resolves once the scenario's clock
  * has started. False if another cluster is opened first, or if the scenario is refused.
  */
-export async function startScenario({ seed, cluster, start, opened }: StartOptions): Promise<boolean> {
-  const { booted: before } = world.getState()
-  const isReady = canReuseCluster(cluster)
-  // Pause after the first minute, so that a seed gives the same run on every machine and from the command line.
-  if (!isReady) await createCluster(seed, cluster, { until: headStart, resume: false })
-  opened?.(savedClusters.getState().id)
-  if (!(await waitForWorld(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
-  if (!(await waitForWorld(({ skipping, now }) => !skipping && now > 0))) return false
+export async function startScenario(options: StartOptions): Promise<boolean> {
+  // The terminal holds back commands until the start has been sent, so that none is recorded before it.
+  latestStart = options
+  savedClusters.setState({ isAwaitingStart: true })
+  const isBooted = await bootCluster(options)
   const { refused: known } = world.getState()
-  sendToScenario(start)
+  if (isBooted) sendToScenario(options.start)
+  if (latestStart === options) savedClusters.setState({ isAwaitingStart: false })
+  if (!isBooted) return false
   pace(true, setupSpeed)
   const isRefused = ({ scenarioRun, refused }: World): boolean =>
     scenarioRun === undefined && refused !== undefined && refused !== known
@@ -44,6 +45,17 @@ export async function startScenario({ seed, cluster, start, opened }: StartOptio
     return false
   pace(true, 1)
   return !isRefused(world.getState())
+}
+
+/** Resolves once the scenario's cluster has run its first minute. False if another cluster is opened first. */
+async function bootCluster({ seed, cluster, opened }: StartOptions): Promise<boolean> {
+  const { booted: before } = world.getState()
+  const isReady = canReuseCluster(cluster)
+  // Pause after the first minute, so that a seed gives the same run on every machine and from the command line.
+  if (!isReady) await createCluster(seed, cluster, { until: headStart, resume: false })
+  opened?.(savedClusters.getState().id)
+  if (!(await waitForWorld(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
+  return waitForWorld(({ skipping, now }) => !skipping && now > 0)
 }
 
 /**

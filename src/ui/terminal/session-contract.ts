@@ -11,6 +11,8 @@ export interface Screen {
 
 /** The services that a session needs from the world and the page. Each operation reports its result asynchronously. */
 export interface SessionEnvironment {
+  /** False while the cluster is being opened, replayed or prepared for a scenario. */
+  acceptsCommands(): boolean
   /** The listener receives undefined if the world closes before the command ends. */
   run(line: string, shell: string, listener: (output: TerminalOutput | undefined) => void): string
   interrupt(run: string): void
@@ -56,6 +58,8 @@ export type Mode =
 
 export interface SessionStatus {
   readonly mode: Mode
+  /** Whether an entered line waits until the cluster accepts commands. */
+  readonly isHeld: boolean
   /** The line being edited, for the native input. */
   readonly text: string
   readonly cursor: number

@@ -28,6 +28,7 @@ class TestTerminal implements SessionEnvironment {
   now = 100
   branches = [branchOf(1)]
   last = true
+  isReady = true
   finishEdit: (text: string | null) => void = () => {}
   #count = 0
 
@@ -44,6 +45,7 @@ class TestTerminal implements SessionEnvironment {
     return `run-${++this.#count}`
   }
 
+  acceptsCommands = () => this.isReady
   interrupt = (run: string) => void this.calls.push(`interrupt ${run}`)
   type = (run: string, text: string) => void this.calls.push(`type ${run} ${JSON.stringify(text)}`)
   eof = (run: string) => void this.calls.push(`eof ${run}`)
@@ -340,4 +342,16 @@ test("downloads only from hosts that were typed, and otherwise takes the text fr
     "downloaded run-1 pasted",
     "downloaded run-1 pasted",
   ])
+})
+
+test("lines entered before the cluster is ready run afterwards, in order, unless they are cancelled", () => {
+  const terminal = new TestTerminal()
+  terminal.isReady = false
+  terminal.session.press("cancelled\r\x03\x1b[200~first\nsecond\n\x1b[201~")
+  terminal.session.releaseHeld()
+  expect([terminal.calls, terminal.session.status.getState().isHeld]).toEqual([[], true])
+  terminal.isReady = true
+  terminal.session.releaseHeld()
+  terminal.emit({ type: "terminal/end", run: "", exit: 0 })
+  expect(terminal.calls).toEqual(["run first in shell-1", "run second in shell-1"])
 })

@@ -33,10 +33,19 @@ export interface SessionSnapshot {
   readonly line: string
 }
 
+/** What a reloaded page needs to show a session again. */
+export interface Scrollback {
+  /** Undefined if a command occupied the shell. */
+  readonly shell?: string | undefined
+  readonly entries: readonly Entry[]
+  readonly line: string
+}
+
 /** A shell session: line editing, running commands and showing their output. It does not depend on the browser. */
 export class Session {
   readonly status: StoreApi<SessionStatus> = createStore<SessionStatus>()(() => ({
     mode: { type: "ready" },
+    isHeld: false,
     text: "",
     cursor: 0,
   }))
@@ -64,6 +73,8 @@ export class Session {
   #hasFutureEntries = false
   /** Pasted lines that have not been entered yet. */
   #waiting: string[] = []
+  /** An Enter that came before the cluster accepted commands, and the keys after it. */
+  #heldKeys: Key[] = []
   /** Whether the user interrupted the running command. */
   #stopping = false
   /** A command that a seek abandoned. It may still be running at the new time, and occupy the shell. */
@@ -112,23 +123,61 @@ export class Session {
     this.write(line, line.length)
   }
 
+  scrollback(): Scrollback {
+    const { branch, now } = this.#env.position()
+    const entries = this.#transcript.entries.map((entry) => ({ ...entry, at: entry.at ?? now }))
+    if (this.#mode.type === "ready") return { shell: this.#shell, entries, line: this.#line.text }
+    // The next page cannot reach the running command, so it starts a new shell in the home directory.
+    const id = (entries.at(-1)?.id ?? 0) + 1
+    const home: Entry = { id, text: "", directory: homeOf(this.host), branch, at: now, after: now }
+    return { entries: [...entries, home], line: "" }
+  }
+
+  /** Continues from before a reload. Whatever has been typed since then stays on the line. */
+  restoreScrollback({ shell, entries, line }: Scrollback): void {
+    this.#shell = shell ?? this.#shell
+    this.#transcript.restore(entries)
+    this.#drawAll(this.#visibleEntries())
+    if (this.#line.text === "") this.write(line, line.length)
+  }
+
+  /** Runs the line that was entered before the cluster accepted commands, if it does now. */
+  releaseHeld(): void {
+    if (this.#heldKeys.length === 0 || !this.#env.acceptsCommands()) return
+    const keys = this.#heldKeys
+    this.#setHeld([])
+    for (const key of keys) this.#pressKey(key)
+  }
+
+  #setHeld(keys: Key[]): void {
+    this.#heldKeys = keys
+    this.status.setState({ isHeld: keys.length > 0 })
+  }
+
   detach(): void {
     this.#screen = undefined
   }
 
   /** Handles keyboard input from the terminal. */
   press(data: string): void {
-    for (const key of keysOf(data)) {
-      // While pasted lines are queued, Enter completes the last of them.
-      const completesPaste =
-        key.type === "press" && key.name === "enter" && this.#line.text === "" && this.#waiting.at(-1)
-      if (completesPaste) this.#waiting.push("")
-      else this.#handleKey(key)
+    for (const key of keysOf(data)) this.#pressKey(key)
+  }
+
+  #pressKey(key: Key): void {
+    const name = key.type === "press" ? key.name : undefined
+    if (this.#heldKeys.length > 0) {
+      if (name !== "interrupt") return void this.#heldKeys.push(key)
+      this.#setHeld([])
     }
+    // While pasted lines are queued, Enter completes the last of them.
+    if (name === "enter" && this.#line.text === "" && this.#waiting.at(-1)) this.#waiting.push("")
+    else this.#handleKey(key)
   }
 
   /** Replaces the line being edited, as when the native input changes. */
   write(text: string, cursor: number): void {
+    // A held Enter must not run a different line.
+    if (this.#heldKeys.length > 0 && text !== this.#line.text) this.#setHeld([])
     this.#line = { ...newLine(this.#history.lines), text, cursor }
     this.#draw()
   }
@@ -270,6 +319,8 @@ export class Session {
   #handleKey(key: Key): void {
     if (key.type === "paste") return this.#paste(key.text)
     const { state, effects } = applyKey(this.#line, key, this.#mode.type === "ready")
+    const runs = this.#mode.type === "ready" && effects.some((each) => each.type === "enter" && each.text.trim() !== "")
+    if (runs && !this.#env.acceptsCommands()) return this.#setHeld([key])
     const before = this.#line
     this.#line = state
     for (const effect of effects) this.#applyEffect(effect, before)
@@ -482,7 +533,7 @@ export class Session {
   }
 
   #next(): void {
-    while (this.#mode.type === "ready" && this.#waiting.length > 0) this.#typeLine()
+    while (this.#mode.type === "ready" && this.#heldKeys.length === 0 && this.#waiting.length > 0) this.#typeLine()
   }
 
   /** A paste during a command is input for that command, as typed text would be. */

@@ -2,12 +2,14 @@ import { translateMessage } from "../../messages/format.ts"
 import { editText } from "../editor/task.ts"
 import { complete, newName, onFrame, startLine, sendToCommand } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
 import { settings } from "../state/settings.ts"
 import { download } from "./download.ts"
 import { History } from "./history.ts"
 import type { SessionEnvironment } from "./session-contract.ts"
 import { Session } from "./session.ts"
-import { closeShell, terminalTabs, type TerminalTab } from "./tabs.ts"
+import { readTerminal, storeTerminal } from "./stored-terminal.ts"
+import { closeShell, restoreShells, terminalTabs, type TerminalTab } from "./tabs.ts"
 
 const sessions = new Map<string, Session>()
 const histories = new Map<string, History>()
@@ -29,6 +31,10 @@ function historyOf(place: string): History {
 }
 
 const environmentOf = (id: string, host: string | undefined): SessionEnvironment => ({
+  acceptsCommands() {
+    const { until, isAwaitingStart } = savedClusters.getState()
+    return hasFrame() && until === undefined && !isAwaitingStart
+  },
   run: (line, shell, listener) =>
     startLine(
       line,
@@ -67,11 +73,44 @@ const environmentOf = (id: string, host: string | undefined): SessionEnvironment
   },
 })
 
-/** Keeps the sessions in sync with the world's time, and closes those whose tab was closed. */
-export function syncSessions(): void {
-  onFrame(() => {
-    for (const session of sessions.values()) session.moved()
+/** Whether the open world has sent its first frame. */
+const hasFrame = (): boolean => world.getState().booted !== undefined && world.getState().hosts.size > 0
+
+let isRestored = false
+
+/** Shows the shells from before a reload, once their cluster has opened. */
+function restoreOnce(): void {
+  if (isRestored || !hasFrame()) return
+  isRestored = true
+  const shells = readTerminal(savedClusters.getState().id)
+  if (shells.length === 0) return
+  for (const [i, tab] of restoreShells(shells).entries()) if (shells[i]) sessionOf(tab).restoreScrollback(shells[i])
+}
+
+function storeShells(): void {
+  if (!isRestored) return
+  const { tabs, shown } = terminalTabs.getState()
+  const shells = tabs.flatMap(({ id, host, number }) => {
+    const scrollback = sessions.get(id)?.scrollback()
+    return scrollback ? [{ ...scrollback, host, number, isShown: id === shown }] : []
   })
+  storeTerminal(savedClusters.getState().id, shells)
+}
+
+function releaseHeld(): void {
+  for (const session of sessions.values()) session.releaseHeld()
+}
+
+/** Keeps the sessions in sync with the world, stores them for a reload, and closes those whose tab was closed. */
+export function syncSessions(): void {
+  restoreOnce()
+  onFrame(() => {
+    restoreOnce()
+    for (const session of sessions.values()) session.moved()
+    releaseHeld()
+  })
+  savedClusters.subscribe(releaseHeld)
+  addEventListener("pagehide", storeShells)
   terminalTabs.subscribe(({ tabs: all }) => {
     for (const [id, session] of sessions) {
       if (all.some((each) => each.id === id)) continue

@@ -26,12 +26,14 @@ function toEditor(): void {
 export function StatusNotice({ session }: { readonly session: Session }) {
   const t = useText()
   const mode = useStore(session.status, (state) => state.mode)
+  const isHeld = useStore(session.status, (state) => state.isHeld)
   const isPaused = useWorld((state) => !state.playing && !state.skipping)
   const slow = useWorld(({ playing, speed }) => playing && speed < traceSpeedMin)
   const speed = useWorld((state) => state.speed)
   const history = useWorld(inHistory)
   const hung = useWorld(({ hosts }) => session.host !== undefined && hosts.get(session.host)?.condition === "hung")
   const waits = useDelayedFlag(mode.type === "running" && (isPaused || slow), delayMillis)
+  if (isHeld) return <Strip data-testid="terminal-edge" text={t("terminal>held")} />
   if (mode.type === "editing")
     return (
       <Strip

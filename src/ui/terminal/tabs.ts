@@ -61,6 +61,24 @@ export function openShell(host?: string): void {
   showTerminalTab(next.id)
 }
 
+/** Reopens the shells of an earlier page without taking the focus, and returns their tabs in the same order. */
+export function restoreShells(
+  shells: readonly { readonly host?: string | undefined; readonly number: number; readonly isShown: boolean }[],
+): readonly TerminalTab[] {
+  const { tabs: open, shown } = terminalTabs.getState()
+  const restored = shells.map(
+    ({ host, number }) =>
+      open.find((tab) => tab.type !== "page" && tab.host === host && tab.number === number) ??
+      newTab(host === undefined ? "laptop" : "node", host, number),
+  )
+  const at = open.findIndex(({ type }) => type === "page")
+  terminalTabs.setState({
+    tabs: open.toSpliced(at, 0, ...restored.filter((tab) => !open.includes(tab))),
+    shown: restored[shells.findIndex(({ isShown }) => isShown)]?.id ?? shown,
+  })
+  return restored
+}
+
 /** Whether a shell can be closed. The laptop's last one cannot. */
 export const isClosable = ({ type }: TerminalTab, all: readonly TerminalTab[]): boolean =>
   type === "node" || (type === "laptop" && all.filter((each) => each.type === "laptop").length > 1)
