@@ -43,8 +43,17 @@ test("a student takes an exam from a link, and the instructor grades it and open
   await expect(page.getByTestId("timeline")).toHaveCount(0)
   await expectAccessible(page)
 
+  // Opening the link again and giving the same name offers the attempt so far.
+  await page.goto("/?scenario=/quiz.yaml&exam")
+  await page.getByLabel("Your name or code").fill("student  a")
+  await page.getByRole("button", { name: "Start exam" }).click()
+  await page.getByRole("button", { name: "Continue that attempt" }).click()
+  await expect(page.getByTestId("exam-layout")).toContainText("Check each kubelet.")
+
   await page.reload()
   await expect(page.getByTestId("exam-layout")).toContainText("Check each kubelet.")
+  await terminal.expectText("inactive")
+  await page.getByTestId("terminal").getByRole("tab").first().click()
   await terminal.focus()
   await terminal.run("kubectl cordon node-2")
   await expect(page.getByTestId("exam")).toContainText("The exam has ended")

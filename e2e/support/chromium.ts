@@ -33,7 +33,12 @@ export function findBrowser(): string {
 /** The storage state of a browser that has visited before. A first visit opens the introductory lesson instead. */
 export const returningVisitor = (origin: string) => ({
   cookies: [],
-  origins: [{ origin, localStorage: [{ name: "orrery.been-here", value: "yes" }] }],
+  origins: [
+    {
+      origin,
+      localStorage: ["orrery.been-here", "orrery.eviction-notice-shown"].map((name) => ({ name, value: "yes" })),
+    },
+  ],
 })
 
 /** Playwright's global setup. */

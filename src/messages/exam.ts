@@ -12,7 +12,11 @@ export const exam = {
   leaveHint: "Leaving stops the exam's clock and opens a new cluster. To come back, choose the exam under Clusters.",
   confirmLeave: "Leave",
   restoring: "Restoring your exam. This does not use up its time.",
-  saved: "{{title}}, at {{time}}",
+  saved: "{{title}} ({{student}})",
+  earlier:
+    "This browser has an attempt by {{student}}, last saved {{date}}. A new attempt starts empty, and the earlier one stays under Clusters.",
+  continueEarlier: "Continue that attempt",
+  startAgain: "Start a new attempt",
   paused: "Paused",
   pause: "Pause",
   continue: "Continue",

@@ -1,6 +1,9 @@
 /** Backups, imported progress and scenario results. */
 export const savedWork = {
   backups: "Backups",
+  downloadBackup: "Download a backup",
+  restoreBackup: "Restore a backup…",
+  evictable: "This browser may delete saved work to free space.",
   original: "Download cluster {{id}} as it was before an upgrade",
   unreadable: "Download unreadable cluster {{id}}",
   unreadableProgress: "Some saved progress could not be read. The original data is unchanged.",

@@ -4,7 +4,9 @@ export const share = {
   kept: "Saved in this browser",
   here: "current",
   busy: "this cluster is open in another tab. Continue there, or close that tab first.",
-  item: "seed {{seed}}, at {{time}}, actions: {{inputs}}",
+  item: "{{date}} · actions: {{inputs}} · seed {{seed}}",
+  sandbox: "Sandbox",
+  sandboxWith: "Sandbox: {{subject}}",
   forget: "Delete",
   none: "No saved clusters.",
   file: "Open a file…",
@@ -43,6 +45,13 @@ export const share = {
     damaged: "Cannot load the saved cluster: {{message}}. You can download a backup from the Clusters menu.",
     memory:
       "Browser storage is unavailable, so this cluster will be lost when you close the page. Save it as a file to keep it.",
+    evictable:
+      "Your work is saved, but this browser may delete it when disk space is low or after a long time without a visit.",
+    restored: "Backup restored. Clusters added: {{added}}. Nothing that was here has been replaced.",
+    partlyRestored: "Backup restored, except for parts that could not be read: {{parts}}. Clusters added: {{added}}.",
+    restoredUnsaved:
+      "The backup is open in this tab, but browser storage is full or blocked, so not all of it was saved. Keep the file.",
+    backupUnreadable: "Cannot restore this backup: {{message}}. Nothing was changed.",
     restarted: "The simulation restarted at {{time}}, before the error.",
     stoodStill:
       "The simulation stopped responding and restarted from its last save at {{time}}. If this happens again, rewind further or undo your last action.",

@@ -4,6 +4,7 @@ import type { JsonObject } from "../base/json.ts"
 import { optional, record } from "../base/shape/record.ts"
 import { oneOf } from "../base/shape/scalars.ts"
 import { described, list } from "../base/shape/shape.ts"
+import { normalizeStudent } from "../base/student-name.ts"
 
 const features = ["diagram", "narration", "why", "rewind", "machines", "instructor", "solutions"] as const
 
@@ -36,7 +37,6 @@ export function isAllowedInput(type: string, allowed: readonly ExamFeature[]): b
  * Stored results depend on this formula.
  */
 export function studentSeed(student: string, scenarioSeed: number): number {
-  const name = student.normalize("NFKC").trim().replaceAll(/\s+/g, " ").toLowerCase()
-  const digest = sha256(utf8ToBytes(`${scenarioSeed}/${name}`))
+  const digest = sha256(utf8ToBytes(`${scenarioSeed}/${normalizeStudent(student)}`))
   return (new DataView(digest.buffer, digest.byteOffset).getUint32(0) % (2 ** 31 - 1)) + 1
 }

@@ -118,13 +118,31 @@ export async function addImports({ courses, drills, bundles }: Library, source?:
     url: source && `${source}#${name}`,
   }))
   library.setState({ imported: [...new Map([...imported, ...added].map((each) => [each.key, each])).values()] })
-  await stored(() =>
-    setMany(
-      added.map((each) => [each.key, each]),
-      database,
-    ),
-  )
+  await storeImports(added)
   return added
+}
+
+/** All imports, also those of other tabs and those that could not be stored. Needs no catalog. */
+export async function allImports(): Promise<readonly Imported[]> {
+  const all = [...library.getState().imported, ...((await stored(() => values<Imported>(database))) ?? [])]
+  return [...new Map(all.map((each) => [each.key, each])).values()].toSorted((a, b) => a.position - b.position)
+}
+
+/** Adds the imports of a backup, except for those that exist here. Returns false if they could not be stored. */
+export async function restoreImports(backup: readonly Imported[]): Promise<boolean> {
+  await loadLibrary()
+  const own = await allImports()
+  const first = (own.at(-1)?.position ?? 0) + 1
+  const added = backup
+    .filter(({ key }) => !own.some((each) => each.key === key))
+    .map((each, i) => ({ ...each, position: first + i }))
+  library.setState({ imported: [...own, ...added] })
+  return added.length === 0 || storeImports(added)
+}
+
+async function storeImports(added: readonly Imported[]): Promise<boolean> {
+  const entries = added.map((each): [string, Imported] => [each.key, each])
+  return (await stored(() => setMany(entries, database).then(() => true))) ?? false
 }
 
 /** Removes all imports. Progress in them is kept. */

@@ -1,30 +1,52 @@
-import { useState, type ReactNode } from "react"
+import { useEffect, useRef, useState, type ReactNode } from "react"
 import { numberAt, textAt } from "../../base/json-path.ts"
 import { isObject, type Json } from "../../base/json.ts"
 import { minutes } from "../../base/time.ts"
 import { studentMax } from "../../protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
 import { StepButton, StepButtons } from "../lesson/card.tsx"
+import { switchToCluster } from "../saved-clusters/autosave.ts"
+import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
+import { savedAtText, scenarioIn } from "../saved-clusters/label.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
 import { scenarioStore, type Scenario } from "../scenario/scenario-store.ts"
 import { startExam } from "../scenario/controls.ts"
 import { TextWithCode } from "../scenario/text-with-code.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
+import { findEarlierAttempt } from "./earlier-attempt.ts"
 
 /** Asks for the student's name. The task is not shown until the exam starts. */
 export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactNode {
   const t = useText()
   const [student, setStudent] = useState("")
+  const [earlier, setEarlier] = useState<SavedCluster>()
   const current = useWorld(({ exam }) => exam)
   const { script } = scenario
   const isPractice = allowsSolutions(script["exam"])
+  const form = useRef<HTMLFormElement>(null)
+  // The question pushes the buttons down, on a low screen out of sight.
+  useEffect(() => {
+    if (earlier) form.current?.scrollIntoView({ block: "end" })
+  }, [earlier])
+  const name = student.trim() || t("exam>anonymous")
+  const start = (): void => {
+    removeExamLink()
+    void startExam(scenario, name)
+  }
+  const submit = async (): Promise<void> => {
+    if (earlier) return continueAttempt(earlier)
+    const found = await findEarlierAttempt(textAt(script, "title"), name)
+    if (found) setEarlier(found)
+    else start()
+  }
   return (
     <form
-      className="grid gap-3"
+      ref={form}
+      className="grid scroll-mb-3 gap-3"
       onSubmit={(event) => {
         event.preventDefault()
-        removeExamLink()
-        void startExam(scenario, student.trim() || t("exam>anonymous"))
+        void submit()
       }}
     >
       <p className="whitespace-pre-line">
@@ -45,15 +67,22 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
           pattern=".*\S.*"
           maxLength={studentMax}
           value={student}
-          onChange={({ currentTarget }) => setStudent(currentTarget.value)}
+          onChange={({ currentTarget }) => {
+            setStudent(currentTarget.value)
+            setEarlier(undefined)
+          }}
           className="rounded-card border border-line-strong bg-canvas px-2 py-1.5 font-normal"
         />
       </label>
+      {earlier && (
+        <p role="alert">{t("exam>earlier", { student: scenarioIn(earlier).student, date: savedAtText(earlier) })}</p>
+      )}
       <StepButtons>
         <StepButton primary type="submit">
-          {t("exam>start")}
+          {t(earlier ? "exam>continueEarlier" : "exam>start")}
         </StepButton>
-        {current && (
+        {earlier && <StepButton onClick={start}>{t("exam>startAgain")}</StepButton>}
+        {current && !earlier && (
           <StepButton onClick={resume}>
             {current.student === t("exam>anonymous")
               ? t("exam>resumePractice")
@@ -67,6 +96,10 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
 
 const allowsSolutions = (exam: Json = null): boolean =>
   isObject(exam) && Array.isArray(exam["allow"]) && exam["allow"].includes("solutions")
+
+async function continueAttempt({ id }: SavedCluster): Promise<void> {
+  if (id === savedClusters.getState().id || (await switchToCluster(id))) resume()
+}
 
 function resume(): void {
   removeExamLink()

@@ -20,7 +20,8 @@ import { isUntouchedSave, saveLastPosition, readLastPosition, resumed, clusterSt
 import { savedClusters, type Notice } from "./state.ts"
 import { replayNotice } from "./replay-notice.ts"
 import { saveAfterInputs, scheduleSaves } from "./schedule-saves.ts"
-import type { SavedCluster } from "./cluster-store.ts"
+import { isListable, type SavedCluster } from "./cluster-store.ts"
+import { requestPersistence } from "./persistence.ts"
 import { restartFromSave } from "./restart.ts"
 import { lockCluster, newId } from "./tab-lock.ts"
 import { dropUnwritten, keepUnwritten } from "./unwritten.ts"
@@ -111,9 +112,11 @@ export async function openSavedCluster(id: string): Promise<boolean> {
   return true
 }
 
-/** Opens a saved cluster at the user's request, and shows an error if that fails. */
-export async function switchToCluster(id: string): Promise<void> {
-  if (!(await openSavedCluster(id))) refuse({ message: translateMessage("share>busy") })
+/** Opens a saved cluster at the user's request, and shows an error and returns false if that fails. */
+export async function switchToCluster(id: string): Promise<boolean> {
+  const isOpened = await openSavedCluster(id)
+  if (!isOpened) refuse({ message: translateMessage("share>busy") })
+  return isOpened
 }
 
 /** Saves an imported cluster under a new id, and returns that id. */
@@ -267,10 +270,11 @@ function applySharedView(view: JsonObject): void {
 async function storeCluster(id: string, session: Saved): Promise<void> {
   // An embed stores nothing.
   if (id === "" || isEmbedded) return
-  if (await clusterStore.put({ id, saved: session, keptAt: Date.now() })) dropUnwritten(id)
+  const cluster: SavedCluster = { id, saved: session, keptAt: Date.now() }
+  if (await clusterStore.put(cluster)) dropUnwritten(id)
   await refresh()
   if (clusterStore.isFull) savedClusters.setState({ notice: { say: "full", values: {} } })
-  if (world.getState().timeline?.branches.some(({ inputs }) => inputs > 0)) requestPersistence()
+  if (clusterStore.isPersistent && isListable(session)) void requestPersistence(cluster)
   if (
     !clusterStore.isPersistent &&
     savedClusters.getState().notice === undefined &&
@@ -279,15 +283,6 @@ async function storeCluster(id: string, session: Saved): Promise<void> {
     storage.setItem("said-memory", "yes")
     savedClusters.setState({ notice: { say: "memory", values: {} } })
   }
-}
-
-let hasRequestedPersistence = false
-
-/** Asks the browser not to evict our storage. Firefox prompts for this, so it waits until there is work to lose. */
-function requestPersistence(): void {
-  if (hasRequestedPersistence || !("storage" in navigator)) return
-  hasRequestedPersistence = true
-  navigator.storage.persist().catch(() => undefined)
 }
 
 const refresh = async (): Promise<void> => savedClusters.setState({ clusters: await clusterStore.all() })

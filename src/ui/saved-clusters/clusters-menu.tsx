@@ -1,17 +1,17 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import { Download, Trash2 } from "lucide-react"
-import { useEffect, useState } from "react"
-import type { Text } from "../../messages/format.ts"
+import { Download, Trash2, Upload } from "lucide-react"
+import { useEffect, useState, type ReactNode } from "react"
 import { useText } from "../text.ts"
-import { clockText } from "../time.ts"
 import { Menu, MenuHeading } from "../widgets/menu.tsx"
 import type { MenuProps } from "../widgets/menu-button.tsx"
 import { clusterStore } from "./claim.ts"
 import { download } from "./download.ts"
-import { examTitle } from "./exam-title.ts"
+import { chooseBackup } from "./choose-file.ts"
+import { clusterDetails, clusterName, clusterText } from "./label.ts"
 import { deleteCluster, switchToCluster } from "./autosave.ts"
 import { useSavedClusters } from "./state.ts"
 import type { Backup, SavedCluster } from "./cluster-store.ts"
+import { downloadBackup } from "../backup/download.ts"
 import { useWorld } from "../engine/world.ts"
 import { MenuItems } from "../palette/menu-items.tsx"
 import { menuAction, pageActions } from "../palette/of-page.ts"
@@ -33,6 +33,7 @@ export function ClustersMenu(props: MenuProps) {
           menuAction(t, "grade-results", pageActions.grade),
         ]}
       />
+      <BackupActions />
       <MenuHeading>{t(kept.length > 0 ? "share>kept" : "share>none")}</MenuHeading>
       {kept.map((each) => (
         <Cluster key={each.id} kept={each} isHere={each.id === here} />
@@ -44,6 +45,27 @@ export function ClustersMenu(props: MenuProps) {
         </MenuHeading>
       )}
     </Menu>
+  )
+}
+
+function BackupActions(): ReactNode {
+  const t = useText()
+  const isEvictable = useSavedClusters((state) => state.isEvictable)
+  return (
+    <>
+      <Dropdown.Separator className="my-1 h-px bg-line" />
+      {isEvictable && (
+        <Dropdown.Label className="px-2 py-1 text-tiny text-muted">{t("savedWork>evictable")}</Dropdown.Label>
+      )}
+      <Dropdown.Item className={item} onSelect={() => void downloadBackup()} data-testid="download-backup">
+        <Download size={14} aria-hidden="true" className="shrink-0 text-muted" />
+        {t("savedWork>downloadBackup")}
+      </Dropdown.Item>
+      <Dropdown.Item className={item} onSelect={chooseBackup} data-testid="restore-backup">
+        <Upload size={14} aria-hidden="true" className="shrink-0 text-muted" />
+        {t("savedWork>restoreBackup")}
+      </Dropdown.Item>
+    </>
   )
 }
 
@@ -75,14 +97,6 @@ function Backups() {
   )
 }
 
-/** The label of a saved cluster: its exam title or its seed and number of actions, and its simulated time. */
-export function clusterText(t: Text, { saved: { seed, branches, epochMicros, now } }: SavedCluster): string {
-  const inputs = branches.reduce((sum, branch) => sum + branch.inputs.length, 0)
-  const time = clockText(epochMicros, now)
-  const title = examTitle({ branches })
-  return title === "" ? t("share>item", { seed, inputs, time }) : t("exam>saved", { title, time })
-}
-
 function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHere: boolean }) {
   const t = useText()
   const { id } = kept
@@ -95,7 +109,10 @@ function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHer
         onSelect={() => void switchToCluster(id)}
         data-testid="kept"
       >
-        <span className="truncate">{words}</span>
+        <span className="grid min-w-0">
+          <span className="line-clamp-2 break-words">{clusterName(t, kept)}</span>
+          <span className="truncate text-tiny text-muted">{clusterDetails(t, kept)}</span>
+        </span>
         {isHere && <span className="ml-auto shrink-0 text-tiny text-muted">{t("share>here")}</span>}
       </Dropdown.Item>
       {!isHere && (

@@ -1,10 +1,12 @@
+import type { ReactNode } from "react"
 import { readText } from "../../base/decode-text.ts"
 import { useWorld } from "../engine/world.ts"
 import { lazyComponent } from "../lazy.tsx"
 import { useText } from "../text.ts"
 import { barButton, BarMenu } from "../widgets/bar-button.tsx"
-import { fileField } from "./choose-file.ts"
-import { openText, share } from "./autosave.ts"
+import { backupField, fileField } from "./choose-file.ts"
+import { share } from "./autosave.ts"
+import { openFileText, restoreBackup } from "./open-file.ts"
 
 const ClustersMenu = lazyComponent(async () => (await import("./clusters-menu.tsx")).ClustersMenu)
 
@@ -26,7 +28,7 @@ export function ShareButton() {
   )
 }
 
-/** The menu of saved clusters, and the input for opening a file. */
+/** The menu of saved clusters, and the inputs for opening a file or a backup. */
 export function Clusters() {
   const t = useText()
   return (
@@ -34,19 +36,33 @@ export function Clusters() {
       <BarMenu menu={ClustersMenu} data-testid="clusters">
         {t("share>clusters")}
       </BarMenu>
-      <input
-        id={fileField}
-        type="file"
-        accept="application/json,.json"
-        aria-label={t("share>file")}
-        hidden
-        data-testid="file"
-        onChange={(event) => {
-          const [chosen] = event.currentTarget.files ?? []
-          event.currentTarget.value = ""
-          if (chosen) void readText(chosen).then(openText)
-        }}
-      />
+      <FileInput id={fileField} label={t("share>file")} testId="file" onText={openFileText} />
+      <FileInput id={backupField} label={t("savedWork>restoreBackup")} testId="backup-file" onText={restoreBackup} />
     </>
+  )
+}
+
+interface FileInputProps {
+  readonly id: string
+  readonly label: string
+  readonly testId: string
+  readonly onText: (text: string) => Promise<void>
+}
+
+function FileInput({ id, label, testId, onText }: FileInputProps): ReactNode {
+  return (
+    <input
+      id={id}
+      type="file"
+      accept="application/json,.json"
+      aria-label={label}
+      hidden
+      data-testid={testId}
+      onChange={(event) => {
+        const [chosen] = event.currentTarget.files ?? []
+        event.currentTarget.value = ""
+        if (chosen) void readText(chosen).then(onText)
+      }}
+    />
   )
 }

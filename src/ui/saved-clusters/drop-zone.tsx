@@ -3,10 +3,10 @@ import { readText } from "../../base/decode-text.ts"
 import { isObject } from "../../base/json.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
-import { openText } from "./autosave.ts"
+import { openFileText } from "./open-file.ts"
 import { dropItems, importFiles } from "../editor/files/import.ts"
 
-/** A single JSON file is a recording, unless it holds a Kubernetes object. */
+/** A single JSON file is a recording or a backup, unless it holds a Kubernetes object. */
 async function openDropped({ files, items }: DataTransfer): Promise<void> {
   // A served cluster cannot be replaced, so every file is taken for a manifest.
   if (isLive) return dropItems(items)
@@ -19,7 +19,7 @@ async function openDropped({ files, items }: DataTransfer): Promise<void> {
     return (await import("../course/import.ts")).openLocal([file])
   if (files.length !== 1 || !file?.name.endsWith(".json")) return dropItems(items)
   const text = await readText(file)
-  return isKubernetesObject(text) ? importFiles([{ name: file.name, file }]) : openText(text)
+  return isKubernetesObject(text) ? importFiles([{ name: file.name, file }]) : openFileText(text)
 }
 
 function isKubernetesObject(text: string): boolean {

@@ -4,7 +4,18 @@ import { useText } from "../text.ts"
 import { useDelayedFlag } from "../use-delayed-flag.ts"
 import { clockText } from "../time.ts"
 import { switchToCluster } from "./autosave.ts"
-import { savedClusters, useSavedClusters } from "./state.ts"
+import { savedClusters, useSavedClusters, type Notice } from "./state.ts"
+
+/** The notices about work that may be lost. */
+const offersBackup: ReadonlySet<Notice["say"]> = new Set([
+  "evictable",
+  "full",
+  "memory",
+  "editorUnsaved",
+  "progressUnsaved",
+])
+
+const button = "shrink-0 rounded px-2 py-1 font-medium text-accent hover:bg-hover"
 
 /** The notice about opening or saving a cluster. It stays until dismissed, so it has its own row above the diagram. */
 export function SavedClusterNotice() {
@@ -20,13 +31,17 @@ export function SavedClusterNotice() {
       data-testid="keep-notice"
     >
       <span className="min-w-0 break-words">{words}</span>
-      {back !== undefined && (
+      {offersBackup.has(say) && (
         <button
           type="button"
-          className="shrink-0 rounded px-2 py-1 font-medium text-accent hover:bg-hover"
-          onClick={() => void switchToCluster(back)}
-          data-testid="keep-back"
+          className={button}
+          onClick={() => void import("../backup/download.ts").then(({ downloadBackup }) => downloadBackup())}
         >
+          {t("savedWork>downloadBackup")}
+        </button>
+      )}
+      {back !== undefined && (
+        <button type="button" className={button} onClick={() => void switchToCluster(back)} data-testid="keep-back">
           {t("share>notice>back")}
         </button>
       )}

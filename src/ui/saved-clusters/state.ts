@@ -14,6 +14,11 @@ export interface Notice {
     | "full"
     | "progressUnsaved"
     | "editorUnsaved"
+    | "evictable"
+    | "restored"
+    | "partlyRestored"
+    | "restoredUnsaved"
+    | "backupUnreadable"
     | "lessonClusterMissing"
     | "damaged"
     | "restarted"
@@ -28,6 +33,8 @@ interface SavedClustersState {
   readonly id: string
   readonly clusters: readonly SavedCluster[]
   readonly notice: Notice | undefined
+  /** Whether the browser has refused persistent storage. */
+  readonly isEvictable: boolean
   /** The target time, while a saved world is being replayed. */
   readonly until: Micros | undefined
   /** Whether a lesson, drill or exam is waiting for its cluster to boot. */
@@ -41,6 +48,7 @@ export const savedClusters = createStore<SavedClustersState>()(() => ({
   id: "",
   clusters: [],
   notice: undefined,
+  isEvictable: false,
   until: undefined,
   isAwaitingStart: false,
   shared: undefined,

@@ -1,7 +1,7 @@
 // The flags and the open task of a timed exam. They are not part of the recording, so they are stored by cluster.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { isObject, type Json } from "../../base/json.ts"
+import { isObject } from "../../base/json.ts"
 import { storage } from "../state/storage.ts"
 
 /** What a student has marked in a list of tasks, by task name. */
@@ -16,14 +16,11 @@ const key = "task-marks"
 const examsMax = 10
 const noMarks: TaskMarks = { flagged: [] }
 
-/** Reads the stored marks of each cluster, leaving out damaged entries. */
-export function readTaskMarks(): ReadonlyMap<string, TaskMarks> {
-  let entries: Json
-  try {
-    entries = JSON.parse(storage.getItem(key) ?? "[]") as Json
-  } catch {
-    return new Map()
-  }
+/** Reads the stored marks of each cluster. */
+export const readTaskMarks = (): ReadonlyMap<string, TaskMarks> => parseTaskMarks(storage.getJson(key))
+
+/** The marks in a stored or imported list, leaving out damaged entries. */
+export function parseTaskMarks(entries: unknown): ReadonlyMap<string, TaskMarks> {
   const marks = new Map<string, TaskMarks>()
   for (const entry of Array.isArray(entries) ? entries : []) {
     if (!isObject(entry)) continue

@@ -72,7 +72,7 @@ const persistedKeys = [
   "sizes",
 ] as const
 
-export const settings = createStore<Settings>()(() => ({
+const defaults: Settings = {
   theme: "system",
   singleKeys: true,
   screenReader: false,
@@ -93,12 +93,26 @@ export const settings = createStore<Settings>()(() => ({
   search: "",
   open: undefined,
   branchesOpen: false,
-  ...parseSettings(storage.getItem("settings")),
-}))
+}
+
+export const settings = createStore<Settings>()(() => ({ ...defaults, ...parseSettings(storage.getItem("settings")) }))
+
+/** The preferences, as they are stored. */
+export const storedSettings = (): object =>
+  Object.fromEntries(persistedKeys.map((key) => [key, settings.getState()[key]]))
+
+/** Applies a backup's preferences where the user has not changed the default. Open panes stay as they are. */
+export function restoreSettings(stored: string): void {
+  const backup = parseSettings(stored)
+  for (const key of ["theme", "singleKeys", "screenReader", "followLines", "sizes"] as const) {
+    const isDefault = JSON.stringify(settings.getState()[key]) === JSON.stringify(defaults[key])
+    if (isDefault && key in backup) settings.setState({ [key]: backup[key] })
+  }
+}
 
 settings.subscribe((state, before) => {
   if (persistedKeys.every((key) => state[key] === before[key])) return
-  storage.setItem("settings", JSON.stringify(Object.fromEntries(persistedKeys.map((key) => [key, state[key]]))))
+  storage.setItem("settings", JSON.stringify(storedSettings()))
 })
 
 export const useSettings = <T>(select: (state: Settings) => T): T => useStore(settings, select)

@@ -46,6 +46,23 @@ export class History {
     const lines = appendLine(this.#lines, line)
     if (lines === this.#lines) return
     this.#lines = lines
-    storage.setItem(this.#key, JSON.stringify(lines))
+    // Append to what is stored, which includes the lines of other tabs.
+    storage.setItem(this.#key, JSON.stringify(appendLine(parseHistory(storage.getItem(this.#key)), line)))
   }
+
+  /** Puts the lines of a backup before the present ones, except for those that are already known. */
+  addOlder(older: readonly string[]): void {
+    const own = parseHistory(storage.getItem(this.#key))
+    this.#lines = [...older.filter((line) => !own.includes(line)), ...own].reduce(appendLine, [])
+    storage.setItem(this.#key, JSON.stringify(this.#lines))
+  }
+}
+
+const histories = new Map<string, History>()
+
+/** All shells of the laptop share one history, and those of nodes another. */
+export function historyOf(place: "laptop" | "node"): History {
+  const history = histories.get(place) ?? new History(place)
+  histories.set(place, history)
+  return history
 }

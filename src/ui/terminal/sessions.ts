@@ -5,14 +5,13 @@ import { world } from "../engine/world.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { settings } from "../state/settings.ts"
 import { download } from "./download.ts"
-import { History } from "./history.ts"
+import { historyOf } from "./history.ts"
 import type { SessionEnvironment } from "./session-contract.ts"
 import { Session } from "./session.ts"
 import { readTerminal, storeTerminal } from "./stored-terminal.ts"
 import { closeShell, restoreShells, terminalTabs, type TerminalTab } from "./tabs.ts"
 
 const sessions = new Map<string, Session>()
-const histories = new Map<string, History>()
 
 /** A tab's session, created on first use. */
 export function sessionOf({ id, host }: TerminalTab): Session {
@@ -21,13 +20,6 @@ export function sessionOf({ id, host }: TerminalTab): Session {
   const session = new Session(environmentOf(id, host), historyOf(host === undefined ? "laptop" : "node"), host)
   sessions.set(id, session)
   return session
-}
-
-/** All shells of the laptop share one history, and those of nodes another. */
-function historyOf(place: string): History {
-  const history = histories.get(place) ?? new History(place)
-  histories.set(place, history)
-  return history
 }
 
 const environmentOf = (id: string, host: string | undefined): SessionEnvironment => ({

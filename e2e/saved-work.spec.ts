@@ -1,0 +1,122 @@
+// No reload, second tab or full disk costs anyone their work.
+import type { Page } from "@playwright/test"
+import { openEditor, savedDraft } from "./support/editor.ts"
+import { EngineDriver } from "./support/engine-driver.ts"
+import { expect, test } from "./support/fixtures.ts"
+import { downloadText, savePicture } from "./support/page.ts"
+
+/** Small enough for the plain editor, which loads much faster than Monaco. */
+const phone = { width: 400, height: 800 }
+
+async function writeScratch(page: Page, text: string): Promise<void> {
+  await openEditor(page)
+  await page.getByTestId("editor-field").fill(text)
+}
+
+test("a reload keeps a command that IndexedDB never got, and the terminal; a line typed meanwhile runs", async ({
+  page,
+  cluster,
+  terminal,
+}) => {
+  await terminal.run("cd /tmp")
+  // Like a write that is still in progress when the page closes.
+  await page.evaluate(() => {
+    IDBObjectStore.prototype.put = function (this: IDBObjectStore) {
+      this.transaction.abort()
+      return {} as IDBRequest<IDBValidKey>
+    }
+  })
+  await terminal.run("kubectl create namespace kept")
+  await terminal.expectText("namespace/kept created")
+  // Delays the replay until the test lets it start.
+  await page.addInitScript(() => {
+    const post = Reflect.get(Worker.prototype, "postMessage") as (this: Worker, message: unknown) => void
+    Worker.prototype.postMessage = function (this: Worker, message: { readonly type: string }) {
+      const send = (): void => post.call(this, message)
+      if (message.type === "open") addEventListener("replay", send)
+      else send()
+    }
+  })
+  await page.reload()
+  await terminal.focus()
+  await terminal.submit("kubectl get namespace kept -o name; pwd")
+  await expect(page.getByTestId("terminal-edge")).toContainText("as soon as the cluster is ready")
+  await page.evaluate(() => dispatchEvent(new Event("replay")))
+  await expect(page.getByTestId("terminal")).toHaveAttribute("data-mode", "running")
+  await cluster.advance(2)
+  await terminal.expectText(/namespace\/kept created\n.*get namespace kept.*\nnamespace\/kept\n\/tmp\n/)
+})
+
+test("two tabs keep their scratch texts, and full storage shows a notice", async ({ page, context }) => {
+  const other = await context.newPage()
+  for (const tab of [page, other]) {
+    await tab.setViewportSize(phone)
+    await EngineDriver.open(tab)
+  }
+  for (const [tab, text] of [
+    [page, "# first"],
+    [other, "# second"],
+  ] as const) {
+    await writeScratch(tab, text)
+    await expect.poll(() => savedDraft(tab)).toBe(text)
+  }
+  await other.close()
+  await page.reload()
+  await openEditor(page)
+  await expect(page.getByTestId("editor-field")).toHaveValue("# first")
+
+  await page.evaluate(() => {
+    for (let size = 1 << 22, i = 0; size >= 1; i++)
+      try {
+        localStorage.setItem(`filler-${i}`, "x".repeat(size))
+      } catch {
+        size >>= 1
+      }
+  })
+  await writeScratch(page, "# more than there is room for")
+  const notice = page.getByTestId("keep-notice")
+  await expect(notice).toContainText("editor's text could not be saved")
+  const backup = await downloadText(notice.getByRole("button", { name: "Download a backup" }))
+  expect(JSON.parse(backup).editor).toMatchObject({
+    scratch: "# more than there is room for",
+    tabs: [{ text: "# second" }],
+  })
+})
+
+test("a browser that may evict data offers a backup, which another browser adds to its own work", async ({
+  page,
+  browser,
+  cluster,
+}) => {
+  await page.evaluate(() => {
+    localStorage.removeItem("orrery.eviction-notice-shown")
+    navigator.storage.persist = () => Promise.resolve(false)
+  })
+  await page.getByTestId("hint-apply").click()
+  await expect(page.getByTestId("keep-notice")).toContainText("this browser may delete it")
+  await cluster.advance(30)
+  const backup = await downloadText(page.getByRole("button", { name: "Download a backup" }))
+
+  const other = await browser.newPage()
+  await EngineDriver.open(other)
+  const restore = (text: string): Promise<void> =>
+    other
+      .getByTestId("backup-file")
+      .setInputFiles({ name: "backup.json", mimeType: "application/json", buffer: Buffer.from(text) })
+  const notice = other.getByTestId("keep-notice")
+  await restore(backup.slice(0, 200))
+  await expect(notice).toContainText("the file is incomplete or damaged")
+  for (const added of [1, 0]) {
+    await restore(backup)
+    await expect(notice).toContainText(`Backup restored. Clusters added: ${added}.`)
+  }
+  await other.getByTestId("clusters").click()
+  await expect(other.getByTestId("kept")).toHaveCount(2)
+  await savePicture(other, "restored-clusters")
+  await other
+    .getByTestId("kept")
+    .filter({ hasText: /Sandbox: .*\d{4}.*actions: 1/ })
+    .click()
+  await expect(other.getByText("3/3 ready").first()).toBeVisible()
+  await other.close()
+})

@@ -1,0 +1,41 @@
+import { textAt } from "../../base/json-path.ts"
+import { isObject, type JsonObject } from "../../base/json.ts"
+import type { Text } from "../../messages/format.ts"
+import type { SavedCluster } from "./cluster-store.ts"
+
+const nameMax = 60
+
+/** The bodies of a cluster's inputs. The engine has not validated them yet. */
+export const inputBodies = ({ saved }: SavedCluster): readonly JsonObject[] =>
+  saved.branches
+    .flatMap(({ inputs }): readonly unknown[] => inputs)
+    .flatMap((input) => (isObject(input) && isObject(input["body"]) ? [input["body"]] : []))
+
+/** The title of the lesson, drill or exam in a cluster, and the exam's student. Each is "" if there is none. */
+export function scenarioIn(cluster: SavedCluster): { readonly title: string; readonly student: string } {
+  const starts = inputBodies(cluster).filter(({ type }) => type === "play/start")
+  const start = starts.find((body) => "student" in body) ?? starts[0] ?? {}
+  return { title: textAt(start, "script", "title"), student: textAt(start, "student") }
+}
+
+/** A cluster's name: its lesson, drill or exam, or else the first thing that the user did in it. */
+export function clusterName(t: Text, cluster: SavedCluster): string {
+  const { title, student } = scenarioIn(cluster)
+  if (title !== "") return student === "" ? title : t("exam>saved", { title, student })
+  const command = inputBodies(cluster).find(({ type }) => type === "terminal/line") ?? {}
+  const appliedName = /\bname: *["']?([\w.-]+)/.exec(textAt(command, "stdin"))?.[1]
+  const [subject = ""] = (appliedName ?? textAt(command, "line").trim()).split("\n")
+  return subject === "" ? t("share>sandbox") : t("share>sandboxWith", { subject: subject.slice(0, nameMax) })
+}
+
+/** When a cluster was last saved, in the user's locale and time zone. */
+export const savedAtText = ({ keptAt }: SavedCluster): string =>
+  new Date(keptAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" })
+
+/** What tells clusters of one name apart: the date, the number of actions and the seed. */
+export const clusterDetails = (t: Text, cluster: SavedCluster): string =>
+  t("share>item", { date: savedAtText(cluster), inputs: inputBodies(cluster).length, seed: cluster.saved.seed })
+
+/** A cluster's name and details in one line. */
+export const clusterText = (t: Text, cluster: SavedCluster): string =>
+  `${clusterName(t, cluster)}, ${clusterDetails(t, cluster)}`
