@@ -34,7 +34,21 @@ test("a student takes an exam from a link, and the instructor grades it and open
   const terminal = new Terminal(page)
   await page.goto("/?scenario=/quiz.yaml&exam")
   await page.getByLabel("Your name or code").fill("Student A")
+  // Delays the new cluster, as a slow machine would, so that a command is typed before it exists.
+  await page.evaluate(() => {
+    const post = Reflect.get(Worker.prototype, "postMessage") as (this: Worker, message: unknown) => void
+    Worker.prototype.postMessage = function (this: Worker, message: { readonly type: string }) {
+      if (message.type === "boot") addEventListener("boot", () => post.call(this, message))
+      else post.call(this, message)
+      if (message.type === "boot") document.body.dataset["boot"] = "held"
+    }
+  })
   await page.getByRole("button", { name: "Start exam" }).click()
+  await expect(page.locator("body")).toHaveAttribute("data-boot", "held")
+  await terminal.focus()
+  await terminal.submit("kubectl create namespace early")
+  await page.evaluate(() => dispatchEvent(new Event("boot")))
+  await terminal.expectText("namespace/early created")
   await page.getByTestId("hint-0").click()
   await page.getByRole("button", { name: "node-2" }).click()
   await terminal.expectText("root@node-2")

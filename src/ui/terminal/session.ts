@@ -149,6 +149,13 @@ export class Session {
     for (const key of keys) this.#pressKey(key)
   }
 
+  /** Moves what was typed but has not run to the session that replaces this one. */
+  handOver(next: Session): void {
+    next.write(this.#line.text, this.#line.cursor)
+    next.#waiting = this.#waiting
+    next.#setHeld(this.#heldKeys)
+  }
+
   #setHeld(keys: Key[]): void {
     this.#heldKeys = keys
     this.status.setState({ isHeld: keys.length > 0 })

@@ -103,10 +103,15 @@ export function syncSessions(): void {
   })
   savedClusters.subscribe(releaseHeld)
   addEventListener("pagehide", storeShells)
-  terminalTabs.subscribe(({ tabs: all }) => {
+  terminalTabs.subscribe(({ tabs: all }, before) => {
     for (const [id, session] of sessions) {
       if (all.some((each) => each.id === id)) continue
       sessions.delete(id)
+      // A line typed after a scenario was started is meant for its new cluster, which begins with new tabs.
+      const [first] = all
+      const isReplaced = first !== undefined && !before.tabs.includes(first) && id === before.shown
+      if (isReplaced && session.host === undefined && savedClusters.getState().isAwaitingStart)
+        session.handOver(sessionOf(first))
       session.leave()
     }
   })
