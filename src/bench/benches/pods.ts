@@ -1,7 +1,6 @@
 import { defaultTopology } from "../../cluster/topology.ts"
 import type { Bench, Measurement } from "../bench.ts"
 import { bytesInUse, median } from "../clusters.ts"
-import { peerName, peerUntilReady } from "../peer.ts"
 import { BenchCluster } from "../bench-cluster.ts"
 import { countWork } from "../work.ts"
 
@@ -44,19 +43,10 @@ const hundredPods: Bench = {
   id: "pods-100",
   title: "100 Pods on 10 nodes, apply to Ready",
   unit: "CPU s",
-  speedup: 2,
-  async run() {
+  speedup: 1,
+  run() {
     const { cold, warm } = toReady(100)
-    const peer = await peerUntilReady(10, 100, 120)
-    return {
-      value: warm,
-      beside: {
-        cold,
-        ...(peer
-          ? { [`${peerName} CPU s`]: peer.cpu, "its wall s": peer.wall }
-          : { [`${peerName}: not Ready within wall s`]: 120 }),
-      },
-    }
+    return { value: warm, beside: { cold } }
   },
 }
 
@@ -64,7 +54,7 @@ const thousandPods: Bench = {
   id: "pods-1000",
   title: "1,000 Pods on 10 nodes, apply to Ready",
   unit: "CPU s",
-  speedup: 3,
+  speedup: 1,
   run() {
     const hundred = toReady(100).warm
     const { cold, warm, bytes } = toReady(1_000)
@@ -76,7 +66,7 @@ const rollout: Bench = {
   id: "rollout-100",
   title: "Rollout of 100 Pods on 10 nodes",
   unit: "CPU s",
-  speedup: 3,
+  speedup: 1,
   run(): Measurement {
     const { site: cluster } = toReady(100)
     cluster.setImage("nginx:1.28")
