@@ -1,14 +1,16 @@
 import { execFileSync } from "node:child_process"
-import type { Bench } from "./bench.ts"
+import type { Bench, Measurement } from "./bench.ts"
 
-/** Runs a benchmark in another checkout. Undefined if that checkout does not have it. */
-export function baselineOf(checkout: string, { id }: Bench): number | undefined {
-  const output = execFileSync(process.execPath, ["src/bench/main.ts", "--json", id], {
+/** Measures another checkout. Undefined if the benchmark takes no baseline, or that checkout does not have it. */
+export async function baselineOf(checkout: string, bench: Bench): Promise<Measurement | undefined> {
+  if (bench.runIn) return bench.runIn(checkout)
+  if (bench.speedup === undefined) return undefined
+  const output = execFileSync(process.execPath, ["src/bench/main.ts", "--json", bench.id], {
     cwd: checkout,
     encoding: "utf8",
   })
-  const rows = JSON.parse(output) as readonly { readonly value: number }[]
-  return rows[0]?.value
+  const [row] = JSON.parse(output) as readonly Measurement[]
+  return row && { value: row.value }
 }
 
 /** The target that a benchmark's speedup implies. Units such as "s/s" are rates, where more is better. */

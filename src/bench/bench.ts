@@ -19,6 +19,8 @@ export interface Bench {
   /** It takes minutes, so it runs only when named. A smaller benchmark measures the same thing. */
   readonly long?: true
   run(): Measurement | Promise<Measurement>
+  /** Measures another checkout by the same method. Without it, a baseline comes from that checkout's own benchmark. */
+  runIn?(checkout: string): Promise<Measurement>
 }
 
 /** Whether `value` meets the target; null if there is none. */

@@ -1,12 +1,14 @@
 // `npm run bench` prints a table; with `-- --json`, one array of { id, value, unit, aim, met, beside? }.
 // Positional arguments name the benchmarks to run: `npm run bench -- idle-cluster`.
-// `--baseline=DIR` also runs those that have a `speedup` in another checkout, which sets their target.
+// `--baseline=DIR` also measures another checkout, for those that have `runIn` or a `speedup`, which sets their target.
 import { aimAgainst, baselineOf } from "./baseline.ts"
 import { meets, type Bench, type Measurement } from "./bench.ts"
+import { firstVisit } from "./benches/first-visit.ts"
 import { grading } from "./benches/grading.ts"
 import { idle } from "./benches/idle.ts"
 import { kernelEvents } from "./benches/kernel-events.ts"
 import { page } from "./benches/page.ts"
+import { pageCpu } from "./benches/page-cpu.ts"
 import { pods } from "./benches/pods.ts"
 import { scenarios } from "./benches/scenarios.ts"
 import { serve } from "./benches/serve.ts"
@@ -19,6 +21,8 @@ const benches: readonly Bench[] = [
   kernelEvents,
   ...time,
   ...pods,
+  firstVisit,
+  ...pageCpu,
   ...page,
   scenarios,
   grading,
@@ -35,18 +39,23 @@ const chosen = benches.filter(({ id, long }) => (requested.length === 0 ? !long 
 
 const rows: ReturnType<typeof row>[] = []
 for (const bench of chosen) {
-  const measured = compared(bench, await bench.run())
+  const measured = await compared(bench, await bench.run())
   rows.push(row(bench, measured))
   if (!json) console.log(line(bench, measured))
 }
 if (json) console.log(JSON.stringify(rows, null, 2))
 else if (rows.length === 0) console.log("No bench to run.")
 
-function compared(bench: Bench, measured: Measurement): Measurement {
+async function compared(bench: Bench, measured: Measurement): Promise<Measurement> {
   const { speedup, unit } = bench
-  const baseline = checkout === undefined || speedup === undefined ? undefined : baselineOf(checkout, bench)
-  if (baseline === undefined || speedup === undefined) return measured
-  return { ...measured, aim: aimAgainst(baseline, speedup, unit), beside: { baseline, ...measured.beside } }
+  const baseline = checkout === undefined ? undefined : await baselineOf(checkout, bench)
+  if (baseline === undefined) return measured
+  const details = Object.entries(baseline.beside ?? {}).map(([name, figure]) => [`baseline ${name}`, figure] as const)
+  return {
+    ...measured,
+    ...(speedup !== undefined && { aim: aimAgainst(baseline.value, speedup, unit) }),
+    beside: { ...measured.beside, baseline: baseline.value, ...Object.fromEntries(details) },
+  }
 }
 
 function row({ id, unit, ...bench }: Bench, { value, beside, aim = bench.aim }: Measurement) {

@@ -1,28 +1,13 @@
-import { execFileSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { gzipSync } from "node:zlib"
-import { chromium, type Browser, type Page } from "playwright"
-import { preview } from "vite"
-import { findBrowser, returningVisitor } from "../../../e2e/support/chromium.ts"
+import type { Browser, Page } from "playwright"
+import { returningVisitor } from "../../../e2e/support/chromium.ts"
 import { EngineDriver } from "../../../e2e/support/engine-driver.ts"
 import type { Bench } from "../bench.ts"
+import { buildOf, thisCheckout, withSite } from "../built-site.ts"
 import { median } from "../clusters.ts"
 import { web } from "../bench-cluster.ts"
-
-const root = join(import.meta.dirname, "../../..")
-const dist = join(root, "dist")
-
-let built = false
-
-/** Builds the production site, once for all benchmarks. */
-function build(): void {
-  if (!built)
-    execFileSync(process.execPath, [join(root, "node_modules/vite/bin/vite.js"), "build", "--logLevel", "error"], {
-      cwd: root,
-    })
-  built = true
-}
 
 const gzipped = (file: string): number => gzipSync(readFileSync(file), { level: 9 }).length / 1000
 
@@ -31,31 +16,19 @@ const loaderSize: Bench = {
   title: "Embed script size, gzip",
   unit: "kB",
   aim: { atMost: 5 },
-  run() {
-    build()
-    return { value: gzipped(join(dist, "embed.js")) }
-  },
+  run: () => ({ value: gzipped(join(buildOf(thisCheckout), "embed.js")) }),
 }
 
 /** Opens the built page in a fresh browser context and passes it to `action`. */
 export async function withPage<T>(action: (page: Page, browser: Browser, url: string) => Promise<T>): Promise<T> {
-  build()
-  const server = await preview({ root, logLevel: "error", preview: { port: 0, open: false } })
-  const browser = await chromium.launch({ executablePath: findBrowser(), args: ["--no-sandbox"] })
-  try {
-    const url = server.resolvedUrls?.local[0] ?? ""
-    const page = await (
-      await browser.newContext({
-        viewport: { width: 1440, height: 900 },
-        serviceWorkers: "block",
-        storageState: returningVisitor(new URL(url).origin),
-      })
-    ).newPage()
-    return await action(page, browser, url)
-  } finally {
-    await browser.close()
-    await server.close()
-  }
+  return withSite(thisCheckout, async (browser, url) => {
+    const context = await browser.newContext({
+      viewport: { width: 1440, height: 900 },
+      serviceWorkers: "block",
+      storageState: returningVisitor(new URL(url).origin),
+    })
+    return action(await context.newPage(), browser, url)
+  })
 }
 
 /** Milliseconds from navigation until the first heartbeat ring is drawn. */
@@ -65,43 +38,6 @@ export async function firstHeartbeat(page: Page, url: string): Promise<number> {
     timeout: 20_000,
   })
   return (await mark.jsonValue()) as number
-}
-
-/** Milliseconds until a new visitor can act. Chromium applies the CPU throttling of "slow" to the page, not to its workers. */
-async function firstVisit(browser: Browser, url: string, device: "fast" | "slow"): Promise<number> {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: "block" })
-  if (device === "slow") {
-    const session = await page.context().newCDPSession(page)
-    const bytesPerSecond = 10e6 / 8
-    await session.send("Network.enable")
-    await session.send("Network.emulateNetworkConditions", {
-      offline: false,
-      latency: 20,
-      downloadThroughput: bytesPerSecond,
-      uploadThroughput: bytesPerSecond,
-    })
-    await session.send("Emulation.setCPUThrottlingRate", { rate: 4 })
-  }
-  await page.goto(url)
-  const isReady = (): number | null => document.querySelector("[data-testid=grant]") && performance.now()
-  const ready = Number(await (await page.waitForFunction(isReady, null, { timeout: 120_000 })).jsonValue())
-  await page.close()
-  return ready
-}
-
-const firstLesson: Bench = {
-  id: "first-lesson",
-  title: "First visit until the first lesson is interactive",
-  unit: "ms",
-  run: () =>
-    withPage(async (_page, browser, url) => {
-      const times: number[] = []
-      for (let visit = 0; visit < 3; visit++) times.push(await firstVisit(browser, url, "fast"))
-      return {
-        value: median(times),
-        beside: { "at 10 Mbit/s and 4× CPU throttling": await firstVisit(browser, url, "slow") },
-      }
-    }),
 }
 
 const heartbeat: Bench = {
@@ -313,4 +249,4 @@ function ownTasks(
     .map(({ dur = 0, tdur = 0 }) => ({ millis: dur / 1000, cpuMillis: tdur / 1000 }))
 }
 
-export const page: readonly Bench[] = [loaderSize, firstLesson, heartbeat, replacement, longestTask, fortyPods, panned]
+export const page: readonly Bench[] = [loaderSize, heartbeat, replacement, longestTask, fortyPods, panned]
