@@ -119,7 +119,7 @@ export class EngineDriver {
     await expect.poll(checkOrAdvance, { message, intervals: [0], timeout: timeout(60) }).toBe(true)
   }
 
-  /** Waits for more frames from the engine. A paused page requests ten a second. */
+  /** Waits for more frames from the engine. A paused page requests ten a second after a change, then one a second. */
   async waitForFrames(count: number): Promise<void> {
     const goal = (await this.page.evaluate(() => engine.frames)) + count
     await this.page.waitForFunction((frames) => engine.frames >= frames, goal)

@@ -11,9 +11,7 @@ import type { WorkerRequest } from "../../protocol/protocol.ts"
 import { RemoteShard } from "../shards/remote-shard.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import type { Shard, ShardSetup } from "../shards/shard.ts"
-
-/** How long a world that keeps up with the wall clock sleeps: a fraction of an animation frame. */
-const idleMillis = 4
+import type { Visibility } from "./visibility.ts"
 
 /**
  * The most nodes that fit in one worker. One worker is two to four times faster, because messages between workers are
@@ -23,6 +21,7 @@ const nodesPerWorkerMax = 1_000
 
 /** Whether the page pings this worker, and replaces it if it stops answering. */
 let isWatched = false
+let isHidden = false
 
 provideQuickJs(() => {
   if (isWatched) self.postMessage({ type: "ping", blocked: true } satisfies Ping)
@@ -50,7 +49,11 @@ const env: WorkerEnvironment = {
     waiting.push(action)
     taskChannel.port2.postMessage(null)
   },
-  later: (action) => void setTimeout(action, idleMillis),
+  later(action, millis) {
+    const timer = setTimeout(action, millis)
+    return () => clearTimeout(timer)
+  },
+  isHidden: () => isHidden,
   // An iframe without an origin cannot start a second worker.
   workers: ({ nodes }) => (nodes > nodesPerWorkerMax && location.protocol !== "blob:" ? 2 : 1),
   openRemoteShards: openNodes,
@@ -85,9 +88,10 @@ function runManifestTest({ manifest, seeds }: ManifestTestRequest): void {
 
 self.onmessage = ({
   data,
-}: MessageEvent<WorkerRequest | OpenShardRequest | Ping | GradeRequest | ManifestTestRequest>) => {
+}: MessageEvent<WorkerRequest | OpenShardRequest | Ping | Visibility | GradeRequest | ManifestTestRequest>) => {
   if ("port" in data) serveNodes(data)
   else if (data.type === "ping") answerPing(data)
+  else if (data.type === "visibility") isHidden = data.hidden
   else if (data.type === "grade")
     void grade(data.scenario, data.submission, data.archive).then((row) => self.postMessage(row))
   else if (data.type === "test-manifest") runManifestTest(data)

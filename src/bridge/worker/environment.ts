@@ -8,8 +8,10 @@ export interface WorkerEnvironment {
   readonly wallMillis: () => number
   /** Calls back as soon as pending messages have been handled. */
   readonly soon: (action: () => void) => void
-  /** Calls back after a few milliseconds. Used while idle. */
-  readonly later: (action: () => void) => void
+  /** Calls back after a delay. Returns a function that cancels the call. */
+  readonly later: (action: () => void, millis: number) => () => void
+  /** Whether the page is in a hidden tab. */
+  readonly isHidden: () => boolean
   /** How many workers share a new world, this one included. */
   readonly workers: (topology: Topology) => number
   /** Opens the shards in the other workers. */

@@ -78,3 +78,11 @@ test("a timed exam can be submitted early, keeps its solutions secret and grades
   const text = JSON.stringify(page.last("result")?.result)
   expect(await grade(scenarioOf(timed), { file: "a", text })).toMatchObject({ status: "ok", points: 1 })
 })
+
+test("an exam's clock keeps running in a hidden tab", async () => {
+  const page = await startExam(examText)
+  const { now } = await page.frame()
+  page.isHidden = true
+  await run(page, 2)
+  expect((await page.frame()).now).toBe(now + seconds(2))
+})

@@ -69,6 +69,8 @@ export class Session {
   })
   #exam: Exam | undefined
   #running = false
+  /** Set while the world sleeps between slices: runs the next one now. */
+  #wake: (() => void) | undefined
   /** Whether the world has stopped, because an assertion failed or another world replaced it. */
   #stopped = false
   #queryQueue: Promise<unknown> = Promise.resolve()
@@ -123,6 +125,8 @@ export class Session {
   }
 
   handle(request: WorldRequest): void {
+    // A sleeping world first catches up with the wall clock, so that the request finds it at the current time.
+    this.#wake?.()
     this.#queue.enqueue(request)
   }
 
@@ -484,11 +488,22 @@ export class Session {
     const runSlice = (): void => {
       void this.#serially(() => this.#slice()).then((next) => {
         if (next === "more") return this.#env.soon(runSlice)
-        if (next === "rest") return this.#env.later(runSlice)
+        if (next === "rest") return this.#sleep(runSlice)
         this.#running = false
       })
     }
     this.#env.soon(runSlice)
+  }
+
+  #sleep(runSlice: () => void): void {
+    const wake = (): void => {
+      cancel?.()
+      this.#wake = undefined
+      runSlice()
+    }
+    const millis = this.#timing.sleepMillis
+    const cancel = millis === undefined ? undefined : this.#env.later(wake, millis)
+    this.#wake = wake
   }
 
   /**
@@ -497,15 +512,19 @@ export class Session {
    */
   async #slice(): Promise<"more" | "rest" | "done"> {
     const timing = this.#timing
+    // An exam's time limit keeps running in a hidden tab.
+    timing.setSuspended(this.#env.isHidden() && !this.#exam)
     const start = this.#env.wallMillis()
     for (let wall = start; wall - start < sliceMillis; wall = this.#env.wallMillis()) {
       if (this.#stopped || !timing.isRunning) return "done"
       const chain = timing.isFollowing ? await this.#history.chain() : undefined
       const target = timing.target(this.#history.now, chain)
       if (target === undefined) continue
-      const atTarget = !(await this.#history.advance(target, eventsPerPoll))
+      const stop = timing.nextStop(target, this.#history.nextAt)
+      const atStop = !(await this.#history.advance(stop, eventsPerPoll))
+      const atTarget = atStop && stop === target
       this.#drain()
-      const seen = this.#observed.poll(atTarget)
+      const seen = this.#observed.poll(atStop)
       if (this.#observed.scenarioRuns.pauses()) timing.halt(this.#history.now)
       const { isSkipping } = timing
       const missed = timing.arrived(this.#history.now, atTarget, seen)

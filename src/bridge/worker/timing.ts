@@ -3,6 +3,7 @@ import { nextOnGrid, type Micros } from "../../base/time.ts"
 import { headStart } from "../../cluster/epoch.ts"
 import { ChainFollower, type CausalChain } from "../observers/causal-chain.ts"
 import { Pacer } from "./pacer.ts"
+import { SuspendableClock } from "./suspendable-clock.ts"
 import type { Frame } from "../../protocol/protocol.ts"
 import type { FastForward } from "../../protocol/time.ts"
 
@@ -20,11 +21,18 @@ interface Skip extends FastForward {
 /** The interval between tests of a condition. */
 const pollInterval = 100_000 as Micros
 
+/** The wall time between checks of a playing world's state, such as whether its scenario asks for a pause. */
+const tickMillis = 4
+/** The longest that a playing world sleeps. Every request wakes it, so the page never sees it lag. */
+const sleepMillisMax = 250
+/** How far a world may lag after its sleep and still catch up. */
+const behindMillisMax = sleepMillisMax + 100
+
 /**
  * Decides how far to run, in one mode at a time: playing at the learner's speed, skipping, or following a causal chain.
  */
 export class Timing {
-  readonly #wallMillis: () => number
+  readonly #clock: SuspendableClock
   readonly #pacer: Pacer
   #speed = 1
   #skip: Skip | undefined
@@ -32,9 +40,9 @@ export class Timing {
 
   /** `start` is the initial fast-forward of a newly opened world. */
   constructor(wallMillis: () => number, now: Micros, start: FastForward) {
-    this.#wallMillis = wallMillis
+    this.#clock = new SuspendableClock(wallMillis)
     this.#skip = { ...start, to: "moment" }
-    this.#pacer = new Pacer(wallMillis(), now)
+    this.#pacer = new Pacer(this.#clock.millis, now, behindMillisMax)
   }
 
   /** Whether the world should run. */
@@ -58,6 +66,24 @@ export class Timing {
 
   get isFollowing(): boolean {
     return this.#follow !== undefined
+  }
+
+  /** How long to sleep after catching up with the wall clock. Undefined if only a request can end the sleep. */
+  get sleepMillis(): number | undefined {
+    if (this.#clock.isSuspended) return undefined
+    if (this.#skip || this.#follow) return tickMillis
+    return Math.max(tickMillis, sleepMillisMax / Math.max(1, this.#speed))
+  }
+
+  /** Where to stop on the way to `target`, so that a world that catches up after a sleep is still checked every tick. */
+  nextStop(target: Micros, nextEventAt: Micros): Micros {
+    if (this.#skip || this.#follow) return target
+    return Math.min(target, nextEventAt + Math.ceil(tickMillis * 1000 * this.#speed)) as Micros
+  }
+
+  /** Stops or restarts everything that runs on the wall clock, without changing the mode. A skip continues. */
+  setSuspended(suspended: boolean): void {
+    this.#clock.setSuspended(suspended)
   }
 
   /** The playback fields of a frame. */
@@ -112,7 +138,7 @@ export class Timing {
       condition: { holds, next: nextOnGrid(0 as Micros, pollInterval, now) },
       paced: speed !== undefined,
     }
-    this.#pacer.set(speed !== undefined, speed ?? this.#speed, this.#wallMillis(), now)
+    this.#pacer.set(speed !== undefined, speed ?? this.#speed, this.#clock.millis, now)
   }
 
   /**
@@ -124,7 +150,7 @@ export class Timing {
     if (this.#skip?.to === "moment") return
     const resume = this.#follow?.resume ?? this.#skip?.resume ?? this.#pacer.playing
     this.#skip = undefined
-    this.#follow = { follower: new ChainFollower(this.#wallMillis(), this.#speed), resume, pace: 0, until: now }
+    this.#follow = { follower: new ChainFollower(this.#clock.millis, this.#speed), resume, pace: 0, until: now }
   }
 
   /** Called after an action. Starts following it if requested, unless paused or skipping. */
@@ -137,7 +163,7 @@ export class Timing {
    * has ended.
    */
   target(now: Micros, chain: CausalChain | undefined): Micros | undefined {
-    const wall = this.#wallMillis()
+    const wall = this.#clock.millis
     if (this.#skip)
       return Math.min(
         this.#skip.until,
@@ -166,10 +192,10 @@ export class Timing {
   ): "interesting" | "busy" | undefined {
     const skip = this.#skip
     if (!skip) {
-      if (!this.#follow && this.#pacer.playing) this.#pacer.arrived(this.#wallMillis(), now)
+      if (!this.#follow && this.#pacer.playing) this.#pacer.arrived(this.#clock.millis, now)
       return undefined
     }
-    if (skip.paced) this.#pacer.arrived(this.#wallMillis(), now)
+    if (skip.paced) this.#pacer.arrived(this.#clock.millis, now)
     const condition =
       atTarget && skip.condition && now >= Math.min(skip.condition.next, skip.until) ? skip.condition : undefined
     const found =
@@ -189,6 +215,6 @@ export class Timing {
 
   #settle(playing: boolean, now: Micros): void {
     this.#follow = undefined
-    this.#pacer.set(playing, this.#speed, this.#wallMillis(), now)
+    this.#pacer.set(playing, this.#speed, this.#clock.millis, now)
   }
 }

@@ -22,21 +22,14 @@ import type {
 } from "../../protocol/protocol.ts"
 import type { ExamResult } from "../../protocol/grading.ts"
 import type { FailureImpactResponse, FailureImpactRequest } from "../../protocol/failure-impact.ts"
-import {
-  headStart,
-  type Compared,
-  type Explained,
-  type FastForward,
-  type Saved,
-  type Source,
-} from "../../protocol/time.ts"
+import { type Compared, type Explained, type FastForward, type Saved, type Source } from "../../protocol/time.ts"
 import type { Files } from "../../lessons/contract.ts"
 import type { Question } from "../../why/contract.ts"
 import { subjectOf } from "../state/selection.ts"
 import { settings } from "../state/settings.ts"
 import { whyRefused } from "../text.ts"
 import { speedAway, traceSpeedMin } from "../timeline/speed.ts"
-import { FrameScheduler } from "./frame-scheduler.ts"
+import { FrameScheduler, isBooting } from "./frame-scheduler.ts"
 import { ModelClock } from "./model-clock.ts"
 import { shownHops } from "./packet-categories.ts"
 import { PendingRequests, type CommandResult, type OutputListener, type RunOptions } from "./pending-requests.ts"
@@ -75,14 +68,8 @@ const frameScheduler = new FrameScheduler(() => {
   if (!world.getState().booted || world.getState().failed) return
   watched = [...new Set([...watchedBy(settings.getState().selection), ...[...watches].flatMap(({ keys }) => keys)])]
   handle?.requestFrame(watched, diagram)
-}, isBooting)
+}, world.getState)
 settings.subscribe(() => frameScheduler.soon())
-
-/** Whether the cluster is fast-forwarding through its first minute. */
-function isBooting(): boolean {
-  const { now, skipping } = world.getState()
-  return skipping && now < headStart
-}
 
 /**
  * Listens to the engine and starts requesting frames. Every request triggers a frame, so that its effect shows at once.
@@ -344,7 +331,7 @@ function applyFrame(frame: Frame): void {
   const before = world.getState()
   // After a rewind or a branch switch, the messages in flight were never sent.
   if (frame.now < before.now || frame.branch !== before.branch) traffic.clear()
-  const hops = isBooting() ? [] : shownHops(frame.hops, settings.getState().hiddenPackets)
+  const hops = isBooting(before) ? [] : shownHops(frame.hops, settings.getState().hiddenPackets)
   traffic.take(hops, frame.now, wallMillis)
   world.setState((state) => merge(state, frame, new Set(watched)))
   updateFiles(frame.files)
@@ -353,13 +340,16 @@ function applyFrame(frame: Frame): void {
 }
 
 /**
- * Whether the next frame will differ by more than the time. A skip is too fast to watch, and finishes sooner with fewer
- * frames.
+ * Whether to request the next frame at once, because it will differ by more than the time. A skip is too fast to watch,
+ * and finishes sooner with fewer frames.
  */
 function needsNextFrame({ playing, skipping, following }: Frame, before: World): boolean {
   if (skipping) return false
-  const travels = playing && (following.on || traffic.flying.length > 0 || before.speed < traceSpeedMin)
-  return travels || !onlyTimePassed(before, world.getState())
+  const after = world.getState()
+  if (!playing) return !onlyTimePassed(before, after)
+  if (following.on || after.speed < traceSpeedMin) return true
+  // Heartbeats, revisions and user traffic change all the time, and can wait for the next poll.
+  return after.pods !== before.pods || after.lines !== before.lines || after.playing !== before.playing
 }
 
 /** The keys of the objects that the inspector shows for a selection. */

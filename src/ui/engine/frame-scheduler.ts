@@ -1,35 +1,61 @@
-/**
- * The idle polling interval. The clock's last digit changes this often, and updates during a skip are unreadable if
- * they come faster.
- */
-const idleMillis = 100
+import { headStart } from "../../protocol/time.ts"
+import type { World } from "./world.ts"
+
+/** The polling interval after a change, and at high speeds, where faster updates would be unreadable. */
+const activeMillis = 100
+/** How many polls at that interval follow a change, so that its effects, such as a command's output, show promptly. */
+const activePolls = 10
+/** The interval while only routine things happen in real time, such as heartbeats and user traffic. */
+const routineMillis = 250
+/** A paused world changes only on request. */
+const pausedMillis = 1_000
 /** A new cluster's first minute takes about a second, and drawing each step of it would take longer than that. */
-const bootIdleMillis = 600
+const bootMillis = 600
+
+export type Playback = Pick<World, "now" | "playing" | "skipping" | "speed">
+
+/** Whether the cluster is fast-forwarding through its first minute. */
+export const isBooting = ({ now, skipping }: Playback): boolean => skipping && now < headStart
 
 /**
- * Schedules frame requests: on the next animation frame while something changes, and otherwise after an idle interval.
- * An animation frame costs the browser work even if nothing has changed.
+ * Schedules frame requests: on the next animation frame while something changes, and otherwise after an interval that
+ * depends on the playback. An animation frame costs the browser work even if nothing has changed.
  */
 export class FrameScheduler {
   readonly #poll: () => void
-  readonly #isBooting: () => boolean
+  readonly #playback: () => Playback
   #isScheduled = false
+  #pollsSinceChange = 0
   #idleTimer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(poll: () => void, isBooting: () => boolean) {
-    this.#isBooting = isBooting
+  constructor(poll: () => void, playback: () => Playback) {
+    this.#playback = playback
     this.#poll = poll
   }
 
-  /** Requests a frame on the next animation frame. */
+  /** Requests a frame on the next animation frame, because something has changed. */
   soon(): void {
+    this.#pollsSinceChange = 0
+    this.#schedule()
+  }
+
+  #schedule(): void {
     clearTimeout(this.#idleTimer)
     if (this.#isScheduled) return
     this.#isScheduled = true
     requestAnimationFrame(() => {
       this.#isScheduled = false
-      this.#idleTimer = setTimeout(() => this.soon(), this.#isBooting() ? bootIdleMillis : idleMillis)
+      this.#idleTimer = setTimeout(() => this.#schedule(), this.#intervalMillis())
+      this.#pollsSinceChange++
       this.#poll()
     })
+  }
+
+  #intervalMillis(): number {
+    const playback = this.#playback()
+    if (isBooting(playback)) return bootMillis
+    if (playback.skipping || this.#pollsSinceChange < activePolls) return activeMillis
+    if (!playback.playing) return pausedMillis
+    return playback.speed > 1 ? activeMillis : routineMillis
   }
 }

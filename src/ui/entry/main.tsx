@@ -1,5 +1,6 @@
 import { openEngine } from "../../bridge/worker/handle.ts"
 import { startWorker } from "../../bridge/worker/start-worker.ts"
+import { reportVisibility } from "../../bridge/worker/visibility.ts"
 import { claimCluster } from "../saved-clusters/claim.ts"
 import { isLive } from "../state/is-live.ts"
 import "../style.css"
@@ -7,7 +8,7 @@ import "../style.css"
 if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLivePage())
 else {
   // Start the worker and look up the saved cluster while the browser is still loading the page's code.
-  const engine = openEngine(startWorker)
+  const engine = openEngine(() => reportVisibility(startWorker()))
   const claimed = claimCluster()
   void import("./start.tsx").then(({ startPage }) => startPage(engine, claimed))
 }

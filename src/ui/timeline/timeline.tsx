@@ -162,7 +162,7 @@ function EventNumber() {
 function Elapsed() {
   const t = useText()
   const shown = useWorld(({ now, playing, following, speed }) =>
-    elapsedText(now, !playing || following.on || speed < 0.02 ? 6 : speed <= 1 ? 1 : 0),
+    elapsedText(now, !playing || following.on || speed < 0.02 ? 6 : speed < 1 ? 1 : 0),
   )
   return (
     <span

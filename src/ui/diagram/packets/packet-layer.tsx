@@ -13,6 +13,8 @@ import { readPalette, type Palette } from "./palette.ts"
 
 /** How near to a message a click must be, in pixels. */
 const clickReach = 8
+/** Traces fade in steps, because each step repaints the whole canvas. */
+const fadeStepMillis = 100
 
 /** Messages between components, on a canvas over a view's cards. Clicking one asks why it was sent. */
 export function PacketLayer({ geometry }: { readonly geometry: Geometry }) {
@@ -39,6 +41,7 @@ function animate(canvas: HTMLCanvasElement, geometry: Geometry): () => void {
   let context: CanvasRenderingContext2D | null = null
   let palette: Palette | undefined
   let frame = 0
+  let fadeTimer: ReturnType<typeof setTimeout> | undefined
   let isBlank = true
   const hasTraces = (): boolean => [...traffic.traces.values()].some(({ from, to }) => lanes.between(from, to))
   const schedule = (): void => {
@@ -51,7 +54,9 @@ function animate(canvas: HTMLCanvasElement, geometry: Geometry): () => void {
     palette ??= readPalette(canvas)
     if (context) paint(context, geometry, lanes, palette, wallMillis)
     isBlank = !hasTraces() && visibleHops().length === 0
-    if (hasTraces() || world.getState().playing) schedule()
+    clearTimeout(fadeTimer)
+    if (world.getState().playing && visibleHops().length > 0) schedule()
+    else if (hasTraces()) fadeTimer = setTimeout(schedule, fadeStepMillis)
   }
   const onClick = (event: MouseEvent): void => {
     const { x, y } = canvas.getBoundingClientRect()
@@ -69,6 +74,7 @@ function animate(canvas: HTMLCanvasElement, geometry: Geometry): () => void {
   schedule()
   return () => {
     cancelAnimationFrame(frame)
+    clearTimeout(fadeTimer)
     if (!isBlank) context?.clearRect(0, 0, geometry.width, geometry.height)
     content?.removeEventListener("click", onClick, true)
     for (const stop of stops) stop()

@@ -1,3 +1,4 @@
+import { useEffect, useRef } from "react"
 import { useWorld } from "../../engine/world.ts"
 import { useFocus } from "../focus.ts"
 import { arrowheadOf, pathOf, type Wire } from "./wire.ts"
@@ -10,7 +11,6 @@ function colourOf({ state, requests, colour }: Wire): string {
 /** Draws wires. Pointing at a box fades the wires that do not touch it. Cards describe the same edges in words. */
 export function Wires({ wires }: { readonly wires: readonly Wire[] }) {
   const hovered = useFocus((state) => state.hovered)
-  const playing = useWorld((state) => state.playing)
   const isHovered = ({ from, to }: Wire): boolean => from === hovered || to === hovered
   const fades = wires.some(isHovered)
   const busy = wires.filter((wire) => wire.requests && (!fades || isHovered(wire)))
@@ -57,20 +57,38 @@ export function Wires({ wires }: { readonly wires: readonly Wire[] }) {
           </g>
         )
       })}
-      {/* One animation moves all dots, so that they coincide where wires share a trunk. */}
-      {busy.length > 0 && (
-        <g
-          strokeWidth="6.5"
-          strokeLinecap="round"
-          strokeDasharray="0 36"
-          strokeDashoffset="-14"
-          className={playing ? "diagram-requests" : ""}
-        >
-          {busy.map((wire) => (
-            <path key={`${wire.from} ${wire.to}`} d={pathOf(wire.points)} stroke={colourOf(wire)} />
-          ))}
-        </g>
-      )}
+      {busy.length > 0 && <RequestDots wires={busy} />}
     </svg>
+  )
+}
+
+const dotSpacing = 36
+const dotStep = 6
+const dotStepMillis = 100
+
+/**
+ * Dots that move along wires with requests. They share one offset, so that they coincide where wires share a trunk. A
+ * timer moves them, because a CSS animation keeps the browser busy on every frame, even between its steps.
+ */
+function RequestDots({ wires }: { readonly wires: readonly Wire[] }) {
+  const group = useRef<SVGGElement>(null)
+  const offset = useRef(14)
+  const playing = useWorld((state) => state.playing)
+  useEffect(() => {
+    if (!playing) return undefined
+    const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")
+    const timer = setInterval(() => {
+      if (document.hidden || reducedMotion.matches) return
+      offset.current = (offset.current + dotStep) % dotSpacing
+      group.current?.setAttribute("stroke-dashoffset", String(-offset.current))
+    }, dotStepMillis)
+    return () => clearInterval(timer)
+  }, [playing])
+  return (
+    <g ref={group} strokeWidth="6.5" strokeLinecap="round" strokeDasharray={`0 ${dotSpacing}`} strokeDashoffset="-14">
+      {wires.map((wire) => (
+        <path key={`${wire.from} ${wire.to}`} d={pathOf(wire.points)} stroke={colourOf(wire)} />
+      ))}
+    </g>
   )
 }

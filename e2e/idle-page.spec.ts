@@ -1,0 +1,76 @@
+// What the page does while nobody uses it. The tests count work per simulated second, so a slow machine does less.
+import type { Page } from "@playwright/test"
+import { expect, test } from "./support/fixtures.ts"
+import { setTabHidden } from "./support/hidden-tab.ts"
+import { elapsedSeconds } from "./support/page.ts"
+
+test.use({ storageState: { cookies: [], origins: [] }, reducedMotion: "no-preference" })
+
+interface Work {
+  frames: number
+  commits: number
+  animationFrames: number
+  /** The simulated seconds of the last frame. */
+  now: number
+}
+
+declare const work: Work
+
+/** Runs in the page before its own scripts. */
+function countWork(): void {
+  Object.assign(globalThis, {
+    work: { frames: 0, commits: 0, animationFrames: 0, now: 0 },
+    // React reports each commit to this hook, also in production.
+    __REACT_DEVTOOLS_GLOBAL_HOOK__: { supportsFiber: true, inject: () => 1, onCommitFiberRoot: () => work.commits++ },
+  })
+  const request = requestAnimationFrame
+  globalThis.requestAnimationFrame = (callback) => {
+    work.animationFrames++
+    return request(callback)
+  }
+  globalThis.Worker = class extends Worker {
+    constructor(...parameters: ConstructorParameters<typeof Worker>) {
+      super(...parameters)
+      this.addEventListener("message", ({ data }: MessageEvent<{ type: string; now: number }>) => {
+        if (data.type === "frame") Object.assign(work, { frames: work.frames + 1, now: data.now / 1e6 })
+      })
+    }
+  }
+}
+
+/** The counts once the simulation has reached this time. */
+async function workAt(page: Page, time: number): Promise<Work> {
+  const counts = await page.waitForFunction((goal) => work.now >= goal && { ...work }, time, { polling: 100 })
+  return (await counts.jsonValue()) as Work
+}
+
+test("a waiting lesson draws a few frames a second, and stops its clock in a hidden tab", async ({ page }) => {
+  await page.addInitScript(countWork)
+  await page.goto("/")
+  await expect(page.getByTestId("wish")).toBeVisible()
+  const before = await workAt(page, (await workAt(page, 0)).now + 2)
+  const after = await workAt(page, before.now + 4)
+  const perSecond = (count: keyof Work): number => (after[count] - before[count]) / (after.now - before.now)
+  expect(perSecond("frames")).toBeLessThan(8)
+  expect(perSecond("commits")).toBeLessThan(12)
+  expect(perSecond("animationFrames")).toBeLessThan(25)
+  const endless = (): number =>
+    document.getAnimations().filter(({ effect }) => effect?.getTiming().iterations === Infinity).length
+  expect(await page.evaluate(endless)).toBe(0)
+
+  // The worker's own tests cover the stopped clock.
+  const lastReport = page
+    .workers()[0]
+    ?.evaluate(
+      () =>
+        new Promise((resolve) =>
+          self.addEventListener("message", ({ data }) => data.type === "visibility" && resolve(data.hidden)),
+        ),
+    )
+  await page.workers()[0]?.evaluate(() => undefined)
+  await setTabHidden(page, true)
+  expect(await lastReport).toBe(true)
+  const hiddenAt = await elapsedSeconds(page)
+  await setTabHidden(page, false)
+  await expect.poll(() => elapsedSeconds(page)).toBeGreaterThan(hiddenAt + 1)
+})
