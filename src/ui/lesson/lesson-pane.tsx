@@ -10,6 +10,7 @@ import { useLessonStore } from "./lesson-store.ts"
 import { LessonView } from "./lesson-view.tsx"
 import { notStarted, useProgress, type LessonRecord } from "./progress.ts"
 import { closeLesson, openLessonNamed } from "./lesson-runner.ts"
+import { OpeningText } from "./opening-text.tsx"
 import { Restart } from "./restart.tsx"
 import { CoursePage } from "../course/course-page.tsx"
 import { lessonsIn, useLibrary } from "../course/library.ts"
@@ -45,6 +46,7 @@ export function LessonPane() {
         data-lesson
       >
         {problems.length > 0 && <Problems problems={problems} />}
+        {lesson && preparing && lessonRecord.walk.open === 0 && <OpeningText lesson={lesson} />}
         {preparing && (
           <Waiting
             text={t(lesson ? "lesson>setting" : "lesson>reading")}

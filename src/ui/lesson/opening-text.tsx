@@ -1,0 +1,15 @@
+import type { Lesson } from "../../lessons/contract.ts"
+import { Blocks, type Values } from "./words.tsx"
+
+const noValues: Values = new Map()
+
+/** The text that a lesson opens with, to read while its cluster is set up. Its links and buttons do not work yet. */
+export function OpeningText({ lesson }: { readonly lesson: Lesson }) {
+  const [first] = lesson.steps
+  if (first?.type !== "words") return null
+  return (
+    <div inert className="grid gap-3 px-4 pt-3 text-[13.5px] leading-[21px]" data-testid="opening-text">
+      <Blocks blocks={first.blocks} values={noValues} />
+    </div>
+  )
+}
