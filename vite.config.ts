@@ -5,6 +5,7 @@ import { defineConfig, type Plugin } from "vite"
 import { generate } from "./src/tools/generate/generate.ts"
 import { recordPackages } from "./src/tools/licenses/bundled-packages.ts"
 import { site } from "./src/tools/site.ts"
+import { startupChunks } from "./src/tools/startup-chunks.ts"
 
 generate()
 
@@ -24,12 +25,13 @@ export default defineConfig({
     rolldownOptions: {
       checks: { pluginTimings: false },
       input: ["index.html", "frame.html"],
+      output: { codeSplitting: startupChunks() },
     },
   },
   // One file: WebKit evaluates a worker's entry module a second time when a lazy chunk imports from it.
   worker: {
     format: "es",
-    plugins: () => [recordPackages(packages)],
+    plugins: () => [schemasOnDemand(), recordPackages(packages)],
     rolldownOptions: { checks: { pluginTimings: false }, output: { codeSplitting: false } },
   },
   // monaco-yaml's worker imports a path that monaco-editor removed in 0.55.
@@ -69,5 +71,15 @@ function looserPolicyWhileDeveloping(): Plugin {
       html
         .replace("script-src 'self'", "script-src 'self' 'unsafe-inline'")
         .replace("connect-src 'none'", "connect-src 'self'"),
+  }
+}
+
+/** Makes the engine download the OpenAPI schemas when it first needs them, instead of containing them. */
+function schemasOnDemand(): Plugin {
+  const replacement = fileURLToPath(new URL("src/bridge/worker/download-schemas.ts", import.meta.url))
+  return {
+    name: "schemas-on-demand",
+    enforce: "pre",
+    resolveId: { filter: { id: /\/read-schemas\.ts$/ }, handler: () => replacement },
   }
 }

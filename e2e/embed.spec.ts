@@ -4,6 +4,7 @@ import { examplesIn } from "../src/testing/guide.ts"
 import { EngineDriver, skipSlowMotion } from "./support/engine-driver.ts"
 import { defaultScript, frameOf, openDocumentation, podsIn } from "./support/host-page.ts"
 import { diagramItem } from "./support/page.ts"
+import { Terminal } from "./support/terminal.ts"
 import { timeout } from "./support/timeout.ts"
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
@@ -146,13 +147,17 @@ test("the embedding guide's example page reveals its next section when the exerc
 test.describe("offline", () => {
   test.use({ serviceWorkers: "allow" })
   test("the page reloads, and its lazily loaded panes work", async ({ page, context }) => {
-    await EngineDriver.open(page)
+    const cluster = await EngineDriver.open(page)
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { timeout: timeout(90) })
     await context.setOffline(true)
     await page.reload()
     await expect(diagramItem(page, "node-1")).toHaveAccessibleName(/Node status: Ready/)
     await page.getByTestId("tab-terminal").click()
     await expect(page.locator(".xterm-screen")).toBeVisible()
+    const terminal = new Terminal(page, cluster)
+    await terminal.focus()
+    await terminal.run("kubectl explain pod.spec.nodeName")
+    await expect(page.getByTestId("terminal")).toContainText("assign-pod-node")
     await page.getByTestId("lessons").click()
     await page.getByTestId("random-drill").click()
     await expect(page.getByTestId("play-scenario")).toBeVisible()

@@ -72,6 +72,7 @@ export const failure = {
   lost: "The simulator failed to load, or the browser stopped it. Try reloading the page.",
   interpreter:
     "The JavaScript interpreter for operators could not be downloaded. Check your connection, then try again.",
+  schemas: "The OpenAPI schemas could not be downloaded. Check your connection, then try again.",
   retry: "Try again",
   withoutOperator: "Rewind and discard later changes",
   seed: "Seed",

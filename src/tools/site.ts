@@ -154,9 +154,12 @@ async function writeSandboxed(
       ),
   )
   write("sandboxed-engine.js", await classic(join(folder, "assets", engine), plugins))
-  const quickJs = assets.find((name) => /^quickjs.*\.wasm$/.test(name))
-  if (quickJs === undefined) throw new Error("the interpreter for operators was not built")
-  write("sandboxed-quickjs.js", `self.quickJsBase64 = "${asset(quickJs).toString("base64")}"\n`)
+  const downloads = { "sandboxed-quickjs.js": /^quickjs.*\.wasm$/, "sandboxed-schemas.js": /^openapi-schemas.*\.json$/ }
+  for (const [script, pattern] of Object.entries(downloads)) {
+    const file = assets.find((name) => pattern.test(name))
+    if (file === undefined) throw new Error(`the content of ${script} was not built`)
+    write(script, `self.downloadedBase64 = "${asset(file).toString("base64")}"\n`)
+  }
   write("sandboxed.js", await classic(join(root, "src/ui/entry/sandboxed.tsx"), [lean, ...plugins]))
   const classicTags = '<link rel="stylesheet" href="assets/sandboxed.css" /><script defer src="sandboxed.js"></script>'
   write(

@@ -1,5 +1,6 @@
 import type { Json } from "../../base/json.ts"
-import { schemas, contentHash } from "./schemas.ts"
+import { readSchemas } from "./read-schemas.ts"
+import { contentHash } from "./schemas.ts"
 
 /** An OpenAPI v3 schema. */
 export interface Schema {
@@ -30,8 +31,8 @@ export interface SchemaTexts {
   readonly contentHash: string
 }
 
-/** About a megabyte of JSON, parsed on first use. */
+/** About a megabyte of JSON, read on first use. */
 const read: SchemaTexts[] = []
 
 export const schemaTexts = (): SchemaTexts =>
-  (read[0] ??= { schemas: JSON.parse(schemas) as SchemaTexts["schemas"], contentHash })
+  (read[0] ??= { schemas: JSON.parse(readSchemas()) as SchemaTexts["schemas"], contentHash })

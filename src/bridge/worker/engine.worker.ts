@@ -4,6 +4,7 @@ import { grade } from "../grading/grade.ts"
 import type { GradeRequest } from "../../protocol/grading.ts"
 import type { ManifestTestResponse, ManifestTestRequest } from "../../protocol/resilience.ts"
 import { Dispatcher } from "./dispatcher.ts"
+import { onBlocked } from "./download.ts"
 import { downloadQuickJs } from "./download-quickjs.ts"
 import type { Ping } from "./handle.ts"
 import { serveNodes, type OpenShardRequest } from "../shards/nodes-worker.ts"
@@ -23,13 +24,9 @@ const nodesPerWorkerMax = 1_000
 let isWatched = false
 let isHidden = false
 
-provideQuickJs(() => {
-  if (isWatched) self.postMessage({ type: "ping", blocked: true } satisfies Ping)
-  try {
-    return downloadQuickJs()
-  } finally {
-    if (isWatched) self.postMessage({ type: "ping" } satisfies Ping)
-  }
+provideQuickJs(downloadQuickJs)
+onBlocked((isBlocked) => {
+  if (isWatched) self.postMessage({ type: "ping", ...(isBlocked && { blocked: true }) } satisfies Ping)
 })
 
 const taskChannel = new MessageChannel()

@@ -1,6 +1,6 @@
 // Writes src/api/openapi/schemas.ts: the OpenAPI v3 schemas of all types, with Kubernetes' own descriptions and merge
-// strategies. The API server's OpenAPI documents and `kubectl explain` are built from it. It is not committed, and the
-// engine loads it only when a document is requested.
+// strategies. The API server's OpenAPI documents and `kubectl explain` are built from it. It is not committed. The
+// site serves the same schemas as openapi-schemas.json, which its engine downloads when a document is first requested.
 import { createHash } from "node:crypto"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
@@ -12,12 +12,14 @@ import type { Documentation, Field, Type } from "./models.ts"
 type Schema = Readonly<Record<string, unknown>>
 
 const output = fileURLToPath(new URL("../../api/openapi/schemas.ts", import.meta.url))
+const jsonOutput = fileURLToPath(new URL("../../api/openapi/openapi-schemas.json", import.meta.url))
 
 /** Writes the schemas, unless the existing ones have the same stamp. */
 export function generateOpenApiSchemas(stamp: string): void {
   const head = `// ${stamp}\n`
-  if (existsSync(output) && readFileSync(output, "utf8").startsWith(head)) return
+  if (existsSync(jsonOutput) && existsSync(output) && readFileSync(output, "utf8").startsWith(head)) return
   const schemas = JSON.stringify(allSchemas())
+  writeFileSync(jsonOutput, schemas)
   // Clients see this hash, so it must not change with the generator's sources as the stamp does.
   const contentHash = createHash("sha256").update(schemas).digest("hex")
   writeFileSync(

@@ -17,7 +17,10 @@ import type { DiagramView } from "../../lessons/contract.ts"
 
 const loading = { placeholder: "views>loading" } as const
 const Menu = lazyComponent(async () => (await import("./menu.tsx")).Menu)
-const Overview = lazyComponent(async () => (await import("./overview/overview.tsx")).Overview, loading)
+const Overview = lazyComponent(async () => (await import("./overview/overview.tsx")).Overview, {
+  ...loading,
+  heavy: true,
+})
 const SideBySide = lazyComponent(async () => (await import("../compare/side-by-side.tsx")).SideBySide, loading)
 
 const views: Readonly<Record<DiagramView, ComponentType>> = {

@@ -1,5 +1,5 @@
 import { OctagonAlert, X } from "lucide-react"
-import { interpreterUnavailable } from "../../protocol/interpreter.ts"
+import { failedDownloadIn, type Download } from "../../protocol/downloads.ts"
 import type { Failed } from "../../protocol/protocol.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
@@ -16,6 +16,7 @@ export function Failure() {
   const t = useText()
   const failed = useWorld((state) => state.failed)
   if (!failed) return null
+  const download = failedDownloadIn(failed.message)
   return (
     <div
       role="alert"
@@ -27,21 +28,17 @@ export function Failure() {
           <OctagonAlert size={18} aria-hidden="true" className="text-failed" />
           {t("failure>title")}
         </h2>
-        {failed.message.includes(interpreterUnavailable) ? (
-          <FailedDownload failed={failed} />
-        ) : (
-          <InternalError failed={failed} />
-        )}
+        {download ? <FailedDownload failed={failed} download={download} /> : <InternalError failed={failed} />}
       </div>
     </div>
   )
 }
 
-function FailedDownload({ failed }: { readonly failed: Failed }) {
+function FailedDownload({ failed, download }: { readonly failed: Failed; readonly download: Download }) {
   const t = useText()
   return (
     <>
-      <p className="mt-2 text-muted">{t("failure>interpreter")}</p>
+      <p className="mt-2 text-muted">{t(download === "schemas" ? "failure>schemas" : "failure>interpreter")}</p>
       <div className="mt-5 flex flex-wrap gap-2">
         <button type="button" className={primaryButton} onClick={() => void tryAgain()}>
           {t("failure>retry")}

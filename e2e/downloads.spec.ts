@@ -1,0 +1,39 @@
+// What the page downloads, and when.
+import type { Page } from "@playwright/test"
+import { EngineDriver } from "./support/engine-driver.ts"
+import { expect, test } from "./support/fixtures.ts"
+import { Terminal } from "./support/terminal.ts"
+
+const onDemand = /monaco|yaml\.worker|kubernetes-schema|openapi-schemas|quickjs|terminal-view|overview/
+
+function recordRequests(page: Page): readonly string[] {
+  const urls: string[] = []
+  page.context().on("request", (request) => urls.push(request.url()))
+  return urls
+}
+
+test.describe("a first visit", () => {
+  test.use({ storageState: { cookies: [], origins: [] } })
+
+  test("needs at most 40 requests, and none for rarely used code", async ({ page }) => {
+    // Later requests are held back, so prefetching cannot add to the count, and a lesson that needed them would hang.
+    const urls = recordRequests(page)
+    let count = 0
+    await page.route("**", (route) => (++count <= 40 ? route.continue() : undefined))
+    await page.goto("/")
+    await expect(page.getByTestId("grant")).toBeVisible()
+    await expect(page.getByTestId("wish")).toBeVisible()
+    expect(urls.filter((url) => onDemand.test(url))).toEqual([])
+  })
+})
+
+test("the OpenAPI schemas are downloaded when a command first needs them", async ({ page }) => {
+  const urls = recordRequests(page)
+  const downloads = (): number => urls.filter((url) => url.includes("openapi-schemas")).length
+  const terminal = await new Terminal(page, await EngineDriver.open(page)).open()
+  await terminal.run("kubectl create deployment web --image=nginx -o yaml --dry-run=client | kubectl apply -f -")
+  expect(downloads()).toBe(0)
+  await terminal.run("kubectl explain pod.spec.nodeName")
+  await expect(page.getByTestId("terminal")).toContainText("assign-pod-node")
+  expect(downloads()).toBe(1)
+})

@@ -1,0 +1,47 @@
+// Groups the modules that a visit needs at once into a few files. The bundler's default is a file for each combination
+// of lazy importers, which made a hundred requests.
+import { fileURLToPath } from "node:url"
+import { normalizePath, type Rolldown } from "vite"
+
+const sourcePath = (path: string): string => normalizePath(fileURLToPath(new URL(`../${path}`, import.meta.url)))
+
+type Roots = Readonly<Record<string, readonly string[]>>
+
+const entryPoints: Roots = { main: ["ui/entry/main.tsx"], frame: ["ui/entry/frame.tsx"] }
+
+/** The modules that are loaded at the start of a visit, by stage. Each stage has loaded the earlier ones. */
+const stages: readonly Roots[] = [
+  entryPoints,
+  { page: ["ui/entry/start.tsx"], embed: ["ui/embedded/start.tsx"], live: ["ui/live/start.tsx"] },
+  { lesson: ["ui/lesson/learning-pane.tsx", "ui/lesson/lesson-runner.ts"] },
+]
+
+type Graph = Pick<Rolldown.ChunkingContext, "getModuleInfo">
+
+/** The modules that these import, directly or indirectly, without dynamic imports. */
+function importedBy(roots: readonly string[], graph: Graph): ReadonlySet<string> {
+  const found = new Set(roots.map(sourcePath))
+  for (const id of found) for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) found.add(imported)
+  return found
+}
+
+/** Names each module's chunk after the roots that import it, so that no page loads a module that only another needs. */
+function chunkNames(graph: Graph): ReadonlyMap<string, string> {
+  const names = new Map<string, string>()
+  for (const stage of stages) {
+    const importers = new Map<string, readonly string[]>()
+    for (const [name, roots] of Object.entries(stage))
+      for (const id of importedBy(roots, graph)) importers.set(id, [...(importers.get(id) ?? []), name])
+    for (const [id, roots] of importers) if (!names.has(id)) names.set(id, roots.join("-"))
+  }
+  // Importing an entry point starts its page, so it must not share a chunk with modules that other pages import.
+  for (const path of Object.values(entryPoints).flat()) names.delete(sourcePath(path))
+  return names
+}
+
+/** The `codeSplitting` option of the site's build. Other modules are split as usual. */
+export function startupChunks(): Rolldown.CodeSplittingOptions {
+  let names: ReadonlyMap<string, string> | undefined
+  const name = (id: string, graph: Graph): string | undefined => (names ??= chunkNames(graph)).get(id)
+  return { groups: [{ name, debugName: "startup" }], includeDependenciesRecursively: false }
+}
