@@ -114,9 +114,6 @@ const longestTask: Bench = {
   run: () =>
     withPage(async (page, browser, url) => {
       await firstHeartbeat(page, url)
-      // Monaco loads when the user is idle, and blocks the page for longer than any of our code. Measure only after it
-      // has loaded.
-      await page.getByTestId("monaco").locator(".view-lines").waitFor({ timeout: 60_000 })
       await page.waitForTimeout(1_500)
       return traceTasks(page, browser, url)
     }),
@@ -130,8 +127,6 @@ const fortyPods: Bench = {
   run: () =>
     withPage(async (page, browser, url) => {
       const cluster = await EngineDriver.open(page, url)
-      // Leaving the editor tab keeps Monaco from loading during the measurement.
-      await page.getByTestId("tab-details").click()
       await cluster.run("kubectl create deploy web --image=nginx --replicas=40; kubectl expose deploy web --port=80")
       await cluster.sendTraffic("web")
       await cluster.send({ type: "pace", playing: true, speed: 1 })
@@ -168,9 +163,10 @@ const panned: Bench = {
   aim: { atMost: 50 },
   run: () =>
     withPage(async (page, browser, url) => {
-      // Exclude Monaco's own loading: store the draft beforehand, and start tracing only after Monaco has loaded.
+      // Pointing at the Apply button loads Monaco, so do that before tracing starts.
       await page.addInitScript((text) => localStorage.setItem("orrery.draft", text), thousand)
       await firstHeartbeat(page, url)
+      await page.getByTestId("editor").hover()
       await page.getByTestId("monaco").locator(".view-lines").waitFor({ timeout: 60_000 })
       await page.getByTestId("speed-menu").click()
       await page.getByTestId("speed-20×").click()
