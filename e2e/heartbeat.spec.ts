@@ -37,7 +37,8 @@ test("a frozen machine's Node turns Unknown and is tainted, and is Ready again a
   await cluster.advance(10)
   const frozen = await eventSeconds(page, "host/hang", "node-2")
   const unknown = await eventSeconds(page, "node/unknown", "node-2")
-  // The grace period is 50 s from the last heartbeat, which was up to 10 s earlier. The controller checks every 5 s.
+  // The grace period is 50 s from the last heartbeat, which was up to 10 s before the freeze. The node lifecycle
+  // controller checks every 5 s.
   expect(unknown - frozen).toBeGreaterThanOrEqual(39)
   expect(unknown - frozen).toBeLessThanOrEqual(56)
   expect(await heartbeatRing(page, "node-2")).toBe(0)
@@ -110,7 +111,7 @@ test("a right click on another item replaces the open menu", async ({ page }) =>
   await diagramItem(page, "node-3").click({ button: "right" })
   const menu = page.getByRole("menu", { name: "Actions for node-3" })
   await expect(menu).toBeVisible()
-  // Closing the first menu must not take the focus from the second, which would close it too.
+  // Closing the first menu must not take the focus from the second menu, because a menu closes when it loses the focus.
   await flushFocusChanges(page)
   await expect(menu).toBeVisible()
   await dismiss(page)

@@ -24,7 +24,7 @@ test("a lesson by keyboard: open it, predict, run, read the measured explanation
   // The focus moves to the next step.
   await expect(page.locator("[data-step=mark]").first()).toBeFocused()
   await focusAndPress(page.getByTestId("watch"), "Enter")
-  // The pressed button is gone, and the focus moves to the next step again.
+  // The pressed button disappears, so the focus moves to the step that contained it.
   await expect(page.locator("[data-step=run]").first()).toBeFocused()
   await focusAndPress(page.getByTestId("ahead"), "Enter")
   await expect(page.getByTestId("verdict-first")).toHaveAttribute("data-verdict", "right")
@@ -44,7 +44,7 @@ test("a lesson by keyboard: open it, predict, run, read the measured explanation
   }
   await page.goto("/?lesson=silent-node")
   await expect(page.getByTestId("verdict-first")).toHaveAttribute("data-verdict", "right")
-  // In another cluster, the lesson is disabled and links back to its own.
+  // While another cluster is open, the lesson is disabled and offers to return to its own cluster.
   await expect(page.getByTestId("leave-out")).toBeEnabled()
   await clickControl(page, "fresh-cluster")
   await page.getByTestId("fresh-cluster-yes").click()
@@ -82,7 +82,7 @@ test("a missed goal is explained, and a timed goal pauses while the learner edit
   await expect(page.getByTestId("play")).toHaveAccessibleName("Pause")
   await terminal.open()
   await terminal.expectPrompt()
-  // Two clicks insert the command only once.
+  // Clicking twice inserts the command only once.
   for (let i = 0; i < 2; i++) await page.getByRole("button", { name: "Insert in terminal" }).click()
   await terminal.press("Enter")
   await terminal.expectText("op=Exists")

@@ -43,7 +43,10 @@ test("applying the suggested example follows it in slow motion, with a caption f
   await expect(page.getByTestId("following")).toBeHidden()
 })
 
-/** Starts recording the diagram's captions. The returned function reads the first four, each cut down to who acted. */
+/**
+ * Starts recording the diagram's captions. The returned function reads the first four, each shortened to its opening
+ * words, which name the user or the component that acted.
+ */
 async function recordCaptions(page: Page): Promise<() => Promise<readonly string[]>> {
   const recorded = await page.evaluateHandle(() => {
     const all: string[] = []

@@ -10,7 +10,7 @@ test("a crash's failed requests are attributed, and it can be rewound, undone an
   await page.getByTestId("traffic-send").click()
   await cluster.advance(20)
   await expect(page.getByTestId("traffic-said")).toContainText("all requests succeed")
-  // Crash node-1 because it runs no CoreDNS Pod. Losing one would also fail requests to healthy Pods.
+  // Crash node-1 because it runs no CoreDNS Pod. Losing a CoreDNS Pod would also fail requests to healthy Pods.
   await openMenuByKeyboard(page, "node-1")
   await page.getByTestId("action-host/crash").click()
   await expect(page.getByTestId("undo-toast")).toContainText("You crashed the machine node-1.")

@@ -51,7 +51,7 @@ test("by keyboard: find a scenario's error by line, fix it, run it, and reveal i
   await expect(page.getByTestId("causes")).toContainText("The scenario crashed node-2.")
   await expect(faultEntry).toHaveCount(1)
   expect(await page.title()).not.toBe("broken")
-  // Seeking to the fault keeps the verdict.
+  // Moving the simulation back to the time of the fault keeps the verdict.
   await focusAndPress(page.getByTestId("causes").getByTestId("moment"), "Enter")
   await expect(page.getByTestId("elapsed")).toHaveText(/^\+01:02/)
   await expect(page.getByTestId("verdict")).toHaveAttribute("data-verdict", "passed")

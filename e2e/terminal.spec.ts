@@ -191,7 +191,11 @@ test("a printed name opens its object, by pointer and by keyboard", async ({ pag
   await expect(page.getByTestId("details").getByRole("heading", { name: "node-3" })).toBeVisible()
 })
 
-test("kubectl edit links to the editor, where Ctrl-Enter returns the text", async ({ page, cluster, terminal }) => {
+test("kubectl edit offers a link to the editor, where Ctrl-Enter returns the text to kubectl", async ({
+  page,
+  cluster,
+  terminal,
+}) => {
   await terminal.submit("kubectl edit namespace default")
   const goToEditor = page.getByTestId("terminal-edge").getByRole("button", { name: "Go to editor" })
   await cluster.advanceUntil(goToEditor)
@@ -228,7 +232,10 @@ for (const { name, viewport, colorScheme } of sampleDisplays(1, ["desktop", "emb
 test.describe("on a phone", () => {
   test.use({ viewport: viewports.phone, hasTouch: true, isMobile: true })
 
-  test("the terminal has a plain input field, and buttons for the missing keys", async ({ page, cluster }) => {
+  test("the terminal has a plain input field, and buttons for the keys that an on-screen keyboard lacks", async ({
+    page,
+    cluster,
+  }) => {
     await page.getByTestId("tab-terminal").click()
     const field = page.getByTestId("plain-line")
     await field.fill("kubectl get no")

@@ -44,7 +44,7 @@ for (const { name, viewport, colorScheme } of sampleDisplays(0))
     await expectNoHorizontalOverflow(page)
   })
 
-test("by keyboard: ask why, expand the revisions that were read, seek to a cause, and close the pane", async ({
+test("by keyboard: ask why, expand the object revisions that a component read, go to a cause's time, and close the pane", async ({
   page,
 }) => {
   await openMockEngine(page)

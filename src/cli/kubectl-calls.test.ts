@@ -11,8 +11,8 @@ import { runKubectl } from "./kubectl/run.ts"
 
 const differingFile = new URL("kubectl-calls-differing.txt", import.meta.url)
 /**
- * Events of the same second have no fixed order, so the two kubectls only sometimes print the same for this call. Only
- * its exit code is compared.
+ * Events of the same second have no fixed order, so the real kubectl and Orrery's may print them differently for this
+ * call. Only its exit code is compared.
  */
 const unorderedCall = "events --for pod/solo"
 const { files, calls } = readCalls(readFileSync(new URL("kubectl-calls.txt", import.meta.url), "utf8"))
@@ -65,7 +65,7 @@ class Side {
       KUBECONFIG: join(home, "config"),
       KUBE_EDITOR: editor,
       // Add a missing directory to the PATH, so that `kubectl plugin list` differs between the two kubectls on every
-      // machine. It is listed as a known difference, which must always occur.
+      // machine. That call is listed as a known difference, and the test fails if a listed call gives the same output.
       PATH: [process.env["PATH"] ?? "", join(home, "missing")].join(delimiter),
     }
   }
@@ -96,7 +96,7 @@ class Side {
     const output = { stdout: "", stderr: "" }
     for (const stream of ["stdout", "stderr"] as const)
       child[stream].setEncoding("utf8").on("data", (text: string) => void (output[stream] += text))
-    // A process that exits without reading stdin closes the pipe.
+    // Ignore write errors, which occur if the process exits without reading stdin.
     child.stdin.on("error", () => {}).end(stdin)
     const exit = await new Promise<number | null>((resolve) => child.on("close", resolve))
     return this.#masked({ ...output, exit })
@@ -141,7 +141,7 @@ describe("the real kubectl 1.36 and orrery kubectl against one server", () => {
     rmSync(root, { recursive: true })
   })
 
-  test("give byte-identical output, except for the listed differences, which may only shrink", async () => {
+  test("give identical output after masking, except for exactly the calls that are listed as known differences", async () => {
     const text = readFileSync(kubeconfig ?? "", "utf8")
     const [real, ours] = [new Side(root, "1", text), new Side(root, "2", text)]
     for (const side of [real, ours]) {

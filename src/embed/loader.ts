@@ -8,7 +8,10 @@ import { readFrameEvent } from "./frame-events.ts"
 import { drawing, style } from "./poster.ts"
 import { addRunButtons } from "./run-buttons.ts"
 
-/** This script, whose URL locates the rest of the build. A module has no `currentScript`. */
+/**
+ * This script's element, whose URL locates the rest of the build. If the script was loaded as a module there is no
+ * `currentScript`, so it is found by its file name.
+ */
 const script = document.currentScript ?? document.querySelector('script[src*="embed.js"]')
 const home = new URL(script?.getAttribute("src") ?? "", document.baseURI)
 
@@ -19,7 +22,7 @@ const home = new URL(script?.getAttribute("src") ?? "", document.baseURI)
 const heightOf = (cluster: HTMLElement): number =>
   cluster.offsetWidth < 560 || cluster.matches("[lesson],[scenario]") ? 680 : 480
 
-/** A frame reports as soon as it has loaded. After this long without a message, the element shows an error. */
+/** A frame sends a message as soon as it has loaded. After this long without one, the element shows an error. */
 const silenceMillis = 20_000
 /** A frame is unloaded once it has been more than half a screen out of sight for this long. */
 const releaseMillis = 5_000
@@ -45,7 +48,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
   #parameters: URLSearchParams | undefined
   #state: "loading" | "ready" | "failed" = "loading"
   #queue: ClusterOrder[] = []
-  /** The state of an unloaded frame, until the next one is ready. */
+  /** The saved state of a frame that was unloaded. It is kept until the frame that restores it is ready. */
   #snapshot: unknown
   #isNear = true
   #silenceTimer = 0
@@ -122,7 +125,7 @@ class Cluster extends HTMLElement implements OrreryCluster {
     else add()
   }
 
-  /** Handles messages from this element's own frame, and the page's refusal to load it. */
+  /** Handles messages from this element's own frame, and Content Security Policy violations that block that frame. */
   handleEvent(event: MessageEvent<unknown> | SecurityPolicyViolationEvent): void {
     if ("blockedURI" in event) {
       if (event.effectiveDirective === "frame-src" && event.blockedURI.startsWith(home.origin))

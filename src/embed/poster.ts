@@ -1,4 +1,7 @@
-/** The element's CSS, `height` pixels high. The colours match the page that will replace the poster. */
+/**
+ * The element's CSS for a height of `height` pixels. The colours match those of the embedded page, which will replace
+ * this placeholder (the poster).
+ */
 export const style = (height: number, theme: string): string => `
 :host{--canvas:light-dark(#fff,#0e1116);--surface:light-dark(#f6f8fa,#161b22);--line:light-dark(#d8dee6,#2a323d);--text:light-dark(#1b222c,#e6eaf0);--accent:light-dark(#2f5bd7,#7aa2ff);--ready:light-dark(#1d735a,#4fd29a);
 color-scheme:${theme === "light" || theme === "dark" ? theme : "light dark"};display:block;position:relative;box-sizing:border-box;height:${height}px;overflow:hidden;border:1px solid var(--line);border-radius:6px;background:linear-gradient(var(--surface) 32px,var(--line) 0 33px,#0000 0),linear-gradient(0deg,var(--surface) 164px,var(--line) 0 165px,var(--canvas) 0);color:var(--text);font:13px/18px system-ui,sans-serif}

@@ -27,7 +27,7 @@ export type ClusterNews =
     }
   /** The simulation stopped because of a bug in Orrery, or could not start. The reader is offered a restart. */
   | { readonly type: "failed"; readonly message: string }
-  /** The height in pixels that the cluster needs to show all its content at the current width. */
+  /** The cluster's preferred height in pixels at the current width. */
   | { readonly type: "resize"; readonly height: number }
 
 /** A command from the host page to the cluster. */

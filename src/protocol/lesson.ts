@@ -12,7 +12,10 @@ export type LessonRequest =
   | { readonly type: "lesson/read"; readonly id: number; readonly files: Files; readonly language: string }
   /** Parses a scenario; answered by {@link ScenarioRead}. `files` has the files next to it, by name. */
   | { readonly type: "scenario/read"; readonly id: number; readonly text: string; readonly files: Files }
-  /** Parses a debrief and lists the commands in a recording; answered by {@link Debriefed}. */
+  /**
+   * Parses the Markdown that is shown after a drill (its debrief), and lists the commands in a recording; answered by
+   * {@link Debriefed}.
+   */
   | { readonly type: "scenario/debrief"; readonly id: number; readonly markdown: string; readonly saved: Saved }
   /** Lists the faults that can be injected; answered by {@link FaultsListed}. */
   | { readonly type: "scenario/faults"; readonly id: number }

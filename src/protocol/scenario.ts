@@ -25,7 +25,10 @@ export type ScenarioRequest =
   /** Evaluates expressions at the current time. Answered by {@link Evaluated}, and not recorded. */
   | { readonly type: "evaluate"; readonly id: number; readonly expressions: readonly string[] }
 
-/** An `until` request ended: its expression became true or was invalid, it timed out, or the user paused. */
+/**
+ * An `until` request ended: its expression became true, it timed out, or the user paused. An invalid expression never
+ * becomes true.
+ */
 export interface Reached {
   readonly type: "reached"
   readonly id: number

@@ -79,7 +79,7 @@ export interface PathView {
   }[]
 }
 
-/** A traffic flow on one branch, as a time series with one point per second. */
+/** A traffic flow on one branch, as a time series with at most one point per second. */
 export interface TrafficSeries {
   readonly id: string
   readonly target: string

@@ -5,7 +5,10 @@ import type { HostSpec } from "../sim/types.ts"
 import { faultsEnd, faultsStart, type PlanStep } from "./plan-step.ts"
 import { Random } from "./random.ts"
 
-/** This worker is never removed, so that Pods always have a node, and disks have one in their zone. */
+/**
+ * This worker is never removed, so that Pods always have a node to run on, and disks in its zone always have a node to
+ * attach to.
+ */
 export const permanentWorker = { name: "node-1", zone: "zone-a" } as const
 
 const changesMax = 3

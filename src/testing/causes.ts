@@ -25,7 +25,10 @@ export class EventRecorder {
       }
   }
 
-  /** The first event whose description matches, handled at or after `from`. */
+  /**
+   * The first event whose description (see `describeEvent`) matches, handled at or after `from`. Throws if there is
+   * none.
+   */
   find(pattern: RegExp, from = 0 as Micros): EventId {
     for (const [id, handled] of this.#handled)
       if (handled.event.at >= from && pattern.test(describeEvent(handled))) return id

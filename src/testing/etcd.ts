@@ -96,7 +96,7 @@ export interface EtcdWorldOptions {
   readonly seed?: number
   /** The number of members. Each has its own client. */
   readonly members?: number
-  /** How many of them bootstrap the cluster, if not all. */
+  /** How many of the members bootstrap the cluster. By default, all do. */
   readonly founders?: number
   /** A program to run instead of etcd. */
   readonly program?: Program<MemberState>

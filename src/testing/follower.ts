@@ -222,7 +222,7 @@ export class FollowerWorld {
     return this.responses.find((response) => response.n === n)
   }
 
-  /** Sends a request and runs until it is answered. */
+  /** Sends a request, runs until it is answered (at most 10 s) and returns the response body. */
   object(request: RequestOptions): ApiObject {
     const n = this.send(request)
     for (let i = 0; i < 100 && !this.response(n); i++) this.run(millis(100))

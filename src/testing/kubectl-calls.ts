@@ -62,7 +62,7 @@ function linesUpTo(lines: string[], end: string): string {
 
 /** Patterns for output that differs between the two kubectls' environments or over time, and their placeholders. */
 const masks: readonly (readonly [RegExp, string])[] = [
-  // Only our kubectl warns about fields that are not simulated, which is intended.
+  // Only Orrery's kubectl warns about fields that are not simulated. That difference is intended.
   [/^Warning: \S+: not simulated: .*\n/gm, ""],
   [/^Not Simulated:\n(?: .*\n)+/gm, ""],
   // The number of these lines depends on timing.
@@ -73,7 +73,7 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/[A-Z][a-z]{2}, \d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d [+-]\d{4}/g, "<date>"],
   [/(resourceVersion"?: |^ResourceVersion:\s+)"?\d+"?/gm, "$1<version>"],
   [/(\bResource Version: +)\d+|(\\"resourceVersion\\":\\")\d+/g, "$1$2<version>"],
-  // The timestamps of kubectl's temporary files, which ours need not match.
+  // The timestamps of the temporary files in `kubectl diff` output, which Orrery's kubectl need not match.
   [/\t\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ \+0000/g, ""],
   [/\/tmp\/(LIVE|MERGED)-\d+/g, "/tmp/$1-<random>"],
   [/\b(?:shop-[12]|node-\d)\b|<(?:node|ns)>/g, "<own>"],

@@ -79,7 +79,7 @@ export function runtimeOf(status: TablePodStatus | undefined, times: string[] = 
   }
 }
 
-/** A status without the fields that the tables omit: an empty `lastState`, and `started`. */
+/** A container status without the fields that upstream's test tables omit: an empty `lastState`, and `started`. */
 export function bareStatus({ started: _started, lastState, ...rest }: ContainerStatus): object {
   return { ...rest, ...(lastState && Object.keys(lastState).length > 0 ? { lastState } : {}) }
 }

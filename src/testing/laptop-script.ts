@@ -8,7 +8,7 @@ import { World, type WorldCheckpoint } from "../sim/world.ts"
 
 const topology = { ...defaultTopology, nodes: 1 }
 
-/** A single-node cluster, with a driver for its laptop's terminal. */
+/** A cluster with one worker node, and a driver for the terminal on the learner's simulated laptop. */
 export class LaptopScript {
   readonly world: World
   #entered: number

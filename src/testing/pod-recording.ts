@@ -129,7 +129,7 @@ function takeEvent(
 
 /**
  * Removes the parts of an Event's text that differ between runs: an image pull's duration and size, UIDs, and the
- * registry's host, which the recorded runtime did not know.
+ * "docker.io/library/" prefix, which the container runtime in the recording did not add.
  */
 export const comparable = (text: string): string =>
   text

@@ -68,7 +68,7 @@ export function addPod(world: ApiWorld, name: string, spec: object = {}, cpu?: s
 
 export const podNamed = (world: ApiWorld, name: string): Pod => world.object("GET", `${podPath}/${name}`) as Pod
 
-/** The scheduler's state. Its own tests cast it to its type. */
+/** The scheduler's state. The scheduler's own tests cast it to the actual type. */
 export const schedulerStateOf = (world: ApiWorld): unknown =>
   world.world.kernels
     .flatMap(({ hosts }) => hosts.flatMap((host) => host?.actors ?? []))

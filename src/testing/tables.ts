@@ -53,12 +53,15 @@ export function describeTable(name: string, suite: (cases: readonly Case[]) => v
 export const casesOf = (cases: readonly Case[], name: string, table?: string): readonly Case[] =>
   cases.filter((item) => item.test === name && (table === undefined || item.table === table))
 
-/** A row checker for each upstream test. It returns undefined for a row that has no equivalent here. */
+/**
+ * A function for each upstream test that checks one row of its table. It returns whether the simulator agrees with the
+ * row, or undefined if the row has no equivalent in the simulator.
+ */
 export type RowCheckers = Readonly<Record<string, (value: Row) => boolean | undefined>>
 
 /**
- * A suite that checks a table row by row. `open` lists the upstream tests that have no checker yet. The rows whose ids
- * are in `failing` are known to disagree, and must still do so.
+ * A suite that checks a table row by row. `open` lists the upstream tests that have no checker yet. The rows whose IDs
+ * are in `failing` are known to disagree, and the suite fails if one of them starts to agree.
  */
 export function describeRows(
   name: string,

@@ -44,7 +44,10 @@ const pod: Program<PodState> = {
   },
 }
 
-/** A host process that sets rules and routes. On the machine with the DNS address, it also serves DNS. */
+/**
+ * A process on each host that runs callback inputs, which set its rules and routes. It also answers the DNS queries
+ * that reach its host.
+ */
 const machine: Program<{ heard: number }> = {
   name: "machine",
   start(context) {

@@ -3,8 +3,8 @@ import { objectsOf } from "../cluster/observe.ts"
 import { ClusterScript } from "./transcript.ts"
 
 /**
- * A control plane without scheduler or kubelets. The test takes their role: it binds Pods, and marks them as running or
- * ended.
+ * A control plane without a scheduler and, unless `nodes` is set, without kubelets. The test takes their role: it binds
+ * Pods, and marks them as running or ended.
  */
 export class Workloads extends ClusterScript {
   constructor(options: { readonly hide?: RegExp; readonly nodes?: boolean } = {}) {

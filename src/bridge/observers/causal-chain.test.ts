@@ -10,7 +10,8 @@ const flight = (sentAt: number, arrivesAt: number, sameMachine = false, lane = `
 })
 
 /**
- * Plays a causal chain of timers (given as times) and messages. Returns the wall time at which each event was reached.
+ * Plays a causal chain of timers (given as times) and messages. Returns the simulated and wall time at which each event
+ * was reached, and the wall time at which following ended.
  */
 function play(
   events: readonly (number | Flight)[],
@@ -55,7 +56,7 @@ describe("following an action in slow motion", () => {
     expect(at(1_900)).toBeGreaterThanOrEqual(at(1_000) + 300)
   })
 
-  it("takes an eighth of the time for a kind of message already shown, from any machine", () => {
+  it("takes an eighth of the time for a message of a kind that was already shown", () => {
     const { moments: checkpoints } = play([
       flight(0, 1_000, false, "report"),
       flight(1_000, 2_000, false, "report"),
@@ -86,7 +87,7 @@ describe("following an action in slow motion", () => {
     expect(play([seconds(29)]).ended).toBe(350)
   })
 
-  it("skips at most a minute of a controller's endless retries", () => {
+  it("stops following a controller's endless retries after a simulated minute", () => {
     const retries = Array.from({ length: 100 }, (_, i) => seconds(15 * (i + 1)))
     expect(play(retries).moments.at(-1)?.[0]).toBe(seconds(60))
   })

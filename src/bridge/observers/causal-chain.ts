@@ -2,7 +2,7 @@ import { never, type Micros } from "../../base/time.ts"
 
 /** The pending effects of the learner's last action, which the page follows in slow motion. */
 export interface CausalChain {
-  /** The time of its next event, or `never` if there is none. */
+  /** The time of the chain's next event, or the constant `never` if there is none. */
   readonly at: Micros
   /** Its in-flight messages: the earliest of each lane (see `Flight.lane`). */
   readonly flights: readonly Flight[]
@@ -21,11 +21,11 @@ export interface Flight {
   readonly lane: string
 }
 
-/** The least wall time for a hop between machines. */
+/** The wall time for a message (a hop) between machines, unless it is a repeat or playback has accelerated. */
 const hopMillis = 350
 /**
- * The least wall time for a hop between processes on one machine. It is just enough to see their order, because one
- * command causes about a hundred such hops, each a fiftieth as long as a hop between machines.
+ * The wall time for a hop between processes on one machine. It is only just long enough to see their order, because one
+ * command causes about a hundred such hops. In simulated time, each takes a fiftieth of a hop between machines.
  */
 const innerHopMillis = 80
 /** After the first message of a lane, the others play this many times faster, so identical Pods add little time. */
@@ -56,7 +56,7 @@ export function earliestPerLane(flights: Iterable<Flight>): readonly Flight[] {
 }
 
 /**
- * Paces slow motion along one causal chain. The first message of each kind is slow enough to see, repeats are faster,
+ * Paces slow motion along one causal chain. The first message of each lane is slow enough to see, repeats are faster,
  * and waits are compressed. A long chain accelerates. Following ends when the chain has no more events, at a long wait,
  * after 15 seconds of wall time, or after a simulated minute.
  */

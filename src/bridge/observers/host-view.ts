@@ -46,8 +46,8 @@ export function viewHost(kernel: Kernel, host: Host): HostView {
 }
 
 /**
- * Whether a process is listed. A container runtime is left out if it is not installed, or if it is stopped and the
- * kubelet does not use it, since that is not a fault.
+ * Whether a process is listed. A container runtime is left out if it is not installed. It is also left out if it is
+ * stopped and the kubelet does not use it, since stopping an unused runtime is not a fault.
  */
 function isShown(host: Host, name: string): boolean {
   if (!runtimeUnits.includes(name)) return true
@@ -121,7 +121,8 @@ function isCutOff(kernel: Kernel, host: HostId): boolean {
   const isIsolated = (one: HostId): boolean =>
     kernel.hosts.every(({ id, removed }) => id === one || removed || areApart(one, id))
   if (isIsolated(host)) return true
-  // The control plane's machines come first in `kernel.hosts`, so the index of the first other machine is their number.
+  // The control plane's machines come first in `kernel.hosts`, so the index of the first other machine equals the
+  // number of control plane machines.
   const planeCount = kernel.hosts.findIndex(({ spec }) => spec.facts["role"] !== "control-plane")
   const planes = kernel.hosts.slice(0, planeCount).filter(({ id }) => id !== host && !isIsolated(id))
   return planes.filter(({ id }) => areApart(host, id)).length > planes.length / 2

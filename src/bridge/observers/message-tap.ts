@@ -16,8 +16,8 @@ import { labelOf } from "./message-label.ts"
  */
 const hopsMax = 300
 /**
- * `exchangesMax` limits the simulated users' requests and responses, and `failuresMax` their failures. The limits are
- * separate, so that heavy traffic hides neither failures nor other hops.
+ * `exchangesMax` limits the simulated users' requests and responses in one update, and `failuresMax` limits their
+ * failures. The limits are separate, so that heavy traffic hides neither failures nor other hops.
  */
 const exchangesMax = 120
 const failuresMax = 60
@@ -36,7 +36,10 @@ interface ExchangeResponse extends Body {
 
 const isResponse = (body: Body): body is ExchangeResponse => "passed" in body
 
-/** Collects a kernel's messages between processes for the diagram. A message that it misses is simply not drawn. */
+/**
+ * Collects the messages that a simulation kernel's processes send each other, for the diagram. A message beyond the
+ * limits above is not drawn, which does not affect the simulation.
+ */
 export class MessageTap {
   readonly #kernel: Kernel
   #hops: Hop[] = []
@@ -156,9 +159,9 @@ export class MessageTap {
 
   #processName(actor: ActorId): string {
     const host = this.#kernel.hosts[hostOf(actor) - 1]
-    // For a host that another worker simulates, its running processes are unknown. Its systemd units are known, and
-    // their process slots follow their start order. Static Pods have no fixed slot, but the API server is the only one
-    // that other hosts talk to.
+    // If another worker simulates the host, its running processes are unknown here. Its systemd units are known, and
+    // take the first process slots in their start order. Static Pods have no fixed slot, so any other slot is assumed
+    // to be the API server, the only static Pod that the other worker's hosts talk to.
     const staticPod = host?.spec.fileManaged?.find(({ name }) => name === "kube-apiserver")
     return slotOf(actor) === 0
       ? ""

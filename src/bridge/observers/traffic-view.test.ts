@@ -116,7 +116,7 @@ it("aggregates traffic into one point per second", () => {
   expect(series?.ok.slice(1, -1).every((rate) => rate >= 19 && rate <= 21)).toBe(true)
 })
 
-it("can be started by the page if there is a user machine, and is otherwise refused with a reason", () => {
+it("traffic can be started if the cluster has a machine for simulated users and the flow's ID is free, and is otherwise refused with a reason", () => {
   const hosts = trafficSetup.hosts.map((spec) => ({ spec, removed: false }))
   expect(inputOf(start(), hosts)).toEqual({ to: actorId(3 as HostId, 2), body: start() })
   expect(inputOf(start(), hosts, [{ body: start() as Body }])).toEqual({

@@ -96,8 +96,8 @@ export class TrafficWatch {
   }
 
   /**
-   * The next hop of a routed packet. If the packet goes to another node but `destination` is not that node's own
-   * address, it was routed there. Otherwise there is no next hop.
+   * The node that a packet was routed through next. If the packet goes from `from` to another node, but `destination`
+   * is not that node's own address, that node is the next hop. Otherwise the result is empty.
    */
   #nextHop(from: HostId, next: HostId | undefined, destination: string): Pick<PathView["steps"][number], "nextHop"> {
     const spec = next === undefined || next === from ? undefined : this.#kernel.hosts[next - 1]?.spec
@@ -117,7 +117,9 @@ function clientOf(kernel: Kernel): TrafficState | undefined {
   return undefined
 }
 
-/** All traffic as coarse time series, for comparing branches. */
+/**
+ * All simulated user traffic as time series with at most one point per second, for comparing branches of the history.
+ */
 export function trafficSeriesOf(kernel: Kernel): readonly TrafficSeries[] {
   return Object.entries(clientOf(kernel)?.flows ?? {}).map(([id, { history, now, sent, answered, failed, spec }]) => {
     const buckets = bucketsOf(history).slice(-seriesPointsMax * 10)

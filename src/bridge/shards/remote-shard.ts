@@ -29,11 +29,15 @@ type ShardRequest =
 type Reply = { readonly ok: unknown } | { readonly failed: string }
 
 /**
- * A proxy for a shard at the other end of a MessageChannel. Messages between shards use this channel, never the page.
+ * A proxy for a shard at the other end of a MessageChannel. Messages between shards travel directly over this channel,
+ * and do not pass through the page.
  */
 export class RemoteShard implements Shard {
   readonly #port: MessagePort
-  /** Callbacks for pending requests. The channel preserves their order. */
+  /**
+   * The callbacks of pending requests, oldest first. Replies arrive in the same order, because the channel preserves
+   * it.
+   */
   readonly #waiting: ((reply: Reply) => void)[] = []
 
   constructor(port: MessagePort) {

@@ -84,7 +84,8 @@ it(
           if (played > 0) await play(page, played)
           await page.frame(...watched)
         }
-        // A step may stop between two events of the same microsecond. `record` runs the rest of them.
+        // A step may stop between two events of the same microsecond. `record` runs the remaining events of that
+        // microsecond.
         await page.record()
         const { now } = await drainFrames(page)
         page.send({ type: "save", id: 1 })

@@ -21,13 +21,13 @@ const valueMax = 120
 type Objects = ReadonlyMap<string, JsonObject>
 type Field = Difference["fields"][number]
 
-/** The number of events between two polls of the other branch. */
+/** While the other branch is replayed, the number of events between two readings of its ready Pods. */
 const eventsPerPoll = 200
 
 /**
  * Compares the history's current branch with another at the current time. The other branch runs in a temporary copy of
- * the simulation (a scratch world) that is then discarded. `eventLogs` has the logs of both; the other's may end
- * earlier. `yieldToTasks` is called regularly during the replay.
+ * the simulation (a scratch world) that is then discarded. `eventLogs` has the current branch's log, then the other
+ * branch's, which may end before the current time. `yieldToTasks` is called regularly during the replay.
  */
 export async function compareAt(
   history: History,
@@ -40,7 +40,8 @@ export async function compareAt(
   try {
     const [shown, left] = eventLogs
     const ends = [latest(at, shown.coveredUntil), latest(at, left.coveredUntil)] as const
-    // If the other branch has run further, its whole curve is reported.
+    // The number of ready Pods over time on each branch. If the other branch's log extends past `at`, all of its
+    // recorded counts are used. Otherwise that branch is run up to `at`.
     const ready = [
       shown.ready,
       left.coveredUntil > at ? left.ready : await readyUntil(other, at, left, yieldToTasks),
@@ -62,7 +63,8 @@ export async function compareAt(
 const latest = (a: Micros, b: Micros): Micros => (a > b ? a : b)
 
 /**
- * Runs a world until `at` and returns its ready Pods over time: the curve already in the log, extended by the replay.
+ * Runs a world until `at`, and returns its number of ready Pods over time: the counts already in the log `known`,
+ * extended by those from this run.
  */
 async function readyUntil(
   world: ShardedWorld,
@@ -81,7 +83,10 @@ async function readyUntil(
   return eventFeed.eventLog.ready
 }
 
-/** The time at which two branches diverge: that of the first input that only one of them received. */
+/**
+ * The time at which two branches diverge: that of the first input that only one of them received, or the current time
+ * if that is earlier.
+ */
 function forkOf({ branch: shown, branches, now }: History, other: number): Micros {
   const otherInputs = branches.find(({ id }) => id === other)?.inputs ?? []
   const i = shown.inputs.findIndex((input, n) => input !== otherInputs[n])
@@ -124,8 +129,8 @@ const rankOf = ({ only, fields }: Difference): number =>
   only ? 2 : fields.some(({ path }) => path.startsWith("spec.")) ? 0 : 1
 
 /**
- * Fields that are not compared, because they differ between any two branches and are not informative: UIDs, versions,
- * timestamps and copies of other fields.
+ * Fields that are not compared, because a difference in them is not informative: UIDs, versions, timestamps and copies
+ * of other fields.
  */
 const ignoredFields: ReadonlySet<string> = new Set([
   "uid",
@@ -167,7 +172,10 @@ function* fieldsThatDiffer(path: string, first: Json | undefined, second: Json |
 const joined = (path: string, key: string): string =>
   /^[\w-]+$/.test(key) ? (path === "" ? key : `${path}.${key}`) : `${path}[${key}]`
 
-/** Indexes list items by an identifying field: a container's name, a condition's type or a toleration's key. */
+/**
+ * Indexes list items by an identifying field: a container's name, a condition's type or a toleration's key. Undefined
+ * if no such field is present and unique in every item.
+ */
 function byName(items: readonly Json[]): ReadonlyMap<string, Json> | undefined {
   for (const field of ["name", "type", "key"]) {
     const names = items.map((item) => (isObject(item) ? item[field] : undefined))

@@ -11,7 +11,7 @@ export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochM
   const conditions = listAt(node, "status", "conditions")
   const renewed = parseInstant(textAt(lease, "spec", "renewTime"))
   // The Ready condition's `lastHeartbeatTime` also counts as a heartbeat, although it has only whole seconds. Until the
-  // Lease exists, it is the only one.
+  // Lease exists, it is the only record of a heartbeat.
   const reported = parseInstant(
     textAt(
       conditions.find(({ type }) => type === "Ready"),

@@ -49,7 +49,7 @@ export class ObjectTracker {
   apply({ key: stored, object, before }: ObjectChange): void {
     const either = object ?? before
     const key = pageKey(stored)
-    // Ignore the kind of a custom resource, which may have the name of a built-in one such as "Pod".
+    // Ignore the kind of a custom resource, because it may have the same name as a built-in kind such as "Pod".
     const kind = isCustom(key) ? "" : either?.["kind"]
     const name = nameOf(either)
     if (kind === "Event") return

@@ -33,8 +33,8 @@ export function viewPod(key: string, pod: Pod, epochMicros: number, nodeUnknown:
 }
 
 /**
- * Converts a timestamp to simulated time. It is clamped at 0, because rounding to whole seconds may put it before the
- * start.
+ * Converts a timestamp to simulated time. The result is clamped at 0, because a timestamp that is rounded to whole
+ * seconds may lie before the start of the simulation.
  */
 export const modelTime = (time: string | undefined, epochMicros: number): Micros =>
   Math.max(0, (parseInstant(time ?? "") ?? epochMicros) - epochMicros) as Micros

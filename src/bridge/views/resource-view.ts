@@ -37,8 +37,8 @@ export function viewResource(
     summary: known ? summaryOf(known, object) : "",
     createdAt: modelTime(metadata.creationTimestamp, epochMicros),
     deleting: metadata.deletionTimestamp !== undefined,
-    // A custom resource is never flagged as not simulated, because on a real cluster too only its own controller would
-    // act on it.
+    // A custom resource is never flagged as not simulated. No built-in component acts on it in a real cluster either,
+    // so nothing is missing.
     simulated: known?.simulated ?? true,
     ...(known?.subresources.includes("scale")
       ? { replicas: numberAt(object as unknown as JsonObject, "spec", "replicas") }
@@ -138,8 +138,9 @@ function lookOf(
 }
 
 /**
- * The status shown for a Deployment. It is "failed" if it cannot create Pods or makes no progress, "starting" during a
- * rollout, and "notReady" if it has lost Pods since its rollout completed.
+ * The status shown for a Deployment. It is "failed" if the Deployment cannot create Pods or has exceeded its progress
+ * deadline, and "ready" if exactly the desired Pods exist and all are updated and ready ("none" if no Pods are
+ * desired). Otherwise it is "notReady" if its rollout had completed, and "starting" if not.
  */
 function lookOfDeployment(object: JsonObject): Look | "none" {
   const desired = numberAt(object, "spec", "replicas")

@@ -267,7 +267,10 @@ function verdictOf(seed: number, { scenarioRun, until }: RunResult): Verdict {
 const lineOf = ({ seed, verdict, points, pointsMax, seconds, why }: Verdict): string =>
   `${String(seed).padEnd(11)}${verdict.padEnd(9)}${`${points}/${pointsMax}`.padEnd(9)}${formatDuration((Math.round(seconds) * 1e6) as Micros).padEnd(10)}${why.replaceAll(/\s+/g, " ")}`.trimEnd()
 
-/** The recording up to the first goal failure, or to the end. */
+/**
+ * The recording up to the first goal failure or the last input, whichever is later. If no goal failed, it goes up to
+ * the end of the run.
+ */
 function savedOf({ scenarioRun: { goals }, until, recording }: RunResult): Saved {
   const failures = goals.flatMap(({ state, decidedAt }) =>
     state === "failed" && decidedAt !== undefined ? [decidedAt] : [],

@@ -74,7 +74,7 @@ function parseTime(text: string, { now, recording: { epochMicros } }: Recorded):
 
 const dayMicros = 86_400_000_000
 
-/** The first occurrence of this time of day after the start. */
+/** The simulated time at which this time of day first occurs, counted from the start of the recording. */
 function timeOfDay(text: string, epochMicros: number): number | undefined {
   const [, hours = "", minutes = "", seconds = ""] = /^(\d\d):(\d\d):(\d\d(?:\.\d+)?)$/.exec(text) ?? []
   if (hours === "") return undefined

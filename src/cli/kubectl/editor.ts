@@ -4,7 +4,10 @@ import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { decodeText } from "../../base/decode-text.ts"
 
-/** Opens the text in the user's editor. Returns the saved text, or null if no editor could be run. */
+/**
+ * Opens the text in the user's editor. Returns the saved text, or null if the editor could not be run or exited with an
+ * error.
+ */
 export async function edit(
   variables: Readonly<Record<string, string | undefined>>,
   name: string,

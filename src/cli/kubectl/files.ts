@@ -37,7 +37,9 @@ export function readFolderAt(folder: string, path: string): readonly string[] | 
   )
 }
 
-/** Writes a file, creating its parent folders. Only the owner can read it, because it may contain tokens. */
+/**
+ * Writes a file, creating its parent folders. A new file is readable only by its owner, because it may contain tokens.
+ */
 export function writePrivateFile(folder: string, path: string, text: string): null | FileProblem {
   return attempt(() => {
     const full = resolve(folder, path)

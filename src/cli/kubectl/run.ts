@@ -69,7 +69,8 @@ async function handleRequest(
       return transport.drop()
     case "out":
       return request.stream === "stdout" ? environment.out(request.text) : environment.err(request.text)
-    // Ignore the structured result for each document of a manifest, which is already in the printed output.
+    // A "document" request reports the result of one YAML document of a manifest as data. Ignore it, because the
+    // printed output already has that result.
     case "document":
       return null
     case "instant":

@@ -6,7 +6,10 @@ import type { Endpoint, Outcome, Request, WatchBatch } from "../../command-kit/e
 import type { HttpResponse } from "../../net/http.ts"
 import { problemOf } from "./problems.ts"
 
-/** The timeout for response headers. The real kubectl has none for requests that may block, and 32 s for discovery. */
+/**
+ * The timeout for response headers, unless a request has its own. The real kubectl has none for requests that may
+ * block, and 32 s for discovery.
+ */
 const timeoutMillis = 64_000
 
 /** Sends requests over real connections, and holds the one stream that a command may have open. */

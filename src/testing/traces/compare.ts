@@ -67,7 +67,7 @@ export function compare(scenario: TraceScenario, recorded: Trace, simulatedTrace
   }
 }
 
-/** Removes the fields that are not simulated, unless no others would remain. */
+/** Removes the fields that are not simulated from a row, unless that would leave it with no fields. */
 function withoutAbsent(row: Row, scenario: TraceScenario): Row {
   const fields = row.fields.filter((field) => !isAbsent(field, scenario))
   return fields.length === 0 ? row : { ...row, fields }
@@ -165,8 +165,9 @@ function matchesPeriod({ rows, millisMin, millisMax }: PeriodicRows, row: Row): 
 }
 
 /**
- * Checks periodic rows. Between two actions, each object's count may differ by one, because the phase is arbitrary. If
- * the recording has none for longer than the period, the simulation must have none either.
+ * Checks the rows that repeat periodically. Between two marks that send an input, each object's count may differ from
+ * the recording by one, because the phase is arbitrary. If the recording has no such row in an interval longer than the
+ * period, the simulation must have none either.
  */
 function comparePeriodic(
   pattern: PeriodicRows,

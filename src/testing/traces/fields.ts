@@ -1,6 +1,6 @@
 import { equalJson, isObject, type Json, type JsonObject } from "../../base/json.ts"
 
-/** Fields that differ between any two runs and carry no information. */
+/** Fields that are not compared, because they either vary between runs or only identify the object. */
 const volatile = [
   "metadata.uid",
   "metadata.resourceVersion",

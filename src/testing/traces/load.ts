@@ -1,10 +1,10 @@
 import type { Mark, Row, Trace } from "./row.ts"
 
 /**
- * Removes two effects of machine load from a trace of API writes (rows): how many writes a controller's rapid updates
- * of one object take, and how often it tries to delete a collection in a namespace. One controller's writes to one
- * status, or to a Service's endpoints, are merged into their net effect if they follow each other within twice
- * `loadMillis`. So are its collection deletions.
+ * Removes two effects of the recording machine's load from a trace of API writes (rows). Load affects how many writes a
+ * controller needs for rapid updates of one object, and how often it tries to delete a collection in a namespace. So
+ * one controller's writes to the same status, or to the same Service's endpoints, are merged into their net effect if
+ * they follow each other within twice `loadMillis`. Its deletions of the same collection are merged likewise.
  */
 export function netEffects(rows: readonly Row[], loadMillis: number): readonly Row[] {
   const open = new Map<string, Row>()
@@ -87,13 +87,13 @@ export function alignSiblings(recorded: Trace, ours: Trace): Trace {
 }
 
 /**
- * When a Pod was created or removed. It counts as removed once anything but its kubelet deletes it, or sets its
- * DisruptionTarget condition, or reports it as not ready.
+ * When a Pod was created or removed. It counts as removed once a client other than its kubelet deletes it, the
+ * scheduler marks it for preemption, or the node controller updates its status (see `isMarked`).
  */
 interface PodEvent {
   readonly name: string
   readonly t: number
-  /** The number of actions before it. */
+  /** The number of the scenario's actions (marks that are not read-only commands) before this event. */
   readonly mark: number
 }
 

@@ -75,9 +75,9 @@ export function readRecording(name: string, standIns: Readonly<Record<string, st
 }
 
 /**
- * Removes wrongly attributed revisions from the writes. The recorder could not attribute the revisions of a
- * collection's deletion, and gave each to the last request that wrote the object. They are recognized by having been
- * made before that request arrived, or after it was answered.
+ * Removes wrongly attributed revisions from the writes. The tool that made the recording could not attribute the
+ * revisions that a `deletecollection` request wrote, and gave each to the last request that wrote the same object. Such
+ * a revision is recognized because it was written before that request arrived, or after it was answered.
  */
 function withOwnRevisions(writes: readonly Write[]): readonly Write[] {
   const single = writes.flatMap(({ rv, t, took }) =>

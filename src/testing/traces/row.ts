@@ -49,7 +49,10 @@ export interface ObservedWrite {
   readonly after: JsonObject | undefined
 }
 
-/** Rows in the order of their revisions; conflicts are left out. */
+/**
+ * Converts writes to rows, in the order of their revisions. A write that changed nothing is placed by its time.
+ * Conflicts (409) are left out.
+ */
 export function rowsOf(writes: readonly ObservedWrite[], names: Names): readonly Row[] {
   let revision = 0
   const ordered = writes

@@ -20,7 +20,7 @@ export interface TraceScenario {
    * times.
    */
   readonly setup?: ClusterSetup
-  /** The actions that the recording's marks map to. Marks that only read need none. */
+  /** What the simulation does at each of the recording's marks. A mark for a read-only command needs no action. */
   readonly actions: readonly MarkAction[]
   /** The marks that have no action in the simulation, with the reason. */
   readonly omitted: Readonly<Record<string, string>>
@@ -37,7 +37,10 @@ export interface TraceScenario {
   readonly normalize?: (row: Row) => Row
   /** Periodic rows, whose phase is arbitrary. */
   readonly periodicRows: readonly PeriodicRows[]
-  /** Rows whose timing varies in a real cluster. All others must keep their delay since the last mark. */
+  /**
+   * Rows whose timing varies in a real cluster, each with its allowed range. Every other row must have about the same
+   * delay since the last mark as in the recording.
+   */
   readonly ranges: readonly Range[]
   /**
    * The things that are not simulated, with reasons. Such fields are left out of a write that also changed others. A
