@@ -18,7 +18,7 @@ interface Fields {
 
 interface Field {
   readonly values: ReadonlySet<number>
-  /** Whether it is "*" or "?", and so matches everything. */
+  /** Whether the field has a "*" or "?" without a step above 1, and so matches every value. */
   readonly isWildcard: boolean
 }
 

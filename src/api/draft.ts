@@ -1,8 +1,8 @@
 import { isInterned } from "./field-management/field-set.ts"
 
 /**
- * A mutable deep copy of a JSON value, for defaults and strategies to modify before it is stored and frozen. This is
- * the only way to get a mutable version of a frozen object.
+ * A mutable deep copy of a JSON value, for defaults and strategies to modify before it is stored and frozen. Use it
+ * whenever a frozen object needs to be changed.
  */
 export function draftOf<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value

@@ -93,7 +93,8 @@ export function fieldSelectorError(kind: Kind, selector: FieldSelector): string 
   )
   if (!unknown) return undefined
   const label = `field label not supported: ${unknown.field}`
-  // Kinds with their own selectable fields use one message, and all others the generic one.
+  // Custom kinds, and built-in kinds with selectable fields of their own, use the short message. All others use the
+  // generic one.
   return kind.defined || Object.keys(kind.selectable).length
     ? label
     : `${JSON.stringify(unknown.field)} is not a known field selector: only "metadata.name", "metadata.namespace"`

@@ -75,7 +75,10 @@ export interface WatchEvent<T = ApiObject> {
   object: T
 }
 
-/** The response for every error and for a successful delete. status.ts has the constructors. */
+/**
+ * The response for an error, and for a successful delete that does not return the object. status.ts has the
+ * constructors.
+ */
 export interface Status {
   kind: "Status"
   apiVersion: "v1"

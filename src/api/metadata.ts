@@ -54,8 +54,8 @@ function names(kind: Pick<Kind, "nameFormat">, metadata: ObjectMeta, path: strin
 }
 
 /**
- * Replaces the trailing dash of a `generateName` prefix, so that the prefix can be validated as a name. The dash is
- * allowed, because a suffix follows it.
+ * Replaces the trailing dash of a `generateName` prefix, together with the character before it, by "a", so that the
+ * prefix can be validated as a name. The dash is allowed, because a suffix follows it.
  */
 export const maskTrailingDash = (prefix: string): string =>
   prefix.length > 1 && prefix.endsWith("-") ? `${prefix.slice(0, -2)}a` : prefix

@@ -40,7 +40,8 @@ const isSimulated = ({ kind, simulated }: Kind, firstRelease: boolean): boolean 
 /**
  * The API server's warnings for a create, or for an update of `before`: one for each unsimulated field that the request
  * adds, because the field would otherwise seem to work. Objects that a controller manages are skipped, because the
- * warning was already given for their template.
+ * warning was already given for their template. A stored kind that is not simulated at all gets a single warning, on
+ * create.
  */
 export function notSimulatedWarnings(
   kind: Kind,

@@ -7,7 +7,8 @@ import { isPathSegment } from "./names.ts"
 /** The parsed method and URL of a request, before any lookup. Upstream: apiserver's request.RequestInfo. */
 export interface RequestInfo {
   /**
-   * False for discovery, health, metrics and so on. Then only `path` and `verb` (the lowercase method) are meaningful.
+   * False for discovery, health, metrics and so on. Then only `path`, `query` and `verb` (the lowercase method) are
+   * meaningful.
    */
   readonly isResourceRequest: boolean
   readonly path: string

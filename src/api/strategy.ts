@@ -9,8 +9,9 @@ import type { ApiObject } from "./meta.ts"
 import { emptyField } from "./schema/decode.ts"
 
 /**
- * Prepares a new object for validation, in place: resets its status, sets its generation to 1, then runs the kind's own
- * preparation. Upstream: each resource's strategy.go.
+ * Prepares a new object for validation, in place. Resets its status if the kind has a status subresource and does not
+ * keep the status on create, and sets its generation to 1 if the kind has `generationFrom` fields. Then it runs the
+ * kind's own preparation. Upstream: each resource's strategy.go.
  */
 export function prepareForCreate<T extends ApiObject>(kind: Kind<T>, draft: T, context: RequestContext): void {
   if (kind.subresources.includes("status") && !kind.keepsStatusOnCreate) resetStatus(kind, draft)
@@ -28,8 +29,9 @@ function resetStatus<T extends ApiObject>(kind: Kind<T>, draft: ApiObject): void
 }
 
 /**
- * Prepares an update, in place. A write to the object keeps the old status, and a write to `/status` keeps everything
- * except the status and the metadata. The generation increments if the desired state changed.
+ * Prepares an update, in place. If the kind has a status subresource, a write to the object itself cannot change the
+ * status, and a write to `/status` can change only the status and the metadata. The generation increments if one of the
+ * kind's `generationFrom` fields changed.
  */
 export function prepareForUpdate<T extends ApiObject>(kind: Kind<T>, draft: T, old: T, context: RequestContext): void {
   if (!context.lenient) dropDisabledFields(kind, draft)

@@ -19,7 +19,7 @@ export const asChecked = (error: FieldError, checked: Checked): FieldError =>
 
 /**
  * Returns the type of an expression, or the error that a real server's compiler reports. Only common mistakes are
- * detected: undeclared names and fields, and mismatched types. Anything else is accepted.
+ * detected: some syntax errors, undeclared names and fields, and mismatched types. Anything else is accepted.
  */
 export function checkExpression(text: string, names: Names): Checked {
   const syntaxErrors: string[] = []

@@ -24,7 +24,10 @@ function ofResource(name: string, { properties = {} }: Schema = {}): Schema | un
     : implicit
 }
 
-/** Converts a JSON value to a CEL value with the types of its schema. Fields outside the schema are dropped. */
+/**
+ * Converts a JSON value to a CEL value with the types of its schema. Fields that the schema does not declare are
+ * dropped, unless it preserves unknown fields.
+ */
 export function valueOf(value: Json, schema: Schema | undefined, isRoot = false): Value {
   if (Array.isArray(value)) return listIn(value as readonly Json[], schema)
   if (isObject(value)) return fieldsIn(value, schema, isRoot || schema?.["x-kubernetes-embedded-resource"] === true)

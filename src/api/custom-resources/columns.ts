@@ -13,7 +13,8 @@ type Printed = NonNullable<Version["additionalPrinterColumns"]>[number]
 const defaultColumns: readonly Printed[] = [{ name: "Age", type: "date", jsonPath: ".metadata.creationTimestamp" }]
 
 /**
- * The name column and the CRD's printer columns, up to the first one with an invalid path. Upstream: tableconvertor.
+ * The name column and the CRD's printer columns. The first column with an invalid path is left out, and so are all
+ * after it. Upstream: tableconvertor.
  */
 export function columnsOf({ additionalPrinterColumns: printed = [] }: Version): readonly ColumnOptions<ApiObject>[] {
   const columns: ColumnOptions<ApiObject>[] = [nameColumn]
@@ -58,7 +59,10 @@ export function firstAt(path: JsonPath, object: Json): Json {
   }
 }
 
-/** Converts a value to a cell of the column's type, or null if it has another type. */
+/**
+ * Converts a value to a cell of the column's type. A string column shows any value as text. In other columns, a value
+ * of another type gives null.
+ */
 export function cellOf(type: string, value: Json, now: Instant): Json {
   if (value === null) return null
   if (type === "string") return valueText(value)

@@ -44,7 +44,7 @@ export function schemaErrors(schema: Schema, at: string, old: Schema | undefined
     ...checks.flatMap((check) => (old && check(old, at).length ? [] : check(schema, at))),
   ]
   if (structuralErrors(schema, at).length) return errors
-  // Rules are compiled only where the enclosing schema is valid.
+  // Compile a nested schema's CEL rules only if no error was found in that schema or below it.
   const isRight = (place: NestedSchema): boolean => !errors.some(({ field }) => field.startsWith(place.at))
   return [...errors, ...defaultErrors(schema, at), ...allSchemas(schema, at).filter(isRight).flatMap(compiledErrors)]
 }

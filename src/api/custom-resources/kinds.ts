@@ -143,7 +143,10 @@ function viewOf({ spec }: Definition, version: Version): NonNullable<Kind["view"
   }
 }
 
-/** Prunes unknown fields and returns their paths. Metadata is handled separately. */
+/**
+ * Removes unknown fields in place, and the nulls of fields that are not nullable and have no default. Returns the paths
+ * of the unknown fields. Metadata is handled separately.
+ */
 function pruneDraft(draft: JsonObject, schema: Schema | undefined): readonly string[] {
   const whole: Schema = { ...schema, "x-kubernetes-embedded-resource": true }
   const unknown = prune(draft, whole)

@@ -7,7 +7,10 @@ type Scale = NonNullable<NonNullable<Version["subresources"]>["scale"]>
 
 const replicasMax = 2 ** 31 - 1
 
-/** Validates the fields that the scale subresource points to. `onlyStatus` is for status updates. */
+/**
+ * Validates the fields that the scale subresource points to. With `onlyStatus`, which is for status updates, the
+ * desired replica count is not checked.
+ */
 export function scaleErrors(object: Json, scale: Scale | undefined, onlyStatus: boolean): FieldError[] {
   if (!scale) return []
   return [

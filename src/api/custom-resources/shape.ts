@@ -2,7 +2,7 @@ import { isObject, type Json } from "../../base/json.ts"
 import { draftOf } from "../draft.ts"
 import { isSingleSchema, type Schema } from "./structural-schema.ts"
 
-/** The mutable fields of an object. */
+/** A JSON object whose fields may be modified. */
 export type Fields = Record<string, Json>
 
 /** The fields of every resource, embedded or not. A schema need not declare them. */

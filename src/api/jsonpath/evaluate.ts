@@ -189,7 +189,7 @@ function sliced(
     const first = from < 0 ? from + items.length : from
     let end = to ?? items.length
     if (end < 0 || (end === 0 && single)) end += items.length
-    // An empty slice skips the bounds checks and ends the search.
+    // If the slice is empty, return the results so far, without checking its bounds or slicing the remaining values.
     if (end === first) return found
     if (first >= items.length || first < 0) throw outOfBounds(first, items)
     if (end > items.length || end < 0) throw outOfBounds(end - 1, items)

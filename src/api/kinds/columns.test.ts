@@ -73,7 +73,7 @@ describeTable("printers-table", (cases) => {
   })
 })
 
-test("every kind has a name column and can print an empty object", () => {
+test("every kind with more than one verb has columns, and every column can print an empty object", () => {
   for (const kind of builtinRegistry.kinds) {
     expect(kind.columns.length > 0 || kind.verbs.length === 1).toBe(true)
     const decoded = decodeObject(kind.schema, { apiVersion: kind.apiVersion, kind: kind.kind, metadata: { name: "x" } })

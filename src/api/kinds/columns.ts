@@ -17,7 +17,7 @@ export const ageColumn: ColumnOptions<ApiObject> = {
   of: ({ metadata }, now) => ageOf(metadata.creationTimestamp, now),
 }
 
-/** The default columns, for kinds that define none. */
+/** The Name and Created At columns, for kinds that have no specific columns. */
 export const plainColumns: readonly ColumnOptions<ApiObject>[] = [
   nameColumn,
   { name: "Created At", type: "date", of: ({ metadata }) => metadata.creationTimestamp ?? "" },

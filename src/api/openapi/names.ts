@@ -1,6 +1,8 @@
 import type { Kind } from "../kind.ts"
 
-/** The upstream package of each group whose types are not under `io.k8s.api`. */
+/**
+ * The upstream package of each group for which it is not `io.k8s.api.` followed by the first part of the group's name.
+ */
 const packages: Readonly<Record<string, string>> = {
   "": "io.k8s.api.core",
   meta: "io.k8s.apimachinery.pkg.apis.meta",

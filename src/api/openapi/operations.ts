@@ -65,7 +65,10 @@ const actions: Readonly<Record<Exclude<Verb, "watch">, Action>> = {
 const ofCollections: readonly string[] = ["list", "create", "deletecollection"]
 const ofObjects: readonly string[] = ["get", "update", "patch", "delete"]
 
-/** Subresources whose kind differs from their parent's. */
+/**
+ * The kind that each of these subresources uses, which is usually not its parent's. `only` is set if the subresource
+ * supports a single verb.
+ */
 const otherKinds: Readonly<Record<string, GroupVersionKind & { readonly only?: Verb }>> = {
   scale: { group: "autoscaling", version: "v1", kind: "Scale" },
   binding: { group: "", version: "v1", kind: "Binding", only: "create" },

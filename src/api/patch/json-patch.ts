@@ -59,7 +59,8 @@ export function applyJsonPatch(target: Json, patch: Json): Json {
 
 /**
  * Prefixes a JSON pointer with "/root". `applyJsonPatch` wraps the document under that key, so that a patch can replace
- * it as a whole. A pointer without a leading slash resolves to nothing.
+ * it as a whole. An empty pointer means the whole document, and any other pointer without a leading slash resolves to
+ * nothing.
  */
 function under(pointer: Json | undefined): string {
   if (typeof pointer !== "string" || pointer === "") return "/root"

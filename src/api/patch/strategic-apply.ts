@@ -179,7 +179,8 @@ function mergeList(
   return as(interleave(merged, patchItems, kept, mergeKey), serverOrder)
 }
 
-// Removes the nulls and directives from an item that is being added, because they have nothing to act on in a new item.
+// In "apply" mode, removes the nulls and directives from an item that is being added, because they have nothing to act
+// on in a new item.
 const withoutNulls = (item: unknown, mode: Mode): unknown => (mode === "apply" ? withoutDirectives(item, mode) : item)
 
 /** Executes the directive items in a patch's list, and removes them from it. */
@@ -207,8 +208,8 @@ function applyListDirectives(
 }
 
 /**
- * Cleans a value that a patch adds as a whole. Removes the items and fields that only carry directives and, in "apply"
- * mode, the nulls.
+ * Cleans a value that a patch adds as a whole. Removes the nested maps that have a `$patch` directive and, in "apply"
+ * mode, also the nulls and the other directives.
  */
 function withoutDirectives<T>(value: T, mode: Mode): T {
   const carries = (item: unknown): boolean => isMap(item) && Object.hasOwn(item, patchMarker)

@@ -25,8 +25,9 @@ export interface RequestOptions {
 }
 
 /**
- * A Pod's effective requests: the sum of its containers, or the peak during initialization if that is higher, or its
- * Pod-level requests, plus its overhead. Upstream: component-helpers' resource.PodRequests.
+ * A Pod's effective requests. For each resource, that is the Pod-level request if there is one, and otherwise the
+ * larger of the containers' sum and the peak during initialization. The Pod's overhead is added in both cases.
+ * Upstream: component-helpers' resource.PodRequests.
  */
 export function podRequests(
   { spec, status }: Pod,

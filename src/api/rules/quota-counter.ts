@@ -19,9 +19,12 @@ export interface Counter {
   usage(object: ApiObject, now: Instant): Usage
   /** Whether an object is in a scope. Without this method, it is in none. */
   isIn?(scope: Scope, object: ApiObject): boolean
-  /** Describes the fields that an object must set before it can be counted, if any are missing. */
+  /**
+   * Describes the fields that an object must set because the quota limits the resources in `names`. Undefined if none
+   * is missing.
+   */
   missing?(object: ApiObject, names: readonly string[]): string | undefined
-  /** The subresources whose updates can increase an object's usage. */
+  /** The subresources whose updates can increase an object's usage. "" stands for the object itself. */
   readonly growsBy: readonly string[]
 }
 

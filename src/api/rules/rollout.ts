@@ -16,8 +16,8 @@ export const isZero = (value: IntOrString): boolean => (percentOf(value) ?? valu
 type Counts = Readonly<Record<string, unknown>>
 
 /**
- * Validates status counters: none is negative, the `bounded` ones are at most `replicas`, and available replicas do not
- * exceed ready ones.
+ * Validates status counters: none of `fields` is negative, and the `bounded` ones are at most `replicas`. Unless
+ * `bounded` is empty, the available replicas must also not exceed the ready ones.
  */
 export function statusCounts(status: Counts, fields: readonly string[], bounded: readonly string[]): FieldError[] {
   const count = (field: string): number => (typeof status[field] === "number" ? status[field] : 0)

@@ -152,7 +152,10 @@ export function volumeMismatch(
 const sizeOf = ({ spec }: Volume): string => spec?.capacity?.storage ?? "0"
 const classOf = ({ spec }: Volume): string => spec?.storageClassName ?? ""
 
-/** Returns the volume with its claimRef set to the claim. */
+/**
+ * Returns the volume with its claimRef set to the claim. If it had no claimRef, it is also annotated as bound by the
+ * controller.
+ */
 export function withClaimRef(
   volume: Volume,
   { metadata: { namespace = "", name, uid = "", resourceVersion = "" } }: Claim,

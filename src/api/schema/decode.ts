@@ -17,9 +17,9 @@ export interface Decoded {
 }
 
 /**
- * Decodes a body as `definition` ("v1/Pod"). It drops unknown fields, nulls and empty values, canonicalizes quantities
- * and times, and adds the fields that are always serialized. Errors are those of Go's decoder, without the prefix "Pod
- * in version … as a Pod: ". The input is not modified.
+ * Decodes a body as `definition` ("v1/Pod"). It drops unknown fields, null fields and the empty values that Go omits,
+ * canonicalizes quantities and times, and adds the fields that are always serialized. Errors are those of Go's decoder,
+ * without the prefix "Pod in version … as a Pod: ". The input is not modified.
  */
 export function decodeObject(definition: string, body: Json): Result<Decoded> {
   const decoder = new Decoder()

@@ -104,7 +104,7 @@ export function encodeBase64(text: string): string {
   return out
 }
 
-/** Decodes base64 as UTF-8. Invalid bytes become U+FFFD. */
+/** Decodes base64 as UTF-8. If the bytes are not valid UTF-8, every non-ASCII byte becomes U+FFFD. */
 export function decodeBase64(text: string): string {
   const digits = Array.from(text.replace(/[^A-Za-z0-9+/]/g, ""), (letter) => alphabet.indexOf(letter))
   let escaped = ""

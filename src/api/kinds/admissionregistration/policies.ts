@@ -50,7 +50,10 @@ export function requestErrors({ failurePolicy, paramKind, matchConstraints: matc
   ]
 }
 
-/** Validates match conditions and variables. Conditions that an update leaves unchanged are not validated again. */
+/**
+ * Validates match conditions and variables. The conditions are not validated again if an update leaves both them and
+ * `paramKind` unchanged.
+ */
 export function definitionErrors(
   { paramKind, matchConditions = [], variables = [] }: Partial<Spec>,
   old: Partial<Spec> | undefined,

@@ -121,7 +121,10 @@ const isFullName: Format = (name) => {
     : ["should be a domain with at least three segments separated by dots"]
 }
 
-/** Validates the review versions that a webhook accepts. `old` holds the lists before the update. */
+/**
+ * Validates the review versions that a webhook accepts. It must accept one of `reviewVersions`, unless one of the lists
+ * from before the update (`old`) already had only unknown versions.
+ */
 export function reviewVersionErrors(
   versions: readonly string[],
   at: string,

@@ -4,7 +4,8 @@ import { validateSelector } from "../../rules/selector-rules.ts"
 import { fromObject } from "../../selectors.ts"
 
 /**
- * Requires a selector that is present, non-empty and valid. Upstream's message says "deployment" for ReplicaSets too.
+ * Requires a selector that is present, non-empty and valid. `kind` appears in the error for an empty selector.
+ * ReplicaSets use the default, "deployment", as upstream's message does.
  */
 export function requiredSelector(
   selector: IDeploymentSpec["selector"] | undefined,

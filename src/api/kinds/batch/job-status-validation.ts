@@ -237,13 +237,17 @@ function successErrors(
   ]
 }
 
-/** Terminal conditions cannot be removed, and counters cannot decrease. */
+/**
+ * Rejects forbidden changes to a status, such as removing a terminal condition, decreasing a counter, or changing a
+ * start or completion time that is already set.
+ */
 function changeErrors(
   now: Facts,
   before: Facts,
   { completionMode, completions, parallelism, suspend }: Partial<Spec> = {},
 ): FieldError[] {
-  // Reducing the completions of an indexed Job can also reduce its succeeded count.
+  // An indexed Job whose completions equal its parallelism can be scaled down, which can also reduce its succeeded
+  // count.
   const mayShrink = completionMode === "Indexed" && completions === parallelism
   const isResuming = before.isSuspended && now.isResumed
   const hasMoved = (field: "startTime" | "completionTime"): boolean =>

@@ -90,7 +90,8 @@ const valued = (keys: readonly string[], value: string): Record<string, string> 
   Object.fromEntries(keys.map((key) => [key, value]))
 
 /**
- * Generates a selector on the Job's uid, unless manualSelector is set. A Job without labels gets those of its template.
+ * Unless `manualSelector` is set, adds labels with the Job's name and uid to its template, and a selector on the uid. A
+ * Job without labels of its own gets those of its template.
  */
 function generateSelector(draft: Job): void {
   const {

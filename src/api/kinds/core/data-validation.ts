@@ -4,7 +4,10 @@ import { forbidden, type FieldError } from "../../field-error.ts"
 /** The maximum data size of a ConfigMap or Secret: 1 MiB. */
 export const dataBytesMax = 1_048_576
 
-/** Once `immutable` is set, neither it nor the data may change. */
+/**
+ * Validates an update of an object that was already `immutable`: the flag must stay set, and none of `fields` may
+ * change.
+ */
 export function immutableDataErrors<F extends string>(
   object: { immutable?: boolean } & { [K in F]?: unknown },
   old: { [K in F]?: unknown },

@@ -76,7 +76,10 @@ function limitErrors(limit: Limit, at: string): FieldError[] {
   ]
 }
 
-/** Checks the order of the amounts: min, default request, default limit, max. */
+/**
+ * Checks that one resource's amounts do not decrease in the order min, default request, default limit, max. Also checks
+ * `maxLimitRequestRatio`, and that the two defaults are equal if the resource cannot be overcommitted.
+ */
 function amountErrors(limit: Limit, name: string, at: string): FieldError[] {
   const [max, min, defaultLimit, request, ratio] = lists.map((list) => amountOf(limit[list] ?? {}, name))
   type Amount = typeof max

@@ -66,8 +66,8 @@ const wasAlreadyInvalid = ({ field }: FieldError, old: Claim): boolean =>
   validateClaimSpec(old.spec ?? {}, "spec").some((error) => error.field === field)
 
 /**
- * Keeps dataSource and dataSourceRef in sync. A dataSource from an old client is dropped unless it names a claim or a
- * snapshot. Upstream: KEP 1495.
+ * Keeps dataSource and dataSourceRef in sync. A dataSource that names neither a claim nor a snapshot is dropped, unless
+ * dataSourceRef is set or the old claim already had a source. Upstream: KEP 1495.
  */
 function alignSources(spec: Spec, old: Spec | undefined): void {
   if (spec.dataSourceRef?.namespace && !old?.dataSourceRef) delete spec.dataSourceRef

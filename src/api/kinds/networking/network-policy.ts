@@ -53,8 +53,8 @@ const blocksOf = (spec: Spec): string[] =>
   )
 
 /**
- * Validates a NetworkPolicy's spec. `known` lists the CIDRs of the old object, which always pass. Upstream:
- * ValidateNetworkPolicySpec.
+ * Validates a NetworkPolicy's spec. `known` lists the CIDRs of the old object, whose format is not checked again.
+ * Upstream: ValidateNetworkPolicySpec.
  */
 function specErrors(spec: Spec, known: readonly string[]): FieldError[] {
   const { podSelector, policyTypes = [] } = spec

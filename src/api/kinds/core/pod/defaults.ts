@@ -5,7 +5,10 @@ import type { ResourceList } from "../../../rules/resources.ts"
 import { isSidecar } from "./types.ts"
 import type { Container, EphemeralContainer, Pod, PodSpec, Probe, Volume } from "./types.ts"
 
-/** Defaults that apply to Pods but not to templates. Each Pod created from a template gets them separately. */
+/**
+ * Applies a Pod's defaults: those of every Pod spec, and further ones that templates do not get. Each Pod created from
+ * a template gets the further ones separately.
+ */
 export function podDefaults(draft: Pod): void {
   draft.spec ??= { containers: [] }
   draft.status ??= {}
@@ -110,7 +113,8 @@ const driverDefaults: Readonly<Record<string, Readonly<Record<string, unknown>>>
 
 const podLevel = (name: string): boolean => name === "cpu" || name === "memory" || isHugePages(name)
 
-// If Pod-level limits are set, Pod-level requests default to the containers' total, or else to those limits.
+// Applies the defaults of Pod-level resources. Huge page limits default to the containers' total. If Pod-level limits
+// are set, Pod-level requests default to the containers' total, or else to those limits.
 function podLevelResources(spec: PodSpec): void {
   const { resources } = spec
   if (!resources) return

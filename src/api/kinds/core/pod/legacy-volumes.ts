@@ -6,7 +6,7 @@ import type { Volume } from "./types.ts"
 
 type Source = Readonly<Record<string, unknown>>
 
-/** The required fields of each volume source. Most legacy drivers validate nothing else. */
+/** The required fields of the legacy volume sources. Most legacy drivers validate nothing else. */
 const requiredFields: Readonly<Record<string, readonly string[]>> = {
   gitRepo: ["repository"],
   gcePersistentDisk: ["pdName"],

@@ -5,8 +5,9 @@ import type { PodSpec } from "./types.ts"
 const compute = ["cpu", "memory"] as const
 
 /**
- * Guaranteed: every container (or the Pod as a whole) has CPU and memory limits equal to its requests. BestEffort:
- * there are no requests or limits. Burstable: everything else. Upstream: apis/core/helper/qos.
+ * A Pod's QoS class. Guaranteed: every container (or the Pod as a whole, if it has Pod-level resources) has CPU and
+ * memory limits equal to its requests. BestEffort: there are no CPU or memory requests or limits. Burstable: everything
+ * else. Upstream: apis/core/helper/qos.
  */
 export function qosClassOf(spec: PodSpec): "Guaranteed" | "Burstable" | "BestEffort" {
   const parts = spec.resources

@@ -198,7 +198,8 @@ function hostAddressErrors({ status }: Pod, old: Pod): FieldError[] {
   return [...differs, ...addressErrors("hostIPs", list, old.status.hostIPs ?? [])]
 }
 
-// A terminated container may leave that state only if its restart policy allows it.
+// A terminated container may leave that state only if its restart policy or one of its restart rules allows it. The
+// check is skipped if any container has a RestartAllContainers rule.
 function transitionErrors(
   list: readonly ContainerStatus[],
   old: readonly ContainerStatus[],

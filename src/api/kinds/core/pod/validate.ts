@@ -54,14 +54,17 @@ export function validatePodSpec(spec: PodSpec, podName: string, isPod: boolean, 
 const requiredEnum = (path: string, value: string | undefined, supported: readonly string[]): FieldError[] =>
   value ? oneOf(path, value, supported) : [required(path)]
 
-/** Every container with its path, in validation order. */
+/** Every container with its path: the init containers, then the regular ones, then the ephemeral ones. */
 export const containersOf = (spec: PodSpec, path: string): (readonly [path: string, container: Container])[] => [
   ...(spec.initContainers ?? []).map((container, i) => [`${path}.initContainers[${i}]`, container] as const),
   ...(spec.containers ?? []).map((container, i) => [`${path}.containers[${i}]`, container] as const),
   ...(spec.ephemeralContainers ?? []).map((container, i) => [`${path}.ephemeralContainers[${i}]`, container] as const),
 ]
 
-/** Validates the fields that need only a format or range check. */
+/**
+ * Validates the spec's name fields, `activeDeadlineSeconds`, `tolerations`, `hostAliases`, `preemptionPolicy` and
+ * `overhead`.
+ */
 function plainErrors(spec: PodSpec, path: string): FieldError[] {
   const formatted = (
     field: "serviceAccountName" | "nodeName" | "hostname" | "subdomain" | "priorityClassName",
@@ -192,7 +195,10 @@ function hostUserErrors(spec: PodSpec, path: string): FieldError[] {
   ]
 }
 
-/** Either all of a Pod's containers are Windows HostProcess containers, or none is. */
+/**
+ * Either all of a Pod's containers are Windows HostProcess containers, or none is. HostProcess containers require
+ * `hostNetwork`, and a container's setting must not contradict the Pod's.
+ */
 function hostProcessErrors(spec: PodSpec, path: string): FieldError[] {
   const ofPod = spec.securityContext?.windowsOptions?.hostProcess
   const containers = containersOf(spec, path)
