@@ -237,3 +237,9 @@ it("includes the actions before the first manual fault, so that Pods get the sam
   })
   expect(pods(again)).toBe(pods(cluster))
 })
+
+it("keeps the numbers of the running script", () => {
+  const script = { title: "A", minutes: 7, goals: [{ name: "one", within: "5m", expect: "nodes().size() == 3" }] }
+  const { text } = writeScenario(savedWith([60, runner, { type: "play/start", seed: 7, script }]))
+  expect(text).toMatch(/^ {2}minutes: 7$/m)
+})

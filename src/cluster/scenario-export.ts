@@ -119,13 +119,13 @@ function omittedHeader(omitted: readonly string[]): string {
   return `# Omitted because a scenario cannot express these actions:\n${lines.join("")}`
 }
 
-/**
- * Drops undefined and empty fields, to keep the file readable. A number or boolean has no keys, so it is dropped too.
- */
+/** Drops undefined fields and empty strings, lists and objects, to keep the file readable. */
 const nonEmpty = (fields: Readonly<Record<string, Json | undefined>>): JsonObject =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([name, value]) =>
-      value === undefined || Object.keys(Object(value)).length === 0 ? [] : [[name, value]],
+      value === undefined || value === "" || (typeof value === "object" && Object.keys(value ?? {}).length === 0)
+        ? []
+        : [[name, value]],
     ),
   )
 

@@ -84,7 +84,7 @@ export const sources: Readonly<Record<Source, Watched>> = deepFreeze({
   deployments: apps("deployments"),
   daemonSets: apps("daemonsets"),
   statefulSets: apps("statefulsets"),
-  controllerRevisions: apps("controllerrevisions"),
+  controllerRevisions: apps("controllerrevisions", "unmanaged"),
   persistentVolumeClaims: core("persistentvolumeclaims"),
   persistentVolumes: clusterWide("persistentvolumes"),
   storageClasses: clusterWide("storageclasses", "storage.k8s.io"),

@@ -1,4 +1,4 @@
-import { numberAt, textAt } from "../../base/json-path.ts"
+import { textAt } from "../../base/json-path.ts"
 import { runtimeUnits } from "../../config/runtimes.ts"
 import { monitorGrace } from "../../controllers/node-lifecycle/health.ts"
 import type { Reason } from "../contract.ts"
@@ -39,8 +39,7 @@ export function missingHeartbeats(ctx: ClusterSnapshot, name: string): readonly 
   const renewed = textAt(lease, "spec", "renewTime")
   const since = sinceOf(ctx, renewed)
   const machine = machineOf(ctx, name)
-  const isExpired =
-    since !== undefined && ctx.now - since > Math.max(monitorGrace, numberAt(lease, "spec", "leaseDurationSeconds"))
+  const isExpired = since !== undefined && ctx.now - since > monitorGrace
   if (machine.length === 0 && !isExpired) return []
   const error = processOn(ctx, name, "kubelet")?.error
   const reasons = machine.length === 0 && error !== undefined ? machineReason(name, "kubelet-failing", error) : machine
