@@ -7,6 +7,7 @@ import { firstVisit } from "./benches/first-visit.ts"
 import { grading } from "./benches/grading.ts"
 import { idle } from "./benches/idle.ts"
 import { kernelEvents } from "./benches/kernel-events.ts"
+import { opening } from "./benches/opening.ts"
 import { page } from "./benches/page.ts"
 import { pageCpu } from "./benches/page-cpu.ts"
 import { pods } from "./benches/pods.ts"
@@ -24,6 +25,7 @@ const benches: readonly Bench[] = [
   firstVisit,
   ...pageCpu,
   ...page,
+  ...opening,
   scenarios,
   grading,
   ...serve,
