@@ -9,11 +9,13 @@ import { viewScenarioRun, type ScenarioRunView } from "../scenarios/view.ts"
 import { warningsOf } from "../scenarios/warnings.ts"
 import type { TerminalOutput } from "../shell/terminal.ts"
 import type { Kernel } from "../sim/kernel.ts"
+import type { Setup } from "../sim/kernel-api.ts"
 import type { Recording } from "../sim/recording.ts"
 import { actorId, type Body } from "../sim/types.ts"
 import { World, type WorldCheckpoint } from "../sim/world.ts"
 import type { TrafficInput } from "../traffic/flows.ts"
 import type { TrafficState } from "../traffic/types.ts"
+import { bootedWorld } from "./boot-cache.ts"
 import { epochMicros, headStart } from "./epoch.ts"
 import { engineId, openCluster } from "./cluster.ts"
 import { scenarioRunnerOf, terminalAt } from "./hosts.ts"
@@ -44,10 +46,14 @@ export interface CommandResult {
 
 /** Boots a cluster to the state in which the page would open it. */
 export function boot(topology: Topology): HeadlessCluster {
-  const cluster = new HeadlessCluster(topology)
-  cluster.run(headStart)
-  return cluster
+  const moment = bootedWorld(topology, setupOf(topology), headStart).checkpoint()
+  return new HeadlessCluster(topology, { moment, lines: 0 })
 }
+
+const setupOf = (topology: Topology): Setup => ({
+  ...openCluster(topology, { epochMicros, shards: 1 }).setup,
+  unhashed: true,
+})
 
 /** A single-threaded cluster without a UI, for running scenarios, lessons and scripted users. */
 export class HeadlessCluster {
@@ -58,10 +64,7 @@ export class HeadlessCluster {
   /** Creates a new cluster, or resumes one from a checkpoint. */
   constructor(topology: Topology, from?: { readonly moment: WorldCheckpoint; readonly lines: number }) {
     this.#topology = topology
-    this.#world = new World(
-      { ...openCluster(topology, { epochMicros, shards: 1 }).setup, unhashed: true },
-      from ? { from: from.moment } : {},
-    )
+    this.#world = new World(setupOf(topology), from ? { from: from.moment } : {})
     this.#lines = from?.lines ?? 0
   }
 

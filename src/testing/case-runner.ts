@@ -1,11 +1,12 @@
 // Runs `.case` files: terminal sessions with expectations. e2e/cases/README.md describes the format.
 import { parseDuration } from "../base/duration.ts"
 import { millis, seconds, type Micros } from "../base/time.ts"
+import { bootedWorld } from "../cluster/boot-cache.ts"
 import { openCluster } from "../cluster/cluster.ts"
 import { terminalAt } from "../cluster/hosts.ts"
 import { defaultTopology, type Topology } from "../cluster/topology.ts"
 import type { TerminalInput, TerminalOutput } from "../shell/terminal.ts"
-import { World } from "../sim/world.ts"
+import type { World } from "../sim/world.ts"
 
 interface Command {
   /** Undefined for the laptop. */
@@ -29,7 +30,6 @@ export function runCase(text: string, topology = defaultTopology): readonly stri
   const steps = parseCase(text)
   const session = new Session(topology)
   const failures: string[] = []
-  session.advance(clusterAge)
   for (const step of steps) {
     if (typeof step === "number") {
       session.advance(step)
@@ -87,7 +87,7 @@ class Session {
   constructor(topology: Topology) {
     this.#topology = topology
     this.#setup = openCluster(topology, { epochMicros: Date.UTC(2026, 0, 1, 12) * 1_000, shards: 1 }).setup
-    this.#world = new World(this.#setup)
+    this.#world = bootedWorld(topology, this.#setup, clusterAge)
   }
 
   advance(duration: Micros): void {

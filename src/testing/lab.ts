@@ -1,12 +1,13 @@
 import type { Json, JsonObject } from "../base/json.ts"
 import { seconds, type Micros } from "../base/time.ts"
+import { bootedWorld } from "../cluster/boot-cache.ts"
 import { openCluster } from "../cluster/cluster.ts"
 import { objectsOf, etcdRevision } from "../cluster/observe.ts"
 import { defaultTopology, type Topology } from "../cluster/topology.ts"
 import type { HttpResponse } from "../net/http.ts"
 import type { Actor } from "../sim/host.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../sim/types.ts"
-import { World } from "../sim/world.ts"
+import type { World } from "../sim/world.ts"
 import { responsesOf, requestOf, scriptedClient } from "./apiserver.ts"
 
 /** A full test cluster with one client for each of its API servers. */
@@ -16,10 +17,8 @@ export class Lab {
   #requestCount = 0
 
   constructor(seed = 1, topology: Partial<Topology> = {}) {
-    const { setup } = openCluster(
-      { ...defaultTopology, ...topology, seed },
-      { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true },
-    )
+    const complete = { ...defaultTopology, ...topology, seed }
+    const { setup } = openCluster(complete, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true })
     const clients = Array.from({ length: topology.controlPlanes ?? 1 }, (_, i) => ({
       name: i === 0 ? "somebody" : `somebody-${i + 1}`,
       facts: { address: `10.0.8.${40 + i}`, zone: "" },
@@ -28,13 +27,13 @@ export class Lab {
       startMicros: 0 as Micros,
       bootMicros: seconds(1),
     }))
-    this.world = new World({
+    const withClients = {
       ...setup,
       hosts: [...setup.hosts, ...clients],
       programs: { ...setup.programs, client: scriptedClient },
-    })
+    }
+    this.world = bootedWorld(complete, withClients, seconds(20))
     this.#firstClient = (setup.hosts.length + 1) as HostId
-    this.run(seconds(20))
   }
 
   run(span: Micros): void {

@@ -1,10 +1,11 @@
+import { bootedWorld } from "../cluster/boot-cache.ts"
 import { openCluster } from "../cluster/cluster.ts"
 import { laptopOf, terminalAt } from "../cluster/hosts.ts"
 import { defaultTopology, type Topology } from "../cluster/topology.ts"
 import { seconds, type Micros } from "../base/time.ts"
 import type { TerminalOutput } from "../shell/terminal.ts"
 import { actorId, type Body, type HostId } from "../sim/types.ts"
-import { World } from "../sim/world.ts"
+import type { World } from "../sim/world.ts"
 
 /** A cluster, with a driver for the laptop's terminal and the machines' consoles. */
 export class Laptop {
@@ -15,10 +16,8 @@ export class Laptop {
 
   constructor(topology: Partial<Topology> = {}) {
     this.#topology = { ...defaultTopology, nodes: 1, ...topology }
-    this.world = new World(
-      openCluster(this.#topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true }).setup,
-    )
-    this.run(20)
+    const { setup } = openCluster(this.#topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true })
+    this.world = bootedWorld(this.#topology, setup, seconds(20))
   }
 
   run(forSeconds: number): void {

@@ -1,0 +1,31 @@
+import type { Micros } from "../base/time.ts"
+import type { Setup } from "../sim/kernel-api.ts"
+import { World, type WorldCheckpoint } from "../sim/world.ts"
+import type { Topology } from "./topology.ts"
+
+/** The checkpoint of a small cluster takes a few megabytes. */
+const checkpointsMax = 12
+const nodesMax = 10
+
+/** The least recently used first. */
+const checkpoints = new Map<string, WorldCheckpoint>()
+
+/**
+ * A new world that has run without inputs until `until`. A process runs each boot once, and forks its checkpoint after
+ * that. `setup` must be that of `topology`, apart from its options and additional hosts.
+ */
+export function bootedWorld(topology: Topology, setup: Setup, until: Micros): World {
+  const { epochMicros, strict, unhashed, hosts } = setup
+  const key = JSON.stringify([topology, epochMicros, strict, unhashed, hosts.map(({ name }) => name), until])
+  const checkpoint = checkpoints.get(key) ?? runBoot(setup, until)
+  checkpoints.delete(key)
+  if (topology.nodes <= nodesMax) checkpoints.set(key, checkpoint)
+  for (const oldest of [...checkpoints.keys()].slice(0, -checkpointsMax)) checkpoints.delete(oldest)
+  return new World(setup, { from: checkpoint })
+}
+
+function runBoot(setup: Setup, until: Micros): WorldCheckpoint {
+  const world = new World(setup)
+  world.run(until)
+  return world.checkpoint()
+}
