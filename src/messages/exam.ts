@@ -14,7 +14,7 @@ export const exam = {
   restoring: "Restoring your exam. This does not use up its time.",
   saved: "{{title}} ({{student}})",
   earlier:
-    "This browser has an attempt by {{student}}, last saved {{date}}. A new attempt starts empty, and the earlier one stays under Clusters.",
+    "You have already started this exam in this browser; it was last saved {{date}}. A new attempt starts empty, and the earlier one stays under Clusters.",
   continueEarlier: "Continue that attempt",
   startAgain: "Start a new attempt",
   paused: "Paused",

@@ -7,7 +7,7 @@ import { useWorld } from "../engine/world.ts"
 import { StepButton, StepButtons } from "../lesson/card.tsx"
 import { switchToCluster } from "../saved-clusters/autosave.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
-import { savedAtText, scenarioIn } from "../saved-clusters/label.ts"
+import { savedAtText } from "../saved-clusters/label.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { scenarioStore, type Scenario } from "../scenario/scenario-store.ts"
 import { startExam } from "../scenario/controls.ts"
@@ -74,9 +74,7 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
           className="rounded-card border border-line-strong bg-canvas px-2 py-1.5 font-normal"
         />
       </label>
-      {earlier && (
-        <p role="alert">{t("exam>earlier", { student: scenarioIn(earlier).student, date: savedAtText(earlier) })}</p>
-      )}
+      {earlier && <p role="alert">{t("exam>earlier", { date: savedAtText(earlier) })}</p>}
       <StepButtons>
         <StepButton primary type="submit">
           {t(earlier ? "exam>continueEarlier" : "exam>start")}
