@@ -24,7 +24,7 @@ export const time = {
   sign: {
     write: "Your change",
     fault: "Injected fault",
-    mend: "Recovery",
+    recovery: "Recovery",
     failure: "Failure",
     change: "Other change",
   },

@@ -16,7 +16,7 @@ import type { RuntimePod } from "../../containers/runtime/records.ts"
  * - "status": updates the Pod's status. `ended` means that no container will be started again.
  * - "last words": sets the final status of a terminated Pod.
  * - "image": returns an {@link ImageView}.
- * - "pull trouble": records a failed image pull and increases its back-off.
+ * - `"pull trouble"`: records a failed image pull and increases its back-off.
  * - "failure": records why a container could not start, for its status.
  * - "hold off": returns the container's remaining restart back-off, if any.
  * - "reset": removes container instances for RestartAllContainers.

@@ -115,7 +115,7 @@ const podIcons = [
   ["broken", <MoveRight key="sign" size={14} color="var(--problem)" strokeDasharray="2 4" />],
 ] as const
 
-const sorts: readonly MarkCategory[] = ["write", "fault", "mend", "failure", "change"]
+const sorts: readonly MarkCategory[] = ["write", "fault", "recovery", "failure", "change"]
 
 /** A section of the legend. Each icon is drawn in a 14×14 box. */
 function LegendSection({

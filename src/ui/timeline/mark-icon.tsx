@@ -3,7 +3,7 @@ import type { MarkCategory } from "./marks.ts"
 const colours: Readonly<Record<MarkCategory, string>> = {
   write: "text-accent",
   fault: "text-accent",
-  mend: "text-accent",
+  recovery: "text-accent",
   failure: "text-failed",
   change: "text-muted",
 }
@@ -31,7 +31,9 @@ const edge = { stroke: "var(--surface)", strokeWidth: 1, paintOrder: "stroke" } 
 const drawn: Readonly<Record<MarkCategory, React.ReactNode>> = {
   write: <circle cx="5.5" cy="5.5" r="4" fill="currentColor" {...edge} />,
   fault: <path d="M5.5.5 10.5 5.5 5.5 10.5.5 5.5z" fill="currentColor" {...edge} />,
-  mend: <path d="M5.5 1.4 9.6 5.5 5.5 9.6 1.4 5.5z" fill="var(--surface)" stroke="currentColor" strokeWidth="1.6" />,
+  recovery: (
+    <path d="M5.5 1.4 9.6 5.5 5.5 9.6 1.4 5.5z" fill="var(--surface)" stroke="currentColor" strokeWidth="1.6" />
+  ),
   failure: <path d="M5.5 1 10.4 10H.6z" fill="currentColor" {...edge} />,
   change: <rect x="4.75" y="4" width="1.5" height="7" rx=".75" fill="currentColor" />,
 }

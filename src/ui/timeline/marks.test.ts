@@ -17,7 +17,7 @@ const line = (id: number, at: number, tone: EventLogLine["tone"], say = ""): Eve
 test("classifies marks as writes, faults, recoveries, failures and other changes", () => {
   expect(categoryOf(line(1, 0, "learner", "terminal/line"))).toBe("write")
   expect(categoryOf(line(1, 0, "learner", "host/crash"))).toBe("fault")
-  expect(categoryOf(line(1, 0, "learner", "link/heal"))).toBe("mend")
+  expect(categoryOf(line(1, 0, "learner", "link/heal"))).toBe("recovery")
   expect(categoryOf(line(1, 0, "warning", "node/unknown"))).toBe("failure")
   expect(categoryOf(line(1, 0, "normal", "node/ready"))).toBe("change")
 })

@@ -4,13 +4,13 @@ import { positionOf } from "./scale.ts"
 
 /**
  * The category of a mark, which is a notable line of the event log shown on the timeline. The user's own actions are a
- * "write" such as a command, an injected "fault" or a recovery from one ("mend"). Otherwise a warning is a "failure"
+ * "write" such as a command, an injected "fault" or a "recovery" from one. Otherwise a warning is a "failure"
  * and anything else is a "change".
  */
-export type MarkCategory = "write" | "fault" | "mend" | "failure" | "change"
+export type MarkCategory = "write" | "fault" | "recovery" | "failure" | "change"
 
 /** Which mark is shown where several overlap: the highest rank. */
-const ranks: Readonly<Record<MarkCategory, number>> = { fault: 4, write: 3, mend: 2, failure: 1, change: 0 }
+const ranks: Readonly<Record<MarkCategory, number>> = { fault: 4, write: 3, recovery: 2, failure: 1, change: 0 }
 
 /** Marks closer than this are grouped. */
 const minGapPixels = 11
@@ -38,7 +38,7 @@ const recoveries: readonly string[] = [
 export function categoryOf({ tone, say }: Pick<EventLogLine, "tone" | "say">): MarkCategory {
   if (tone === "warning") return "failure"
   if (tone === "normal") return "change"
-  if (recoveries.includes(say)) return "mend"
+  if (recoveries.includes(say)) return "recovery"
   return /^(host|process|link|fault)\//.test(say) ? "fault" : "write"
 }
 
