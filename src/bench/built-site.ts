@@ -1,13 +1,11 @@
 // Builds a checkout's site and opens it in Chromium.
 import { execFileSync } from "node:child_process"
 import { mkdtempSync, rmSync } from "node:fs"
-import type { AddressInfo } from "node:net"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import { chromium, type Browser } from "playwright"
+import { preview } from "vite"
 import { findBrowser } from "../../e2e/support/chromium.ts"
-import { createSiteServer } from "../cli/site/server.ts"
-import { readSite } from "../tools/site-files.ts"
 
 export const thisCheckout = join(import.meta.dirname, "../..")
 
@@ -27,16 +25,19 @@ export function buildOf(checkout: string): string {
 
 /** Serves a checkout's site, and passes its URL and a new browser to `action`. */
 export async function withSite<T>(checkout: string, action: (browser: Browser, url: string) => Promise<T>): Promise<T> {
-  const site = readSite(buildOf(checkout))
-  const server = createSiteServer(() => site)
-  await new Promise<void>((listening) => server.listen(0, "127.0.0.1", listening))
+  const server = await preview({
+    configFile: false,
+    logLevel: "error",
+    build: { outDir: buildOf(checkout) },
+    preview: { port: 0, open: false },
+  })
   // Without a GPU, Chromium would otherwise emulate one, which no user's browser does.
   const browser = await chromium.launch({ executablePath: findBrowser(), args: ["--no-sandbox", "--disable-gpu"] })
   try {
-    return await action(browser, `http://localhost:${(server.address() as AddressInfo).port}/`)
+    return await action(browser, server.resolvedUrls?.local[0] ?? "")
   } finally {
     await browser.close()
-    server.close()
+    await server.close()
   }
 }
 

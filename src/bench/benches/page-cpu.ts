@@ -59,5 +59,5 @@ export const pageCpu: readonly Bench[] = situations.map((situation) => ({
   ...situation,
   unit: "% of a core",
   run: () => measure(situation, thisCheckout),
-  runIn: (checkout) => measure(situation, checkout),
+  ...(situation.speedup !== undefined && { runIn: (checkout: string) => measure(situation, checkout) }),
 }))
