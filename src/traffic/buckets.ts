@@ -156,11 +156,11 @@ export function addBucket(history: History, bucket: Bucket): void {
   while (history.tens.size > tensMax) history.tens.delete(history.tens.first()?.[0] ?? 0)
 }
 
-/** All buckets, oldest first. */
-export const bucketsOf = ({ tens, seconds, tenths }: History): readonly Bucket[] => [
-  ...tens.values(),
-  ...seconds.values(),
-  ...tenths.values(),
+/** All buckets, or those that start at `from` or later, oldest first. */
+export const bucketsOf = ({ tens, seconds, tenths }: History, from?: number): readonly Bucket[] => [
+  ...tens.values(from),
+  ...seconds.values(from),
+  ...tenths.values(from),
 ]
 
 /** The total number of successful responses in a bucket. `failuresOf` gives the number of failures. */

@@ -68,6 +68,14 @@ it("reports the absence of traffic once, then only changes, in bounded batches",
   expect(sentOf([...(first?.flows[0]?.spans ?? []), ...(next?.flows[0]?.spans ?? []), ...rest])).toBeGreaterThan(610)
 })
 
+it("reports a past that needs several batches without a gap", () => {
+  const net = new Net()
+  net.input(3, 2, start() as Body)
+  net.run(500)
+  const spans = net.all()
+  expect(spans.slice(1).map(({ at }) => at)).toEqual(spans.slice(0, -1).map(({ at, span }) => at + span))
+})
+
 it("resends everything after a restore from a checkpoint, and reports the path of failed requests", () => {
   const net = new Net()
   net.input(3, 2, start() as Body)

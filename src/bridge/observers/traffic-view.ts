@@ -56,7 +56,7 @@ export class TrafficWatch {
     const startedAt = flow.startedAt
     const known = this.#reported.get(id)
     const before = known?.startedAt === startedAt ? known : undefined
-    const fresh = before ? flow.history.tenths.values(before.until + 1) : bucketsOf(flow.history)
+    const fresh = bucketsOf(flow.history, before && before.until + 1)
     const spans = fresh.slice(0, most)
     const head = `${flow.spec.rate} ${flow.stopped} ${flow.unsent} ${flow.traces.last()?.[0]} ${[...flow.failing.values()].map(({ number }) => number).join()}`
     if (before && spans.length === 0 && before.head === head) return undefined
