@@ -18,7 +18,7 @@ export const scenario = {
   untitled: "Untitled scenario",
   broken: "Cannot run {{file}}",
   problem: "Line {{line}}",
-  mend: "Fix in editor",
+  fixInEditor: "Fix in editor",
   stands: "The simulation is paused.",
   goOn: "Resume simulation",
   decide: "Run to the end",

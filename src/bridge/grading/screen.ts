@@ -18,7 +18,7 @@ interface Violation {
 
 /**
  * How long before the start a student may have typed. The page starts the scenario as soon as it sees that the cluster
- * has booted, and a line typed during the boot can get in first. The limit is too short to prepare anything.
+ * has booted, and a line typed during the boot can get in first. Only the time is limited, not what is typed.
  */
 const setupMax = seconds(2)
 

@@ -4,6 +4,7 @@ import { openCatalogue } from "../../messages/catalogue.ts"
 import { epochMicros } from "../../protocol/time.ts"
 import { connect } from "../engine/connection.ts"
 import { createCluster, openText, saved, share, startAutosave } from "./autosave.ts"
+import { resumed, saveLastPosition } from "./claim.ts"
 import { savedClusters } from "./state.ts"
 
 openCatalogue()
@@ -86,6 +87,25 @@ test("a refused share request shows its reason instead of waiting forever", () =
     shared: true,
   })
   expect(savedClusters.getState().shared?.refused).toMatch(/load the page again/)
+})
+
+test("the position at which a tab was once hidden does not take a later save back in time", async () => {
+  const stored = new Map<string, string>()
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => void stored.set(key, value),
+    removeItem: (key: string) => void stored.delete(key),
+  })
+  await createCluster(1, {})
+  const { id } = savedClusters.getState()
+  respond(booted)
+  saveLastPosition(id, { branch: 1, now: 300e6 as never, playing: true })
+  const later = { epochMicros, branch: 1, now: 2400e6, branches: [{ id: 1, inputs: [], end: 2400e6 }] } as never
+  expect(resumed({ id, keptAt: 0, saved: later }).now).toBe(300e6)
+  const saving = saved()
+  respond({ type: "saved", id: requests.findLast((request) => request.type === "save")?.id ?? 0, saved: later })
+  await saving
+  expect(resumed({ id, keptAt: 0, saved: later }).now).toBe(2400e6)
 })
 
 test("a file that hangs the engine leaves the previous cluster unchanged", async () => {

@@ -16,7 +16,15 @@ import { isEmbedded } from "../state/is-embedded.ts"
 import { setSelection, settings, showTab } from "../state/settings.ts"
 import { storage } from "../state/storage.ts"
 import { whyRefused } from "../text.ts"
-import { isUntouchedSave, saveLastPosition, readLastPosition, resumed, clusterStore } from "./claim.ts"
+import {
+  isUntouchedSave,
+  saveLastPosition,
+  readLastPosition,
+  removeLastPosition,
+  updateLastPosition,
+  resumed,
+  clusterStore,
+} from "./claim.ts"
 import { savedClusters, type Notice } from "./state.ts"
 import { replayNotice } from "./replay-notice.ts"
 import { saveAfterInputs, scheduleSaves } from "./schedule-saves.ts"
@@ -42,6 +50,7 @@ let pendingOpen: PendingOpen | undefined
 /** The ID of the cluster that this page started with, if that was a new one. */
 let first: string | undefined
 let profileOfFirst: Json = latestProfile
+let wasHidden = false
 let saveSoon = (): void => undefined
 
 /** Opens the link in the URL, this tab's previous cluster or a new one, and saves it automatically from then on. */
@@ -128,6 +137,7 @@ export async function addCluster(cluster: SavedCluster): Promise<string> {
 
 export async function deleteCluster(id: string): Promise<void> {
   dropUnwritten(id)
+  removeLastPosition(id)
   await clusterStore.remove(id)
   await refresh()
 }
@@ -271,6 +281,7 @@ async function storeCluster(id: string, session: Saved): Promise<void> {
   // An embed stores nothing.
   if (id === "" || isEmbedded) return
   const cluster: SavedCluster = { id, saved: session, keptAt: Date.now() }
+  updateLastPosition(id, session)
   if (await clusterStore.put(cluster)) dropUnwritten(id)
   await refresh()
   if (clusterStore.isFull) savedClusters.setState({ notice: { say: "full", values: {} } })
@@ -290,8 +301,11 @@ const refresh = async (): Promise<void> => savedClusters.setState({ clusters: aw
 function onPageHide(): void {
   const { branch, now, playing, booted: isOpen } = world.getState()
   const { id } = savedClusters.getState()
+  // A hidden page gets no frames, so its time is behind that of an exam, which keeps running.
+  const isCurrent = !wasHidden
+  wasHidden = document.hidden
+  keepUnwritten(clusterStore)
   if (id === "" || pendingOpen || !isOpen) return
-  saveLastPosition(id, { branch, now, playing })
-  keepUnwritten(clusterStore, id)
+  if (isCurrent) saveLastPosition(id, { branch, now, playing })
   void saved()
 }

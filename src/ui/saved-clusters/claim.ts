@@ -37,6 +37,14 @@ export async function claimCluster(): Promise<SavedCluster | undefined> {
 export const saveLastPosition = (id: string, position: LastPosition): void =>
   void storage.setItem(`left/${id}`, JSON.stringify(position))
 
+/** Moves a stored position to a save that was made after it, so that it cannot take the cluster back in time. */
+export function updateLastPosition(id: string, { branch, now }: Saved): void {
+  const position = readLastPosition(id)
+  if (position) saveLastPosition(id, { ...position, branch, now })
+}
+
+export const removeLastPosition = (id: string): void => storage.removeItem(`left/${id}`)
+
 export function readLastPosition(id: string): LastPosition | undefined {
   try {
     const value: unknown = JSON.parse(storage.getItem(`left/${id}`) ?? "null")

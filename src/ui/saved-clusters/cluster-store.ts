@@ -49,20 +49,24 @@ export class ClusterStore {
     return !this.#memory.has(cluster.id)
   }
 
-  /** A cluster's latest save, if it is still being written or could not be written. */
-  unwritten(id: string): SavedCluster | undefined {
-    return this.#memory.get(id)
+  /** The saves that are still being written or could not be written. */
+  unwritten(): readonly SavedCluster[] {
+    return [...this.#memory.values()]
   }
 
+  /** A cluster's latest save. Another tab may have stored a later one than this tab has in memory. */
   async find(id: string): Promise<SavedCluster | undefined> {
-    return this.#memory.get(id) ?? asSavedCluster(await this.#try((store) => get(id, store)))
+    const unwritten = this.#memory.get(id)
+    const stored = asSavedCluster(await this.#try((store) => get(id, store)))
+    return unwritten && (!stored || unwritten.keptAt >= stored.keptAt) ? unwritten : stored
   }
 
   /** All clusters, the most recently saved first. */
   async all(): Promise<readonly SavedCluster[]> {
-    const unwritten = [...this.#memory.values()]
+    const unwritten = this.unwritten()
     const stored = (await this.#entries()).flatMap(([, value]) => asSavedCluster(value) ?? [])
-    const all = new Map([...stored, ...unwritten, ...this.#memory.values()].map((cluster) => [cluster.id, cluster]))
+    const oldestFirst = [...stored, ...unwritten, ...this.unwritten()].toSorted((a, b) => a.keptAt - b.keptAt)
+    const all = new Map(oldestFirst.map((cluster) => [cluster.id, cluster]))
     return [...all.values()].filter(({ saved }) => isListable(saved)).toSorted((a, b) => b.keptAt - a.keptAt)
   }
 

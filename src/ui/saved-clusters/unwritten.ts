@@ -1,15 +1,18 @@
 // IndexedDB drops a write that is still in progress when the page closes. localStorage is synchronous, so such a save
 // waits there until the next page has written it.
 import { storage } from "../state/storage.ts"
-import { asSavedCluster, type ClusterStore } from "./cluster-store.ts"
+import { asSavedCluster, isListable, type ClusterStore } from "./cluster-store.ts"
 
 const prefix = "unwritten/"
 
-/** Keeps a cluster's last save in localStorage if it has not reached IndexedDB. */
-export function keepUnwritten(store: ClusterStore, id: string): void {
-  const cluster = store.unwritten(id)
-  if (cluster?.saved.branches.some(({ inputs }) => inputs.length > 0))
-    storage.setItem(prefix + id, JSON.stringify(cluster))
+/** Keeps the saves that have not reached IndexedDB in localStorage, unless another tab has left a later one there. */
+export function keepUnwritten(store: ClusterStore): void {
+  for (const cluster of store.unwritten()) {
+    const other = asSavedCluster(storage.getJson(prefix + cluster.id))
+    const hasInputs = isListable(cluster.saved) && cluster.saved.branches.some(({ inputs }) => inputs.length > 0)
+    if (hasInputs && !(other && other.keptAt > cluster.keptAt))
+      storage.setItem(prefix + cluster.id, JSON.stringify(cluster))
+  }
 }
 
 export const dropUnwritten = (id: string): void => storage.removeItem(prefix + id)

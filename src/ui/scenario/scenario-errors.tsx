@@ -19,7 +19,7 @@ export function ScenarioErrors({ file, text, problems }: NonNullable<ScenarioSta
       </ul>
       <StepButtons>
         <StepButton primary onClick={() => edit(text)}>
-          {t("scenario>mend")}
+          {t("scenario>fixInEditor")}
         </StepButton>
       </StepButtons>
     </div>

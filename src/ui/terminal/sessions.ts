@@ -103,6 +103,8 @@ export function syncSessions(): void {
   })
   savedClusters.subscribe(releaseHeld)
   addEventListener("pagehide", storeShells)
+  // The browser may discard a hidden tab without a `pagehide`.
+  document.addEventListener("visibilitychange", storeShells)
   terminalTabs.subscribe(({ tabs: all }, before) => {
     for (const [id, session] of sessions) {
       if (all.some((each) => each.id === id)) continue

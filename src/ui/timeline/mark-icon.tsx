@@ -10,7 +10,7 @@ const colours: Readonly<Record<MarkCategory, string>> = {
 
 /**
  * The icon of a marker on the timeline: a disc for the user's write, a diamond for a fault, a hollow diamond for a
- * recovery (`mend`), a triangle for a failure, and otherwise a short vertical line.
+ * recovery, a triangle for a failure, and otherwise a short vertical line.
  */
 export function MarkIcon({ sort, className = "" }: { readonly sort: MarkCategory; readonly className?: string }) {
   return (
