@@ -16,7 +16,8 @@ const packages = new Set<string>()
 export default defineConfig({
   base: "./",
   plugins: [react(), tailwindcss(), looserPolicyWhileDeveloping(), recordPackages(packages), site(packages)],
-  // `npm run bench` checks the compressed sizes. Vite's own limit applies to uncompressed chunks.
+  // The limit for the chunk size warning is increased, because it applies to uncompressed chunks. `npm run bench`
+  // checks the compressed sizes.
   build: {
     outDir: "dist",
     target: "es2023",
@@ -28,15 +29,16 @@ export default defineConfig({
       output: { codeSplitting: startupChunks() },
     },
   },
-  // One file: WebKit evaluates a worker's entry module a second time when a lazy chunk imports from it.
+  // Bundle each worker as one file, because WebKit evaluates a worker's entry module a second time when a lazy chunk
+  // imports from it.
   worker: {
     format: "es",
     plugins: () => [schemasOnDemand(), recordPackages(packages)],
     rolldownOptions: { checks: { pluginTimings: false }, output: { codeSplitting: false } },
   },
-  // monaco-yaml's worker imports a path that monaco-editor removed in 0.55.
-  // Lessons are parsed in a worker, which has no document to decode entities such as &amp;, so use the package's Node
-  // build with its lookup table.
+  // The first alias is needed because monaco-yaml's worker imports a path that monaco-editor removed in 0.55. The
+  // second selects the Node build of decode-named-character-reference, which has a lookup table. Its browser build
+  // needs a document to decode entities such as &amp;, but lessons are parsed in a worker.
   resolve: {
     alias: {
       "monaco-editor/esm/vs/editor/editor.worker.js": fileURLToPath(
@@ -45,7 +47,8 @@ export default defineConfig({
       "decode-named-character-reference": fileURLToPath(import.meta.resolve("decode-named-character-reference")),
     },
   },
-  // Listed here because a cold development server that discovers them late reloads the page while it is in use.
+  // These dependencies are listed because a development server with an empty cache would discover them late, and reload
+  // the page while it is in use.
   optimizeDeps: {
     include: [
       "react",

@@ -9,14 +9,17 @@ const long = ["src/**/*.long.test.ts", "e2e/**/*.long.test.ts"]
 /** These tests mock modules or change their state, so each file needs its own copies. */
 const isolated = ["src/ui/**/*.test.ts", "e2e/compat/engine-changes.test.ts"]
 
-/** Node loads the engine itself, once per worker: Vite's module runner makes every call across modules slower. */
+/**
+ * Options for the tests that share their modules. Node loads the engine itself, once per worker, because Vite's module
+ * runner makes every call across modules slower.
+ */
 const shared = { isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } }
 
 export default defineConfig(({ mode }) => ({
   test: {
     environment: "node",
     setupFiles: ["src/testing/setup.ts"],
-    // The default leaves one core idle.
+    // Use every core; the default leaves one idle.
     maxWorkers: "100%",
     projects:
       mode === "long"

@@ -9,13 +9,15 @@ import type { ResourceType } from "./resource-type.ts"
 import type { Decoded } from "./schema/decode.ts"
 
 /**
- * The complete description of one kind in one version, used by the API server, kubectl, the editor and `explain`. A
- * CustomResourceDefinition creates one at run time. Its methods modify drafts in place, and every other object is
- * frozen.
+ * The complete description of one API kind in one version, used by the API server, kubectl, the editor and `kubectl
+ * explain`. A CustomResourceDefinition creates one at run time. Methods that take a `draft` (a mutable copy of an
+ * object) modify it in place. Every other object is frozen.
  */
 export interface Kind<T extends ApiObject = ApiObject> extends ResourceType {
   readonly listKind: string
-  /** All eight for most kinds, and fewer for kinds that are not stored, such as reviews. */
+  /**
+   * The supported API verbs: all eight for most kinds, and fewer for kinds that are not stored, such as TokenReview.
+   */
   readonly verbs: readonly Verb[]
   readonly scale?: ScalePaths
   /**
@@ -27,14 +29,14 @@ export interface Kind<T extends ApiObject = ApiObject> extends ResourceType {
   readonly what: string
   /** The required format of object names. */
   readonly nameFormat: NameFormat
-  /** The name format that profile 1 accepts instead. */
+  /** The name format that clusters of the first Orrery release (profile 1) accept instead of `nameFormat`. */
   readonly lenientNameFormat?: NameFormat
   /**
-   * Top-level fields whose change increments metadata.generation, plus "annotations" if those do. Empty for kinds
-   * without a generation.
+   * The top-level fields whose change increments metadata.generation. The entry "annotations" stands for
+   * metadata.annotations. Empty if the generic rules do not maintain a generation for the kind.
    */
   readonly generationFrom: readonly string[]
-  /** Whether a create may set the status (Node). Otherwise it is dropped. */
+  /** Whether a create request may set the status, as for a Node. Otherwise the status is dropped. */
   readonly keepsStatusOnCreate: boolean
   /** Whether a PUT to a missing name creates the object (Lease, Event, Service, Endpoints…). */
   readonly allowCreateOnUpdate: boolean
@@ -52,7 +54,10 @@ export interface Kind<T extends ApiObject = ApiObject> extends ResourceType {
    * `spec.containers.lifecycle`.
    */
   readonly notSimulated: Readonly<Record<string, string>>
-  /** The path of the Pod spec: "spec" for Pods, "spec.template.spec" for workloads, and "" for other kinds. */
+  /**
+   * The path of the Pod spec: "spec" for Pods, "spec.template.spec" for most workloads,
+   * "spec.jobTemplate.spec.template.spec" for CronJobs, and "" if there is none.
+   */
   readonly podSpec: string
   readonly columns: readonly Column<T>[]
   /**
@@ -75,15 +80,19 @@ export interface Kind<T extends ApiObject = ApiObject> extends ResourceType {
   validate(object: T, old: T | undefined, context: RequestContext): FieldError[]
   /** Texts for the response's Warning headers. */
   warnings(object: T, old: T | undefined): string[]
-  /** The grace period in seconds for a delete that specifies none. Undefined means immediate deletion. */
+  /**
+   * The grace period in seconds for deleting `object`. `requested` is the one in the delete request, if any. Undefined
+   * means immediate deletion.
+   */
   gracePeriodSeconds(object: T, requested?: number): number | undefined
 }
 
 export type Verb = "create" | "delete" | "deletecollection" | "get" | "list" | "patch" | "update" | "watch"
 
 /**
- * label: at most 63 characters, without dots; subdomain: at most 253, with dots; path: any valid URL segment (RBAC);
- * address: an IP.
+ * The format of object names. A "label" has at most 63 characters and no dots, and a "subdomain" at most 253 and may
+ * have dots. A "path" is any valid URL segment (as in RBAC), an "address" is an IP address, and "none" accepts any
+ * name.
  */
 export type NameFormat = "label" | "subdomain" | "path" | "address" | "none"
 
@@ -96,7 +105,10 @@ export interface ScalePaths {
 }
 
 export interface View<T> {
-  /** Undefined if all versions are stored under the kind's own prefix. */
+  /**
+   * The kind as which the objects are stored. Undefined if they are only another version of the same kind, stored under
+   * its own etcd prefix.
+   */
   readonly of: GroupVersionKind | undefined
   toStored(object: T): ApiObject
   fromStored(object: ApiObject): T
@@ -112,20 +124,26 @@ export interface CustomKind {
   openApi(commonProperties: JsonObject): JsonObject
   /** How server-side apply merges its objects. */
   mergeType(): MergeType
-  /** Creates are delayed until this time, because other API servers may not know the kind yet. */
+  /**
+   * Requests to create objects of this kind are delayed until this time, because other API servers may not know the
+   * kind yet.
+   */
   readonly delayCreatesUntil: Instant
   /** Why new objects are rejected, or "" if they are allowed. */
   readonly createForbiddenReason: string
 }
 
-/** A function of an object. Method syntax, so that a `Kind<Pod>` is a `Kind`. */
+/**
+ * Reads a string from an object. It is declared with method syntax, whose parameters TypeScript checks bivariantly, so
+ * that a `Kind<Pod>` is assignable to `Kind`.
+ */
 export type Reader<T> = { read(object: T): string }["read"]
 
 /** The request details available to a kind's rules. `subresource` is "" for the object itself. */
 export interface RequestContext {
   readonly subresource: string
   readonly now: Instant
-  /** Set in a profile 1 cluster, which accepts some objects that Kubernetes rejects. */
+  /** Set in a cluster of the first Orrery release (profile 1), which accepts some objects that Kubernetes rejects. */
   readonly lenient?: boolean
   /** The requesting user. Some objects record their creator. */
   readonly user?: { readonly name: string; readonly uid?: string; readonly groups: readonly string[] }

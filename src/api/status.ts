@@ -48,7 +48,7 @@ export const noSuchResource = (): Status =>
 export const alreadyExists = (resource: GroupResource, name: string): Status =>
   failure(409, "AlreadyExists", `${named(resource, name)} already exists`, about(resource, name))
 
-/** The error after every generated name was taken. The client may simply retry. */
+/** The error when every name generated from `generateName` was already taken. The client may simply retry. */
 export const generateNameConflict = (resource: GroupResource, name: string, retryAfterSeconds = 1): Status =>
   failure(
     409,
@@ -84,7 +84,7 @@ export const badRequest = (message: string): Status => failure(400, "BadRequest"
 
 export const unauthorized = (message = "Unauthorized"): Status => failure(401, "Unauthorized", message)
 
-/** `name` is "" for whole collections. */
+/** The 403 for a forbidden request. `name` is "" for whole collections. */
 export function forbidden(resource: GroupResource, name: string, why: string): Status {
   const subject =
     resource.resource === ""
@@ -137,8 +137,8 @@ export const unsupportedMediaType = (accepted: readonly string[]): Status =>
 export const routeUnsupported = (): Status => failure(415, "UnsupportedMediaType", "415: Unsupported Media Type", {})
 
 /**
- * The 406 when no acceptable media type is available: first in the router's wording, then in that of content
- * negotiation.
+ * The 406 when no acceptable media type is available. `routeNotAcceptable` has the wording of upstream's HTTP router,
+ * and `notAcceptable` that of its content negotiation.
  */
 export const routeNotAcceptable = (available: readonly string[]): Status =>
   failure(406, "NotAcceptable", `406: Not Acceptable\n\nAvailable representations: ${available.join(", ")}`, {})

@@ -2,8 +2,9 @@ import { assert } from "./assert.ts"
 import { memoised } from "./memo.ts"
 
 /**
- * A resource amount with nano precision, like Kubernetes' resource.Quantity: "500m", "1.5Gi", "2e3". Arithmetic keeps
- * the left operand's format. Parsing rounds away from zero below one nano, and caps binary amounts at 2^63 - 1.
+ * A resource amount with nano precision, like Kubernetes' resource.Quantity: "500m", "1.5Gi", "2e3". Addition and
+ * subtraction keep the left operand's format, unless that operand is zero. Parsing rounds away from zero to a whole
+ * nano, and caps binary amounts at 2^63 - 1.
  */
 export interface Quantity {
   readonly nanos: bigint
@@ -112,14 +113,14 @@ function read(quantity: Quantity | string | number): Quantity {
 export const wholeValue = (quantity: Quantity | string | number): number =>
   Number(ceilDivide(read(quantity).nanos, giga))
 
-/** Thousandths, rounded away from zero: millicores. */
+/** The value in thousandths (millicores, for CPU), rounded away from zero. */
 export const milliValue = (quantity: Quantity | string | number): number =>
   Number(ceilDivide(read(quantity).nanos, 1_000_000n))
 
 /** The amount in units of 10^`exponent`, rounded away from zero. */
 export const scaledValue = (quantity: Quantity, exponent: number): bigint => shiftUp(quantity.nanos, -9 - exponent)
 
-/** The nearest floating-point value. */
+/** The quantity as a floating-point number, which may lose precision. */
 export function approximate({ nanos }: Quantity): number {
   let [amount, places] = [nanos, 9]
   for (; places > 0 && amount % 10n === 0n; places--) amount /= 10n

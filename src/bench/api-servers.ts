@@ -13,8 +13,8 @@ export interface RunningServer extends Target {
 }
 
 /**
- * Starts `orrery serve` as a bare API server. It runs at maximum speed, so that the benchmark measures the machine and
- * not the simulated clock.
+ * Starts `orrery serve` as a bare API server. It runs at maximum speed, so that requests are limited by the computer's
+ * speed and not by simulated latency.
  */
 export async function startOrrery(clients: number): Promise<RunningServer> {
   const folder = mkdtempSync(join(tmpdir(), "bench-orrery-"))
@@ -49,8 +49,8 @@ const reference =
   join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "orrery-reference/bin")
 
 /**
- * Starts the reference's real etcd and kube-apiserver; undefined if they are not built. etcd runs without fsync, as in
- * the reference.
+ * Starts a real etcd and kube-apiserver (the reference that Orrery is compared with); undefined if their binaries are
+ * not built. etcd runs without fsync, as it does in the project's other comparisons with the reference.
  */
 export async function startReference(clients: number): Promise<RunningServer | undefined> {
   if (!existsSync(join(reference, "kube-apiserver"))) return undefined

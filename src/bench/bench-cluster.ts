@@ -26,7 +26,7 @@ export class BenchCluster {
   #requestCount = 0
   #cpuMicros = 0
 
-  /** Runs the first simulated minute, which is not counted. */
+  /** Boots the cluster and runs its first simulated minute, whose CPU time is not counted. */
   constructor(topology: Partial<Topology>) {
     const { setup } = openCluster(
       { ...defaultTopology, ...topology },
@@ -77,7 +77,7 @@ export class BenchCluster {
     return (user + system) / 1e6
   }
 
-  /** Runs a command on the laptop. Returns the CPU seconds that it took, and its output. */
+  /** Runs a shell command on the simulated laptop. Returns the CPU seconds that it took, and its output. */
   line(line: string): { readonly cpu: number; readonly text: string } {
     const run = String(++this.#requestCount)
     const body: TerminalInput = { type: "terminal/line", run, line }
@@ -106,7 +106,7 @@ export class BenchCluster {
 const deployments = "/apis/apps/v1/namespaces/default/deployments"
 const probe = { httpGet: { path: "/", port: 80 }, periodSeconds: 10 }
 
-/** The Deployment that every Pod bench applies. */
+/** The Deployment that the Pod benchmarks apply. */
 export function web(replicas: number, image: string, probed: boolean): JsonObject {
   const container: Json = {
     name: "nginx",

@@ -1,4 +1,6 @@
-/** A measured value, with secondary figures such as a cold run or counts by kind. */
+/**
+ * A measured value. `beside` has secondary figures, such as the result before the JIT has warmed up or counts by kind.
+ */
 export interface Measurement {
   readonly value: number
   readonly beside?: Readonly<Record<string, number>>
@@ -8,15 +10,21 @@ export interface Measurement {
 
 /** A benchmark. Each has its own file and is listed in main.ts. */
 export interface Bench {
-  /** Stable, so that runs can be compared. */
+  /** The name that selects it on the command line. It must stay stable, so that runs can be compared. */
   readonly id: string
   readonly title: string
   readonly unit: string
   /** The target for the value. Without one, the value is only reported. */
   readonly aim?: { readonly atLeast: number } | { readonly atMost: number }
-  /** With `--baseline`, the target is to be this many times faster than the same benchmark in that checkout. */
+  /**
+   * With `--baseline=DIR`, the target is to be this many times faster than the same benchmark in the Git checkout at
+   * DIR.
+   */
   readonly speedup?: number
-  /** It takes minutes, so it runs only when named. A smaller benchmark measures the same thing. */
+  /**
+   * Set if the benchmark takes minutes, in which case it runs only when named on the command line. A smaller benchmark
+   * measures the same thing.
+   */
   readonly long?: true
   run(): Measurement | Promise<Measurement>
   /** Measures another checkout by the same method. Without it, a baseline comes from that checkout's own benchmark. */

@@ -12,7 +12,7 @@ import { World } from "../sim/world.ts"
 const setupOf = (topology: Partial<Topology> = {}): Setup =>
   openCluster({ ...defaultTopology, ...topology }, { epochMicros: 1_767_268_800_000_000, shards: 1 }).setup
 
-/** Whether every kubelet in the world has a Ready Node. */
+/** Whether every kubelet in the simulation has a Ready Node. */
 function allReady(world: World): boolean {
   const [kernel] = world.kernels
   const kubelets = kernel?.hosts.filter(({ spec }) => spec.units.some(({ name }) => name === "kubelet")).length
@@ -23,7 +23,10 @@ function allReady(world: World): boolean {
   )
 }
 
-/** A world run until all its nodes are Ready; fails after ten simulated minutes. */
+/**
+ * Boots a simulated cluster and runs it until all its nodes are Ready. Throws if that takes more than ten simulated
+ * minutes.
+ */
 export function bootedWorld(nodes: number, observer?: Observer): World {
   const world = new World(setupOf({ nodes }), observer ? { observer } : {})
   while (!allReady(world)) {

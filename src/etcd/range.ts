@@ -4,8 +4,8 @@ import { type Change, endOf, type KeyRange, type KeyValue, type Revision } from 
 import type { MvccState } from "./mvcc.ts"
 
 /**
- * Reads keys in key order, as of `revision`. If `revision` is 0 or absent, reads the latest. If `limit` is 0 or absent,
- * there is no limit.
+ * Reads keys in key order, as of `revision`. If `revision` is 0 or absent, reads the latest. A `limit` that is 0 or
+ * absent means no limit.
  */
 export interface RangeRequest extends KeyRange {
   readonly limit?: number
@@ -36,8 +36,9 @@ export function whyUnreadable(state: MvccState, revision: Revision | undefined):
 }
 
 /**
- * Reads a range. A point read is O(log keys). A range is O(log keys + keys in the range) even with a limit, as in etcd,
- * because of `count`. At an old revision, each key also costs one step per later version.
+ * Reads a range. Reading one key is O(log keys). As in etcd, reading a range is O(log keys + keys in the range) even
+ * with a limit, because the result includes `count`. At an old revision, each key also costs one step for each version
+ * written since.
  */
 export function range(state: MvccState, request: RangeRequest): RangeResult | RangeError {
   const unreadable = whyUnreadable(state, request.revision)
@@ -60,7 +61,10 @@ function resultOf({ limit = 0, keysOnly, countOnly }: RangeRequest, found: reado
   return { kvs: keysOnly ? kvs.map((kv) => ({ ...kv, value: null })) : kvs, count, more }
 }
 
-/** The versions of a range's keys at an old revision, in key order: a merge of the keys that live now and those deleted since. */
+/**
+ * The versions of a range's keys at an old revision, in key order. It merges the keys that exist now with those deleted
+ * since.
+ */
 function versionsAt(state: MvccState, request: KeyRange, revision: Revision): KeyValue[] {
   const found: KeyValue[] = []
   const add = (key: string, live: KeyValue | undefined): void => {

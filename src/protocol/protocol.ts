@@ -17,13 +17,13 @@ export type { Look } from "./diagram.ts"
 export type { TerminalOutput } from "../shell/terminal.ts"
 
 /**
- * A request from the page to the engine. The page sends one `frame` request per animation frame, with at most one in
- * flight. Other requests show their effect in a later frame.
+ * A request from the page to the engine. The page polls with `frame` requests, at most one per animation frame and one
+ * in flight. Other requests show their effect in a later frame.
  */
 export type WorkerRequest =
   /**
-   * Opens a new world. `start` is the time to fast-forward to, by default one minute. `workers` overrides the number of
-   * workers, which does not affect the history.
+   * Opens a new simulated cluster (a world). `start` is the time to fast-forward to, by default one minute. `workers`
+   * overrides the number of workers, which does not affect the history.
    */
   | {
       readonly type: "boot"
@@ -41,8 +41,8 @@ export type WorkerRequest =
   | { readonly type: "pace"; readonly playing: boolean; readonly speed: number }
   | { readonly type: "step" }
   /**
-   * Moves to another time on this or another branch, and pauses. Of several queued seeks only the last runs. `beyond`
-   * allows a time after the branch's end.
+   * Moves to another time on this or another branch, and pauses. Of several seeks that are queued in a row, only the
+   * last runs. `beyond` allows a time after the branch's end.
    */
   | { readonly type: "seek"; readonly at: Micros; readonly branch?: number; readonly beyond?: true }
   /** Starts a branch at the current time, without the later inputs. An action in the past also does this. */
@@ -64,7 +64,7 @@ export type WorkerRequest =
   | { readonly type: "compare"; readonly id: number; readonly branch: number }
   /** Runs at full speed until an interesting event, or until the end of an idle period. */
   | { readonly type: "skip"; readonly to: "interesting" | "busy" }
-  /** With `follow`, the action's effects are shown hop by hop. */
+  /** Performs an action. With `follow`, its effects are shown in slow motion, message by message. */
   | { readonly type: "act"; readonly action: Action; readonly follow?: boolean }
   /** Starts or stops following the effects of the learner's last action. */
   | { readonly type: "follow"; readonly on: boolean }
@@ -100,9 +100,9 @@ export type WorkerRequest =
 /** Terminal actions, which are recorded as inputs. `run` identifies a command line in the output. */
 export type TerminalRequest =
   /**
-   * Runs a command line on the laptop, or on the console of `host`. `shell` names a shell that keeps its variables,
-   * directory and aliases; without it a fresh one is used. `stdin` is the complete standard input; without it the
-   * command reads what is typed.
+   * Runs a command line on the user's simulated laptop, or on the console of `host`. `shell` names a shell that keeps
+   * its variables, directory and aliases; without it a fresh one is used. `stdin` is the complete standard input;
+   * without it the command reads what is typed.
    */
   | {
       readonly type: "run"
@@ -115,7 +115,7 @@ export type TerminalRequest =
     }
   /** Standard input for a running command, including the newline. */
   | { readonly type: "type"; readonly run: string; readonly text: string }
-  /** Ctrl-C, and Ctrl-D. */
+  /** "interrupt" is Ctrl-C, and "eof" is Ctrl-D. */
   | { readonly type: "interrupt" | "eof"; readonly run: string }
   /** The editor that a command opened was closed. `text` is null if nothing was saved. */
   | { readonly type: "edited"; readonly run: string; readonly text: string | null }
@@ -134,7 +134,10 @@ export type TopologyAction =
   | { readonly type: "topology/add-zone" }
   | { readonly type: "topology/remove-node"; readonly node: string }
 
-/** Uses the terms of `sim/`: hosts crash and restart; processes are killed, stopped and started. */
+/**
+ * An action on a machine (a host), on one of its processes, or on its network link. A host crashes and restarts; a
+ * process is killed, stopped and started.
+ */
 export type MachineAction =
   | {
       readonly type: "host/crash" | "host/hang" | "host/resume" | "host/restart" | "host/reimage"
@@ -168,7 +171,10 @@ export interface KindFacts {
   readonly plural: string
   readonly namespaced: boolean
   readonly shortNames: readonly string[]
-  /** Whether `kubectl scale` and `kubectl rollout restart` support the kind. */
+  /**
+   * `scalable` says whether `kubectl scale` supports the kind, and `restartable` whether `kubectl rollout restart`
+   * does.
+   */
   readonly scalable: boolean
   readonly restartable: boolean
   /** Whether any simulated component acts on the kind. */
@@ -187,7 +193,7 @@ export interface Frame {
   /** The speed recently achieved, in simulated seconds per wall second. */
   readonly actualSpeed: number
   readonly eventsHandled: number
-  /** The items that changed. A world's first frames carry all of them. */
+  /** The machines and objects that changed. A world's first frames carry all of them. */
   readonly hosts: readonly HostView[]
   readonly nodes: readonly NodeView[]
   readonly pods: readonly PodView[]
@@ -215,7 +221,10 @@ export interface Frame {
   /** The current branch and how far it has run. If `now` is before `end`, the page shows the past. */
   readonly branch: number
   readonly end: Micros
-  /** The lines and marks sent so far belong to another branch: clear them before adding these. */
+  /**
+   * Whether the event log sent so far belongs to another branch or is being resent. If so, the page clears it and its
+   * timeline markers before adding `lines`.
+   */
   readonly resetLines: boolean
   /** Set when the timeline changed, at most a few times a second. */
   readonly timeline: TimelineView | undefined
@@ -259,7 +268,7 @@ export interface HostView {
   readonly console?: true
   /** Whether it can be re-imaged. */
   readonly hasImage?: true
-  /** It was re-imaged, and kubeadm join has not configured its kubelet yet. */
+  /** Set if the machine was re-imaged and `kubeadm join` has not configured its kubelet yet. */
   readonly joining?: true
   readonly processes: readonly ProcessView[]
   /** Set only on the cloud provider's host. */
@@ -270,16 +279,16 @@ export interface HostView {
 export interface CloudVolumeView {
   readonly id: string
   readonly size: string
-  /** Both are empty for a file share. */
+  /** `zone` and `attachedTo` are both empty for a file share. */
   readonly zone: string
   readonly attachedTo: string
 }
 
 export interface LoadBalancerView {
-  /** "namespace/name" */
+  /** The Service, as "namespace/name". */
   readonly service: string
   readonly address: string
-  /** "80 → 30080" */
+  /** Its port and the node port that it forwards to: "80 → 30080". */
   readonly ports: string
   readonly healthCheckPort: number
   readonly targets: number
@@ -294,15 +303,21 @@ export interface ProcessView {
   readonly leads?: boolean
   /** An etcd member that knows no leader, and so accepts no writes. */
   readonly leaderless?: true
-  /** From its log: why it has exited, or why it cannot use the API server or etcd. */
+  /** The error in the process's log that says why it has exited, or why it cannot use the API server or etcd. */
   readonly error?: string
-  /** A stopped static Pod that cannot be started from the page: the path at which its manifest is missing. */
+  /**
+   * Set for a stopped static Pod whose manifest is missing, so that the page cannot start it. It is the path where the
+   * manifest should be.
+   */
   readonly missingManifest?: string
-  /** An API server: the address of the etcd member that it is connected to. */
+  /** For an API server on a machine without its own etcd member, the address of the member that it is connected to. */
   readonly etcdAddress?: string
   /** The watch key of its leader election Lease ("leases/kube-system/kube-scheduler"), if it has one. */
   readonly lease?: string
-  /** It runs in a container. The kubelet restarts it, so it cannot be kept stopped from the page. */
+  /**
+   * Set if the process runs in a container. The kubelet restarts such a process, so it cannot be kept stopped from the
+   * page.
+   */
   readonly inContainer?: true
 }
 
@@ -318,8 +333,8 @@ export interface NodeView {
   readonly olderKubelet?: string
   readonly taints: readonly { readonly key: string; readonly effect: string }[]
   /**
-   * The kubelet's last heartbeat (Lease renewal or status update), its last Lease renewal and the grace period, in
-   * simulated time.
+   * In simulated time, `lastHeartbeatAt` is the kubelet's last Lease renewal or status update, and `renewedAt` is its
+   * last Lease renewal. `graceMicros` is the node monitor grace period.
    */
   readonly lastHeartbeatAt: Micros | undefined
   readonly renewedAt: Micros | undefined
@@ -352,7 +367,10 @@ export interface PodView {
   readonly labels: Readonly<Record<string, string>>
 }
 
-/** An object of any other kind. Nodes, Leases and Events are reported through their own views or as event lines. */
+/**
+ * An API object other than a Pod, Node, Lease or Event. Those are reported through their own views, or as lines of the
+ * event log.
+ */
 export interface ResourceView {
   /** "deployments/default/web": the plural, the namespace if any, and the name. */
   readonly key: string
@@ -420,7 +438,7 @@ export interface Hop {
   readonly label: string
   readonly followed: boolean
   readonly lost: boolean
-  /** A Lease renewal or its response. */
+  /** Set for a Lease renewal, an etcd leader's heartbeat, or the response to either. */
   readonly heartbeat?: true
 }
 
@@ -428,7 +446,7 @@ export interface Hop {
 export interface EventLogLine extends Message {
   readonly id: number
   readonly at: Micros
-  /** The event whose handling caused this line, where "why?" starts; 0 if there is none. */
+  /** The simulation event whose handling caused this line, from which a "Why?" query starts; 0 if there is none. */
   readonly event: number
   /** The etcd revision, if the line reports a write. */
   readonly revision?: number

@@ -9,7 +9,7 @@ export { epochMicros, headStart } from "../cluster/epoch.ts"
 export { firstProfile, latestProfile } from "../cluster/profile-ids.ts"
 export type { SavedBranch } from "../sim/recording.ts"
 
-/** A session in its stored form, the only one that the page sees. */
+/** A saved cluster with all its branches, in its stored form, which is the only form that the page sees. */
 export type Saved = Session<string>
 
 /** A run at full speed. */
@@ -25,7 +25,7 @@ export interface TimelineView {
   /** The number of etcd writes on the current branch, excluding Leases, in buckets of `widthMicros`. */
   readonly activity: { readonly widthMicros: number; readonly counts: readonly number[] }
   readonly ready: Curve
-  /** How many event lines were dropped, and up to what time. Seeking before that time takes longer. */
+  /** How many lines were dropped from the event log, and up to what time. Moving to a time before that takes longer. */
   readonly dropped: { readonly until: Micros; readonly lines: number } | undefined
 }
 
@@ -50,7 +50,7 @@ export interface SaveResponse {
   readonly saved: Saved
 }
 
-/** The source of a world to reopen. It is untrusted, and validated field by field. */
+/** The source of a cluster to reopen. It is untrusted, and validated field by field. */
 export type Source =
   /** A {@link SaveResponse} that the browser stored, and the key under which it may have a snapshot. */
   | { readonly type: "saved"; readonly saved: unknown; readonly snapshotKey?: string }
@@ -66,7 +66,7 @@ export interface Shared {
   readonly refused?: string
 }
 
-/** A saved world has been replayed to the time it was saved. */
+/** A saved cluster has been replayed to the time it was saved. */
 export interface Opened {
   readonly type: "opened"
   /** The engine build that saved it. */
@@ -94,7 +94,7 @@ export interface Compared {
   readonly at: Micros
   readonly forkedAt: Micros
   readonly differences: readonly Difference[]
-  /** The number of further objects that differ. */
+  /** The number of objects that differ but were left out of `differences`, whose length is limited. */
   readonly more: number
   /** Ready Pods outside kube-system over time. Each curve extends to its entry in `ends`, which may be after `at`. */
   readonly ready: readonly [Curve, Curve]
@@ -104,7 +104,8 @@ export interface Compared {
 }
 
 /**
- * An object that differs between two branches. Recreated objects with random names, such as Pods, appear in only one.
+ * An object that differs between two branches. Objects with random names, such as Pods, may exist in only one of the
+ * branches.
  */
 export interface Difference {
   readonly key: string

@@ -11,7 +11,7 @@ import type { Queue } from "./queue.ts"
 export type SchedulerState = Candidate<SchedulerConfig> & Scheduling
 
 export interface SchedulerConfig extends CandidateConfig {
-  /** The scheduler's profile names, if it has read a configuration. All have the default plugins. */
+  /** The scheduler's profile names, if it has read a configuration. Every profile has the default plugins. */
   readonly schedulerNames?: readonly string[]
 }
 

@@ -17,7 +17,7 @@ export interface Step {
   /** The event whose handler sent it. `nothing` for an input or an initial event. */
   readonly cause: EventId
   readonly sentAt: Micros
-  /** When it was due. It was handled then, unless its receiver was frozen. */
+  /** When the event was due. It was handled at that time, unless its receiver was hung. */
   readonly at: Micros
   /** The sending host. 0 is outside the simulation. */
   readonly host: HostId
@@ -35,8 +35,8 @@ export interface Step {
 export interface Trace {
   readonly steps: readonly Step[]
   /**
-   * The event at which the trace stops, and when it was handled. It belongs to another shard, was evicted, or is beyond
-   * the step limit.
+   * The next event of the chain, if the trace is incomplete, and when it was handled. The trace stops there because the
+   * event belongs to another shard (a worker that runs other hosts), was evicted, or is beyond `stepsMax`.
    */
   readonly rest: Rest | undefined
 }
@@ -58,13 +58,16 @@ export function withEvidence(extra: readonly Evidence[], [first, ...others]: rea
 /** Each host's events are stored in chunks of this size, so that a thousand idle hosts use little memory. */
 const chunkSize = 256
 /**
- * The numbers stored per event: due time, send time, receiver, cause, and a packed value with the sender's slot and two
- * names.
+ * The numbers stored per event: due time, send time, receiver, cause, and one value that packs the sender's slot, its
+ * process name, the event's type and whether it is a timer.
  */
 const numbersPerEvent = 5
-/** About a million events, in 42 MB. */
+/** The default number of chunks to keep: about a million events, in 42 MB. */
 const chunksMax = 4_096
-/** The maximum number of events with stored evidence. Most of it records that there was nothing to do. */
+/**
+ * The maximum number of events with stored evidence (the reasons for a decision). Most evidence only records that there
+ * was nothing to do.
+ */
 const evidenceMax = 20_000
 const namesMax = 2 ** 15
 /** The maximum length of one trace. */
@@ -77,7 +80,9 @@ interface RecordedEvidence {
 }
 
 interface HostLog {
-  /** The chunk number of `chunks[0]`. */
+  /**
+   * The number of the chunk in `chunks[0]`. Chunk n holds the host's events from sequence number `n * chunkSize` on.
+   */
   first: number
   readonly chunks: (Float64Array | undefined)[]
 }
@@ -118,7 +123,10 @@ export class Causes {
       (event.timer === "" ? 0 : 1)
   }
 
-  /** Records a handled event that has no cause. Initial events are sent before the observer is attached. */
+  /**
+   * Records an event that has no cause, at the time when it is handled, unless it is already recorded. This covers the
+   * initial events, which are sent before this log starts observing the simulation.
+   */
   began(event: Event): void {
     if (!this.#stepOf(eventId(event.from, event.seq))) this.sent(event, 0 as Micros, 0, "")
   }
@@ -172,8 +180,8 @@ export class Causes {
   }
 
   /**
-   * The evidence recorded for `event` before `next` was sent, newest first. One event can cause decisions at many
-   * different times.
+   * The evidence recorded for `event` before its effect `next` was sent, newest first. One event can cause decisions at
+   * many different times, and the later ones cannot have led to `next`.
    */
   #evidenceBefore(event: EventId, next: Step | undefined): readonly Evidence[] {
     const before = next ? next.event % 2 ** 32 : Infinity
@@ -211,7 +219,8 @@ export class Causes {
   #numberOf(name: string): number {
     const known = this.#numbers.get(name)
     if (known !== undefined) return known
-    // Container names are unbounded. A trace still works without the sender's name.
+    // The name table is full, which can happen because there is no limit on distinct container names. Store the empty
+    // name: a trace still works without it.
     if (this.#names.length >= namesMax) return 0
     this.#numbers.set(name, this.#names.length)
     return this.#names.push(name) - 1

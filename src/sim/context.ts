@@ -22,12 +22,19 @@ import {
   type State,
 } from "./types.ts"
 
-/** Checkpoints copy every stream, and a CronJob creates owners without end: later owners share one stream. */
+/**
+ * `drawFor` gives each owner (such as one API object) its own random stream, until the actor has this many streams.
+ * Further owners share one stream per purpose. The limit is needed because checkpoints copy every stream, and a CronJob
+ * keeps creating new objects.
+ */
 const streamsMax = 2_000
 
 const noCauses: readonly EventId[] = Object.freeze([])
 
-/** A kernel's single Context. It is repointed at each running actor, so handling an event allocates nothing. */
+/**
+ * The kernel's only `Context` object. It is pointed at whichever actor (simulated process) is running, so handling an
+ * event allocates no new context.
+ */
 export class ActorContext implements Context {
   now = 0 as Micros
   event: Event | undefined
@@ -68,7 +75,7 @@ export class ActorContext implements Context {
     return this.#actor
   }
 
-  /** The running actor, if any. Events from init have no sending process. */
+  /** The running actor, if any. There is none when the host's init system sends an event. */
   get sender(): Actor | undefined {
     return this.#actor
   }
@@ -183,7 +190,8 @@ export class ActorContext implements Context {
     assert(name !== "", "a timer needs a name")
     const { actor, owner, event } = this
     if (actor.condition === "ended") return
-    // A learner may ask for any number of seconds.
+    // A time too far in the future cancels the timer instead of failing, because it can come from a number of seconds
+    // that a user typed.
     if (at >= never) return this.cancel(name)
     // A repeating timer is attributed to the event that started the loop, not to its previous tick.
     const isRepeating = event && event.timer === name && event.to === actor.id && this.#behalf.length === 0
@@ -245,11 +253,15 @@ export class ActorContext implements Context {
     return this.draw(hasOwn ? own : purpose, below)
   }
 
-  /** The prefix of this actor's random stream names. It is unique in a world, so no two actors share a sequence. */
+  /**
+   * The prefix of this actor's random stream names. It is unique within the simulation, so no two actors share a
+   * sequence.
+   */
   get #streamPrefix(): string {
     const { name, slot, parent } = this.actor
-    // A unit is the same actor for its host's lifetime. A container's process is a new actor each time, and must not
-    // repeat the earlier sequence.
+    // A service that init starts (it has no parent) is the same actor for its host's lifetime. A spawned process, such
+    // as a container's, is a new actor each time. Its prefix includes its slot on the host, so that it does not repeat
+    // the random numbers of an earlier process with the same name.
     return `${this.hostName}/${parent === undefined ? name : `${name}#${slot}`}`
   }
 

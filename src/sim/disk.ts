@@ -47,7 +47,7 @@ export function newDisk(files: Readonly<Record<string, unknown>> = {}): DiskStat
   return { view: durable.clone(), durable, syncing: new Table(), syncs: 0, delays: Object.freeze([]), busyUntil: 0 }
 }
 
-/** Moves a file durably, as an administrator would. Returns false if it does not exist. */
+/** Moves a file so that the move survives a crash at once, without a sync. Returns false if the file does not exist. */
 export function moveFile({ view, durable, syncing }: DiskState, from: string, to: string): boolean {
   const value = view.get(from)
   if (value === undefined) return false

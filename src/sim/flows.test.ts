@@ -7,7 +7,7 @@ interface State {
   readonly ended: string[]
 }
 
-/** The minimal context for a flow whose requests all complete immediately. */
+/** The minimal context for a generator flow (see `flows.ts`) whose requests all complete immediately. */
 const context = (): Context => ({ scratch: new Map(), cancel: () => {} }) as unknown as Context
 
 function* counts(to: number): Generator<{ type: "one" }, string, unknown> {

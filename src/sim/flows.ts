@@ -4,15 +4,19 @@ import { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
 import type { Body, Context } from "./types.ts"
 
-/** The requests that every flow can make to the kernel. Each module adds its own, distinguished by `type`. */
+/**
+ * The requests that every flow (see {@link Flow}) can make: to sleep, draw a random number or read the clock. Each
+ * module adds its own requests, distinguished by `type`.
+ */
 export type KernelRequest =
   | { readonly type: "sleep"; readonly micros: Micros }
   | { readonly type: "draw"; readonly purpose: string; readonly below: number; readonly owner?: string }
   | { readonly type: "now" }
 
 /**
- * Finite work as a generator without I/O. It yields requests and receives frozen results. It must read only its
- * arguments and those results, so that it can be stored as (name, arguments, results) and replayed.
+ * A flow is a finite task, written as a generator that does no I/O itself. It yields requests and receives frozen
+ * results. It must read only its arguments and those results, so that it can be stored as (name, arguments, results)
+ * and replayed.
  */
 export type Flow<Request, Result> = Generator<Request | KernelRequest, Result, unknown>
 export type FlowBody<Request, Args, Result> = (args: Args) => Flow<Request, Result>
@@ -24,7 +28,7 @@ export interface FlowRecord {
   readonly results: readonly unknown[]
 }
 
-/** The flows of one actor: a field of its state. */
+/** The running flows of one actor (simulated process). The actor keeps this record in its state. */
 export interface Flows {
   next: number
   readonly running: Table<number, FlowRecord>
@@ -47,13 +51,16 @@ export interface FlowDriver<Request, S> {
   /** Raises the limit on results per flow, for example for a command that processes a long text. */
   readonly resultsMax?: number
   /**
-   * Called when a flow is dropped for exceeding the limit. Provide it if user input can cause that; otherwise it is an
-   * assertion failure.
+   * Called when a flow is dropped for exceeding `resultsMax`. Provide it if user input can cause that. Without it,
+   * exceeding the limit fails an assertion.
    */
   onLimitExceeded?(state: S, context: Context, flow: number): void
 }
 
-/** The default limit on results per flow. Loops and watches should use explicit state instead. */
+/**
+ * The default limit on results per flow. Every result is stored, so long-running work such as a loop or a watch should
+ * keep explicit state instead of using a flow.
+ */
 const defaultResultsMax = 200
 
 export const noFlows = (): Flows => ({ next: 1, running: new Table() })
@@ -136,8 +143,8 @@ function drive<Request, S>(
 }
 
 /**
- * Stores a flow's results when it waits. Only a waiting flow can be in a checkpoint, so they need not be stored one by
- * one.
+ * Copies a flow's results into its stored record when it starts to wait. Only a waiting flow can be in a checkpoint, so
+ * the record need not be updated after every result.
  */
 function storeResults(running: Flows["running"], flow: number, { results }: Live): void {
   const record = running.get(flow)

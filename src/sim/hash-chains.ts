@@ -1,7 +1,10 @@
 import { emptyHash, hashValue, hex, mix, mixNumber, mixString, type Hash } from "../base/hash.ts"
 import type { Event, HostId } from "./types.ts"
 
-/** Mixes an event into a host's hash chain. The cause is not hashed. */
+/**
+ * Mixes an event into the running hash of the events that a host has handled (its hash chain). The event's `cause` is
+ * not hashed.
+ */
 export function fold(hash: Hash, event: Event): void {
   mixNumber(hash, event.at)
   mix(hash, event.from)
@@ -12,8 +15,8 @@ export function fold(hash: Hash, event: Event): void {
 }
 
 /**
- * Hashes a whole history from its hosts' hash chains. They are folded in host order, so sharding does not affect the
- * result.
+ * Combines the hosts' hash chains into one hash of the whole run. They are mixed in host order, so the result does not
+ * depend on how hosts are divided among workers.
  */
 export function historyHash(chains: ReadonlyMap<HostId, string>): string {
   const hash = emptyHash()

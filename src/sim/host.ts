@@ -9,7 +9,11 @@ import { actorId, type ActorId, type Event, type HostId, type HostSpec, type Sta
 
 /** A process, or (slot 0) a host's own kernel and network stack. */
 export interface Actor {
-  /** The checkpoint generation in which this record was last copied. See {@link ownActor}. */
+  /**
+   * The checkpoint generation in which this record was created or last copied. Each checkpoint starts a new generation.
+   * If this one is older than the current one, a checkpoint shares the record, and `Kernel.ownActor` copies it before
+   * writing.
+   */
   age: number
   readonly id: ActorId
   readonly slot: number
@@ -23,10 +27,13 @@ export interface Actor {
   /** When it last started or exited. */
   since: Micros
   state: State
-  /** Armed timers: name to the sequence number of the event that will fire, and when. */
+  /** The timers that are set, by name. Each has the sequence number and time of the event that will fire it. */
   timers: Map<string, Armed>
   streams: Map<string, Stream>
-  /** The {@link RandomSeed} generation of `streams`. They are reset when the world is reseeded. */
+  /**
+   * The {@link RandomSeed} generation that `streams` were created in. The streams are reset when the simulation is
+   * reseeded.
+   */
   seedGeneration: number
   /** The events that arrived while it was hung, in order. */
   held: Table<number, Event> | undefined
@@ -37,10 +44,10 @@ export interface Armed {
   readonly at: number
 }
 
-/** The seed of all random streams. It is the world's seed until an input replaces it. */
+/** The seed of all random streams. It is the simulation's initial seed until a "chance/seed" input replaces it. */
 export interface RandomSeed {
   readonly seed: number
-  /** How many times the world has been reseeded. */
+  /** How many times the simulation has been reseeded. */
   readonly generation: number
 }
 
@@ -51,20 +58,23 @@ export interface Host {
   readonly spec: HostSpec
   condition: "up" | "down" | "hung"
   /**
-   * Whether it was removed from the world, which is permanent unless it is a spare. Its number is not reused. Every
-   * shard tracks this for every host.
+   * Whether the host was removed from the simulation, which is permanent unless `spec.spare` is set. Its number is not
+   * reused. If the simulation is split across workers, each worker tracks this for every host.
    */
   removed: boolean
   incarnation: number
-  /** Events sent so far: the third key of the total order. */
+  /**
+   * The number of events that this host has sent. Events are ordered by time, then by sending host, then by this
+   * number.
+   */
   seq: number
   hash: Hash
   disk: DiskState
-  /** By slot; undefined where a spawned process has ended. */
+  /** The host's processes, indexed by slot. An entry is undefined if a spawned process has ended. */
   actors: (Actor | undefined)[]
   /** Bound names (ports, sockets), mapped to the slot that owns them. */
   bindings: Map<string, number>
-  /** Units that init must not restart. */
+  /** The names of the services (units) that were stopped, and that init must not restart. */
   stopped: readonly string[]
   held: Table<number, Event> | undefined
 }

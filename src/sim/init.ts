@@ -25,12 +25,15 @@ import {
 } from "./types.ts"
 
 /**
- * How long init waits after SIGTERM before it kills a process. systemd's default is 90 s; kubeadm's static Pods get 30
- * s.
+ * How long init waits after SIGTERM before it kills a process. This is the 30-second grace period of kubeadm's static
+ * Pods, and not systemd's default of 90 seconds.
  */
 const graceMicros = seconds(30)
 
-/** Schedules init to start the host's units after `delay`, which is at least 1 µs. */
+/**
+ * Schedules init, the host's systemd-like service manager, to start the host's services (units) after `delay`, which is
+ * at least 1 µs.
+ */
 export function bootHost(kernel: KernelApi, host: Host, delay: Micros): void {
   toInit(kernel, host, delay, { type: "init/boot", life: host.incarnation })
 }
@@ -52,10 +55,14 @@ export function onUnitExited(kernel: KernelApi, host: Host, actor: Actor): void 
   toInit(kernel, host, restartMicros, { type: "init/start", process: actor.name, life: actor.incarnation })
 }
 
-/** Handles inputs to a host, and init's timers. Returns false if the event is for the network stack. */
+/**
+ * Handles an event addressed to the host itself: an input, a disk delay or one of init's timers. Returns false for any
+ * other event, which is left to the network stack.
+ */
 export function hostEvent(kernel: KernelApi, host: Host, event: Event): boolean {
   const { body } = event
-  // `by` marks an input that a scenario sends in place of a user.
+  // An input is a command that normally comes from outside the simulation. A message with a `by` field counts as an
+  // input too: the scenario runner, or a machine at its first boot, sends it in place of a user.
   const isInput = event.from === outside || "by" in body
   if (host.condition === "up" && passToUnit(kernel, host, body, isInput)) return true
   if (isDiskDelay(body)) {
@@ -72,7 +79,10 @@ export function hostEvent(kernel: KernelApi, host: Host, event: Event): boolean 
   return true
 }
 
-/** Passes an input to the unit that handles its type, starting that unit on demand. */
+/**
+ * Passes an event to the unit whose `inputPrefix` matches its type, starting that unit on demand. Returns false if no
+ * unit takes it.
+ */
 function passToUnit(kernel: KernelApi, host: Host, body: Body, isInput: boolean): boolean {
   const unit = host.spec.units.find(
     ({ inputPrefix, takesMessages }) =>
@@ -146,10 +156,14 @@ function applyInput(kernel: KernelApi, host: Host, input: HostInput): void {
   }
 }
 
-/** At least the latency between shards, which must all apply the report at the same instant. */
+/**
+ * The delay before the simulated network learns that a virtual machine was switched off or on. It must be at least the
+ * latency between shards (workers that each run some of the hosts), because they must all apply the report at the same
+ * instant.
+ */
 const powerReportDelay = millis(1)
 
-/** Tells the fabric that a virtual machine is about to be switched off or on. */
+/** Tells the simulated network (the fabric) that a virtual machine is about to be switched off or on. */
 function reportPower(kernel: KernelApi, host: Host, on: boolean): void {
   const isOn = host.condition !== "down"
   if (!host.spec.virtual || on === isOn) return
@@ -158,7 +172,10 @@ function reportPower(kernel: KernelApi, host: Host, on: boolean): void {
   kernel.emit(host, { at, to: 0 as ActorId, incarnation: 0, timer: "", body, cause: kernel.cause })
 }
 
-/** The "host/lost" output, which tells callers not to wait for the results of their inputs to this host. */
+/**
+ * The "host/lost" output, which tells code outside the simulation not to wait for the results of inputs that it sent to
+ * this host.
+ */
 export const hostLostOutput = ({ id }: Pick<Host, "id">, at: Micros): Json & HostLost => ({
   type: "host/lost",
   host: id,
@@ -199,7 +216,10 @@ function reimage(kernel: KernelApi, host: Host): void {
   kernel.emit(host, { at, to: self, incarnation: 0, timer: "", body, cause: kernel.cause })
 }
 
-/** Removes a machine and its disk. Later messages to it are dropped, and it cannot be restarted. */
+/**
+ * Removes a machine and its disk. Later messages to it are dropped, and it cannot be restarted. Only a spare host can
+ * return, through {@link launchHost}.
+ */
 export function removeHost(kernel: KernelApi, host: Host): void {
   crash(kernel, host)
   host.removed = true
@@ -207,7 +227,10 @@ export function removeHost(kernel: KernelApi, host: Host): void {
   host.stopped = []
 }
 
-/** A spare host joins the world as a new machine. Only the shard that owns it boots it. */
+/**
+ * Brings a spare host into the simulation as a new machine. Every shard marks it as present, but only the one that runs
+ * it (`isOwned`) boots it.
+ */
 export function launchHost(kernel: KernelApi, host: Host, isOwned: boolean): void {
   host.removed = false
   if (!isOwned) return
@@ -236,7 +259,7 @@ function startProcess(kernel: KernelApi, host: Host, name: string): void {
   if (host.condition === "up") startUnit(kernel, host, name)
 }
 
-/** Moves the file that a process depends on, and notifies the process that watches its directory. */
+/** Moves a file, and notifies the processes that watch its old and new directories. */
 function move(kernel: KernelApi, host: Host, from: string, to: string): void {
   if (!moveFile(host.disk, from, to)) return
   for (const file of [from, to]) {
@@ -318,8 +341,8 @@ function notify(kernel: KernelApi, host: Host, name: string, body: Body): void {
 }
 
 /**
- * Delivers the held events in their original order, before any event at this instant or later, so connections stay in
- * order.
+ * Delivers the events that were held during a hang, in their original order. It delivers them directly instead of
+ * queueing them, so that no newer event overtakes them and connections stay in order.
  */
 function thaw(kernel: KernelApi, host: Host, frozen: Host | Actor): void {
   const { held } = frozen

@@ -6,7 +6,7 @@ import type { Body } from "./types.ts"
  */
 export type HostInput =
   | { readonly type: "host/crash" | "host/hang" | "host/resume" | "host/restart" }
-  /** Its disk is replaced with its image, and it boots. */
+  /** Replaces the host's disk with `HostSpec.image`, and reboots the host. */
   | { readonly type: "host/reimage" }
   /** Powers the host on, if it is off. */
   | { readonly type: "host/start" }
@@ -14,10 +14,16 @@ export type HostInput =
       readonly type: "process/kill" | "process/stop" | "process/start" | "process/hang" | "process/resume"
       readonly process: string
     }
-  /** Simulates the loss and return of a dependency. In between, a server responds with errors. */
+  /**
+   * "process/fail" simulates the loss of a dependency, and "process/mend" its return. In between, a server responds
+   * with errors.
+   */
   | { readonly type: "process/fail" | "process/mend"; readonly process: string }
 
-/** Reseeds all random streams on every host at one instant, so that one world can produce many different histories. */
+/**
+ * Reseeds all random streams on every host at one instant, so that runs from the same starting state can turn out
+ * differently.
+ */
 export interface ReseedInput {
   readonly type: "chance/seed"
   readonly seed: number
@@ -25,7 +31,11 @@ export interface ReseedInput {
 
 export const isReseedInput = (body: Body): body is ReseedInput => body.type === "chance/seed"
 
-/** Init's own timers, addressed to the host. */
+/**
+ * The timers of init, the host's service manager: start all services at boot ("init/boot"), restart one ("init/start"),
+ * or kill one after its grace period ("init/force"). `life` is the incarnation of the host or process that the timer
+ * was set for.
+ */
 export type InitBody =
   | { readonly type: "init/boot"; readonly life: number }
   | { readonly type: "init/start" | "init/force"; readonly process: string; readonly life: number }

@@ -38,8 +38,8 @@ import {
 } from "./types.ts"
 
 /**
- * A snapshot of one kernel: its state roots and pending events. Its contents are shared with the running world and
- * never mutated.
+ * A snapshot of one kernel: its state and pending events. The contents are shared with the running simulation, which
+ * copies them before any change.
  */
 export interface Checkpoint {
   readonly now: Micros
@@ -54,16 +54,20 @@ export interface Checkpoint {
 
 const sweepSizeMin = 1_000
 
-/** Runs the events of one shard in total order. */
+/**
+ * The event loop. It runs the events of one shard in total order. A shard is the set of hosts that one worker runs, and
+ * is usually all of them.
+ */
 export class Kernel implements KernelApi {
   readonly setup: Setup
   observer: Observer | undefined
   /**
-   * Messages for other shards, including those for every shard's fabric, in send order. The driver collects them at the
-   * end of each window.
+   * Messages for other shards, in send order. They include messages to actor 0, an address that stands for the whole
+   * simulation; every shard applies those to its copy of the network state (the fabric). The caller of `run` collects
+   * the messages after each run (see `windows.ts`).
    */
   outbox: Event[] = []
-  /** The outcomes that `setup.noteOutcome` has recorded. */
+  /** How each input ended, as recorded by `setup.noteOutcome`. */
   readonly outcomes: Table<string, string>
   #queue: EventQueue
   #hosts: Host[]
@@ -79,7 +83,7 @@ export class Kernel implements KernelApi {
   #followedEvents: Set<Event>
   #sweepSize = sweepSizeMin
   readonly #scratch = new Map<ActorId, { incarnation: number; memory: Map<string | number, unknown> }>()
-  /** Caches the actors that run each program, until one of them starts or exits. */
+  /** Caches the first actor that runs each program on each host, until a process of that program starts or exits. */
   readonly #actorsByProgram = new Map<string, readonly ActorId[]>()
   readonly #context: ActorContext
 
@@ -111,7 +115,7 @@ export class Kernel implements KernelApi {
     return this.#queue.nextAt
   }
 
-  /** The next event. */
+  /** The next pending event, which stays in the queue. */
   get head(): Event | undefined {
     return this.#queue.peek()
   }
@@ -141,8 +145,9 @@ export class Kernel implements KernelApi {
   }
 
   /**
-   * Handles at most `eventsMax` events before `until` (exclusive), and returns the count. Given `floor`, the minimum
-   * latency between shards, it also stops `2 * floor` after its first cross-shard send, when a reply could arrive.
+   * Handles at most `eventsMax` events before `until` (exclusive), and returns the count. If `floor`, the minimum
+   * latency between shards, is given, it stops no later than `2 * floor` after its first message to another shard,
+   * which is the earliest that a reply could arrive.
    */
   run(until: Micros, eventsMax = Infinity, floor?: Micros): number {
     let count = 0
@@ -166,8 +171,8 @@ export class Kernel implements KernelApi {
   }
 
   /**
-   * Schedules an input strictly after now. `number` orders simultaneous inputs. A `to` of 0 addresses every shard's
-   * fabric.
+   * Schedules an input (an event from outside the simulation) strictly after now. `number` orders simultaneous inputs.
+   * A `to` of 0 addresses the simulation as a whole, and every shard applies the input.
    */
   input(at: Micros, number: number, to: ActorId, body: Body): void {
     assert(at > this.#now, `an input for ${at} comes too late: it is ${this.#now}`)
@@ -199,7 +204,7 @@ export class Kernel implements KernelApi {
     }
   }
 
-  /** The time of the next effect of a learner's action in this shard, or `never` if there are no more. */
+  /** The time of the next effect of a learner's action in this shard, or the constant `never` if there are no more. */
   get followedAt(): Micros {
     let earliest: number = never
     for (const event of this.#followedEvents) {
@@ -218,7 +223,10 @@ export class Kernel implements KernelApi {
     return taken
   }
 
-  /** Takes a checkpoint. It copies only the pending events and the hosts' roots, however large their state is. */
+  /**
+   * Takes a checkpoint. It copies only the lists of pending events and hosts. The hosts' state is shared, so its size
+   * does not affect the cost.
+   */
   checkpoint(): Checkpoint {
     assert(this.outbox.length === 0, "a checkpoint is taken at a window's edge")
     const age = this.#age++
@@ -235,7 +243,10 @@ export class Kernel implements KernelApi {
     return Object.freeze(saved)
   }
 
-  /** The hash chain of each host that this kernel owns, and of the outside (0). */
+  /**
+   * The running hash of the events that each of this kernel's hosts has handled. Key 0 has the hash of the events
+   * addressed to no host.
+   */
   chains(): ReadonlyMap<HostId, string> {
     assert(!this.setup.unhashed, "this world keeps no hash of its history")
     const chains = new Map<HostId, string>([[outside, hex(this.#outsideHash)]])
@@ -393,7 +404,10 @@ export class Kernel implements KernelApi {
     return true
   }
 
-  /** Drops cancelled timers. Every answered request leaves its deadline behind, so under load they are most of the queue. */
+  /**
+   * Removes cancelled timers from the queue. Every answered request leaves a cancelled deadline timer, so under load
+   * they are most of the queue.
+   */
   #sweepTimers(): void {
     const isLive = (event: Event): boolean =>
       event.timer === "" || this.#fires(this.#hosts[hostOf(event.to) - 1] as Host, event)
@@ -420,7 +434,10 @@ export class Kernel implements KernelApi {
     this.observer?.handled?.(event, "fabric")
   }
 
-  /** Every shard keeps a record of every host; only the one that owns it boots it. */
+  /**
+   * Applies an input that adds or removes hosts. Every shard keeps a record of every host, but only the shard that owns
+   * a new host boots it.
+   */
   #changeHosts(body: Body): void {
     const change = this.setup.change?.(this.#hosts, body)
     assert(change, `no handler for the input ${body.type}`)

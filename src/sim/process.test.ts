@@ -193,7 +193,8 @@ it("starts no process before the machine has booted, even one with a pending res
 })
 
 /**
- * A world with one host and one program, which restarts a second after it exits. Its disk takes three seconds to sync.
+ * A simulation with one host and one program, which restarts a second after it exits. The host's disk takes three
+ * seconds to sync.
  */
 function worldOf(handle: Program["handle"]): World {
   const program: Program = {
@@ -293,7 +294,7 @@ it("an exited process's last write becomes durable with the next sync by any pro
   expect(world.kernels[0]?.hosts[0]?.disk.view.keys()).toEqual(["last words"])
 })
 
-describe("a file-managed process", () => {
+describe("a process that is kept running by a manifest file, like a static Pod", () => {
   /** Records file notifications and its child's state changes. */
   const supervisor: Program<{ notifications: readonly string[] }> = {
     name: "keeper",
@@ -348,7 +349,7 @@ describe("a file-managed process", () => {
     expect(notificationsOf(world)).toEqual(["process/halted", "process/continued", "process/ended"])
   })
 
-  it("has a supervisor that is also notified of changes to init's units", () => {
+  it("has a supervisor that is also notified when init's services change state", () => {
     const world = worldOf([
       ...spec.units,
       { name: "agent", program: "sleeper", config: null, restartMicros: seconds(1) },

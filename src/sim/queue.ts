@@ -12,8 +12,8 @@ export function byOrder(a: Event, b: Event): number {
  */
 export class EventQueue {
   readonly #events: Event[] = []
-  // Times are kept in a separate array. It decides nearly all comparisons without loading events that have left the CPU
-  // cache.
+  // The events' times, in the same order as `#events`. Nearly all comparisons need only this compact array, which
+  // avoids loading event objects that are no longer in the CPU cache.
   readonly #times: number[] = []
 
   constructor(events: readonly Event[] = []) {

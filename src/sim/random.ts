@@ -5,8 +5,9 @@ import { hashString } from "../base/hash.ts"
 export type Stream = ReturnType<typeof xoroshiro128plus>
 
 /**
- * Opens a named random stream. Each actor and purpose has its own, so adding a draw in one place never shifts the
- * numbers in another. The name is hashed twice with different salts, adding 64 bits to the world's seed.
+ * Opens a named random stream. Each simulated process has its own stream for each purpose, so adding a draw in one
+ * place never shifts the numbers in another. The stream's initial state mixes the simulation's seed with two different
+ * 32-bit hashes of the name.
  */
 export function openStream(seed: number, name: string): Stream {
   const mixed = xoroshiro128plus(seed ^ hashString(name))

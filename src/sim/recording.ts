@@ -2,7 +2,10 @@ import type { JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import type { ActorId, Body } from "./types.ts"
 
-/** An input from outside the simulation, timestamped for exact replay. A `to` of 0 addresses every shard's fabric. */
+/**
+ * An input from outside the simulation, timestamped for exact replay. A `to` of 0 addresses the simulation as a whole,
+ * for example to add a network fault or a host.
+ */
 export interface Input<To = ActorId> {
   readonly at: Micros
   /** Starts at 1, and orders simultaneous inputs. */
@@ -11,10 +14,13 @@ export interface Input<To = ActorId> {
   readonly body: Body
 }
 
-/** Everything needed to replay a history. */
+/** Everything needed to replay a simulation run exactly. */
 export interface Recording {
   readonly version: 1 | 2
-  /** The hash of the engine that recorded it. Another engine may produce a different history. */
+  /**
+   * A hash that identifies the version of the simulation code (the engine) that recorded it. Another version may replay
+   * it differently.
+   */
   readonly engine: string
   readonly seed: number
   /** The wall-clock time at simulated time 0, in microseconds since 1970. */
@@ -23,23 +29,35 @@ export interface Recording {
   readonly inputs: readonly Input[]
 }
 
-/** A session with all its branches. Inputs go to actor ids in memory, and to names (`Saved<string>`) when stored. */
+/**
+ * A saved session with all its branches, which are the alternative timelines created by acting in the past. In memory,
+ * inputs are addressed by actor ID. In storage, they are addressed by name (`Saved<string>`).
+ */
 export interface Saved<To = ActorId> {
   readonly version: 1 | 2
-  /** The hash of the engine that recorded it. Another engine may produce a different history. */
+  /**
+   * A hash that identifies the version of the simulation code (the engine) that recorded it. Another version may replay
+   * it differently.
+   */
   readonly engine: string
   readonly seed: number
   readonly epochMicros: number
   readonly topology: JsonObject
   readonly branches: readonly SavedBranch<To>[]
-  /** The branch and time that were shown, with the history's hash if known. */
+  /**
+   * `branch` and `now` are the branch and time that were on screen. `hash` is the hash of that branch's events up to
+   * then, if known.
+   */
   readonly branch: number
   readonly now: Micros
   readonly hash?: string
   readonly outcomes?: Outcomes
 }
 
-/** The results of the shown branch when it was saved. Unlike the hash, another engine can reproduce these. */
+/**
+ * The results of the branch that was on screen when the session was saved. Unlike `Saved.hash`, they can be reproduced
+ * by another version of the simulation code.
+ */
 export interface Outcomes {
   /** How each finished command ended, by the number of its input. */
   readonly actions: Readonly<Record<string, string>>
@@ -52,7 +70,7 @@ export interface SavedBranch<To = ActorId> {
   readonly name: string
   readonly parent?: number
   readonly forkedAt: Micros
-  /** The number of initial inputs shared with its parent. `inputs` holds the rest. */
+  /** The number of inputs at the start of the branch that it shares with its parent. `inputs` holds the rest. */
   readonly shared: number
   readonly inputs: readonly Input<To>[]
   readonly end: Micros

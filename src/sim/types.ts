@@ -2,11 +2,17 @@ import type { Brand } from "../base/brand.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 
-/** A host's position in the topology, starting at 1. 0 is the outside: learners, scenarios and gateways. */
+/**
+ * A host's position in the topology, starting at 1. 0 stands for everything outside the simulation, such as the
+ * learner, from which inputs come.
+ */
 export type HostId = Brand<number, "HostId">
-/** An actor's address: host and slot in one number. Slot 0 is the host itself (its kernel and network stack). */
+/**
+ * The address of an actor (a simulated process): its host and its slot on that host, in one number. Slot 0 is the host
+ * itself (its kernel and network stack).
+ */
 export type ActorId = Brand<number, "ActorId">
-/** An event's identity: the sending host and its sequence number in one number. 0 is "nothing". */
+/** An event's identity: the sending host and its sequence number in one number. 0 ({@link nothing}) means no event. */
 export type EventId = Brand<number, "EventId">
 
 export const outside = 0 as HostId
@@ -27,9 +33,11 @@ export interface Body {
 
 /**
  * A message or timer. Events are processed in the total order (at, from, seq), whichever worker runs them. `timer` is
- * the timer's name, or empty for a message. `incarnation` is the intended incarnation of the receiver, or 0 for any.
- * These fields are not hashed: `cause` is the event on whose behalf this one was sent, `parts` has the cause of each
- * part of a message if they differ, and `followed` marks effects of the learner's last action.
+ * the timer's name, or empty for a message. A process gets a new incarnation number whenever it restarts, and
+ * `incarnation` is the one that the event is meant for, or 0 for any.
+ * Three fields exist only to explain a run, and do not affect it. `cause` is the event on whose behalf this one was
+ * sent. `parts` has the cause of each item in a message, if they differ. `followed` marks an input, such as a learner's
+ * action, and the events that result from it.
  */
 export interface Event {
   readonly at: Micros
@@ -53,7 +61,7 @@ export interface Read {
   readonly name: string
   readonly namespace?: string
   readonly revision: string
-  /** Set for a custom kind: "websites.example.com". */
+  /** For a custom resource, the name of its CustomResourceDefinition, such as "websites.example.com". */
   readonly customResource?: string
 }
 
@@ -81,7 +89,10 @@ export interface Disk {
   sync(done: Body): void
 }
 
-/** A host's process as /proc shows it, or an init unit whose process may have exited. */
+/**
+ * A host's process as /proc shows it, or a service of the host's init system (a {@link Unit}), whose process may have
+ * exited.
+ */
 export interface ProcessFacts {
   readonly id: ActorId
   readonly name: string
@@ -113,49 +124,61 @@ export interface Context {
   readonly cause: EventId
   /** The cause of each part of the message being sent, or a single cause if they all share it. */
   readonly causes: readonly EventId[]
-  /** The replicated state of the fabric (links, addresses, rules); read it through `net/`. */
+  /**
+   * The state of the simulated network (the fabric): hosts, addresses and faults. Every shard, a worker that runs some
+   * of the hosts, has an identical copy. Read it through `net/`.
+   */
   readonly fabric: State
-  /** Caches that can be rebuilt, and are never checkpointed or hashed. Numeric keys are reserved for flows. */
+  /**
+   * Caches that can be rebuilt, and are never checkpointed or hashed. Numeric keys are reserved for the generators in
+   * `flows.ts`.
+   */
   readonly scratch: Map<string | number, unknown>
   readonly disk: Disk
   /**
-   * The host kernel's state: interfaces, routes, rules and tracked connections. All of the host's processes share it,
-   * and a crash clears it. Access it only through `net/`.
+   * The host kernel's network state: interfaces, routes, rules and tracked connections. All of the host's processes
+   * share it, and a crash clears it. Access it only through `net/`.
    */
   readonly stack: State
   /** This host's processes and units, in start order. */
   readonly processes: readonly ProcessFacts[]
   /** The wall-clock time at simulated time 0, in microseconds since 1970. */
   readonly epochMicros: number
-  /** Whether components assert their invariants. The checks only read, so a history is the same either way. */
+  /** Whether components assert their invariants. The checks change no state, so a run is the same either way. */
   readonly strict: boolean
-  /** See `Setup.firstRelease`. */
+  /**
+   * Whether this is a cluster of Orrery's first release, which enforces less (no RBAC, for example). See
+   * `Setup.firstRelease`.
+   */
   readonly firstRelease: boolean
   /** Every machine that has ever existed, starting with host 1. */
   readonly machines: readonly { readonly spec: HostSpec; readonly removed: boolean }[]
 
   /**
-   * Delivers `body` to this actor at `at` (at least 1 µs from now), replacing any timer of the same name. A time of
-   * `never` or later cancels it.
+   * Delivers `body` to this actor at `at` (at least 1 µs from now), replacing any timer of the same name. If `at` is
+   * the constant `never` or later, the timer is cancelled instead.
    */
   timer(name: string, at: Micros, body: Body): void
   /**
-   * Like `timer`, for periodic or guard timers such as a loop's next tick, a keepalive or a deadline. Its effects do
-   * not count as effects of the learner's current action, and are not followed.
+   * Like `timer`, for periodic or guard timers such as a loop's next tick, a keepalive or a deadline. The timer and its
+   * effects do not count as effects of the learner's current action (see `Event.followed`).
    */
   backgroundTimer(name: string, at: Micros, body: Body): void
   cancel(name: string): void
   /** When the timer of that name will fire, if it is set. */
   armed(name: string): Micros | undefined
   /**
-   * Delivers `body` to an actor at `at`. Only `net/` and the scenario runner may send between hosts. The runner's
-   * actions arrive at least a millisecond later. Those for actor 0 reach every shard's fabric at the same instant, as
-   * inputs do.
+   * Delivers `body` to an actor at `at`. Only `net/` and the scenario runner may send between hosts, and the runner's
+   * messages must arrive at least a millisecond after they are sent. A message to actor 0 is applied to every shard's
+   * network state at the same instant.
    */
   send(to: ActorId, incarnation: number, at: Micros, body: Body): void
   /** The next integer in [0, below) from this actor's random stream for `purpose`. */
   draw(purpose: string, below: number): number
-  /** Like `draw`, from a stream for that owner alone, so that what other owners draw does not affect it. */
+  /**
+   * Like `draw`, but from a separate stream for `owner`, such as one object, so that draws for other owners do not
+   * affect it. Owners share a stream once the actor has too many streams, or if `firstRelease` is set.
+   */
   drawFor(owner: string, purpose: string, below: number): number
   /** Binds a name on this host, such as a port or socket, until the process exits. Returns false if it is taken. */
   bind(key: string): boolean
@@ -170,28 +193,31 @@ export interface Context {
   /** Exits this process. Messages and timers that the handler creates afterwards are discarded. */
   exit(code: number): void
   /**
-   * Attributes the messages, timers and evidence from `act` to an earlier event. Use it for queued work, or for work
-   * that shares an event with other work. A list gives the cause of each part of a message. An empty cause changes
-   * nothing.
-   * Code that queues work must store its cause. A retry is attributed to the failure, a loop's tick to the event that
-   * started the loop, and a timeout to the last message received.
+   * Records an earlier event as the cause of the messages, timers and evidence that `act` creates. Use it for queued
+   * work, or when one event handles work with different causes. A list gives the cause of each item in a message. A
+   * cause of {@link nothing} leaves the current cause in place.
+   * Code that queues work must store its cause. By convention, a retry is caused by the failure, a loop's tick by the
+   * event that started the loop, and a timeout by the last message received.
    */
   onBehalf(cause: EventId | readonly EventId[], act: () => void): void
   /**
-   * The cause of one part of the current message, for {@link onBehalf}. If the parts share a cause, this is the message
-   * itself.
+   * The cause of item `index` of the current message, to pass to {@link onBehalf}. If the items have no separate
+   * causes, this is the same as `cause`.
    */
   partOf(index: number): EventId
-  /** Attaches evidence to the cause of the current decision. */
+  /**
+   * Records why the current decision was made, for the "Why?" explanation. The evidence is attached to the event in
+   * `cause`.
+   */
   because(evidence: Evidence): void
   /** Reports a dropped message to the observer. This has no effect on the simulation. */
   lost(to: ActorId, body: Body): void
-  /** Emits a value to the outside. The simulation never reads it. */
+  /** Emits a value to the code that runs the simulation, such as the page or a test. The simulation never reads it. */
   output(value: Json): void
   /**
    * The state of the first process that runs `program` on each host of this shard, for reading only. It is meant for
-   * the scenario runner; other actors must use the network. The caller and the inspected processes must share a shard,
-   * as the control plane, users and the laptop do.
+   * the scenario runner; other actors must use the network. The caller and the inspected processes must be in the same
+   * shard. The control plane, the simulated users and the learner's laptop always share one.
    */
   inspect(program: string): readonly State[]
 }
@@ -237,7 +263,7 @@ export interface Impaired extends Body {
   readonly failing: boolean
 }
 
-/** The disk entry that is true for a unit that init does not start at boot. */
+/** The disk key that marks a unit as disabled. If its value is `true`, init does not start the unit at boot. */
 export const disabledKey = (unit: string): string => `systemd-disabled/${unit}`
 
 /** A service that the host's init keeps running. */
@@ -250,13 +276,15 @@ export interface Unit {
   /** An administration tool rather than part of the machine's workload. It is not shown and is never stopped. */
   readonly hidden?: true
   /**
-   * A prefix of the input types that the host passes to this unit. The unit starts on the first such input, so it costs
-   * nothing until used.
+   * A prefix of the types of the inputs (events from outside the simulation) that the host passes to this unit. The
+   * unit starts on the first such input instead of at boot, so it costs nothing until used.
    */
   readonly inputPrefix?: string
-  /** The disk entry that its package leaves. Without that entry the unit does not exist. */
+  /** A disk key that exists while the unit's package is installed. Init does not start the unit without it. */
   readonly installedIf?: string
-  /** Also passes it matching messages from processes, not only inputs. */
+  /**
+   * If set, the host also passes this unit messages from other processes that match `inputPrefix`, and not only inputs.
+   */
   readonly takesMessages?: true
 }
 
@@ -272,8 +300,8 @@ export interface FileManagedProcess {
 }
 
 /**
- * Sent when a file is changed from outside, to the process that has bound {@link noticeOf} its directory, as inotify
- * would.
+ * Sent when a file is changed from outside, as inotify would report it. The receiver is the process that has bound the
+ * name that {@link noticeOf} gives for the file's directory.
  */
 export interface FileChanged extends Body {
   readonly type: "file/changed"
@@ -302,13 +330,13 @@ export interface MachineImage {
 
 export interface HostSpec {
   readonly name: string
-  /** Free-form facts for the fabric and the page: addresses, zone, role. */
+  /** Free-form facts, such as addresses, zone and role. The simulated network and the user interface read them. */
   readonly facts: JsonObject
   readonly units: readonly Unit[]
   readonly fileManaged?: readonly FileManagedProcess[]
   /** The initial contents of its disk, already synced. */
   readonly disk?: Readonly<Record<string, unknown>>
-  /** Without one, it cannot be re-imaged. */
+  /** The image that the "host/reimage" input restores. A host without one cannot be re-imaged. */
   readonly image?: MachineImage
   readonly fsyncMicros: Micros
   /** The delay from the host's creation, usually at time 0, until init starts the units. */
@@ -317,7 +345,10 @@ export interface HostSpec {
   readonly bootMicros: Micros
   /** A virtual machine: its hypervisor tells the fabric when it is switched off or on, with {@link PowerChanged}. */
   readonly virtual?: true
-  /** It starts out removed, and a `HostChange` can launch it any number of times, each time with a new disk. */
+  /**
+   * Marks a spare host. It starts out removed from the simulation, and a `HostChange` can launch it any number of
+   * times, each time with a new disk.
+   */
   readonly spare?: true
 }
 
@@ -330,7 +361,10 @@ export interface PowerChanged extends Body {
 /** The network as the kernel sees it. `net/` provides it. */
 export interface Fabric {
   initial(hosts: readonly HostSpec[]): State
-  /** Applies a replicated input. Returns false if it is not a fabric input. */
+  /**
+   * Applies an input, such as a network fault, to this shard's copy of the network state. Returns false if the input is
+   * not for the network.
+   */
   input(state: State, body: Body): boolean
   /** Adds a host, with the next host number. */
   join(state: State, spec: HostSpec): void

@@ -76,7 +76,7 @@ function drive(
 
 const straight = (seed: number, list: readonly Fault[]): World => drive(new World(setupOf(seed)), list, end)
 
-describe("a history", () => {
+describe("a simulation's sequence of events", () => {
   it("is the same when it is run again", () => {
     fc.assert(
       fc.property(seeds, faults, (seed, list) => straight(seed, list).hash() === straight(seed, list).hash()),
@@ -88,7 +88,7 @@ describe("a history", () => {
     expect(straight(1, []).hash()).not.toBe(straight(2, []).hash())
   })
 
-  it("is the same for 2 and 5 shards", () => {
+  it("is the same when the hosts are split across 2 or 5 kernels (shards)", () => {
     fc.assert(
       fc.property(seeds, faults, fc.constantFrom(2, 5), (seed, list, shards) => {
         const setup = setupOf(seed)
@@ -133,7 +133,7 @@ describe("a history", () => {
           end,
         )
         drive(first, after, end)
-        // Restored last, to check that the other two branches did not modify the checkpoint.
+        // Restore `fork` last, to check that running `first` and `other` did not modify the checkpoint.
         const fork = drive(new World(setupOf(seed), { from: checkpoint }), after, end)
         expect(first.hash()).toBe(straight(seed, list).hash())
         expect(fork.hash()).toBe(first.hash())

@@ -9,7 +9,10 @@ import type { Input } from "./recording.ts"
 import { hostOf, type ActorId, type Body, type Event, type HostId } from "./types.ts"
 import { windowEnds } from "./windows.ts"
 
-/** How a world is sharded: each host's shard, and the minimum latency between shards. */
+/**
+ * How a simulation's hosts are divided into shards, each run by its own kernel. `shardOf` gives a host's shard, and
+ * `floor` is the minimum latency between shards.
+ */
 export interface Split {
   readonly shards: number
   readonly shardOf: (host: HostId) => number
@@ -18,14 +21,17 @@ export interface Split {
   readonly carry?: (events: readonly Event[]) => readonly Event[]
 }
 
-/** A checkpoint of a whole world. */
+/** A checkpoint of a whole simulation, with all its kernels and inputs. */
 export interface WorldCheckpoint {
   readonly now: Micros
   readonly kernels: readonly Checkpoint[]
   readonly inputs: readonly Input[]
 }
 
-/** A world in one thread, with its inputs. It has one kernel, or several that advance in time windows. */
+/**
+ * A whole simulation (a world) that runs in one thread, with the inputs that it has received. It has one kernel, or one
+ * per shard, in which case they take turns to advance by a window of time.
+ */
 export class World {
   readonly kernels: readonly Kernel[]
   readonly #split: Split | undefined
@@ -104,8 +110,8 @@ export class World {
   step(until: Micros = never): Event | undefined {
     while (this.nextAt < until) {
       const next = this.kernels.toSorted((a, b) => compareHeads(a, b))[0]
-      // Stop after this shard's next instant. If that event is a replaced timer, the one after it may be later than
-      // another shard's.
+      // Let this shard step only through the time of its next event. If that event is a replaced timer, the kernel
+      // skips it, and the event after it may be later than another shard's next event.
       const event = next?.step((next.nextAt + 1) as Micros)
       if (next && next.outbox.length > 0) {
         const sent = next.outbox
@@ -142,7 +148,7 @@ export class World {
     return this.kernels.flatMap((kernel) => kernel.takeOutputs())
   }
 
-  /** The hash of the history so far. It does not depend on sharding. */
+  /** The hash of all events handled so far. It does not depend on sharding. */
   hash(): string {
     const chains = new Map<HostId, string>()
     for (const kernel of this.kernels)

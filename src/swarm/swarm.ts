@@ -10,16 +10,19 @@ import type { Probe } from "./workloads/workload.ts"
 export interface SwarmResult {
   /** Empty if the cluster kept its invariants and converged. */
   readonly problems: readonly string[]
-  /** From the end of the faults until the cluster had converged. */
+  /** The simulated time from the end of the faults until the cluster had converged, or until the test gave up. */
   readonly recoveryMicros: Micros
   readonly eventsHandled: number
   /** How often a disk moved to another node. */
   readonly diskMoves: number
-  /** The kinds of the registry's faults that found a target. */
+  /** The kinds of the scenario faults that were injected and found a target. */
   readonly injectedFaults: readonly string[]
 }
 
-/** Several waits of five minutes can follow each other: a toleration, a pressure condition, a restart backoff. */
+/**
+ * The time by which the cluster must have converged. It is long because several waits of five minutes can follow each
+ * other: a toleration, a pressure condition, a restart backoff.
+ */
 const deadline = plus(faultsEnd, seconds(1_500))
 const pollInterval = seconds(10)
 /** Status writes that failed during an outage are retried within this time. */
@@ -28,7 +31,7 @@ const idleDuration = seconds(120)
 /** An idle cluster still renews Leases, reports node status and expires Events. */
 const kindsWrittenWhenIdle: readonly unknown[] = ["Lease", "Node", "Event"]
 
-/** Runs the plan of a seed. A component whose invariant fails throws. */
+/** Runs the random workloads and faults that a seed selects. Throws if a component's invariant fails. */
 export const swarm = (seed: number, observer?: Observer): SwarmResult =>
   runPlan(planOf(configurationOf(seed)), observer)
 
@@ -57,7 +60,9 @@ export function runPlan({ topology, steps, finalCommands, probes }: Plan, observ
   }
 }
 
-/** Repeats `attempt` until it has no problems or the deadline has passed. */
+/**
+ * Repeats `attempt` until it returns no problems or the deadline has passed. Returns the problems of the last attempt.
+ */
 function retry(cluster: SwarmCluster, attempt: () => readonly string[]): readonly string[] {
   for (;;) {
     const problems = attempt()

@@ -66,7 +66,8 @@ export function goOn(terminal: Terminal, number: number): void {
     case "wait":
       return checkWait(terminal, number, process.activity)
     case "flow":
-      // The flow resumes when its response arrives. Until then, its input may be forwarded to its stream.
+      // A network program runs as a generator flow (see `sim/flows.ts`), which its responses resume. Waking its process
+      // only passes new standard input to it.
       return sendTyped(terminal, process.activity.flow)
     default:
     // An editor process resumes when the editor is closed.
@@ -114,7 +115,7 @@ function readLine(state: TerminalState, number: number): boolean {
 const isShellWithin = ([name = "", ...args]: readonly string[]): boolean =>
   ["bash", "sh"].includes(name) && args.every((arg) => arg === "-i" || arg === "-l")
 
-/** Starts a command. Returns false if the shell must wait for it. */
+/** Starts a command. Returns true only if it has already finished and the shell can continue at once. */
 function command(terminal: Terminal, number: number, wants: CommandRequest): boolean {
   const { variables, input } = wants
   const argv = withoutSystemPath(wants.argv)
@@ -227,7 +228,7 @@ function proceed(
   }
 }
 
-/** Starts a script in a new shell, which inherits only the environment. */
+/** Starts a script in a new shell, which inherits only the environment variables and the working directory. */
 function startScript(
   terminal: Terminal,
   number: number,
@@ -340,7 +341,7 @@ function collected(
   runAgain(terminal, number, argv, variables, text)
 }
 
-/** Reruns a command in its existing process, once its input is complete. */
+/** Reruns a command in its existing process, once its input is complete or the delay of a "later" result has passed. */
 function runAgain(
   terminal: Terminal,
   number: number,

@@ -38,7 +38,7 @@ export class Laptop {
     return run
   }
 
-  /** Sends any other terminal input. */
+  /** Sends an input to the console of `host`, or to the laptop's terminal if `host` is undefined. */
   send(body: object, host?: string): void {
     const members = (this.world.kernels[0]?.hosts ?? []).map(({ spec, removed }) => ({ spec, removed }))
     this.world.input(terminalAt(host, members, this.#topology) ?? actorId(laptopOf(this.#topology), 1), body as Body)

@@ -9,10 +9,13 @@ export { nodeBack, nodeKilled } from "./traces/scenarios.ts"
 export { pods } from "./traces/pods.ts"
 export { workloads } from "./traces/workloads.ts"
 
-/** How well a simulated scenario agrees with its recording. */
+/**
+ * How well a simulated scenario agrees with its recording from a real cluster. They are compared in rows, one for each
+ * API write.
+ */
 export interface Report {
   readonly rows: number
-  /** In percent. */
+  /** The percentage of rows that agree. */
   readonly agreeing: number
   readonly excused: readonly string[]
   /** Disagreements that no known deviation explains. */
@@ -21,7 +24,10 @@ export interface Report {
   readonly uncounted: readonly string[]
   /** Known deviations that no longer match any disagreement. */
   readonly stale: readonly string[]
-  /** The reasons in `absent` without whose entries more rows would disagree. */
+  /**
+   * The reasons in the scenario's `absent` list (things that are not simulated) that are still needed: without their
+   * entries, more rows would disagree.
+   */
   readonly neededReasons: readonly string[]
 }
 
@@ -50,8 +56,9 @@ export function compareWithRecording(scenario: TraceScenario): Report {
 }
 
 /**
- * The recording's marks up to the scenario's end, plus those that only the scenario defines. Each must be mapped to an
- * action or omitted, unless kubectl's writes are replayed.
+ * The marks (labelled points in time) of the recording up to the scenario's end, plus those that only the scenario
+ * defines. Each must be mapped to an action, be a `kubectl get` or `describe`, or be listed in `omitted`. This is not
+ * checked for a scenario with a `setup`, whose kubectl writes are replayed instead.
  */
 function marksOf({ actions, omitted, until, name, setup }: TraceScenario, { marks, rows }: Trace): readonly Mark[] {
   const named = actions.flatMap((action): Mark[] => {
@@ -73,7 +80,7 @@ function marksOf({ actions, omitted, until, name, setup }: TraceScenario, { mark
   return counted
 }
 
-/** A kubectl command is matched by its verb. */
+/** Whether a mark's text matches a key: exactly, or for a kubectl command by its verb, as in "kubectl get". */
 const matchesKey = (text: string, key: string): boolean =>
   text === key ||
   (text.startsWith("$ kubectl ") && text.replace(/^\$ kubectl (-n \S+ )?/, "kubectl ").startsWith(`${key} `))

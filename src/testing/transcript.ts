@@ -17,10 +17,10 @@ import { describeWorkload } from "./describe-workload.ts"
  * Runs a readable script on a cluster, and returns a transcript of the API writes and their authors, with lines such as
  * `31.0 kubelet:node-2 patch nodes/status node-2: ready True`.
  * Times are rounded down to tenths of a second. Within each, lines are sorted by author, with Events last, so a
- * transcript changes only when the behaviour does. The control plane runs under init, so that the transcript shows only
- * what its components do.
- * Lines: `run 30s` (or ms, m); `crash|hang|resume|restart HOST`; `kill|stop|start|hang|resume PROCESS on HOST`; `cut
- * HOST`, `heal HOST`; `GET|POST|PUT|PATCH|DELETE PATH JSON` as an administrator.
+ * transcript changes only when the behaviour does. The control plane runs as plain processes instead of static Pods, so
+ * that the transcript shows only what its components do.
+ * A script's lines are: `run 30s` (or ms, m); `crash|hang|resume|restart HOST`; `kill|stop|start|hang|resume PROCESS on
+ * HOST`; `cut HOST`, `heal HOST`; `GET|POST|PUT|PATCH|DELETE PATH JSON` as an administrator.
  */
 export class ClusterScript {
   readonly world: World
@@ -146,7 +146,7 @@ export class ClusterScript {
       const audit = (server?.state as { readonly audit?: Audit } | undefined)?.audit
       if (!audit) return
       const read = this.#read.get((index + 1) as HostId) ?? 0
-      // A restarted server counts from one again.
+      // A restarted server numbers its audit entries from one again.
       const seen = read > audit.total ? 0 : read
       entries.push(...audit.entries.values(seen + 1))
       this.#read.set((index + 1) as HostId, audit.total)

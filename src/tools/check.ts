@@ -1,5 +1,5 @@
-// `npm run check`: types, lint, import directions and dead code. Prints each check's result, and the output of those
-// that fail.
+// `npm run check`: formatting, types, lint, import directions and dead code. Prints each check's result, and the output
+// of those that fail.
 import { spawnSync } from "node:child_process"
 import { fileURLToPath } from "node:url"
 import { generate } from "./generate/generate.ts"

@@ -1,8 +1,12 @@
-// Custom oxlint rules for the modules below bridge/, where a world must be a function of its inputs.
+// Custom oxlint rules for the engine, which is the modules in the layers below bridge/. There, a simulation must depend
+// only on its inputs.
 import type { Context, Node, Visitor } from "./lint-types.ts"
 import { standardTerms } from "./lint-vocabulary.ts"
 
-/** The browser decides when a promise resumes, so simulated work must wait with messages, timers and flows. */
+/**
+ * Forbids async code. The browser decides when a promise resumes, so simulated work must wait with messages, timers and
+ * generator flows (see `sim/flows.ts`).
+ */
 function noAsync(context: Context): Visitor {
   const report = (node: Node) =>
     context.report({ node, message: "No async code below bridge/: use a message, a timer or a flow." })
@@ -21,7 +25,10 @@ function noAsync(context: Context): Visitor {
   }
 }
 
-/** Engines round powers of fractions differently. Whole literals (`2 ** 32`) and BigInts are exact. */
+/**
+ * Forbids `**`, because JavaScript engines round powers of fractions differently. Whole literals (`2 ** 32`) and
+ * BigInts are exact, and allowed.
+ */
 function noPower(context: Context): Visitor {
   const literal = (node: unknown) => (node as { value?: unknown }).value
   const report = (node: Node) => {
@@ -38,8 +45,8 @@ function noPower(context: Context): Visitor {
 const declares = /^(Import|Export|TS|Function|Class|Variable|EmptyStatement)/
 
 /**
- * A module may only contain declarations. Import side effects and mutable module variables would be state that no
- * checkpoint contains.
+ * A module may only contain declarations, and its variables must be `const`. Side effects at import time and mutable
+ * module variables would create state that the simulation's checkpoints do not capture.
  */
 function onlyDeclarations(context: Context): Visitor {
   return {

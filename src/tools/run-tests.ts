@@ -55,7 +55,7 @@ function suite<Report>(command: string, options: string[], reportPath: string, r
   rmSync(reportPath, { force: true })
   const { status } = spawnSync(command, options, {
     stdio: "inherit",
-    // On Windows, npm's commands are batch files.
+    // Use a shell on Windows, where the commands that npm installs are batch files.
     shell: process.platform === "win32",
     env: { ...process.env, PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath },
   })

@@ -16,7 +16,10 @@ const root = fileURLToPath(new URL("../..", import.meta.url))
 const serviceWorkerEntry = join(root, "src/ui/offline/worker.ts")
 const read = (path: string): string => readFileSync(join(root, path), "utf8")
 
-/** `packages` holds the packages in the page and its workers. Those in the scripts built here are added to it. */
+/**
+ * `packages` holds the npm packages bundled into the page and its workers, for the licences page. Those in the scripts
+ * built here are added to it.
+ */
 export function site(packages: Set<string>): Plugin {
   let folder = ""
   return {
@@ -36,7 +39,8 @@ export function site(packages: Set<string>): Plugin {
       ])
         write(path, String(content))
       await writeSandboxed(folder, write, plugins)
-      // The licences cover the service worker, and the service worker caches the licences.
+      // Bundle the service worker before writing the licences page, which must list the packages in it. Write the
+      // service worker last, because its list of files to cache includes the licences page.
       const serviceWorker = await classic(serviceWorkerEntry, plugins)
       write("licenses.html", noticesPage(noticesFor(packages)))
       write("sw.js", withManifest(serviceWorker, offlineManifestOf(readSite(folder))))
@@ -74,7 +78,10 @@ export function site(packages: Set<string>): Plugin {
   }
 }
 
-/** Imported at run time: it needs generated sources, which may not exist yet when Vite bundles its configuration. */
+/**
+ * The files of the built-in course. Their module is imported at run time, because it needs generated sources, which may
+ * not exist yet when Vite bundles its configuration.
+ */
 async function builtinCourse(): Promise<SiteFiles> {
   const { courseFiles, libraryIn } = (await import(
     new URL("site-course.ts", import.meta.url).href
@@ -82,7 +89,9 @@ async function builtinCourse(): Promise<SiteFiles> {
   return courseFiles(libraryIn(join(root, "lessons")))
 }
 
-/** Imported at run time for the same reason. */
+/**
+ * The files of the scenario archive. Their module is imported at run time, for the same reason as in `builtinCourse`.
+ */
 async function scenarioArchive(): Promise<SiteFiles> {
   const { archiveFiles } = (await import(new URL("site-archive.ts", import.meta.url).href)) as typeof SiteArchive
   return archiveFiles()
@@ -165,7 +174,7 @@ async function writeSandboxed(
   write(
     "sandboxed.html",
     read("frame.html")
-      // Its worker is a blob, which inherits the frame's policy.
+      // Allow WebAssembly, because the frame's worker is a blob, which inherits the frame's content security policy.
       .replace("script-src 'self'", "script-src 'self' 'wasm-unsafe-eval'")
       .replace('src="/browser-check.js"', 'src="browser-check.js"')
       .replace('<script type="module" src="/src/ui/entry/frame.tsx"></script>', classicTags),

@@ -80,7 +80,9 @@ const checks: Readonly<Record<string, (row: Columns) => void>> = {
   },
 }
 
-/** The recorded input of this row lacks the limit that its result has. */
+/**
+ * Rows of the upstream table that cannot pass. This row's recorded input lacks a limit that its expected result has.
+ */
 const knownFailures = ["apis_core_v1/TestPodResourcesDefaults/19"]
 
 describeTable("defaults", (cases) => {

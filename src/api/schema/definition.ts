@@ -9,7 +9,7 @@ import { definitions as text } from "./definitions.ts"
  * (base 36). In the merge settings, `*key` is a list that merges, "!" one that is replaced, and `^` retainKeys.
  */
 export interface Definition {
-  /** "v1/Pod", "apps/v1/DeploymentSpec", "meta/v1/ObjectMeta" */
+  /** The type's API version and name, such as "v1/Pod", "apps/v1/DeploymentSpec" or "meta/v1/ObjectMeta". */
   readonly id: string
   /** The last segment of the id: the Go type name, which error messages use. */
   readonly name: string
@@ -22,8 +22,8 @@ export interface FieldDefinition {
   readonly name: string
   readonly required: boolean
   /**
-   * When the field is serialized. always: even if unset, as "", 0, false or {}; said: unless it is empty, zero or false
-   * (Go's omitempty); given: whenever it was set.
+   * When the field is serialized. "always": even if unset, as "", 0, false or {}. "said": unless it is empty, zero or
+   * false (Go's omitempty). "given": whenever it was set, even to a zero value.
    */
   readonly writing: "always" | "said" | "given"
   readonly type: FieldType
@@ -68,7 +68,7 @@ const lines = text.split("\n")
 const idOf = (line: string): string => line.split(" ", 1)[0] as string
 const numbers = new Map(lines.map((line, i) => [idOf(line), i]))
 
-// Parsed on first use, because few worlds use the whole API.
+// The definitions parsed so far. Each is parsed on first use, because few simulated clusters use the whole API.
 const read: (Definition | undefined)[] = []
 
 export const isDefined = (id: string): boolean => numbers.has(id)

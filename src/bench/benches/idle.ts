@@ -93,8 +93,8 @@ function idleNodes(nodes: number, more: Pick<Bench, "speedup" | "long">): Bench 
     run() {
       const before = bytesInUse()
       const world = bootedWorld(nodes)
-      // Wait until every Node has its addresses, its annotation and no taint. That takes three writes per Node, from
-      // controllers limited to 20 writes per second.
+      // Wait until every Node has its addresses and its annotation, and has lost its initial taint. That takes three
+      // writes per Node, from controllers limited to 20 writes per second.
       world.run((world.now + seconds(30 + nodes * 0.15)) as Micros)
       const cold = (span * 1000) / timed(() => world.run((world.now + seconds(span)) as Micros))
       const value = (span * 1000) / timed(() => world.run((world.now + seconds(span)) as Micros))

@@ -34,7 +34,7 @@ const hosts: readonly HostSpec[] = Array.from({ length: 16 }, (_, i) => ({
   bootMicros: seconds(1),
 }))
 
-/** An observer that logs each event's cause, as the page's shards do. */
+/** An observer that logs each event's cause, as the engine does when it runs in the page. */
 function logging(): Observer {
   const causes = new Causes()
   return { sent: (event, now, sender) => causes.sent(event, now, sender?.slot ?? 0, sender?.name ?? "") }
@@ -50,7 +50,10 @@ function eventsPerSecond(observer?: Observer): number {
   return Math.round((count / millis) * 1000)
 }
 
-/** Runs the timers of sixteen actors at full speed, to measure queueing, ordering, hashing and dispatch. */
+/**
+ * Measures the simulation's event loop (the kernel): queueing, ordering, hashing and dispatch. It runs a repeating
+ * timer on each of sixteen hosts at full speed.
+ */
 export const kernelEvents: Bench = {
   id: "kernel-events",
   title: "Kernel, raw events",

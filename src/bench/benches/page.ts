@@ -31,7 +31,7 @@ export async function withPage<T>(action: (page: Page, browser: Browser, url: st
   })
 }
 
-/** Milliseconds from navigation until the first heartbeat ring is drawn. */
+/** Milliseconds from navigation until the diagram first draws a node's heartbeat indicator. */
 export async function firstHeartbeat(page: Page, url: string): Promise<number> {
   await page.goto(url)
   const mark = await page.waitForFunction(() => performance.getEntriesByName("first-heartbeat")[0]?.startTime, null, {
@@ -101,7 +101,10 @@ interface TraceEvent {
   readonly pid: number
   readonly ts: number
   readonly dur?: number
-  /** The thread's CPU time. On a busy machine it is less than the task's duration. */
+  /**
+   * The CPU time that the thread spent on the task, in microseconds. On a busy machine it is less than the task's
+   * duration (`dur`).
+   */
   readonly tdur?: number
   readonly args?: { readonly data?: { readonly url?: string }; readonly name?: string }
 }
@@ -211,7 +214,7 @@ async function panFor(page: Page, millis: number): Promise<readonly number[]> {
     requestAnimationFrame(tick)
     Object.assign(window, { frames })
   })
-  // A drag that begins before the overview is there would not pan it.
+  // Wait for the diagram's overview, because a drag that begins before it is rendered would not pan it.
   await page.locator(".react-flow__pane").waitFor()
   const end = performance.now() + millis
   await page.mouse.move(500, 480)
@@ -222,7 +225,7 @@ async function panFor(page: Page, millis: number): Promise<readonly number[]> {
   return page.evaluate(() => (window as unknown as { readonly frames: readonly number[] }).frames)
 }
 
-/** Starting a trace briefly blocks the page. */
+/** How much of the start of a trace is ignored, because starting a trace briefly blocks the page. */
 const settleMillis = 1_000
 
 /** The duration of each main-thread task that ran a function from our scripts. */

@@ -22,7 +22,10 @@ const tenPods: Bench = {
   },
 }
 
-/** Measures the time from apply to Ready twice. The first run is cold. */
+/**
+ * Measures the CPU seconds from apply until `count` Pods are Ready, twice: `cold` is the first run and `warm` the
+ * second. Also returns the memory per Pod, and the second run's cluster (`site`).
+ */
 function toReady(count: number): {
   readonly cold: number
   readonly warm: number
@@ -113,7 +116,10 @@ const workPerPod: Bench = {
   },
 }
 
-/** Ten idle Pods per node. The cost of a simulated second grows with their number. */
+/**
+ * A benchmark of a settled cluster with ten idle Pods per node. The cost of a simulated second grows with the number of
+ * Pods.
+ */
 function settledPods(id: string, nodes: number, more: Pick<Bench, "aim" | "long">): Bench {
   const pods = 10 * nodes
   return {

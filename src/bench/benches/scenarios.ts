@@ -28,7 +28,7 @@ export const scenarios: Bench = {
     }
     const cold = runsPerSecond(1, 2)
     const firstTwenty = runsPerSecond(10, 20)
-    // V8 keeps optimizing hot code for about fifty runs.
+    // Discard thirty more runs before measuring, because V8 keeps optimizing hot code for about fifty runs.
     runsPerSecond(30, 30)
     return { value: runsPerSecond(60, 20), beside: { cold, "first twenty": firstTwenty } }
   },

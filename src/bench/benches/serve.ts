@@ -11,8 +11,8 @@ const rounds = 2
 const listed = 1_000
 
 /**
- * Runs the same load in turn against `orrery serve` and, if it is built, the reference. Takes the better of two rounds
- * each, so that neither is affected by the other's warm-up.
+ * Runs the same load in turn against `orrery serve` and, if it is built, a real kube-apiserver (the reference). Each
+ * server's figure is the better of two rounds, so that warm-up does not distort the comparison.
  */
 async function measure(): Promise<{ readonly own: Figures; readonly reference: Figures | undefined }> {
   const [own, reference] = [await startOrrery(clients), await startReference(clients)]

@@ -6,7 +6,8 @@ import { firstHeartbeat, withPage } from "./page.ts"
 const typed = "kubectl get pods --all-namespaces -o wide "
 
 /**
- * The milliseconds from each key press until its character is in the terminal's rows, which the browser then paints.
+ * Types a text, and returns the milliseconds from each key press until its character is in the terminal's DOM. The
+ * browser's paint is not included.
  */
 async function keysOf(page: Page, text: string): Promise<readonly number[]> {
   await page.evaluate(() => {

@@ -75,7 +75,8 @@ spec:
 /** A session in which a Deployment is created, scaled down and up again, and a node crashes. */
 async function sessionOf(topology: Topology, replicas: number, until: Micros, logsCauses = true): Promise<History> {
   const history = await openHistory(topology, 1)
-  // The log of causes has its own size limit, and grows until it reaches it.
+  // `logsCauses` is false when measuring the memory of checkpoints. The log of event causes grows until it reaches its
+  // own size limit, and would distort that measurement.
   if (!logsCauses) history.local.kernel.observer = undefined
   const fewer = Math.floor(replicas * 0.9)
   for (const [at, count] of [
@@ -138,7 +139,8 @@ const fork: Bench = {
         history.fork()
         await runTo(history, (history.now + 1) as Micros)
       })
-    // The first fork frees the checkpoints of the future that it leaves, so memory is counted from the second.
+    // Memory is counted from the second fork, because the first one frees the checkpoints that lie after the fork
+    // point.
     const first = await forkOnce()
     const before = bytesInUse()
     const costs: number[] = []
@@ -150,8 +152,8 @@ const fork: Bench = {
 }
 
 /**
- * The memory that a session's checkpoints retain: how much the heap shrinks when they are released while the current
- * world is kept.
+ * The memory that a session's checkpoints retain: how much the heap shrinks when they are released while the
+ * simulation's current state (`kernel`) is kept.
  */
 async function retainedAfter(
   until: Micros,
@@ -165,7 +167,8 @@ async function retainedAfter(
     return { kernel: history.local.kernel, held: bytesInUse(), moments: history.checkpointCount }
   })()
   const alone = bytesInUse()
-  // Keeps the world alive. Otherwise its memory would be counted too.
+  // This use of `kernel` keeps it from being garbage collected before `alone` is measured. Otherwise its memory would
+  // be counted as the checkpoints'.
   if (kernel.now < until) throw new Error("the world did not reach the target time")
   return { bytes: held - alone, moments: checkpoints, alone }
 }
@@ -211,7 +214,7 @@ const longRun: Bench = {
   },
 }
 
-/** Ten minutes of a typical learner's actions: manifests, commands and faults. */
+/** A typical learner's actions over ten minutes: manifests, commands and faults. */
 const actions: readonly (readonly [line: string, stdin?: string] | { readonly host: number; readonly type: string })[] =
   [
     ["kubectl apply -f -", web(3)],

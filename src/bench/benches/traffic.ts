@@ -14,7 +14,7 @@ import { bytesInUse, timed } from "../clusters.ts"
 const pods = 10
 const addressOf = (index: number): string => `10.244.${index}.2`
 
-/** A Pod that responds immediately. Its machine has the address of its node. */
+/** A program that stands in for a Pod and responds to every request immediately. Its config is the Pod's IP address. */
 const server: Program<Record<string, never>> = {
   name: "server",
   start(context, config) {

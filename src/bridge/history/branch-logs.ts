@@ -3,7 +3,10 @@ import { EventLog } from "./event-log.ts"
 import type { Branch } from "./branches.ts"
 import type { BranchView, TimelineView } from "../../protocol/time.ts"
 
-/** The event logs of all branches. A new log starts as a copy of the part that its branch shares with another. */
+/**
+ * The event logs of all branches of a simulation's history. A new log starts as a copy of the part that its branch
+ * shares with another.
+ */
 export class BranchLogs {
   readonly #eventLogs = new Map<number, EventLog>()
 
@@ -32,7 +35,10 @@ export class BranchLogs {
   }
 }
 
-/** The common prefix of two branches: it ends just before the first input that only one of them received. */
+/**
+ * The common prefix of two branches: its last time, and its number of inputs. It ends just before the first input that
+ * only one of the branches received.
+ */
 function sharedBy(a: Branch, b: Branch): { readonly until: Micros; readonly inputs: number } {
   let inputs = 0
   while (inputs < a.inputs.length && a.inputs[inputs] === b.inputs[inputs]) inputs++

@@ -5,7 +5,10 @@ import type { Input } from "../../sim/recording.ts"
 import type { Checkpoint } from "../shards/sharded-world.ts"
 import type { SavedBranch } from "../../protocol/time.ts"
 
-/** One timeline of a world: its inputs, and how far it has run. A branch shares its first inputs with its parent. */
+/**
+ * One timeline of a simulated cluster (a world): its recorded inputs, and how far it has run. A branch shares its first
+ * inputs with its parent.
+ */
 export interface Branch {
   readonly id: number
   readonly name: string
@@ -52,11 +55,15 @@ export class Branches {
     return branch
   }
 
-  /** Creates a branch from `parent` that keeps only `inputs`, a prefix of the parent's. */
+  /**
+   * Creates a branch from `parent` at the time `now`. It keeps only `inputs`, which are a prefix of the parent's
+   * inputs.
+   */
   fork(parent: Branch, inputs: readonly Input[], now: Micros, name: string | undefined): Branch {
     assert(!this.isFull, `a world has at most ${branchesMax} branches`)
     const id = this.#lastId + 1
-    // An input that was submitted but not yet handled is one microsecond ahead of `now`.
+    // Use the last input's time if that is later, because an input that was submitted but not yet handled is one
+    // microsecond ahead of `now`.
     const forkedAt = Math.max(now, inputs.at(-1)?.at ?? 0) as Micros
     return this.#put({
       id,
@@ -122,8 +129,8 @@ export class Branches {
 }
 
 /**
- * Whether a checkpoint lies on this branch: it has received a prefix of the branch's inputs, and no further input was
- * due.
+ * Whether a checkpoint lies on this branch. It does if the inputs that it has received are a prefix of the branch's,
+ * and the branch's next input is later than the checkpoint.
  */
 export function isCheckpointOf({ inputs }: Branch, { now, inputCount, lastInput }: Checkpoint): boolean {
   return (inputCount === 0 || inputs[inputCount - 1] === lastInput) && (inputs[inputCount]?.at ?? never) > now

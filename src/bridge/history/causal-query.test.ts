@@ -74,13 +74,14 @@ describe("the explanation of a Pod that replaced a deleted one", () => {
     expect(chain.join("\n")).toMatch(/ReplicaSet controller: .*has 2 of 3 desired Pods/)
     expect(chain.at(-1)).toMatch(/^ {2}100\.\d{3} You ran kubectl delete pod/)
     expect(explanation.slice(placed + 1).join("\n")).toMatch(/The scheduler/)
-    // The kubelet runs in the other shard, and reacted to a message from this one.
+    // The explanation crosses workers: the kubelet runs in the second shard, and reacted to a message from the control
+    // plane's shard.
     expect(explanation.slice(explanation.indexOf("why>state")).join("\n")).toMatch(
       /The kubelet on node-\d started container nginx in/,
     )
   })
 
-  it("is the same when the past must be replayed, after a seek or after reopening", async () => {
+  it("is the same when the past must be replayed, after a seek or after the saved cluster is reopened", async () => {
     page.send({ type: "save", id: 1 })
     await page.advance()
     const { saved } = page.last("saved") as SaveResponse
@@ -137,8 +138,8 @@ it("traces an evicted Pod to the crash of its machine, however long ago it was",
   expect(
     explanationLines(await why(page, { type: "condition", key: `nodes/${node}`, condition: "Ready" })).at(-1),
   ).toBe(explanation.at(-1))
-  // Many controllers react to a Pod that becomes unready. Each line is attributed to the controller that made its
-  // write.
+  // Many controllers react to a Pod that becomes unready. Each log line must be attributed to the controller that made
+  // the write that the line reports.
   const fewer = linesOf(page).find(
     ({ say, at: checkpoint }) => say === "service/endpoints" && checkpoint > second(100),
   ) as EventLogLine

@@ -29,8 +29,9 @@ const firstSpanMicros = seconds(20)
 const eventsPerYield = 200
 
 /**
- * Answers "why?" questions about the current time. Everything since the last seek is already recorded. Anything earlier
- * is found by replaying it in scratch worlds, which do not affect the current one.
+ * Answers "why?" questions about the current time. Writes and causes are already recorded since the user last moved to
+ * another time (a seek). Anything earlier is found by replaying it in temporary copies of the simulation (scratch
+ * worlds), which do not affect the current one.
  */
 export class CausalQuery {
   readonly #history: History
@@ -67,7 +68,7 @@ export class CausalQuery {
       const explanation = await past.run(explain(question, facts))
       return this.#history.local.kernel === kernel ? explanation : undefined
     } catch (error) {
-      // The branch may have been deleted in the meantime.
+      // If a seek has replaced the world, ignore the error, because the branch being replayed may have been deleted.
       if (this.#history.local.kernel !== kernel) return undefined
       throw error
     } finally {
@@ -82,7 +83,7 @@ class QueryState {
   readonly #scenarioRun: ScenarioRunView | undefined
   readonly #branch: number
   readonly #yieldToTasks: () => Promise<void>
-  /** Newest first. Each span ends where the previous element begins. */
+  /** The spans, newest first and without gaps: each one ends at the time when the newer one before it begins. */
   readonly #spans: RecordedSpan[]
   readonly #worlds: ShardedWorld[] = []
 
@@ -122,7 +123,7 @@ class QueryState {
       case "changes":
         return this.#changes(request.key)
       case "waits":
-        // The machines' real state would reveal faults that the scenario hides.
+        // Pass no machines while a scenario hides its faults, because their real state would reveal them.
         return blockersOf(
           request.key,
           clusterSnapshot(this.#history.local.kernel, this.#scenarioRun?.hides ? [] : await this.#history.machines()),
@@ -137,8 +138,8 @@ class QueryState {
   }
 
   /**
-   * Traces an event's causes as far back as possible. An event sent long before it was due is searched for in ever
-   * earlier spans.
+   * Traces an event's causes back through the recorded spans. If the event was sent before all of them, as a long timer
+   * may be, earlier spans are replayed until it is found.
    */
   async #trace(event: EventId, at: Micros): Promise<Trace> {
     const steps: Step[] = []
@@ -171,7 +172,10 @@ class QueryState {
     return this.#spans.at(-1)?.from ?? (0 as Micros)
   }
 
-  /** Replays an earlier span of the past that contains `at` and is longer than the previous ones. */
+  /**
+   * Replays and records the span of the past before the oldest recorded one. The span starts before `at`, and its
+   * minimum length doubles with each replay.
+   */
   async #replayEarlierSpan(at: Micros): Promise<void> {
     const until = this.#oldest
     if (until === 0) return

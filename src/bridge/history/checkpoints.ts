@@ -2,25 +2,28 @@ import { minutes, type Micros } from "../../base/time.ts"
 import { isCheckpointOf, type Branch } from "./branches.ts"
 import type { Checkpoint } from "../shards/sharded-world.ts"
 
-/** The most replay time between two checkpoints near the end of a branch. */
+/**
+ * The target gap between checkpoints near the end of a branch of the history, as the milliseconds of work needed to
+ * replay it.
+ */
 const workBetweenMillis = 25
 /**
- * Checkpoints up to this age are evenly spaced. Gaps then grow slowly until `timesFar` times this age (half an hour),
- * and quickly after that.
+ * A checkpoint's age is how long before the end of its branch it lies, in simulated time. Up to `ageNear`, checkpoints
+ * are evenly spaced. Gaps then grow slowly until `timesFar` times that age (half an hour), and quickly after that.
  */
 const ageNear = minutes(12)
 const timesFar = 2.5
 /**
- * The largest factor by which a gap grows. Checkpoints share unchanged state, so distant ones use the most memory each,
+ * The largest factor by which a gap grows. Checkpoints that are far apart share little state, so each uses more memory,
  * but there are few of them.
  */
 const gapFactorMax = 2_000
-/** The most checkpoints across all branches. This bounds memory use, whatever the world does. */
+/** The most checkpoints across all branches. This bounds memory use, whatever the simulation does. */
 const checkpointsMax = 192
 
 /**
- * A bounded set of checkpoints for all branches of a world. Their spacing grows with the distance from the end of their
- * branch. A branch's first and last checkpoints are retained.
+ * A bounded set of checkpoints for all branches of a simulation's history. Their spacing grows with the distance from
+ * the end of their branch. A branch's first and last checkpoints are retained.
  */
 export class Checkpoints {
   #all: Checkpoint[] = []
@@ -34,8 +37,8 @@ export class Checkpoints {
   }
 
   /**
-   * The latest checkpoint from which `at` can be reached on a branch. A checkpoint's last input may be later than the
-   * checkpoint itself, and later than `at`.
+   * The latest checkpoint from which `at` can be reached on a branch. A checkpoint can hold an input that is due after
+   * the checkpoint's own time, so one whose last input is later than `at` is skipped.
    */
   nearest(branch: Branch, at: Micros): Checkpoint | undefined {
     return this.#of(branch).findLast(({ now, lastInput }) => now <= at && (lastInput?.at ?? 0) <= at)
@@ -52,7 +55,10 @@ export class Checkpoints {
     return workMillis - before >= gap && after - workMillis >= gap / 2
   }
 
-  /** Removes and returns the checkpoints that are too close together, or that no branch needs. */
+  /**
+   * Removes and returns the checkpoints that are too close together or that no branch needs, and the least useful ones
+   * beyond `checkpointsMax`.
+   */
   prune(branches: readonly Branch[]): readonly Checkpoint[] {
     const removed: Checkpoint[] = []
     for (let victim = this.#victim(branches); victim; victim = this.#victim(branches)) {

@@ -5,7 +5,11 @@ import type { Message } from "../../why/message.ts"
 import type { EventLog } from "./event-log.ts"
 import type { EventLogLine } from "../../protocol/protocol.ts"
 
-/** How far a skip searches, in simulated minutes. If it finds nothing, it stops there and says so. */
+/**
+ * The furthest that a fast-forward (a skip) runs, in simulated minutes. An "interesting" skip looks for the next
+ * notable event, and a "busy" skip for the end of an idle period. A skip that finds nothing stops at this limit and
+ * says so.
+ */
 export const skipMinutes = { interesting: 60, busy: 10 } as const
 
 /** The message for a skip that found no interesting event, or no end to the idle period. */
@@ -18,7 +22,8 @@ export const skipFoundNothing = (context: "interesting" | "busy"): Message => ({
 })
 
 /**
- * Numbers a session's event lines, appends them to the current branch's event log, and queues them for the next frames.
+ * Numbers new lines for the event log, appends them to the log of the history's current branch, and queues them for the
+ * next updates to the page (frames).
  */
 export class EventFeed {
   #next = 1
@@ -47,7 +52,10 @@ export class EventFeed {
     this.switchTo(eventLog)
   }
 
-  /** `event` is the event whose handling caused the lines, and `revision` is the etcd revision that it wrote. */
+  /**
+   * Adds a log line for each message. `event` is the simulation event whose handling caused the messages, and
+   * `revision` is the etcd revision that the event wrote, if any.
+   */
   add(at: Micros, messages: readonly Message[], event: EventId = nothing, revision?: number): void {
     if (messages.length === 0) return
     const lines = messages.map((line): EventLogLine => ({
@@ -59,11 +67,12 @@ export class EventFeed {
     }))
     this.#eventLog.addLines(lines)
     this.#waiting = [...this.#waiting, ...lines]
-    // No frame has been requested for a long time, so drop the queue and resend the bounded log instead.
+    // The queue grows this long only if the page has not requested a frame for a long time. Drop it, and resend the
+    // log, whose size is bounded.
     if (this.#waiting.length > waitingMax) this.switchTo(this.#eventLog)
   }
 
-  /** Inserts late lines in time order, skipping duplicates. */
+  /** Inserts lines that became known after their time, in time order and skipping duplicates. */
   insert(messages: readonly TimedMessage[]): void {
     this.#waiting = [
       ...this.#waiting,
@@ -82,8 +91,11 @@ export class EventFeed {
   }
 }
 
-/** The most lines in one frame, which also carries nodes and hosts. */
+/** The most lines in one frame, which must also have room for the changed nodes and hosts. */
 const linesPerFrame = 100
 
-/** More lines than an event log holds. */
+/**
+ * The longest queue of unsent lines. An event log holds fewer lines than this, so resending the whole log is cheaper
+ * than sending a longer queue.
+ */
 const waitingMax = 5_000

@@ -3,7 +3,7 @@ import type { Event } from "../../sim/types.ts"
 import type { EventLogLine } from "../../protocol/protocol.ts"
 import type { Curve, TimelineView } from "../../protocol/time.ts"
 
-/** An event's position in the total order. */
+/** A simulation event's position in the order of all events: by time, then sending host, then that host's counter. */
 export type EventPosition = Pick<Event, "at" | "from" | "seq">
 
 /** The contents of an event log, for a snapshot. */
@@ -18,8 +18,9 @@ const widthMicrosMin = 1_000_000
 const pointsMax = 500
 
 /**
- * The bounded record of one branch: its event lines, its write activity and its ready Pods over time. Events for which
- * {@link covers} is true are already logged, so replaying them after a rewind adds nothing twice.
+ * The bounded record of one branch of the history: the lines that the page's event log shows, the etcd writes per
+ * interval, and the ready Pods over time. Events for which {@link covers} is true are already logged, so replaying them
+ * after a rewind adds nothing twice.
  */
 export class EventLog {
   #lines: readonly EventLogLine[] = []
@@ -27,7 +28,10 @@ export class EventLog {
   #widthMicros = widthMicrosMin
   #counts: readonly number[] = []
   #ready: Curve = { at: [], values: [] }
-  /** The position of the last logged event. Its `seq` is `never` if the whole instant is logged. */
+  /**
+   * The position of the last logged event. If all events at that time are logged, its `from` and `seq` are the constant
+   * `never`, which sorts after every real event.
+   */
   #covered: EventPosition = { at: 0 as Micros, from: 0 as Event["from"], seq: 0 }
   #inputsLogged = 0
 
@@ -71,7 +75,7 @@ export class EventLog {
     return this.#inputsLogged
   }
 
-  /** The last instant whose events have all been logged. */
+  /** The latest time up to which all events have been logged. */
   get coveredUntil(): Micros {
     return this.#covered.seq === never ? this.#covered.at : (Math.max(0, this.#covered.at - 1) as Micros)
   }
@@ -148,7 +152,8 @@ export class EventLog {
   #trim(): void {
     const excess = this.#lines.length - linesKept
     let plain = this.#lines.filter(({ interesting }) => !interesting).length
-    // Recent ordinary lines matter too, so a tenth of the log is reserved for them.
+    // Drop ordinary lines first, but keep the newest of them, up to a tenth of `linesKept`, because recent ones matter
+    // too.
     const plainDropped = Math.min(excess, Math.max(0, plain - linesKept / 10))
     plain = plainDropped
     let marked = excess - plainDropped
@@ -172,14 +177,20 @@ export class EventLog {
 
 const nameOf = ({ at, say, about }: EventLogLine): string => `${at} ${say} ${JSON.stringify(about)}`
 
-/** Truncates the buckets at a fork. The bucket that contains the fork keeps a proportional share of its writes. */
+/**
+ * Truncates the write counts at a fork, whose position `end` is measured in buckets. The bucket that contains the fork
+ * keeps a proportional share of its writes.
+ */
 function countsUpTo(counts: readonly number[], end: number): readonly number[] {
   const whole = Math.floor(end)
   const share = Math.round((counts[whole] ?? 0) * (end - whole))
   return [...counts.slice(0, whole), ...(share > 0 ? [share] : [])]
 }
 
-/** Downsamples a curve that exceeds the limit to half of it. Of points that are close together, the last is kept. */
+/**
+ * If a curve has more than `pointsMax` points, downsamples it to at most half that many. Of points that are close
+ * together, the last is kept.
+ */
 function downsample(curve: Curve): Curve {
   if (curve.at.length <= pointsMax) return curve
   let { at, values } = curve

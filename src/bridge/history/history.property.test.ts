@@ -16,8 +16,8 @@ import { caseCount } from "../../testing/case-count.ts"
 
 const topology: Topology = { ...defaultTopology, nodes: 3, seed: 7 }
 /**
- * Each session simulates minutes and then replays every branch. That takes seconds of CPU time, and longer on a busy
- * machine.
+ * The test's timeout. Each generated session simulates minutes and then replays every branch, which takes seconds of
+ * CPU time, and longer on a busy machine.
  */
 const timeoutMillis = 300_000
 
@@ -157,7 +157,9 @@ class ModelSession {
     expect(await this.history.hash()).toBe(hash)
   }
 
-  /** Crashes a host in a scratch world, and checks that the real one is unaffected. */
+  /**
+   * Crashes a host in a temporary copy of the simulation (a scratch world), and checks that the original is unaffected.
+   */
   async #scratch(by: number): Promise<void> {
     const { history } = this
     const { now, branch, end } = history
@@ -170,7 +172,7 @@ class ModelSession {
   }
 }
 
-describe("a world's history", () => {
+describe("a simulation's history", () => {
   it.each([1, 2] as const)(
     "matches a fresh replay of every branch after any mix of runs, inputs, seeks, forks and saves (%i shards)",
     async (shards) => {

@@ -49,7 +49,7 @@ describe("a history", () => {
     expect(history.branch).toMatchObject({ id: 2, parent: 1, forkedAt: seconds(35) })
   })
 
-  it("notifies observers of the new world only once a seek has arrived", async () => {
+  it("calls onWorld only once a seek has reached its target time", async () => {
     const history = await openHistory(defaultTopology, 1)
     await runTo(history, seconds(60))
     const worlds: number[] = []
@@ -104,7 +104,7 @@ describe("checkpoints", () => {
 describe("branches", () => {
   const input = (at: number, number: number): never => Object.freeze({ at, number, to: 0, body: crash }) as never
 
-  it("share their first inputs, and the checkpoints that received no others", () => {
+  it("share their first inputs, and any checkpoint taken before their inputs differ", () => {
     const branches = new Branches()
     const [a, b] = [input(10, 1), input(20, 2)]
     const first = branches.extend(1, [a, b], 30 as Micros)

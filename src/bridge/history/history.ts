@@ -14,7 +14,7 @@ import { LocalShard, type ShardUpdate, type Shard } from "../shards/shard.ts"
 import type { SavedBranch } from "../../protocol/time.ts"
 import type { TrafficSeries } from "../../protocol/traffic.ts"
 
-/** During a seek, the number of events between checks for cancellation. */
+/** While moving to another time (a seek), the number of events between checks for cancellation. */
 const eventsPerCancelCheck = 500
 /** While running forward, the number of events between checks for whether to take a checkpoint. */
 const eventsPerCheckpointCheck = 100
@@ -34,11 +34,15 @@ export interface PortableCheckpoint {
 }
 
 /**
- * All branches of a world, and its state at the current time. Before the end of a branch, recorded inputs are replayed
- * at their times, and any new input forks. A seek replays from the nearest checkpoint.
+ * All branches of a simulated cluster (a world), and its state at the current time. Before the end of a branch,
+ * recorded inputs are replayed at their times, and any new input starts a new branch. A seek replays from the nearest
+ * checkpoint.
  */
 export class History {
-  /** Called whenever this thread's shard is replaced, so that observers can attach to the new one. */
+  /**
+   * Called after each seek, which replaces the part of the world that runs in this thread (the local shard), so that
+   * observers can attach to the new one.
+   */
   onWorld: (local: LocalShard) => void = () => {}
   readonly #branches: Branches
   readonly #checkpoints = new Checkpoints()
@@ -126,7 +130,8 @@ export class History {
   }
 
   /**
-   * Runs one window of about `eventsMax` events at most towards `until` (inclusive). Returns false once it has arrived.
+   * Runs towards `until` (inclusive), stopping after about `eventsMax` events. Returns false once it has reached
+   * `until`.
    */
   async advance(until: Micros, eventsMax: number): Promise<boolean> {
     const more = await this.#world.advance(until, eventsMax)
@@ -134,15 +139,15 @@ export class History {
     return more
   }
 
-  /** Handles the next event of the total order. */
+  /** Handles exactly one event, the next in order. */
   async step(): Promise<void> {
     await this.#world.step()
     await this.#afterRun()
   }
 
   /**
-   * Submits an external input, right after the current time. In the past this forks, so the branch limit must not have
-   * been reached.
+   * Submits an external input, right after the current time. If that time is in the past, this starts a new branch, so
+   * the caller must first check `isFull`.
    */
   input(to: ActorId, body: Body): Input {
     if (this.isInPast) this.fork()
@@ -162,7 +167,8 @@ export class History {
   ): Promise<boolean> {
     const target = this.#branches.get(branch)
     const goal = Math.min(at, target.end) as Micros
-    // Checkpoint here, so that returning to the branch's end is instant and seeking forward replays nothing twice.
+    // Take a checkpoint before leaving the end of the branch, so that returning to it is instant. Also take one before
+    // seeking forward on this branch, so that the replay can start from the current time.
     if (!this.isInPast || (branch === this.#branch && goal >= this.now)) await this.#checkpoint(this.#world)
     const world = await this.#fork(target, goal)
     const reached = await this.#reach(world, goal, async () => {
@@ -213,7 +219,10 @@ export class History {
     return from < (this.#restored?.now ?? 0) && at - from > longReplay ? from : undefined
   }
 
-  /** Starts a branch at the current time, without the later inputs. The current state becomes its end. */
+  /**
+   * Starts a branch at the current time and switches to it. The inputs recorded after this time are left out, so the
+   * current time is the new branch's end.
+   */
   fork(name?: string): Branch {
     const branch = this.#branches.fork(this.branch, this.#world.inputs, this.now, name)
     this.#branch = branch.id
@@ -233,9 +242,9 @@ export class History {
   }
 
   /**
-   * Creates a scratch world in the same workers, at a time on a branch or beyond its end. Running it further replays
-   * the branch's inputs. The current world is unaffected, and the caller must close the result. `yieldToTasks` is
-   * called regularly, since the replay may be long.
+   * Creates a temporary copy of the world (a scratch world) in the same workers, at a time on a branch or beyond its
+   * end. Running it further replays the branch's inputs. The current world is unaffected, and the caller must close the
+   * result. `yieldToTasks` is called regularly, since the replay may be long.
    */
   async scratch(branch: number, at: Micros, yieldToTasks: () => Promise<void>): Promise<ShardedWorld> {
     const target = this.#branches.get(branch)
@@ -250,7 +259,10 @@ export class History {
     return world
   }
 
-  /** Takes a checkpoint of a scratch world, so that others can fork from it. The caller must discard it. */
+  /**
+   * Takes a checkpoint of a scratch world, so that other scratch worlds can be forked from it. The caller must discard
+   * the checkpoint.
+   */
   checkpointScratch(world: ShardedWorld): Promise<Checkpoint> {
     return world.checkpoint(this.#nextCheckpointId++)
   }

@@ -5,7 +5,10 @@ import { readSaved } from "../../cluster/recording/read.ts"
 import { writeSaved } from "../../cluster/recording/write.ts"
 import type { Saved } from "../../sim/recording.ts"
 
-/** The contents of a link: one branch of a world up to a point in time, and the sender's view settings. */
+/**
+ * The contents of a share link: one branch of a cluster's history up to a point in time, and the sender's view
+ * settings.
+ */
 export interface LinkContents {
   readonly saved: Saved
   /** Opaque to the engine, which only limits its size and passes it to the page. */
@@ -16,7 +19,9 @@ export interface LinkContents {
 const prefix = "orrery2."
 /** The longest link that is created, so that chats and browsers can carry it. Longer recordings need a file. */
 const linkCharactersMax = 16_000
-/** The longest link that is read, and its largest decompressed size. */
+/**
+ * `readCharactersMax` is the longest link that is read, and `decompressedBytesMax` is its largest decompressed size.
+ */
 const readCharactersMax = 200_000
 const decompressedBytesMax = 8_000_000
 const viewCharactersMax = 2_000

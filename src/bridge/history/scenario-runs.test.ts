@@ -17,7 +17,7 @@ const scenarioRunOf = ({ responses }: FakePage): ScenarioRunView | null | undefi
     )
     .at(-1)
 
-/** The event lines that the page shows, taking resets into account. */
+/** The lines that the page's event log would show, starting again at each frame with `resetLines`. */
 const linesOf = ({ responses }: FakePage): readonly EventLogLine[] =>
   responses.reduce<readonly EventLogLine[]>(
     (lines, response) =>
@@ -98,7 +98,7 @@ it.each<readonly [who: string, start: Extract<ScenarioInput, { type: "play/start
   ["the script", { type: "play/start", script: { ...outage, timeline: [{ ...crash, reveal: "Never" }, ...rest] } }],
   ["the player", { type: "play/start", script: outage, hides: true }],
 ])(
-  'a fault that %s hides appears in neither the event log nor "why" until revealed, and then at its original time',
+  "a fault that %s hides is absent from the event log and from explanations until it is revealed, and then appears at its original time",
   async (_, start) => {
     const page = await new FakePage().boot(1)
     page.send({ type: "play", input: start })

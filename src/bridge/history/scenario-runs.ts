@@ -16,24 +16,24 @@ import type { Evaluated, ScenarioInput, ScenarioRequest, Reached } from "../../p
 const runnerStateIn = (kernel: Kernel): RunnerState | undefined =>
   kernel.inspect("director")[0] as RunnerState | undefined
 
-/** Evaluates an expression in the world's current state. */
+/** Evaluates a scenario's CEL expression in the simulation's current state. */
 const evaluateIn = (kernel: Kernel, text: string): ExpressionResult =>
   evaluateExpression(text, runnerStateIn(kernel), readerOfKernel(kernel))
 
 type Awaited = Omit<Reached, "holds"> & { holds: boolean }
 
 /**
- * Handles the page's requests about scenario runs, and tracks what it was sent of the current one. `kernel` returns the
- * current world.
+ * Handles the page's requests about scenario runs, and tracks which state of the current run the page was last sent.
+ * `kernel` returns the current simulation kernel, which a rewind replaces.
  */
 export class ScenarioRuns {
   readonly #kernel: () => Kernel
   #reported: ScenarioRunView | undefined
-  /** How much of each run has been revealed to the player, by run key. */
+  /** How much of each run has been revealed to the user, keyed by the run's number and start time. */
   readonly #revealed = new Map<string, RevealLevel>()
   /** The pending `until` request, and whether its expression is true. */
   #awaited: Awaited | undefined
-  /** The run and time of the last pause request that was honored. */
+  /** The run number and time of the scenario's last request to pause, so that each is honored only once. */
   #paused = ""
 
   constructor(kernel: () => Kernel) {
@@ -44,7 +44,10 @@ export class ScenarioRuns {
     return { type: "evaluated", id, values: expressions.map((text) => evaluateIn(this.#kernel(), text)) }
   }
 
-  /** Starts waiting for an expression. Returns a function that tests it, or undefined if it is already true. */
+  /**
+   * Starts waiting for the expression of an `until` request. Returns a function that tests the expression, or undefined
+   * if it is already true.
+   */
   expect({ id, when }: Extract<ScenarioRequest, { readonly type: "until" }>): (() => boolean) | undefined {
     const awaited: Awaited = { type: "reached", id, holds: false }
     const test = (): boolean => {
@@ -56,7 +59,7 @@ export class ScenarioRuns {
     return test() ? undefined : test
   }
 
-  /** Takes the result of the `until` request. Call it once the run towards it has ended. */
+  /** Takes the result of the `until` request. Call it once the simulation has stopped running for that request. */
   reached(): Reached | undefined {
     const reached = this.#awaited
     this.#awaited = undefined
@@ -76,7 +79,10 @@ export class ScenarioRuns {
     return view
   }
 
-  /** Reveals hidden faults without recording an input, for a player who is viewing the past. */
+  /**
+   * Reveals the run's hidden faults to a user who is viewing the past. It records no input, which would start a new
+   * branch of the history.
+   */
   reveal(): void {
     this.#revealed.set(runKeyOf(runnerStateIn(this.#kernel())), "lifted")
   }
@@ -90,7 +96,7 @@ export class ScenarioRuns {
     return view ?? null
   }
 
-  /** The event lines for the run's visible steps. */
+  /** The event log lines for the run's visible steps. */
   linesOf(scenarioRun: ScenarioRunView): readonly TimedMessage[] {
     return linesOfScenarioRun(scenarioRun)
   }
@@ -127,7 +133,8 @@ export function inputForScenario(
     if ("problems" in read)
       return { refused: because("problem", { problem: `${read.problems[0]?.path}: ${read.problems[0]?.message}` }) }
   }
-  // For an exam the page sends the scenario's seed, and the student's own is recorded.
+  // For an exam, the page sends the scenario's seed. Replace it with the student's own seed, which is derived from it,
+  // and hide the faults.
   const body: ScenarioInput =
     input.type === "play/start" && input.student !== undefined
       ? { ...input, seed: studentSeed(input.student, input.seed ?? 0), hides: true }

@@ -9,7 +9,7 @@ export interface RecordedWrites {
   readonly ledger: Ledger
 }
 
-/** Starts recording this shard's writes to etcd. */
+/** Starts recording the writes to etcd in the part of the simulation that runs in this thread (the local shard). */
 export function recordWrites(local: LocalShard, from = local.kernel.now): RecordedWrites {
   local.changeRecorder ??= new ChangeRecorder(local.kernel)
   return { from, ledger: local.changeRecorder.ledger }

@@ -15,11 +15,17 @@ import { isMessage, MessageTap } from "../observers/message-tap.ts"
 import type { TrafficSeries, TrafficView } from "../../protocol/traffic.ts"
 import { trafficSeriesOf, TrafficWatch } from "../observers/traffic-view.ts"
 
-/** A shard's status after a run. */
+/**
+ * The status of a shard after a run. A shard is the group of hosts that one worker simulates, out of a whole simulated
+ * cluster (a world).
+ */
 export interface ShardStatus {
   readonly now: Micros
   readonly nextAt: Micros
-  /** The next event's position in the total order, for stepping. */
+  /**
+   * The next event's time, sending host and sequence number, which order all events. Single-stepping uses it to choose
+   * a shard.
+   */
   readonly head: readonly [at: number, from: number, seq: number] | undefined
   readonly count: number
   /** Messages for other shards. */
@@ -39,14 +45,18 @@ export interface RunRequest {
   readonly events: readonly Event[]
   readonly inputs: readonly Input[]
   /**
-   * The time to run until (exclusive). If undefined, one event is handled. If not after the current time, nothing runs.
+   * The time to run until (exclusive). If it is undefined, one event is handled. If it is not later than the current
+   * time, nothing runs.
    */
   readonly until: Micros | undefined
   readonly floor: Micros | undefined
   readonly eventsMax: number
 }
 
-/** The changes since the last poll: changed hosts and sent messages. */
+/**
+ * The changes in a shard since the last call of `takeUpdates`, such as changed hosts and the network messages that were
+ * sent (`hops`).
+ */
 export interface ShardUpdate {
   readonly hosts: readonly HostView[]
   /** The names of previously reported hosts that have been removed. */

@@ -11,16 +11,22 @@ import type { HostView } from "../../protocol/protocol.ts"
 import type { ShardUpdate, RunRequest, Shard, ShardStatus } from "./shard.ts"
 import type { TrafficSeries } from "../../protocol/traffic.ts"
 
-/** Which shard runs each host, and the minimum latency between shards. */
+/**
+ * How a simulated cluster (a world) is split into shards, the groups of hosts that each worker runs. `shardOf` gives a
+ * host's shard, and `floor` is the minimum latency between shards.
+ */
 export interface ShardLayout {
   readonly shardOf: (host: HostId) => number
   readonly floor: Micros
 }
 
-/** The most steps in a causal trace. The last segment may exceed it slightly. */
+/**
+ * The most steps in a causal trace. The limit is checked only between the parts that the shards return, so a trace may
+ * exceed it.
+ */
 const stepsMax = 2_000
 
-/** A wall clock that measures the cost of running. No history depends on it. */
+/** A wall clock, in milliseconds, that measures the cost of running. The simulation's results do not depend on it. */
 export type Meter = () => number
 
 /** A checkpoint of a world. Each shard stores its own state under `id`. */
@@ -37,9 +43,9 @@ export interface Checkpoint {
 }
 
 /**
- * A world whose shards may run in several workers. It runs them window by window and delivers inputs at window
- * boundaries. A replayed input is submitted one microsecond before its time, so the world never holds inputs from its
- * future.
+ * A world whose shards may run in several workers. It runs them in windows, spans of time short enough that no message
+ * from another shard can arrive within one, and delivers inputs between windows. A replayed input is submitted one
+ * microsecond before its time, so the world never holds inputs from its future.
  */
 export class ShardedWorld {
   readonly shards: readonly Shard[]
@@ -130,7 +136,8 @@ export class ShardedWorld {
   }
 
   /**
-   * Runs one window of about `eventsMax` events at most towards `until` (inclusive). Returns false once it has arrived.
+   * Runs one window towards `until` (inclusive), stopping after about `eventsMax` events. Returns false once it has
+   * reached `until`.
    */
   async advance(until: Micros, eventsMax: number): Promise<boolean> {
     const { nextInput } = this
@@ -147,7 +154,7 @@ export class ShardedWorld {
     return this.now < until || this.nextAt <= until
   }
 
-  /** Handles the next event of the total order. Superseded timers are skipped and do not count. */
+  /** Handles exactly one event, the earliest of all shards. Superseded timers are skipped and do not count. */
   async step(): Promise<void> {
     const before = this.#handled
     while (this.#handled === before) {
@@ -249,7 +256,8 @@ export class ShardedWorld {
     let rest: Trace["rest"] = { event, at, evidence: [] }
     while (rest && steps.length < stepsMax) {
       const { event: next, at: handledAt, evidence } = rest
-      // The sender's shard has the rest of the chain and the handler's shard has the evidence, so both may contribute.
+      // Ask every shard. The shard of the event's sender has the rest of the chain, and the shard that handled the
+      // event has the evidence that its handler recorded.
       const parts: readonly Trace[] = await Promise.all(this.shards.map(async (shard) => shard.trace(next, handledAt)))
       const knownEvidence =
         evidence.length > 0
@@ -336,7 +344,8 @@ export class ShardedWorld {
     this.#statuses[shard] = status
     this.#handled += status.count
     for (const event of status.sent) {
-      // A message for the network fabric goes to every other shard. The sender's shard already has it.
+      // A message addressed to the simulated network itself (actor 0) goes to every other shard. The sender's shard
+      // already has it.
       if (event.to === 0) this.#inboxes.forEach((inbox, other) => void (other === shard || inbox.push(event)))
       else this.#inboxes[this.#layout.shardOf(hostOf(event.to))]?.push(event)
     }

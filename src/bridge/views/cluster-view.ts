@@ -37,8 +37,8 @@ interface PendingLines {
 }
 
 /**
- * Observes etcd for the page and reports what changed since the last poll. It only reads the simulation, and never
- * changes it.
+ * Observes etcd for the page, and reports what changed since the last call of `poll`. It only reads the simulation, and
+ * never changes it.
  */
 export class ClusterObserver {
   #kernel: Kernel
@@ -50,16 +50,16 @@ export class ClusterObserver {
   #last: EventPosition | undefined
   readonly #objects: ObjectTracker
   /**
-   * Whether `#objects` is still from before the last move to another time (a seek), because etcd could not be read
-   * since.
+   * Whether `#objects` still holds the objects from before the last move to another time (a seek), because etcd has not
+   * been readable since then.
    */
   #stale = false
   /**
-   * The log lines for decisions that components made while handling the current event. They are ordered at that event's
-   * position, but attributed to the event that each decision reacts to.
+   * The log lines for decisions that components made while handling the current event. They are logged at the current
+   * event's position, but each is attributed to the event that its decision reacts to.
    */
   #deciding: { readonly event: EventId; readonly lines: readonly Message[] }[] = []
-  /** Decisions since the last poll. */
+  /** The log lines for decisions since the last poll. */
   #decided: PendingLines[] = []
   /** The names of the machines reported so far. */
   readonly #hosts = new Set<string>()
@@ -69,7 +69,10 @@ export class ClusterObserver {
    */
   #moved = false
   #watched = new Map<string, JsonObject | undefined>()
-  /** For each node found unresponsive, the Lease renewal time that the controller read. */
+  /**
+   * For each node that the node lifecycle controller found unresponsive, the Lease renewal time that the controller
+   * read.
+   */
   readonly #lastRenewals = new Map<string, string>()
 
   constructor(local: LocalShard, eventFeed: EventFeed) {
@@ -83,7 +86,10 @@ export class ClusterObserver {
     return this.#objects
   }
 
-  /** Switches to another world or time. Only objects that differ are reported as changed. */
+  /**
+   * Switches to the local shard that a seek has created. Only the objects that differ from before are reported as
+   * changed.
+   */
   switchTo(local: LocalShard): void {
     this.#kernel = this.#attach(local)
     this.#revisionEvents = []
@@ -186,7 +192,8 @@ export class ClusterObserver {
   }
 
   /**
-   * The keys of removed machines: those that a shard reports, or after a seek those that do not exist at the new time.
+   * The keys of the machines that the page must remove. Normally these are the machines that the shards report as
+   * `gone`. After a seek, they are the known machines that do not exist at the new time.
    */
   goneHosts(reported: readonly HostView[], gone: readonly string[]): readonly string[] {
     for (const { name } of reported) this.#hosts.add(name)

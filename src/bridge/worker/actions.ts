@@ -15,7 +15,7 @@ import {
 import type { Action, MachineAction, TopologyAction } from "../../protocol/protocol.ts"
 import type { RefusalReason } from "../../protocol/refusal.ts"
 
-/** An input and its recipient. Actor 0 is the network fabric. */
+/** An input for the simulation, and its recipient. Actor 0 is the simulated network (the fabric). */
 interface Addressed {
   readonly to: ActorId
   readonly body: Body
@@ -24,7 +24,7 @@ interface Addressed {
 type InputResult = Addressed | { readonly refused: RefusalReason }
 
 /**
- * Converts a learner's action to an input, given the world's hosts and earlier inputs. Returns a reason if it is
+ * Converts a learner's action to an input, given the cluster's hosts and earlier inputs. Returns a reason if it is
  * refused.
  */
 export function inputOf(

@@ -46,7 +46,7 @@ function checkScenario(
   { value, line }: YamlDocument,
 ): CheckedDocument {
   const read = readScenarioFile(text, (name) => (Object.hasOwn(files, name) ? files[name] : undefined))
-  // A problem without a field path uses the parser's position.
+  // A problem without a field path is located by the line and column that the parser reported.
   const problems =
     "problems" in read
       ? read.problems.map(({ path, message, ...at }) => ({ ...error(path, message), ...(path === "" ? { at } : {}) }))
@@ -111,7 +111,10 @@ function problemsOf(value: Json, registry: Registry): readonly CheckedProblem[] 
   ]
 }
 
-/** The field of a type error, without indexes, as Go writes it: "…into Go struct field PodSpec.spec.containers of type…". */
+/**
+ * Extracts the field path from a Go decoding error, which has no list indexes: "spec.containers" from "…into Go struct
+ * field PodSpec.spec.containers of type…".
+ */
 const typePath = (message: string): string => /Go struct field \w+\.(\S+) of type/.exec(message)?.[1] ?? ""
 
 /** Applies the kind's defaults, then returns its validation errors and warnings. */

@@ -28,7 +28,8 @@ export function completeAt(
   terminal: ActorId | undefined,
   { shell, line, cursor }: Extract<WorkerRequest, { type: "complete" }>,
 ): Pick<Completed, "from" | "candidates"> {
-  // Keep only the command at the cursor, without anything before a pipe or semicolon.
+  // Keep only the command at the cursor. Drop everything up to the last separator, such as a pipe or semicolon, and a
+  // leading `watch`.
   const written = line
     .slice(0, cursor)
     .replace(/^[^]*(?:[|;&(\n]|\bdo\b|\bthen\b)\s*/, "")
@@ -71,7 +72,8 @@ export function completeAt(
 /** A shell's state after its last command, or its initial state. */
 function shellOn(kernel: Kernel, terminal: ActorId | undefined, shell: string): Shell {
   const host = terminal === undefined ? undefined : kernel.hosts[hostOf(terminal) - 1]
-  // Console input is addressed to the machine, whose init forwards it. The shell process may not exist yet.
+  // A node's console is addressed as slot 0, the machine itself, which forwards input to its `node-shell` process. That
+  // process may not exist yet.
   const slot = terminal === undefined ? 0 : slotOf(terminal)
   const actor =
     slot === 0
@@ -84,7 +86,8 @@ function shellOn(kernel: Kernel, terminal: ActorId | undefined, shell: string): 
 }
 
 /**
- * Completes paths on a terminal's machine, relative to the shell's directory. A machine in another worker yields none.
+ * Completes paths on a terminal's machine, relative to the shell's directory. There are no completions if another
+ * worker simulates that machine.
  */
 function pathsIn(kernel: Kernel, terminal: ActorId | undefined, shell: string): CompletionContext["paths"] {
   const host = terminal === undefined ? undefined : kernel.hosts[hostOf(terminal) - 1]
@@ -94,7 +97,10 @@ function pathsIn(kernel: Kernel, terminal: ActorId | undefined, shell: string): 
   return (written) => completePath(folders, written, variables["HOME"] ?? directory)
 }
 
-/** The output of `kubectl config` on that machine, whose shells share one home directory; "" without a kubeconfig. */
+/**
+ * The output of `kubectl config` with the kubeconfig in the learner's home directory on the terminal's machine; "" if
+ * there is none.
+ */
 function configOn(kernel: Kernel, terminal: ActorId | undefined, argv: readonly string[]): string {
   const host = terminal === undefined ? undefined : kernel.hosts[hostOf(terminal) - 1]
   const kubeconfig = host?.disk.view.get(`${laptop.shell("").directory}/.kube/config`)

@@ -9,7 +9,7 @@ const conditionOf = ({ hosts }: Frame, name: string): string | undefined =>
   hosts.find((host) => host.name === name)?.condition
 
 describe("the dispatcher", () => {
-  it("queues requests while a world boots, and runs its first minute", async () => {
+  it("queues requests while a simulated cluster (a world) boots, and runs its first minute", async () => {
     const page = new FakePage()
     page.send(
       { type: "boot", seed: 1, topology: {} },
@@ -104,7 +104,7 @@ describe("a session", () => {
     expect((await page.record()).recording["inputs"]).toEqual([])
   })
 
-  it("follows an action hop by hop while playing, then resumes normal speed", async () => {
+  it("follows an action in slow motion, message by message, while playing, then resumes normal speed", async () => {
     const page = await new FakePage().boot()
     page.send({ type: "pace", playing: true, speed: 1 })
     await page.advance(10)
@@ -121,7 +121,7 @@ describe("a session", () => {
     expect(ended).toMatchObject({ playing: true, following: { on: false } })
   })
 
-  it("follows while paused only on request, and stops following on any playback request", async () => {
+  it("follows an action while paused only on request, and stops following on any playback request", async () => {
     const page = await new FakePage().boot()
     page.send({ type: "act", action: { type: "process/kill", host: "node-1", process: "kubelet" }, follow: true })
     expect((await page.frame()).following.on).toBe(false)

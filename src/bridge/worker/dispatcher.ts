@@ -13,8 +13,8 @@ import type { WorkerEnvironment } from "./environment.ts"
 const isLessonRequest = (request: WorkerRequest): request is LessonRequest => /^(lesson|scenario)\//.test(request.type)
 
 /**
- * The entry point for the page's requests. It opens worlds one at a time and forwards other requests to the open one.
- * Requests wait while a world boots. If a world cannot be opened, the previous one stays.
+ * The entry point for the page's requests. It opens simulated clusters (worlds) one at a time and forwards other
+ * requests to the open one. Requests wait while a world boots. If a world cannot be opened, the previous one stays.
  */
 export class Dispatcher {
   readonly #env: WorkerEnvironment
@@ -25,7 +25,7 @@ export class Dispatcher {
   }
 
   dispatch(request: WorkerRequest): void {
-    // Lesson requests need no world.
+    // Requests that list or parse lessons and scenarios need no world, so they are answered at once.
     if (isLessonRequest(request)) return this.#read(request)
     this.#session = this.#session.then((session) => {
       if (request.type === "boot") return this.#boot(request, session)
@@ -63,7 +63,10 @@ export class Dispatcher {
     }
   }
 
-  /** Saved and shared data is external, so a failure to open it is a refusal, not a bug. */
+  /**
+   * Opens a saved session, file or link. Such data comes from outside and may be invalid, so a failure is reported as
+   * "refused", not as a bug ("failed").
+   */
   async #open(
     { from, snapshot }: Extract<WorkerRequest, { type: "open" }>,
     before: Session | undefined,

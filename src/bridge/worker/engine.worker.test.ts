@@ -10,7 +10,7 @@ const page = {
 }
 const pings = (): number => responses.filter(({ type }) => type === "ping").length
 
-/** A fake for the nodes' worker, which is still loading. */
+/** A fake for the second worker, which simulates the nodes of a large cluster. It acts as if it were still loading. */
 class FakeNodesWorker {
   static last: FakeNodesWorker | undefined
   onmessage = ignoreMessage

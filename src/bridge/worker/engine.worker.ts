@@ -15,8 +15,8 @@ import type { Shard, ShardSetup } from "../shards/shard.ts"
 import type { Visibility } from "./visibility.ts"
 
 /**
- * The most nodes that fit in one worker. One worker is two to four times faster, because messages between workers are
- * costly, but browsers limit each worker's memory.
+ * The most nodes that are simulated in a single worker. One worker is two to four times faster than two, because
+ * messages between workers are costly. Larger clusters still need two, because browsers limit each worker's memory.
  */
 const nodesPerWorkerMax = 1_000
 
@@ -34,7 +34,8 @@ const waiting: (() => void)[] = []
 taskChannel.port1.onmessage = () => waiting.shift()?.()
 
 /**
- * A second instance of this worker for the nodes of large worlds, and whether it has loaded. Loading may take any time.
+ * `nodesWorker` is a second instance of this worker, which simulates the nodes of large clusters. `isLoaded` becomes
+ * true when that worker first answers a ping, which can take arbitrarily long.
  */
 let nodesWorker: Worker | undefined
 let isLoaded = false
@@ -70,7 +71,10 @@ function openNodes(part: ShardSetup): readonly Shard[] {
   return [new RemoteShard(port1)]
 }
 
-/** Answers the page's liveness ping. With a second worker, the ping goes through both. */
+/**
+ * Answers the page's liveness ping. Once a second worker has loaded, the ping is passed to it and its reply is relayed,
+ * so that a hang in either is detected.
+ */
 function answerPing(ping: Ping): void {
   isWatched = true
   nodesWorker?.postMessage(ping)

@@ -12,8 +12,8 @@ export interface WorkerEnvironment {
   readonly later: (action: () => void, millis: number) => () => void
   /** Whether the page is in a hidden tab. */
   readonly isHidden: () => boolean
-  /** How many workers share a new world, this one included. */
+  /** How many workers share a new simulated cluster, this one included. */
   readonly workers: (topology: Topology) => number
-  /** Opens the shards in the other workers. */
+  /** Opens the parts of the cluster (shards) that the other workers simulate. */
   readonly openRemoteShards: (setup: ShardSetup) => readonly Shard[]
 }

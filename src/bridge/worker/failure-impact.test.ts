@@ -15,7 +15,7 @@ const cellsOf = (findings: Findings): readonly string[] => capabilities.map((abi
 const nameOf = ({ component }: FailureImpact): string =>
   component ? `${component.name} ${component.how} for ${component.micros / 1_000_000} s` : "nothing"
 
-it("measures the impact of each component's failure in scratch worlds, without changing the history", async () => {
+it("measures the impact of each component's failure in copies of the simulation, without changing the history", async () => {
   const history = await openHistory(defaultTopology, 1)
   await runTo(history, seconds(60))
   const hash = await history.hash()
@@ -38,7 +38,7 @@ it("measures the impact of each component's failure in scratch worlds, without c
     node-1 down for 75 s                    yes        yes        yes        yes        yes        yes
     coredns hung for 3 s                    yes        yes        yes        yes        yes        -"
   `)
-  // A request for one component measures only that one, and ends the series.
+  // A request for one component measures only that component, so a following "next" request returns nothing.
   const { impact } = await analyzer.handle({ type: "survey", id: 1, of: "first", component: "kube-scheduler" })
   expect([impact && nameOf(impact), await measure("next")]).toEqual(["kube-scheduler stopped for 3 s", undefined])
   expect(await history.hash()).toBe(hash)

@@ -16,14 +16,17 @@ import type { FailureImpact, FailureImpactResponse, FailureImpactRequest } from 
 const eventsPerYield = 200
 
 /**
- * Measures which capabilities work by trying them in scratch worlds forked at the current time. The current world is
- * unaffected.
+ * Measures which of the cluster's capabilities, such as writes or scheduling, work. It tries them in temporary copies
+ * of the simulation (scratch worlds) forked at the current time, so the current one is unaffected.
  */
 export class FailureImpactAnalyzer {
   readonly #history: History
   /** Yields to other pending tasks. */
   readonly #yieldToTasks: () => Promise<void>
-  /** The series in progress: its start time and the components still to take down. */
+  /**
+   * The series of measurements in progress: its start time, and a generator that takes down the next component on each
+   * "next" request.
+   */
   #series: { readonly at: Micros; readonly parts: AsyncGenerator<FailureImpact> } | undefined
 
   constructor(history: History, turn: () => Promise<void>) {
@@ -46,8 +49,8 @@ export class FailureImpactAnalyzer {
   }
 
   /**
-   * Measures the current state. Traffic goes to `address`, a Service with Pods; without it, a test workload is deployed
-   * first.
+   * Measures what works in the current state. Test traffic goes to `address`, the address of a Service with Pods. If
+   * `address` is undefined, a test workload is deployed first.
    */
   async measureNow(address: string | undefined): Promise<FailureImpact> {
     const world = await this.#fork()
@@ -93,7 +96,10 @@ export class FailureImpactAnalyzer {
     return this.#history.scratch(this.#history.branch.id, this.#history.now, this.#yieldToTasks)
   }
 
-  /** Runs a measurement: performs the actions it yields and passes back the resulting state. */
+  /**
+   * Drives a measurement, which is a generator. Each time it yields, this performs its actions, runs the world for the
+   * requested time and passes back the resulting state.
+   */
   async #drive<T>(world: ShardedWorld, measuring: Measurement<T>): Promise<T> {
     const lines = new CommandResults()
     let turn = measuring.next()

@@ -4,15 +4,15 @@ import type { WorkerResponse, EngineHandle } from "../../protocol/protocol.ts"
 /** The interval between liveness pings. */
 const pingMillis = 1_000
 /**
- * An engine that misses this many pings is considered hung. Pings are counted, not timed, because a suspended page
- * sends none.
+ * An engine that misses this many pings is considered hung. Missed pings are counted instead of measuring elapsed time,
+ * because a suspended page sends no pings and must not mistake that time for a hang.
  */
 const unansweredMax = 15
 
 /** A liveness ping, and its reply. A healthy engine replies promptly, whatever it is doing. */
 export interface Ping {
   readonly type: "ping"
-  /** From the engine: a download blocks it until it sends its next ping. */
+  /** Set by the engine before a synchronous download. It cannot reply until that ends, and then sends another ping. */
   readonly blocked?: true
 }
 
@@ -23,7 +23,10 @@ export function openEngine(start: () => Worker): EngineHandle {
     for (const listener of listeners) listener(response)
   }
   let isFramePending = false
-  /** Pings since the last reply; undefined while the worker is loading or blocked, which may take any time. */
+  /**
+   * The number of pings sent since the last reply. It is undefined while the worker is loading or blocked, because
+   * those states have no time limit.
+   */
   let unanswered: number | undefined
   /** An error saved for later listeners. A worker that cannot be loaded fails before any listener is registered. */
   let broken: WorkerResponse | undefined

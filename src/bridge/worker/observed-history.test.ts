@@ -11,7 +11,7 @@ const second = (at: number) => micros(at * 1_000_000)
 const framesOf = (responses: readonly WorkerResponse[]): readonly Frame[] =>
   responses.filter((response) => response.type === "frame")
 
-/** The event lines that the page would show after these responses. */
+/** The event log that the page would show after these responses. */
 function linesOf(responses: readonly WorkerResponse[]): readonly EventLogLine[] {
   return framesOf(responses).reduce<readonly EventLogLine[]>(
     (lines, frame) => [...(frame.resetLines ? [] : lines), ...frame.lines],
@@ -53,7 +53,7 @@ async function roundTrip<T extends WorkerResponse>(
   return page.last<WorkerResponse["type"]>(type) as T
 }
 
-/** A world in which node-2 crashed at two minutes, `seconds` ago. */
+/** A simulated cluster (a world) in which node-2 crashed at two minutes, `seconds` ago. */
 async function crashed(seconds = 60): Promise<FakePage> {
   const page = await new FakePage().boot()
   await play(page, 60)
@@ -88,7 +88,7 @@ describe("history", () => {
     ])
   })
 
-  it("plays from the past into the present without duplicating event lines", async () => {
+  it("plays from the past into the present without duplicating lines of the event log", async () => {
     const page = await crashed(20)
     const { end } = await read(page)
     const earlierLines = linesOf(page.responses)
@@ -115,7 +115,7 @@ describe("history", () => {
     expect(marks.some(({ at }) => Math.abs(at - now) < 1_000_000)).toBe(true)
   })
 
-  it("keeps the event lines up to a fork, then logs only the new branch's", async () => {
+  it("keeps the event log up to a fork, then logs only the new branch's events", async () => {
     const page = await crashed()
     await read(page)
     const earlierLines = linesOf(page.responses)
@@ -160,7 +160,7 @@ describe("a seek", () => {
     expect(page.forks - before).toBeLessThanOrEqual(2)
   })
 
-  it("that precedes a fork is not superseded by a later one", async () => {
+  it("that precedes a fork is not superseded by a later seek", async () => {
     const page = await crashed()
     page.send({ type: "seek", at: second(80) }, { type: "fork" }, { type: "seek", at: second(70) })
     await page.advance(50)
@@ -194,14 +194,15 @@ describe("a seek", () => {
       "branch/none 9",
       "branch/same",
     ])
-    // The page may request a comparison while its world is being replaced.
+    // A refused comparison is flagged with `compared`, so that the page shows no error. It is not the user's mistake,
+    // because the page may request a comparison while its world is being replaced.
     expect(page.responses.findLast(({ type }) => type === "refused")).toMatchObject({ compared: true })
     expect((await page.record()).hash).toBe(hash)
   })
 })
 
 describe("a saved world", () => {
-  it("reopens at the same time, with the same hash, branches and event lines", async () => {
+  it("reopens at the same time, with the same hash, branches and event log", async () => {
     const page = await crashed()
     await seek(page, 90)
     page.send({ type: "act", action: { type: "host/hang", host: "node-3" } })
@@ -281,7 +282,7 @@ describe("a saved world", () => {
 })
 
 describe("two branches", () => {
-  it("differ in tolerationSeconds, and in the resulting Pods", async () => {
+  it("are compared by their differing tolerationSeconds and by the Pods that result", async () => {
     const page = await new FakePage().boot()
     page.send({ type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
     await play(page, 30)
@@ -317,7 +318,7 @@ describe("two branches", () => {
     expect(compared.differences.every(({ kind }) => kind !== "Event")).toBe(true)
     expect(compared.ready.map(({ values }) => values.at(-1))).toEqual([3, 2])
     expect((await page.record()).hash).toBe(hash)
-    // A branch that has run further reports its whole curve.
+    // If the other branch has run past the current time, its count of ready Pods is reported up to that branch's end.
     await seek(page, now / 1e6 + 4, 1)
     const early = await roundTrip<Compared>(page, { type: "compare", id: 6, branch: 2 }, "compared")
     expect(early).toMatchObject({

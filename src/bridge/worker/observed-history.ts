@@ -21,8 +21,8 @@ import { ClusterObserver } from "../views/cluster-view.ts"
 const timelineMillis = 250
 
 /**
- * A world's history, with the views and logs that the page receives of it. Across seeks, nothing is reported twice or
- * left out.
+ * A simulation's history, together with the views and event logs that the page receives from it. When the user moves to
+ * another time (a seek), nothing is reported twice or left out.
  */
 export class ObservedHistory {
   readonly history: History
@@ -53,7 +53,11 @@ export class ObservedHistory {
     }
   }
 
-  /** Logs what has happened since the last call. `whole` means that the current instant is complete. */
+  /**
+   * Logs what has happened since the last call. `whole` means that all events of the current microsecond have been
+   * handled. Returns whether anything notable happened (`interesting`), and whether anything was worth a log line at
+   * all (`busy`).
+   */
   poll(whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
     return this.view.poll(this.history.branch.inputs, whole)
   }
@@ -106,8 +110,9 @@ export class ObservedHistory {
   }
 
   /**
-   * Seeks as far towards the target as the event log covers, and returns the time to which the caller must then run
-   * with logging. Returns undefined, with nothing changed, if `shouldContinue` cancels.
+   * Seeks towards `requested`, but no further than the branch's event log already covers. Returns the target time,
+   * which is `requested` or the branch's end if that is earlier. The caller must run the rest of the way, so that those
+   * events are logged. Returns undefined, with nothing changed, if `shouldContinue` returns false.
    */
   async seek(
     requested: Micros,

@@ -13,7 +13,7 @@ import type { SnapshotBytes } from "../../protocol/snapshot.ts"
 import { decodeSnapshot, isOnTheWay, type WorldSnapshot } from "../history/world-snapshot.ts"
 import { firstMinute } from "./timing.ts"
 
-/** The parameters for opening a world. */
+/** The parameters for opening a simulated cluster (a world). */
 export interface WorldOptions {
   readonly seed: number
   readonly topology: JsonObject

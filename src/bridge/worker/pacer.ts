@@ -33,7 +33,10 @@ export class Pacer {
     this.anchor(wallMillis, now)
   }
 
-  /** Resets the reference point: after a pause, a step or a skip, and when the engine could not keep up. */
+  /**
+   * Makes this wall time correspond to the simulated time `now`. Called after a pause, a step or a fast-forward, and
+   * when the engine could not keep up.
+   */
   anchor(wallMillis: number, now: Micros): void {
     this.#wallMillis = wallMillis
     this.#model = now

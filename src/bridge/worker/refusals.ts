@@ -13,14 +13,14 @@ export type Refusal = Pick<Refused, "why" | "next">
 interface SessionState {
   readonly exam: Exam | undefined
   readonly isStopped: boolean
-  /** Whether a saved world is still being replayed. */
+  /** Whether a saved simulation (a world) is still being replayed. */
   readonly isOpening: boolean
   /** The total characters of the commands and texts recorded so far. */
   readonly textSize: number
   readonly history: Pick<History, "branch" | "branches" | "isFull" | "isInPast">
 }
 
-/** The requests that a stopped world still accepts. They only read its state and history. */
+/** The requests that are still accepted after the simulation has stopped. They only read its state and history. */
 const requestsAfterStop: readonly string[] = ["frame", "record", "save", "share", "result"]
 
 /** Returns why a request must be refused, or undefined if it is accepted. */
@@ -61,7 +61,10 @@ export function refusalResponses(refusal: Refusal, request: WorkerRequest): read
   return [refused, { type: "output", outputs: [{ type: "terminal/end", run: request.run, exit: 1 }] }]
 }
 
-/** The hint for a refused action: either a limit was reached, or its target no longer exists. */
+/**
+ * The hint for a refused action. A refusal to add a machine or zone gets "room", which says that a limit was reached. A
+ * refused action on a machine, process or link gets "gone", which says that its target no longer exists.
+ */
 export function nextStepFor(request: WorkerRequest): Pick<Refusal, "next"> {
   if (request.type !== "act") return {}
   if (request.action.type.startsWith("topology/add-")) return { next: "room" }

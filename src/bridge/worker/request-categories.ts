@@ -1,10 +1,13 @@
 import type { LessonRequest } from "../../protocol/lesson.ts"
 import type { WorkerRequest } from "../../protocol/protocol.ts"
 
-/** A request that needs an open world. */
+/** A request that needs an open simulated cluster (a world). */
 export type WorldRequest = Exclude<WorkerRequest, { readonly type: "boot" | "open" } | LessonRequest>
 
-/** Read-only requests, which may run between two seeks. */
+/**
+ * Requests that only read. Two requests to move in time (seeks) still count as consecutive, and can be merged, if only
+ * these come between them.
+ */
 export const readOnlyRequests: readonly WorkerRequest["type"][] = ["frame", "peek", "check", "complete", "evaluate"]
 /** Requests from a terminal. */
 export const terminalRequests: readonly WorkerRequest["type"][] = [
@@ -15,7 +18,7 @@ export const terminalRequests: readonly WorkerRequest["type"][] = [
   "edited",
   "downloaded",
 ]
-/** Requests that would change a saved world while it is still being replayed. */
+/** Requests that change the world, and so are refused while a saved one is still being replayed. */
 export const mutatingRequests: readonly WorkerRequest["type"][] = [
   "act",
   "play",

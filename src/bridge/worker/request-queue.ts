@@ -2,16 +2,16 @@ import { readOnlyRequests, type WorldRequest } from "./request-categories.ts"
 
 /** The session that receives the requests. */
 interface RequestTarget {
-  /** Whether it is fast-forwarding to a target time, as a new world does for its first minute. */
+  /** Whether the session is fast-forwarding to a target time, as it does for a new cluster's first minute. */
   isFastForwarding(): boolean
-  /** Yields, so that the world can run briefly. */
+  /** Yields, so that the simulation can run briefly. */
   soon(): Promise<void>
   take(request: WorldRequest): void
 }
 
 /**
- * Holds back actions, and the requests behind them, while the world fast-forwards. Otherwise their effects would be
- * over before the user could see them.
+ * Holds back the user's actions and commands while the simulation fast-forwards. Otherwise their effects would be over
+ * before the user could see them. Later requests wait behind them, except for saves and read-only requests.
  */
 export class RequestQueue {
   readonly #world: RequestTarget
@@ -37,7 +37,7 @@ export class RequestQueue {
     (type === "act" || type === "run") && this.#world.isFastForwarding()
 
   async #flush(): Promise<void> {
-    // A seek supersedes the fast-forward, so stop waiting.
+    // Stop waiting if a seek (a move to another time) is queued, because it supersedes the fast-forward.
     while (this.#waiting.some(this.#wouldPassUnseen) && !this.#waiting.some(({ type }) => type === "seek"))
       await this.#world.soon()
     for (const request of this.#waiting.splice(0)) this.#world.take(request)

@@ -7,7 +7,7 @@ import { FakePage } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"
 import type { WorkerResponse, EventLogLine, PodView, ResourceView, TerminalOutput } from "../../protocol/protocol.ts"
 
-/** The page's state after all its frames. */
+/** The page's state, built from the worker's responses. */
 class PageState {
   readonly pods = new Map<string, PodView>()
   readonly resources = new Map<string, ResourceView>()
@@ -96,7 +96,7 @@ it("a manifest applied on the laptop creates Pods and a Service with endpoints, 
   expect("error" in again ? again.error : again.hash()).toBe(hash)
 })
 
-it("an action during a new world's first minute is deferred to its end, where it is visible", async () => {
+it("an action during a new cluster's first minute is deferred to the end of that minute, where it is visible", async () => {
   const page = await new FakePage().boot(1)
   page.send(
     { type: "boot", seed: 2, topology: {} },
@@ -108,7 +108,7 @@ it("an action during a new world's first minute is deferred to its end, where it
   expect(page.last("recorded")?.recording).toMatchObject({ seed: 2, inputs: [{ at: headStart + 1 }] })
 })
 
-it("check and peek requests are answered by ID and do not change the history", async () => {
+it("requests to validate a manifest (check) or run a read-only command (peek) are answered by ID and do not change the history", async () => {
   const page = await new FakePage().boot(1)
   const { hash } = await page.record()
   page.send(
@@ -240,7 +240,7 @@ it("runs console commands in another worker, and ends them when the machine lose
   ])
 })
 
-it("completes on a machine's console, with or without an existing shell", async () => {
+it("completes commands and paths on a machine's console, with or without an existing shell", async () => {
   const page = await new FakePage().boot(1)
   const completed = async (host: string, line: string): Promise<unknown> => {
     page.send({ type: "complete", id: 1, shell: "s", host, line, cursor: line.length })
@@ -288,7 +288,10 @@ it("interrupts a running command by ID, and ignores input for unknown commands",
   ])
 })
 
-/** Skips from one interesting event to the next until a line has this key. Returns all lines so far. */
+/**
+ * Fast-forwards from one interesting event to the next until a log line has the message key `until`. Returns all lines
+ * so far.
+ */
 async function skim(page: FakePage, until: string): Promise<readonly EventLogLine[]> {
   const lines = (): readonly EventLogLine[] =>
     page.responses.flatMap((response) => (response.type === "frame" ? response.lines : []))
@@ -347,7 +350,7 @@ it("skips the idle toleration period between a node becoming unreachable and the
   expect(Math.max(...gaps)).toBeLessThan(305)
 })
 
-it("sends a watched container's log from either shard, and again only when it changes", async () => {
+it("sends a watched container's log from the worker that runs its node, and again only when it changes", async () => {
   const page = await new FakePage().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
   const [pod] = [...seen.pods.values()].filter(({ namespace }) => namespace === "default")

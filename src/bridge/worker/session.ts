@@ -33,17 +33,26 @@ import { Timing } from "./timing.ts"
 import { DiagramFeed } from "../views/diagram-feed.ts"
 import { FileFeed } from "../views/file-feed.ts"
 
-/** The longest that the worker runs before handling messages, and the number of events between checks of the clock. */
+/**
+ * `sliceMillis` is how long the worker runs the simulation before it handles the page's messages. `eventsPerPoll` is
+ * the number of events between checks of the wall clock.
+ */
 const sliceMillis = 8
 const eventsPerPoll = 200
 
-/** A seek in progress: queued, running, or superseded by the seek right after it. */
+/**
+ * A request to move to another time (a seek). Its state is "waits" while it is queued, "obeyed" once it runs, and
+ * "given up" if the seek right after it has superseded it.
+ */
 interface Seek {
   request: Extract<WorkerRequest, { type: "seek" }>
   state: "waits" | "obeyed" | "given up"
 }
 
-/** The page's session with one world: it takes requests and produces frames. */
+/**
+ * The page's session with one simulated cluster (a world). It takes requests and produces frames, the updates that the
+ * page draws.
+ */
 export class Session {
   readonly #env: WorkerEnvironment
   readonly #topology: Topology
@@ -57,7 +66,10 @@ export class Session {
   readonly #outbox = new Outbox()
   /** Set while a saved world is being replayed to the time it was saved. */
   #opening: LinkContents | undefined
-  /** The last seek, as long as only read-only requests have followed it; and the seek that is running. */
+  /**
+   * `#seek` is the most recently requested seek, as long as only read-only requests have followed it. `#runningSeek` is
+   * the seek that was started last.
+   */
   #seek: Seek | undefined
   #runningSeek: Seek | undefined
   /** The total characters of the commands and texts recorded so far. */
@@ -296,7 +308,7 @@ export class Session {
 
   /** Sends an input to the scenario runner. */
   async #sendToScenario(request: Extract<WorldRequest, { type: "play" }>): Promise<void> {
-    // Revealing faults while viewing the past must not fork a branch.
+    // In the past, reveal the faults without recording an input, which would start a new branch.
     if (request.input.type === "play/reveal" && this.#history.isInPast) return this.#observed.scenarioRuns.reveal()
     return this.#submit(inputForScenario(request.input, this.#topology), false, request)
   }
@@ -314,7 +326,10 @@ export class Session {
     this.#timing.acted(follow && !this.#whyNot({ type: "follow", on: true }), this.#history.now)
   }
 
-  /** Moves to another time, unless a later seek cancels it. Events on the way that were never logged are logged. */
+  /**
+   * Moves to another time, unless a later seek cancels this one. If the branch's event log ends before that time, the
+   * simulation fast-forwards the rest of the way, so that those events are logged.
+   */
   async #seekTo({
     at,
     beyond,
@@ -381,13 +396,13 @@ export class Session {
       ...this.#observed.eventFeed.take(),
     }
     this.#env.respond(this.#exam ? redactFrame(this.#exam, frame) : frame)
-    // Send this after the frame, because its recipient reads the page's clock.
+    // Send the result of an `until` request after the frame, because the code that receives it reads the page's clock.
     if (reached) this.#env.respond(reached)
   }
 
   /**
-   * Collects terminal output from this shard, which runs the control plane and the laptop. Other shards are read once
-   * per frame.
+   * Collects terminal output from the part of the world that runs in this worker (the local shard), which includes the
+   * control plane and the laptop. Other workers' shards are read once per frame.
    */
   #drain(): void {
     this.#outbox.add(this.#history.local.kernel.takeOutputs())
@@ -399,7 +414,8 @@ export class Session {
   }
 
   async #save({ id, snapshotKey }: Extract<WorldRequest, { type: "save" }>): Promise<void> {
-    // Saving must not advance the world. In the middle of an instant, as after a step, there is no hash yet.
+    // Include the hash only if all events of the current microsecond have been handled. Some may be left after a single
+    // step. Running them would advance the world, which saving must not do.
     const { now, nextAt } = this.#history
     this.#env.respond({
       type: "saved",
@@ -437,7 +453,10 @@ export class Session {
     }
   }
 
-  /** Runs queries that need scratch worlds one at a time, while this world keeps running. */
+  /**
+   * Runs "why" and failure impact queries one at a time. They work on temporary copies of the world, so the world
+   * itself keeps running.
+   */
   #runQuery(request: Extract<WorkerRequest, { type: "why" | "survey" }>): void {
     const query = this.#queryQueue.then(async () => {
       if (!this.#stopped)
@@ -455,8 +474,9 @@ export class Session {
   }
 
   /**
-   * A hash is defined at the end of an instant. A step or a full slice may stop inside one, or leave a shard behind, so
-   * finish it first.
+   * The hash of the history. It is defined only once all events of the current microsecond are handled. A step or
+   * `#slice` may stop between those events, or leave one worker behind the other, so this first handles the remaining
+   * ones.
    */
   async #hash(): Promise<string> {
     const { now } = this.#history
@@ -481,7 +501,7 @@ export class Session {
     return recording as unknown as JsonObject
   }
 
-  /** Runs slice after slice while there is a reason to run. */
+  /** Calls `#slice` repeatedly until the simulation is paused or stopped. */
   #startLoop(): void {
     if (this.#running) return
     this.#running = true
@@ -507,8 +527,8 @@ export class Session {
   }
 
   /**
-   * Runs for at most {@link sliceMillis}. Returns "more" to continue at once, "rest" if it has caught up with the wall
-   * clock, or "done".
+   * Runs the simulation for about {@link sliceMillis}. Returns "more" to continue at once, "rest" if it has caught up
+   * with the wall clock, or "done" if it is paused or stopped.
    */
   async #slice(): Promise<"more" | "rest" | "done"> {
     const timing = this.#timing
@@ -531,7 +551,8 @@ export class Session {
       if (missed) this.#observed.eventFeed.add(this.#history.now, [skipFoundNothing(missed)])
       if (this.#opening && !timing.isSkipping) await this.#opened(this.#opening)
       if (isSkipping && !timing.isSkipping) this.#env.respond({ type: "arrived" })
-      // A followed chain continues at once after its next event. Otherwise wait for the wall clock.
+      // At the target time, wait for the wall clock. Continue at once only during a fast-forward, or if the target was
+      // the next event of an action that is followed in slow motion.
       if (atTarget && !isSkipping && target !== chain?.at) return "rest"
     }
     return "more"

@@ -16,7 +16,7 @@ function responsesOf(outbox: Outbox): readonly (readonly TerminalOutput[])[] {
 }
 
 describe("terminal output", () => {
-  it("is sent in order and in bounded batches, without other outputs", () => {
+  it("is sent in order and in bounded batches, and excludes the simulation's other outputs", () => {
     const outbox = new Outbox()
     outbox.expect("1", 1 as ActorId, micros(0))
     outbox.add([out("1", "a".repeat(60_000)), { type: "other" }, out("1", "b".repeat(60_000)), out("1", "c"), end("1")])
@@ -44,7 +44,7 @@ describe("terminal output", () => {
     expect(outputs.filter(({ type }) => type === "terminal/end")).toHaveLength(2)
   })
 
-  it("is sent only for commands that the page waits for, which a seek abandons", () => {
+  it("is sent only for commands that the page waits for, and stops when a seek abandons them", () => {
     const outbox = new Outbox()
     outbox.expect("1", 1 as ActorId, micros(0))
     outbox.add([out("0", "a past one"), out("1", "mine")])

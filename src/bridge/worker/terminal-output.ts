@@ -3,28 +3,33 @@ import type { Micros } from "../../base/time.ts"
 import { hostOf, type ActorId, type HostLost } from "../../sim/types.ts"
 import type { TerminalOutput } from "../../protocol/protocol.ts"
 
-/** The most characters in one response, and in the queue. Beyond that, the oldest text is replaced with a notice. */
+/**
+ * `responseMax` is the most characters in one response, and `waitingMax` the most in the queue. Beyond `waitingMax`,
+ * the oldest text is replaced with a notice.
+ */
 const responseMax = 64_000
 const waitingMax = 1_000_000
 
 const leftOut = "… (output truncated)\n"
 
-/** The number of abandoned commands that are remembered. */
+/** The number of abandoned commands (see `abandon`) that are remembered. */
 const abandonedMax = 100
 
-/** Exit codes: a shell's for an interrupted command, and ssh's for a lost connection. */
+/**
+ * `interrupted` is a shell's exit code for an interrupted command, and `connectionLost` is ssh's for a lost connection.
+ */
 const interrupted = 130
 const connectionLost = 255
 
-/** The terminal where a command was entered, and the time just before. */
+/** The terminal where a command was entered, and the simulated time just before it was entered. */
 interface Entered {
   readonly terminal: ActorId
   readonly after: Micros
 }
 
 /**
- * Queues terminal output for the page, in order. Only commands that the page waits for are included, so a replay prints
- * nothing.
+ * Queues terminal output for the page, in order. It includes only the commands that were registered with `expect`.
+ * Commands that are replayed from the recording are not registered, so their output is not shown again.
  */
 export class Outbox {
   #waiting: TerminalOutput[] = []
@@ -55,7 +60,10 @@ export class Outbox {
     return (this.#open.get(run) ?? this.#abandoned.get(run))?.terminal
   }
 
-  /** Queues the terminal output among the world's outputs. */
+  /**
+   * Takes everything that the simulation's processes emitted, and queues the terminal output of the commands that the
+   * page waits for.
+   */
   add(outputs: readonly Json[]): void {
     for (const output of outputs) {
       const { type, run } = (output ?? {}) as { readonly type?: string; readonly run?: string }
@@ -78,7 +86,10 @@ export class Outbox {
     }
   }
 
-  /** Ends all open commands after a seek, so that the page does not wait for them. */
+  /**
+   * Reports all open commands as interrupted after a move to another time (a seek), so that the page does not wait for
+   * them.
+   */
   abandon(): void {
     for (const run of this.#open.keys()) this.#push({ type: "terminal/end", run, exit: interrupted })
     this.#abandoned = new Map([...this.#abandoned, ...this.#open].slice(-abandonedMax))
@@ -101,7 +112,10 @@ export class Outbox {
     return this.#waiting.splice(0, count)
   }
 
-  /** Drops text, oldest first. The results of documents and commands are kept. */
+  /**
+   * Drops printed text, oldest first, until the queue is half of `waitingMax`. Each affected output stream gets one
+   * truncation notice. Other outputs, such as exit codes, are kept.
+   */
   #cut(): void {
     const cut = new Set<string>()
     this.#waiting = this.#waiting.flatMap((output): TerminalOutput[] => {

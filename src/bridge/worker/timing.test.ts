@@ -5,7 +5,7 @@ import { firstMinute, Timing } from "./timing.ts"
 const at = (second: number): Micros => seconds(second)
 const quiet = { interesting: false, busy: false }
 
-/** A paused world that has run its first minute. */
+/** The timing of a paused cluster that has run its first minute. */
 function opened(): Timing {
   const timing = new Timing(() => 0, at(0), firstMinute)
   timing.pace(false, 1, at(0))
@@ -15,7 +15,7 @@ function opened(): Timing {
   return timing
 }
 
-test("a paced run until a condition plays at its own speed, and pauses when the condition is true", () => {
+test("a run until a condition plays at the requested speed, and pauses when the condition is true", () => {
   let wall = 0
   const timing = new Timing(() => wall, at(0), firstMinute)
   timing.pace(false, 1, at(0))
@@ -35,7 +35,7 @@ test("a paced run until a condition plays at its own speed, and pauses when the 
   expect([timing.isAwaitingCondition, timing.isRunning]).toEqual([false, false])
 })
 
-describe("a skip", () => {
+describe("a fast-forward (a skip)", () => {
   it("to a time reports whether playback will resume, so that changing speed on the way does not pause it", () => {
     const timing = new Timing(() => 0, at(0), firstMinute)
     expect(timing.playback).toMatchObject({ playing: true, skipping: true })
@@ -74,7 +74,7 @@ describe("a skip", () => {
     expect([timing.isSkipping, timing.isRunning]).toEqual([false, false])
   })
 
-  it("stops following, and no action is followed while skipping or paused", () => {
+  it("ends the slow motion that follows an action, and no action starts slow motion during a skip or a pause", () => {
     const timing = opened()
     timing.acted(true, at(60))
     expect(timing.isFollowing).toBe(false)

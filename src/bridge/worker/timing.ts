@@ -7,7 +7,7 @@ import { SuspendableClock } from "./suspendable-clock.ts"
 import type { Frame } from "../../protocol/protocol.ts"
 import type { FastForward } from "../../protocol/time.ts"
 
-/** A new world runs its first minute at full speed, so that the page opens on a running cluster. */
+/** A new cluster runs its first minute at full speed, so that it is already up when the page shows it. */
 export const firstMinute: FastForward = { until: headStart, resume: true }
 
 interface Skip extends FastForward {
@@ -29,7 +29,9 @@ const sleepMillisMax = 250
 const behindMillisMax = sleepMillisMax + 100
 
 /**
- * Decides how far to run, in one mode at a time: playing at the learner's speed, skipping, or following a causal chain.
+ * Decides how far to run the simulation, in one mode at a time. It plays at the learner's speed, fast-forwards (skips),
+ * or follows the effects of an action in slow motion. A skip goes to an "interesting" event, the end of an idle period
+ * ("busy"), a given time ("moment") or a "condition".
  */
 export class Timing {
   readonly #clock: SuspendableClock
@@ -38,14 +40,14 @@ export class Timing {
   #skip: Skip | undefined
   #follow: { readonly follower: ChainFollower; readonly resume: boolean; pace: number; until: Micros } | undefined
 
-  /** `start` is the initial fast-forward of a newly opened world. */
+  /** `start` is the initial fast-forward of a newly opened cluster. */
   constructor(wallMillis: () => number, now: Micros, start: FastForward) {
     this.#clock = new SuspendableClock(wallMillis)
     this.#skip = { ...start, to: "moment" }
     this.#pacer = new Pacer(this.#clock.millis, now, behindMillisMax)
   }
 
-  /** Whether the world should run. */
+  /** Whether the simulation should run. */
   get isRunning(): boolean {
     return this.#skip !== undefined || this.#follow !== undefined || this.#pacer.playing
   }
@@ -54,7 +56,7 @@ export class Timing {
     return this.#skip !== undefined && !this.#skip.paced
   }
 
-  /** Whether the world is fast-forwarding to a target time. */
+  /** Whether the simulation is skipping to a given time, as opposed to any other kind of skip. */
   get isFastForwarding(): boolean {
     return this.#skip?.to === "moment"
   }
@@ -86,11 +88,12 @@ export class Timing {
     this.#clock.setSuspended(suspended)
   }
 
-  /** The playback fields of a frame. */
+  /** The playback fields of an update to the page (a frame). */
   get playback(): Pick<Frame, "playing" | "skipping" | "actualSpeed" | "following"> {
     const factor = (this.#follow?.pace ?? 0) / 1000
     const following = { on: this.isFollowing, factor, until: this.#follow?.until ?? (0 as Micros) }
-    // During a skip, report whether playback will resume, so that changing speed on the way does not pause it.
+    // During a skip, report as `playing` whether playback will resume afterwards. The page sends this value back when
+    // the user changes speed, so reporting false would make the skip end in a pause.
     const playing = this.isSkipping ? this.#skip?.resume === true : this.#pacer.playing
     return {
       playing: playing || this.isFollowing,
@@ -128,7 +131,9 @@ export class Timing {
     this.#follow = undefined
   }
 
-  /** Runs until a condition is true, then pauses. Runs at `speed`, or else at full speed. */
+  /**
+   * Runs until `holds` returns true, for at most `within`, then pauses. If `speed` is undefined, it runs at full speed.
+   */
   runUntil(holds: () => boolean, within: Micros, now: Micros, speed?: number): void {
     this.#follow = undefined
     this.#skip = {
@@ -142,8 +147,8 @@ export class Timing {
   }
 
   /**
-   * Follows the effects of the last action until they end, then plays or pauses as before. Ignored during a
-   * fast-forward.
+   * Follows the effects of the last action until they end, then plays or pauses as before. Ignored during a skip to a
+   * given time. If `on` is false, stops following.
    */
   follow(on: boolean, now: Micros): void {
     if (!on) return this.#unfollow(now)
@@ -159,8 +164,8 @@ export class Timing {
   }
 
   /**
-   * The time to run to now. `chain` is required while {@link isFollowing}. Returns undefined when the followed chain
-   * has ended.
+   * The simulated time to run to next. While {@link isFollowing}, `chain` is required: it holds the pending effects of
+   * the action. Returns undefined when following has just ended.
    */
   target(now: Micros, chain: CausalChain | undefined): Micros | undefined {
     const wall = this.#clock.millis
@@ -182,8 +187,8 @@ export class Timing {
   }
 
   /**
-   * Records that the world reached `now`; `atTarget` means that this was its target. If a skip ended without a result,
-   * returns its kind.
+   * Records that the simulation reached `now`; `atTarget` means that this was its target. If an "interesting" or "busy"
+   * skip ended without finding anything, returns its kind.
    */
   arrived(
     now: Micros,

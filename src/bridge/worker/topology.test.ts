@@ -37,7 +37,7 @@ describe("added and removed machines", () => {
         { type: "topology/add-node", zone: "zone-b" },
       ),
     ).toEqual(["node-1 zone-a 10.0.16.11", "node-2 zone-b 10.0.16.12", "node-4 zone-b 10.0.16.14"])
-    // zone-c was free again.
+    // The first new zone is zone-c, whose name became free when its only node was removed.
     expect(await machinesAfter(page, { type: "topology/add-zone" }, { type: "topology/add-zone" })).toEqual(
       expect.arrayContaining(["node-5 zone-c 10.0.16.15", "node-6 zone-d 10.0.16.16"]),
     )

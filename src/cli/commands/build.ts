@@ -13,7 +13,7 @@ import { withBootFiles } from "../../tools/site-boot.ts"
 import { withCourse } from "../../tools/site-course.ts"
 import type { Library } from "../../lessons/contract.ts"
 
-/** `orrery build`. */
+/** `orrery build`: writes the site as static files, or one lesson or drill as a SCORM package. */
 export const buildCommand: Command = {
   name: "build",
   summary: "Write the site as static files for any web server",

@@ -3,14 +3,18 @@ import { coredns, corednsImage } from "./coredns.ts"
 import { kubeProxy, kubeProxyImage } from "./kube-proxy.ts"
 import { kindnet, kindnetImage } from "./kindnet.ts"
 
-/** The add-ons of the first cluster profile, in creation order; new ones go into `profiles.ts`. `endpoint` is the API server's address, and `clusterCidr` is the Pod CIDR. */
+/**
+ * The add-ons that clusters of every profile start with, in creation order. Profile 1, that of the first Orrery
+ * release, has only these; what later profiles add goes into `profiles.ts`. `endpoint` is the API server's address, and
+ * `clusterCidr` is the Pod CIDR.
+ */
 export const addonsFor = (endpoint: string, clusterCidr: string): readonly JsonObject[] => [
   ...kubeProxy(endpoint, clusterCidr),
   ...kindnet(endpoint),
   ...coredns(),
 ]
 
-/** The images of the add-ons. They are pulled onto every machine before it starts. */
+/** The images of the add-ons. Every node has them on its disk before it starts. */
 export const addonImages: readonly string[] = [kubeProxyImage, kindnetImage, corednsImage]
 
 /** The process names of the add-ons on their machines. */

@@ -7,7 +7,8 @@ import { replay } from "../cluster.ts"
 import { inputsOf } from "./branch-inputs.ts"
 import { parseSaved, readSaved } from "./read.ts"
 
-// The default topology: control plane 1, node-1 to node-3 are 2 to 4, registry 5, users 6, laptop 7.
+// The host IDs of the default topology: 1 is the control plane, 2 to 4 are node-1 to node-3, 5 is the registry, 6 the
+// source of user traffic and 7 the laptop.
 const host = (id: number): number => actorId(id as HostId, 0)
 const laptop = actorId(7 as HostId, 1)
 const input = (number: number, at: number, to: number, body: object): object => ({ at, number, to, body })
@@ -47,7 +48,7 @@ const problemOf = (value: unknown): string => {
   return read.ok ? "" : read.error
 }
 
-it("accepts every known input type, and branches that share their first inputs", () => {
+it("accepts host, process, terminal, network and topology inputs, and branches that share their first inputs", () => {
   const read = readSaved(saved)
   expect(read).toEqual({ ok: true, value: expect.objectContaining({ branches: saved.branches, branch: 2, now: 300 }) })
   expect(inputsOf((read as { readonly value: Saved }).value, 2).map(({ at }) => at)).toEqual([10, 20, 26])

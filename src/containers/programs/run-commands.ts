@@ -39,12 +39,15 @@ import { utsNamespaceOf } from "./uts-namespace.ts"
 /** The number of commands that a shell runs before it pauses to let simulated time pass. */
 const commandsMax = 10
 const pauseMicros = millis(10)
-/** The maximum nesting depth of scripts, and the maximum number of active runs. */
+/**
+ * `depthMax` is the maximum nesting depth of scripts. `runsMax` is the maximum number of runs (running shells, see
+ * run-state.ts) in a container.
+ */
 const depthMax = 16
 const runsMax = 200
 const cannotFork = "sh: can't fork: Resource temporarily unavailable\n"
 
-/** Advances a run until a command blocks or the script ends. */
+/** Advances the run with this `number` until a command blocks or its script ends. */
 export function go(runs: Runs, context: Context, config: ProcessConfig, number: number): void {
   const files = filesOf(context, config)
   for (let commands = 0; commands < commandsMax; commands++) {
@@ -129,11 +132,14 @@ function begin(
   }
 }
 
-/** Whether a command's input and output are both a terminal, which makes a shell interactive. */
+/** Whether a command's input and output are both a terminal. A shell that is started this way is interactive. */
 const isAtTerminal = (runs: Runs, config: ProcessConfig, number: number, wants: CommandRequest): boolean =>
   wants.input === undefined && readsStandardInput(runs, number) && isTerminal({ runs, config, number })
 
-/** A command that processes its input line by line, as it arrives. `copies` are the files that receive a copy. */
+/**
+ * A command that processes its input line by line, as it arrives. For `tee`, `copies` has the files that receive a copy
+ * of the input.
+ */
 type Reader = FilterSetup & { readonly copies?: Tee }
 
 function readerOf([name = "", ...args]: readonly string[]): Reader | undefined {
@@ -357,7 +363,7 @@ function job(runs: Runs, context: Context, config: ProcessConfig, number: number
   wake(context, at, forkMicros(runs))
 }
 
-/** Builds the context in which a command runs. */
+/** Builds the context in which a command runs: its files, working directory, environment, clock and input. */
 function surroundingsOf(
   runs: Runs,
   context: Context,

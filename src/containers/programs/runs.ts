@@ -22,7 +22,10 @@ import { isSession, nextLine } from "./sessions.ts"
 import { isListed } from "./tools/listed.ts"
 import { typeInput } from "./tty-input.ts"
 
-/** Handles a kubelet's request about a container's runs. Returns false for any other request. */
+/**
+ * Handles an exec, an attach, input or a hangup for a container's runs (its running shells, see run-state.ts), or a
+ * request to a port on which one of them listens. Returns false for any other request.
+ */
 export function onExec(runs: Runs, context: Context, config: ProcessConfig, request: ProcessRequest): boolean {
   if (request.type === "container/exec") {
     const { argv, session } = request
@@ -67,7 +70,7 @@ const commandScript = (argv: readonly string[]): Script => [
   },
 ]
 
-/** Starts `argv` as a process. */
+/** Starts `argv` as an exec for `caller` or, without a caller, as the container's main process. */
 export function begin(
   runs: Runs,
   context: Context,
@@ -94,14 +97,17 @@ export function begin(
     context.timer(`limit/${number}`, (context.now + caller.timeoutMicros) as Micros, limit)
 }
 
-/** Ends an exec that has timed out, along with its child runs. */
+/** Ends an exec that has timed out or whose caller has hung up, along with its child runs. */
 function cutShort(runs: Runs, context: Context, number: number): void {
   const caller = runs.active.get(number)?.caller
   remove(runs, context, number)
   if (caller) respondToRequest(context, caller, { type: "late" })
 }
 
-/** Handles the timeout of a probe, or of the `timeout` command, for which BusyBox sends SIGTERM. */
+/**
+ * Ends a run that has timed out: an exec, such as a probe, or the script of a `timeout` command. The script ends as if
+ * by SIGTERM, which BusyBox's `timeout` sends.
+ */
 function timeOut(runs: Runs, context: Context, config: ProcessConfig, number: number): void {
   if (runs.active.get(number)?.caller) cutShort(runs, context, number)
   else endRun(runs, context, config, number, 128 + signalNumber("TERM"))

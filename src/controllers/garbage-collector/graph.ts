@@ -44,7 +44,10 @@ const kinds: ReadonlyMap<string, Source> = new Map(
   }),
 )
 
-/** An object and its source. The collector's queue keys contain both. */
+/**
+ * An object with its source, which identifies the watched resource that it belongs to. The collector's queue keys have
+ * the form "source|key".
+ */
 export interface Item {
   readonly source: AnySource
   readonly key: string
@@ -95,14 +98,14 @@ export const isDeletingDependents = (object: ApiObject): boolean =>
   object.metadata.deletionTimestamp !== undefined && hasFinalizer(object, foreground)
 
 /**
- * The state of an owner: existing ("solid"), deleted, or waiting for its dependents. "unsure" means that it is missing
- * but the caches may be behind.
+ * The state of an owner. "solid": it exists, or is of a kind that the collector does not watch. "gone": it was deleted.
+ * "waiting": it is in foreground deletion. "unsure": it is missing, but the caches may be behind.
  */
 export type OwnerState = "solid" | "gone" | "waiting" | "unsure"
 
 /**
- * The caches of two kinds can be slightly out of sync, so an owner may only appear to be missing. Upstream checks with
- * the API server; here the dependent must be at least this old.
+ * How old a dependent must be before its missing owner counts as deleted. The caches of two kinds can be slightly out
+ * of sync, so a new owner may only appear to be missing. Upstream asks the API server instead.
  */
 const ownerGraceMicros = 2_000_000
 

@@ -3,8 +3,8 @@ import type { NotSimulated, MarkAction, Stall, KnownDeviation, Range, TraceScena
 import { delayedKubelet, kubectlMark, workload } from "./workloads.ts"
 
 /**
- * The recorded cluster also ran other Pods. These fill node-2, so that the scenario's Pods go to the other nodes as
- * recorded.
+ * The real cluster that these scenarios were recorded on also ran other Pods. These fill node-2, so that the scenario's
+ * Pods go to the other nodes as recorded.
  */
 const crowded: ClusterSetup["others"] = [{ node: "node-2", cpu: "2" }]
 /** Fills every node, so that the scenario's Pods must preempt as recorded. */
@@ -28,8 +28,9 @@ const fakeRuntimeFields = (...pods: readonly string[]): readonly NotSimulated[] 
 const startOf = (count: number): string => `the container starts for time number ${count}`
 
 /**
- * A failed container restarts at the first kubelet sync after its back-off, and syncs happen every 10 to 15 s. Each
- * start has its count, its recorded time in seconds, and the preceding run time plus back-off.
+ * The expected timing of a failing container's restarts. It restarts at the first kubelet sync after its back-off, and
+ * syncs happen every 10 to 15 s. Each entry of `starts` has the start's number, its recorded time in seconds, and the
+ * preceding run time plus back-off.
  */
 function restarts(
   pod: string,
@@ -87,8 +88,9 @@ const spreadStalls: readonly Stall[] = [
 ]
 
 /**
- * In the recording, a binding took longer than reporting an unschedulable Pod. The third Pod was tried before the
- * binding and requeued by it, so it had one more attempt than here.
+ * In the recording, binding a Pod took longer than reporting an unschedulable one. The scheduler tried the third Pod
+ * before an earlier Pod's binding had finished, and that binding then requeued it. The third Pod thus had one more
+ * scheduling attempt than in the simulation.
  */
 const slowBinding: KnownDeviation = {
   rows: ({ object, t }) =>
@@ -96,14 +98,17 @@ const slowBinding: KnownDeviation = {
   why: "in the recording, one Pod's binding followed the third Pod's scheduling attempt and requeued it, which adds a duplicate event and affects later counts",
 }
 
-/** One of these Pods is deleted 20 ms after it was bound. */
+/** In the recording, the Pod `existing-2` is deleted 20 ms after it was bound. */
 const boundLate: KnownDeviation = {
   rows: ({ who, object, subresource }) =>
     who === "kubelet" && subresource === "status" && object.endsWith("/existing-2"),
   why: "it depends on timing whether the kubelet reports a Pod's status before the Pod is deleted",
 }
 
-/** The real server sends itself a request to count an eviction. Ours counts it while it serves the eviction. */
+/**
+ * To count an eviction in the PodDisruptionBudget, the real API server sends itself a request. The simulated one counts
+ * it while it serves the eviction.
+ */
 const evictionCount: KnownDeviation = {
   rows: ({ who, subresource, t }) => t > 25_000 && (who === "apiserver" || subresource === "eviction"),
   why: "the simulated API server updates the PodDisruptionBudget within the eviction request",
@@ -115,7 +120,7 @@ const victimsApart: KnownDeviation = {
   why: "in the recording, the victims on three nodes were removed 20 ms apart, and one Pod had a scheduling attempt in between",
 }
 
-/** The back-off is reported again if the kubelet syncs before it is over. */
+/** The kubelet reports a container's back-off again if it syncs the Pod before the back-off is over. */
 const repeatedBackOff: Range = {
   rows: ({ who, t }) => who.startsWith("kubelet") && Math.abs(t - 172_880) < 20,
   since: startOf(5),

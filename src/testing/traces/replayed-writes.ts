@@ -8,7 +8,10 @@ import type { HttpRequest } from "../../net/http.ts"
 import type { Names } from "./names.ts"
 import type { ObservedWrite } from "./row.ts"
 
-/** A recorded kubectl write, to be replayed in the simulation. Generated names are masked. */
+/**
+ * A kubectl write from a recording of a real cluster, to be replayed in the simulation. Generated names are replaced by
+ * numbered placeholders (see `Names`).
+ */
 export interface ReplayedWrite {
   /** Milliseconds since the beginning. */
   readonly t: number
@@ -26,7 +29,10 @@ export interface ReplayedWrite {
 /** The body of a token request, which the recording leaves out. */
 const tokenRequest: JsonObject = { apiVersion: "authentication.k8s.io/v1", kind: "TokenRequest", spec: {} }
 
-/** A recording does not include a patch's type. Only strategic merge patches contain `$` directives. */
+/**
+ * Guesses a patch's content type, which the recording does not include. Only strategic merge patches contain `$`
+ * directives.
+ */
 const patchType = (body: JsonObject | undefined): string =>
   `application/${body && JSON.stringify(body).includes('"$') ? "strategic-merge-patch" : "merge-patch"}+json`
 
@@ -39,7 +45,10 @@ const methods: Readonly<Record<string, HttpRequest["method"]>> = {
   deletecollection: "DELETE",
 }
 
-/** Reconstructs the request behind a recorded write, from the applied manifest or else from the change that it made. */
+/**
+ * Reconstructs the request behind a recorded write. Its body comes from the created object, from the recorded request
+ * body, or else from the change that the write made.
+ */
 export function replayedWriteOf(
   {
     t,
@@ -115,7 +124,9 @@ function manifestOf(object: JsonObject): JsonObject {
   return { ...rest, metadata: own }
 }
 
-/** A Service's address is allocated at random, so request the recorded one. */
+/**
+ * For a Service, returns a spec that requests the recorded cluster IP, which would otherwise be allocated at random.
+ */
 function withRecordedAddress({ kind, spec }: JsonObject, object: JsonObject): JsonObject {
   const { clusterIP, clusterIPs, ipFamilies } = (object["spec"] ?? {}) as JsonObject
   return kind === "Service" && clusterIP !== undefined && clusterIPs !== undefined && ipFamilies !== undefined

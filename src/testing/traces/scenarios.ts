@@ -9,7 +9,7 @@ const setsReady = (row: Row, node: string, condition: string): boolean =>
   writes(row, "nodes", "status", node) &&
   row.fields.some((field) => field.startsWith(`status.conditions[Ready]=${condition}(`))
 
-/** Selects the rows about Nodes: their objects, statuses, Leases and Events. */
+/** Selects the API writes (rows) that are about Nodes: their objects, statuses, Leases and Events. */
 const isAboutNodes = ({ who, resource, object }: Row): boolean => {
   if (resource === "events") return object.startsWith("Node/")
   if (resource === "nodes") return who === "kcm:node-controller" || who === "kubectl" || who.startsWith("kubelet:")
@@ -29,8 +29,8 @@ const starts = "the kubelet of node-2 starts"
 
 const kills: MarkAction = { mark: killed, host: "node-2", input: { type: "process/stop", process: "kubelet" } }
 /**
- * The recorded kubelet had fake containers, which died with it. Simulated containers outlive their kubelet, so they are
- * removed explicitly.
+ * Starts node-2's kubelet again. On the real cluster that was recorded, the kubelet had fake containers, which died
+ * with it. Simulated containers outlive their kubelet, so `loses` removes them.
  */
 const startsAgain: MarkAction = {
   mark: starts,
@@ -41,14 +41,19 @@ const startsAgain: MarkAction = {
 const becomesUnknown: MarkAction = { mark: unknown, row: (row) => setsReady(row, "node-2", "Unknown") }
 const becomesReady = (mark: string): MarkAction => ({ mark, row: (row) => setsReady(row, "node-2", "True") })
 
-/** The controller checks every 5 s, and marks the node 50 s after it last saw a renewal. */
+/**
+ * The node lifecycle controller checks every 5 s, and marks the node Unknown 50 s after it last saw a Lease renewal.
+ */
 const unknownAfterKill: Range = {
   rows: (row) => setsReady(row, "node-2", "Unknown"),
   since: killed,
   secondsMin: 40,
   secondsMax: 55,
 }
-/** The last taint is also removed at one of these checks. */
+/**
+ * The NoExecute `unreachable` taint is removed at one of the node lifecycle controller's checks, which happen every 5
+ * s.
+ */
 const cleanAfterReady = (ready: string): Range => ({
   rows: (row) =>
     writes(row, "nodes", "", "node-2") && row.fields.includes("-spec.taints[node.kubernetes.io/unreachable:NoExecute]"),
@@ -64,7 +69,10 @@ const podsAfterStart = (at: number): Range => ({
   secondsMin: 0.1,
   secondsMax: 4,
 })
-/** The Pod garbage collector runs every 20 s, and waits 40 s for a deleted node. */
+/**
+ * The Pod garbage collector runs every 20 s, and waits 40 s after it finds a node deleted before it removes that node's
+ * Pods.
+ */
 const collected: Range = {
   rows: ({ t }) => t > 132_000 && t < 133_100,
   since: "$ kubectl delete node node-2",
@@ -126,8 +134,9 @@ export const nodeKilled: TraceScenario = deadNode(
 )
 
 /**
- * The kubelet reports twice, 7 ms apart: not ready, then ready. In the recording, the controller handled the first
- * report after the second was written.
+ * The restarted kubelet reports twice, 7 ms apart: not ready, then ready. In the recording, the node lifecycle
+ * controller handled the first report only after the second was written. Stalling the simulated controller manager
+ * reproduces that.
  */
 const lateController: Stall = {
   mark: starts,

@@ -17,7 +17,10 @@ import { Names } from "./names.ts"
 import { rowsOf, type Mark, type Trace, type ObservedWrite } from "./row.ts"
 import type { MarkAction, TraceScenario, ClusterSetup } from "./scenario.ts"
 
-/** The polling intervals while the world runs. The short one applies while a mark waits for a row. */
+/**
+ * The intervals at which API writes are collected while the simulation runs. The short one applies while a mark (a
+ * labelled point in time from the recording) waits for a matching write (a row).
+ */
 const pollInterval = seconds(1)
 const shortPollInterval = millis(20)
 /** How long a mark waits for its row. */
@@ -25,7 +28,10 @@ const rowTimeout = seconds(120)
 
 const verbs = ["create", "update", "patch", "delete", "deletecollection"]
 
-/** Runs a scenario in a simulated cluster, at the pace of `marks`, and returns the trace of its writes. */
+/**
+ * Runs a recorded scenario in a simulated cluster, keeping the recorded delays between `marks`, and returns the trace
+ * of its writes.
+ */
 export function simulate(
   { startsAt, actions, stalls, setup: clusterSetup }: TraceScenario,
   marks: readonly Mark[],
@@ -180,7 +186,7 @@ export function simulate(
 const ordinal = (reached: readonly Mark[], text: string): number =>
   reached.filter((each) => each.text === text).length + 1
 
-/** Creates or removes a flag file on every node. */
+/** Creates or removes, on every node, a file whose existence probes check (see `flags.ts`). */
 function setFlag(
   world: World,
   hosts: readonly { readonly facts: JsonObject }[],
@@ -192,7 +198,7 @@ function setFlag(
     if (facts["role"] === "worker") world.input(actorId((i + 1) as HostId, 1), flag, at)
 }
 
-/** Records a world's API writes, from outside the simulation. */
+/** Records the simulated cluster's API writes, from outside the simulation. */
 class WriteRecorder {
   readonly #world: World
   readonly #zero: Micros
@@ -258,7 +264,7 @@ class WriteRecorder {
       .find((actor) => actor?.program === "kube-apiserver" && actor.condition !== "ended")
     const audit = server && (server.state as { readonly audit?: Audit }).audit
     if (!audit) return []
-    // A restarted server counts from one again.
+    // A restarted server numbers its audit entries from one again.
     if (audit.total < this.#entries) this.#entries = 0
     const numbers = Array.from({ length: audit.total - this.#entries }, (_, i) => this.#entries + 1 + i)
     this.#entries = audit.total
@@ -270,8 +276,8 @@ class WriteRecorder {
   }
 
   /**
-   * Here quota usage is updated as part of the request. A real server sends itself a separate request, so add a row for
-   * that.
+   * Returns an extra write for each ResourceQuota that a request updated. The simulated API server updates quota usage
+   * as part of the request, whereas a real one sends itself a separate request.
    */
   #quotaWritesOf({ answeredAt, resource, revisions }: AuditEntry): readonly ObservedWrite[] {
     return revisions.flatMap((revision): readonly ObservedWrite[] => {

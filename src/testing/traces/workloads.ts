@@ -2,12 +2,14 @@ import { seconds } from "../../base/time.ts"
 import type { Row } from "./row.ts"
 import type { NotSimulated, MarkAction, Stall, KnownDeviation, Range, TraceScenario, ClusterSetup } from "./scenario.ts"
 
-/** The delays that the recording machine's runtime was configured with. */
+/** The delays that the container runtime was configured with when these scenarios were recorded on a real cluster. */
 const delays = { sandbox: "200ms", pull: "500ms", start: "50ms", stop: "100ms" }
 
 /**
- * Removes details that cannot be compared: node names, because other namespaces also ran Pods; the registry's host and
- * image sizes, because there was no registry; and generated volume names.
+ * Removes the details of an API write (a row) that cannot be compared with the recording. Node names are removed
+ * because Pods of other namespaces affected scheduling there. The registry's host, pull times and image sizes are
+ * removed because the recorded cluster had no registry. UIDs, IP addresses and generated volume names vary between
+ * runs.
  */
 function normalize(row: Row): Row {
   const text = row.text
@@ -30,7 +32,9 @@ function normalize(row: Row): Row {
 }
 
 /**
- * The trigger time annotation of endpoints. It shows as changed only if the previous change was in a different second.
+ * Whether a field change is that of the `last-change-trigger-time` annotation on Endpoints or an EndpointSlice. Such a
+ * change is not compared, because the annotation has whole seconds and so changes only if the previous update was in a
+ * different second.
  */
 const isTriggerTime = ({ resource, verb }: Row, field: string): boolean =>
   resource.startsWith("endpoint") && verb === "update" && /^[+-]?metadata\.annotations$/.test(field)
@@ -53,8 +57,8 @@ interface WorkloadOptions {
 }
 
 /**
- * Whether a kubelet still reports the status of a Pod that was deleted milliseconds earlier depends on timing, and has
- * no effect.
+ * Whether a row is a kubelet's status update for a Pod that was deleted milliseconds earlier. Such rows are not
+ * compared, because they depend on timing and have no effect.
  */
 const isStatusOfDeletedPod = ({ who, resource, subresource, fields }: Row): boolean =>
   who.startsWith("kubelet") && resource === "pods" && subresource === "status" && fields.includes("(refused: 404)")
@@ -127,7 +131,9 @@ export const delayedKubelet: KnownDeviation = {
   why: "the recorded kubelet was delayed and reported two steps in one write",
 }
 
-/** An event recorder remembers an arbitrary ten of a set of similar events, so which ones it aggregates varies. */
+/**
+ * client-go's event recorder remembers an arbitrary ten of a set of similar events, so which ones it aggregates varies.
+ */
 const similarEvents: KnownDeviation = {
   rows: ({ who, resource, verb, t }) =>
     who === "kcm:deployment-controller" && resource === "events" && verb === "patch" && t > 16_000,
@@ -139,7 +145,7 @@ const maskedClaim: KnownDeviation = {
   why: "the recording masks the name of a recreated Pod, and therefore the name of its claim",
 }
 
-/** The gap between a Pod's end and its replacement. */
+/** A DaemonSet's `currentNumberScheduled` may drop briefly between a Pod's end and its replacement. */
 const dip: KnownDeviation = {
   rows: ({ resource, subresource, fields }) =>
     resource === "daemonsets" && subresource === "status" && fields.includes("status.currentNumberScheduled"),
@@ -162,8 +168,8 @@ const flags: readonly MarkAction[] = [["appears", true] as const, ["disappears",
 )
 
 /**
- * One recorded kubelet waited for a ConfigMap that arrived late, and reported nothing meanwhile. Here that is the
- * second Pod's kubelet.
+ * In the recording, the second Pod's kubelet waited for a ConfigMap that arrived late, and reported nothing meanwhile.
+ * Stalling the simulated kubelet reproduces that.
  */
 const lateMount: Stall = {
   mark: kubectlMark("service-endpoints", "apply -f -"),
@@ -200,7 +206,7 @@ const rounds = (name: string, after: number, secondsMin: number): Range => ({
 
 /**
  * The Job controller syncs a second after the first Pod update, which is the kubelet's report that the Pod has ended.
- * In the recording, that update came late.
+ * In the recording, that update came late, which stalling the API server reproduces.
  */
 const latePodUpdate: Stall = {
   mark: kubectlMark("job-parallel", "apply -f -"),
@@ -212,8 +218,8 @@ const latePodUpdate: Stall = {
 }
 
 /**
- * Pods with the same names are recreated repeatedly, so their endpoint changes cannot be distinguished. Other
- * recordings cover endpoints.
+ * Selects all rows but those about endpoints. It is for scenarios that recreate Pods with the same names, whose
+ * endpoint changes cannot be distinguished. Other recordings cover endpoints.
  */
 const isNoEndpoint = ({ resource }: Row): boolean => !resource.startsWith("endpoint")
 
@@ -233,7 +239,10 @@ const cronJobs: readonly KnownDeviation[] = [
   },
 ]
 
-/** Each rejection doubles the retry delay, and the recording has one more than the simulation: 82 s instead of 41. */
+/**
+ * Each time the quota rejects a Pod, the controller's retry delay doubles. The recording has one more rejection than
+ * the simulation, so the recorded controller waits 82 s where the simulated one waits 41 s.
+ */
 const nextTry: Range = {
   rows: ({ t }) => t > 85_000 && t < 86_000,
   since: kubectlMark("resource-quota", `patch quota quota -p '{"spec":{"hard":{"pods":"10"}}}'`),
@@ -256,7 +265,10 @@ const endedContainerResources: readonly NotSimulated[] = [
   "status.resources",
 ].map((name) => ({ name, why: "the recorded kubelet stops reporting a container's resources once it has terminated" }))
 
-/** A real server deletes a CRD's objects without a request. */
+/**
+ * Selects the rows about CustomResourceDefinitions and widgets. It leaves out the simulated API server's
+ * `deletecollection`, because a real server deletes a CRD's objects without a request.
+ */
 const isOfDefinitions = ({ who, verb, resource }: Row): boolean =>
   resource === "customresourcedefinitions" ||
   (resource === "widgets" && !(who === "apiserver" && verb === "deletecollection"))

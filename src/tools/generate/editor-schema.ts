@@ -10,7 +10,10 @@ type Schema = Readonly<Record<string, unknown>>
 
 const output = fileURLToPath(new URL("../../ui/editor/kubernetes-schema.json", import.meta.url))
 
-/** Writes the schema, unless the existing one has the same stamp. */
+/**
+ * Writes the schema, unless the existing file has the same `stamp`, which identifies the sources that it was generated
+ * from.
+ */
 export function generateEditorSchema(stamp: string): void {
   const head = `{"$comment":${JSON.stringify(stamp)},`
   if (existsSync(output) && readFileSync(output, "utf8").startsWith(head)) return
@@ -18,8 +21,8 @@ export function generateEditorSchema(stamp: string): void {
 }
 
 /**
- * The root is a union of all kinds, discriminated by apiVersion and kind. The language server offers those that match
- * the document.
+ * Builds the schema. Its root is a union of all kinds, discriminated by apiVersion and kind. The language server offers
+ * completions from the kinds that match the document.
  */
 function editorSchema(): Schema {
   const models = readModels()
@@ -51,8 +54,8 @@ function definition(id: string, fields: readonly Field[], { description, kind, f
       .filter((field) => field.required && field.name !== "apiVersion" && field.name !== "kind")
       .map(({ name }) => name),
   ]
-  // `errorMessage` is never shown. Without it, the language server aborts when it builds a message for a key that is
-  // not written yet.
+  // Set `errorMessage`, although it is never shown. Without it, the language server aborts when it builds a message for
+  // a key that is not written yet.
   return {
     title: id.slice(id.lastIndexOf("/") + 1),
     ...(description && { description }),

@@ -1,5 +1,6 @@
-// Writes src/cluster/engine-id.ts: the hash of everything that can change a history. Recordings store it, so that
-// another build of the engine can warn that its history may differ. Called by generate.ts.
+// Writes src/cluster/engine-id.ts: the hash of every source file that can change how a simulation unfolds (its
+// history). Recordings store it, so that another build of the engine can warn that its replay may differ. Called by
+// generate.ts.
 import { createHash } from "node:crypto"
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"

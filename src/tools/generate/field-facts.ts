@@ -4,8 +4,8 @@
 /**
  * Exceptions to the default serialization of a field. `=name` is always written, even if empty. `~name` is omitted if
  * it is "", 0, false or empty. `?name` is written whenever it was set.
- * By default, required fields and metadata, spec and status are `=`; lists, maps and optional strings and booleans are
- * `~`; and all others are `?`.
+ * By default, `=` applies to the metadata, spec and status objects, and to required objects, strings, bytes, numbers
+ * and booleans. `~` applies to optional lists, maps, strings, bytes and booleans. `?` applies to all other fields.
  */
 export const serializationRules = `
 admissionregistration.k8s.io/v1/MatchResources ?matchPolicy
@@ -189,8 +189,8 @@ v1/ServiceAccount ?automountServiceAccountToken
 `
 
 /**
- * Lists that merge (`name:key`, or `name` for scalars), values that are replaced whole (`name!`), and unions with
- * retainKeys (`name^`).
+ * The strategic merge patch rules, one type per line. `name:key` is a list that merges by `key`, and a bare `name` is a
+ * list of scalars that merges. `name!` is a value that is replaced whole, and `name^` has the retainKeys strategy.
  */
 export const mergeRules = `
 meta/v1/ObjectMeta finalizers ownerReferences:uid

@@ -1,7 +1,7 @@
 // `npm run generate`, which every build, test and check runs first. It writes src/api/schema/definitions.ts (the
 // engine's schema, without descriptions), the editor's schema (editor-schema.ts), the OpenAPI schemas
 // (openapi-schemas.ts), src/cluster/examples.ts (examples.ts) and src/cluster/engine-id.ts (engine-id.ts). It takes a
-// fifth of a second if something changed, and no time otherwise.
+// fifth of a second if something changed, and leaves files that are up to date untouched.
 import { createHash } from "node:crypto"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"

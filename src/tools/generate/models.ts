@@ -29,7 +29,10 @@ const [models, machinery] = [`${packages}kubernetes-models/`, `${packages}@kuber
 
 export const modelsVersion = (JSON.parse(readFileSync(`${models}package.json`, "utf8")) as { version: string }).version
 
-/** "apps/v1/Deployment" → fields, for every type in the package's stable versions and the types that they refer to. */
+/**
+ * Maps each type's ID ("apps/v1/Deployment") to its fields. It covers the types in the package's stable API versions,
+ * except for list types, and the types that they refer to.
+ */
 export function readModels(): Map<string, readonly Field[]> {
   return readFrom([...modelIds().filter((id) => !id.endsWith("List")), "meta/v1/DeleteOptions"])
 }
@@ -175,7 +178,8 @@ function resolve(id: string, from: string): string {
   return new URL(plain, `file:///${id}`).pathname.slice(1)
 }
 
-// The package inlines this type, because it has no name for a claim without required fields.
+// Overrides the type of a field that kubernetes-models declares inline. The package does that because it has no named
+// type for a PersistentVolumeClaim without required fields.
 const inlinedTypes: Readonly<Record<string, Type>> = {
   "apps/v1/StatefulSetSpec/volumeClaimTemplates": { list: { ref: "v1/PersistentVolumeClaim" } },
 }
@@ -197,7 +201,10 @@ function typeOf(text: string, imports: ReadonlyMap<string, string>, format: stri
   return { scalar: "j" }
 }
 
-/** Field → format, from the generated validators, which are the only place in the package that has it. */
+/**
+ * The OpenAPI format of each field, such as "int32". It is read from the package's generated validators, which are the
+ * only place that has it.
+ */
 function readFormats(source: string, id: string): Map<string, string> {
   const alias =
     /IIoK8s(\w+),/.exec(source.slice(source.lastIndexOf("export type {")))?.[1] ?? /as IIoK8s(\w+)/.exec(source)?.[1]

@@ -14,13 +14,17 @@ type Schema = Readonly<Record<string, unknown>>
 const output = fileURLToPath(new URL("../../api/openapi/schemas.ts", import.meta.url))
 const jsonOutput = fileURLToPath(new URL("../../api/openapi/openapi-schemas.json", import.meta.url))
 
-/** Writes the schemas, unless the existing ones have the same stamp. */
+/**
+ * Writes the schemas, unless the existing file has the same `stamp`, which identifies the sources that it was generated
+ * from.
+ */
 export function generateOpenApiSchemas(stamp: string): void {
   const head = `// ${stamp}\n`
   if (existsSync(jsonOutput) && existsSync(output) && readFileSync(output, "utf8").startsWith(head)) return
   const schemas = JSON.stringify(allSchemas())
   writeFileSync(jsonOutput, schemas)
-  // Clients see this hash, so it must not change with the generator's sources as the stamp does.
+  // Clients see this hash, so it covers only the schemas. The stamp would also change whenever the generator's sources
+  // do.
   const contentHash = createHash("sha256").update(schemas).digest("hex")
   writeFileSync(
     output,
@@ -61,7 +65,7 @@ const scalarTypes: Readonly<Record<string, Schema>> = {
   "runtime/RawExtension": { type: "object" },
   "apiextensions.k8s.io/v1/JSON": {},
   "util/intstr/IntOrString": { format: "int-or-string", oneOf: [{ type: "integer" }, { type: "string" }] },
-  // Upstream's description is too long.
+  // Quantity has a description of our own, because upstream's is too long.
   "api/resource/Quantity": {
     description:
       "Quantity is a number that may end in a unit: m for thousandths, k, M, G for powers of 1000, Ki, Mi, Gi for powers of 1024.",

@@ -18,21 +18,30 @@ import { StoredText } from "./stored-text.ts"
 
 /** The editor's text and its validation state. */
 export interface Draft {
-  /** The text in the editor: the task's, else the active tab's. */
+  /**
+   * The text in the editor. While a terminal command waits for an edit (see `task`), it is that command's text;
+   * otherwise it is the active tab's.
+   */
   readonly text: string
   /** The text of the scratch tab, which has no file. */
   readonly scratch: string
   readonly tabs: readonly FileTab[]
   /** The active tab's file; undefined for the scratch tab. */
   readonly path: string | undefined
-  /** The scratch text that an example or a loaded object replaced, until the scratch tab is edited. */
+  /**
+   * The scratch tab's previous text, after an example or a loaded object replaced it. It can be restored until the tab
+   * is edited.
+   */
   readonly before: string | undefined
   readonly refused: LimitExceeded | undefined
   /** The engine's validation result for the current text; undefined while it is pending. */
   readonly checked: Checked | undefined
   readonly marks: readonly Mark[]
   readonly applying: boolean
-  /** Set while a terminal command waits for this text. The user's previous text returns afterwards. */
+  /**
+   * Set while a terminal command, such as `kubectl edit`, waits for the user to edit a text. When that edit ends, the
+   * editor shows the active tab's text again.
+   */
   readonly task: Task | undefined
   /** The result of the last Apply, and the text that it used. Shown until dismissed. */
   readonly applied: { readonly text: string; readonly finished: CommandResult } | undefined
@@ -85,14 +94,17 @@ export function setDraftText(text: string): void {
   draft.setState({ text, refused: undefined, checked: undefined, ...(!task && buffer) })
 }
 
-/** Clears the feedback that belonged to the previous text. */
+/** State to merge into the draft to clear the validation and Apply results of the previous text. */
 export const noFeedback = { checked: undefined, applied: undefined, marks: [] } as const
 
 /** The text of the active tab. */
 export const bufferText = ({ tabs, path, scratch }: Draft): string =>
   tabs.find((tab) => tab.path === path)?.text ?? scratch
 
-/** Activates a file's tab, or the scratch tab. A task stays in front until it ends. */
+/**
+ * Activates a file's tab, or the scratch tab if `path` is undefined. If a terminal command is waiting for an edit
+ * (`task`), its text stays visible until that edit ends.
+ */
 export function showBuffer(path: string | undefined): void {
   const state = draft.getState()
   const text = bufferText({ ...state, path })
@@ -104,14 +116,15 @@ export function showBuffer(path: string | undefined): void {
 export function replaceDraft(text: string): void {
   draft.getState().task?.done(null)
   showBuffer(undefined)
-  // After several replacements in a row, the text worth restoring is still the user's own.
+  // Keep an existing `before`, so that after several replacements in a row the user's own text is still the one to
+  // restore.
   const { text: current, before = current } = draft.getState()
   if (text === current) return
   setDraftText(text)
   draft.setState({ before: before.trim() === "" ? undefined : before, applied: undefined })
 }
 
-/** Empties the scratch tab if it still holds the sandbox's sample, which has nothing to do with a drill or an exam. */
+/** Empties the scratch tab if it still holds the initial sample manifest, which is irrelevant in a drill or an exam. */
 export function clearSample(): void {
   const { scratch, path, task } = draft.getState()
   if (scratch !== sample) return
@@ -130,8 +143,9 @@ export function restorePreviousText(): void {
 }
 
 /**
- * Applies the text with kubectl on the laptop, saving a file first. Does nothing during another Apply, or if there is
- * nothing to apply.
+ * Applies the text with kubectl on the simulated laptop. A file's tab is saved first, and an operator's JavaScript is
+ * deployed. Does nothing during another Apply, while a terminal command waits for an edit, or if the text has no
+ * objects.
  */
 export async function applyDraft(): Promise<void> {
   const { text, applying, task, path } = draft.getState()
@@ -149,8 +163,8 @@ async function applyFile(path: string, text: string): Promise<CommandResult | un
 }
 
 /**
- * Clears the result after a rewind, which may go to before the Apply. (The store ignores repeated subscriptions of one
- * listener.)
+ * Clears the Apply result when simulated time moves backwards, possibly to before the Apply. Subscribing this after
+ * every Apply is safe, because the store keeps a listener only once.
  */
 function forgetApplied({ now }: World, before: World): void {
   if (now < before.now) draft.setState({ applied: undefined })
@@ -216,7 +230,7 @@ export function watchDraft(): () => void {
     draft.subscribe((state, before) => {
       if ((["text", "path", "task"] as const).some((field) => state[field] !== before[field])) schedule()
     }),
-    // Opening a cluster cancels a validation in progress.
+    // Validate again when a cluster is opened, because opening one cancels a validation in progress.
     world.subscribe(({ booted }, before) => {
       if (booted && booted !== before.booted) schedule()
     }),

@@ -10,7 +10,7 @@ import { replaceDraft } from "./draft.ts"
 export async function editObject(object: Commandable): Promise<void> {
   const read = await peek(getLine(object))
   if (!read) return
-  // It may have been deleted in the meantime.
+  // The read fails if the object has been deleted since the page showed it. Show kubectl's error.
   if (read.exit !== 0) return refuse({ message: read.text.trim() })
   const value: unknown = JSON.parse(read.text)
   if (isObject(value)) replaceDraft(yamlText(editable(value)))

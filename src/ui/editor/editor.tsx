@@ -53,13 +53,14 @@ export function Editor() {
     if ((event.ctrlKey || event.metaKey) && event.key === "Enter") submit()
     else if ((event.ctrlKey || event.metaKey) && event.key === "s") saveFile()
     else if (!leaves) return
-    // Let the browser move focus to the next element.
+    // Stop the Tab key from reaching the editor, but keep its default action, so that the browser moves the focus.
     else if (event.shiftKey || !returnToLesson()) return event.stopPropagation()
     event.preventDefault()
     event.stopPropagation()
   }
   return (
-    // React Flow captures the space bar unless an element has the `nokey` class, and Monaco's input is not a textarea.
+    // The `nokey` class stops the diagram library (React Flow) from capturing the space bar. It would not recognize
+    // Monaco's input as a text field, because that is not a textarea.
     <div
       className="nokey group/field flex h-full flex-col"
       onPointerEnter={requestLoad}
@@ -82,7 +83,10 @@ export function Editor() {
   )
 }
 
-/** Returns the text to the command that waits for it, or else runs or applies it. */
+/**
+ * If a terminal command such as `kubectl edit` is waiting for the text, hands the text to it. Otherwise runs the text
+ * if it is a scenario, or applies it.
+ */
 function submit(): void {
   if (draft.getState().task) saveTask()
   else if (isScenario(draft.getState())) void import("../scenario/run-draft.ts").then(({ runDraft }) => runDraft())
@@ -161,7 +165,10 @@ function guardPaste(event: ClipboardEvent): void {
   if (refuse(checkLimits(event.clipboardData.getData("text/plain")))) stop(event)
 }
 
-/** Opens dropped files, which would otherwise make the browser leave the page. */
+/**
+ * Opens dropped files in the editor, since by default the browser would navigate to them. Dropped text is checked
+ * against the size limits.
+ */
 function guardDrop(event: DragEvent): void {
   const file = event.dataTransfer.files[0]
   if (!file) return refuse(checkLimits(event.dataTransfer.getData("text/plain"))) ? stop(event) : undefined

@@ -27,7 +27,10 @@ data:
 `
 const lines = text.split("\n")
 
-/** The line number and text that the mark for a path covers. */
+/**
+ * Locates a field path in `text`, and returns the line number and the text found there. `document` is the first line of
+ * the YAML document to search.
+ */
 function marked(path: string, document = 1): string {
   const { line, column, endColumn } = createFieldLocator(text)(document, path)
   return `${line}: ${lines[line - 1]?.slice(column - 1, endColumn - 1)}`

@@ -1,4 +1,7 @@
-/** A part of a line, with the type that determines its colour. */
+/**
+ * A part of a line. `type` determines its colour: "word" is a boolean or null, "mark" is punctuation or white space,
+ * and "text" is any other string.
+ */
 export interface Token {
   readonly type: "key" | "text" | "number" | "word" | "mark" | "comment"
   readonly text: string
@@ -20,8 +23,8 @@ export function highlight(text: string): readonly (readonly Token[])[] {
 }
 
 /**
- * If a line starts a block scalar (`key: |`), returns the indentation of its owner. Lines indented further belong to
- * the scalar.
+ * If a line starts a block scalar (`key: |`), returns the column of the key or list dash that the scalar belongs to.
+ * Lines indented further are part of the scalar.
  */
 function opensBlock(line: string): number | undefined {
   const [, lead = "", dashes = "", key = ""] =

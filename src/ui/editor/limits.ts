@@ -1,4 +1,7 @@
-/** The most that the editor accepts at once, since more would freeze it. The laptop's kubectl has the same limits. */
+/**
+ * The most bytes and YAML documents that the editor accepts at once, since more would freeze it. The simulated kubectl
+ * has the same limits.
+ */
 export const bytesMax = 1_000_000
 export const documentsMax = 200
 
@@ -7,9 +10,10 @@ export type LimitExceeded =
   | { readonly type: "bytes"; readonly bytes: number }
   | { readonly type: "documents"; readonly documents: number }
 
-/** Checks a pasted, dropped or loaded text against the limits, reading no more of it than necessary. */
+/** Checks a pasted, dropped or loaded text against the size limit, and then against the document limit. */
 export function checkLimits(text: string): LimitExceeded | undefined {
-  // A UTF-16 code unit takes one to three bytes, so encode the text only if its length does not decide.
+  // A UTF-16 code unit takes one to three bytes in UTF-8. Encode the text only if its length alone cannot tell whether
+  // it is over the limit.
   const bytes =
     text.length <= bytesMax && text.length * 3 > bytesMax ? new TextEncoder().encode(text).length : text.length
   if (bytes > bytesMax) return { type: "bytes", bytes }

@@ -6,7 +6,7 @@ import type { FieldLocator, TextRange } from "./field-locator.ts"
 export interface Mark extends TextRange {
   readonly severity: CheckedProblem["severity"]
   readonly message: string
-  /** For a "not simulated" note, its text without the field's path. */
+  /** Set for an "info" mark, which says that a field is not simulated: the message without the field's path. */
   readonly note?: string
 }
 
@@ -55,8 +55,8 @@ export function marksOf(checked: Checked, outcomes: Outcomes, find: FieldLocator
 }
 
 /**
- * The server's errors by field. One without causes applies to the whole document, and is omitted if validation already
- * found errors there.
+ * Splits the API server's error Status into one error per field. If the Status names no field, its message applies to
+ * the whole document, and is omitted if validation (`known`) already found an error there.
  */
 function refusals(
   status: JsonObject | null,

@@ -19,8 +19,8 @@ const colouredCharactersMax = 60_000
 const rowPixels = 18
 
 /**
- * A textarea with the same highlighting and marks as Monaco. It is available immediately, and is the only editor on
- * small screens. Tab moves focus as usual.
+ * A textarea with the same highlighting and problem markers as the full editor (Monaco). It is available immediately,
+ * and is the only editor on small screens. Tab moves focus as usual.
  */
 export function PlainEditor() {
   const t = useText()
@@ -127,7 +127,7 @@ export function SeverityIcon({ severity }: { readonly severity: Mark["severity"]
   )
 }
 
-/** Positioned in `ch` units, since the font is monospaced. */
+/** Underlines the text range of a problem. It is positioned in `ch` units, since the font is monospaced. */
 function Underline({ mark: { line, column, endColumn, severity } }: { readonly mark: Mark }) {
   return (
     <span

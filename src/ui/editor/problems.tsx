@@ -34,7 +34,10 @@ export function Problems({ compact }: { readonly compact: boolean }) {
   )
 }
 
-/** One row. Each click goes to the next place that it applies to. */
+/**
+ * One row of the list: a problem, or a note that applies to several places. Each click moves the cursor to the next of
+ * those places.
+ */
 function Problem({ group }: { readonly group: MarkGroup }) {
   const t = useText()
   const clicks = useRef(0)

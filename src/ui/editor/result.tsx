@@ -5,7 +5,10 @@ import { useText } from "../text.ts"
 import { Press, Strip } from "../widgets/strip.tsx"
 import { draft, useDraft } from "./draft.ts"
 
-/** The output of the last Apply, or why there is none yet. */
+/**
+ * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
+ * Play button.
+ */
 export function Result() {
   const t = useText()
   const applied = useDraft((state) => state.applied)

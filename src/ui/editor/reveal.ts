@@ -13,7 +13,10 @@ export function reveal(line: number, column: number): void {
   for (const listener of listeners) listener(line, column)
 }
 
-/** Focuses the editor once it has rendered, except on touch screens, where a keyboard would cover the text. */
+/**
+ * Focuses the editor once it has rendered, with the cursor at the start. Does nothing on touch screens, where a
+ * keyboard would cover the text.
+ */
 export function focusEditor(): void {
   if (matchMedia("(pointer: fine)").matches) requestAnimationFrame(() => reveal(1, 1))
 }

@@ -4,7 +4,10 @@ import { useText } from "../text.ts"
 import { draft, useDraft } from "./draft.ts"
 import { cancelTask, saveTask } from "./task.ts"
 
-/** Shown while a terminal command waits for the text. It names the file and has the Save and Cancel buttons. */
+/**
+ * Shown while a terminal command, such as `kubectl edit`, waits for the editor's text. It names the file and has the
+ * Upload, Cancel and Save buttons.
+ */
 export function TaskBar() {
   const t = useText()
   const task = useDraft((state) => state.task)

@@ -4,8 +4,8 @@ import { bufferText, draft, noFeedback } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
 
 /**
- * Opens a text for editing on behalf of a command. Resolves to the saved text, or null if the user cancels. The
- * previous text returns afterwards.
+ * Opens a text in the editor for a terminal command, such as `kubectl edit`. The returned `text` resolves to the saved
+ * text, or to null if the user cancels or `close` is called. The editor's previous text returns afterwards.
  */
 export function editText(
   name: string,

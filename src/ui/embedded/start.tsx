@@ -70,7 +70,7 @@ function handleCommand(command: ClusterOrder, engine: EngineHandle, begin: () =>
     case "theme":
       return settings.setState({ theme: command.theme })
     case "reset":
-      // The worker of a failed engine may be gone.
+      // After an engine failure, reload the frame, because the engine's worker may be gone.
       return world.getState().failed ? location.reload() : begin()
     case "seek":
       return seekTo(engine, micros(Math.round(command.seconds * 1_000_000)))

@@ -15,11 +15,14 @@ import { whyRefused } from "../text.ts"
 import type { EmbedOptions } from "./address.ts"
 import { restoreInterface, type Session } from "./snapshot.ts"
 
-/** Opens what the options specify, or the session of the previous frame. Returns the function that resets the embed. */
+/**
+ * Opens the simulated cluster (the world) that the options specify, or restores `session`, which an earlier, unloaded
+ * frame saved. Returns the function that resets the embed.
+ */
 export function openFromOptions(engine: EngineHandle, options: EmbedOptions, session?: Session): () => void {
   const { seed, manifest, link, recording, lesson, scenario } = options
   let restoring = session
-  /** Whether a world has booted and is still fast-forwarding to its start. */
+  /** Whether a world has booted and is still fast-forwarding to the time at which the user first sees it. */
   let isStarting = false
   let isNew = true
   /** The latest save, in memory only. An embed stores nothing, but resumes from this if its engine hangs. */
@@ -36,14 +39,16 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
     if (response.type === "booted") {
       isStarting = true
       savedClusters.setState({ until: response.until })
-      // A world that is resumed after a failure already has the manifest.
+      // Only a new world gets the manifest. One that is restored from a session or resumed after a failure already has
+      // it.
       isNew = !restoring && (response.until === undefined || (link ?? recording) !== undefined)
       if (isNew) lastSave = undefined
       // Pause, so that the manifest is applied at the same instant on every load and its Pods get the same names.
       if (manifest !== undefined && isNew) pace(false, 1)
     }
     if (response.type === "replaced") {
-      // If the engine hung during a replay, it might hang there again.
+      // The engine hung and was replaced. If it was replaying a recording (`until` is set), open an empty cluster,
+      // because the same replay might hang again.
       const { until } = savedClusters.getState()
       savedClusters.setState({ until: undefined })
       if (until !== undefined) return openEmpty(options)
@@ -78,7 +83,8 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
 }
 
 /**
- * Starts a lesson or scenario. If it cannot be opened, the embed still shows a cluster and the list of available ones.
+ * Starts a lesson or scenario. If it cannot be opened, the embed still shows a cluster and lists the available lessons
+ * and scenarios.
  */
 async function openContent(options: EmbedOptions): Promise<void> {
   showTab("lesson")
@@ -86,7 +92,8 @@ async function openContent(options: EmbedOptions): Promise<void> {
   if (message === undefined) return
   continueWithoutContent(options, message)
   await worldOpens()
-  // The errors of a scenario's text are already listed in its pane.
+  // A `scenario` with a line break is a scenario's text, not a name. Its errors are already listed in its pane, so show
+  // no other message.
   if (!options.scenario?.includes("\n")) refuse({ message })
 }
 
@@ -123,8 +130,8 @@ export function enqueue(action: () => Promise<unknown>): void {
 export function seekTo(engine: EngineHandle, at: Micros): void {
   enqueue(() => {
     engine.send({ type: "seek", at, beyond: true })
-    // Requests are handled in order, so this response means that the seek has started. Later actions wait until it
-    // arrives.
+    // Wait for a save only to know that the seek has started, since the engine handles requests in order. Later
+    // commands stay queued until then.
     return save()
   })
 }

@@ -39,8 +39,9 @@ import type { DiagramRequest } from "../../protocol/diagram.ts"
 import { laptopFiles, updateFiles } from "./laptop-files.ts"
 
 /**
- * The page's connection to its engine. Frames update the world store; data that only the canvas needs goes to `traffic`
- * and `clock`.
+ * The page's connection to the simulation engine in the worker. The engine sends frames, which are the changes since
+ * the previous frame. They update `world`, the store with the simulated cluster's state. Only the canvas needs the
+ * messages in flight, which go to `traffic`, and the smoothed time, which goes to `clock`.
  */
 export const traffic = new Traffic()
 export const clock = new ModelClock()
@@ -60,7 +61,7 @@ const inputRequests: ReadonlySet<WorkerRequest["type"]> = new Set([
   "downloaded",
 ])
 let handle: EngineHandle | undefined
-/** The keys that components watch, in addition to those of the selection. */
+/** The keys of the objects and logs that React components watch, in addition to those of the selection. */
 const watches = new Set<{ readonly keys: readonly string[] }>()
 let watched: readonly string[] = []
 let diagram: DiagramRequest | undefined
@@ -72,7 +73,8 @@ const frameScheduler = new FrameScheduler(() => {
 settings.subscribe(() => frameScheduler.soon())
 
 /**
- * Listens to the engine and starts requesting frames. Every request triggers a frame, so that its effect shows at once.
+ * Listens to the engine and starts requesting frames. Every request that the page sends to the engine also schedules a
+ * frame, so that its effect shows at once.
  */
 export function connect(engine: EngineHandle): void {
   engine.listen(onMessage)
@@ -88,8 +90,8 @@ export function connect(engine: EngineHandle): void {
 }
 
 /**
- * Replaces the open world with a new one. An invalid topology is refused, and the world stays. `start` is the initial
- * fast-forward.
+ * Replaces the open simulation (the world) with a new one. If the topology is invalid, the engine refuses it and keeps
+ * the open one. `start` is the initial fast-forward.
  */
 export const openWorld = (seed: number, topology: JsonObject, start?: FastForward): void =>
   handle?.send({ type: "boot", seed, topology, ...(start && { start }) })
@@ -111,13 +113,13 @@ export function pace(playing: boolean, speed: number): void {
   handle?.send({ type: "pace", playing, speed })
 }
 
-/** Toggles playback. It also stops a skip. */
+/** Toggles playback. During a fast-forward (`skipping`), it pauses. */
 export function togglePlaying(): void {
   const { playing, skipping, speed } = world.getState()
   pace(!playing && !skipping, speed)
 }
 
-/** Changes the speed by this many steps of the scale; negative is slower. */
+/** Moves the playback speed by `steps` positions in the list of selectable speeds; negative is slower. */
 export const accelerate = (steps: number): void =>
   pace(world.getState().playing, speedAway(world.getState().speed, steps))
 
@@ -125,7 +127,9 @@ export const accelerate = (steps: number): void =>
 export const seek = (at: Micros, branch?: number): void =>
   handle?.send({ type: "seek", at, ...(branch === undefined ? {} : { branch }) })
 
-/** Starts a branch at the current time, without the later inputs. */
+/**
+ * Starts a new branch of the history at the current time. It leaves out the inputs that were recorded after that time.
+ */
 export const fork = (name?: string): void => handle?.send({ type: "fork", ...(name === undefined ? {} : { name }) })
 
 export const renameBranch = (branch: number, name: string): void => handle?.send({ type: "branch/name", branch, name })
@@ -136,7 +140,10 @@ export const deleteBranch = (branch: number): void => handle?.send({ type: "bran
 export const compare = async (branch: number): Promise<Compared | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "compare", id, branch }))
 
-/** Measures failure impact in a copy of the current state. Undefined if the world closes first. */
+/**
+ * Tests what still works, now or while a component is down, in a copy of the current state. Undefined if the world
+ * closes first.
+ */
 export const measureFailureImpact = async (
   of: FailureImpactRequest["of"],
   more: Pick<FailureImpactRequest, "address" | "component"> = {},
@@ -147,14 +154,20 @@ export const step = (): void => handle?.send({ type: "step" })
 
 export const skip = (to: "interesting" | "busy"): void => handle?.send({ type: "skip", to })
 
-/** Performs an action and follows its effects. Traffic is not followed, because it repeats for as long as it runs. */
+/**
+ * Performs an action and follows its effects, which shows each resulting message in slow motion. A `traffic/` action is
+ * not followed, because its requests repeat for as long as it runs.
+ */
 export const act = (action: Action): void =>
   handle?.send({ type: "act", action, follow: !action.type.startsWith("traffic/") })
 
 /** Starts or stops following the last action hop by hop. */
 export const follow = (on: boolean): void => handle?.send({ type: "follow", on })
 
-/** Runs a command on the laptop as the learner, recorded and followed. Undefined if the world closes first. */
+/**
+ * Runs a command on the learner's simulated laptop. It is recorded, and by default its effects are followed in slow
+ * motion. Undefined if the world closes first.
+ */
 export const run = async (
   line: string,
   stdin?: string,
@@ -166,10 +179,12 @@ export const run = async (
 export const startLine = (line: string, options: RunOptions, onMessage: OutputListener): string =>
   handle ? pendingRequests.start(handle, line, options, onMessage) : ""
 
-/** A unique name for a shell. */
+/** Returns a unique name for a shell session. */
 export const newName = (): string => pendingRequests.name()
 
-/** Sends input to a running command: typed text, Ctrl-C, Ctrl-D, or the result of an edit or download. */
+/**
+ * Sends input to a running command: text that the user enters, Ctrl-C, Ctrl-D, or the result of an edit or download.
+ */
 export const sendToCommand = (
   request: Extract<WorkerRequest, { type: "type" | "interrupt" | "eof" | "edited" | "downloaded" }>,
 ): void => handle?.send(request)
@@ -192,7 +207,10 @@ export const peek = async (line: string): Promise<Peeked | undefined> =>
 export const evaluate = async (expressions: readonly string[]): Promise<Evaluated | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "evaluate", id, expressions }))
 
-/** Runs until an expression is true, for `within` at most. Runs at `speed`, or else at full speed. */
+/**
+ * Runs the simulation until the expression `when` is true, for at most `within` of simulated time. If `speed` is
+ * undefined, it runs at full speed.
+ */
 export const until = async (when: string, within: Micros, speed?: number): Promise<Reached | undefined> =>
   handle &&
   pendingRequests.request(handle, (id) => ({
@@ -218,7 +236,10 @@ export const readLesson = async (files: Files, language: string): Promise<Lesson
 export const readScenario = async (text: string, files: Files): Promise<ScenarioRead | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "scenario/read", id, text, files }))
 
-/** A drill's parsed debrief, and the commands in a recording. */
+/**
+ * Has the engine parse the Markdown that is shown after a troubleshooting drill (its debrief), and list the commands in
+ * the recording `saved`.
+ */
 export const readDebrief = async (markdown: string, saved: Saved): Promise<Debriefed | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "scenario/debrief", id, markdown, saved }))
 
@@ -230,7 +251,7 @@ export const listFaults = async (): Promise<FaultsListed | undefined> =>
 export const save = async (snapshotKey?: string): Promise<Saved | undefined> =>
   handle && (await pendingRequests.request(handle, (id) => ({ type: "save", id, snapshotKey })))?.saved
 
-/** The file that a student hands in; undefined outside an exam. */
+/** The result file that a student submits for an exam; undefined outside an exam. */
 export const examResult = async (): Promise<ExamResult | undefined> =>
   handle && (await pendingRequests.request(handle, (id) => ({ type: "result", id })))?.result
 
@@ -238,7 +259,10 @@ export const examResult = async (): Promise<ExamResult | undefined> =>
 export const writeScenario = async (saved: Saved, from: Micros | undefined): Promise<ScenarioWritten | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "scenario/write", id, saved, from }))
 
-/** Explains what caused something and what it is waiting for. Undefined if the world closes first. */
+/**
+ * Explains what caused the subject of `question`, and what that subject is waiting for. Undefined if the world closes
+ * first.
+ */
 export const why = async (question: Question): Promise<Explained | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "why", id, question }))
 
@@ -272,7 +296,7 @@ function onMessage(response: WorkerResponse): void {
     case "frame":
       return applyFrame(response)
     case "output":
-      // More output may be queued.
+      // Request another frame, because the engine may have more output queued.
       frameScheduler.soon()
       return pendingRequests.receive(response)
     case "checked":
@@ -300,7 +324,7 @@ function onMessage(response: WorkerResponse): void {
       return world.setState({ booted: undefined, playing: false, skipping: false })
     case "refused":
       if (response.id !== undefined) pendingRequests.refused(response.id)
-      // These refusals are reported by the code that made the request.
+      // A failure to open, compare or share is reported by the code that made the request.
       if (response.unopened || response.compared || response.shared) return
       if (response.run !== undefined)
         pendingRequests.receive({
@@ -329,7 +353,8 @@ function applyFrame(frame: Frame): void {
     frame.following.on ? frame.following.until : undefined,
   )
   const before = world.getState()
-  // After a rewind or a branch switch, the messages in flight were never sent.
+  // After a rewind or a branch switch, drop the messages in flight, because they do not belong to the history now
+  // shown.
   if (frame.now < before.now || frame.branch !== before.branch) traffic.clear()
   const hops = isBooting(before) ? [] : shownHops(frame.hops, settings.getState().hiddenPackets)
   traffic.take(hops, frame.now, wallMillis)

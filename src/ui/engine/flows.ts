@@ -1,11 +1,14 @@
 import type { FlowView, SpanView, TrafficView } from "../../protocol/traffic.ts"
 
-/** Simulated user traffic by flow, with all spans received so far. */
+/**
+ * The simulated users' traffic, by the ID of each stream of requests (a flow). Each has the spans, or results per time
+ * interval, received so far.
+ */
 export type Flows = ReadonlyMap<string, FlowView>
 
 export const noFlows: Flows = new Map()
 
-/** Roughly the number of spans that the engine retains. */
+/** The most spans kept for one flow. It is roughly the number that the engine retains. */
 const spansMax = 12_000
 
 /** Applies a frame's traffic changes. Returns the same map if there are none. */

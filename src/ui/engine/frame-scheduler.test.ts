@@ -37,7 +37,7 @@ test("waits before requesting another animation frame while idle", () => {
   expect(poll).toHaveBeenCalledTimes(2)
 })
 
-test("polls a booting cluster less often, but immediately on request", () => {
+test("polls a booting cluster less often, but on the next animation frame if requested", () => {
   const scheduler = new FrameScheduler(vi.fn(), () => ({ ...realTime, now: seconds(1), skipping: true }))
   scheduler.soon()
   runAnimationFrame()

@@ -9,7 +9,10 @@ const activePolls = 10
 const routineMillis = 250
 /** A paused world changes only on request. */
 const pausedMillis = 1_000
-/** A new cluster's first minute takes about a second, and drawing each step of it would take longer than that. */
+/**
+ * The polling interval while a new cluster boots. Simulating its first minute takes about a second, and drawing each
+ * step of it would take longer than that.
+ */
 const bootMillis = 600
 
 export type Playback = Pick<World, "now" | "playing" | "skipping" | "speed">

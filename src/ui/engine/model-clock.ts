@@ -1,6 +1,9 @@
 import { micros, seconds, type Micros } from "../../base/time.ts"
 
-/** Frames normally arrive with each animation frame. A longer gap is a stall, and the clock stops extrapolating. */
+/**
+ * The longest wall time over which the clock extrapolates. The engine's updates (frames) normally arrive with each
+ * animation frame, so a longer gap is a stall.
+ */
 const gapMillisMax = 100
 
 interface Sample {
@@ -13,25 +16,26 @@ interface Sample {
 }
 
 /**
- * Extrapolates simulated time between frames from the last speed, so that slow motion is smooth. It never overshoots a
- * pause, or goes backwards at a steady speed.
+ * Extrapolates simulated time between frames from the last speed, so that slow motion is smooth. While the simulation
+ * is paused it shows the exact time, and at a steady speed it never goes backwards.
  */
 export class ModelClock {
   #sample: Sample = { now: micros(0), running: false, pace: 0, wallMillis: 0, until: 0 }
   #shown = 0
 
   /**
-   * Syncs to a frame. `pace` is in simulated seconds per wall second, and `until` is the time of the next followed
-   * event.
+   * Syncs the clock to a frame. `pace` is in simulated seconds per real second. While an action is followed in slow
+   * motion, `until` is the time of its next event, which the clock must not pass.
    */
   set(now: Micros, running: boolean, pace: number, wallMillis: number, until = Infinity): void {
-    // After a drop from a high speed, the last estimate can be many seconds ahead.
+    // After a drop from a high speed, the extrapolated time can be many seconds ahead of the engine. In that case, move
+    // the clock back.
     const hasOvershot = this.#shown - now > Math.max(seconds(1), gapMillisMax * 1000 * pace)
     if (!running || now < this.#sample.now || hasOvershot) this.#shown = now
     this.#sample = { now, running, pace, wallMillis, until }
   }
 
-  /** Resets the clock for a new world. */
+  /** Resets the clock when another cluster is opened. */
   clear(): void {
     this.#sample = { now: micros(0), running: false, pace: 0, wallMillis: 0, until: 0 }
     this.#shown = 0

@@ -3,9 +3,9 @@ import { Table } from "../../base/table.ts"
 import type { Frame, PodView, ResourceView } from "../../protocol/protocol.ts"
 
 /**
- * The page's copy of the cluster's objects, sorted by key and indexed for components. Applying a frame costs only as
- * much as it changes. Untouched tables keep their identity, so a component that selects `podsOn.get("node-1")`
- * re-renders only for that node. Only {@link mergeChanged} modifies a table.
+ * The page's copy of the cluster's objects, sorted by key and indexed for React components. Applying an update from the
+ * engine (a frame) takes time in proportion to its changes. Untouched tables keep their identity, so a component that
+ * selects `podsOn.get("node-1")` re-renders only for that node. Only {@link mergeChanged} modifies a table.
  */
 export interface ObjectTables {
   readonly pods: Table<string, PodView>
@@ -14,9 +14,9 @@ export interface ObjectTables {
   readonly podsOn: Table<string, Table<string, PodView>>
   /** Pods and resources by the uid of their controller. */
   readonly ownedBy: Table<string, Table<string, PodView | ResourceView>>
-  /** Resources by plural: "deployments". */
+  /** Resources by the plural name of their kind, such as "deployments". */
   readonly ofPlural: Table<string, Table<string, ResourceView>>
-  /** The key of each uid. */
+  /** Object keys, by the object's UID. */
   readonly keyOf: Table<string, string>
 }
 
@@ -42,7 +42,9 @@ export function mergeChanged(tables: ObjectTables, frame: Pick<Frame, "pods" | "
   return draft.done()
 }
 
-/** Views are plain JSON, like everything that comes from a worker. */
+/**
+ * Compares two objects by value. The casts are safe because they are plain JSON, like everything that the engine sends.
+ */
 const same = (a: PodView | ResourceView | undefined, b: PodView | ResourceView): boolean =>
   a !== undefined && equalJson(a as unknown as Json, b as unknown as Json)
 

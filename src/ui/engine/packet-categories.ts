@@ -1,6 +1,9 @@
 import type { Hop } from "../../protocol/protocol.ts"
 
-/** The categories of messages. Probes stay on their node, so they are not network messages. */
+/**
+ * The categories of network messages that the user can hide in the diagram. There is none for the kubelet's probes,
+ * which never leave their node.
+ */
 export type PacketCategory = "api" | "heartbeats" | "dns" | "requests"
 export const packetCategories: readonly PacketCategory[] = ["api", "heartbeats", "dns", "requests"]
 
@@ -14,6 +17,6 @@ const categoryOfKind: Readonly<Record<string, PacketCategory>> = {
 export const categoryOfHop = ({ kind, heartbeat }: Pick<Hop, "kind" | "heartbeat">): PacketCategory =>
   heartbeat ? "heartbeats" : (categoryOfKind[kind] ?? "api")
 
-/** Filters out hidden categories, except for messages that the user's action caused. */
+/** Filters out the messages (hops) in hidden categories, except those that the user's action caused. */
 export const shownHops = (hops: readonly Hop[], hidden: readonly PacketCategory[]): readonly Hop[] =>
   hidden.length === 0 ? hops : hops.filter((hop) => hop.followed || !hidden.includes(categoryOfHop(hop)))

@@ -26,12 +26,17 @@ export interface CommandResult {
   readonly line: string
   readonly stdout: string
   readonly stderr: string
-  /** The result of each input document, by index: the server's error Status, or null. */
+  /**
+   * For each YAML document in the command's input, its index and the API server's error Status, or null if it
+   * succeeded.
+   */
   readonly documents: readonly Extract<TerminalOutput, { type: "terminal/document" }>[]
   readonly exit: number
 }
 
-/** Receives a command's output and its end. Called with undefined if the world closes first. */
+/**
+ * Receives a command's output and its exit. Called with undefined if the simulated cluster (the world) is closed first.
+ */
 export type OutputListener = (output: TerminalOutput | undefined) => void
 
 /** Options for running a command. `shell` and `host` name the session and the machine, by default the laptop. */
@@ -64,7 +69,10 @@ type Reply = Replies[keyof Replies]
 /** Tracks the page's pending requests to the engine by ID, and its running commands. */
 export class PendingRequests {
   #next = 1
-  /** A prefix unique to this page load, so that replayed output of earlier loads matches no command here. */
+  /**
+   * A prefix for command IDs that is unique to this page load. A replay repeats the output of commands from earlier
+   * loads, whose IDs must not match any command here.
+   */
   readonly #pageLoadId = randomId().slice(0, 8)
   readonly #running = new Map<string, OutputListener>()
   readonly #pending = new Map<number, { readonly ofWorld: boolean; readonly end: (reply: Reply | undefined) => void }>()
@@ -124,8 +132,8 @@ export class PendingRequests {
   }
 
   /**
-   * Ends pending requests because the world was replaced or stopped. Saves are still answered, and lesson requests need
-   * no world.
+   * Ends running commands and pending requests because the world was replaced or has failed. Save requests stay pending
+   * because the engine still answers them. Lesson and scenario requests stay pending because they need no world.
    */
   abandon(): void {
     this.#abandon(({ ofWorld }) => ofWorld)
@@ -153,7 +161,8 @@ export class PendingRequests {
   #take(output: TerminalOutput): void {
     const listener = this.#running.get(output.run)
     if (output.type === "terminal/end") this.#running.delete(output.run)
-    // Its background jobs may print more, but the command itself cannot end again.
+    // Keep listening if the command left background jobs, which may print more. The listener is not passed `undefined`
+    // later, because the command has already ended.
     if (output.type === "terminal/end" && output.jobs)
       this.#running.set(output.run, (later) => later && listener?.(later))
     listener?.(output)

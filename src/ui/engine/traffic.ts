@@ -1,6 +1,6 @@
 import type { Hop } from "../../protocol/protocol.ts"
 
-/** How long a finished hop stays highlighted, in wall time. */
+/** How long a link stays highlighted after a message (a hop) has arrived over it, in wall time. */
 export const traceMillis = 300
 
 const flyingMax = 2_000
@@ -9,7 +9,7 @@ const flyingMax = 2_000
 export interface Trace {
   readonly from: string
   readonly to: string
-  /** Wall time of the last hop that ended here. */
+  /** The wall time at which the last hop over this link arrived. */
   litAt: number
   /** The number of hops since the highlight last faded. */
   count: number
@@ -25,7 +25,10 @@ export class Traffic {
   flying: readonly Hop[] = []
   readonly traces = new Map<string, Trace>()
 
-  /** Adds the hops of a frame at simulated time `now`. */
+  /**
+   * Adds the hops from an engine update at simulated time `now`. Hops that have arrived by then become traces, and
+   * faded traces are removed.
+   */
   take(hops: readonly Hop[], now: number, wallMillis: number): void {
     const all = hops.length === 0 ? this.flying : [...this.flying, ...hops]
     const ended = all.filter(({ arrivesAt }) => arrivesAt <= now)

@@ -10,7 +10,10 @@ import { mergeFlows, noFlows, type Flows } from "./flows.ts"
 import { mergeChanged, noObjects, type ObjectTables } from "./objects.ts"
 import { mergeDiagram, mergeOtherBranch, type Scene } from "./diagram.ts"
 
-/** The page's view of the world, merged from the changes in each frame. Only the engine derives facts from it. */
+/**
+ * The page's copy of the simulation's state (the world). It is built by merging frames, the updates that the engine's
+ * worker sends. The page computes no Kubernetes facts from it; the engine does that.
+ */
 export interface World extends ObjectTables {
   readonly booted: Booted | undefined
   readonly failed: Failed | undefined
@@ -30,28 +33,33 @@ export interface World extends ObjectTables {
   readonly nodes: ReadonlyMap<string, NodeView>
   /** The watched objects. A value is undefined if the object does not exist. */
   readonly objects: ReadonlyMap<string, JsonObject | undefined>
-  /** The current branch's event lines, oldest first. After a rewind, some of them are in the future. */
+  /**
+   * The event log of the history's current branch, oldest first. After a rewind, some of its lines are in the future.
+   */
   readonly lines: readonly EventLogLine[]
-  /** Lines that get a mark on the timeline; they are kept longer. */
+  /**
+   * The log lines that get a marker on the timeline (those flagged `interesting`). They are kept after `lines` has
+   * dropped them.
+   */
   readonly marks: readonly EventLogLine[]
-  /** The current branch, and how far it has run. */
+  /** `branch` is the ID of the history's current branch, and `end` is the latest time that it has reached. */
   readonly branch: number
   readonly end: Micros
   readonly timeline: TimelineView | undefined
-  /** Simulated user traffic, by flow. */
+  /** The simulated users' traffic, by the ID of each stream of requests. */
   readonly traffic: Flows
-  /** The facts that the visible view of the diagram asked for. */
+  /** The data that the engine computed for the diagram view that is open. */
   readonly diagram: Scene["diagram"]
   /** The branch that is shown beside the current one. */
   readonly otherBranch: Scene | undefined
-  /** The scenario run, without what is hidden from the player. */
+  /** The state of the running scenario, without the parts that are hidden from the user. */
   readonly scenarioRun: ScenarioRunView | undefined
   readonly exam: Frame["exam"]
-  /** The marks of other branches, as of when the page last showed them. */
+  /** The timeline markers (`marks`) of other branches, as of when the page last showed each branch. */
   readonly marksByBranch: ReadonlyMap<number, readonly EventLogLine[]>
 }
 
-/** The most event lines shown. Rewinding shows older ones. */
+/** The most lines of the event log that are shown. Rewinding shows older ones. */
 export const linesMax = 500
 /** The most lines retained, so that there are lines to show after a rewind. */
 const linesKept = 4_000
@@ -85,7 +93,7 @@ const emptyWorld: World = {
   marksByBranch: new Map(),
 }
 
-/** The view of a world that has just been opened. */
+/** The state of a world that has just been opened. */
 export const newWorld = (booted: Booted): World => ({ ...emptyWorld, booted })
 
 export const world = createStore<World>()(() => emptyWorld)
@@ -97,7 +105,10 @@ export const refuse = ({ message, next }: { readonly message: string; readonly n
 /** Subscribes a component to a slice of the world. */
 export const useWorld = <T>(select: (state: World) => T): T => useStore(world, select)
 
-/** Resolves once the page has a world. Right after loading it is still opening, and earlier requests would be lost. */
+/**
+ * Resolves once the page has a world. Right after the page loads, the world is still opening, and requests sent before
+ * it is open would be lost.
+ */
 export const worldOpens = (): Promise<void> =>
   new Promise((resolve) => {
     if (world.getState().booted) return resolve()
@@ -150,7 +161,10 @@ export const onlyTimePassed = (before: World, after: World): boolean =>
 
 const noLines: readonly EventLogLine[] = []
 
-/** Appends lines. Those that a scenario reveals late are sorted into place. */
+/**
+ * Appends log lines, keeping the last `most`. A scenario can reveal a line long after it happened, so the result is
+ * sorted by time if necessary.
+ */
 function appendLines(
   existing: readonly EventLogLine[],
   fresh: readonly EventLogLine[],
@@ -204,7 +218,10 @@ function mergeNamed<T extends HostView | NodeView>(
   return merged
 }
 
-/** Views are plain JSON, like everything that comes from a worker. */
+/**
+ * Compares two views by value. The casts are safe because views are plain JSON, like everything that comes from the
+ * worker.
+ */
 const same = (a: HostView | NodeView | undefined, b: HostView | NodeView): boolean =>
   a !== undefined && equalJson(a as unknown as Json, b as unknown as Json)
 

@@ -21,7 +21,7 @@ import { syncTheme } from "../state/theme.ts"
 
 const defaultSeed = 1
 
-/** Renders the page at once, while the engine boots its world. */
+/** Renders the page at once, while the engine boots the simulated cluster. */
 export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | undefined> = claimCluster()): void {
   const root = document.getElementById("root")
   if (!root) throw new Error("index.html has no element with the id root")
@@ -29,12 +29,14 @@ export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | 
   startMessages()
   document.documentElement.lang = setLanguage(navigator.language)
   syncTheme()
-  // In a shorter window the terminal would leave no room for the diagram.
+  // On a small screen, start with the terminal tab open, unless the window is so short that the terminal would leave no
+  // room for the diagram.
   if (matchMedia("(min-height: 560px)").matches) settings.setState({ sheet: "terminal" })
   showView(new URLSearchParams(location.search).get("view"))
   listenForShortcuts()
   connect(engine)
-  // The other parts of the page would compete for the CPU with the lesson that is starting.
+  // Prefetch the lazily loaded components only after the initial lesson or scenario has opened, because they would
+  // compete with it for the CPU.
   void openInitialContent(isNewcomer(), startAutosave(engine, defaultSeed, claimed)).finally(prefetchComponents)
   enableOffline()
   createRoot(root).render(

@@ -31,7 +31,8 @@ export function Palette() {
   const [confirming, setConfirming] = useState<Entry>()
   const chosen = useRef<Entry>(undefined)
   const texts = useContentEntries(t)
-  // Computed once, so that entries do not move while the user is choosing.
+  // Subscribe only to whether any machine exists, not to the machines themselves. The targets are then computed once,
+  // and entries do not move while the user is choosing.
   const isThere = useWorld(({ hosts }) => hosts.size > 0)
   const targets = useMemo(() => (isThere ? targetsOf(t) : []), [t, isThere])
   const entries = useMemo(
@@ -219,7 +220,7 @@ function useContentEntries(t: Text): readonly Entry[] {
   }, [t, library, clusters, here])
 }
 
-/** The machines, with their processes, and all objects. */
+/** The targets of the palette's actions: the machines, with their processes, and the API objects. */
 function targetsOf(t: Text): readonly Target[] {
   const { hosts, nodes, pods, resources } = world.getState()
   const details = (key: string): Entry => ({

@@ -83,7 +83,10 @@ function Reasons({ object }: { readonly object: JsonObject }) {
   )
 }
 
-/** The condition types that report a problem when True. All others report one when they are not. */
+/**
+ * The condition types that report a problem when their status is True. Any other type is taken to report a problem when
+ * its status is not True.
+ */
 const negativeConditions: readonly string[] = ["ReplicaFailure", "DisruptionTarget"]
 const reportsProblem = (condition: JsonObject): boolean =>
   (textAt(condition, "status") === "True") === negativeConditions.includes(textAt(condition, "type"))
@@ -162,7 +165,7 @@ function Labels({ labels }: { readonly labels: Readonly<Record<string, string>> 
   )
 }
 
-/** The most items listed for one owner or Service. The explorer has the rest. */
+/** The most items in one list of owned objects, endpoints or event log lines. */
 const listedMax = 30
 
 function OwnedObjects({ uid }: { readonly uid: string }) {
@@ -255,7 +258,7 @@ function Conditions({ id, object }: { readonly id: string; readonly object: Json
 function ObjectEvents({ id }: { readonly id: string }) {
   const t = useText()
   const all = useWorld(({ lines }) => lines)
-  // After a rewind, the store still has the later lines.
+  // After a rewind, the store still has the lines from later times, which must not be shown.
   const until = useWorld(({ now, end }) => (now < end ? now : Infinity))
   const lines = all
     .filter(({ subject, at }) => subject === id && at <= until)

@@ -35,7 +35,10 @@ import { lockCluster, newId } from "./tab-lock.ts"
 import { dropUnwritten, keepUnwritten } from "./unwritten.ts"
 import { diagramView, showView } from "../diagram/view.ts"
 
-/** A world that is being opened. The outcome decides which cluster is saved under which ID. */
+/**
+ * A cluster that the engine has been asked to open. It is saved under `id` only if opening succeeds; otherwise the
+ * cluster that was open keeps its own ID.
+ */
 interface PendingOpen {
   readonly source: Source
   readonly id: string
@@ -47,7 +50,7 @@ interface PendingOpen {
 
 let engine: EngineHandle | undefined
 let pendingOpen: PendingOpen | undefined
-/** The ID of the cluster that this page started with, if that was a new one. */
+/** The ID of the cluster that this page started with, if that cluster had no recorded user actions (inputs) yet. */
 let first: string | undefined
 let profileOfFirst: Json = latestProfile
 let wasHidden = false
@@ -69,7 +72,8 @@ export async function startAutosave(
   const cluster = await claimed
   if (cluster) resume(cluster)
   else {
-    // No cluster is open yet, so the engine starts at once instead of waiting for the lock behind the first render.
+    // Boot the cluster before taking its lock, which keeps other browser tabs from opening it. The lock would be
+    // granted only after the first render. This order is safe because no other cluster is open yet.
     first = newId()
     savedClusters.setState({ id: first })
     openWorld(seed, {})
@@ -84,7 +88,7 @@ function resume(cluster: SavedCluster): void {
   const playing = readLastPosition(cluster.id)?.playing ?? true
   if (!isUntouchedSave(saved))
     return open({ source: { type: "saved", saved, snapshotKey: cluster.id }, id: cluster.id, playing, cluster })
-  // It has no inputs to replay, so boot it again and run to the saved time.
+  // The saved cluster has no inputs to replay, so boot it again and run to the saved time.
   first = cluster.id
   profileOfFirst = saved.topology["profile"] ?? firstProfile
   savedClusters.setState({ id: cluster.id })
@@ -108,7 +112,7 @@ export const isUntouched = (): boolean =>
   first === savedClusters.getState().id &&
   (world.getState().timeline?.branches ?? []).every(({ inputs }) => inputs === 0)
 
-/** Whether a lesson that asks for this topology can use the open cluster instead of starting another. */
+/** Whether a lesson or scenario that asks for this topology can use the open cluster instead of starting another. */
 export const canReuseCluster = (topology: JsonObject): boolean =>
   isUntouched() && equalJson(topology, { profile: profileOfFirst })
 
@@ -142,10 +146,10 @@ export async function deleteCluster(id: string): Promise<void> {
   await refresh()
 }
 
-/** Opens the text of a file as another cluster. */
+/** Opens the text of a recording file as a separate cluster. */
 export const openText = (text: string): void => open({ source: { type: "file", text }, id: newId(), playing: false })
 
-/** Requests a link to the current time and view. */
+/** Opens the Share dialog, and asks the engine for a link to the current time and view. */
 export function share(): void {
   const { selection, panel, hiddenNamespaces, lessonOpen } = settings.getState()
   savedClusters.setState({ shareOpen: true, shared: undefined })
@@ -162,8 +166,9 @@ export function share(): void {
 }
 
 /**
- * Saves the open cluster and returns its data. It is stored under the current ID, even if another world opens in the
- * meantime.
+ * Saves the open cluster and returns its data. It is stored under the ID that is current when this function is called,
+ * even if another cluster opens in the meantime. If a cluster is being opened at the time of the call, nothing is
+ * stored.
  */
 export async function saved(): Promise<Saved | undefined> {
   const { id } = savedClusters.getState()
@@ -227,7 +232,8 @@ function opened(response: Opened): void {
   savedClusters.setState({ until: undefined })
   applySharedView(response.view)
   const isOtherEngine = response.engine !== world.getState().booted?.engine
-  // After an upgrade, the user's own cluster needs a notice only if something turned out differently.
+  // Show a notice if the replay had different outcomes, or if a link or file came from another engine version. The
+  // user's own saved cluster gets no notice for a version change alone.
   if (response.differences?.length || (isOtherEngine && !pendingOpen?.cluster))
     savedClusters.setState(({ notice }) => ({ notice: { ...notice, ...replayNotice(response) } }))
   if (pendingOpen?.playing) pace(true, 1)
@@ -236,8 +242,8 @@ function opened(response: Opened): void {
 }
 
 /**
- * Handles a failure to open. The open cluster stays; if there is none, the previous one is reopened or a new one
- * starts.
+ * Handles a cluster that failed to open. If it came from this browser's storage, it becomes a backup. The open cluster
+ * stays open; if there is none, the previous one is reopened or a new one starts.
  */
 async function refused(message: string, cluster = pendingOpen?.cluster): Promise<void> {
   const { back } = pendingOpen?.notice ?? {}
@@ -258,7 +264,7 @@ async function recoverFromHang(): Promise<void> {
   const cluster = await clusterStore.find(id)
   if (pendingOpen?.cluster || until !== undefined)
     return refused(translateMessage("share>stoodStill"), pendingOpen?.cluster ?? cluster)
-  // Abandon the source that was still being read, and reopen the previous cluster.
+  // Abandon any link or file that was still being read, and reopen the previous cluster.
   pendingOpen = undefined
   return cluster ? restartFromSave(cluster.saved) : createCluster(1, {})
 }

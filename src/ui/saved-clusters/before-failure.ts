@@ -2,7 +2,10 @@ import { listAt, numberAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Failed } from "../../protocol/protocol.ts"
 
-/** An input this close to a failure may have caused it. Without one, the world is rewound by this much. */
+/**
+ * An input that came less than this long before an engine failure may have caused it. If there is no such input, the
+ * recording is rewound by this much.
+ */
 const nearMicros = 10_000_000
 
 /**

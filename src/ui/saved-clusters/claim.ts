@@ -6,7 +6,10 @@ import { isListable, ClusterStore, type SavedCluster } from "./cluster-store.ts"
 import { lockCluster, newId, previousClusterId } from "./tab-lock.ts"
 import { recoverUnwritten } from "./unwritten.ts"
 
-/** A tab's position when it closed. It is written synchronously, because the worker can no longer respond. */
+/**
+ * The branch, simulated time and playback state of a browser tab when it closed. It is written to localStorage
+ * synchronously, because a closing tab cannot wait for the worker to save.
+ */
 export interface LastPosition {
   readonly branch: number
   readonly now: Micros
@@ -16,15 +19,15 @@ export interface LastPosition {
 export const clusterStore = new ClusterStore()
 
 /**
- * Locks the cluster that this tab continues with: the one it had before a reload, or the most recent one that no tab
- * has open.
+ * Locks and returns the cluster that this tab continues with: the one that it had before a reload, or else the most
+ * recently saved one that no tab has open. Undefined if there is none.
  */
 export async function claimCluster(): Promise<SavedCluster | undefined> {
   await recoverUnwritten(clusterStore)
   const previousId = previousClusterId()
   const previous = previousId === undefined ? undefined : await clusterStore.find(previousId)
   if (previous && (await lockCluster(previous.id, true))) return previous
-  // A duplicated tab continues with a copy.
+  // If another tab holds the lock, this tab is a duplicate of that one, so it continues with a copy of the cluster.
   if (previous) {
     const copy = { ...previous, saved: resumed(previous), id: newId() }
     await lockCluster(copy.id)
@@ -64,7 +67,8 @@ export function resumed({ id, saved: session }: SavedCluster): Saved {
     return session
   const { hash: _, outcomes, ...rest } = session
   if (position.branch === session.branch && position.now === session.now) return session
-  // A finished command stays finished as time goes on; the state of the cluster does not.
+  // `outcomes` holds the results that a replay is compared with. At a later time on the same branch, the results of
+  // finished commands still apply but the cluster's state does not, so drop only `state`.
   const isLater = position.branch === session.branch && position.now > session.now
   return {
     ...rest,
@@ -77,7 +81,7 @@ export function resumed({ id, saved: session }: SavedCluster): Saved {
   }
 }
 
-/** Whether a cluster can reach this time before the user is likely to act. */
+/** Whether the saved time `now` is early enough for a rebooted cluster to reach it before the user is likely to act. */
 const isSoon = (now: unknown): boolean => typeof now === "number" && now < minutes(10)
 
 /**

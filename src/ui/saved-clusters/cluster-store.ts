@@ -12,7 +12,10 @@ export interface SavedCluster {
   readonly keptAt: number
 }
 
-/** Stored data that is only offered for download: a cluster before its migration, or one that cannot be opened. */
+/**
+ * Stored data that is only offered for download. An "original" is a cluster as it was before another version of the
+ * engine saved over it, and an "unreadable" one could not be opened.
+ */
 export interface Backup {
   readonly key: string
   readonly kind: "original" | "unreadable"
@@ -20,13 +23,13 @@ export interface Backup {
 }
 
 /**
- * The clusters saved in IndexedDB, or in memory where that fails. Only `remove` deletes anything. Entries may be
- * damaged or from another release: the engine validates them when they are opened.
+ * The clusters saved in IndexedDB, or in memory where that fails. A cluster leaves the list only through `remove` or
+ * `moveToBackup`. Entries may be damaged or from another release: the engine validates them when they are opened.
  */
 export class ClusterStore {
   /** Saves that have not reached IndexedDB. Written ones are not cached, because another tab may continue them. */
   readonly #memory = new Map<string, SavedCluster>()
-  /** Clusters whose stored entry needs no further backup. */
+  /** The IDs of the clusters that `backUpOriginal` has already checked during this page load. */
   readonly #backedUp = new Set<string>()
   #store: UseStore | undefined
   /** Whether IndexedDB has worked so far. */
@@ -80,7 +83,7 @@ export class ClusterStore {
     })
   }
 
-  /** Deletes a cluster and its originals, at the user's request. */
+  /** Deletes a cluster and its "original" backups, at the user's request. */
   async remove(id: string): Promise<void> {
     this.#memory.delete(id)
     await this.#try(async (store) => {
@@ -116,7 +119,7 @@ export class ClusterStore {
   }
 }
 
-/** Copies an entry before another engine overwrites it for the first time. */
+/** Backs up a stored cluster before a different engine version or save format overwrites it for the first time. */
 async function backUpOriginal({ id, saved }: SavedCluster, store: UseStore): Promise<void> {
   const original: unknown = await get(id, store)
   const before = asSavedCluster(original)?.saved

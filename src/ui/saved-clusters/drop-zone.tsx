@@ -8,10 +8,11 @@ import { dropItems, importFiles } from "../editor/files/import.ts"
 
 /** A single JSON file is a recording or a backup, unless it holds a Kubernetes object. */
 async function openDropped({ files, items }: DataTransfer): Promise<void> {
-  // A served cluster cannot be replaced, so every file is taken for a manifest.
+  // A cluster run by `orrery serve` cannot be replaced by a recording, so treat every file as a manifest.
   if (isLive) return dropItems(items)
   const dropped = [...files].map((each) => ({ name: each.name, file: each }))
-  // Several exam results go to the grade sheet. A single one continues that exam.
+  // If several files include an exam result, add them all to the grade sheet. A single result file is opened below as a
+  // recording, which continues that exam.
   if (dropped.length > 1 && dropped.some(({ name }) => /\.result\b.*\.json$/.test(name)))
     return (await import("../grading/actions.ts")).addFiles(dropped)
   const [file] = files
@@ -52,7 +53,8 @@ export function DropZone() {
     }
     addEventListener("dragover", drag)
     addEventListener("dragleave", end)
-    // The editor stops the drops that it handles itself.
+    // Hide the overlay in the capture phase, because the editor stops the propagation of the drops that it handles
+    // itself.
     addEventListener("drop", end, true)
     addEventListener("drop", drop)
     return () => {

@@ -15,13 +15,18 @@ export function restartBeforeFailure(failed: Failed): void {
   startAgain({ type: "file", text: JSON.stringify(before) }, "restarted", clockText(epochMicros, before.now as Micros))
 }
 
-/** Replays the failed cluster with all its inputs and branches, for a failure that may not recur. */
+/**
+ * Replays the failed cluster with all its inputs and branches. This is for a failure that may not recur, such as a
+ * failed download.
+ */
 export async function tryAgain(): Promise<void> {
   const saved = await save()
   if (!saved) return
-  // These describe the cluster in the middle of the event that failed.
+  // Leave out `hash` and `outcomes`, which a replay is compared with. They describe the cluster in the middle of the
+  // event that failed.
   const { hash: _hash, outcomes: _outcomes, ...replayable } = saved
-  // A cluster that failed while it was loading ends up as it would have without the failure.
+  // Resume playback after the replay. If the cluster failed while it was still being opened (`until` is set), leave it
+  // playing or paused as that opening would have.
   if (savedClusters.getState().until === undefined) playWhenLoaded(world.getState().speed)
   openSource({ type: "saved", saved: replayable })
 }

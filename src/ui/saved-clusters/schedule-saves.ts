@@ -55,6 +55,9 @@ export function saveAfterInputs(save: () => Promise<unknown>): void {
   onInput(saveNow)
 }
 
-/** A fingerprint of the branches and their input counts, to detect new actions. */
+/**
+ * A fingerprint of the branches' IDs, names and input counts. It changes when the user acts on the cluster or edits a
+ * branch.
+ */
 const inputFingerprint = ({ timeline }: Pick<World, "timeline">): string =>
   (timeline?.branches ?? []).map(({ id, name, inputs }) => `${id} ${name} ${inputs}`).join()

@@ -3,7 +3,11 @@ import { useStore } from "zustand"
 import type { Micros } from "../../base/time.ts"
 import type { SavedCluster } from "./cluster-store.ts"
 
-/** A one-time notice about saving, opening or sharing. */
+/**
+ * A one-time notice about saving, opening or sharing. `say` names its text under `share>notice` in the message
+ * catalogue, and `values` fills in that text. For example, "memory" means that clusters are kept only in memory,
+ * "another_…" that another engine version made the recording, and "stoodStill" that the engine hung.
+ */
 export interface Notice {
   readonly say:
     | "unreadable"
@@ -35,7 +39,7 @@ interface SavedClustersState {
   readonly notice: Notice | undefined
   /** Whether the browser has refused persistent storage. */
   readonly isEvictable: boolean
-  /** The target time, while a saved world is being replayed. */
+  /** While a saved cluster is being replayed, the simulated time that the replay must reach. */
   readonly until: Micros | undefined
   /** Whether a lesson, drill or exam is waiting for its cluster to boot. */
   readonly isAwaitingStart: boolean

@@ -2,7 +2,7 @@ import { isEmbedded } from "../state/is-embedded.ts"
 import { randomId } from "../platform/random-id.ts"
 import { broadcastLock } from "../platform/broadcast-lock.ts"
 
-/** After a reload, the previous page may still hold this tab's lock briefly. */
+/** How long to wait for a cluster's lock. After a reload, this tab's previous page may still hold it briefly. */
 const lockTimeoutMillis = 1_500
 const sessionKey = "orrery.cluster"
 
@@ -22,8 +22,9 @@ export function previousClusterId(): string | undefined {
 }
 
 /**
- * Locks a cluster for this tab, so that no two tabs continue the same one. Returns false if another tab holds it.
- * `waits` waits briefly, since the holder may be this tab's previous page. An embed saves nothing and needs no lock.
+ * Locks a cluster for this tab, so that no two tabs continue the same one. Returns false if another tab holds it. If
+ * `waits` is set, it waits briefly for the lock, since the holder may be this tab's previous page. An embed saves
+ * nothing and needs no lock.
  */
 export async function lockCluster(id: string, waits = false): Promise<boolean> {
   if (isEmbedded) return true

@@ -28,7 +28,10 @@ export interface Settings {
   readonly theme: Theme
   /** Whether single-key shortcuts, without Ctrl or Alt, are enabled. */
   readonly singleKeys: boolean
-  /** Whether the terminal's screen reader mode is on, and whether its commands are followed in slow motion. */
+  /**
+   * `screenReader` turns on the terminal's screen reader mode. `followLines` shows the effects of each terminal command
+   * in slow motion.
+   */
   readonly screenReader: boolean
   readonly followLines: boolean
   readonly panelOpen: boolean
@@ -36,9 +39,15 @@ export interface Settings {
   readonly lessonOpen: boolean
   /** Whether the editor, while it is shown, also takes the space of the diagram and the bottom panel. */
   readonly editorMaximized: boolean
-  /** The width of the lesson and of the panel, and the height of the dock, in pixels. */
+  /**
+   * In pixels, the width of the lesson pane and of the side panel, and the height of the dock (the pane below the
+   * diagram).
+   */
   readonly sizes: Readonly<Record<SizedPane, number>>
-  /** The active tab of the side panel, of the dock, and of the compact layout. */
+  /**
+   * The active tab of the side panel (`panel`), of the pane below the diagram (`dock`), and of the compact layout's
+   * only pane (`sheet`).
+   */
   readonly panel: Tab
   readonly dock: Tab
   readonly sheet: Tab
@@ -49,15 +58,15 @@ export interface Settings {
   readonly selection: string | undefined
   /** The "why?" question shown in place of the inspector; "nothing" if it was asked without a selection. */
   readonly whyQuestion: WhyQuestion | "nothing" | undefined
-  /** The namespaces hidden from the diagram. */
+  /** The namespaces hidden from the diagram, the object list and the event log. */
   readonly hiddenNamespaces: readonly string[]
   /** The message categories hidden from the diagram. */
   readonly hiddenPackets: readonly PacketCategory[]
   /** The search text. Objects whose names lack it are dimmed. */
   readonly search: string
-  /** The open dialog. */
+  /** The open dialog. "fresh" is the New cluster dialog. */
   readonly open: "help" | "glossary" | "palette" | "fresh" | undefined
-  /** Whether the list of branches is open. */
+  /** Whether the list of the history's branches is open. */
   readonly branchesOpen: boolean
 }
 
@@ -87,7 +96,7 @@ const defaults: Settings = {
   sheet: "events",
   selection: undefined,
   whyQuestion: undefined,
-  // The cluster's own components are hidden at first.
+  // The namespace of the cluster's own components is hidden at first.
   hiddenNamespaces: ["kube-system"],
   hiddenPackets: [],
   search: "",
@@ -129,7 +138,9 @@ export function setSelection(selection: string | undefined): void {
   )
 }
 
-/** A served cluster has no lessons, and no branches to compare. */
+/**
+ * Whether a tab is available. A cluster run by `orrery serve` (`isLive`) has no lessons, and no branches to compare.
+ */
 const isOffered = (tab: Tab): boolean => !isLive || (tab !== "lesson" && tab !== "compare")
 
 /** The tabs of the dock below the diagram. */

@@ -7,11 +7,11 @@ import { isEmbedded } from "./is-embedded.ts"
 import { createCluster, canReuseCluster } from "../saved-clusters/autosave.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 
-/** The speed during setup: slow enough to see, but short to wait for. */
+/** The playback speed during a scenario's setup: slow enough to watch, but fast enough that the wait is short. */
 const setupSpeed = 30
 
 interface StartOptions {
-  /** The cluster's seed and topology. */
+  /** The cluster's seed. `cluster` is its topology. */
   readonly seed: number
   readonly cluster: JsonObject
   readonly start: Extract<ScenarioInput, { type: "play/start" }>
@@ -22,8 +22,9 @@ interface StartOptions {
 let latestStart: StartOptions | undefined
 
 /**
- * Opens a new cluster, or reuses an untouched one, and runs the scenario's setup. Resolves once the scenario's clock
- * has started. False if another cluster is opened first, or if the scenario is refused.
+ * Opens a new cluster, or reuses the open one if it is untouched and has this topology, and runs the scenario's setup.
+ * Resolves once the scenario's clock has started. False if another cluster is opened first, or if the scenario is
+ * refused.
  */
 export async function startScenario(options: StartOptions): Promise<boolean> {
   // The terminal holds back commands until the start has been sent, so that none is recorded before it.
@@ -51,7 +52,8 @@ export async function startScenario(options: StartOptions): Promise<boolean> {
 async function bootCluster({ seed, cluster, opened }: StartOptions): Promise<boolean> {
   const { booted: before } = world.getState()
   const isReady = canReuseCluster(cluster)
-  // Pause after the first minute, so that a seed gives the same run on every machine and from the command line.
+  // Pause a new cluster when its initial fast-forward ends, so that the scenario always starts at the same simulated
+  // time. A seed then gives the same run on every computer and from the command line.
   if (!isReady) await createCluster(seed, cluster, { until: headStart, resume: false })
   opened?.(savedClusters.getState().id)
   if (!(await waitForWorld(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
@@ -64,7 +66,7 @@ async function bootCluster({ seed, cluster, opened }: StartOptions): Promise<boo
  */
 export const pageHasCluster = (): Promise<void> => (isEmbedded ? Promise.resolve() : worldOpens())
 
-/** Waits until a predicate holds for the world. False if another cluster replaces it first. */
+/** Waits until a predicate holds for the page's copy of the cluster state. False if another cluster is opened first. */
 function waitForWorld(holds: (state: World) => boolean): Promise<boolean> {
   const { id } = savedClusters.getState()
   return new Promise((resolve) => {

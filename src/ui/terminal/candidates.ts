@@ -1,7 +1,7 @@
 import type { Candidate } from "../../protocol/protocol.ts"
 import { textWidth } from "./width.ts"
 
-/** More candidates would push everything else off the screen. */
+/** The most tab completion candidates that are listed. More would push everything else off the screen. */
 const candidatesMax = 200
 
 /** Formats candidates as lines: in columns ordered downwards like `ls`, or one per line if they have descriptions. */

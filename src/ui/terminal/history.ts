@@ -5,8 +5,8 @@ const linesMax = 500
 const charactersMax = 200_000
 
 /**
- * Appends a line as a shell does: it skips a repeat of the last line and one that starts with a space, and limits the
- * size.
+ * Appends a line to the command history as a shell does. It skips a blank line, a repeat of the last line and a line
+ * that starts with a space. The oldest lines are dropped to stay within the size limits.
  */
 export function appendLine(lines: readonly string[], line: string): readonly string[] {
   if (line.trim() === "" || line.startsWith(" ") || line === lines.at(-1)) return lines
@@ -28,7 +28,10 @@ export function parseHistory(stored: string | null): readonly string[] {
   }
 }
 
-/** The command history of the laptop or of the nodes. It persists across page loads. */
+/**
+ * The command history of the shells in one place: the user's simulated laptop, or the nodes. It persists across page
+ * loads.
+ */
 export class History {
   readonly #key: string
   #lines: readonly string[]

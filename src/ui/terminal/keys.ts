@@ -1,4 +1,7 @@
-/** A key press or text, decoded from terminal input. */
+/**
+ * A key press or text, decoded from terminal input. Most key names follow readline. "kill-word-of-shell" is Ctrl-W,
+ * "swap" is Ctrl-T (transpose characters), and "give-up" is Ctrl-G (abort a search).
+ */
 export type Key =
   | { readonly type: "text"; readonly text: string }
   /** Pasted text, which may contain anything. */

@@ -10,7 +10,10 @@ import {
   type LineState,
 } from "./line-editor.ts"
 
-/** The special keys that a script names in `<>`. Everything else is typed literally. */
+/**
+ * The special keys that a test's input string can name in `<>`, in addition to `<ctrl-a>` to `<ctrl-z>`. Text outside
+ * `<>` is entered literally.
+ */
 const keys: Readonly<Record<string, string>> = {
   left: "\x1b[D",
   right: "\x1b[C",
@@ -121,7 +124,7 @@ test.each([
   ["<ctrl-r>get<esc><up>", "echo a|"],
   ["<ctrl-r>get<ctrl-c>", "|"],
   ["<ctrl-r><esc>", "|"],
-] as const)("a search: %s shows %s", (script, line) => expect(searched(script)).toBe(line))
+] as const)("in a history search, %s shows %s", (script, line) => expect(searched(script)).toBe(line))
 
 test("Enter runs what a search has found", () => {
   expect(press(newLine(past), "<ctrl-r>pods<enter>").effects).toEqual([{ type: "enter", text: "kubectl get pods" }])

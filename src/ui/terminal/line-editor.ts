@@ -13,12 +13,12 @@ export interface LineState {
   /** Earlier lines, oldest first. */
   readonly history: readonly string[]
   /**
-   * The index of the history entry shown, and the unfinished line from before; `history.length` and "" while none is
-   * shown.
+   * `historyIndex` is the index of the history entry shown, or `history.length` if none is. `unfinished` is the line
+   * that the user was typing before moving into the history.
    */
   readonly historyIndex: number
   readonly unfinished: string
-  /** The text killed last, for Ctrl-Y. */
+  /** The text that was last cut by a key such as Ctrl-K or Ctrl-W. Ctrl-Y inserts it. */
   readonly cut: string
   readonly search: Search | undefined
   /** Whether the last key was a Tab with several candidates, so that the next Tab lists them. */
@@ -43,7 +43,10 @@ export interface KeyResult {
   readonly effects: readonly LineEffect[]
 }
 
-/** The engine's limit for a command. It is large because manifests are pasted as here-documents. */
+/**
+ * The most characters that the engine accepts in a command. The limit is large because manifests are pasted as
+ * here-documents.
+ */
 export const lineMax = 200_000
 
 export const newLine = (history: readonly string[]): LineState => ({
@@ -88,7 +91,10 @@ function commonStart(a: string, b: string): string {
   return a.slice(0, i)
 }
 
-/** Removes control characters. A pasted tab becomes a space, so that it does not trigger completion. */
+/**
+ * Removes control characters other than line breaks, which become "\n". A pasted tab becomes a space, so that it does
+ * not trigger completion.
+ */
 const clean = (text: string): string =>
   text
     .replaceAll("\r\n", "\n")
@@ -221,8 +227,8 @@ function swapped(state: LineState): KeyResult {
 }
 
 /**
- * Handles a key during a history search. Text narrows the search; any other key accepts the match and then has its
- * usual effect.
+ * Handles a key during a history search. Text and Backspace edit the query, Ctrl-R finds an older match, and Ctrl-G and
+ * Ctrl-C abandon the search. Any other key accepts the match and then has its usual effect.
  */
 function searched(state: LineState, search: Search, key: Key, allowContinuation: boolean): KeyResult {
   const searchFor = (query: string, from: number): KeyResult => {

@@ -77,7 +77,7 @@ test("draws any edited line correctly, including wide characters, and erases it 
             .map((line, i) => (i === 0 ? line : `> ${line}`))
           const bare = (lines: string): string =>
             lines.replaceAll(/ +$/gm, "").replaceAll(" |", "|").replaceAll("| ", "|")
-          // A wide character that does not fit at the end of a row leaves a gap.
+          // Compare without spaces, because a wide character that does not fit at the end of a row leaves a gap.
           expect(bare(screen.text()).replaceAll(" ", "")).toBe(
             bare(`above\n${expected.join("\n")}`).replaceAll(" ", ""),
           )

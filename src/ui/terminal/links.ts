@@ -3,8 +3,9 @@ export interface Names {
   /** Whether this is a kind's name, short name or name with its group: "po", "deployment.apps". */
   isKind(name: string): boolean
   /**
-   * The key of the object with this name, within the kind and namespace if they are known. Undefined if there is none,
-   * or the kind is ambiguous.
+   * The key of the object with this name, within the kind and namespace if they are given. If several objects of the
+   * given kind match, the one in the default namespace wins. Undefined if there is no match, or if the name remains
+   * ambiguous.
    */
   find(name: string, kind: string | undefined, namespace: string | undefined): string | undefined
 }
@@ -21,8 +22,8 @@ const word = /[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?(?:\/[a-z0-9](?:[a-z0-9.-]*[a-z0-9
 const rowsMax = 200
 
 /**
- * The objects that a line of output names. `lineAt` returns the line that starts in a row, or undefined for a wrapped
- * row.
+ * The objects that the line of output at `row` names. `lineAt` returns the line that starts in a row, or undefined if
+ * that row continues a wrapped line.
  */
 export function linksIn(lineAt: (row: number) => string | undefined, row: number, names: Names): readonly Link[] {
   const line = lineAt(row) ?? ""
@@ -69,8 +70,8 @@ interface Table {
 }
 
 /**
- * The table that contains a row. Its header is the nearest line above that starts with NAME or NAMESPACE, and the
- * command is above that.
+ * Finds the kubectl table that contains a row. Its header is the nearest line above that starts with NAME or NAMESPACE,
+ * with no empty line or prompt in between. Its kind is read from the command on the line above the header.
  */
 function tableOf(lineAt: (row: number) => string | undefined, row: number, names: Names): Table | undefined {
   for (let at = row - 1; at >= 0 && at > row - rowsMax; at--) {

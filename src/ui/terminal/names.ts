@@ -5,17 +5,17 @@ interface Keyed {
   keys(): Iterable<string>
 }
 
-/** The named objects of the page's world. */
+/** The cluster's kinds and objects, whose names are recognized in terminal output. */
 export interface Named {
   readonly kinds: readonly Pick<KindFacts, "kind" | "group" | "plural" | "shortNames">[]
   /** By key: "pods/default/web-1", "deployments/default/web". */
   readonly pods: Keyed
   readonly resources: Keyed
-  /** By name, each with the machine that represents it in the diagram. */
+  /** The Nodes by name, each with the machine that represents it in the diagram. */
   readonly nodes: ReadonlyMap<string, { readonly host: string }>
 }
 
-/** Indexes a world's objects by name. */
+/** Indexes the cluster's objects by name. */
 export function namesOf({ kinds, pods, resources, nodes }: Named): Names {
   const plurals = new Map(
     kinds.flatMap(({ kind, group, plural, shortNames }) =>

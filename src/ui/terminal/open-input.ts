@@ -1,14 +1,18 @@
 import { parse } from "unbash"
 
-/** A lone quote. Appending it causes a parse error unless the text ends inside a here-document. */
+/**
+ * Text that `isOpen` appends to detect an open here-document. The unmatched quote causes a parse error unless the
+ * command ends inside a here-document.
+ */
 const probe = "\n'"
 
 /** Any form of `<<EOF`. With a dash, leading tabs are ignored. */
 const hereDocument = /(?<!<)<<(-?)[ \t]*(?:'([^'\n]+)'|"([^"\n]+)"|\\?([\w.-]+))/g
 
 /**
- * The next lines that must be entered together: a whole here-document opened by `begun` or by the first line, or else
- * just the first line.
+ * Returns the first of `lines`, together with those after it that belong to the same here-document. `begun` is the text
+ * already typed at the prompt. If neither `begun` nor the first line leaves a here-document open, the result is just
+ * the first line.
  */
 export function linesTogether(begun: string, lines: readonly string[]): readonly string[] {
   const [first = ""] = lines

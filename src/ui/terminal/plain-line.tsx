@@ -16,8 +16,8 @@ const rowOfKeys = [
 ] as const
 
 /**
- * A native input for touch devices, below the screen that mirrors its text. On-screen keyboards work in it as they do
- * elsewhere.
+ * A native text input for touch devices, so that on-screen keyboards work as they do elsewhere. It sits below the
+ * terminal screen, which mirrors its text.
  */
 export function PlainLine({ session, label }: { readonly session: Session; readonly label: string }) {
   const t = useText()
@@ -53,7 +53,7 @@ export function PlainLine({ session, label }: { readonly session: Session; reado
         ))}
       </fieldset>
       <div className="flex gap-1.5 px-2 py-1.5">
-        {/* Phones zoom into text smaller than 16 px. */}
+        {/* The font is 16 px, because phones zoom into an input with smaller text. */}
         <input
           ref={field}
           value={text}

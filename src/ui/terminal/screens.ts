@@ -44,7 +44,7 @@ export function disposeClosedScreens(): void {
 
 let cached: { readonly of: readonly unknown[]; readonly names: Names } | undefined
 
-/** The name index of the current world, cached until its objects change. */
+/** The index of the cluster's objects by name, cached until the objects change. */
 function currentNames(): Names {
   const { booted, pods, resources, nodes } = world.getState()
   const of = [booted, pods, resources, nodes]

@@ -9,11 +9,14 @@ export interface Screen {
   write(data: string): void
 }
 
-/** The services that a session needs from the world and the page. Each operation reports its result asynchronously. */
+/** The services that a terminal session needs from the simulated cluster (the world) and the page. */
 export interface SessionEnvironment {
   /** False while the cluster is being opened, replayed or prepared for a scenario. */
   acceptsCommands(): boolean
-  /** The listener receives undefined if the world closes before the command ends. */
+  /**
+   * Starts a command and returns its ID. The listener receives its output, or undefined if the world closes before the
+   * command ends.
+   */
   run(line: string, shell: string, listener: (output: TerminalOutput | undefined) => void): string
   interrupt(run: string): void
   type(run: string, text: string): void
@@ -33,13 +36,16 @@ export interface SessionEnvironment {
   position(): { readonly branch: number; readonly now: Micros; readonly branches: readonly BranchView[] }
   /** A new, unique shell name. */
   newShell(): string
-  /** Closes the session after its shell has exited. False if it is the laptop's last one, which restarts instead. */
+  /**
+   * Closes the session after its shell has exited. Returns false if it is the laptop's last session, which stays open
+   * and starts a new shell.
+   */
   close(): boolean
   readonly messages: {
     readonly pasteTooLong: (most: { readonly characters: number; readonly lines: number }) => string
     readonly tooLong: () => string
     readonly lost: () => string
-    /** Without a problem, the download was not attempted. */
+    /** The message for a URL that was not downloaded. `problem` is undefined if the download was not attempted. */
     readonly notDownloaded: (url: string, problem?: string) => string
   }
 }
@@ -60,7 +66,7 @@ export interface SessionStatus {
   readonly mode: Mode
   /** Whether an entered line waits until the cluster accepts commands. */
   readonly isHeld: boolean
-  /** The line being edited, for the native input. */
+  /** The line being edited, for the native text input that touch devices use. */
   readonly text: string
   readonly cursor: number
 }

@@ -17,7 +17,7 @@ const branchOf = (id: number, parent?: number, forkedAt = 0) => ({
   inputs: 0,
 })
 
-/** A session on a headless terminal, with a fake world that the test controls. */
+/** A session on a headless terminal, with a fake simulation that the test controls. */
 class TestTerminal implements SessionEnvironment {
   readonly calls: string[] = []
   readonly xterm = new Terminal({ cols: 60, rows: 20, allowProposedApi: true, convertEol: true })
@@ -102,7 +102,7 @@ test("runs a command, prints its output, and shows the new directory in the prom
   expect(await terminal.screen()).toBe("learner@laptop:~$ cd /tmp\none\ntwolearner@laptop:~/web$")
 })
 
-test("sends typed lines to a running command, and echoes them after its output", async () => {
+test("sends lines that the user enters to a running command, and echoes them after its output", async () => {
   const terminal = new TestTerminal()
   terminal.session.press("read name\r")
   terminal.print("Name: ")
@@ -192,14 +192,14 @@ test("runs pasted lines one at a time, and Ctrl-C discards the rest", async () =
   expect(terminal.calls.slice(2)).toEqual(["run four in shell-1", "interrupt run-3"])
 })
 
-test("Enter during the first pasted line also runs the last one", () => {
+test("pressing Enter while the first pasted line runs also runs the last line, which has no newline", () => {
   const terminal = new TestTerminal()
   terminal.session.press("\x1b[200~one\ntwo\x1b[201~\r")
   terminal.end()
   expect(terminal.calls).toEqual(["run one in shell-1", "run two in shell-1"])
 })
 
-test("treats a pasted here-document of any length as one command, and rejects a huge paste with a message", async () => {
+test("treats a long pasted here-document as one command, and rejects a huge paste with a message", async () => {
   const terminal = new TestTerminal()
   terminal.session.press("\x1b[200~cat <<EOF\nit's\nEOF\n\x1b[201~")
   expect(terminal.calls).toEqual(["run cat <<EOF\nit's\nEOF in shell-1"])
@@ -240,7 +240,7 @@ test("after a seek, shows the output up to that time", async () => {
   terminal.session.press("half")
   const whole = "learner@laptop:~$ one\nfirst\nlearner@laptop:~$ two\nsecond\nlearner@laptop:/etc$ half"
   expect(await terminal.screen()).toBe(whole)
-  // Output that arrives with the frame of an earlier time was printed before the seek.
+  // Output that arrives together with a jump back in time belongs to the time before the jump.
   terminal.print("late\n")
   terminal.at(250)
   expect(await terminal.screen()).toBe("learner@laptop:~$ one\nfirst\nlearner@laptop:~$ half")
@@ -324,7 +324,7 @@ test("handles ten thousand lines of output, up to the scrollback limit", async (
   expect(await terminal.screen()).toMatch(/9998\n9999\nlearner@laptop:~\$$/)
 })
 
-test("downloads only from hosts that were typed, and otherwise takes the text from the editor", async () => {
+test("downloads only from hosts that the user's command names, and otherwise takes the text from the editor", async () => {
   const terminal = new TestTerminal()
   const settle = () => new Promise((resolve) => setTimeout(resolve))
   terminal.session.enter("kubectl apply -f https://k8s.io/pod.yaml")

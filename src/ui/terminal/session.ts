@@ -13,7 +13,9 @@ import type { Mode, SessionEnvironment, Screen, SessionStatus } from "./session-
 import { Transcript, type Entry } from "./transcript.ts"
 import { textWidth } from "./width.ts"
 
-/** The limits of a paste. Most large pastes are manifests, and one of this size belongs in a file. */
+/**
+ * The limits of a paste. Most large pastes are manifests, and a manifest that exceeds these limits belongs in a file.
+ */
 export const pasteMax = { characters: lineMax, lines: 5_000 } as const
 /**
  * Undoes modes that an interrupted program may leave: resets attributes, shows the cursor and enables bracketed paste.
@@ -25,7 +27,7 @@ const never = micros(Number.MAX_SAFE_INTEGER)
 /** A shell's exit code for an interrupted command. */
 const interruptedExit = 130
 
-/** What another page needs to continue a session in the same cluster. */
+/** The state that a newly loaded page needs to continue a session in the same cluster. */
 export interface SessionSnapshot {
   readonly shell: string
   readonly entries: readonly Entry[]
@@ -49,25 +51,28 @@ export class Session {
     text: "",
     cursor: 0,
   }))
-  /** Undefined for the laptop. */
+  /** The node that the shell runs on; undefined for the user's simulated laptop. */
   readonly host: string | undefined
   readonly #env: SessionEnvironment
   readonly #history: History
   readonly #transcript = new Transcript()
-  /** The hosts of the URLs in the lines that were entered. */
+  /** The hosts of the URLs in the commands that the user has entered. `#download` contacts no others. */
   readonly #typedHosts = new Set<string>()
   #shell: string
   #directory: string
   #screen: Screen | undefined
   #line: LineState
   #drawn: Drawn = notDrawn
-  /** Whether the edited line is on the screen. While a command runs, that is only the input typed for it. */
+  /**
+   * Whether the line being edited is on the screen. While a command runs, that line is the input being typed for the
+   * command.
+   */
   #lineShown = false
   /** The printed text after the last newline. */
   #tail = ""
   /** The IDs of the transcript entries on the screen. */
   #shown: number[] = []
-  /** The world's branch and time at the last update. */
+  /** The simulation's branch of history and its time, at the last call of `moved`. */
   #lastPosition: { readonly branch: number; readonly now: Micros }
   /** Whether this branch has transcript entries after the current time. */
   #hasFutureEntries = false
@@ -77,7 +82,10 @@ export class Session {
   #heldKeys: Key[] = []
   /** Whether the user interrupted the running command. */
   #stopping = false
-  /** A command that a seek abandoned. It may still be running at the new time, and occupy the shell. */
+  /**
+   * The ID of a command that the page stopped tracking because the user moved to another time (a seek). It may still be
+   * running at the new time, and occupy the shell.
+   */
   #abandonedRun: string | undefined
 
   constructor(env: SessionEnvironment, history: History, host?: string) {
@@ -104,7 +112,7 @@ export class Session {
     this.#drawAll(this.#visibleEntries())
   }
 
-  /** Undefined while a command runs. */
+  /** Returns the state that `restore` needs, or undefined while a command runs. */
   snapshot(): SessionSnapshot | undefined {
     if (this.#mode.type !== "ready") return undefined
     return {
@@ -176,12 +184,12 @@ export class Session {
       if (name !== "interrupt") return void this.#heldKeys.push(key)
       this.#setHeld([])
     }
-    // While pasted lines are queued, Enter completes the last of them.
+    // If pasted lines are queued and the last has no newline, Enter adds that newline, so that the line runs too.
     if (name === "enter" && this.#line.text === "" && this.#waiting.at(-1)) this.#waiting.push("")
     else this.#handleKey(key)
   }
 
-  /** Replaces the line being edited, as when the native input changes. */
+  /** Replaces the line being edited, for example when the text changes in the input field that touch devices use. */
   write(text: string, cursor: number): void {
     // A held Enter must not run a different line.
     if (this.#heldKeys.length > 0 && text !== this.#line.text) this.#setHeld([])
@@ -219,24 +227,25 @@ export class Session {
   }
 
   /**
-   * Ends a command with two interrupts. The first goes to what it runs in a container; the second ends kubectl even if
-   * that did not respond.
+   * Ends a command with two interrupts. If the command runs a process in a container, as `kubectl exec` does, the first
+   * interrupt goes to that process. The second ends kubectl even if the process did not respond.
    */
   #hangUp(run: string): void {
     this.#env.interrupt(run)
     this.#env.interrupt(run)
   }
 
-  /** Updates the screen after the world has advanced or moved to another time. */
+  /** Updates the screen after the simulation has advanced, or has moved to another time or branch. */
   moved(): void {
     const { branch, now, branches } = this.#env.position()
     const on = branch === this.#lastPosition.branch && now >= this.#lastPosition.now
-    // Output that arrived with the frame of an earlier time was printed before the seek.
+    // Timestamp the new output. If time has jumped back, the output was printed before the jump, so it gets the
+    // previous time.
     if (now < this.#lastPosition.now) this.#transcript.stamp(this.#lastPosition.branch, this.#lastPosition.now)
     else this.#transcript.stamp(branch, now)
     this.#lastPosition = { branch, now }
-    // A new branch reaches the timeline slightly later. While time advances with no future entries, nothing can have
-    // changed.
+    // There is nothing to redraw if time simply advanced and the transcript has no future entries. Also wait if the
+    // branch is not listed yet, since a new branch reaches `branches` slightly later.
     if ((on && !this.#hasFutureEntries) || !branches.some(({ id }) => id === branch)) return
     const entries = this.#visibleEntries()
     const known = this.#shown.length <= entries.length && this.#shown.every((id, i) => entries[i]?.id === id)
@@ -248,7 +257,7 @@ export class Session {
     this.#draw()
   }
 
-  /** The transcript entries up to the world's current time. */
+  /** The transcript entries up to the current simulated time. It also updates `#hasFutureEntries`. */
   #visibleEntries(): readonly Entry[] {
     const { branch, now, branches } = this.#env.position()
     const entries = this.#transcript.upTo(branch, now, branches)
@@ -287,7 +296,8 @@ export class Session {
     this.#erase()
     this.#screen?.write((again ? tail : "") + text)
     const end = (tail + text).slice((tail + text).lastIndexOf("\n") + 1)
-    // After control characters the cursor's position is unknown, so there is no tail to draw the line after.
+    // After control characters the cursor's position is unknown, so keep no `#tail` to redraw in front of the line
+    // being edited.
     this.#tail = /\p{Cc}/u.test(end) ? "" : end
     if (again) this.#draw()
   }
@@ -417,7 +427,10 @@ export class Session {
     }
   }
 
-  /** Lines typed ahead run after any pasted ones, and the unfinished line returns to the prompt after them. */
+  /**
+   * Queues the lines that the user entered while a command ran, but that the command did not read. They run after any
+   * pasted lines. A line that the user has not finished then returns to the prompt.
+   */
   #queueUnread(unread: string): void {
     this.#waiting = (this.#waiting.join("\n") + unread + this.#line.text).split("\n")
     this.#line = newLine(this.#history.lines)
@@ -437,7 +450,10 @@ export class Session {
     this.#next()
   }
 
-  /** A file from another user's recording could name any URL, so only hosts that the user typed here are contacted. */
+  /**
+   * Downloads a URL for a command, or else asks the user to paste its text into the editor. Only hosts that the user
+   * typed in this session are contacted, because a file from another user's recording could name any URL.
+   */
   async #download(run: string, line: string, url: string): Promise<void> {
     const host = URL.parse(url)?.host
     const result = host && this.#typedHosts.has(host) ? await this.#env.download(url) : undefined
@@ -487,7 +503,7 @@ export class Session {
   }
 
   #clear(): void {
-    // A running program, such as ssh, has printed its own prompt.
+    // Keep the last printed line while a command runs, because a program such as ssh prints its own prompt.
     const prompt = this.#mode.type === "ready" ? "" : this.#tail
     this.#erase()
     this.#tail = ""
@@ -524,8 +540,8 @@ export class Session {
   }
 
   /**
-   * Runs pasted lines one at a time. A last line without a newline waits for Enter. An oversized paste is rejected
-   * whole, since half a script could do harm.
+   * Enters pasted lines as commands, one at a time, or as input if a command is running. A last line without a newline
+   * waits for Enter. An oversized paste is rejected whole, since half a script could do harm.
    */
   #paste(text: string): void {
     const lines =
@@ -543,7 +559,7 @@ export class Session {
     while (this.#mode.type === "ready" && this.#heldKeys.length === 0 && this.#waiting.length > 0) this.#typeLine()
   }
 
-  /** A paste during a command is input for that command, as typed text would be. */
+  /** Sends the queued pasted lines to the running command as input, as if they had been typed. */
   #typeWaiting(): void {
     while (this.#mode.type !== "ready" && this.#waiting.length > 0) this.#typeLine()
   }

@@ -10,7 +10,7 @@ import { useDelayedFlag } from "../use-delayed-flag.ts"
 import { Press, Strip } from "../widgets/strip.tsx"
 import type { Session } from "./session.ts"
 
-/** The notice is shown only for a wait longer than this. */
+/** The notice that a command is waiting on a paused or slow simulation appears only after this delay. */
 const delayMillis = 400
 
 /** Shows the editor and focuses it, since it may already be visible. */
@@ -20,8 +20,8 @@ function toEditor(): void {
 }
 
 /**
- * The notice below the terminal: why a command is stalled, that it waits for the editor, or that a command would fork a
- * branch.
+ * The notice below the terminal. It says why a command is stalled, or that it waits for the editor. While the page
+ * shows the past, it warns that a command would start a new branch of the history.
  */
 export function StatusNotice({ session }: { readonly session: Session }) {
   const t = useText()

@@ -55,7 +55,7 @@ export function TabBar({
           </Tabs.Trigger>
         ))}
       </Tabs.List>
-      {/* The real tab panel is the rest of the terminal, which has its own label. */}
+      {/* These empty, hidden panels only give each tab a panel to refer to. The real content is the rest of the terminal, which has its own label. */}
       {all.map((each) => (
         <Tabs.Content key={each.id} value={each.id} forceMount hidden tabIndex={-1} />
       ))}

@@ -4,11 +4,14 @@ import { world } from "../engine/world.ts"
 import { showTab } from "../state/settings.ts"
 import { typedAhead } from "../typed-ahead.ts"
 
-/** A terminal tab: a shell on the laptop or on a node, or the list of commands that the UI ran. */
+/**
+ * A terminal tab. By `type`, it is a shell on the user's simulated "laptop", a shell on a "node", or the list of
+ * commands that the "page" ran for buttons and menus.
+ */
 export interface TerminalTab {
   readonly id: string
   readonly type: "laptop" | "node" | "page"
-  /** The node's machine. */
+  /** For a "node" tab, the name of the machine. */
   readonly host: string | undefined
   /** The shell's number on its machine, starting at 1. */
   readonly number: number
@@ -83,7 +86,10 @@ export function restoreShells(
 export const isClosable = ({ type }: TerminalTab, all: readonly TerminalTab[]): boolean =>
   type === "node" || (type === "laptop" && all.filter((each) => each.type === "laptop").length > 1)
 
-/** Closes a shell and activates its neighbour. False for the laptop's last shell. */
+/**
+ * Closes a shell, and activates its neighbour if it was active. Returns false if the tab cannot be closed, as for the
+ * laptop's last shell.
+ */
 export function closeShell(id: string): boolean {
   const { tabs: all, shown } = terminalTabs.getState()
   const at = all.findIndex((each) => each.id === id)
@@ -94,7 +100,7 @@ export function closeShell(id: string): boolean {
   return true
 }
 
-/** Opens the terminal at the shell that was used last. */
+/** Opens the terminal at its active shell, or at the first shell if the active tab is the list of commands. */
 export function openTerminal(): void {
   const { tabs: all, shown } = terminalTabs.getState()
   const shell = all.find(({ id, type }) => id === shown && type !== "page") ?? all[0]
@@ -108,7 +114,10 @@ export function openNodeShell(host: string): void {
   showShellOn(host)
 }
 
-/** Shows a shell on a node, or on the laptop: the current one if it is there, else the first or a new one. */
+/**
+ * Shows a shell on the node `host`, or on the laptop if `host` is undefined. It prefers the active tab, then the first
+ * shell on that machine, and otherwise opens a new one.
+ */
 export function showShellOn(host: string | undefined): void {
   const { tabs: all, shown } = terminalTabs.getState()
   const shells = all.filter((each) => each.host === host && each.type !== "page")
@@ -124,7 +133,7 @@ export function openCommands(): void {
   if (page) terminalTabs.setState({ shown: page.id })
 }
 
-// A new world starts with the default tabs.
+// Reset the tabs when another cluster is opened.
 world.subscribe((state, before) => {
   if (state.booted !== before.booted && before.booted) terminalTabs.setState(begin())
 })

@@ -70,7 +70,7 @@ function Shell({ tab }: { readonly tab: TerminalTab }) {
   }, [screen, focusRequests, plain, session])
 
   return (
-    // React Flow captures the space bar unless an element has the `nokey` class.
+    // The `nokey` class stops the diagram library (React Flow) from capturing the space bar.
     <section
       aria-label={t("terminal>title")}
       aria-describedby="terminal-hint"

@@ -8,16 +8,23 @@ export interface Entry {
   /** The shell's new directory, if this entry changed it. */
   readonly directory?: string | undefined
   readonly branch: number
-  /** Its simulated time; undefined until the next frame supplies it. */
+  /** Its simulated time; undefined until `stamp` sets it, on the engine's next update. */
   readonly at: Micros | undefined
-  /** For an entered command, the time after which it takes effect. */
+  /**
+   * For a command that the user entered, the time at which it was entered; -1 for other entries. `stamp` leaves the
+   * entry without a time until the simulation is past this one or on another branch, since the command takes effect
+   * only then.
+   */
   readonly after: Micros
 }
 
 /** The most characters retained per session. The oldest are dropped first. */
 const charactersMax = 1_000_000
 
-/** Everything that a session has shown, in order and across all branches, each entry with its time. */
+/**
+ * Everything that a terminal session has shown, in order and across all branches of the simulation's history. Each
+ * entry has its simulated time.
+ */
 export class Transcript {
   #entries: Entry[] = []
   #characters = 0
@@ -33,7 +40,10 @@ export class Transcript {
     this.#next = (entries.at(-1)?.id ?? 0) + 1
   }
 
-  /** Adds an entry and returns its ID. With `after`, only a frame later than that time can stamp it. */
+  /**
+   * Adds an entry and returns its ID. If `after` is given, `stamp` skips the entry until the simulation is past that
+   * time or on another branch.
+   */
   add(
     text: string,
     branch: number,
@@ -47,8 +57,8 @@ export class Transcript {
   }
 
   /**
-   * Stamps the new entries with the world's current branch and time. A command entered in the past belongs to the
-   * branch that it forked.
+   * Gives the entries that have no time yet the simulation's current branch and time. A command entered in the past
+   * thus belongs to the new branch that it started.
    */
   stamp(branch: number, at: Micros): void {
     for (let i = this.#entries.length - 1; i >= 0 && this.#entries[i]?.at === undefined; i--) {

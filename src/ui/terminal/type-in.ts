@@ -2,8 +2,8 @@ import { sessionOf } from "./sessions.ts"
 import { openTerminal, terminalTabs } from "./tabs.ts"
 
 /**
- * Replaces the line of the last used shell with a text, ready for Enter. Lines before the last one run at once, unless
- * the text is a script.
+ * Opens the terminal and replaces the current shell's line with a text, ready for Enter. Lines before the last one run
+ * at once, unless `isScript` is set.
  */
 export function typeInTerminal(text: string, isScript = false): void {
   openTerminal()

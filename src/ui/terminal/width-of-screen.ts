@@ -2,8 +2,8 @@ import type { IUnicodeVersionProvider } from "@xterm/xterm"
 import { characterWidth } from "./width.ts"
 
 /**
- * Gives xterm the same character widths that the line editor uses. In a property, the lowest bit is whether the
- * character joins the previous one, and the bits above it are their combined width.
+ * Gives xterm the same character widths that the line editor uses. In the number that `charProperties` returns, the
+ * lowest bit says whether the character joins the previous one, and the bits above it are their combined width.
  */
 export const widths: IUnicodeVersionProvider = {
   version: "orrery",

@@ -5,7 +5,8 @@ const zeroWidth = /^[\p{Mn}\p{Me}\p{Cf}\p{Cc}]$/u
 /** The columns that a character occupies. xterm uses the same function, so both agree on the cursor's position. */
 export function characterWidth(codePoint: number): 0 | 1 | 2 {
   if (codePoint >= 0x20 && codePoint < 0x7f) return 1
-  // A soft hyphen is drawn, as is a lone half of a flag. Joiners and combining marks have no width.
+  // Joiners, combining marks and other format characters have no width, except for the soft hyphen (U+00AD), which is
+  // drawn. Each of the two code points of a flag emoji also has its own width.
   if (codePoint !== 0xad && zeroWidth.test(String.fromCodePoint(codePoint))) return 0
   return eastAsianWidth(codePoint) === 2 ? 2 : 1
 }

@@ -17,20 +17,29 @@ export interface Page {
   names(): Names
   choose(key: string): void
   openSearch(): void
-  /** Returns focus to where the user came from; false if there is no such place. */
+  /**
+   * Called when the user tabs out of the terminal. Moves focus back to where the user came from, and returns false if
+   * there is no such place.
+   */
   leave(): boolean
 }
 
 const font = '"JetBrains Mono Variable", ui-monospace, monospace'
-/** The lines of scrollback. The session retains more. */
+/** The number of lines of scrollback. The session's transcript keeps output up to its own, separate limit. */
 const scrollback = 5_000
-/** The most recently printed objects that are offered. */
+/** The most objects that `recentObjects` offers. */
 const namedMax = 40
-/** Only public sites become links, since a browser cannot open the cluster's addresses. */
+/**
+ * Only HTTPS URLs under common public top-level domains become links, since a browser cannot open the simulated
+ * cluster's addresses.
+ */
 const webAddress =
   /https:\/\/[a-z0-9-]+(?:\.[a-z0-9-]+)*\.(?:com|org|io|dev|net)(?::\d+)?(?:\/[^\s"'<>]*[^\s"'<>.,;:)])?/
 
-/** Shows a session in xterm. It keeps its element while the page shows something else. */
+/**
+ * Shows a terminal session in xterm.js. The DOM element is kept while the page shows something else, so that it can be
+ * mounted again.
+ */
 export class XtermScreen {
   readonly element: HTMLElement
   readonly search = new SearchAddon()
@@ -129,7 +138,10 @@ export class XtermScreen {
     return Array.from(found, ([key, name]) => ({ key, name }))
   }
 
-  /** The line being edited is erased during a resize, because its wrapping depends on the size. */
+  /**
+   * Fits the terminal to its element. The line being edited is erased first and redrawn afterwards, because its
+   * wrapping depends on the size.
+   */
   #resize(): void {
     const size = this.element.isConnected && this.element.clientWidth > 0 ? this.#fit.proposeDimensions() : undefined
     if (!size || Number.isNaN(size.cols) || (size.cols === this.#terminal.cols && size.rows === this.#terminal.rows))

@@ -94,7 +94,7 @@ function Follow() {
   )
 }
 
-/** Rounds to two significant digits (4,375 to 4,400), since the pace changes with every message. */
+/** Rounds to two significant digits (4,375 to 4,400), since the exact slow-motion factor changes with every message. */
 function twoDigits(value: number): number {
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(value)) - 1)
   return Math.round(value / unit) * unit
@@ -140,7 +140,10 @@ function ActualSpeed() {
   )
 }
 
-/** The event count, shown while paused so that single steps are visible. */
+/**
+ * The number of events that the simulation has handled. It is shown while paused, so that the user can see each single
+ * step take effect.
+ */
 function EventNumber() {
   const t = useText()
   const number = useWorld(({ playing, skipping, booted, eventsHandled }) =>

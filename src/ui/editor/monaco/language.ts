@@ -24,8 +24,9 @@ export function startYaml(): void {
 type Monaco = Parameters<typeof configureMonacoYaml>[0]
 
 /**
- * Since 0.55, Monaco expects a started worker, but monaco-yaml 5 still passes a module name, so this copy of the API
- * starts ours. The worker's first message only initializes its module; the second configures it.
+ * Returns a copy of the Monaco API whose `createWebWorker` starts our YAML worker. Since 0.55 Monaco expects a started
+ * worker, but monaco-yaml 5 still passes a module name. The worker's first message only initializes its module; the
+ * second configures it.
  */
 function withOwnWorker(): Monaco {
   const createWebWorker = ({ createData }: { readonly createData?: unknown }): unknown => {

@@ -24,7 +24,10 @@ function start(): void {
 }
 
 interface Props {
-  /** The cursor position in the plain editor that this one replaces; undefined if that had no focus. */
+  /**
+   * The cursor position in the plain textarea editor that Monaco replaces; undefined if the textarea did not have
+   * focus.
+   */
   readonly cursor: number | undefined
 }
 
@@ -67,7 +70,10 @@ export function MonacoEditor({ cursor }: Props) {
   return <div ref={box} className="size-full" data-testid="monaco" />
 }
 
-/** Each file has its own model, and so its own undo history, which outlives the editor. */
+/**
+ * Returns the Monaco text model for the draft, creating it on first use. Each file has its own model, and so its own
+ * undo history, which outlives the editor.
+ */
 function modelOf(state: Draft): monaco.editor.ITextModel {
   const { task, path, text } = state
   const uri = monaco.Uri.file(task ? `/tasks/${task.name}` : path === undefined ? "/manifests.yaml" : `/files${path}`)
@@ -98,7 +104,8 @@ function open(element: HTMLElement, ariaLabel: string, placeholder: string): mon
     overviewRulerLanes: 1,
     padding: { top: 8, bottom: 8 },
     quickSuggestions: { other: true, strings: true, comments: false },
-    // The line number of an empty last line is dimmed by default, which is unreadable even in high contrast mode.
+    // Draw the line number of an empty last line normally. By default it is dimmed, which is unreadable even in high
+    // contrast mode.
     renderFinalNewline: "on",
     renderLineHighlight: "line",
     scrollBeyondLastLine: false,
