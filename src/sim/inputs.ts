@@ -15,7 +15,7 @@ export type HostInput =
       readonly process: string
     }
   /**
-   * "process/fail" simulates the loss of a dependency, and "process/mend" its return. In between, a server responds
+   * `process/fail` simulates the loss of a dependency, and `process/mend` its return. In between, a server responds
    * with errors.
    */
   | { readonly type: "process/fail" | "process/mend"; readonly process: string }
