@@ -1,6 +1,5 @@
-// The plain scalars that Kubernetes' YAML library (go-yaml 2) parses as numbers. These are the numbers of YAML 1.1
-// (`0644`) except base 60 (`1:30` stays a string), plus floats without a point (`1e3`) and Go's prefixes `0x`, `0o` and
-// `0b`.
+// The plain scalars that go-yaml reads as numbers: those of YAML 1.1 (`0644`, `0x1f`, `0b11`) except base 60 (`1:30`
+// stays a string), plus floats without a point (`1e3`) and Go's `0o` prefix.
 
 const radixOf: Readonly<Record<string, number>> = { "0x": 16, "0o": 8, "0b": 2 }
 

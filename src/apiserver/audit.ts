@@ -33,8 +33,8 @@ export interface AuditEntry {
 }
 
 /**
- * The audit log. It keeps only the most recent entries, which are numbered from 1. `total` is the number of the latest
- * entry.
+ * The audit log. Entries get consecutive numbers from 1, and only the most recent are kept. `total` is the latest
+ * number.
  */
 export interface Audit {
   total: number

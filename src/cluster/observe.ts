@@ -31,7 +31,10 @@ const everything = { key: registry, rangeEnd: prefixEnd(registry) }
  */
 const controlPlaneRoles: readonly unknown[] = ["control-plane", "load-balancer", "etcd"]
 
-/** The etcd member with the highest revision; undefined while none runs. For use outside the simulation. */
+/**
+ * The etcd member with the highest revision; undefined while none runs. It reads the process's state directly, so
+ * simulated components must not call it.
+ */
 function latestMember(kernel: Kernel): MemberState | undefined {
   let latest: MemberState | undefined
   for (const { actors, spec } of kernel.hosts) {
@@ -60,10 +63,10 @@ export function etcdCluster(
 }
 
 /**
- * Whether etcd's data was restored from a snapshot or lost since `revision`, so that the difference cannot be expressed
- * as a list of changes. A lower revision counts only on the leader: a restarting member is also briefly behind, but
- * does not become leader until it has caught up. Always false if `revision` is 0, or if the member is not
- * `administered` (as in clusters of the first Orrery release).
+ * Whether the changes since `revision` can no longer be listed: either etcd has compacted past it, or the leader's
+ * revision is lower than it (data was restored or lost). A lower revision on another member is ignored, because it may
+ * be catching up after a restart. Always false if `revision` is 0 or the member is not `administered` (as in clusters
+ * of Orrery's first release).
  */
 export function isReplacedSince(kernel: Kernel, revision: number): boolean {
   const member = latestMember(kernel)
@@ -92,8 +95,8 @@ export function etcdAddressOf(state: State): string | undefined {
 export const etcdRevision = (kernel: Kernel): number => storeOf(kernel)?.revision ?? 0
 
 /**
- * The changes after `revision`, oldest first, and etcd's current revision. If that revision was compacted, returns
- * every current object instead.
+ * The changes after `revision`, oldest first, and etcd's current revision. If some of those changes have been compacted
+ * away, returns every current object instead.
  */
 export function changesAfter(
   kernel: Kernel,

@@ -129,7 +129,7 @@ function deletions({
     harness.now = began
     const plan = harness.reconcile(key)
     if (plan.type === "wait") harness.now = plan.until
-    // Follow a wait of at most ten seconds, since upstream's tests wait no longer than that.
+    // If the plan is to wait ten seconds or less, reconcile again at that time. Upstream's tests wait no longer.
     const last = plan.type === "wait" && plan.until <= began + seconds(10) ? harness.reconcile(key) : plan
     if (last.type === "write" && last.afterwards?.method === "DELETE")
       deleted[key.slice("default/".length)] = (harness.now - began) / 1e6

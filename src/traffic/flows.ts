@@ -5,8 +5,8 @@ import { clusterDns } from "../net/resolver.ts"
 import type { Body } from "../sim/types.ts"
 
 /**
- * A traffic flow: requests sent at a steady rate regardless of their outcomes. This is an open load model, as in `hey
- * -q` and vegeta.
+ * A traffic flow: requests sent at a steady rate regardless of their outcomes. This is an open load model, as in
+ * vegeta.
  */
 export interface FlowSpec {
   readonly id: string
@@ -22,7 +22,7 @@ export interface FlowSpec {
   readonly timeoutMillis: number
   /** An inside client is on the cluster's network. An outside client can reach only nodes and load balancers. */
   readonly from: "inside" | "outside"
-  /** Whether requests reuse open connections, and therefore their endpoints. */
+  /** Whether requests reuse open connections. A reused connection keeps going to the same endpoint. */
   readonly keepAlive: boolean
 }
 

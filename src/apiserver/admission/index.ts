@@ -59,8 +59,8 @@ const accessControlPlugins: readonly AdmissionPlugin[] = [
 ]
 
 /**
- * Adapts a plugin list for clusters of the first Orrery release (profile 1): removes `accessControlPlugins` and appends
- * `notEnforced`.
+ * For clusters of Orrery's first release, which had no access control: removes those plugins and appends `notEnforced`,
+ * which warns that their objects have no effect.
  */
 export const withoutAccessControl = derived((plugins: readonly AdmissionPlugin[]): readonly AdmissionPlugin[] => [
   ...plugins.filter((plugin) => !accessControlPlugins.includes(plugin)),

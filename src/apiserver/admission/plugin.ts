@@ -40,9 +40,9 @@ export interface Reinvocation {
 }
 
 /**
- * An admission plugin. `mutate` runs before the kind's own preparation and validation, and `validate` after them.
- * Either rejects the write by returning a Status. Both may be generators (flows, see `sim/flows.ts`) that yield calls
- * to the API server for any other data they need.
+ * An admission plugin. `mutate` runs before the kind's PrepareForCreate or PrepareForUpdate step and validation, and
+ * `validate` after them. Either rejects the write by returning a Status. Both may be generators (flows, see
+ * `sim/flows.ts`) that yield calls to the API server for any other data they need.
  */
 export interface AdmissionPlugin {
   readonly name: string
@@ -84,7 +84,7 @@ export const mutatedBy = (plugins: readonly AdmissionPlugin[], attributes: Attri
     plugin.mutate && plugin.handles(attributes) && (plugin.changed?.(attributes) ?? true) ? [plugin.name] : [],
   )
 
-/** Runs both phases back to back, for writes that need no step between them. */
+/** Runs mutating and then validating admission, for requests that need no object validation in between. */
 export function* admitBothPhases(
   plugins: readonly AdmissionPlugin[],
   attributes: Attributes,

@@ -34,7 +34,8 @@ interface Lease extends ApiObject {
 export interface Health {
   readonly uid: string
   /**
-   * The last monitor tick (the controller's periodic check of all nodes) that found a renewed Lease or a newer status.
+   * When the grace period starts: the first monitor tick (the periodic check of all nodes) after the latest heartbeat,
+   * which may be in the future. For a new Node with no Lease and no Ready condition, its creation time.
    */
   readonly probedAt: Micros
   readonly renewTime: string

@@ -7,9 +7,9 @@ import { sendToPeer } from "./transport.ts"
 import { broadcastAppend } from "./replication.ts"
 
 /**
- * Queues a linearizable read until it can see every earlier acknowledged write (Raft's ReadIndex). A leader first
- * confirms its leadership, and a follower first asks the leader for its commit index. `request` is undefined when a
- * leader is answering such a question from a follower.
+ * Queues a linearizable read until this member has applied every write acknowledged before it (Raft's ReadIndex). A
+ * leader first confirms its leadership; a follower requests the leader's commit index. `request` is undefined when the
+ * leader is serving a follower's ReadIndex request.
  */
 export function readLater(
   state: MemberState,

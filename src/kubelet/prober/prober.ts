@@ -128,8 +128,8 @@ export function triggerReadinessProbes(state: KubeletState, context: Context, { 
 const periodOf = ({ periodSeconds }: Probe): Micros => seconds(periodSeconds ?? 10)
 
 /**
- * Schedules the next probe. If the current `result` is "success", uses a background timer, so that the routine probe is
- * not traced back to the current event as its cause.
+ * Schedules the next probe. While the probe is succeeding, it uses a background timer, which records no cause, so that
+ * "Why?" does not attribute routine probes to the current event.
  */
 function arm(context: Context, key: string, at: Micros, result?: ProbeWorker["result"]): void {
   const timer: ProbeTimer = { type: "probe/turn", key }
@@ -159,7 +159,10 @@ function resolveProbe({ pods }: KubeletState, { disk }: Context, key: string): R
   )
 }
 
-/** Handles a probe timer: runs the probe, unless the container is gone or the probe must wait. */
+/**
+ * Handles a probe timer. A timeout records the probe's result. Any other timer runs the probe, unless the container is
+ * gone or the probe must wait.
+ */
 export function onProbeTimer(
   state: KubeletState,
   context: Context,
@@ -207,7 +210,10 @@ export function onProbeTimer(
   return update
 }
 
-/** Arms the timeout, after which the probe counts as failed. */
+/**
+ * Arms the probe's timeout. When it fires, the probe fails, except that a `tcpSocket` probe succeeds (see
+ * `neverTimesOut`).
+ */
 function armTimeout(context: Context, key: string, probe: Probe): void {
   const late: ProbeTimer = { type: "probe/late", key }
   context.backgroundTimer(`late/${key}`, (context.now + timeoutOf(probe)) as Micros, late)

@@ -11,8 +11,8 @@ const healingSeconds = 25
 const rate = 10
 const requestsMin = 40
 /**
- * DNS names that are each looked up once: one Service name and several Pod names. Each query may reach a different DNS
- * server.
+ * Targets for the DNS test: one Service name and seven Pod names, each requested once per second. Several are used so
+ * that the queries can reach different DNS servers.
  */
 const names: readonly string[] = [
   "kubernetes:443",
@@ -158,7 +158,8 @@ function* measureHealing(before: MeasurementReader, writes: boolean): Measuremen
 }
 
 /**
- * Picks a ready Pod of a ReplicaSet. Prefers the measurement's own Pods, then the learner's, then those in kube-system.
+ * Picks a ready Pod owned by a ReplicaSet. Prefers the test workload's Pods, then others outside kube-system, then
+ * those in kube-system.
  */
 function victimOf(
   reader: MeasurementReader,

@@ -16,7 +16,10 @@ import { derived } from "../../base/memo.ts"
 import { NoValue } from "../../cel/values.ts"
 import type { EtcdReader } from "./cluster-reader.ts"
 
-/** The shorthand fields that conditions can read on an object, besides the full `object`. */
+/**
+ * The shorthand fields, such as `pod.ready`, that a scenario's CEL expressions can read. The full API object is in
+ * `object`.
+ */
 interface Facts {
   readonly type: RecordType
   /** `now` is in microseconds since 1970, and is used to compute ages. */

@@ -55,8 +55,8 @@ export const date: Command = (args, { now, time }) => {
 }
 
 /**
- * Formats a time with a `date` format string. `now` is in microseconds since 1970, and `time` is the same instant as
- * "2026-01-01T12:00:00Z".
+ * Formats a time with a `date` format string. `now` is in microseconds since 1970, and `time` is `now` in RFC 3339
+ * format, such as "2026-01-01T12:00:00Z".
  */
 export function dateText(format: string, now: number, time: string): string {
   const [year = "", month = "", day = "", hour = "", minute = "", second = ""] = time.split(/[-T:Z]/)

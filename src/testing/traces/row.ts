@@ -22,7 +22,7 @@ export interface Row {
   readonly gap: number | undefined
 }
 
-/** An action or observation at a point in the scenario. */
+/** A timestamped note in a trace: a step that the test scenario performed, or a state that it observed. */
 export interface Mark {
   readonly t: number
   readonly text: string
@@ -50,8 +50,8 @@ export interface ObservedWrite {
 }
 
 /**
- * Converts writes to rows, in the order of their revisions. A write that changed nothing is placed by its time.
- * Conflicts (409) are left out.
+ * Converts writes to rows, sorted by etcd revision. A write without a revision sorts after the highest revision written
+ * before it. Conflicts (409) are omitted.
  */
 export function rowsOf(writes: readonly ObservedWrite[], names: Names): readonly Row[] {
   let revision = 0

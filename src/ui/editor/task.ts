@@ -4,8 +4,8 @@ import { bufferText, draft, noFeedback } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
 
 /**
- * Opens a text in the editor for a terminal command, such as `kubectl edit`. The returned `text` resolves to the saved
- * text, or to null if the user cancels or `close` is called. The editor's previous text returns afterwards.
+ * Opens `text` in the editor for a command such as `kubectl edit`. The promise resolves to the saved text, or to null
+ * if the user cancels, `close` is called or another edit starts. The editor's previous contents are then restored.
  */
 export function editText(
   name: string,
@@ -25,7 +25,7 @@ export function editText(
   return { text: result, close: () => done(null) }
 }
 
-/** Returns the current text to the waiting command. */
+/** Finishes the edit: passes the editor's text to the waiting command and opens the terminal. */
 export const saveTask = (): void => finish(draft.getState().text)
 
 export const cancelTask = (): void => finish(null)

@@ -17,7 +17,9 @@ import { TaskList } from "./task-list.tsx"
 import { TextWithCode } from "./text-with-code.tsx"
 import { Verdict } from "./verdict.tsx"
 
-/** A running scenario: its messages, goals, hints and causes. */
+/**
+ * The pane for a scenario run: its status, messages, goals and hints, and the faults and commands that it has executed.
+ */
 export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
   const { description, status, said, goals, focus, taskList } = scenarioRun
