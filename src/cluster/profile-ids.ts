@@ -5,4 +5,4 @@ export const firstProfile = 1
 export const latestProfile = 3
 
 /** The warning for the author of a lesson or scenario that specifies no profile. */
-export const missingProfileWarning = `no profile is set, so this runs on the first release's cluster, without RBAC, resource limits or the cloud. Set profile: ${latestProfile}, or profile: ${firstProfile} to keep that cluster`
+export const missingProfileWarning = `no profile is set, so this runs on profile ${firstProfile}, which has no RBAC, resource limits or cloud. Set profile: ${latestProfile} under cluster, or profile: ${firstProfile} to keep it as it is`

@@ -8,7 +8,8 @@ import { nameOfKind, schemaName } from "./names.ts"
 import { routesOf } from "./operations.ts"
 import { info, pathItem, security } from "./path-items.ts"
 import { swagger } from "./swagger.ts"
-import { schemaTexts, type Schema } from "./texts.ts"
+import { contentHash } from "./schemas.ts"
+import { builtinSchemas, type Schema } from "./texts.ts"
 
 /** Schemas that every document includes. */
 const commonSchemas = [
@@ -37,7 +38,6 @@ const documentOf = ({ group, version }: Kind): string => (group === "" ? `api/${
 /** `/openapi/v3`: the index of documents. Their URLs change with their content, because clients cache them forever. */
 export function openApiIndex(registry: Registry): Json {
   return once(registry, "", () => {
-    const { contentHash } = schemaTexts()
     const customContent = (name: string): string =>
       registry.kinds
         .flatMap((kind) =>
@@ -72,7 +72,7 @@ export function openApiV2(registry: Registry): Json {
 
 /** The schemas of these kinds and of all the types they reference, sorted by name. */
 function schemasOf(kinds: readonly Kind[]): Readonly<Record<string, Schema>> {
-  const built = schemaTexts().schemas
+  const built = builtinSchemas()
   const schemas = kinds.some(({ defined }) => defined) ? { ...built, ...crdLifecycle.schemas(kinds, built) } : built
   const own = new Map<string, Kind>()
   for (const kind of kinds) for (const name of [nameOfKind(kind), `${nameOfKind(kind)}List`]) own.set(name, kind)

@@ -1,6 +1,5 @@
 import type { Json } from "../../base/json.ts"
 import { readSchemas } from "./read-schemas.ts"
-import { contentHash } from "./schemas.ts"
 
 /** An OpenAPI v3 schema. */
 export interface Schema {
@@ -25,14 +24,10 @@ export interface Schema {
   readonly "x-kubernetes-patch-strategy"?: string
 }
 
-/** The schemas of all types by name, and a hash that identifies their version. */
-export interface SchemaTexts {
-  readonly schemas: Readonly<Record<string, Schema>>
-  readonly contentHash: string
-}
+type Schemas = Readonly<Record<string, Schema>>
 
 /** About a megabyte of JSON, read on first use. */
-const read: SchemaTexts[] = []
+const read: Schemas[] = []
 
-export const schemaTexts = (): SchemaTexts =>
-  (read[0] ??= { schemas: JSON.parse(readSchemas()) as SchemaTexts["schemas"], contentHash })
+/** The schemas of all built-in types, by name. */
+export const builtinSchemas = (): Schemas => (read[0] ??= JSON.parse(readSchemas()) as Schemas)

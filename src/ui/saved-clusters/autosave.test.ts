@@ -99,13 +99,31 @@ test("the position at which a tab was once hidden does not take a later save bac
   await createCluster(1, {})
   const { id } = savedClusters.getState()
   respond(booted)
-  saveLastPosition(id, { branch: 1, now: 300e6 as never, playing: true })
+  saveLastPosition(id, { branch: 1, now: 300e6 as never, playing: true, isAtEnd: false })
   const later = { epochMicros, branch: 1, now: 2400e6, branches: [{ id: 1, inputs: [], end: 2400e6 }] } as never
   expect(resumed({ id, keptAt: 0, saved: later }).now).toBe(300e6)
   const saving = saved()
   respond({ type: "saved", id: requests.findLast((request) => request.type === "save")?.id ?? 0, saved: later })
   await saving
   expect(resumed({ id, keptAt: 0, saved: later }).now).toBe(2400e6)
+})
+
+test("a tab that had not rewound resumes after its last saved action, even if its last frame was earlier", () => {
+  const session = { epochMicros, branch: 1, now: 61e6, branches: [{ id: 1, inputs: [], end: 61e6 }] } as never
+  saveLastPosition("live", { branch: 1, now: 60e6 as never, playing: true, isAtEnd: true })
+  expect(resumed({ id: "live", keptAt: 0, saved: session }).now).toBe(61e6)
+})
+
+test("commands wait from the start of a page with a link until that link has opened", async () => {
+  vi.stubGlobal("history", { replaceState: () => vi.stubGlobal("location", { hash: "" }) })
+  vi.stubGlobal("location", { hash: "#orrery2.x" })
+  const started = startAutosave(engine, 1, Promise.resolve(undefined))
+  expect(savedClusters.getState().isOpeningLink).toBe(true)
+  await started
+  respond({ ...booted, until: 30e6 as never })
+  expect(savedClusters.getState().isOpeningLink).toBe(true)
+  respond({ type: "opened", engine: "", view: {} } as never)
+  expect(savedClusters.getState().isOpeningLink).toBe(false)
 })
 
 test("a file that hangs the engine leaves the previous cluster unchanged", async () => {

@@ -63,6 +63,7 @@ export async function startAutosave(
   claimed: Promise<SavedCluster | undefined>,
 ): Promise<void> {
   engine = handle
+  savedClusters.setState({ isOpeningLink: hasLinkInAddress() })
   handle.listen(onResponse)
   addEventListener("pagehide", onPageHide)
   document.addEventListener("visibilitychange", onPageHide)
@@ -80,7 +81,7 @@ export async function startAutosave(
     await lockCluster(first)
   }
   await refresh()
-  if (location.hash.length > 1) await openAddress()
+  if (hasLinkInAddress()) await openAddress()
 }
 
 function resume(cluster: SavedCluster): void {
@@ -100,7 +101,7 @@ export async function createCluster(seed: number, topology: JsonObject, start?: 
   const id = newId()
   await lockCluster(id)
   // Cancel any restore in progress.
-  pendingOpen = undefined
+  setPendingOpen(undefined)
   savedClusters.setState({ id })
   setSelection(undefined)
   openWorld(seed, topology, start)
@@ -182,8 +183,15 @@ async function saveIfOpen(): Promise<void> {
   if (!pendingOpen && !world.getState().failed) await saved()
 }
 
-function open(pending: PendingOpen): void {
+function setPendingOpen(pending: PendingOpen | undefined): void {
   pendingOpen = pending
+  savedClusters.setState({ isOpeningLink: pending?.source.type === "link" || hasLinkInAddress() })
+}
+
+const hasLinkInAddress = (): boolean => location.hash.length > 1
+
+function open(pending: PendingOpen): void {
+  setPendingOpen(pending)
   openSource(pending.source)
 }
 
@@ -237,7 +245,7 @@ function opened(response: Opened): void {
   if (response.differences?.length || (isOtherEngine && !pendingOpen?.cluster))
     savedClusters.setState(({ notice }) => ({ notice: { ...notice, ...replayNotice(response) } }))
   if (pendingOpen?.playing) pace(true, 1)
-  pendingOpen = undefined
+  setPendingOpen(undefined)
   saveSoon()
 }
 
@@ -247,7 +255,7 @@ function opened(response: Opened): void {
  */
 async function refused(message: string, cluster = pendingOpen?.cluster): Promise<void> {
   const { back } = pendingOpen?.notice ?? {}
-  pendingOpen = undefined
+  setPendingOpen(undefined)
   if (cluster) await clusterStore.moveToBackup(cluster)
   if (!world.getState().booted && (back === undefined || !(await openSavedCluster(back)))) await createCluster(1, {})
   savedClusters.setState({ notice: { say: cluster ? "damaged" : "unreadable", values: { message } } })
@@ -265,7 +273,7 @@ async function recoverFromHang(): Promise<void> {
   if (pendingOpen?.cluster || until !== undefined)
     return refused(translateMessage("share>stoodStill"), pendingOpen?.cluster ?? cluster)
   // Abandon any link or file that was still being read, and reopen the previous cluster.
-  pendingOpen = undefined
+  setPendingOpen(undefined)
   return cluster ? restartFromSave(cluster.saved) : createCluster(1, {})
 }
 
@@ -305,13 +313,13 @@ async function storeCluster(id: string, session: Saved): Promise<void> {
 const refresh = async (): Promise<void> => savedClusters.setState({ clusters: await clusterStore.all() })
 
 function onPageHide(): void {
-  const { branch, now, playing, booted: isOpen } = world.getState()
+  const { branch, now, end, playing, booted: isOpen } = world.getState()
   const { id } = savedClusters.getState()
   // A hidden page gets no frames, so its time is behind that of an exam, which keeps running.
   const isCurrent = !wasHidden
   wasHidden = document.hidden
   keepUnwritten(clusterStore)
   if (id === "" || pendingOpen || !isOpen) return
-  if (isCurrent) saveLastPosition(id, { branch, now, playing })
+  if (isCurrent) saveLastPosition(id, { branch, now, playing, isAtEnd: now >= end })
   void saved()
 }

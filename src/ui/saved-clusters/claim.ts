@@ -14,6 +14,8 @@ export interface LastPosition {
   readonly branch: number
   readonly now: Micros
   readonly playing: boolean
+  /** Whether the tab had not rewound. Its `now` is then that of its last frame, which can be behind the last save. */
+  readonly isAtEnd: boolean
 }
 
 export const clusterStore = new ClusterStore()
@@ -51,9 +53,9 @@ export const removeLastPosition = (id: string): void => storage.removeItem(`left
 export function readLastPosition(id: string): LastPosition | undefined {
   try {
     const value: unknown = JSON.parse(storage.getItem(`left/${id}`) ?? "null")
-    const { branch, now, playing } = isObject(value) ? value : {}
+    const { branch, now, playing, isAtEnd } = isObject(value) ? value : {}
     return typeof branch === "number" && typeof now === "number" && typeof playing === "boolean"
-      ? { branch, now: now as Micros, playing }
+      ? { branch, now: now as Micros, playing, isAtEnd: isAtEnd === true }
       : undefined
   } catch {
     return undefined
@@ -67,6 +69,7 @@ export function resumed({ id, saved: session }: SavedCluster): Saved {
     return session
   const { hash: _, outcomes, ...rest } = session
   if (position.branch === session.branch && position.now === session.now) return session
+  if (position.branch === session.branch && position.isAtEnd && position.now < session.now) return session
   // `outcomes` holds the results that a replay is compared with. At a later time on the same branch, the results of
   // finished commands still apply but the cluster's state does not, so drop only `state`.
   const isLater = position.branch === session.branch && position.now > session.now

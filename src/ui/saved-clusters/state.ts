@@ -43,6 +43,8 @@ interface SavedClustersState {
   readonly until: Micros | undefined
   /** Whether a lesson, drill or exam is waiting for its cluster to boot. */
   readonly isAwaitingStart: boolean
+  /** Whether the cluster of a link is about to replace the open one. */
+  readonly isOpeningLink: boolean
   /** The requested share link, or why there is none. */
   readonly shared: { readonly link?: string; readonly refused?: string } | undefined
   readonly shareOpen: boolean
@@ -55,6 +57,7 @@ export const savedClusters = createStore<SavedClustersState>()(() => ({
   isEvictable: false,
   until: undefined,
   isAwaitingStart: false,
+  isOpeningLink: false,
   shared: undefined,
   shareOpen: false,
 }))

@@ -22,10 +22,15 @@ export function sessionOf({ id, host }: TerminalTab): Session {
   return session
 }
 
+/** Whether a scenario or a link is about to replace the open cluster. */
+function isAwaitingCluster(): boolean {
+  const { isAwaitingStart, isOpeningLink } = savedClusters.getState()
+  return isAwaitingStart || isOpeningLink
+}
+
 const environmentOf = (id: string, host: string | undefined): SessionEnvironment => ({
   acceptsCommands() {
-    const { until, isAwaitingStart } = savedClusters.getState()
-    return hasFrame() && until === undefined && !isAwaitingStart
+    return hasFrame() && savedClusters.getState().until === undefined && !isAwaitingCluster()
   },
   run: (line, shell, listener) =>
     startLine(
@@ -109,11 +114,10 @@ export function syncSessions(): void {
     for (const [id, session] of sessions) {
       if (all.some((each) => each.id === id)) continue
       sessions.delete(id)
-      // A line typed after a scenario was started is meant for its new cluster, which begins with new tabs.
+      // A line typed after a scenario was started or a link was opened is meant for its new cluster, which begins with new tabs.
       const [first] = all
       const isReplaced = first !== undefined && !before.tabs.includes(first) && id === before.shown
-      if (isReplaced && session.host === undefined && savedClusters.getState().isAwaitingStart)
-        session.handOver(sessionOf(first))
+      if (isReplaced && session.host === undefined && isAwaitingCluster()) session.handOver(sessionOf(first))
       session.leave()
     }
   })
