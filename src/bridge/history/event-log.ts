@@ -7,7 +7,7 @@ import type { Curve, TimelineView } from "../../protocol/time.ts"
 export type EventPosition = Pick<Event, "at" | "from" | "seq">
 
 /** The contents of an event log, for a snapshot. */
-export type EventLogData = Pick<EventLog, "lines" | "dropped" | "activity" | "ready" | "inputsLogged">
+export type EventLogData = Pick<EventLog, "lines" | "dropped" | "activity" | "ready" | "inputsLogged" | "firstWriteAt">
 
 /** The most lines per branch. Beyond it, ordinary lines are dropped before interesting ones. */
 const linesMax = 3_000
@@ -34,9 +34,10 @@ export class EventLog {
    */
   #covered: EventPosition = { at: 0 as Micros, from: 0 as Event["from"], seq: 0 }
   #inputsLogged = 0
+  #firstWriteAt: Micros | undefined
 
   /** Restores a log that covers everything through `at`. */
-  static from({ lines, dropped, activity, ready, inputsLogged }: EventLogData, at: Micros): EventLog {
+  static from({ lines, dropped, activity, ready, inputsLogged, firstWriteAt }: EventLogData, at: Micros): EventLog {
     const log = new EventLog()
     log.#lines = lines
     log.#dropped = dropped
@@ -44,13 +45,14 @@ export class EventLog {
     log.#counts = activity.counts
     log.#ready = ready
     log.#inputsLogged = inputsLogged
+    log.#firstWriteAt = firstWriteAt
     log.markInstantCovered(at)
     return log
   }
 
   toData(): EventLogData {
-    const { lines, dropped, activity, ready, inputsLogged } = this
-    return { lines, dropped, activity, ready, inputsLogged }
+    const { lines, dropped, activity, ready, inputsLogged, firstWriteAt } = this
+    return { lines, dropped, activity, ready, inputsLogged, firstWriteAt }
   }
 
   get lines(): readonly EventLogLine[] {
@@ -73,6 +75,16 @@ export class EventLog {
   /** How many of the branch's inputs have been logged. */
   get inputsLogged(): number {
     return this.#inputsLogged
+  }
+
+  /** The time of the first write to etcd, if one has been logged. */
+  get firstWriteAt(): Micros | undefined {
+    return this.#firstWriteAt
+  }
+
+  /** Whether etcd was written to at or before `at`. */
+  hasWriteBy(at: Micros): boolean {
+    return this.#firstWriteAt !== undefined && this.#firstWriteAt <= at
   }
 
   /** The latest time up to which all events have been logged. */
@@ -115,6 +127,7 @@ export class EventLog {
 
   /** Counts one write to etcd. */
   countWrite(at: Micros): void {
+    this.#firstWriteAt ??= at
     while (at >= this.#widthMicros * bucketsMax) this.#widen()
     const bucket = Math.floor(at / this.#widthMicros)
     const counts = [...this.#counts]
@@ -139,6 +152,7 @@ export class EventLog {
     const copy = new EventLog()
     copy.#lines = this.#lines.filter((line) => line.at <= at)
     copy.#dropped = this.#dropped
+    if (this.hasWriteBy(at)) copy.#firstWriteAt = this.#firstWriteAt
     copy.#widthMicros = this.#widthMicros
     copy.#counts = countsUpTo(this.#counts, at / this.#widthMicros)
     const points = this.#ready.at.filter((time) => time <= at).length

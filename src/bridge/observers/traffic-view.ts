@@ -36,8 +36,9 @@ export class TrafficWatch {
    */
   take(): TrafficView | undefined {
     const client = clientOf(this.#kernel)
-    if (!client) return undefined
-    const { flows: states } = client
+    // The first report after a seek must remove the page's flows, even if the process has not started yet.
+    if (!client && (this.#ids !== undefined || !ownsUsers(this.#kernel))) return undefined
+    const states = client?.flows ?? {}
     let left = spansMax
     const flows: FlowView[] = []
     for (const [id, flow] of Object.entries(states)) {
@@ -106,6 +107,9 @@ export class TrafficWatch {
     return spec && isNode && address !== destination ? { nextHop: { host: spec.name, address } } : {}
   }
 }
+
+const ownsUsers = (kernel: Kernel): boolean =>
+  kernel.hosts.some(({ id, spec }) => spec.facts["role"] === "users" && kernel.owns(id))
 
 /** The state of the process that sends traffic, if this kernel runs it. */
 function clientOf(kernel: Kernel): TrafficState | undefined {

@@ -97,6 +97,9 @@ export class ClusterObserver {
     this.#deciding = []
     this.#decided = []
     this.#revision = 0
+    // The last known objects stay during an outage, but before etcd's first write there are none.
+    if (etcdRevision(this.#kernel) === 0 && !this.#eventFeed.eventLog.hasWriteBy(this.#kernel.now))
+      this.#objects.replaceAll([])
     // If no object has existed yet, as before `kubeadm init`, etcd's first writes are changes to log.
     this.#stale = this.#objects.all.size > 0
     this.#moved = true
