@@ -45,6 +45,8 @@ export interface World extends ObjectTables {
   /** `branch` is the ID of the history's current branch, and `end` is the latest time that it has reached. */
   readonly branch: number
   readonly end: Micros
+  /** The branch that was current when the world was opened. */
+  readonly openedBranch: number | undefined
   readonly timeline: TimelineView | undefined
   /** The simulated users' traffic, by the ID of each stream of requests. */
   readonly traffic: Flows
@@ -84,6 +86,7 @@ const emptyWorld: World = {
   marks: [],
   branch: 0,
   end: micros(0),
+  openedBranch: undefined,
   timeline: undefined,
   traffic: noFlows,
   diagram: {},
@@ -143,6 +146,7 @@ export function merge(state: World, frame: Frame, watched: ReadonlySet<string>):
     ),
     branch: frame.branch,
     end: frame.end,
+    openedBranch: state.openedBranch ?? frame.branch,
     timeline: frame.timeline ?? state.timeline,
     traffic: mergeFlows(state.traffic, frame.traffic),
     diagram: mergeDiagram(state.diagram, frame.diagram),

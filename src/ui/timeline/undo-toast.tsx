@@ -6,7 +6,7 @@ import { lineText } from "../../messages/format.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
-import { isUndoable, undo } from "./undo.ts"
+import { newUndoable, undo } from "./undo.ts"
 
 const shownMillis = 12_000
 
@@ -73,7 +73,7 @@ function useRecentUndoable(): EventLogLine | undefined {
     // If the last line seen is gone, the event log was replaced with that of another branch of the history, so there is
     // no new action.
     if (before && place < 0) return setFresh(undefined)
-    const done = lines.slice(place + 1).findLast(isUndoable)
+    const done = newUndoable(lines.slice(place + 1), world.getState())
     if (done) setFresh(done)
   }, [lines])
   useEffect(() => {

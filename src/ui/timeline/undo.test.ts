@@ -1,7 +1,10 @@
 import { expect, test } from "vitest"
+import { micros } from "../../base/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { translateMessage } from "../../messages/format.ts"
-import { isUndoable, undoName } from "./undo.ts"
+import type { EventLogLine } from "../../protocol/protocol.ts"
+import { newWorld } from "../engine/world.ts"
+import { isUndoable, newUndoable, undoName } from "./undo.ts"
 
 openCatalogue()
 const ran = (line: string) => ({ tone: "learner", say: "terminal/line", about: { line } }) as const
@@ -32,4 +35,14 @@ test("names the branch after the undone action", () => {
   expect(undoName(translateMessage, { say: "host/crash", about: { host: "node-2" } })).toBe("before crash node-2")
   expect(undoName(translateMessage, ran("kubectl delete pod/web"))).toBe("before delete pod/web")
   expect(undoName(translateMessage, ran(`kubectl delete pod/${"w".repeat(80)}`))).toHaveLength(40)
+})
+
+test("an action from before the cluster was saved is not offered for undo again", () => {
+  const crash = (at: number) => ({ at, tone: "learner", say: "host/crash", about: {} }) as EventLogLine
+  const booted = { type: "booted", seed: 1, epochMicros: 0, engine: "", kinds: [] } as const
+  const reopened = { ...newWorld({ ...booted, until: micros(100) }), branch: 1, openedBranch: 1 }
+  expect(newUndoable([crash(50), crash(100)], reopened)).toBeUndefined()
+  expect(newUndoable([crash(50), crash(101)], reopened)).toEqual(crash(101))
+  expect(newUndoable([crash(50)], { ...reopened, branch: 2 })).toEqual(crash(50))
+  expect(newUndoable([crash(50)], { ...reopened, booted })).toEqual(crash(50))
 })

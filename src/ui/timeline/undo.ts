@@ -2,7 +2,7 @@ import { micros, type Micros } from "../../base/time.ts"
 import type { EventLogLine } from "../../protocol/protocol.ts"
 import type { Text } from "../../messages/format.ts"
 import { fork, pace, seek } from "../engine/connection.ts"
-import { linesUpToNow, world } from "../engine/world.ts"
+import { linesUpToNow, world, type World } from "../engine/world.ts"
 
 /** The message keys (`say`) of the event log lines that report the user's destructive actions on machines. */
 const destroying = [
@@ -57,6 +57,18 @@ export function isUndoable({ tone, say, about }: Pick<EventLogLine, "tone" | "sa
     changing.includes(words.find((word) => !word.startsWith("-")) ?? "") &&
     !onlyReads.test(line)
   )
+}
+
+/**
+ * The last undoable action among lines that have just arrived. Opening a saved cluster sends its whole event log, so
+ * the actions from before it was saved are left out. On another branch, a new action can have an earlier time.
+ */
+export function newUndoable(
+  arrived: readonly EventLogLine[],
+  { booted, branch, openedBranch }: Pick<World, "booted" | "branch" | "openedBranch">,
+): EventLogLine | undefined {
+  const savedAt = branch === openedBranch ? booted?.until : undefined
+  return arrived.findLast((line) => isUndoable(line) && (savedAt === undefined || line.at > savedAt))
 }
 
 /** The last undoable action up to the current time. */
