@@ -46,6 +46,13 @@ test("skips and names damaged entries", () => {
   })
 })
 
+test.each([1e30, -1e30])("skips a cluster whose time of saving is not a date (%d)", (keptAt) => {
+  expect(readBackup(file({ clusters: [{ ...cluster("b"), keptAt }, ...contents.clusters] }))).toEqual({
+    ok: true,
+    value: { contents, skipped: ["clusters[0]"] },
+  })
+})
+
 test("adds only clusters with work that the browser lacks, and never twice", () => {
   const own = [cluster("continued", "x", "y"), cluster("diverged", "x", "y")]
   const backup = [cluster("continued", "x"), cluster("diverged", "x", "z"), cluster("new")]

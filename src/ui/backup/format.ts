@@ -69,7 +69,10 @@ const importShape: Shape<unknown> = record(
 
 const isImport = (value: Json): boolean =>
   importShape.problems(value, "").every(({ message }) => message.startsWith("unknown field"))
-const isCluster = (value: Json): boolean => isListable(asSavedCluster(value)?.saved)
+function isCluster(value: Json): boolean {
+  const cluster = asSavedCluster(value)
+  return cluster !== undefined && isListable(cluster.saved) && !Number.isNaN(new Date(cluster.keptAt).getTime())
+}
 const isText = (value: Json): boolean => typeof value === "string"
 
 /** Reads a backup. A damaged entry is skipped and named, and the rest is kept. The engine validates clusters later. */
