@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test"
 import { openEditor, savedDraft } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
-import { downloadText, savePicture } from "./support/page.ts"
+import { downloadText, savePicture, shareLink } from "./support/page.ts"
 
 /** Small enough for the plain editor, which loads much faster than Monaco. */
 const phone = { width: 400, height: 800 }
@@ -11,6 +11,18 @@ const phone = { width: 400, height: 800 }
 async function writeScratch(page: Page, text: string): Promise<void> {
   await openEditor(page)
   await page.getByTestId("editor-field").fill(text)
+}
+
+/** From the next page load on, delays opening saved work until the test dispatches a "replay" event. */
+async function holdReplay(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    const post = Reflect.get(Worker.prototype, "postMessage") as (this: Worker, message: unknown) => void
+    Worker.prototype.postMessage = function (this: Worker, message: { readonly type: string }) {
+      const send = (): void => post.call(this, message)
+      if (message.type === "open") addEventListener("replay", send)
+      else send()
+    }
+  })
 }
 
 test("a reload keeps a command that IndexedDB never got, and the terminal; a line typed meanwhile runs", async ({
@@ -28,15 +40,7 @@ test("a reload keeps a command that IndexedDB never got, and the terminal; a lin
   })
   await terminal.run("kubectl create namespace kept")
   await terminal.expectText("namespace/kept created")
-  // Delays the replay until the test lets it start.
-  await page.addInitScript(() => {
-    const post = Reflect.get(Worker.prototype, "postMessage") as (this: Worker, message: unknown) => void
-    Worker.prototype.postMessage = function (this: Worker, message: { readonly type: string }) {
-      const send = (): void => post.call(this, message)
-      if (message.type === "open") addEventListener("replay", send)
-      else send()
-    }
-  })
+  await holdReplay(page)
   await page.reload()
   await terminal.focus()
   await terminal.submit("kubectl get namespace kept -o name; pwd")
@@ -45,6 +49,22 @@ test("a reload keeps a command that IndexedDB never got, and the terminal; a lin
   await expect(page.getByTestId("terminal")).toHaveAttribute("data-mode", "running")
   await cluster.advance(2)
   await terminal.expectText(/namespace\/kept created\n.*get namespace kept.*\nnamespace\/kept\n\/tmp\n/)
+})
+
+test("a line typed as a link begins to open runs in the link's cluster", async ({ page, cluster, terminal }) => {
+  await terminal.run("kubectl create namespace shared")
+  const link = await shareLink(page)
+  await holdReplay(page)
+  // Going straight to the link would change only the fragment, without a page load.
+  await page.goto("about:blank")
+  await page.goto(link)
+  await terminal.focus()
+  await terminal.submit("kubectl get namespace shared -o name")
+  await expect(page.getByTestId("terminal-edge")).toContainText("as soon as the cluster is ready")
+  await page.evaluate(() => dispatchEvent(new Event("replay")))
+  await expect(page.getByTestId("terminal")).toHaveAttribute("data-mode", "running")
+  await cluster.advance(2)
+  await terminal.expectText(/-o name\nnamespace\/shared\n/)
 })
 
 test("two tabs keep their scratch texts, and full storage shows a notice", async ({ page, context }) => {

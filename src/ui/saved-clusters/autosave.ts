@@ -27,7 +27,7 @@ import {
 } from "./claim.ts"
 import { savedClusters, type Notice } from "./state.ts"
 import { replayNotice } from "./replay-notice.ts"
-import { saveAfterInputs, scheduleSaves } from "./schedule-saves.ts"
+import { saveAfterInputs, saveHiddenExam, scheduleSaves } from "./schedule-saves.ts"
 import { isListable, type SavedCluster } from "./cluster-store.ts"
 import { requestPersistence } from "./persistence.ts"
 import { restartFromSave } from "./restart.ts"
@@ -46,6 +46,8 @@ interface PendingOpen {
   readonly notice?: Notice
   /** The stored entry, if it is opened from this browser's storage. */
   readonly cluster?: SavedCluster
+  /** The cluster that this tab would have resumed without a link. It opens if the link does not. */
+  readonly fallback?: SavedCluster | undefined
 }
 
 let engine: EngineHandle | undefined
@@ -67,11 +69,16 @@ export async function startAutosave(
   handle.listen(onResponse)
   addEventListener("pagehide", onPageHide)
   document.addEventListener("visibilitychange", onPageHide)
-  addEventListener("hashchange", () => void openAddress())
+  addEventListener("hashchange", () => openAddress())
   saveSoon = scheduleSaves(() => void saveIfOpen())
+  saveHiddenExam(() => void saveIfOpen())
   if (!isEmbedded) saveAfterInputs(saveIfOpen)
   const cluster = await claimed
-  if (cluster) resume(cluster)
+  if (cluster && hasLinkInAddress()) {
+    // Opening both would let the responses for one be taken for those of the other.
+    savedClusters.setState({ id: cluster.id })
+    openAddress(cluster)
+  } else if (cluster) resume(cluster)
   else {
     // Boot the cluster before taking its lock, which keeps other browser tabs from opening it. The lock would be
     // granted only after the first render. This order is safe because no other cluster is open yet.
@@ -81,7 +88,7 @@ export async function startAutosave(
     await lockCluster(first)
   }
   await refresh()
-  if (hasLinkInAddress()) await openAddress()
+  openAddress()
 }
 
 function resume(cluster: SavedCluster): void {
@@ -196,13 +203,14 @@ function open(pending: PendingOpen): void {
 }
 
 /** Opens a link in the URL's fragment as a separate cluster, and clears the fragment. */
-async function openAddress(): Promise<void> {
+function openAddress(fallback?: SavedCluster): void {
   const link = location.hash
   if (link.length < 2) return
   history.replaceState(null, "", location.pathname + location.search)
   const back = savedClusters.getState().id
   open({
     source: { type: "link", link },
+    fallback,
     id: newId(),
     playing: false,
     notice: { say: "linked", values: {}, ...(back === "" ? {} : { back }) },
@@ -255,9 +263,12 @@ function opened(response: Opened): void {
  */
 async function refused(message: string, cluster = pendingOpen?.cluster): Promise<void> {
   const { back } = pendingOpen?.notice ?? {}
+  const fallback = pendingOpen?.fallback
   setPendingOpen(undefined)
   if (cluster) await clusterStore.moveToBackup(cluster)
-  if (!world.getState().booted && (back === undefined || !(await openSavedCluster(back)))) await createCluster(1, {})
+  if (!world.getState().booted && fallback) resume(fallback)
+  else if (!world.getState().booted && (back === undefined || !(await openSavedCluster(back))))
+    await createCluster(1, {})
   savedClusters.setState({ notice: { say: cluster ? "damaged" : "unreadable", values: { message } } })
   await refresh()
 }

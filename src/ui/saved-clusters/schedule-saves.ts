@@ -27,13 +27,16 @@ export function scheduleSaves(save: () => void): () => void {
       within(soonMillis)
     else if (state.now !== before.now) within(oftenMillis)
   })
-  // An exam keeps running in a hidden tab, but without the frames that would schedule a save.
-  let whileHidden: ReturnType<typeof setInterval> | undefined
-  document.addEventListener("visibilitychange", () => {
-    clearInterval(whileHidden)
-    if (document.hidden && world.getState().exam) whileHidden = setInterval(save, oftenMillis)
-  })
   return () => within(soonMillis)
+}
+
+/** An exam keeps running in a hidden tab, but without the frames that would schedule a save. */
+export function saveHiddenExam(save: () => void): void {
+  let timer: ReturnType<typeof setInterval> | undefined
+  document.addEventListener("visibilitychange", () => {
+    clearInterval(timer)
+    if (document.hidden && world.getState().exam) timer = setInterval(save, oftenMillis)
+  })
 }
 
 /**
