@@ -111,7 +111,7 @@ test("every font and WebAssembly module in the site is covered, as are Kubernete
     [/^codicon-/, "Codicons", "Attribution 4.0 International"],
     [/^quickjs-/, "QuickJS-NG", "Fabrice Bellard"],
     [/^quickjs-/, "wasi-libc", "Rich Felker"],
-    [/^kubernetes-schema-/, "Kubernetes", "The Kubernetes Authors"],
+    [/^(kubernetes-schema|openapi-schemas)-/, "Kubernetes", "The Kubernetes Authors"],
   ]
   const assets = [...site.keys()]
     .filter((path) => path.startsWith("assets/") && ![".js", ".css"].includes(extname(path)))
