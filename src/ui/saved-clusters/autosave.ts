@@ -192,7 +192,7 @@ async function saveIfOpen(): Promise<void> {
 
 function setPendingOpen(pending: PendingOpen | undefined): void {
   pendingOpen = pending
-  savedClusters.setState({ isOpeningLink: pending?.source.type === "link" || hasLinkInAddress() })
+  savedClusters.setState({ isOpeningLink: pending?.source.type === "link" })
 }
 
 const hasLinkInAddress = (): boolean => location.hash.length > 1
