@@ -117,6 +117,17 @@ test("after a failed assertion, the cluster can restart from before the error", 
 
 test("a hung engine restarts from the last save, with a notice", async ({ page }) => {
   await page.clock.install()
+  // The hung cluster stays on screen, looking like the restarted one, until the new engine has replayed it.
+  await page.addInitScript(() => {
+    window.Worker = class extends Worker {
+      constructor(...args: ConstructorParameters<typeof Worker>) {
+        super(...args)
+        this.addEventListener("message", ({ data }: MessageEvent<{ readonly type: string }>) => {
+          if (data.type === "opened") document.documentElement.dataset["reopened"] = "true"
+        })
+      }
+    }
+  })
   await applyFirstExample(await EngineDriver.open(page))
   const elapsed = await elapsedText(page)
   await downloadRecording(page)
@@ -135,6 +146,7 @@ test("a hung engine restarts from the last save, with a notice", async ({ page }
   }
   await expect.poll(pingAndCheck, { intervals: [50] }).toBe(true)
   await expect(page.getByTestId("keep-notice")).toContainText("restarted from its last save")
+  await expect(page.locator("html")).toHaveAttribute("data-reopened", "true")
   await expect(page.getByTestId("elapsed")).toHaveText(elapsed)
   await expect(page.getByText("3/3 ready").first()).toBeVisible()
   await savePicture(page, "hung-engine")
