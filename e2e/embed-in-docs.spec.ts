@@ -25,6 +25,8 @@ test("an embed far outside the viewport is unloaded, and returns with its cluste
   await before.locator(".xterm-screen").click()
   await typeText(before.locator(".xterm"), "name=note; kubectl create configmap $name\n")
   await expect(before.locator(".xterm-screen")).toContainText("configmap/note created")
+  // An embed stays loaded while a command runs, and out of sight its clock stops, so the command would never end.
+  await expect(before.getByTestId("terminal")).toHaveAttribute("data-mode", "ready")
 
   await page.locator("#end").scrollIntoViewIfNeeded()
   await expect(page.locator("#far iframe")).toHaveCount(0)
