@@ -50,7 +50,8 @@ test("the theme and hidden panes survive a reload, and corrupt settings are igno
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark")
   await expect(diagramItem(page, "node-1")).toBeVisible()
   await expect(page.getByTestId("editor")).toBeHidden()
-  await page.evaluate(() => localStorage.setItem("orrery.settings", '{"theme":7'))
+  // Written as the next page starts, because the open one may still save its settings over it.
+  await page.addInitScript(() => localStorage.setItem("orrery.settings", '{"theme":7'))
   await page.reload()
   await expect(page.getByTestId("editor")).toBeVisible()
 })
