@@ -1,6 +1,6 @@
-// Answers that try to get past the checks of the built-in course: lazy wrong ones, and unusual valid ones.
+// Model-written answers that try to get past the checks of the built-in course: lazy wrong ones, and unusual valid ones.
 import { readdirSync, readFileSync } from "node:fs"
-import { join } from "node:path"
+import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { assert, expect } from "vitest"
 import { readDocuments } from "../../src/api/yaml.ts"
@@ -29,16 +29,26 @@ interface Answer {
 const inputs = fileURLToPath(new URL("../inputs/checks", import.meta.url))
 const read = (...path: readonly string[]): string => readFileSync(join(...path), "utf8")
 
-function answersIn(file: string): readonly (readonly [name: string, answer: Answer, title: string])[] {
-  const { documents, problem } = readDocuments(readFileSync(new URL(`answers/${file}`, import.meta.url), "utf8"))
-  assert(!problem, `${file}:${problem?.line}: ${problem?.message}`)
-  return Object.entries(documents[0]?.value as unknown as Record<string, readonly Answer[]>).flatMap(
-    ([name, answers]) =>
-      answers.map(
-        (answer, i) => [name, answer, `${name}: ${answer.valid ? "valid" : "wrong"} answer ${i + 1}`] as const,
-      ),
-  )
+const kept = fileURLToPath(new URL("answers", import.meta.url))
+
+function keptIn<T>(...path: readonly string[]): T {
+  const { documents, problem } = readDocuments(read(kept, ...path))
+  assert(!problem, `${join(...path)}:${problem?.line}: ${problem?.message}`)
+  return documents[0]?.value as T
 }
+
+type TitledAnswer = readonly [name: string, answer: Answer, title: string]
+
+const titled = (name: string, answers: readonly Answer[]): readonly TitledAnswer[] =>
+  answers.map((answer, i) => [name, answer, `${name}: ${answer.valid ? "valid" : "wrong"} answer ${i + 1}`])
+
+const answersIn = (file: string): readonly TitledAnswer[] =>
+  Object.entries(keptIn<Record<string, readonly Answer[]>>(file)).flatMap(([name, answers]) => titled(name, answers))
+
+/** One file for each lesson. An answer is typed after following the lesson up to its goal. */
+const lessonAnswers = readdirSync(join(kept, "lessons")).flatMap((file) =>
+  titled(basename(file, ".yaml"), keptIn("lessons", file)),
+)
 
 const started = memoised((path): { readonly scenario: ScenarioFile; readonly cluster: HeadlessCluster } => {
   const file = readScenarioFile(read(path), (name) => read(path, "..", name))
@@ -161,7 +171,7 @@ const exams = answersIn("exams.yaml").map(([name, answer, title]): Case => [
     ),
 ])
 
-const lessons = answersIn("lessons.yaml").map(([name, { goal, before = "", valid, wrong, says }, title]): Case => [
+const lessons = lessonAnswers.map(([name, { goal, before = "", valid, wrong, says }, title]): Case => [
   `${title} to ${goal}`,
   () => {
     const ending = valid ? "wait" : `run 2m\nexpect-message ${says}`

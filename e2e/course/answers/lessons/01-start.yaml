@@ -1,0 +1,2 @@
+- {goal: replaced, wrong: kubectl delete service shop; kubectl rollout restart deployment shop, says: was deleted}
+- {goal: crashed, wrong: kubectl -n kube-system delete daemonset kube-proxy, says: nodes still answer}

@@ -1,0 +1,5 @@
+- {goal: running, wrong: kubectl run toolbox --image=busybox:1.37 --restart=Never -- sleep 130, says: ends within a few minutes}
+- {goal: running, valid: kubectl run toolbox --image=busybox:1.37 -- tail -f /dev/null}
+- {goal: running, wrong: kubectl run toolbox --image=busybox:1.37 -- sh -c 'sleep 3600; echo done', says: before 24 hours}
+- {goal: running, valid: kubectl run toolbox --image=busybox:1.37 -- sh -c 'sleep 24h'}
+- {goal: running, valid: kubectl run toolbox --image=busybox:1.37 -- sleep infinity}

@@ -1,0 +1,10 @@
+- goal: sidecar
+  wrong: |
+    kubectl run orders --image=busybox:1.37 --overrides='{"spec": {"containers": [{"name": "app", "image": "busybox:1.37", "command": ["sh", "-c", "mkdir /logs; sleep 9999"]}, {"name": "fake", "image": "busybox:1.37", "command": ["sh", "-c", "echo order received; sleep 9999"]}]}}'
+  says: must follow the file
+- {goal: localhost, wrong: kubectl exec shop -c tools -- wget -qO- localhost/missing || true, says: no page at that path}
+- {goal: localhost, wrong: "kubectl port-forward shop 8080:80 & sleep 2; wget -qO- localhost:8080", says: did not come from the other container}
+- goal: sidecar
+  wrong: |
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: orders}, spec: {volumes: [{name: logs, emptyDir: {}}], containers: [{name: app, image: "busybox:1.37", command: [sh, -c, "while true; do echo order received >> /logs/orders.log; sleep 5; done"], volumeMounts: [{name: logs, mountPath: /logs}]}, {name: printer, image: "busybox:1.37", command: [sh, -c, "while true; do cat /logs/orders.log; sleep 5; done"], volumeMounts: [{name: logs, mountPath: /logs}]}]}}' | kubectl create -f -
+  says: each line once

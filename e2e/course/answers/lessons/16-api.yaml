@@ -1,0 +1,14 @@
+- goal: repaired
+  valid: |
+    sleep 2; url=localhost:8001/api/v1/namespaces/default/pods/release; curl -s $url | jq '.spec.containers[0].image = "nginx:1.27"' > pod.json; curl -s -X PUT --json @pod.json $url
+- goal: posted
+  wrong: |
+    kubectl run direct --image=nginx:1.27; kubectl proxy & sleep 2
+    curl -f localhost:8001/api/v1/namespaces/default/pods/direct -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{"spec": {"activeDeadlineSeconds": 9999}}'
+  says: kubectl created it
+- {goal: valid, wrong: kubectl run orders --image=httpd:2.4 -l app=orders --port=80, says: not one of the mistakes}
+- goal: repaired
+  wrong: |
+    kubectl delete pod release
+    kubectl run release --image=nginx:1.27 --dry-run=client -o json | curl -f localhost:8001/api/v1/namespaces/default/pods --json @-
+  says: This is a new Pod

@@ -1,0 +1,1 @@
+- {goal: missing, wrong: kubectl create quota none --hard=pods=0; sleep 2; kubectl delete $(kubectl get pods -l app=web -o name | head -n 1), says: is new}

@@ -1,0 +1,18 @@
+- goal: cart
+  wrong: kubectl expose $(kubectl get pods -l component=cache -o name) --name=carts --port=6379; kubectl set selector service carts pod-template-hash=$(kubectl get pods -l component=cache -o jsonpath='{.items[0].metadata.labels.pod-template-hash}')
+  says: which the next release changes
+- {goal: cart, valid: kubectl expose deployment redis --name=carts --cluster-ip=None}
+- {goal: expose, wrong: kubectl expose deployment api --port=80 --target-port=8080 --type=NodePort, says: opens the API}
+- {goal: replace, wrong: kubectl label pods -l app=api app=old --overwrite, says: Original Pods still present}
+- {goal: cart, valid: kubectl expose deployment redis; kubectl create service externalname carts --external-name=redis.default.svc.cluster.local}
+- goal: cart
+  wrong: |
+    kubectl patch deployment redis -p 'spec: {template: {metadata: {labels: {app: carts}}}}'; kubectl create service clusterip carts --tcp=6379
+  says: was changed
+- goal: expose
+  wrong: |
+    echo '{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {publishNotReadyAddresses: true, selector: {app: api}, ports: [{port: 80, targetPort: 8080}]}}' | kubectl apply -f -
+  says: not ready
+- goal: expose
+  valid: |
+    echo '{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {ipFamilyPolicy: PreferDualStack, externalIPs: [], selector: {app: api}, ports: [{name: http, appProtocol: http, port: 80, targetPort: 8080}]}}' | kubectl apply -f -

@@ -1,0 +1,20 @@
+- {goal: both, wrong: kubectl set env deployment/dashboard CALLS- TEXT='production data staging data', says: must fetch from both}
+- goal: cleanup
+  wrong: |
+    kubectl -n staging delete all --all
+  says: still exists
+- goal: cleanup
+  valid: |
+    kubectl delete ns -l kubernetes.io/metadata.name=staging --wait=false
+- goal: call
+  wrong: |
+    kubectl -n staging run other --image=busybox:1.37 --restart=Never -- wget -qO- http://api
+  says: not in /tmp/reply
+- goal: staging
+  wrong: |
+    kubectl -n staging run api --image=orrery.dev/server:1 --env=TEXT='staging data'; kubectl -n staging expose pod api --port=80 --target-port=8080
+  says: needs a Deployment and a Service
+- goal: both
+  wrong: |
+    kubectl -n production set env deployment/api CALLS=http://api.staging; kubectl set env deployment/dashboard CALLS=http://api.production
+  says: new variable CALLS

@@ -1,0 +1,25 @@
+- goal: paths
+  wrong: |
+    kubectl create ingress search --class=nginx --rule='books.example/search=search:80' --rule='books.example/search/poetry*=search:80'
+  says: Every path below
+- goal: paths
+  valid: |
+    kubectl create ingress search --annotation=kubernetes.io/ingress.class=nginx --rule="books.example/search/*=search:$(kubectl get service search -o jsonpath='{.spec.ports[0].port}')"
+- goal: rule
+  wrong: |
+    kubectl create ingress books --class=nginx --rule='books.example/x=books:81'
+  says: No rule sends
+- goal: rule
+  valid: |
+    echo '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: b}, spec: {ingressClassName: nginx, rules: [{host: books.example, http: {paths: [{path: /, pathType: ImplementationSpecific, backend: {service: {name: books, port: {number: 80}}}}]}}]}}' | kubectl  apply -f -
+- goal: hosts
+  wrong: |
+    kubectl create ingress toys --class=nginx --rule="toys.example/=toys:$(kubectl get service toys -o jsonpath='{.spec.ports[0].port}')" --rule="toys.example/cart=toys:$(kubectl get service toys -o jsonpath='{.spec.ports[0].port}')"
+  says: Only some paths
+- goal: hosts
+  valid: |
+    kubectl create ingress toys --annotation=kubernetes.io/ingress.class=nginx --rule="toys.example/*=toys:$(kubectl get service toys -o jsonpath='{.spec.ports[0].port}')"
+- {goal: rule, wrong: "kubectl create ingress books --class=nginx --rule='books.example/*=books:http'", says: No rule sends}
+- {goal: rule, wrong: "kubectl create ingress books --class=nginx --rule='books.example/*=books:80' --default-backend=books:80", says: no other host}
+- {goal: hosts, wrong: "kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:3000' --rule='games.example/*=toys:3000'", says: also serves the host}
+- {goal: paths, wrong: "kubectl create ingress search --class=nginx --rule='books.example/search*=search:80' --rule='books.example/cart*=search:80'", says: to the wrong Service}

@@ -1,0 +1,19 @@
+- goal: shrink
+  wrong: |
+    kubectl patch hpa web -p 'spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 0}, scaleUp: {selectPolicy: Disabled}}}'
+  says: would not scale up
+- goal: shrink
+  wrong: |
+    kubectl patch hpa web -p 'spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 60, selectPolicy: Disabled}}}'; sleep 45; kubectl scale deployment web --replicas=1; sleep 60
+  says: would not return to it
+- goal: shrink
+  valid: |
+    kubectl get hpa web -o json | jq '.spec.behavior = {scaleDown: {stabilizationWindowSeconds: 60, policies: [{type: "Pods", value: 1, periodSeconds: 5}]}}' | kubectl replace -f -
+- goal: absorb
+  wrong: |
+    kubectl patch hpa web -p 'spec: {maxReplicas: 6, behavior: {scaleUp: {selectPolicy: Disabled}}}'; kubectl scale deployment web --replicas=4; sleep 100
+  says: would not have added them
+- goal: measure
+  wrong: |
+    kubectl set resources deployment web --requests=cpu=100m,memory=6Gi --limits=cpu=1
+  says: more than 4Gi

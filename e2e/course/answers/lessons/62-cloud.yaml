@@ -1,0 +1,1 @@
+- {goal: stopped, wrong: ssh control-plane rm /etc/kubernetes/manifests/cloud-controller-manager.yaml, says: need its manifest again}
