@@ -1,6 +1,5 @@
 import { kinds } from "./conditions/objects.ts"
 import type { EtcdReader } from "./conditions/cluster-reader.ts"
-import { builtinRegistry } from "../api/kinds/index.ts"
 import type { ApiObject } from "../api/meta.ts"
 import { listAt, numberAt, textAt } from "../base/json-path.ts"
 import type { JsonObject } from "../base/json.ts"
@@ -8,9 +7,6 @@ import type { Kind } from "../api/kind.ts"
 
 /** Workloads in these namespaces belong to the cluster itself, and are not waited for. */
 const systemNamespaces: readonly string[] = ["kube-system", "kube-public", "kube-node-lease"]
-
-const named = (name: string): readonly Kind[] => [builtinRegistry.byName(name)].filter((kind) => kind !== undefined)
-const deployments = named("deployments.apps")
 
 /**
  * Whether the applied workloads are up: outside the system namespaces, every Deployment is fully rolled out and
@@ -22,7 +18,7 @@ export function areWorkloadsReady(store: EtcdReader): boolean {
       .objects(kind)
       .filter(isUserObject)
       .map((object) => object as unknown as JsonObject)
-  return deployments.flatMap(userObjects).every(isAvailable) && userObjects(kinds.pods).every(isReadyOrSucceeded)
+  return userObjects(kinds.deployments).every(isAvailable) && userObjects(kinds.pods).every(isReadyOrSucceeded)
 }
 
 const isUserObject = ({ metadata }: ApiObject): boolean => !systemNamespaces.includes(metadata.namespace ?? "")

@@ -22,7 +22,16 @@ function ownedBy(owners: readonly ApiObject[], objects: readonly ApiObject[]): r
   return objects.filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => uids.has(uid)))
 }
 
-function workloadFacts(store: EtcdReader, workload: ApiObject): JsonObject {
+type WorkloadFacts = {
+  readonly replicas: number
+  readonly ready: number
+  readonly rolledOut: boolean
+  readonly pods: readonly JsonObject[]
+  readonly containers: readonly JsonObject[]
+  readonly object: JsonObject
+}
+
+export function workloadFacts(store: EtcdReader, workload: ApiObject): WorkloadFacts {
   const { kind, metadata } = workload
   const object = withZeros(workload)
   const owners =

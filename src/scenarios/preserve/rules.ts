@@ -66,9 +66,12 @@ function allows(entry: string, change: Change): boolean {
   return allowed.length === 0 ? !explicitAspects.some((each) => each === change.aspect) : allowed.some(covers)
 }
 
-export const isAccepted = ({ allow = [], scope = ["*"] }: Preserve, change: Change): boolean =>
-  allow.some((entry) => allows(entry, change)) ||
-  !scope.some((pattern) => change.scopes.some((each) => matches(pattern, each)))
+/** Whether `preserve.scope` includes any of these namespaces or names. */
+export const isInScope = ({ scope = ["*"] }: Preserve, scopes: readonly string[]): boolean =>
+  scope.some((pattern) => scopes.some((each) => matches(pattern, each)))
+
+export const isAccepted = (preserve: Preserve, change: Change): boolean =>
+  (preserve.allow ?? []).some((entry) => allows(entry, change)) || !isInScope(preserve, change.scopes)
 
 /** The entry of `allow` that accepts just this change. */
 export const entryFor = ({ kind, name, aspect, details }: Change): string =>

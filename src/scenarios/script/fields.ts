@@ -177,6 +177,12 @@ const testStep = record({
   run: optional(described("A shell command that must succeed. What it prints is the variable output", source)),
   node: optional(described("Run the command as root on this node", text({ max: 300 }))),
   fails: optional(described("The command must fail", booleanShape)),
+  survives: optional(
+    described(
+      "Replace the Pods, reboot the machines or let minutes pass. What was ready, and the goal's expect, must hold again",
+      oneOf("NewPods", "Reboot", "Time"),
+    ),
+  ),
   wait: optional(duration),
   expect: optional(expression),
   within: optional(described("How long the expression may take to become true. Default 10s", duration)),

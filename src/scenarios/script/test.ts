@@ -22,8 +22,11 @@ export type Operation =
       readonly isInPod: boolean
       readonly fails: boolean
     }
+  | { readonly type: "survives"; readonly disruption: Disruption }
   | { readonly type: "wait"; readonly time: Micros }
   | { readonly type: "expect"; readonly condition: Condition; readonly within: Micros; readonly stable: Micros }
+
+export type Disruption = NonNullable<TestStepSpec["survives"]>
 
 /** A Pod that a test starts, to probe or run a command from. */
 export interface TestPod {
@@ -37,6 +40,17 @@ export interface TestPod {
 
 const defaultWithin = seconds(10)
 
+/** The default feedback if the condition no longer holds after a disruption. */
+const lapses: Readonly<Record<Disruption, string>> = {
+  NewPods: "This works only until the Pods are replaced.",
+  Reboot: "This works only until the machines reboot.",
+  Time: "This stops working within a few minutes.",
+}
+
+/** After a disruption, a step tests the goal's own condition again unless it has one of its own. */
+const withDefaults = (step: TestStepSpec, expect: string): TestStepSpec =>
+  step.survives ? { expect, within: seconds(90), stable: seconds(2), say: lapses[step.survives], ...step } : step
+
 /** Reads the `expect` and `test` of the goal or check at `path`. It needs at least one of them. */
 export function readExpectation(
   reader: ScriptReader,
@@ -44,10 +58,11 @@ export function readExpectation(
   path: string,
 ): { readonly text: string; readonly expect: Condition; readonly test: Test | undefined } {
   if (expect === undefined && !test) reader.problem(`${path}.expect`, "is missing")
+  const steps = test?.map((step) => withDefaults(step, expect ?? "true"))
   return {
     text: expect ?? "",
     expect: reader.condition(expect ?? "true", `${path}.expect`),
-    test: test && readTest(reader, test, path),
+    test: steps && readTest(reader, steps, path),
   }
 }
 
@@ -69,7 +84,7 @@ function readTest(reader: ScriptReader, steps: readonly TestStepSpec[], owner: s
 }
 
 function operationsOf(reader: ScriptReader, step: TestStepSpec, path: string): readonly Operation[] {
-  const { pod, fault, traffic, run, node, fails = false, wait, expect } = step
+  const { pod, fault, traffic, run, node, fails = false, survives, wait, expect } = step
   const operations: Operation[] = []
   for (const [name, text] of Object.entries(step.let ?? {})) {
     const value = reader.expression(text, fieldAt(`${path}.let`, name), "dyn")
@@ -87,6 +102,7 @@ function operationsOf(reader: ScriptReader, step: TestStepSpec, path: string): r
       isInPod: pod !== undefined,
       fails,
     })
+  if (survives) operations.push({ type: "survives", disruption: survives })
   if (wait !== undefined) operations.push({ type: "wait", time: wait })
   if (expect !== undefined) {
     const { within = defaultWithin, stable = 0 as Micros } = step
@@ -95,7 +111,8 @@ function operationsOf(reader: ScriptReader, step: TestStepSpec, path: string): r
   for (const [field, needed] of requirements)
     if (field in step && !(needed in step)) reader.problem(`${path}.${field}`, `requires ${needed}`)
   if (pod && node !== undefined) reader.problem(`${path}.node`, "cannot be combined with pod; use pod.node")
-  if (operations.length === 0) reader.problem(path, "needs one of let, pod, fault, traffic, run, wait, expect")
+  if (operations.length === 0)
+    reader.problem(path, "needs one of let, pod, fault, traffic, run, survives, wait, expect")
   return operations
 }
 

@@ -28,8 +28,9 @@ import type { RunState } from "../run-state.ts"
 import type { Scenario, TimelineStep } from "../script/scenario.ts"
 import type { Operation, Test } from "../script/test.ts"
 import { dueSteps, runStep } from "../timeline.ts"
+import { disrupt, judgeSurvival, workingIn } from "./survival.ts"
 import { createPodCommand } from "./test-pod.ts"
-import type { TestResult, TestRun } from "./test-state.ts"
+import type { TestResult, TestRun, Working } from "./test-state.ts"
 
 const commandTimeout = minutes(2)
 const podTimeout = minutes(1)
@@ -44,7 +45,7 @@ type Of<T extends Operation["type"]> = Extract<Operation, { readonly type: T }>
 
 export function beginTest({ context, runState }: RunContext, goal: string): void {
   const unset = { since: undefined, exit: undefined, holdsSince: undefined, pod: undefined }
-  runState.testRun = { goal, begunAt: context.now, index: 0, ...unset }
+  runState.testRun = { goal, begunAt: context.now, index: 0, working: deepFreeze([]), ...unset }
   runState.trafficAtMark = runState.traffic
   setVariable(runState, "output", "")
   // The learner may have switched to another user or namespace.
@@ -120,11 +121,18 @@ function start(ctx: RunContext, testRun: TestRun, operation: Operation): void {
   if (operation.type === "fault") beginFault(ctx, nameOf(testRun.index), operation)
   else if (operation.type === "traffic") sendTraffic(ctx, operation.input)
   else if (operation.type === "run") startLine(ctx, testRun, lineOf(ctx, testRun, operation), machineOf(ctx, operation))
-  else if (operation.type === "pod") {
+  else if (operation.type === "survives") {
+    testRun.working = deepFreeze(workingNow(ctx, testRun))
+    disrupt(ctx, nameOf(testRun.index), operation.disruption, testRun.working)
+  } else if (operation.type === "pod") {
     const pod = Object.freeze({ name: nameOf(testRun.index), namespace: textOf(ctx, operation.pod.namespace) })
     testRun.pod = pod
     startLine(ctx, testRun, createPodCommand(ctx, operation.pod, pod.name, pod.namespace), "laptop")
   }
+}
+
+function workingNow({ reader, scenario }: RunContext, { goal }: TestRun): readonly Working[] {
+  return workingIn(reader, scenario.goals.find(({ name }) => name === goal)?.preserve)
 }
 
 const machineOf = (ctx: RunContext, { node }: Of<"run">): string => (node ? textOf(ctx, node) : "laptop")
@@ -156,6 +164,8 @@ function poll(ctx: RunContext, testRun: TestRun, operation: Operation, elapsed: 
       return "done"
     case "run":
       return pollRun(ctx, testRun, operation, elapsed)
+    case "survives":
+      return judgeSurvival(operation.disruption, testRun.working, () => workingNow(ctx, testRun), elapsed)
     case "wait":
       return elapsed >= operation.time ? "done" : "running"
     case "expect":

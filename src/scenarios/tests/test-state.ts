@@ -31,6 +31,15 @@ export interface TestRecord {
   readonly dockerCommands: number
 }
 
+/** A Ready node, or a workload whose Pods are all ready. Frozen. */
+export interface Working {
+  /** Its kind and name, as feedback shows them. */
+  readonly title: string
+  readonly namespace: string
+  readonly pods: readonly string[]
+  readonly restarts: number
+}
+
 /** The progress of a test, in the copy. */
 export interface TestRun {
   readonly goal: string
@@ -42,6 +51,8 @@ export interface TestRun {
   exit: number | undefined
   /** Since when the operation's condition has held. */
   holdsSince: Micros | undefined
+  /** What was working before the latest disruption. */
+  working: readonly Working[]
   /** The latest Pod that the test has started. Frozen. */
   pod: { readonly name: string; readonly namespace: string } | undefined
 }

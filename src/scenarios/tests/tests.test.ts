@@ -37,6 +37,39 @@ const valueIn = (cluster: HeadlessCluster, expression: string): unknown => {
 const withLiveness = (probe: string): string =>
   `kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, livenessProbe: ${probe}}]}}}' && kubectl rollout status deployment web`
 
+describe("survives", () => {
+  const after = (survives: string, condition: string, ...commands: readonly string[]) =>
+    goalOf(started({ goals: [{ name: "goal", expect: condition, test: [{ survives }] }] }, ...commands))
+  const rolledOut = "workload('Deployment', 'web').rolledOut"
+
+  test.each(["NewPods", "Reboot", "Time"])("a healthy cluster survives %s", (disruption) => {
+    expect(after(disruption, rolledOut)?.state).toBe("passed")
+  })
+
+  test("new Pods reveal a deleted ConfigMap", () => {
+    const change =
+      "kubectl create configmap c --from-literal=A=b && kubectl set env deployment/web --from=configmap/c && kubectl rollout status deployment web && kubectl delete configmap c"
+    expect(after("NewPods", "true", change)?.why).toBe(
+      "Deployment default/web is not ready again after its Pods are replaced.",
+    )
+  })
+
+  test("new Pods lose a label that was added by hand", () => {
+    const goal = after("NewPods", "pods('a=b').size() > 0", "kubectl label pods -l app=web a=b")
+    expect(goal?.why).toBe("This works only until the Pods are replaced.")
+  })
+
+  test("a reboot reveals a disabled kubelet", () => {
+    const goal = after("Reboot", "true", "ssh node-2 systemctl disable kubelet")
+    expect(goal?.why).toBe("Node node-2 is not ready again after the machines reboot.")
+  })
+
+  test("time reveals a liveness probe that starts late", () => {
+    const goal = after("Time", rolledOut, withLiveness("{httpGet: {port: 81}, initialDelaySeconds: 90}"))
+    expect(goal?.why).toBe("Deployment default/web does not keep running for the next few minutes.")
+  })
+})
+
 describe("steps", () => {
   const hang = [
     {
