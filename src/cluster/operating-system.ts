@@ -5,6 +5,7 @@ import type { HostSpec, MachineImage } from "../sim/types.ts"
 import { hasConsole } from "./hosts.ts"
 import { profileOf } from "./profiles.ts"
 import type { Topology } from "./topology.ts"
+import { modifiedKey, ownershipKey } from "../terminal/permissions.ts"
 
 const swapPartition = "/dev/vda2"
 const swapLine = `${swapPartition} none swap sw 0 0\n`
@@ -26,6 +27,9 @@ const prepared: MachineImage["disk"] = {
   "/etc/sysctl.d/k8s.conf": "net.ipv4.ip_forward = 1\nnet.bridge.bridge-nf-call-iptables = 1\n",
 }
 
+/** Debian mounts a tmpfs on these directories. */
+const volatile = ["/tmp/", "/dev/shm/"].flatMap((path) => [path, ownershipKey(path), modifiedKey(path)])
+
 /** Adds those files to a machine that has a shell, and to its image. */
 export function withOperatingSystem(spec: HostSpec, topology: Topology): HostSpec {
   if (!profileOf(topology).kernelSettings || !hasConsole(spec)) return spec
@@ -34,6 +38,7 @@ export function withOperatingSystem(spec: HostSpec, topology: Topology): HostSpe
   return {
     ...spec,
     disk: { ...files, ...spec.disk },
+    volatile,
     ...(spec.image ? { image: { ...spec.image, disk: { ...files, ...spec.image.disk } } } : {}),
   }
 }

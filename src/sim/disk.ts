@@ -1,5 +1,5 @@
 import { deepFreeze } from "../base/freeze.ts"
-import { Table } from "../base/table.ts"
+import { prefixEnd, Table } from "../base/table.ts"
 import type { Body, Context, Disk, DiskReader, HostSpec } from "./types.ts"
 
 type Files = Table<string, unknown>
@@ -67,9 +67,10 @@ export const cloneDisk = (disk: DiskState): DiskState => ({
   syncing: disk.syncing.clone(),
 })
 
-/** Simulates a power loss by discarding unsynced writes. */
-export function loseUnsynced(disk: DiskState): void {
+/** Simulates a power loss by discarding unsynced writes, and the files under the `volatile` prefixes. */
+export function loseUnsynced(disk: DiskState, volatile: readonly string[] = []): void {
   disk.view = disk.durable.clone()
+  for (const prefix of volatile) for (const key of disk.view.keys(prefix, prefixEnd(prefix))) disk.view.delete(key)
   disk.syncing = new Table()
   disk.busyUntil = 0
 }

@@ -192,7 +192,7 @@ function crash(kernel: KernelApi, host: Host): void {
   kernel.addOutput(hostLostOutput(host, kernel.now))
   host.held = undefined
   host.bindings = new Map()
-  loseUnsynced(host.disk)
+  loseUnsynced(host.disk, host.spec.volatile)
   host.actors.forEach((_, slot) => {
     const actor = kernel.ownActor(host, slot)
     if (!actor) return

@@ -342,6 +342,8 @@ export interface HostSpec {
   readonly fileManaged?: readonly FileManagedProcess[]
   /** The initial contents of its disk, already synced. */
   readonly disk?: Readonly<Record<string, unknown>>
+  /** The key prefixes of files that are only in memory, as on a tmpfs. A sync does not keep them. */
+  readonly volatile?: readonly string[]
   /** The image that the "host/reimage" input restores. A host without one cannot be re-imaged. */
   readonly image?: MachineImage
   readonly fsyncMicros: Micros

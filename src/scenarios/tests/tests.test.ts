@@ -64,6 +64,13 @@ describe("survives", () => {
     expect(goal?.why).toBe("Node node-2 is not ready again after the machines reboot.")
   })
 
+  test.each([
+    ["/tmp/fix", "This works only until the machines reboot."],
+    ["/root/fix", ""],
+  ])("after a reboot, a file at %s gets the feedback %j", (path, why) => {
+    expect(after("Reboot", `file('node/node-1', '${path}').exists`, `ssh node-1 touch ${path}`)?.why).toBe(why)
+  })
+
   test("time reveals a liveness probe that starts late", () => {
     const goal = after("Time", rolledOut, withLiveness("{httpGet: {port: 81}, initialDelaySeconds: 90}"))
     expect(goal?.why).toBe("Deployment default/web does not keep running for the next few minutes.")
