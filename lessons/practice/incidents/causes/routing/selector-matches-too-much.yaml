@@ -1,7 +1,8 @@
 title: A Service also selects Pods that do not serve it
 level: 1
 symptoms: [some-errors]
-needs: [probes]
+# Not behind ingress-nginx, which hides a refused connection by trying the next endpoint.
+needs: [probes, standard]
 podNetwork: any
 variables:
   other: [migration, debug, cache-warmer]

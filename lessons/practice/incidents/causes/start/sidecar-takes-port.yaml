@@ -1,6 +1,6 @@
 title: A sidecar listens on the application's port
 level: 1
-stage: start
+stage: ready
 symptoms: [release-stuck, site-down]
 needs: [server]
 release:
