@@ -36,6 +36,8 @@ export type SqlProblem =
   | "table exists"
   | "unknown column"
   | "column count"
+  | "unknown user"
+  | "no privilege"
   /** The name is the C library's message. */
   | "write failed"
   /** The name is the server's whole message. */

@@ -34,6 +34,9 @@ const problems: Readonly<Record<SqlProblem, (name: string) => string>> = {
   "unknown table": (name) => `ERROR 1146 (42S02): Table '${name}' doesn't exist`,
   "table exists": (name) => `ERROR 1050 (42S01): Table '${name}' already exists`,
   "unknown column": (name) => `ERROR 1054 (42S22): Unknown column '${name}' in 'field list'`,
+  "unknown user": (name) => `ERROR 1396 (HY000): Operation ALTER USER failed for '${name}'@'%'`,
+  "no privilege": (name) =>
+    `ERROR 1227 (42000): Access denied; you need (at least one of) the ${name} privilege(s) for this operation`,
   constraint: (message) => `ERROR ${message}`,
   "column count": () => "ERROR 1136 (21S01): Column count doesn't match value count at row 1",
 }

@@ -36,6 +36,8 @@ export const postgresProblems: Readonly<Record<SqlProblem, (name: string) => str
   "table exists": (name) => `relation "${name}" already exists`,
   "unknown column": (name) => `column "${name}" does not exist`,
   "write failed": (reason) => `could not write to a data file: ${reason}`,
+  "unknown user": (name) => `role "${name}" does not exist`,
+  "no privilege": () => "permission denied",
   constraint: (message) => message,
   "column count": () => "an INSERT without a value for each target column is not simulated",
 }

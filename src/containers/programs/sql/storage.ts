@@ -3,8 +3,7 @@ import { formatTime, type Instant } from "../../../base/instant.ts"
 import { parseData } from "../servers/data-directory.ts"
 import type { Server } from "../servers/handler.ts"
 import { allStatements, execute, type Database, type Session, type SqlResult } from "./engine.ts"
-
-export type Account = { readonly user: string; readonly password: string }
+import { alterPassword, type Account } from "./passwords.ts"
 
 export type Data = {
   /** Set when the directory is initialized. Later changes to the environment do not affect them. */
@@ -83,9 +82,10 @@ export function runStatement(
     constants,
     isPostgres: version.startsWith("PostgreSQL"),
   }
-  const result = execute(session, statement)
-  if (session.databases === data.databases) return result
-  const changed = { ...data, databases: session.databases }
+  const altered = alterPassword(data.accounts, statement, { user, isPostgres: session.isPostgres })
+  const { accounts, result } = altered ?? { accounts: data.accounts, result: execute(session, statement) }
+  if (session.databases === data.databases && accounts === data.accounts) return result
+  const changed = { ...data, accounts, databases: session.databases }
   const problem = server.files.write(file, JSON.stringify(changed))
   if (problem !== undefined) return { problem: "write failed", name: problem }
   server.memory = { ...server.memory, data: changed }
