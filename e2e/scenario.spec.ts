@@ -65,3 +65,22 @@ test("by keyboard: find a scenario's error by line, fix it, run it, and reveal i
   await page.goto(link)
   await expect(pane.getByRole("heading", { level: 2 })).toHaveText(`Silence ${hostile}`)
 })
+
+test("a pass after ending the fault with the instructor tools is not saved @long", async ({ page }) => {
+  const engine = await EngineDriver.open(page)
+  await openEditor(page)
+  const recovery = scenario
+    .replace("    reveal: Never\n", "")
+    .replace("within: 3m", "since: silence, within: 30m")
+    .replace("node('node-2').ready == 'Unknown'", "lease('node-2').age < duration('15s')")
+  await pasteText(page, recovery)
+  await expect(page.getByTestId("judgement")).toHaveText("Valid scenario, ready to run")
+  await press(monaco(page), "Control+Enter")
+  await expect(page.getByTestId("decide")).toBeVisible()
+  await engine.advance(60)
+  await page.getByTestId("scenario-pane").getByText("Instructor tools").click()
+  await page.getByTestId("recover-silence").click()
+  await engine.advance(60)
+  await expect(page.getByTestId("verdict")).toContainText("Not saved in your progress")
+  expect(await page.evaluate(() => localStorage.getItem("orrery.progress.v2") ?? "")).not.toContain('"silence"')
+})

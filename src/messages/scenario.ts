@@ -32,6 +32,7 @@ export const scenario = {
     ended: "Scenario ended",
     broken: "The scenario stopped with an error",
     history: "You are viewing history. A change here creates a new branch.",
+    notRecorded: "Not saved in your progress, because a fault was ended with the instructor tools.",
     why: "Failed goal: {{goal}}",
     late: "Time ran out before all goals were met.",
   },

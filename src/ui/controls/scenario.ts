@@ -35,6 +35,7 @@ import { neutralNameOf } from "../course/page-link.ts"
 import { isTaskSetName, recordTaskSet, taskSetFile } from "../practice/task-sets.ts"
 import { creditUnaided } from "../course/credit.ts"
 import { beginLoad, closeLesson } from "../state/lesson-store.ts"
+import { wasEndedByHand } from "../course/grading-caveat.ts"
 
 /** The speed for running a scenario to its end. */
 export const fastForwardSpeed = 100
@@ -315,6 +316,7 @@ export function watchRun(): void {
 
 async function recordResult(run: ScenarioRunView): Promise<void> {
   const { isOfLesson, title, status, points, pointsMax, openedAt, endedAt } = run
+  if (wasEndedByHand(run)) return
   const code = parseCode(run.incident ?? "")
   if (code && status !== "broken" && openedAt !== undefined && endedAt !== undefined) {
     const seconds = Math.round((endedAt - openedAt) / 1e6)

@@ -2,6 +2,7 @@ import { textAt, valueAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import type { Assignment } from "../../lessons/contract.ts"
 import { assignedSeed } from "../../practice/assigned.ts"
+import type { ScenarioRunView } from "../../protocol/scenario.ts"
 
 export type GradingCaveat = "otherSeed" | "leftOut"
 
@@ -24,3 +25,7 @@ export function gradingCaveat(
   if (student !== "" && seeds.length > 0 && !seeds.some((seed) => seed === start["seed"])) return "otherSeed"
   return inputs.some((input) => leftOut.test(textAt(input, "type"))) ? "leftOut" : undefined
 }
+
+/** A run in which the instructor tools ended a fault shows nothing about the learner, so progress does not record it. */
+export const wasEndedByHand = ({ steps }: Pick<ScenarioRunView, "steps">): boolean =>
+  steps.some(({ endedByUser }) => endedByUser)

@@ -8,7 +8,7 @@ import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { scrubTo } from "../controls/scrub.ts"
 import { RunOptions } from "./intro.tsx"
-import { gradingCaveat, type GradingCaveat } from "../course/grading-caveat.ts"
+import { gradingCaveat, wasEndedByHand, type GradingCaveat } from "../course/grading-caveat.ts"
 import { assignmentsIn, library, useLibrary } from "../course/library.ts"
 import { studentStore } from "../course/student.ts"
 import { saved } from "../saved-clusters/autosave.ts"
@@ -16,11 +16,19 @@ import { inputBodies } from "../saved-clusters/label.ts"
 import { newSeed, runAgain } from "../controls/scenario.ts"
 
 /** A run's outcome, and the options for running it again. */
-export function Verdict({
-  scenarioRun: { title, status, why, goals, points, pointsMax, startedAt, openedAt = startedAt, endedAt, asksCause },
-}: {
-  readonly scenarioRun: ScenarioRunView
-}) {
+export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
+  const {
+    title,
+    status,
+    why,
+    goals,
+    points,
+    pointsMax,
+    startedAt,
+    openedAt = startedAt,
+    endedAt,
+    asksCause,
+  } = scenarioRun
   const t = useText()
   const isPast = useWorld(inHistory)
   const [seed, setSeed] = useState(1)
@@ -54,6 +62,7 @@ export function Verdict({
       {outcome === "failed" && (
         <p>{failed ? t("scenario>verdict>why", { goal: goalTitle(failed.name) }) : t("scenario>verdict>late")}</p>
       )}
+      {wasEndedByHand(scenarioRun) && <p className="text-small font-medium">{t("scenario>verdict>notRecorded")}</p>}
       {caveat && <p className="text-small font-medium">{t(`handIn>${caveat}`)}</p>}
       {outcome === "broken" && <p className="wrap-anywhere">{why}</p>}
       {isPast && !asksCause && <p className="text-small text-muted">{t("scenario>verdict>history")}</p>}
