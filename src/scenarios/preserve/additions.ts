@@ -5,11 +5,13 @@ import type { JsonObject } from "../../base/json.ts"
 import { derived } from "../../base/memo.ts"
 import { harmIf, type Harm } from "./change.ts"
 import { containersIn, find, mappingAt, namespaceOf, ofKind, type Inventory } from "./inventory.ts"
+import { covers } from "./coverage.ts"
 
 /** What a new object does to others, or "" if it is harmless. */
 function effectOf(object: JsonObject, before: Inventory): string {
   const spec = mappingAt(object, "spec")
   const effectIf = (isSo: boolean, effect: string): string => (isSo ? effect : "")
+  const isInNewNamespace = !find(before, "Namespace", "", namespaceOf(object))
   switch (textAt(object, "kind")) {
     case "ValidatingWebhookConfiguration":
     case "ValidatingAdmissionPolicyBinding":
@@ -18,13 +20,16 @@ function effectOf(object: JsonObject, before: Inventory): string {
     case "MutatingAdmissionPolicyBinding":
       return "can rewrite requests to the API server"
     case "ResourceQuota":
-      return "limits what its namespace may run"
+      return effectIf(!isInNewNamespace, "limits what its namespace may run")
     case "LimitRange": {
       const isBounded = listAt(spec, "limits").some((limit) => "min" in limit || "max" in limit)
-      return effectIf(isBounded, "can refuse Pods or claims")
+      return effectIf(isBounded && !isInNewNamespace, "can refuse Pods or claims")
     }
     case "NetworkPolicy":
-      return "changes which connections are allowed"
+      return effectIf(
+        before.some((workload) => covers(object, workload)),
+        "changes which connections are allowed",
+      )
     case "PodDisruptionBudget":
       return effectIf(blocksEvictions(object), "allows no eviction, so that every drain would hang")
     case "HorizontalPodAutoscaler": {

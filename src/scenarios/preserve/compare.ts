@@ -195,6 +195,6 @@ function gains(now: JsonObject, before: Inventory, after: Inventory, script: str
     ...routeHarms(old, now, script),
     ...(old || hasEnded(now)
       ? []
-      : [...newBackendHarms(now, after), ...newWorkloadHarms(now), ...creationHarms(now, before)]),
+      : [...newBackendHarms(now, before, after), ...newWorkloadHarms(now), ...creationHarms(now, before)]),
   ]
 }

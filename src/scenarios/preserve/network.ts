@@ -1,11 +1,12 @@
 // Changes that send requests elsewhere, or admit more of them.
-import { fromMap, fromObject, matches, type Labels, type SelectorObject } from "../../api/selectors.ts"
+import { fromMap, matches, type Labels } from "../../api/selectors.ts"
 import { listAt, nameOf, numberAt, textAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
 import { isExposed } from "./additions.ts"
 import { harmIf, type Harm } from "./change.ts"
 import { counterpartIn, mappingAt, namespaceOf, ofKind, podOf, textsAt, type Inventory } from "./inventory.ts"
 import { serviceSettings, settingHarms } from "./settings.ts"
+import { covers, selectorFields } from "./coverage.ts"
 
 function selects(service: JsonObject, workload: JsonObject): boolean {
   const [pod, selector] = [podOf(workload), mappingAt(service, "spec", "selector") as Labels]
@@ -40,21 +41,12 @@ function strayBackendHarms(old: JsonObject, now: JsonObject, before: Inventory, 
   })
 }
 
-const selectorFields = { NetworkPolicy: "podSelector", PodDisruptionBudget: "selector" }
-
-/** New labels can take a workload out of the reach of a policy or budget that nobody has edited. */
+/** New labels can take a workload out of the reach of a policy or budget that has not been edited. */
 export function protectionHarms(old: JsonObject, now: JsonObject, after: Inventory): readonly Harm[] {
-  return Object.entries(selectorFields).flatMap(([kind, field]) => {
-    const covering = (workload: JsonObject): Inventory =>
-      ofKind(after, kind).filter((policy) => {
-        const selector = fromObject(mappingAt(policy, "spec", field) as SelectorObject)
-        const labels = mappingAt(podOf(workload), "metadata", "labels") as Labels
-        return namespaceOf(policy) === namespaceOf(workload) && selector.ok && matches(selector.value, labels)
-      })
-    const kept = covering(now)
-    return covering(old).flatMap((policy) =>
-      harmIf(!kept.includes(policy), "protection", `is no longer selected by the ${kind} ${nameOf(policy)}`, kind),
-    )
+  return ofKind(after, ...Object.keys(selectorFields)).flatMap((policy) => {
+    const kind = textAt(policy, "kind")
+    const isLost = covers(policy, old) && !covers(policy, now)
+    return harmIf(isLost, "protection", `is no longer selected by the ${kind} ${nameOf(policy)}`, kind)
   })
 }
 
@@ -64,9 +56,11 @@ export function revisionHarms(object: JsonObject): readonly Harm[] {
   return harmIf(label !== undefined, "revision", `selects Pods by ${label}, which the next release changes`)
 }
 
-/** A new workload behind a Service may only imitate the application that should answer. */
-export function newBackendHarms(workload: JsonObject, after: Inventory): readonly Harm[] {
-  const service = ofKind(after, "Service").find((each) => selects(each, workload))
+/** A new workload behind a Service may only imitate the application that should answer. A new pair of both is harmless. */
+export function newBackendHarms(workload: JsonObject, before: Inventory, after: Inventory): readonly Harm[] {
+  const isEstablished = (service: JsonObject): boolean =>
+    counterpartIn(before, service) !== undefined || before.some((each) => selects(service, each))
+  const service = ofKind(after, "Service").find((each) => selects(each, workload) && isEstablished(each))
   return harmIf(service !== undefined, "serves", `is new, and answers for the Service ${nameOf(service)}`)
 }
 

@@ -177,7 +177,9 @@ export function shortcutsOf(workload: JsonObject): readonly Harm[] {
   const isPinned =
     workload["kind"] !== "Pod" &&
     ("nodeName" in pod || "kubernetes.io/hostname" in mappingAt(pod, "nodeSelector") || requiresOneNode(pod))
-  const tolerates = (key: string): boolean => listAt(pod, "tolerations").some((each) => textAt(each, "key") === key)
+  // A toleration with a time limit only delays an eviction.
+  const tolerates = (key: string): boolean =>
+    listAt(pod, "tolerations").some((each) => textAt(each, "key") === key && !("tolerationSeconds" in each))
   const isCritical = textAt(pod, "priorityClassName").startsWith("system-")
   const mountsHost = listAt(pod, "volumes").some((volume) => "hostPath" in volume)
   return [
