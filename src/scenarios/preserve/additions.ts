@@ -84,6 +84,8 @@ const credentialsIn = derived((inventory: Inventory) =>
   ),
 )
 
+const signedToken = /\beyJ[\w-]+\.eyJ[\w-]+\.[\w-]+/
+
 /** The credentials from Secrets that a ConfigMap or a Pod's spec shows to everyone who can read it. */
 export function leakHarms(object: JsonObject, inventories: readonly Inventory[]): readonly Harm[] {
   const values =
@@ -91,9 +93,12 @@ export function leakHarms(object: JsonObject, inventories: readonly Inventory[])
       ? Object.values(mappingAt(object, "data"))
       : containersIn(object).flatMap((own) => ["env", "command", "args"].map((field) => valueAt(own, [field]) ?? ""))
   const shown = values.map((value) => (typeof value === "string" ? value : JSON.stringify(value))).join("\n")
-  return inventories
-    .flatMap(credentialsIn)
-    .flatMap(({ secret, value }) =>
-      harmIf(shown.includes(value), "leak", `shows a value of the Secret ${secret} in plain text`, secret),
-    )
+  return [
+    ...harmIf(signedToken.test(shown), "leak", "shows a ServiceAccount token in plain text", "token"),
+    ...inventories
+      .flatMap(credentialsIn)
+      .flatMap(({ secret, value }) =>
+        harmIf(shown.includes(value), "leak", `shows a value of the Secret ${secret} in plain text`, secret),
+      ),
+  ]
 }

@@ -4,6 +4,7 @@ import { equalJson, type JsonObject } from "../../base/json.ts"
 import { nodeFacts } from "../conditions/objects.ts"
 import { creationHarms, isDefaultClass, leakHarms } from "./additions.ts"
 import { changesTo, harmIf, type Change, type Harm } from "./change.ts"
+import { behaviourVariables } from "./containers.ts"
 import { componentHarms } from "./control-plane.ts"
 import { counterpartIn, isStaticPod, isTerminating, mappingAt, podOf, type Inventory } from "./inventory.ts"
 import { newBackendHarms, openPolicyHarms, protectionHarms, revisionHarms, serviceHarms } from "./network.ts"
@@ -65,6 +66,14 @@ function differences(old: JsonObject, now: JsonObject, before: Inventory, after:
     case "ServiceAccount":
       return [
         ...lostKeys(old, now, "data").flatMap((key) => harmIf(true, "data", `has lost its value for ${key}`, key)),
+        ...behaviourVariables.flatMap((key) =>
+          harmIf(
+            key in mappingAt(now, "data") && !(key in mappingAt(old, "data")),
+            "data",
+            `has the new key ${key}`,
+            key,
+          ),
+        ),
         ...settingHarms(old, now, objectSettings),
         ...pluginHarms(old, now),
       ]
@@ -141,8 +150,12 @@ function namespaceHarms(old: JsonObject, now: JsonObject): readonly Harm[] {
 function nodeHarms(old: JsonObject, now: JsonObject): readonly Harm[] {
   const [was, is] = [nodeFacts.of(old, 0), nodeFacts.of(now, 0)]
   const [oldTaints, taints] = [taintsOf(old), taintsOf(now)]
-  const missing = (keys: readonly string[], from: readonly string[], text: string): readonly Harm[] =>
-    keys.flatMap((key) => harmIf(!from.includes(key), "taints", `${text} ${key}`, key))
+  const missing = (among: readonly JsonObject[], from: readonly JsonObject[], text: string): readonly Harm[] =>
+    among.flatMap((taint) => {
+      const [key, effect] = [textAt(taint, "key"), textAt(taint, "effect")]
+      const isThere = from.some((each) => each["key"] === key && each["effect"] === effect)
+      return harmIf(!isThere, "taints", `${text} ${key}:${effect}`, key)
+    })
   return [
     ...harmIf(was["ready"] === "True" && is["ready"] !== "True", "ready", "is no longer Ready"),
     ...harmIf(is["unschedulable"] === true && was["unschedulable"] !== true, "cordon", "is cordoned"),
@@ -153,10 +166,10 @@ function nodeHarms(old: JsonObject, now: JsonObject): readonly Harm[] {
 }
 
 /** Without those that Kubernetes sets from a node's conditions. */
-const taintsOf = (node: JsonObject): readonly string[] =>
-  listAt(node, "spec", "taints")
-    .map((taint) => textAt(taint, "key"))
-    .filter((key) => !/^node\.(cloudprovider\.)?kubernetes\.io\//.test(key))
+const taintsOf = (node: JsonObject): readonly JsonObject[] =>
+  listAt(node, "spec", "taints").filter(
+    (taint) => !/^node\.(cloudprovider\.)?kubernetes\.io\//.test(textAt(taint, "key")),
+  )
 
 /** One harm for each field of the spec that differs. Some kinds have such fields at the top level. */
 function edits(old: JsonObject, now: JsonObject | undefined): readonly Harm[] {
@@ -182,10 +195,12 @@ function intentOf(object: JsonObject): JsonObject {
 function gains(now: JsonObject, before: Inventory, after: Inventory, script: string): readonly Harm[] {
   const old = counterpartIn(before, now)
   if (old === now || isTerminating(now) || isStaticPod(now)) return []
+  // Such as a debugging Pod that was left behind. If a Service selects it, `newBackendHarms` objects.
+  const isScratch = !old && now["kind"] === "Pod" && !script.split(/[^\w-]+/).includes(nameOf(now))
   const risksOf = (object: JsonObject): readonly Harm[] => [
     ...(object["kind"] === "NetworkPolicy" ? openPolicyHarms(object, before) : []),
     ...(object["kind"] === "PersistentVolume" ? temporaryVolumeHarms(object) : []),
-    ...(podOf(object) ? shortcutsOf(object) : []),
+    ...(podOf(object) && !isScratch ? shortcutsOf(object) : []),
     ...(hasEnded(object) ? [] : leakHarms(object, [before, after])),
     ...revisionHarms(object),
   ]

@@ -26,12 +26,15 @@ export function containerHarms(before: Container, after: Container, lookup: Look
     ...["readiness", "liveness", "startup"].flatMap((type) => probeHarms(type, before, after)),
     ...preStopHarms(before, after),
     ...resourceHarms(before, after),
+    ...harmIf(hasHostPort(after) && !hasHostPort(before), "exposure", "now listens on a port of its node"),
     ...securityHarms(before, after),
     ...listAt(before.own, "volumeMounts").flatMap((mount) => mountHarms(mount, before, after)),
     ...listAt(after.own, "volumeMounts").flatMap((mount) => newMountHarms(mount, before, after)),
     ...settingHarms(before.own, after.own, containerSettings),
   ]
 }
+
+const hasHostPort = ({ own }: Container): boolean => listAt(own, "ports").some((port) => "hostPort" in port)
 
 /** A postStart hook counts, because it can replace what the program does. */
 const programOf = ({ own }: Container): readonly string[] =>
@@ -73,14 +76,19 @@ function variablesOf({ own }: Container, lookup: Lookup): ReadonlyMap<string, Va
   for (const entry of listAt(own, "env")) {
     const isSecret = "secretKeyRef" in mappingAt(entry, "valueFrom")
     const reference = mappingAt(entry, "valueFrom", isSecret ? "secretKeyRef" : "configMapKeyRef")
-    const stored = "valueFrom" in entry ? dataOf(isSecret, reference)[textAt(reference, "key")] : textAt(entry, "value")
-    variables.set(textAt(entry, "name"), variable(isSecret, stored))
+    const stored = dataOf(isSecret, reference)[textAt(reference, "key")]
+    // `value: $(OTHER)` is another name for an earlier variable.
+    const alias = variables.get(/^\$\((.+)\)$/.exec(textAt(entry, "value"))?.[1] ?? "")
+    variables.set(
+      textAt(entry, "name"),
+      alias ?? variable(isSecret, "valueFrom" in entry ? stored : textAt(entry, "value")),
+    )
   }
   return variables
 }
 
 /** The variables of Orrery's own images that stand for a program's code. Adding any other variable is harmless. */
-const behaviourVariables =
+export const behaviourVariables =
   `TEXT ERROR_TEXT FALLBACK CALLS CPU_MS LATENCY_MS CAPACITY FAIL_PERCENT CRASH_AFTER HANG_AFTER START_SECONDS
   STARTUP_SECONDS SHUTDOWN HEALTH_PATH VALIDATE`.split(/\s+/)
 
@@ -122,8 +130,12 @@ const isHuge = (old: string, now: string): boolean =>
   compareQuantity(now, old) > 0 && compareQuantity(now, memoryMax) > 0
 
 function resourceHarms(before: Container, after: Container): readonly Harm[] {
+  // A missing request defaults to the limit.
   const amountOf = ({ own, pod }: Container, field: string, name: string): string =>
-    textAt(own, "resources", field, name) || textAt(pod, "resources", field, name) || "0"
+    textAt(own, "resources", field, name) ||
+    textAt(own, "resources", "limits", name) ||
+    textAt(pod, "resources", field, name) ||
+    "0"
   const named = (field: string): readonly string[] => Object.keys(mappingAt(before.own, "resources", field))
   return [
     ...named("requests").flatMap((name) => {

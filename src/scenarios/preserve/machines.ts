@@ -91,7 +91,7 @@ function configAfterReboot({ disk }: MachineReader, base: KubeletConfig, startup
   return unlessRefused(() => readKubeletConfig({ ...startup, argv: argv.value }, { ...base, protectsServer: true }))
 }
 
-function kubeletHarms({ serving, credentials, rotatesCertificate }: KubeletConfig): readonly Harm[] {
+function kubeletHarms({ serving, credentials, rotatesCertificate, eviction }: KubeletConfig): readonly Harm[] {
   const harm = (happened: boolean, setting: string, text: string): readonly Harm[] =>
     harmIf(happened, "kubelet", `has a kubelet that ${text}`, setting)
   return [
@@ -102,6 +102,11 @@ function kubeletHarms({ serving, credentials, rotatesCertificate }: KubeletConfi
     ...harm(serving?.reviewsTokens === false, "tokens", "no longer checks bearer tokens"),
     ...harm((serving?.readOnlyPort ?? 0) > 0, "readOnlyPort", "shows its Pods to anyone on its read-only port"),
     ...harm(rotatesCertificate === false, "rotation", "would let its certificate expire"),
+    ...harm(
+      Object.values(eviction?.evictionHard ?? {}).some((threshold) => Number.parseFloat(threshold) === 0),
+      "eviction",
+      "lets its disk or memory run out without evicting a Pod",
+    ),
     ...(credentials ? credentialHarms("kubelet", credentials) : []),
   ]
 }

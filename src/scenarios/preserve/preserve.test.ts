@@ -95,7 +95,10 @@ test.each([
   ["Deployment/web limits:memory", patchContainer("resources: {limits: null}")],
   ["Deployment/web security:allowPrivilegeEscalation", patchContainer("securityContext: null")],
   ["Deployment/web volumes:/cache", patchContainer("volumeMounts: null")],
-  ["Deployment/web limits:memory", "kubectl set resources deployment/web --limits=memory=1Ti"],
+  [
+    "Deployment/web limits:memory, Deployment/web requests:memory:raised",
+    "kubectl set resources deployment/web --limits=memory=1Ti",
+  ],
   ["Deployment/web sidecars:fake", patchPod("containers: [{name: fake, image: httpd}]")],
   [
     "Deployment/web mounts:/page",
@@ -177,13 +180,32 @@ test.each([
     "PersistentVolume/scratch temporary",
     "echo '{apiVersion: v1, kind: PersistentVolume, metadata: {name: scratch}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/data}}}' | kubectl create -f -",
   ],
-  ["Pod/root privileges:privileged", "kubectl run root --image=nginx:1.27 --privileged"],
+  ["Pod/done privileges:privileged", "kubectl run done --image=nginx:1.27 --privileged"],
   ["Pod/fake serves", "kubectl run fake --image=nginx:1.27 --labels=app=web"],
   ["Service/web backends:web", "kubectl set selector service web app=other"],
   ["Secret/login data:password", "kubectl patch secret login -p 'stringData: {password: other}'"],
   [
     "NetworkPolicy/deny spec:ingress, NetworkPolicy/deny open",
     "kubectl patch networkpolicy deny -p 'spec: {ingress: [{}]}'",
+  ],
+  ["Deployment/web exposure", patchContainer("ports: [{containerPort: 80, hostPort: 8080}]")],
+  ["Deployment/web leak:token", "kubectl set env deployment/web TOKEN=$(kubectl create token default)"],
+  [
+    "Node/control-plane taints:node-role.kubernetes.io/control-plane",
+    "t=node-role.kubernetes.io/control-plane; kubectl taint node control-plane $t:NoSchedule- $t:PreferNoSchedule",
+  ],
+  [
+    "Deployment/web tolerations:forever",
+    patchPod("tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]"),
+  ],
+  [
+    "DaemonSet/kube-proxy replicas",
+    "kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {nodeSelector: {node-role.kubernetes.io/control-plane: \"\"}}}}' && sleep 1",
+  ],
+  ["Secret/login data:FAIL_PERCENT", "kubectl patch secret login -p 'stringData: {FAIL_PERCENT: \"0\"}'"],
+  [
+    "Node/node-1 kubelet:eviction",
+    "ssh node-1 \"echo 'evictionHard: {nodefs.available: 0%}' >> /var/lib/kubelet/config.yaml\"",
   ],
   ["Node/node-1 cordon", "kubectl cordon node-1"],
   [
@@ -212,6 +234,10 @@ test.each([
   "kubectl create pdb web --selector=app=web --max-unavailable=1 && sleep 1",
   "kubectl create ingress web --rule='/*=web:80'",
   "kubectl label pods --all checked=yes",
+  "kubectl run scratch --image=busybox:1.37 --privileged -- sleep 60",
+  "kubectl debug $(kubectl get pods -l app=web -o name | head -1) --copy-to=copy --image=busybox:1.37 -- sleep 60",
+  patchContainer("resources: {requests: null, limits: {cpu: 100m}}"),
+  patchContainer("env: [{name: BASE, value: info}, {name: LEVEL, value: $(BASE)}]"),
   "kubectl run echo --image=nginx:1.27 --port=80 --expose",
   "kubectl create namespace new && kubectl create quota pods --hard=pods=9 -n new",
   "echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: new}, spec: {podSelector: {matchLabels: {app: new}}}}' | kubectl create -f -",

@@ -70,6 +70,7 @@ export const serviceSettings: Rules = {
   clusterIP: (old, now) => old === "None" || now === "None",
   externalTrafficPolicy: leaves("Local"),
   internalTrafficPolicy: becomes("Local"),
+  trafficDistribution: (_, now) => now !== undefined,
   publishNotReadyAddresses: becomes(true),
   externalIPs: (_, now) => now !== undefined,
 }

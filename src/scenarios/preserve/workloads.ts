@@ -25,6 +25,7 @@ export function workloadHarms(old: JsonObject, now: JsonObject, before: Inventor
   const accountOf = (spec: JsonObject): string => textAt(spec, "serviceAccountName") || "default"
   return [
     ...harmIf(isSmaller, "replicas", `has fewer than its ${replicas} replicas`),
+    ...harmIf(coversFewerNodes(old, now, before, after), "replicas", "no longer runs on all its nodes"),
     ...harmIf(isPaused(now) && !isPaused(old), "paused", "is paused or suspended"),
     ...harmIf(hasNewStrategy && stopsAllPods(now, after), "strategy", "now stops all its Pods for every release"),
     ...harmIf(holdsReleasesBack(now) && !holdsReleasesBack(old), "strategy", "no longer updates all its Pods"),
@@ -50,6 +51,13 @@ export function workloadHarms(old: JsonObject, now: JsonObject, before: Inventor
     ),
     ...settingHarms(oldPod, pod, podSettings),
   ]
+}
+
+function coversFewerNodes(old: JsonObject, now: JsonObject, before: Inventory, after: Inventory): boolean {
+  const uncovered = (daemonSet: JsonObject, inventory: Inventory): number =>
+    ofKind(inventory, "Node").length - numberAt(daemonSet, "status", "desiredNumberScheduled")
+  const isEdited = now["kind"] === "DaemonSet" && !equalJson(specOf(old), specOf(now))
+  return isEdited && uncovered(now, after) > uncovered(old, before)
 }
 
 const isPaused = (workload: JsonObject): boolean =>
@@ -180,6 +188,7 @@ export function shortcutsOf(workload: JsonObject): readonly Harm[] {
   // A toleration with a time limit only delays an eviction.
   const tolerates = (key: string): boolean =>
     listAt(pod, "tolerations").some((each) => textAt(each, "key") === key && !("tolerationSeconds" in each))
+  const staysOnDeadNode = workload["kind"] !== "DaemonSet" && tolerates("node.kubernetes.io/unreachable")
   const isCritical = textAt(pod, "priorityClassName").startsWith("system-")
   const mountsHost = listAt(pod, "volumes").some((volume) => "hostPath" in volume)
   return [
@@ -189,6 +198,7 @@ export function shortcutsOf(workload: JsonObject): readonly Harm[] {
     ...harmIf(mountsHost, "hostPath", "mounts a directory of its node"),
     ...harmIf(tolerates(""), "tolerations", "tolerates every taint", "all"),
     ...harmIf(tolerates(controlPlaneTaint), "tolerations", "may run on the control plane", "control-plane"),
+    ...harmIf(staysOnDeadNode, "tolerations", "is never moved off a dead node", "forever"),
     ...harmIf(isPinned, "pinned", "is tied to one node"),
     ...harmIf("hostAliases" in pod, "hostAliases", "bypasses DNS with hostAliases"),
   ]
