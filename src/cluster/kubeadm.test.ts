@@ -137,3 +137,13 @@ it("configures a re-imaged worker from the configuration stored in the cluster",
     value: ["True", "42"],
   })
 })
+
+it("restores the Service of CoreDNS and the configuration of kube-proxy in the add-on phases", () => {
+  const cluster = boot(topologyOf({}))
+  cluster.command("kubectl -n kube-system set selector service kube-dns k8s-app=other")
+  cluster.command("kubectl -n kube-system patch configmap kube-proxy -p 'data: {config.conf: edited}'")
+  cluster.command("kubeadm init phase addon all --pod-network-cidr 10.244.0.0/16", { host: "control-plane" })
+  const read = (object: string): string => cluster.command(`kubectl -n kube-system get ${object}`).output
+  expect(read("service kube-dns -o wide")).toMatch(/10\.96\.0\.10 .*k8s-app=kube-dns/)
+  expect(read("configmap kube-proxy -o yaml")).toContain("kind: KubeProxyConfiguration")
+})

@@ -5,13 +5,20 @@ import type { AddonName, Addons, AddonSettings } from "./addon-manifests.ts"
 import type { Api } from "./api.ts"
 import { say, type Step } from "./command.ts"
 
-/** Existing ConfigMaps are kept, because administrators edit them. So is the Service, whose address cannot change. */
-const retainedKinds = ["ConfigMap", "Service", "ServiceAccount"]
-
-export function* applyAddon(api: Api, addons: Addons, name: AddonName, settings: AddonSettings): Step {
+/** Administrators edit the ConfigMaps, so existing ones are kept. Only `kubeadm init` replaces that of kube-proxy. */
+export function* applyAddon(
+  api: Api,
+  addons: Addons,
+  name: AddonName,
+  settings: AddonSettings,
+  command: "init" | "upgrade",
+): Step {
+  const retainedKinds =
+    command === "init" && name === "kube-proxy" ? ["ServiceAccount"] : ["ServiceAccount", "ConfigMap"]
   for (const object of addons.objects(name, settings)) {
     const kind = textAt(object, "kind")
     if (retainedKinds.includes(kind)) yield* api.createOrRetain(object)
+    else if (kind === "Service") yield* api.updateOrCreate(object)
     else yield* api.createOrUpdate(kind === "Deployment" ? yield* withCurrentReplicas(api, object) : object)
   }
   yield* say(`[addons] Applied essential addon: ${name}`)

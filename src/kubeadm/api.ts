@@ -65,6 +65,13 @@ export class Api {
     return bodyOf(isTaken(created) ? yield* this.#request("PUT", pathsOf(object).own, object) : created)
   }
 
+  /** For a Service with a fixed address, which the API server refuses to create twice as invalid, not as existing. */
+  *updateOrCreate(object: JsonObject): Step<JsonObject> {
+    const { own, collection } = pathsOf(object)
+    const exists = yield* this.find(own)
+    return bodyOf(yield* this.#request(exists ? "PUT" : "POST", exists ? own : collection, object))
+  }
+
   /** Creates an object, and leaves one that exists unchanged. */
   *createOrRetain(object: JsonObject): Step {
     if (yield* this.find(pathsOf(object).own)) return

@@ -128,7 +128,8 @@ const addon = (name: AddonName): Phase => ({
   name: `addon/${name.toLowerCase()}`,
   *run(init) {
     const { endpoint, podSubnet } = init.settings
-    yield* applyAddon(yield* adminApi(init), init.addons, name, { release: init.cluster.release, endpoint, podSubnet })
+    const settings = { release: init.cluster.release, endpoint, podSubnet }
+    yield* applyAddon(yield* adminApi(init), init.addons, name, settings, "init")
   },
 })
 

@@ -217,7 +217,7 @@ function* upgradeAddons(api: Api, { addons, node }: Call, cluster: ClusterConfig
     ["CoreDNS", corednsPath],
     ["kube-proxy", kubeProxyPath],
   ] as const) {
-    if (yield* api.find(path)) yield* applyAddon(api, addons, name, settings)
+    if (yield* api.find(path)) yield* applyAddon(api, addons, name, settings, "upgrade")
     else yield* say(`[upgrade/addon] Skipping the addon/${name.toLowerCase()} phase. The addon is disabled.`)
   }
 }
