@@ -4,15 +4,26 @@ import type { JsonObject } from "../../base/json.ts"
 import type { FilledTask } from "./fill.ts"
 
 export function checksOf({ namespace, fields }: FilledTask): readonly JsonObject[] {
+  const { guard = "" } = fields
+  const [condition, explained] = typeof guard === "string" ? [guard, []] : ["", guard]
+  // Only a step of a test has feedback of its own. Its wait lets probes answer.
+  const guardSteps = explained.map((each) => ({ ...each, within: "3s" }))
   return fields.checks.map((check) => {
-    const conditions = [fields.guard ?? "", textAt(check, "expect")].filter((each) => each !== "")
-    const expect = conditions.map((each) => `(${each})`).join(" && ")
+    const expect = allOf([condition, textAt(check, "expect")])
+    const lasting = allOf([...explained.map((each) => each.expect), expect])
     const own = listAt(check, "test")
     const replacesPods = own.some((step) => textAt(step, "run").includes("delete pods"))
-    const test = [...(readsPods.test(expect) && !replacesPods ? [holdsForNewPods(namespace, expect)] : []), ...own]
+    const newPodSteps = readsPods.test(lasting) && !replacesPods ? [holdsForNewPods(namespace, lasting)] : []
+    const test = [...guardSteps, ...newPodSteps, ...own]
     return { ...check, ...(expect === "" ? {} : { expect }), ...(test.length === 0 ? {} : { test }) }
   })
 }
+
+const allOf = (conditions: readonly string[]): string =>
+  conditions
+    .filter((each) => each !== "")
+    .map((each) => `(${each})`)
+    .join(" && ")
 
 /** A condition that a change to a running Pod, or a reference to its address, can satisfy. */
 const readsPods = /\b(http|reaches|env|endpoints)\(|\bfile\((p\.name|'app=)/

@@ -62,7 +62,7 @@ export const taskShape = record({
   setup: optional(commands),
   text: prose,
   docs: list(linkShape, { min: 1, max: 3 }),
-  guard: optional(prose),
+  guard: optional(either(prose, list(record({ expect: prose, say: prose }), { min: 1, max: 4 }))),
   allow: optional(allowShape),
   unchanged: optional(unchangedShape),
   // A check's other fields are validated as part of the scenario.
