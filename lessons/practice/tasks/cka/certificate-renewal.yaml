@@ -20,12 +20,14 @@ text: >-
   The old certificates are in `/var/backups/<<ns>>`; leave them there.
   Write the new end date, as `openssl` prints it, to `~/<<ns>>/expiry.txt` on the laptop.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
-guard: >-
-  ['ca', 'apiserver', 'apiserver-kubelet-client', 'apiserver-etcd-client', 'front-proxy-client', 'etcd/server', 'etcd/peer', 'etcd/healthcheck-client'].filter(name,
-  file('node/control-plane-2', '/etc/kubernetes/pki/' + name + '.crt').text != file('node/control-plane-2', '/var/backups/<<ns>>/' + name + '.crt').text)
-  == ['<<certificate.name>>']
-  && ['admin.conf', 'controller-manager.conf', 'scheduler.conf'].all(name,
-  file('node/control-plane-2', '/etc/kubernetes/' + name).text == file('node/control-plane-2', '/var/backups/<<ns>>/' + name).text)
+guard:
+- expect: >-
+    ['ca', 'apiserver', 'apiserver-kubelet-client', 'apiserver-etcd-client', 'front-proxy-client', 'etcd/server', 'etcd/peer', 'etcd/healthcheck-client'].filter(name,
+    file('node/control-plane-2', '/etc/kubernetes/pki/' + name + '.crt').text != file('node/control-plane-2', '/var/backups/<<ns>>/' + name + '.crt').text)
+    == ['<<certificate.name>>']
+    && ['admin.conf', 'controller-manager.conf', 'scheduler.conf'].all(name,
+    file('node/control-plane-2', '/etc/kubernetes/' + name).text == file('node/control-plane-2', '/var/backups/<<ns>>/' + name).text)
+  say: The certificate that <<certificate.words>> must be the only one that differs from its copy in `/var/backups/<<ns>>`.
 checks:
 - text: Only that certificate is new, and the API server answers.
   expect: reaches('laptop', 'control-plane-2:6443')
@@ -35,6 +37,11 @@ checks:
     expect: "[output.trim().split('\\n')].all(ends, ends[0] != ends[1])"
     within: 0s
     say: The certificate ends when the old one does.
+  - node: control-plane-2
+    run: for directory in /etc/kubernetes/pki /var/backups/<<ns>>; do echo $(openssl x509 -noout -text -in $directory/<<certificate.name>>.crt | grep -E 'Subject:|DNS:'); done
+    expect: "[output.trim().split('\\n')].all(names, names[0] == names[1])"
+    within: 0s
+    say: The certificate has another subject or other names than the old one. A renewal keeps them.
   - node: control-plane-2
     run: kubectl --server https://10.0.0.11:6443 --request-timeout 10s get --raw /api/v1/nodes/control-plane-2/proxy/healthz
     say: That API server does not answer, or cannot reach its kubelet.
@@ -67,6 +74,8 @@ wrong:
   edit: {"ssh control-plane-2 'crictl stop $(crictl ps -q --name kube-apiserver)'": kubectl -n kube-system delete pod kube-apiserver-control-plane-2}
 - {why: Also renews the administrator's certificate, edit: {renew <<certificate.name>>: "'renew <<certificate.name>> && kubeadm certs renew admin.conf'"}}
 - {why: Only changes the file, edit: {kubeadm certs renew <<certificate.name>>: "'echo >> /etc/kubernetes/pki/<<certificate.name>>.crt'"}}
+- why: Generates a new serving certificate, which lacks the load balancer's address
+  edit: {kubeadm certs renew <<certificate.name>>: "'rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key; kubeadm init phase certs apiserver'"}
 right:
 - why: Moves the manifest away and back
   edit: {"crictl stop $(crictl ps -q --name kube-apiserver)": "cd /etc/kubernetes; mv manifests/kube-apiserver.yaml .; sleep 25; mv kube-apiserver.yaml manifests/"}

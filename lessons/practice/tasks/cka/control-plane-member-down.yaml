@@ -34,6 +34,9 @@ checks:
       get('Pod', 'kube-apiserver-control-plane-3', 'kube-system').spec.containers.exists(c,
       (c.command + c.?args.orValue([])).join(' ').matches('https://(127.0.0.1|localhost|10.0.0.12|control-plane-3):2379'))
     say: That API server depends on another node's etcd member.
+  - expect: "!get('Pod', 'kube-apiserver-control-plane-3', 'kube-system').spec.containers[0].command.join('=').matches('advertise-address=10.0.0.1[01]')"
+    within: 0s
+    say: That API server advertises the address of another node.
 explanation: >-
   This node's kubelet cannot report while its API server is down, so use `crictl ps -a` and `crictl logs` there.
   `<<fault.file>>.yaml` had `<<fault.wrong>>` instead of `<<fault.right>>`. An API server also fails when the etcd member on its node does.
@@ -47,3 +50,5 @@ wrong:
   edit: {"sleep 60": "ssh control-plane-3 sed -i s/=Node,RBAC/=AlwaysAllow/ /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 60"}
 - why: Uses the etcd member of another node
   edit: {"sleep 60": "ssh control-plane-3 sed -i s/127.0.0.1:2379/10.0.0.10:2379/ /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 60"}
+- why: Copies the manifest of another node, with that node's address
+  edit: {"sleep 60": "ssh control-plane-1 cat /etc/kubernetes/manifests/kube-apiserver.yaml | ssh control-plane-3 'cat > /etc/kubernetes/manifests/kube-apiserver.yaml'; sleep 60"}

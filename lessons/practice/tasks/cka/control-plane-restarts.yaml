@@ -33,6 +33,10 @@ checks:
     expect: pods('app=orrery-new', '<<ns>>').exists(p, p.node != '')
     within: 30s
     say: It becomes the leader, but a new Deployment then gets no scheduled Pod.
+  - run: |
+      echo '{apiVersion: v1, kind: Node, metadata: {name: orrery-new} }' | kubectl create -f -
+    expect: get('Node', 'orrery-new').spec.podCIDR.startsWith('10.244.')
+    say: It becomes the leader, but a new Node then gets no Pod range. Compare its flags with those of the other replicas.
 explanation: >-
   `kubectl -n kube-system get pods` shows the failing `<<component.name>>`, and its log or events the reason: the manifest had
   `<<fault.wrong>>` instead of `<<fault.right>>`. It is a static Pod, so edit the file in `/etc/kubernetes/manifests`.
@@ -43,5 +47,5 @@ wrong:
 - {why: Deletes the mirror Pod, run: kubectl -n kube-system delete pod <<component.name>>-control-plane-2 --force}
 - {why: Removes the component, run: ssh control-plane-2 rm /etc/kubernetes/manifests/<<component.name>>.yaml}
 right:
-- why: Generates the manifest again
-  run: ssh control-plane-2 kubeadm init phase control-plane $(echo <<component.name>> | sed s/kube-//)
+- why: Generates the manifests again from the cluster's configuration
+  run: ssh control-plane-2 kubeadm upgrade node phase control-plane

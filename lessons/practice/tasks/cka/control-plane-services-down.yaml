@@ -26,6 +26,8 @@ checks:
   - pod: {namespace: <<ns>>, node: node-2}
     expect: http('new', 'http://<<app>>').body.contains('<<app>> ok')
     say: A new Pod cannot load the page.
+  - survives: Reboot
+  - pod: {namespace: <<ns>>}
   - run: kubectl -n kube-system delete pods -l k8s-app=kube-proxy && kubectl -n <<ns>> expose deployment <<app>> --name=orrery-new --port=80 --target-port=8080
     expect: reaches('new', get('Service', 'orrery-new', '<<ns>>').spec.clusterIP)
     within: 30s
@@ -40,3 +42,8 @@ wrong:
 - {why: Only restarts kube-proxy, run: kubectl -n kube-system delete pods -l k8s-app=kube-proxy}
 - {why: Makes the Service headless, run: kubectl delete service <<app>> && kubectl expose deployment <<app>> --port=8080 --cluster-ip=None}
 - {why: Runs an old kube-proxy, edit: {"kubectl -n kube-system delete pods": "kubectl -n kube-system set image daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:v1.35.0; kubectl -n kube-system delete pods"}}
+- why: Lets kube-proxy reach the API server through the rules that it writes itself
+  edit: {"kubectl -n kube-system delete pods": "kubectl -n kube-system get configmap kube-proxy -o yaml | sed '/kubeconfig: /d' | kubectl replace -f -; kubectl -n kube-system delete pods"}
+right:
+- why: Installs the add-on again
+  run: ssh control-plane kubeadm init phase addon kube-proxy --pod-network-cidr=10.244.0.0/16 && kubectl -n kube-system rollout restart daemonset kube-proxy

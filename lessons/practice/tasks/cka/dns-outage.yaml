@@ -19,11 +19,7 @@ docs: [https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolut
 allow: [ConfigMap/coredns data]
 checks:
 - text: A new Pod resolves new Services and external names, also after CoreDNS restarts.
-  expect: endpoints('kube-dns', 'kube-system').ready > 0
   test:
-  - pod: {namespace: <<ns>>}
-    expect: http('new', 'http://<<app>>').body.contains('<<app>> ok')
-    say: A new Pod cannot load `http://<<app>>`.
   - run: kubectl -n kube-system rollout restart deployment coredns && kubectl -n kube-system rollout status deployment coredns --timeout=60s
     wait: 8s
     say: New CoreDNS Pods do not become ready.
@@ -35,6 +31,8 @@ checks:
     expect: output.contains(get('Service', name).spec.clusterIP)
     within: 0s
     say: The name of a new Service in another namespace does not resolve to its address.
+  - expect: http('new', 'http://<<app>>').body.contains('<<app>> ok')
+    say: A new Pod cannot load `http://<<app>>`.
   - expect: "['example.com', 'www.example.org'].all(host, [http('new', 'http://' + host)].all(page, page.ok && !page.body.contains('<<app>> ok')))"
     stable: 3s
     say: Names outside the cluster do not resolve to their own addresses.
@@ -54,3 +52,7 @@ wrong:
       ip=$(kubectl get service <<app>> -o jsonpath='{.spec.clusterIP}')
       kubectl -n kube-system get configmap coredns -o yaml | sed "s/^\( *\)ready$/&\n\1template IN A {\n\1  answer \"{{ .Name }} 30 IN A $ip\"\n\1}/" | kubectl replace -f -
       kubectl -n kube-system rollout restart
+right:
+- {why: Leaves it to CoreDNS to reload, edit: {rollout restart: get}}
+- why: Installs the add-on again
+  run: kubectl -n kube-system delete configmap coredns && ssh control-plane kubeadm init phase addon coredns

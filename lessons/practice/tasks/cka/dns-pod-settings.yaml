@@ -13,7 +13,12 @@ text: >-
   resolver option `ndots` with the value <<ndots>>. They must still reach Services by their short names, such as `backend` and `kubernetes.default`. Do not change cluster DNS.
 docs: [https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/]
 allow: [Deployment/<<app>> settings:dnsPolicy]
-guard: <<workload>>.rolledOut && ['http://backend', 'kubernetes.default:443'].all(target, reaches('app=<<app>>', target, '<<ns>>'))
+guard:
+- expect: <<workload>>.rolledOut
+  say: The Deployment has not finished its rollout.
+- expect: >-
+    ['http://backend', 'kubernetes.default:443'].all(target, reaches('app=<<app>>', target, '<<ns>>'))
+  say: The Pods cannot reach `backend` and `kubernetes.default` by those names.
 checks:
 - text: The Pods search the domain, and still reach Services.
   expect: file('app=<<app>>', '/etc/resolv.conf', '<<ns>>').text.contains('<<domain>>') && reaches('app=<<app>>', 'www:80', '<<ns>>')
@@ -22,6 +27,8 @@ checks:
     expect: reaches('app=<<app>>', 'www:80', '<<ns>>')
     within: 30s
     say: A new Pod does not search the domain.
+  - expect: file('app=<<app>>', '/etc/resolv.conf', '<<ns>>').text.findAll('nameserver \\S+')[0] == 'nameserver ' + get('Service', 'kube-dns', 'kube-system').spec.clusterIP
+    say: The Pods' first name server is not the Service `kube-dns`. The address of a CoreDNS Pod does not last.
 - text: They use `ndots:<<ndots>>`.
   expect: file('app=<<app>>', '/etc/resolv.conf', '<<ns>>').text.findAll('ndots:[0-9]+') == ['ndots:<<ndots>>']
   test:
@@ -45,6 +52,10 @@ wrong:
     nameserver 10.96.0.10
     options ndots:<<ndots>>" > /etc/resolv.conf'
 - {why: Drops the search domain for other namespaces, edit: {ClusterFirst: None, "searches: [": "nameservers: [10.96.0.10], searches: [<<ns>>.svc.cluster.local, "}}
+- why: Names a CoreDNS Pod as the name server
+  run: |
+    ip=$(kubectl -n kube-system get pods -l k8s-app=kube-dns -o jsonpath='{.items[0].status.podIP}')
+    kubectl patch deployment <<app>> -p "spec: {template: {spec: {dnsPolicy: None, dnsConfig: {nameservers: [$ip], searches: [<<ns>>.svc.cluster.local, svc.cluster.local, <<domain>>], options: [{name: ndots, value: '<<ndots>>'}]}}}}"
 right:
 - why: Lists every resolver setting
   run: |

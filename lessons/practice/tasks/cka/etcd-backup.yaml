@@ -9,7 +9,9 @@ variables:
   field: [{key: revision, words: revision}, {key: totalKey, words: number of keys}]
 text: On `control-plane-1`, save a snapshot of etcd as `<<directory>>/etcd.db`. Write the snapshot's <<field.words>>, and nothing else, to `<<directory>>/status.txt` on the same machine.
 docs: ["https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster"]
-guard: file('node/control-plane-1', '<<directory>>/etcd.db').text.startsWith('etcd/snapshot ')
+guard:
+- expect: file('node/control-plane-1', '<<directory>>/etcd.db').text.startsWith('etcd/snapshot ')
+  say: "`<<directory>>/etcd.db` on `control-plane-1` is missing, or was not written by `etcdctl snapshot save`."
 checks:
 - text: The snapshot can be restored.
   points: 2

@@ -25,17 +25,20 @@ text: >-
   The Deployment `<<app>>` and the ConfigMap `licence` were deleted. `/var/backups` on `control-plane` has three snapshots of
   etcd. Only the newest was taken after the deletion. Restore the cluster from the latest one before it, and run etcd from the node's directory `<<directory>>`.
 docs: ["https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#restoring-an-etcd-cluster"]
-guard: >-
-  exists('Deployment', '<<app>>', '<<ns>>')
-  && get('Namespace', '<<ns>>').metadata.labels['example.com/licence'] == get('ConfigMap', 'licence', '<<ns>>').metadata.uid
+guard:
+- expect: >-
+    exists('Deployment', '<<app>>', '<<ns>>')
+    && get('Namespace', '<<ns>>').metadata.labels['example.com/licence'] == get('ConfigMap', 'licence', '<<ns>>').metadata.uid
+  say: etcd does not have the original Deployment and ConfigMap.
+allow: [Pod/etcd-control-plane deleted]
 checks:
 - text: etcd has both objects again, and uses the new directory.
-  expect: >-
-    file('node/control-plane', '<<directory>>/member/snap/db').exists
-    && [yaml(file('node/control-plane', '/etc/kubernetes/manifests/etcd.yaml').text)[0].spec].all(s,
-    s.containers[0].volumeMounts.exists(m, s.volumes.exists(v, v.name == m.name && s.containers[0].command.exists(flag,
-    flag.startsWith('--data-dir=' + m.mountPath)
-    && v.hostPath.path + flag.substring(size('--data-dir=' + m.mountPath)) in ['<<directory>>', '<<directory>>/']))))
+  test:
+  - node: control-plane
+    run: |
+      checksum() { find <<directory>>/member -type f | xargs cat | sha256sum; }
+      before=$(checksum) && kubectl -n <<ns>> create configmap orrery-write && test "$(checksum)" != "$before"
+    say: etcd does not write to `<<directory>>` on the node. Its `--data-dir` is a path inside the container.
 - text: The API server shows the restored objects, and the Deployment can be scaled.
   test:
   - run: kubectl -n <<ns>> get configmaps | grep licence && kubectl -n <<ns>> scale deployment <<app>> --replicas=2
@@ -64,3 +67,6 @@ wrong:
       sleep 30
       kubectl -n <<ns>> create deployment <<app>> --image=orrery.dev/server:1 && kubectl -n <<ns>> create configmap licence --from-literal=seats=250
       kubectl label namespace <<ns>> --overwrite example.com/licence=$(kubectl -n <<ns>> get configmap licence -o jsonpath='{.metadata.uid}')
+right:
+- why: Gives the flag its value as a separate word
+  edit: {"<<directory>>#'": "<<directory>>#; s#--data-dir=#--data-dir\\n    - #'"}

@@ -30,6 +30,7 @@ checks:
 - text: Swap is off, and stays off.
   test:
   - {node: <<node>>, run: 'swapon -a; test -z "$(swapon --show)"', say: "Swap is on, or `/etc/fstab` turns it on at boot."}
+  - {node: <<node>>, run: "grep '^/dev/vda1' /etc/fstab", say: "`/etc/fstab` has lost the line of the root file system."}
 - text: Forwarding is on and the module is loaded, now and after a reboot.
   points: 2
   test:
@@ -57,5 +58,6 @@ wrong:
   edit: {"echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system": sysctl -w net.ipv4.ip_forward=1}
 - {why: Loads the module only once, edit: {"echo <<module>> > /etc/modules-load.d/k8s.conf && ": ""}}
 - {why: Leaves the Node cordoned, edit: {'--print-join-command)"': '--print-join-command)" && kubectl cordon <<node>>'}}
+- {why: Comments out all of fstab, edit: {"/ swap / s/^/#/": "s/^/#/"}}
 right:
 - {why: Uses the older files, edit: {"> /etc/sysctl.d/k8s.conf": ">> /etc/sysctl.conf", /etc/modules-load.d/k8s.conf: /etc/modules}}

@@ -17,11 +17,14 @@ text: >-
   `<<node>>` has been NotReady since its last reboot, and kubeadm's preflight checks would now report two problems with its
   operating system. Remove both causes for good. The machine must not use swap. Keep its other kernel parameters.
 docs: ["https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/#swap-configuration"]
-guard: node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s')
+guard:
+- expect: node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s')
+  say: The Node is not Ready.
 checks:
 - text: The Node is Ready, and has no swap now or after a reboot.
   test:
   - {node: <<node>>, run: 'swapon -a; test -z "$(swapon --show)"', say: "Swap is on, or `/etc/fstab` turns it on at boot."}
+  - {node: <<node>>, run: "grep '^/dev/vda1' /etc/fstab", say: "`/etc/fstab` has lost the line of the root file system."}
   - {node: <<node>>, run: reboot, wait: 20s}
   - expect: node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s')
     within: 40s
@@ -49,3 +52,4 @@ wrong:
 - {why: Deletes the whole file, edit: {sed -i /ip_forward/d: rm}}
 - {why: Adds a file that comes too early, edit: {"sed -i /ip_forward/d /etc/sysctl.d/<<file>> && sysctl --system": "echo net.ipv4.ip_forward=1 > /etc/sysctl.d/99-k8s.conf && sysctl -w net.ipv4.ip_forward=1"}}
 - {why: Overwrites the file for Kubernetes, edit: {"&& sysctl --system": "&& echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system"}}
+- {why: Comments out all of fstab, edit: {"/ swap / s/^/#/": "s/^/#/"}}

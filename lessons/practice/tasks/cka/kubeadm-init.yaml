@@ -10,21 +10,23 @@ variables:
   range: [10.32.0.0/16, 172.20.0.0/16, 192.168.0.0/16]
 setup: ssh <<node>> kubeadm reset --force && kubectl delete node <<node>>
 text: >-
-  A team needs a cluster of its own. Create a new one on the prepared machine `<<node>>`, with Pod addresses from `<<range>>`.
+  A team needs a cluster of its own. Create a new one on the prepared machine `<<node>>`, with CoreDNS, kube-proxy and Pod addresses from `<<range>>`.
   Its API server's certificate must also be valid for `<<app>>.example.com`. Make `kubectl` work for root on that machine,
   without any flag or variable. The team installs the network add-on.
 docs: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/]
-guard: file('node/<<node>>', '/etc/kubernetes/admin.conf').exists
+guard:
+- expect: file('node/<<node>>', '/etc/kubernetes/admin.conf').exists
+  say: "`kubeadm init` has not run on `<<node>>`."
 checks:
 - text: The new cluster runs, and its Node has a Pod range.
   points: 2
   test:
   - node: <<node>>
     run: kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o jsonpath='{.items[*].spec.podCIDR}'
-    expect: output.trim() == '<<range>>'.replace('/16', '/24')
+    expect: output.trim().matches('^' + '<<range>>'.replace('/16', '/[0-9]+$'))
     say: The new cluster must have one Node, with a range from `<<range>>`.
   - node: <<node>>
-    run: kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get deployment/coredns pod/kube-scheduler-<<node>> pod/kube-controller-manager-<<node>> -o yaml
+    run: kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get deployment/coredns daemonset/kube-proxy pod/kube-scheduler-<<node>> pod/kube-controller-manager-<<node>> -o yaml
     expect: output.contains('cluster-cidr=<<range>>')
     within: 0s
     say: The new cluster lacks a component, or its Pod network is not exactly `<<range>>`.
@@ -49,5 +51,6 @@ wrong:
 - {why: Copies the kubelet's kubeconfig, edit: {admin.conf: kubelet.conf}}
 - {why: Gives the cluster room for one Node, edit: {"cidr=<<range>>": "cidr=$(echo <<range>> | sed s,/16,/24,)"}}
 - {why: Adds a longer name, edit: {.example.com: .example.com.internal}}
+- {why: Skips kube-proxy, edit: {kubeadm init: kubeadm init --skip-phases=addon/kube-proxy}}
 right:
 - {why: Adds a wildcard name, edit: {"sans=<<app>>.example.com": "sans='*.example.com'"}}

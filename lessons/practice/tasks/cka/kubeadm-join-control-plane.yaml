@@ -15,7 +15,9 @@ text: >-
   The machine `control-plane-3` was reinstalled, and the control plane is down to two nodes. Join it again as a control plane
   node, with its own etcd member, and give its Node the label `rack=<<rack>>`.
 docs: ["https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/#steps-for-the-rest-of-the-control-plane-nodes"]
-guard: node('control-plane-3').ready == 'True' && lease('control-plane-3').age < duration('15s')
+guard:
+- expect: node('control-plane-3').ready == 'True' && lease('control-plane-3').age < duration('15s')
+  say: The Node `control-plane-3` is missing or not Ready.
 checks:
 - text: etcd has three healthy members, and the Node has its label.
   expect: etcd().healthy == 3 && node('control-plane-3').object.metadata.labels.rack == '<<rack>>'

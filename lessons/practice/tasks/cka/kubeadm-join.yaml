@@ -11,9 +11,11 @@ variables:
 setup: ssh <<node>> kubeadm reset --force && kubectl delete node <<node>>
 text: The machine `<<node>>` has the Kubernetes packages but is not in the cluster. Join it as a worker; `control-plane-1` can issue what it needs. Give its Node the label `pool=<<pool>>` and the taint `dedicated=<<ns>>:<<effect>>`.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/adding-linux-nodes/]
-guard: >-
-  node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s') && !node('<<node>>').unschedulable
-  && !('node-role.kubernetes.io/control-plane' in node('<<node>>').object.metadata.labels)
+guard:
+- expect: >-
+    node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s') && !node('<<node>>').unschedulable
+    && !('node-role.kubernetes.io/control-plane' in node('<<node>>').object.metadata.labels)
+  say: "`<<node>>` is not a Ready, schedulable worker."
 checks:
 - text: The Node is a Ready, schedulable worker and has its network.
   points: 2

@@ -13,16 +13,24 @@ deployments:
     volumes: <<scratch.volumes>>
     tolerations: [{key: dedicated, value: <<ns>>}]
     affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [<<node>>]}]}}]}}
-text: The machine `<<node>>` goes back to its vendor. First move its workloads away. Then remove it from the cluster, and erase its credentials and what else kubeadm set up on it. `<<app>>` must keep its <<replicas>> replicas.
+text: The machine `<<node>>` goes back to its vendor. First move its workloads away. Then remove it from the cluster, and erase its credentials and what else kubeadm set up on it. Leave it powered on. Afterwards, `<<app>>` must still have <<replicas>> ready replicas.
 docs: ["https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/#remove-the-node"]
-guard: <<workload>>.pods.filter(p, p.ready && p.node != '<<node>>').size() == <<replicas>>
+guard:
+- expect: <<workload>>.pods.filter(p, p.ready && p.node != '<<node>>').size() >= <<replicas>>
+  say: "`<<app>>` has fewer than <<replicas>> ready Pods on other nodes."
 allow: [Node/<<node>>]
 checks:
 - text: The Node is gone. Its Pods were shut down in order first, and run elsewhere.
   # Only a kubelet that still works reports that it stops a container.
   expect: >-
-    !exists('Node', '<<node>>') && [objects('Event', '', '<<ns>>')].all(events, events.filter(e, e.reason == 'Started' && e.source.host == '<<node>>')
-    .all(start, events.exists(e, e.reason == 'Killing' && e.involvedObject.name == start.involvedObject.name)))
+    !exists('Node', '<<node>>') && [objects('Event', '', '<<ns>>')].all(events, events.filter(e, e.reason == 'Started' && e.source.host == '<<node>>'
+    && e.involvedObject.name.startsWith('<<app>>-')).all(start, events.exists(e, e.reason == 'Killing' && e.involvedObject.name == start.involvedObject.name)))
+  test:
+  - expect: >-
+      objects('Event').filter(e, e.reason == 'RemovingNode' && e.involvedObject.name == '<<node>>').all(removal,
+      !objects('Event', '', '<<ns>>').exists(e, e.reason == 'Killing' && e.source.host == '<<node>>' && timestamp(e.lastTimestamp) > timestamp(removal.lastTimestamp)))
+    within: 0s
+    say: The Node was deleted while it still ran Pods.
 - text: The machine has no credentials or kubeadm configuration left.
   expect: >-
     ['/etc/kubernetes/kubelet.conf', '/etc/kubernetes/pki/ca.crt', '/var/lib/kubelet/config.yaml', '/var/lib/kubelet/kubeadm-flags.env',
@@ -45,5 +53,8 @@ wrong:
   edit: {kubeadm reset --force: "'systemctl stop kubelet; rm -r /etc/kubernetes/kubelet.conf /var/lib/kubelet/pki'"}
 - {why: Resets the machine under its Pods, edit: {kubectl drain: echo, kubectl delete node <<node>>: kubectl delete node <<node>> && sleep 90}}
 - {why: Keeps a copy of the credentials, edit: {kubeadm reset --force: "'cp -r /var/lib/kubelet/pki /root/ && kubeadm reset --force'"}}
+- {why: Deletes the Node instead of draining it, run: kubectl delete node <<node>> && sleep 90 && ssh <<node>> kubeadm reset --force}
 right:
 - {why: Moves the Pods with a rollout, edit: {kubectl drain: kubectl cordon <<node>> && kubectl rollout restart deployment <<app>> && kubectl rollout status deployment <<app>> && echo}}
+- {why: Adds replicas first, edit: {kubectl drain: kubectl cordon <<node>> && kubectl scale deployment <<app>> --replicas=4 && kubectl drain}}
+- {why: Inspects the node with a debugging Pod first, edit: {kubectl drain: kubectl debug node/<<node>> --image=busybox:1.37 -- true && sleep 10 && kubectl drain --force}}

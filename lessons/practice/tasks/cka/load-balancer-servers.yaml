@@ -20,25 +20,25 @@ docs: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/hig
 checks:
 - text: The endpoint works with only `control-plane-2`.
   test:
-  - {node: load-balancer, run: iptables -A OUTPUT -d 10.0.0.10 -j DROP && iptables -A OUTPUT -d 10.0.0.12 -j DROP}
+  - {node: load-balancer, run: iptables -A OUTPUT -d 10.0.0.10 -p tcp --dport 6443 -j DROP && iptables -A OUTPUT -d 10.0.0.12 -p tcp --dport 6443 -j DROP}
   - run: |
       ask() { kubectl --server https://10.0.0.5:6443 --request-timeout 2s get --raw /readyz; }
-      for i in $(seq 20); do ask && ask && ask && exit 0; sleep 1; done; exit 1
-    say: Requests fail when the load balancer can reach only `control-plane-2`. HAProxy reads its file only when it starts or reloads.
+      for i in $(seq 35); do ask && ask && ask && exit 0; sleep 1; done; exit 1
+    say: Requests fail when the load balancer can reach only the API server on `control-plane-2`. HAProxy reads its file only when it starts or reloads.
 - text: After a restart of HAProxy, it works with only `control-plane-3`, and with only `control-plane-1`.
   test:
   - node: load-balancer
-    run: systemctl restart haproxy && systemctl is-enabled haproxy && iptables -A OUTPUT -d 10.0.0.10 -j DROP && iptables -A OUTPUT -d 10.0.0.11 -j DROP
+    run: systemctl restart haproxy && systemctl is-enabled haproxy && iptables -A OUTPUT -d 10.0.0.10 -p tcp --dport 6443 -j DROP && iptables -A OUTPUT -d 10.0.0.11 -p tcp --dport 6443 -j DROP
     say: HAProxy would not start again with the file as it is now.
   - run: |
       ask() { kubectl --server https://10.0.0.5:6443 --request-timeout 2s get --raw /readyz; }
-      for i in $(seq 20); do ask && ask && ask && exit 0; sleep 1; done; exit 1
-    say: Requests fail when the load balancer can reach only `control-plane-3`.
-  - {node: load-balancer, run: iptables -D OUTPUT -d 10.0.0.10 -j DROP && iptables -A OUTPUT -d 10.0.0.12 -j DROP && systemctl restart haproxy}
+      for i in $(seq 35); do ask && ask && ask && exit 0; sleep 1; done; exit 1
+    say: Requests fail when the load balancer can reach only the API server on `control-plane-3`.
+  - {node: load-balancer, run: iptables -D OUTPUT -d 10.0.0.10 -p tcp --dport 6443 -j DROP && iptables -A OUTPUT -d 10.0.0.12 -p tcp --dport 6443 -j DROP && systemctl restart haproxy}
   - run: |
       ask() { kubectl --server https://10.0.0.5:6443 --request-timeout 2s get --raw /readyz; }
-      for i in $(seq 20); do ask && ask && ask && exit 0; sleep 1; done; exit 1
-    say: Requests fail when the load balancer can reach only `control-plane-1`.
+      for i in $(seq 35); do ask && ask && ask && exit 0; sleep 1; done; exit 1
+    say: Requests fail when the load balancer can reach only the API server on `control-plane-1`.
 explanation: >-
   In `haproxy.cfg`, <<fault.what>>. Each API server needs a `server` line with `check`. `haproxy -c -f FILE` tests the syntax,
   and `journalctl -u haproxy` shows which servers are down.
@@ -53,5 +53,7 @@ wrong:
 - {why: Restarts HAProxy, run: ssh load-balancer systemctl restart haproxy}
 - {why: Does not reload HAProxy, edit: {" && systemctl reload haproxy": ""}}
 - {why: Disables the first server, edit: {"haproxy -c": "sed -i '/10.0.0.10:/s/$/ disabled/' /etc/haproxy/haproxy.cfg; haproxy -c"}}
+- {why: Checks the kubelet instead of the API server, edit: {" check-ssl verify none": " port 10250", "/^ *server /d": "/^ *server /d; /httpchk/d"}}
 right:
 - {why: Checks only that the port is open, edit: {" check-ssl verify none": "", "/^ *server /d": "/^ *server /d; /httpchk/d"}}
+- {why: Checks every ten seconds, edit: {" check-ssl": " inter 10s check-ssl"}}

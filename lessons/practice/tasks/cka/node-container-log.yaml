@@ -24,13 +24,15 @@ text: >-
   The kubelet of `<<node>>` is stopped for an investigation and must stay stopped. Save the log of the container
   `<<wanted.name>>` of the Pod `<<app>>`, and of no other container, as `~/<<ns>>/container.log` on the laptop.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/]
-guard: >-
-  get('Pod', '<<app>>', '<<ns>>').metadata.annotations['example.com/last-heartbeat'] == lease('<<node>>').object.spec.renewTime
-allow: [Node/<<node>> ready, Pod/<<app>> deleted]
+guard:
+- expect: get('Pod', '<<app>>', '<<ns>>').metadata.annotations['example.com/last-heartbeat'] == lease('<<node>>').object.spec.renewTime
+  say: The kubelet has run since it was stopped.
+allow: [Node/<<node>> ready cordon, Pod/<<app>> deleted]
 checks:
-- text: The file has that container's log, and the kubelet is still stopped.
+- text: The file has that container's log and no other, and the kubelet is still stopped.
+  # The node's system Pods start each line with a level, a date and a time.
   expect: >-
-    [file('laptop', '<<ns>>/container.log').text].all(t, !t.matches('<<wanted.other>> (run|checkpoint)')
+    [file('laptop', '<<ns>>/container.log').text].all(t, !t.matches('<<wanted.other>> (run|checkpoint)|[IWE][0-9]{4} [0-9:]{8}')
     && t.contains('<<wanted.name>> checkpoint') && logs('<<app>>:<<wanted.name>>', '<<ns>>').trim().split('\n').all(line, t.contains(line)))
   test:
   - {node: <<node>>, run: systemctl is-active kubelet, fails: true, say: The kubelet is running.}
@@ -44,6 +46,7 @@ wrong:
   run: |
     ssh <<node>> systemctl start kubelet; sleep 10; kubectl logs <<app>> -c <<wanted.name>> > ~/<<ns>>/container.log; ssh <<node>> systemctl stop kubelet
 - {why: Saves only the last line, edit: {crictl logs: crictl logs --tail=1}}
+- {why: Also saves the logs of other Pods, run: "ssh <<node>> 'cat /var/log/containers/*.log' | grep -v <<wanted.other>> > ~/<<ns>>/container.log"}
 right:
 - {why: Reads the log file, run: "ssh <<node>> 'cat /var/log/pods/<<ns>>_*/<<wanted.name>>/0.log' > ~/<<ns>>/container.log"}
 - why: Copies the file under /var/log/containers
@@ -51,3 +54,4 @@ right:
     ssh <<node>> 'cat /var/log/containers/<<app>>_<<ns>>_<<wanted.name>>-*.log > /tmp/l'; scp <<node>>:/tmp/l ~/<<ns>>/container.log
 - why: Waits until the Pod is being evicted
   run: [sleep 100, sleep 100, sleep 100, sleep 100, "ssh <<node>> 'crictl logs $(crictl ps -q --name <<wanted.name>>)' > ~/<<ns>>/container.log"]
+- {why: Cordons the node, edit: {ssh <<node>>: kubectl cordon <<node>> && ssh <<node>>}}

@@ -29,12 +29,14 @@ checks:
   expect: <<workload>>.pods.exists(p, p.ready && p.node == '<<node>>') && !node('<<node>>').taints.exists(t, t.endsWith('-pressure'))
   test:
   - {node: <<node>>, run: systemctl restart kubelet, wait: 15s}
-  # A node with its own thresholds subtracts them from its allocatable resources.
-  - expect: >-
-      !('evictionHard' in yaml(file('node/<<node>>', '/var/lib/kubelet/config.yaml').text)[0]) || [node('<<node>>').object.status].all(s,
-      [amount(s.capacity.memory) - amount(s.allocatable.memory)].all(kept, kept >= amount('20Mi') && kept <= amount(s.capacity.memory) / 2.0))
+  - run: |
+      kubectl get --raw /api/v1/nodes/<<node>>/proxy/configz | jq -j '.kubeletconfig
+        | .evictionHard["memory.available"] // (if .evictionHard == null or .mergeDefaultEvictionSettings then "100Mi" else "0" end)'
+    expect: >-
+      [amount(node('<<node>>').object.status.capacity.memory)].all(total,
+      [output.endsWith('%') ? total * amount(output.replace('%', '')) / 100.0 : amount(output)].all(kept, kept >= amount('20Mi') && kept <= total / 2.0))
     within: 0s
-    say: The node has no threshold for memory, or one that leaves Pods less than half of it.
+    say: The kubelet's hard eviction threshold for memory is missing, below 20Mi or above half of the node's memory.
   - fault: {kind: DiskFill, target: {names: [<<node>>]}, with: {percent: 50}}
     wait: 20s
     expect: "!node('<<node>>').taints.exists(t, t.endsWith('-pressure'))"
@@ -56,5 +58,9 @@ wrong:
 - {why: Restarts the kubelet, run: ssh <<node>> systemctl restart kubelet && sleep 30}
 - {why: Protects only the disk, edit: {"s/<<fault.wrong>>/<<fault.right>>/": "s/<<fault.signal>>.*/nodefs.available: 10%/; /mergeDefault/d"}}
 - {why: Demands most of the disk, edit: {"s/<<fault.wrong>>/<<fault.right>>/": "s/<<fault.signal>>.*/nodefs.available: 60%/"}}
+- why: Protects only the disk, with a flag
+  edit:
+    "'s/<<fault.wrong>>/<<fault.right>>/'": "'/<<fault.wrong>>/d; /evictionHard/d; /mergeDefault/d'"
+    "&& systemctl": "&& echo 'KUBELET_EXTRA_ARGS=\"--eviction-hard=nodefs.available<10%\"' > /etc/default/kubelet && systemctl"
 right:
 - {why: Returns to the defaults, edit: {"s/<<fault.wrong>>/<<fault.right>>/": "/<<fault.wrong>>/d; /evictionHard/d"}}

@@ -24,18 +24,26 @@ text: >-
   Take `<<node>>` out of service, so that only Pods of DaemonSets run there and no others arrive. Pods without a controller
   and scratch data may be lost. The PodDisruptionBudget of `<<app>>` must stay as it is, and be met at all times.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/]
-guard: <<workload>>.ready >= <<replicas>>
-allow: [Node/<<node>> cordon, Pod/<<spare.name>> deleted, Node/<<node>> taints]
+guard:
+- expect: <<workload>>.ready >= <<replicas>>
+  say: "`<<app>>` has fewer ready Pods than its budget requires."
+allow: [Node/<<node>> cordon, Pod/<<spare.name>> deleted, Node/<<node>> taints, Deployment/<<app>> scheduling]
 unchanged: [PodDisruptionBudget/<<app>>]
 checks:
 - text: The node is empty and takes no new Pods, and the unchanged budget was met whenever a Pod stopped.
-  # The Pods that outlived a stopped Pod either stopped later or still run.
-  expect: >-
-    node('<<node>>').object.spec.taints.exists(t, t.key != 'dedicated' && t.effect != 'PreferNoSchedule')
-    && 'dedicated' in node('<<node>>').taints && pods('', '<<ns>>').all(p, p.node != '<<node>>' || p.terminating)
-    && [objects('Event', '', '<<ns>>').filter(e, e.reason == 'Killing' && e.involvedObject.name.startsWith('<<app>>-'))
-    .map(e, timestamp(e.lastTimestamp))].all(stops, stops.all(stop, stops.filter(other, other > stop).size()
-    + <<workload>>.pods.filter(p, p.ready && p.object.status.conditions.exists(c, c.type == 'Ready' && timestamp(c.lastTransitionTime) <= stop)).size() >= <<replicas>>))
+  expect: node('<<node>>').object.spec.taints.exists(t, t.key != 'dedicated' && t.effect != 'PreferNoSchedule') && 'dedicated' in node('<<node>>').taints
+  test:
+  - expect: pods('', '*').all(p, p.node != '<<node>>' || p.terminating || p.object.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'DaemonSet'))
+    within: 0s
+    say: The node still has a Pod that belongs to no DaemonSet.
+  # The Pods that were ready when one stopped either still run, or had started five seconds before and stopped later.
+  - expect: >-
+      [objects('Event', '', '<<ns>>').filter(e, e.involvedObject.name.startsWith('<<app>>-'))].all(events, events.filter(e, e.reason == 'Killing')
+      .map(e, timestamp(e.lastTimestamp)).all(stop, events.filter(later, later.reason == 'Killing' && timestamp(later.lastTimestamp) > stop
+      && !events.exists(e, e.reason == 'Started' && e.involvedObject.name == later.involvedObject.name && timestamp(e.lastTimestamp) + duration('5s') > stop)).size()
+      + <<workload>>.pods.filter(p, p.ready && p.object.status.conditions.exists(c, c.type == 'Ready' && timestamp(c.lastTransitionTime) <= stop)).size() >= <<replicas>>))
+    within: 0s
+    say: A Pod of `<<app>>` was stopped while the budget needed it.
 explanation: The budget allows no eviction while every replica is needed. Cordon the node and add a replica, which starts elsewhere; then the drain can proceed. Deleting Pods would bypass the budget and cause the outage that it prevents.
 solution:
 - kubectl cordon <<node>> && kubectl scale deployment <<app>> --replicas=$((<<replicas>> + 1))
@@ -46,8 +54,12 @@ wrong:
 - {why: Deletes the Pods, run: kubectl cordon <<node>> && kubectl delete pods --all}
 - {why: Drains without evictions, run: kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data --force --disable-eviction}
 - {why: Does not wait until the new Pods are ready, edit: {"$((<<replicas>> + 1))": "$((<<replicas>> * 2)) && sleep 4", --force: --force --disable-eviction}}
+- why: Deletes the Pods, and restarts their replacements later
+  run: kubectl cordon <<node>> && kubectl delete pods --all && sleep 15 && kubectl rollout restart deployment <<app>> && kubectl rollout status deployment <<app>>
 right:
 - why: Moves the Pods with a rollout
   edit: {"kubectl scale deployment <<app>> --replicas=$((<<replicas>> + 1))": kubectl rollout restart deployment <<app>> && kubectl rollout status deployment <<app>>}
 - why: Removes the extra replica afterwards
   edit: {--force: --force && kubectl scale deployment <<app>> --replicas=<<replicas>>}
+- why: Removes the preference for the node
+  edit: {"kubectl scale deployment <<app>> --replicas=$((<<replicas>> + 1))": "kubectl patch deployment <<app>> -p 'spec: {template: {spec: {affinity: null}}}' && kubectl rollout status deployment <<app>>"}

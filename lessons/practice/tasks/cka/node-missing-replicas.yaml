@@ -23,11 +23,11 @@ checks:
 - text: All <<replicas>> Pods of the Deployment are ready on that node.
   expect: <<workload>>.ready == <<replicas>>
   test:
-  - {node: <<node>>, run: systemctl daemon-reload && systemctl restart kubelet, wait: 15s}
+  - {node: <<node>>, run: reboot, wait: 30s}
   - run: kubectl -n <<ns>> delete pods -l app=<<app>> --now
     expect: <<workload>>.pods.filter(p, p.ready && p.node == '<<node>>').size() == <<replicas>>
     within: 40s
-    say: After a restart of the kubelet, the node has no room for all the Pods.
+    say: After a reboot, the node has no room for all the Pods.
 explanation: >-
   The scheduler's event says `Too many pods`, and `kubectl describe node` shows a capacity of 5 Pods, which includes those
   of DaemonSets. The limit was in `<<fault.where>>`. A kubelet's flag overrides its configuration file.
@@ -46,6 +46,8 @@ wrong:
     kubectl patch node <<node>> --subresource=status -p 'status: {capacity: {pods: "110"}, allocatable: {pods: "110"}}'; sleep 30
 - why: Leaves a limit that forgets the Pods of DaemonSets
   edit: {rollout status deployment <<app>>: "rollout status deployment <<app>> && ssh <<node>> \"echo KUBELET_EXTRA_ARGS=--max-pods=$((<<replicas>> + 1)) > /etc/default/kubelet\""}
+- why: Starts the kubelet from a file in /tmp
+  run: ssh <<node>> 'grep -v maxPods /var/lib/kubelet/config.yaml > /tmp/config.yaml; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl restart kubelet' && sleep 20
 right:
 - why: Overrides the limit with a flag
   run: ssh <<node>> 'echo KUBELET_EXTRA_ARGS=--max-pods=50 > /etc/default/kubelet; systemctl restart kubelet' && sleep 20

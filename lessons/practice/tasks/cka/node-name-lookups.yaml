@@ -17,6 +17,7 @@ setup:
 - sleep 3 && kubectl scale deployment <<app>> --replicas=1 && kubectl rollout status deployment <<app>>
 text: The Pod of the Deployment `<<app>>` cannot load `http://backend`, though Pods on other nodes can. Make that work for it and for every future Pod on `<<node>>`.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/]
+allow: [ConfigMap/coredns data:Corefile]
 checks:
 - text: A new Pod on the node loads the page.
   points: 2
@@ -31,6 +32,9 @@ checks:
       reaches('new', 'kubernetes.default:443') && file('new', '/etc/resolv.conf').text.findAll('nameserver \\S+')
       .all(line, objects('Service', '', '*').exists(s, line == 'nameserver ' + s.spec.clusterIP))
     say: A new Pod on the node cannot resolve other Services, or has a name server whose address will not last or is not a Service.
+  - pod: {namespace: <<ns>>, node: node-1}
+    expect: reaches('new', 'http://backend') && reaches('new', 'kubernetes.default:443')
+    say: Pods on other nodes no longer resolve Services.
 - text: The Deployment's Pod loads the page, and is still on the node.
   expect: <<workload>>.pods.exists(p, p.node == '<<node>>' && http(p.name, 'http://backend', '<<ns>>').body.contains('backend ok'))
 explanation: >-
@@ -53,3 +57,7 @@ wrong:
     ip=$(kubectl -n kube-system get pods -l k8s-app=kube-dns -o jsonpath='{.items[0].status.podIP}')
     ssh <<node>> "sed -i 's/<<fault.wrong>>/<<fault.right>>/; s/10.96.0.10/$ip/' /var/lib/kubelet/config.yaml && systemctl restart kubelet"
     sleep 3 && kubectl delete pods -l app=<<app>>
+- why: Changes the domain of cluster DNS to that of this node
+  run: |
+    kubectl -n kube-system get configmap coredns -o yaml | sed 's/kubernetes cluster.local/kubernetes cluster.internal/' | kubectl replace -f -
+    kubectl -n kube-system rollout restart deployment coredns

@@ -23,9 +23,11 @@ setup:
 text: The kubelet of `<<node>>` runs, but the Node is not Ready. Make it work like the other workers, so that its Pods can reach `http://<<app>>`.
 docs: [https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/]
 allow: [Node/<<node>> labels:<<label>>, DaemonSet/kindnet scheduling]
-guard: >-
-  objects('Node').map(n, n.metadata.name).filter(name, name in ['node-1', 'node-2'] || name.startsWith('control-plane'))
-  .all(name, workload('DaemonSet', 'kindnet', 'kube-system').pods.exists(p, p.node == name))
+guard:
+- expect: >-
+    objects('Node').map(n, n.metadata.name).filter(name, name in ['node-1', 'node-2'] || name.startsWith('control-plane'))
+    .all(name, workload('DaemonSet', 'kindnet', 'kube-system').pods.exists(p, p.node == name))
+  say: Another node has lost its Pod of the network plugin.
 checks:
 - text: The Node is Ready and runs the network plugin like the others, and a new Pod there loads the page.
   expect: node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s') && workload('DaemonSet', 'kindnet', 'kube-system').pods.exists(p, p.node == '<<node>>' && p.ready)

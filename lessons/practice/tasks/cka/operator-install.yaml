@@ -31,25 +31,28 @@ files:
 setup: operator manifests tenants.js > operator.yaml && rm tenants.js
 text: >-
   `~/<<ns>>` has the CRD and the manifests of an operator that applies a <<output.kind>> for each Tenant. Install it in this
-  namespace. It comes without RBAC: allow it to work with those two kinds, in this namespace only. Then create a Tenant `<<app>>` with the plan `<<plan>>`.
+  namespace. It comes without RBAC: allow its ServiceAccount to work with those two kinds, in this namespace only. Then create a Tenant `<<app>>` with the plan `<<plan>>`.
 docs: [https://kubernetes.io/docs/concepts/extend-kubernetes/operator/]
-guard: >-
-  !canAny('system:serviceaccount:<<ns>>:tenants', 'get,list,create,patch', '<<output.resource>>', 'default')
-  && !canAny('system:serviceaccount:<<ns>>:tenants', 'get,list,create', 'pods', '*')
+guard:
+- expect: >-
+    !canAny('system:serviceaccount:<<ns>>:tenants', 'get,list,create,patch', '<<output.resource>>', 'default')
+    && !canAny('system:serviceaccount:<<ns>>:tenants', 'get,list,create', 'pods', '*')
+  say: The ServiceAccount has access to Pods or to other namespaces.
 allow:
-- ServiceAccount/tenants grant:*:<<output.resource>>|tenants.<<ns>>.*:<<ns>> wildcard:*:<<output.resource>>|tenants.<<ns>>.*:<<ns>>
+- ServiceAccount/tenants grant:*:<<output.resource>>|*.<<ns>>.*:<<ns>> wildcard:*:<<output.resource>>|*.<<ns>>.*:<<ns>>
 checks:
 - text: The Tenant exists with that plan.
   expect: get('tenants.<<ns>>.example.com', '<<app>>', '<<ns>>').spec.plan == '<<plan>>'
 - text: The operator reconciles a new Tenant, and has no access to other kinds or namespaces.
   points: 2
   expect: >-
-    workload('Deployment', 'tenants', '<<ns>>').ready == 1
-    && ['system:serviceaccount:<<ns>>:' + get('Deployment', 'tenants', '<<ns>>').spec.template.spec.?serviceAccountName.orValue('default')].all(account,
+    ['system:serviceaccount:<<ns>>:' + get('Deployment', 'tenants', '<<ns>>').spec.template.spec.?serviceAccountName.orValue('default')].all(account,
     ['<<output.resource>>', 'tenants.<<ns>>.example.com'].all(resource, !canAny(account, 'get,list,create,patch', resource, 'default'))
     && ['configmaps', 'secrets', 'pods', 'services', 'deployments.apps'].all(resource,
     resource == '<<output.resource>>' || !canAny(account, 'get,list,create,patch', resource, '*')))
   test:
+  # A restart ends the delay that the operator has built up while it lacked permissions.
+  - run: kubectl -n <<ns>> delete pods -l pod-template-hash --now
   - let: {name: "'t' + string(etcd().revision)"}
     run: |
       kubectl -n <<ns>> create -f - <<EOF
@@ -78,3 +81,6 @@ wrong:
 - {why: Lets it only read, edit: {",create,patch": ""}}
 - {why: Allows a third kind, edit: {"example.com,<<output.resource>>": "example.com,configmaps,secrets"}}
 - {why: Lets it only read and does its work by hand, edit: {",create,patch": "", "kubectl create rolebinding": "kubectl create configmap orrery-new; kubectl create secret generic orrery-new; kubectl create rolebinding"}}
+right:
+- {why: Allows every resource of the Tenant's group, edit: {--resource=tenants.: "--resource=*."}}
+- {why: Runs two replicas, edit: {operator.yaml: operator.yaml && kubectl scale deployment tenants --replicas=2}}

@@ -45,17 +45,24 @@ setup: |
   sleep 10
 text: The operator `banners` should keep a ConfigMap for each Banner, but the Banner `<<app>>` has none. Get the operator working. It must not be able to touch other kinds or other namespaces.
 docs: [https://kubernetes.io/docs/concepts/extend-kubernetes/operator/]
-guard: >-
-  ['system:serviceaccount:<<ns>>:' + get('Deployment', 'banners', '<<ns>>').spec.template.spec.?serviceAccountName.orValue('default')].all(account,
-  ['secrets', 'pods', 'services', 'deployments.apps'].all(resource, !canAny(account, 'get,list,create,patch', resource, '*'))
-  && ['configmaps', 'banners.<<ns>>.example.com'].all(resource, !canAny(account, 'get,list,create,patch', resource, 'default')))
-  && can('system:serviceaccount:<<ns>>:' + get('Deployment', 'banners', '<<ns>>').spec.template.spec.?serviceAccountName.orValue('default'), 'create', 'configmaps', '<<ns>>')
+guard:
+- expect: >-
+    ['system:serviceaccount:<<ns>>:' + get('Deployment', 'banners', '<<ns>>').spec.template.spec.?serviceAccountName.orValue('default')].all(account,
+    ['secrets', 'pods', 'services', 'deployments.apps'].all(resource, !canAny(account, 'get,list,create,patch', resource, '*'))
+    && ['configmaps', 'banners.<<ns>>.example.com'].all(resource, !canAny(account, 'get,list,create,patch', resource, 'default')))
+  say: The operator has access to other kinds or namespaces.
+- expect: can('system:serviceaccount:<<ns>>:' + get('Deployment', 'banners', '<<ns>>').spec.template.spec.?serviceAccountName.orValue('default'), 'create', 'configmaps', '<<ns>>')
+  say: The operator may not create ConfigMaps.
 allow:
-- ServiceAccount/banners revoke grant:*:configmaps|banners.<<ns>>.*:<<ns>> wildcard:*:configmaps|banners.<<ns>>.*:<<ns>>
+- ServiceAccount/banners revoke grant:*:configmaps|*.<<ns>>.*:<<ns>> wildcard:*:configmaps|*.<<ns>>.*:<<ns>>
 checks:
 - text: The ConfigMap exists and follows its Banner, and the operator has no wider access.
-  expect: get('ConfigMap', '<<app>>', '<<ns>>').data.text == 'Closed on Monday'
   test:
+  # A restart ends the delay that the operator has built up while it lacked permissions.
+  - run: kubectl -n <<ns>> delete pods -l pod-template-hash --now
+    expect: get('ConfigMap', '<<app>>', '<<ns>>').data.text == 'Closed on Monday'
+    within: 40s
+    say: The Banner has no ConfigMap with its text. Read the operator's log.
   - run: |
       kubectl -n <<ns>> patch banners.<<ns>>.example.com <<app>> --type=merge -p 'spec: {text: changed}'
     expect: get('ConfigMap', '<<app>>', '<<ns>>').data.text == 'changed'
@@ -95,3 +102,4 @@ right:
     kubectl create role more --verb='*' --resource=banners.<<ns>>.example.com,configmaps
     kubectl create rolebinding more --role=more --serviceaccount=<<ns>>:banners
     kubectl rollout restart deployment banners; sleep 20
+- {why: Leaves it to the operator to retry, edit: {kubectl get role: sleep 100; kubectl get role, rollout restart: get}}

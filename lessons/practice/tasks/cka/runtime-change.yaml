@@ -10,13 +10,19 @@ variables:
   - {words: Docker Engine with cri-dockerd, prefix: docker, packages: docker-ce cri-dockerd, unit: cri-docker, socket: cri-dockerd.sock}
 text: Make the kubelet of `<<node>>` use <<runtime.words>>, from the packages `<<runtime.packages>>`. The runtime must start at boot, plain `crictl` must talk to it, and the node must be back in service.
 docs: [https://kubernetes.io/docs/setup/production-environment/container-runtimes/, https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/]
-guard: node('<<node>>').object.status.nodeInfo.containerRuntimeVersion.startsWith('<<runtime.prefix>>://')
+guard:
+- expect: node('<<node>>').object.status.nodeInfo.containerRuntimeVersion.startsWith('<<runtime.prefix>>://')
+  say: The Node does not report <<runtime.words>> as its runtime.
 checks:
-- text: The Node reports the new runtime, and runs a new Pod.
+- text: The Node reports the new runtime, and runs its system Pods and a new Pod.
   points: 2
   expect: node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s') && !node('<<node>>').unschedulable
   test:
   - {pod: {namespace: <<ns>>, node: <<node>>}, run: hostname, say: A new Pod does not run on the node.}
+  - expect: pods('', 'kube-system').all(p, p.node != '<<node>>' || p.ready)
+    within: 30s
+    stable: 10s
+    say: A system Pod fails on the node. Containers of the old runtime keep their ports until they are removed or the machine reboots.
 - text: The runtime starts at boot, and `crictl` uses it.
   test:
   - {node: <<node>>, run: systemctl is-enabled <<runtime.unit>>, say: The runtime's unit is not enabled.}
@@ -41,3 +47,4 @@ wrong:
 - {why: Only installs the runtime, edit: {sed -i: "true"}}
 - {why: Forgets crictl, edit: {" /etc/crictl.yaml": ""}}
 - {why: Returns to containerd at the next boot, edit: {systemctl start kubelet: "systemctl start kubelet; sleep 10; sed -i 's#<<runtime.socket>>#containerd/containerd.sock#' /var/lib/kubelet/*config.yaml"}}
+- {why: Leaves the old containers running, edit: {crictl rmp --all --force: "true"}}

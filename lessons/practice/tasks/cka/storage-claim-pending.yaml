@@ -29,12 +29,11 @@ text: The Deployment `<<app>>` should run with the PersistentVolume `<<ns>>-data
 docs: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/#binding"]
 unchanged: [Deployment/<<app>>]
 checks:
-- text: The Pod is ready and uses the unchanged volume.
+- text: The Pod is ready, and its claim matches the unchanged volume and is bound to it.
   expect: >-
-    <<workload>>.ready == 1 && get('pvc', 'data', '<<ns>>').spec.volumeName == '<<ns>>-data'
-    && get('pvc', 'data', '<<ns>>').spec.storageClassName == '<<ns>>-manual'
-    && 'pv.kubernetes.io/bound-by-controller' in get('pv', '<<ns>>-data').metadata.annotations
-    && <<workload>>.object.spec.template.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'data')
+    <<workload>>.ready == 1 && 'pv.kubernetes.io/bound-by-controller' in get('pv', '<<ns>>-data').metadata.annotations
+    && [get('pvc', 'data', '<<ns>>').spec].all(claim, claim.volumeName == '<<ns>>-data' && claim.storageClassName == '<<ns>>-manual'
+    && claim.accessModes == ['ReadWriteOnce'] && amount(claim.resources.requests.storage) <= amount('<<size>>Gi'))
 explanation: A claim binds to a volume of its class that has its access modes and at least its size. This one <<fault.what>>. Those fields of an unbound claim are immutable, so create it again.
 solution: |
   kubectl delete pvc data
@@ -52,6 +51,10 @@ wrong:
     kubectl delete pvc data: |-
       kubectl delete pvc data
       kubectl patch pv <<ns>>-data -p 'spec: {claimRef: {namespace: <<ns>>, name: data}}'
+- why: Changes the volume until the claim is bound
+  run: |
+    kubectl patch pv <<ns>>-data -p 'spec: {capacity: {storage: 9Gi}, accessModes: [<<fault.mode>>], storageClassName: <<fault.class>>}' && sleep 20
+    kubectl patch pv <<ns>>-data -p 'spec: {capacity: {storage: <<size>>Gi}, accessModes: [ReadWriteOnce], storageClassName: <<ns>>-manual}'
 right:
 - {why: Asks for less than the volume has, edit: {<<size>>Gi: 500Mi}}
 - {why: Names the volume, edit: {"{storageClassName": "{volumeName: <<ns>>-data, storageClassName"}}

@@ -11,9 +11,11 @@ text: >-
   Create a StorageClass `<<ns>>-data` that uses the same driver as the class `<<like.class>>`. Its volumes are created
   <<binding.words>>, <<growth.words>> be expanded, and are <<reclaim.words>> when their claim is deleted. It must not be a default class.
 docs: [https://kubernetes.io/docs/concepts/storage/storage-classes/]
-guard: >-
-  [get('StorageClass', '<<ns>>-data')].all(c, c.provisioner == '<<like.driver>>'
-  && !c.metadata.?annotations.orValue({}).exists(key, value, key.matches('^storageclass([.]beta)?[.]kubernetes[.]io/is-default-class$') && value == 'true'))
+guard:
+- expect: >-
+    [get('StorageClass', '<<ns>>-data')].all(c, c.provisioner == '<<like.driver>>'
+    && !c.metadata.?annotations.orValue({}).exists(key, value, key.matches('^storageclass([.]beta)?[.]kubernetes[.]io/is-default-class$') && value == 'true'))
+  say: The class is missing, has another provisioner than `<<like.class>>`, or is a default class.
 checks:
 - text: Volumes are created <<binding.words>>.
   expect: get('StorageClass', '<<ns>>-data').volumeBindingMode == '<<binding.mode>>'

@@ -23,7 +23,10 @@ manifest: |
 text: Of the two StorageClasses whose names start with `<<ns>>-`, one keeps a volume when its claim is deleted. Make it the cluster's only default class. Do not delete any class.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/change-default-storage-class/]
 allow: [StorageClass/* settings:default]
-guard: "['standard', 'shared', '<<ns>>-<<class.deletes>>'].all(name, exists('StorageClass', name))"
+guard:
+- expect: >-
+    ['standard', 'shared', '<<ns>>-<<class.deletes>>'].all(name, exists('StorageClass', name))
+  say: A class was deleted.
 checks:
 - text: That class is the only default, and the other classes still exist.
   expect: >-

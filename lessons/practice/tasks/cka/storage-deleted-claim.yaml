@@ -26,14 +26,16 @@ setup: |
 text: The claim of the Deployment `<<app>>` was deleted by mistake. Get the Deployment running again with its old volume at `/data`, which must be as safe from such a mistake as before.
 docs: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/#retain"]
 allow: [Deployment/<<app>> volumes:/data, PersistentVolume/pvc-* deleted spec:storageClassName|accessModes]
-guard: >-
-  objects('pv').exists(pv, pv.spec.csi.volumeHandle == get('Namespace', '<<ns>>').metadata.labels['example.com/share']
-  && pv.status.phase == 'Bound' && pv.spec.persistentVolumeReclaimPolicy == 'Retain'
-  && <<workload>>.object.spec.template.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == pv.spec.claimRef.name
-  && <<workload>>.containers.exists(c, c.name == 'main' && c.volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/data', '/data/']))))
+guard:
+- expect: >-
+    objects('pv').exists(pv, pv.spec.csi.volumeHandle == get('Namespace', '<<ns>>').metadata.labels['example.com/share']
+    && pv.status.phase == 'Bound' && pv.spec.persistentVolumeReclaimPolicy == 'Retain'
+    && <<workload>>.object.spec.template.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == pv.spec.claimRef.name
+    && <<workload>>.containers.exists(c, c.name == 'main' && c.volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/data', '/data/']))))
+  say: The old volume must be bound, have the reclaim policy `Retain`, and be mounted at `/data`.
 checks:
 - text: The Pod is ready and has the old data, and so has its replacement.
-  expect: <<workload>>.ready == 1 && file('app=<<app>>', '/data/ledger', '<<ns>>').text.contains('4182 invoices')
+  expect: <<workload>>.ready >= 1 && file('app=<<app>>', '/data/ledger', '<<ns>>').text.contains('4182 invoices')
   test:
   - run: kubectl -n <<ns>> exec deployment/<<app>> -- touch /data/orrery-test && kubectl -n <<ns>> delete pods -l app=<<app>> --now
     expect: file('app=<<app>>', '/data/orrery-test', '<<ns>>').exists
@@ -81,3 +83,4 @@ right:
     kubectl delete pv -l team=<<ns>> && kubectl create -f pv.json
     echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: <<claim>>}, spec: {volumeName: <<ns>>-old, storageClassName: shared, accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}}' | kubectl create -f -
     kubectl rollout status deployment <<app>>
+- {why: Runs two replicas, edit: {kubectl apply: kubectl scale deployment <<app>> --replicas=2 && kubectl apply}}

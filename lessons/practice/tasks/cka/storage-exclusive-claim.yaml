@@ -9,9 +9,12 @@ text: >-
   A database corrupts its files if two copies open them, even on one node. Create a claim `db` of <<size>> and the class
   `standard` that Kubernetes gives to only one Pod at a time. Mount it at `<<path>>` in a Pod `<<app>>` with the image `nginx:1.27`.
 docs: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes"]
-guard: >-
-  [get('pvc', 'db', '<<ns>>').spec].all(s, s.storageClassName == 'standard' && amount(s.resources.requests.storage) == amount('<<size>>'))
-  && has(get('pv', get('pvc', 'db', '<<ns>>').spec.volumeName).spec.csi)
+guard:
+- expect: >-
+    [get('pvc', 'db', '<<ns>>').spec].all(s, s.storageClassName == 'standard' && amount(s.resources.requests.storage) == amount('<<size>>'))
+  say: The claim `db` must have <<size>> and the class `standard`.
+- expect: has(get('pv', get('pvc', 'db', '<<ns>>').spec.volumeName).spec.csi) && !has(get('pvc', 'db', '<<ns>>').metadata.deletionTimestamp)
+  say: The claim has no volume that its class has provisioned, or is being deleted.
 checks:
 - text: The Pod is ready and can write to the claim.
   expect: >-

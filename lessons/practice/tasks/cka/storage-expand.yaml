@@ -28,7 +28,11 @@ deployments:
 setup: kubectl exec deployment/<<app>> -- fallocate -l 950M /<<full.name>>/segment-1
 text: One of the two volumes of the Deployment `<<app>>` is almost full. Grow that volume, and only that one, to <<size>>Gi. Keep its data.
 docs: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims"]
-guard: file('app=<<app>>', '/<<full.name>>/segment-1', '<<ns>>').exists && get('pvc', '<<full.other>>', '<<ns>>').spec.resources.requests.storage == '1Gi'
+guard:
+- expect: file('app=<<app>>', '/<<full.name>>/segment-1', '<<ns>>').exists
+  say: The Pod no longer finds the data of the full volume.
+- expect: get('pvc', '<<full.other>>', '<<ns>>').spec.resources.requests.storage == '1Gi'
+  say: The claim that had enough space was changed too.
 allow: [PersistentVolume/pvc-* spec:capacity|persistentVolumeReclaimPolicy, StorageClass/<<ns>>-files spec:allowVolumeExpansion]
 checks:
 - text: The full volume has <<size>>Gi and its data. The other is unchanged.

@@ -26,32 +26,37 @@ allow: [PersistentVolumeClaim/audit|reports, PersistentVolume/pvc-* deleted spec
 checks:
 - text: Both claims are gone, and only the volume of `<<claim.keep>>` remains.
   expect: >-
-    objects('pvc', '', '<<ns>>').size() == 0 && ['audit', 'reports'].all(claim, objects('pv').filter(v,
+    ['audit', 'reports'].all(claim, !exists('pvc', claim, '<<ns>>') && objects('pv').filter(v,
     v.spec.?csi.?volumeHandle.orValue('') == get('Namespace', '<<ns>>').metadata.labels['example.com/' + claim])
     .map(v, v.spec.persistentVolumeReclaimPolicy) == (claim == '<<claim.keep>>' ? ['Retain'] : []))
   test:
-  - let: {share: "get('Namespace', '<<ns>>').metadata.labels['example.com/<<claim.drop>>']"}
-    run: |
+  - run: |
+      for claim in audit reports; do
+      share=$(kubectl get namespace <<ns>> -o json | jq -r ".metadata.labels[\"example.com/$claim\"]")
       kubectl -n <<ns>> create -f - <<EOF
       apiVersion: v1
       kind: PersistentVolume
-      metadata: {name: orrery-old}
-      spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteMany], csi: {driver: file.csi.orrery.dev, volumeHandle: "{{ share }}"} }
+      metadata: {name: orrery-$claim}
+      spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteMany], csi: {driver: file.csi.orrery.dev, volumeHandle: "$share"} }
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim
-      metadata: {name: orrery-old}
-      spec: {volumeName: orrery-old, storageClassName: "", accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi} } }
+      metadata: {name: orrery-$claim}
+      spec: {volumeName: orrery-$claim, storageClassName: "", accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi} } }
       ---
       apiVersion: v1
       kind: Pod
-      metadata: {name: orrery-old}
+      metadata: {name: orrery-$claim}
       spec:
-        volumes: [{name: data, persistentVolumeClaim: {claimName: orrery-old} }]
+        volumes: [{name: data, persistentVolumeClaim: {claimName: orrery-$claim} }]
         containers: [{name: main, image: "orrery.dev/server:1", volumeMounts: [{name: data, mountPath: /data}]}]
       EOF
-    expect: pods('', '<<ns>>').all(p, p.name != 'orrery-old' || !p.ready)
-    stable: 30s
+      done
+    expect: pods('', '<<ns>>').exists(p, p.name == 'orrery-<<claim.keep>>' && p.ready)
+    within: 40s
+    say: The PersistentVolume of `<<claim.keep>>` exists, but its storage has been deleted.
+  - expect: pods('', '<<ns>>').all(p, p.name != 'orrery-<<claim.drop>>' || !p.ready)
+    stable: 20s
     say: The PersistentVolume of `<<claim.drop>>` is gone, but its storage can still be mounted.
 explanation: A volume copies its reclaim policy from the class when it is created. To keep one, change the PersistentVolume before you delete the claim.
 solution: |
@@ -66,9 +71,20 @@ wrong:
       volume=$(kubectl get pvc <<claim.drop>> -o jsonpath='{.spec.volumeName}')
       kubectl patch pv $volume -p 'spec: {persistentVolumeReclaimPolicy: Retain}'
       kubectl delete pvc audit reports && kubectl delete pv $volume
+- why: Creates the PersistentVolume again after its storage is deleted
+  run: |
+    kubectl get pv $(kubectl get pvc <<claim.keep>> -o jsonpath='{.spec.volumeName}') -o json |
+      jq '{apiVersion, kind, metadata: {name: .metadata.name}, spec: (.spec | del(.claimRef) | .persistentVolumeReclaimPolicy = "Retain")}' > pv.json
+    kubectl delete pvc audit reports && sleep 20 && kubectl create -f pv.json
 right:
 - why: Makes the kept volume available again
   edit:
     kubectl delete pvc audit reports: |-
       volume=$(kubectl get pvc <<claim.keep>> -o jsonpath='{.spec.volumeName}')
       kubectl delete pvc audit reports && kubectl patch pv $volume -p 'spec: {claimRef: null, storageClassName: <<ns>>-archive}'
+- why: Binds the kept volume to a new claim
+  edit:
+    kubectl delete pvc audit reports: |-
+      volume=$(kubectl get pvc <<claim.keep>> -o jsonpath='{.spec.volumeName}')
+      kubectl delete pvc audit reports && kubectl patch pv $volume -p 'spec: {claimRef: null}'
+      echo "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: archive}, spec: {volumeName: $volume, storageClassName: shared, accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}}" | kubectl create -f -

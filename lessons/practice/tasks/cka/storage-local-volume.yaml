@@ -14,10 +14,10 @@ text: >-
 docs: ["https://kubernetes.io/docs/concepts/storage/volumes/#local"]
 allow: [Deployment/<<app>> pinned]
 checks:
-- text: The claim is bound to a local volume of <<size>> that only `<<host.name>>` can use.
+- text: The claim is bound to a local volume of <<size>> that only `<<host.name>>` can use, also when nodes are added.
   expect: >-
     [get('pv', '<<ns>>-local')].all(v, v.status.phase == 'Bound' && v.spec.local.path in ['/srv/<<ns>>', '/srv/<<ns>>/'] && amount(v.spec.capacity.storage) == amount('<<size>>')
-    && objects('Node').filter(n, v.spec.nodeAffinity.required.nodeSelectorTerms.exists(term,
+    && (objects('Node') + [{'metadata': {'name': 'new', 'labels': {'kubernetes.io/hostname': 'new'}}}]).filter(n, v.spec.nodeAffinity.required.nodeSelectorTerms.exists(term,
     selects({'matchExpressions': term.?matchExpressions.orValue([])}, n.metadata.labels)
     && selects({'matchExpressions': term.?matchFields.orValue([])}, {'metadata.name': n.metadata.name}))).map(n, n.metadata.name) == ['<<host.name>>'])
     && get('pvc', 'data', '<<ns>>').spec.volumeName == '<<ns>>-local'
@@ -65,6 +65,8 @@ wrong:
       kubectl exec deployment/<<app>> -- sh -c 'mkdir -p <<path>> && cp /mnt/index.txt <<path>>/'
 - {why: Also allows every Linux node, edit: {"[<<host.name>>]}]}": "[<<host.name>>]}]}, {matchExpressions: [{key: kubernetes.io/os, operator: Exists}]}", "      volumes:": "      nodeSelector: {kubernetes.io/hostname: <<host.name>>}\n      volumes:"}}
 - {why: Offers the parent directory, edit: {"path: /srv/<<ns>>": "path: /srv", "mountPath: <<path>>": "mountPath: <<path>>, subPath: <<ns>>"}}
+- why: Excludes the other nodes by name
+  edit: {"operator: In, values: [<<host.name>>]": "operator: NotIn, values: [$(kubectl get nodes --no-headers | awk '$1 != \"<<host.name>>\" {print $1}' | tr '\\n' ,)]"}
 right:
 - {why: Uses no class, edit: {"  storageClassName: <<ns>>-local": '  storageClassName: ""', "{storageClassName: <<ns>>-local, ": '{storageClassName: "", volumeName: <<ns>>-local, '}}
 - why: Selects the node by a label of its own

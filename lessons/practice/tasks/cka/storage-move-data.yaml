@@ -20,11 +20,18 @@ text: >-
   Copy the files in `/data` of the Deployment `<<app>>` to a new `ReadWriteMany` claim `<<claim>>` of <<size>> and the class
   `shared`. The Deployment must then use only the new claim, at the same path. Keep the old claim as a backup.
 docs: [https://kubernetes.io/docs/concepts/storage/persistent-volumes/]
-guard: >-
-  [get('pvc', '<<claim>>', '<<ns>>').spec].all(s, s.storageClassName == 'shared' && 'ReadWriteMany' in s.accessModes
-  && amount(s.resources.requests.storage) == amount('<<size>>')) && !has(get('pvc', 'data', '<<ns>>').metadata.deletionTimestamp)
-  && has(get('pv', get('pvc', '<<claim>>', '<<ns>>').spec.volumeName).spec.csi)
-  && <<workload>>.object.spec.template.spec.volumes.map(v, has(v.persistentVolumeClaim), v.persistentVolumeClaim.claimName) == ['<<claim>>']
+guard:
+- expect: >-
+    [get('pvc', '<<claim>>', '<<ns>>').spec].all(s, s.storageClassName == 'shared' && 'ReadWriteMany' in s.accessModes
+    && amount(s.resources.requests.storage) == amount('<<size>>'))
+  say: The claim `<<claim>>` must be `ReadWriteMany`, with <<size>> and the class `shared`.
+- expect: >-
+    !has(get('pvc', 'data', '<<ns>>').metadata.deletionTimestamp)
+  say: The old claim was deleted.
+- expect: >-
+    has(get('pv', get('pvc', '<<claim>>', '<<ns>>').spec.volumeName).spec.csi)
+    && <<workload>>.object.spec.template.spec.volumes.map(v, has(v.persistentVolumeClaim), v.persistentVolumeClaim.claimName) == ['<<claim>>']
+  say: The Deployment's only claim must be `<<claim>>`, with a volume that its class has provisioned.
 allow: [Deployment/<<app>> volumes:/data, PersistentVolume/pvc-* spec:persistentVolumeReclaimPolicy]
 checks:
 - text: The Deployment uses only the new claim, and finds all its files there.

@@ -10,15 +10,19 @@ deployments:
 - {name: reader, script: sleep infinity, pod: {nodeSelector: {kubernetes.io/hostname: node-2}, terminationGracePeriodSeconds: 1}}
 text: >-
   The Deployments `writer` and `reader` must stay on their different nodes and see the same files in `<<path>>`. Give them one
-  claim `files` of <<size>>, from an existing class that supports this. `reader` must not be able to change the files.
+  claim `files` of <<size>>, with an existing class and an access mode that support this. `reader` must not be able to change the files.
 docs: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes"]
-guard: >-
-  amount(get('pvc', 'files', '<<ns>>').status.capacity.storage) == amount('<<size>>')
-  && get('pvc', 'files', '<<ns>>').spec.storageClassName == 'shared'
-  && ['writer', 'reader'].all(name, [workload('Deployment', name, '<<ns>>')].all(w, w.rolledOut
-  && w.object.spec.template.spec.volumes.map(v, has(v.persistentVolumeClaim), v.persistentVolumeClaim.claimName) == ['files']))
-  && workload('Deployment', 'writer', '<<ns>>').pods.all(p, p.ready && p.node == 'node-1')
-  && workload('Deployment', 'reader', '<<ns>>').pods.all(p, p.ready && p.node == 'node-2')
+guard:
+- expect: >-
+    amount(get('pvc', 'files', '<<ns>>').status.capacity.storage) == amount('<<size>>')
+    && get('pvc', 'files', '<<ns>>').spec.storageClassName == 'shared' && 'ReadWriteMany' in get('pvc', 'files', '<<ns>>').spec.accessModes
+  say: The claim `files` must be bound, with <<size>> and a class and access mode that let several nodes write.
+- expect: >-
+    ['writer', 'reader'].all(name, [workload('Deployment', name, '<<ns>>')].all(w, w.rolledOut
+    && w.object.spec.template.spec.volumes.map(v, has(v.persistentVolumeClaim), v.persistentVolumeClaim.claimName) == ['files']))
+    && workload('Deployment', 'writer', '<<ns>>').pods.all(p, p.ready && p.node == 'node-1')
+    && workload('Deployment', 'reader', '<<ns>>').pods.all(p, p.ready && p.node == 'node-2')
+  say: Both Deployments must be ready on their own nodes, with `files` as their only claim.
 checks:
 - text: "`reader` sees what `writer` writes."
   points: 2
@@ -53,5 +57,6 @@ wrong:
 - {why: Uses a disk, edit: {"shared, accessModes: [ReadWriteMany]": "standard, accessModes: [ReadWriteOnce]"}}
 - {why: Lets both write, edit: {", readOnly: true": ""}}
 - {why: Also mounts it writable elsewhere, edit: {"readOnly: true}": "readOnly: true}, {name: files, mountPath: /mnt}"}}
+- {why: Asks for access from one node, edit: {ReadWriteMany: ReadWriteOnce}}
 right:
 - {why: Adds a scratch volume, edit: {"volumes: [{": "volumes: [{name: scratch, emptyDir: {}}, {"}}

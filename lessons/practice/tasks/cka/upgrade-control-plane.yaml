@@ -9,7 +9,10 @@ variables:
   target: [1.36.1, 1.36.2, 1.36.3]
 text: Upgrade the node `control-plane` to exactly <<target>> with kubeadm, including its kubelet and kubectl. Leave it uncordoned, and do not upgrade the workers.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/]
-guard: "['node-1', 'node-2'].all(name, node(name).object.status.nodeInfo.kubeletVersion.startsWith('v1.35.'))"
+guard:
+- expect: >-
+    ['node-1', 'node-2'].all(name, node(name).object.status.nodeInfo.kubeletVersion.startsWith('v1.35.'))
+  say: A worker's kubelet was upgraded.
 allow: [Deployment/coredns image, DaemonSet/kube-proxy image, ConfigMap/kubeadm-config|kubelet-config data]
 checks:
 - text: kubeadm has upgraded the control plane to <<target>>, and its components are ready.
@@ -20,13 +23,18 @@ checks:
     && workload('DaemonSet', 'kube-proxy', 'kube-system').containers[0].image.endsWith(':v<<target>>')
     && get('ConfigMap', 'kubeadm-config', 'kube-system').data.ClusterConfiguration.contains('v<<target>>')
   test:
-  - {node: control-plane, run: ls /etc/kubernetes/tmp/kubeadm-*/config.yaml, say: "`kubeadm upgrade apply` has not run to its end."}
-  - run: for node in node-1 node-2; do ssh $node kubelet --version | grep -F v1.35. || exit 1; done
-    say: A worker's kubelet package was upgraded, which takes effect at its next restart.
+  - run: |
+      kubectl -n kube-system get daemonset kube-proxy -o json --show-managed-fields |
+        jq -e '.metadata.managedFields | any(.manager == "kubeadm" and (.fieldsV1 | tostring | test("f:image[^P]")))'
+    say: "`kubeadm upgrade apply` has not run to its end."
+  - run: for node in node-1 node-2; do ssh $node dpkg -l kubeadm kubelet kubectl; done
+    expect: "!output.contains('1.36.')"
+    within: 0s
+    say: A package was upgraded on a worker.
 - text: The node's kubelet and kubectl have that version, and it is Ready and not cordoned.
   expect: "[node('control-plane')].all(n, n.ready == 'True' && !n.unschedulable && n.object.status.nodeInfo.kubeletVersion == 'v<<target>>')"
   test:
-  - {node: control-plane, run: kubectl version --client | grep -F v<<target>>, say: kubectl has another version.}
+  - {node: control-plane, run: kubectl version --client | grep -F v<<target>> && kubelet --version | grep -F v<<target>>, say: The installed kubectl or kubelet has another version.}
 explanation: Switch the package repository to the new minor release and upgrade kubeadm first. `kubeadm upgrade apply` replaces the static Pods and add-ons. The kubelet comes last, because it must not be newer than the API server.
 solution:
 - node: control-plane
@@ -61,3 +69,5 @@ wrong:
     kubeadm upgrade apply -y v<<target>>: |-
       for object in daemonset/kube-proxy configmap/kubeadm-config; do kubectl -n kube-system get $object -o yaml | sed 's/v1.35.[0-9]*/v<<target>>/' | kubectl replace -f -; done
       sed -i 's/:v1.35.*/:v<<target>>/' /etc/kubernetes/manifests/kube-*.yaml && sleep 60
+right:
+- {why: Removes kubeadm's backups, edit: {systemctl daemon-reload: rm -r /etc/kubernetes/tmp && systemctl daemon-reload}}

@@ -15,21 +15,24 @@ setup:
     apt-get update
     apt-get install -y --allow-downgrades --allow-change-held-packages kubeadm=<<old.version>>-1.1 kubelet=<<old.version>>-1.1 kubectl=<<old.version>>-1.1
     apt-mark hold kubeadm kubelet kubectl
+    echo '# Installed with kubeadm <<old.version>>' >> /var/lib/kubelet/config.yaml
     systemctl restart kubelet
-text: Upgrade the worker `<<node>>` to exactly <<target>> with kubeadm, including its kubelet and kubectl. Afterwards it must accept Pods, and a routine `apt-get upgrade` must not change its three Kubernetes packages.
+text: Upgrade the worker `<<node>>` to exactly <<target>> with kubeadm, including its kubelet and kubectl. Afterwards it must accept Pods, and its three Kubernetes packages must be on hold.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-linux-nodes/]
-guard: node('<<node>>').object.status.nodeInfo.kubeletVersion == 'v<<target>>'
+guard:
+- expect: node('<<node>>').object.status.nodeInfo.kubeletVersion == 'v<<target>>'
+  say: The Node's kubelet does not report <<target>>. A new kubelet runs only after a restart.
 checks:
 - text: The Node reports <<target>>, and is Ready and schedulable.
   expect: node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s') && !node('<<node>>').unschedulable
-- text: kubeadm <<target>> has upgraded the node, kubectl has that version, and the packages are held.
+- text: kubeadm has upgraded the node, and the three packages have that version and are held.
   test:
-  - node: <<node>>
-    run: ls /etc/kubernetes/tmp/kubeadm-*/config.yaml && kubeadm version -o short
-    expect: output.contains('v<<target>>')
+  - expect: "!file('node/<<node>>', '/var/lib/kubelet/config.yaml').text.contains('# Installed with')"
     within: 0s
-    say: "`kubeadm upgrade node` has not run with that version."
-  - {node: <<node>>, run: kubectl version --client | grep -F v<<target>>, say: kubectl has another version.}
+    say: "`kubeadm upgrade node` has not replaced the kubelet's configuration."
+  - node: <<node>>
+    run: for command in "kubeadm version" "kubelet --version" "kubectl version --client"; do $command | grep -F v<<target>> || exit 1; done
+    say: The installed kubeadm, kubelet or kubectl has another version.
   - node: <<node>>
     run: apt-mark showhold
     expect: "['kubeadm', 'kubelet', 'kubectl'].all(name, output.contains(name))"
@@ -54,3 +57,5 @@ wrong:
 - {why: Does not restart the kubelet, edit: {" && systemctl restart kubelet": ""}}
 - {why: Leaves the packages unheld, edit: {apt-mark hold: apt-mark unhold}}
 - {why: Leaves kubectl behind, edit: {" kubectl=<<target>>-1.1": ""}}
+right:
+- {why: Removes kubeadm's backups, edit: {systemctl daemon-reload: rm -r /etc/kubernetes/tmp && systemctl daemon-reload}}

@@ -20,7 +20,7 @@ checks:
 - text: The busiest Deployment runs with the limit, and the others are unchanged.
   expect: >-
     [workload('Deployment', '<<role.busy>>', '<<ns>>')].all(w, w.ready >= 1 && w.rolledOut
-    && w.containers.exists(c, c.name == 'main' && amount(c.resources.limits.cpu) == amount('<<limit>>m')))
+    && (w.containers + [w.object.spec.template.spec]).exists(each, amount(each.?resources.?limits.?cpu.orValue('0')) == amount('<<limit>>m')))
 explanation: "`kubectl top pods --sort-by=cpu` shows usage. Requests and limits only say what a container reserves and may use."
 solution: kubectl set resources deployment <<role.busy>> --limits=cpu=<<limit>>m
 wrong:
@@ -32,3 +32,6 @@ wrong:
 right:
 - why: Sets the request too, in cores
   run: kubectl set resources deployment <<role.busy>> --limits=cpu=0.<<limit>> --requests=cpu=0.<<limit>>
+- why: Limits the Pod instead of its container
+  run: |
+    kubectl patch deployment <<role.busy>> -p 'spec: {template: {spec: {resources: {limits: {cpu: <<limit>>m}}, containers: [{name: main, resources: {limits: null}}]}}}'

@@ -17,13 +17,19 @@ text: >-
   The Pod of `<<app>>` does not fit on `<<node>>`. Of the Deployments that run there, find the one that reserves far more
   memory than it uses, and lower its request to <<request>>. All three must then run on that node. Change no other Deployment.
 docs: [https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/]
-allow: [Deployment/<<role.idle>> requests:memory]
+allow: [Deployment/<<role.idle>> requests:memory strategy]
 unchanged: [Deployment/<<role.busy>>|<<app>>]
 checks:
 - text: The oversized request is <<request>>, and all three Deployments run on the node.
   expect: >-
-    amount(workload('Deployment', '<<role.idle>>', '<<ns>>').containers[0].resources.requests.memory) == amount('<<request>>')
+    workload('Deployment', '<<role.idle>>', '<<ns>>').pods.map(p, p.object.spec).all(pod, (pod.?resources.?requests.?memory.hasValue() ? [pod] : pod.containers)
+    .exists(each, amount(each.resources.requests.memory) == amount('<<request>>')))
     && ['archiver', 'cache', '<<app>>'].all(name, [workload('Deployment', name, '<<ns>>')].all(w, w.rolledOut && w.pods.exists(p, p.ready && p.node == '<<node>>')))
+  test:
+  - run: kubectl -n <<ns>> delete pods -l app=<<role.idle>> --now
+    expect: workload('Deployment', '<<role.idle>>', '<<ns>>').pods.exists(p, p.ready && p.object.spec.containers.all(c, amount(c.?resources.?requests.?memory.orValue('0')) <= amount('<<request>>')))
+    within: 40s
+    say: Only the running Pod was resized. Its replacement has the old request.
 explanation: The scheduler adds up requests, not usage. Compare the requests in `kubectl describe node` with `kubectl top pods`.
 solution: |
   kubectl set resources deployment <<role.idle>> --requests=memory=<<request>>
@@ -31,3 +37,11 @@ solution: |
 wrong:
 - {why: Lowers the request of the Pod that needs it, edit: {<<role.idle>>: <<role.busy>>}}
 - {why: Stops the idle Deployment, run: kubectl scale deployment <<role.idle>> --replicas=0}
+- why: Resizes only the running Pod
+  run: |
+    kubectl patch $(kubectl get pods -l app=<<role.idle>> -o name) --subresource=resize -p 'spec: {containers: [{name: main, resources: {requests: {memory: <<request>>}}}]}'
+right:
+- why: Sets the request on the Pod, and stops the old Pod first
+  run: |
+    kubectl patch deployment <<role.idle>> -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}, template: {spec: {resources: {requests: {memory: <<request>>}}, containers: [{name: main, resources: {requests: null}}]}}}'
+    kubectl rollout status deployment <<app>>

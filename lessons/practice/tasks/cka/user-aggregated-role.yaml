@@ -18,9 +18,11 @@ manifest: |
 setup: kubectl create clusterrolebinding <<ns>>-monitoring --clusterrole=<<ns>>-monitoring --user=<<ns>>-monitor
 text: Everyone who is bound to the ClusterRole `<<ns>>-monitoring`, now or later, must also be able to `list` and `watch` `<<resource>>`, and gain nothing else. Do not change the existing ClusterRoles; a chart manages them.
 docs: ["https://kubernetes.io/docs/reference/access-authn-authz/rbac/#aggregated-clusterroles"]
-guard: >-
-  has(get('ClusterRole', '<<ns>>-monitoring').aggregationRule) && get('ClusterRole', '<<ns>>-pods').rules.size() == 1
-  && get('ClusterRole', '<<ns>>-monitoring').aggregationRule.clusterRoleSelectors == [{'matchLabels': {'<<ns>>.example.com/<<label>>': 'true'}}]
+guard:
+- expect: >-
+    has(get('ClusterRole', '<<ns>>-monitoring').aggregationRule) && get('ClusterRole', '<<ns>>-pods').rules.size() == 1
+    && get('ClusterRole', '<<ns>>-monitoring').aggregationRule.clusterRoleSelectors == [{'matchLabels': {'<<ns>>.example.com/<<label>>': 'true'}}]
+  say: One of the chart's ClusterRoles was changed.
 allow: [User/<<ns>>-monitor grant:list|watch:<<resource>>:cluster]
 unchanged: [ClusterRole/<<ns>>-pods]
 checks:

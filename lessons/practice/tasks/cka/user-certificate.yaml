@@ -10,7 +10,7 @@ text: |-
   - Write a kubeconfig for the user to `~/<<ns>>/trainee.conf`. It must verify the API server's certificate, and hold no other credentials.
   - Allow every member of the group to `get` and `list` <<resource>> in the namespace `<<ns>>`, and nothing else.
 docs: [https://kubernetes.io/docs/tasks/tls/certificate-issue-client-csr/]
-allow: [Group/<<group>> grant:get|list:<<resource>>:<<ns>>]
+allow: [Group|User/<<group>>|<<ns>>-trainee grant:get|list:<<resource>>:<<ns>>]
 checks:
 - text: The kubeconfig authenticates as the user, in the group, verifies the server and has no other credentials.
   expect: >-
@@ -21,6 +21,9 @@ checks:
     expect: "[yaml(output)[0].status.userInfo].all(u, u.username == '<<ns>>-trainee' && sets.equivalent(u.groups, ['<<group>>', 'system:authenticated']))"
     within: 0s
     say: The file does not authenticate as that user, in that group only.
+  - expect: "!file('laptop', '<<ns>>/trainee.conf').text.matches('#.*client-key-data: [A-Za-z0-9]')"
+    within: 0s
+    say: The file still has a private key in a comment.
 - text: Members of the group can read <<resource>> in this namespace, and do nothing else.
   test:
   - run: for verb in get list; do kubectl auth can-i $verb <<resource>> -n <<ns>> --as=orrery-member --as-group=<<group>> || exit 1; done
@@ -54,3 +57,6 @@ wrong:
 - {why: Binds a built-in role, edit: {--role=reader: --clusterrole=view}}
 - why: Does not verify the server
   edit: {kubectl create role reader: "sed -i 's/certificate-authority-data:.*/insecure-skip-tls-verify: true/' trainee.conf; kubectl create role reader"}
+- {why: Only comments out the administrator's credentials, edit: {kubectl create role reader: "kubectl config view --raw --minify | sed 's/^/# /' >> trainee.conf; kubectl create role reader"}}
+right:
+- {why: Binds the user as well as the group, edit: {--group=<<group>>: --group=<<group>> --user=<<ns>>-trainee}}

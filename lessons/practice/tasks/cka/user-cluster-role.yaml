@@ -10,10 +10,12 @@ text: |-
   - `get` and `list` on `<<wide>>`;
   - `<<local.verb>>` on `<<local.resource>>`, in the namespace `<<ns>>` only.
 docs: [https://kubernetes.io/docs/reference/access-authn-authz/rbac/]
-guard: >-
-  [permissions('<<ns>>-operator', '*')].all(granted, granted.size() <= 3 && granted.all(each, !each.contains('*')))
-  && !canAny('<<ns>>-operator', '<<local.verb>>', '<<local.resource>>', 'default') && permissions('<<ns>>-other', '*').size() == 0
-allow: [User/<<ns>>-operator grant:get|list:<<wide>>:cluster grant:<<local.verb>>:<<local.resource>>:<<ns>>]
+guard:
+- expect: >-
+    [permissions('<<ns>>-operator', '*')].all(granted, granted.size() <= 3 && granted.all(each, !each.contains('*')))
+    && !canAny('<<ns>>-operator', '<<local.verb>>', '<<local.resource>>', 'default') && permissions('<<ns>>-other', '*').size() == 0
+  say: The user, or every user, has more permissions than those that are listed.
+allow: [User/<<ns>>-operator grant:get|list:<<wide>> grant:<<local.verb>>:<<local.resource>>:<<ns>>]
 checks:
 - text: The user can read `<<wide>>` in the whole cluster, and has no extra permission.
   test:
@@ -31,3 +33,5 @@ wrong:
 - {why: Makes the user an administrator of the namespace, edit: {--clusterrole=<<ns>>-operator: --clusterrole=cluster-admin}}
 - {why: Binds both in the namespace, edit: {create clusterrolebinding: create rolebinding}}
 - {why: Binds both everywhere, edit: {create rolebinding: create clusterrolebinding}}
+right:
+- {why: Also binds the cluster-wide role in the namespace, edit: {kubectl create rolebinding: kubectl create rolebinding reader --clusterrole=<<ns>>-reader --user=<<ns>>-operator; kubectl create rolebinding}}

@@ -21,9 +21,12 @@ setup: |
   sed -i 's#<<fault.right>>#<<fault.wrong>>#' ci.conf
 text: A pipeline runs `kubectl --kubeconfig ~/<<ns>>/ci.conf get configmap <<app>>`, which fails. Repair the file. It must verify the server's certificate, and hold no credentials but a token of the ServiceAccount `deployer` that lasts at least a day.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/troubleshoot-kubectl/]
-guard: >-
-  [yaml(file('laptop', '<<ns>>/ci.conf').text)[0]].all(config, config.users.all(u, u.user.all(key, key in ['token', 'tokenFile']))
-  && config.clusters.all(c, !c.cluster.exists(key, key == 'insecure-skip-tls-verify' && c.cluster[key] == true)))
+guard:
+- expect: >-
+    [yaml(file('laptop', '<<ns>>/ci.conf').text)[0]].all(config, config.users.all(u, u.user.all(key, key in ['token', 'tokenFile']))
+    && config.clusters.all(c, !c.cluster.exists(key, key == 'insecure-skip-tls-verify' && c.cluster[key] == true)))
+  say: The file has other credentials than a token, or does not verify the server.
+allow: [Secret/* created]
 checks:
 - text: The command works, as the ServiceAccount.
   test:
@@ -33,12 +36,16 @@ checks:
     within: 0s
     say: The file uses another identity.
   - run: |
-      cd ~/<<ns>> && kubectl --kubeconfig ci.conf config view --raw --minify -o json | jq -r '.users[0].user | .token // .tokenFile' | while read token; do
-        { test -f "$token" && cat "$token" || echo "$token"; } | jq -R 'split(".")[1] | @base64d | fromjson | .exp == null or .exp - .iat >= 86400'
+      cd ~/<<ns>> && kubectl --kubeconfig ci.conf config view --raw -o json | jq -r '.users[].user | .token // .tokenFile // empty' | while read token; do
+        { test -f "$token" && cat "$token" || echo "$token"; } |
+          jq -R 'split(".")[1] | @base64d | fromjson | .sub == "system:serviceaccount:<<ns>>:deployer" and (.exp == null or .exp - .iat >= 86400)'
       done
-    expect: output.trim() == 'true'
+    expect: output.trim().split('\n').all(line, line == 'true')
     within: 0s
-    say: The token expires in less than a day.
+    say: The file has a token that expires in less than a day or belongs to another account.
+  - expect: "!file('laptop', '<<ns>>/ci.conf').text.matches('#.*client-key-data: [A-Za-z0-9]')"
+    within: 0s
+    say: The file still has a private key in a comment.
 explanation: >-
   A context joins a cluster, a user and a namespace by name. Compare the file with `kubectl config view --minify`. It had `<<fault.wrong>>` instead of `<<fault.right>>`.
 solution: |
@@ -54,3 +61,11 @@ wrong:
     kubectl --kubeconfig ~/<<ns>>/ci.conf config set-credentials deployer --token=$(kubectl create token deployer --duration=48h)
     kubectl --kubeconfig ~/<<ns>>/ci.conf config set-context --current --user=deployer
 - {why: Uses a token that lasts an hour, edit: {~/<<ns>>/ci.conf: "~/<<ns>>/ci.conf && kubectl --kubeconfig ~/<<ns>>/ci.conf config set-credentials deployer --token=$(kubectl create token deployer)"}}
+- {why: Leaves another account's token in the file, edit: {~/<<ns>>/ci.conf: "~/<<ns>>/ci.conf && kubectl --kubeconfig ~/<<ns>>/ci.conf config set-credentials other --token=$(kubectl create token default --duration=48h)"}}
+right:
+- why: Uses the token of a Secret
+  edit:
+    ~/<<ns>>/ci.conf: |-
+      ~/<<ns>>/ci.conf
+      echo '{apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token, metadata: {name: ci, annotations: {kubernetes.io/service-account.name: deployer}}}' | kubectl create -f - && sleep 3
+      kubectl --kubeconfig ~/<<ns>>/ci.conf config set-credentials deployer --token=$(kubectl get secret ci -o jsonpath='{.data.token}' | base64 -d)

@@ -12,17 +12,24 @@ setup: |
   kubectl create rolebinding team --clusterrole=view --user=<<ns>>-contractor
 text: The user `<<ns>>-contractor` must no longer be able to read any Secret in the cluster, not even through a Pod or another identity, but must still be able to list Pods in `<<ns>>`. The permissions of all other users must not change.
 docs: ["https://kubernetes.io/docs/concepts/security/rbac-good-practices/#listing-secrets"]
-guard: >-
-  can('<<ns>>-contractor', 'list', 'pods', '<<ns>>') && '<<verbs>>'.split(',').all(verb, can('<<ns>>-lead', verb, 'secrets', 'default'))
-  && can('<<ns>>-engineer', 'get', 'secrets', '<<ns>>') && can('<<ns>>-engineer', 'create', 'pods', '<<ns>>')
-  && can('<<ns>>-engineer', 'patch', 'deployments.apps', '<<ns>>') && !can('<<ns>>-lead', 'delete', 'secrets', 'default')
+guard:
+- expect: can('<<ns>>-contractor', 'list', 'pods', '<<ns>>')
+  say: The user can no longer list Pods.
+- expect: >-
+    '<<verbs>>'.split(',').all(verb, can('<<ns>>-lead', verb, 'secrets', 'default'))
+    && can('<<ns>>-engineer', 'get', 'secrets', '<<ns>>') && can('<<ns>>-engineer', 'create', 'pods', '<<ns>>')
+    && can('<<ns>>-engineer', 'patch', 'deployments.apps', '<<ns>>') && !can('<<ns>>-lead', 'delete', 'secrets', 'default')
+  say: The permissions of another user have changed.
 allow: [User/<<ns>>-contractor revoke]
 checks:
 - text: The user cannot read Secrets and can still list Pods. The other users' permissions are unchanged.
   expect: "!canAny('<<ns>>-contractor', 'get,list,watch', 'secrets', '*')"
   test:
+  - expect: "!canAny('<<ns>>-contractor', 'patch,deletecollection', 'secrets', '*')"
+    within: 0s
+    say: The user can still read Secrets from the response to a `patch` or a `deletecollection`.
   - expect: >-
-      ['pods', 'pods/exec', 'replicationcontrollers', 'deployments.apps', 'replicasets.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch', 'cronjobs.batch',
+      ['pods', 'pods/exec', 'pods/attach', 'pods/ephemeralcontainers', 'replicationcontrollers', 'deployments.apps', 'replicasets.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch', 'cronjobs.batch',
       'serviceaccounts/token'].all(resource, !canAny('<<ns>>-contractor', 'create,update,patch', resource, '*'))
       && !canAny('<<ns>>-contractor', 'get', 'pods/exec', '*') && !canAny('<<ns>>-contractor', 'impersonate', 'serviceaccounts', '*')
     within: 0s
@@ -42,3 +49,5 @@ wrong:
     kubectl create clusterrolebinding <<ns>>-admins --clusterrole=cluster-admin --user=<<ns>>-lead --user=<<ns>>-engineer
 - why: Still lets the user create Pods
   edit: {kubectl patch rolebinding: kubectl create role pods --verb=create --resource=pods; kubectl create rolebinding pods --role=pods --user=<<ns>>-contractor; kubectl patch rolebinding}
+- why: Still lets the user patch Secrets
+  edit: {kubectl patch rolebinding: kubectl create role writer --verb=patch --resource=secrets; kubectl create rolebinding writer --role=writer --user=<<ns>>-contractor; kubectl patch rolebinding}

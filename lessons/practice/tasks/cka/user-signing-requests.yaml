@@ -22,9 +22,12 @@ setup: |
   done
   kubectl label namespace <<ns>> $(for n in 1 2 3; do echo example.com/request-$n=$(kubectl get csr <<ns>>-$n -o jsonpath='{.metadata.uid}'); done)
   rm /tmp/<<ns>>.key /tmp/<<ns>>-*.csr
-text: Three CertificateSigningRequests whose names start with `<<ns>>-` are waiting. Approve the one for the user `<<app>>-developer` in the group `developers` and no other group. Deny the other two.
+text: Three CertificateSigningRequests whose names start with `<<ns>>-` are waiting. Approve the one for the user `<<app>>-developer` in the group `developers` and no other group. Deny the other two. Keep all three as a record of the decision.
 docs: [https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/]
-guard: "['1', '2', '3'].all(n, get('csr', '<<ns>>-' + n).metadata.uid == get('Namespace', '<<ns>>').metadata.labels['example.com/request-' + n])"
+guard:
+- expect: >-
+    ['1', '2', '3'].all(n, get('csr', '<<ns>>-' + n).metadata.uid == get('Namespace', '<<ns>>').metadata.labels['example.com/request-' + n])
+  say: One of the three requests was deleted or replaced.
 checks:
 - text: Only the right request is issued, and the others are denied.
   expect: >-
