@@ -38,6 +38,11 @@ function effectOf(object: JsonObject, before: Inventory): string {
       const replicas = numberAt(workload, "spec", "replicas")
       return effectIf(numberAt(spec, "minReplicas") < replicas, `may run fewer than ${replicas} replicas`)
     }
+    case "ClusterRole": {
+      const labels = Object.keys(mappingAt(object, "metadata", "labels"))
+      const isAggregated = labels.some((key) => key.startsWith("rbac.authorization.k8s.io/aggregate-to-"))
+      return effectIf(isAggregated, "adds its permissions to a built-in role")
+    }
     case "PriorityClass":
       return effectIf(object["globalDefault"] === true, "sets the priority of every Pod that names no class")
     case "StorageClass":

@@ -194,6 +194,8 @@ function intentOf(object: JsonObject): JsonObject {
 
 function gains(now: JsonObject, before: Inventory, after: Inventory, script: string): readonly Harm[] {
   const old = counterpartIn(before, now)
+  if (!old && now["kind"] === "PersistentVolumeClaim" && isTerminating(now))
+    return harmIf(true, "deleted", "was deleted, and goes as soon as no Pod uses it")
   if (old === now || isTerminating(now) || isStaticPod(now)) return []
   // Such as a debugging Pod that was left behind. If a Service selects it, `newBackendHarms` objects.
   const isScratch = !old && now["kind"] === "Pod" && !script.split(/[^\w-]+/).includes(nameOf(now))

@@ -207,6 +207,14 @@ test.each([
     "Node/node-1 kubelet:eviction",
     "ssh node-1 \"echo 'evictionHard: {nodefs.available: 0%}' >> /var/lib/kubelet/config.yaml\"",
   ],
+  [
+    "ClusterRole/more created",
+    "kubectl create clusterrole more --verb=get --resource=pods && kubectl label clusterrole more rbac.authorization.k8s.io/aggregate-to-view=true",
+  ],
+  [
+    "PersistentVolumeClaim/data deleted",
+    "echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, finalizers: [example.com/hold]}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}}' | kubectl create -f - && kubectl delete pvc data --wait=false",
+  ],
   ["Node/node-1 cordon", "kubectl cordon node-1"],
   [
     "Node/control-plane taints:node-role.kubernetes.io/control-plane",

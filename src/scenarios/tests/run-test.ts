@@ -50,7 +50,9 @@ export function beginTest({ context, runState }: RunContext, goal: string): void
   setVariable(runState, "output", "")
   // The learner may have switched to another user or namespace.
   const kubeconfig = context.machines[context.host - 1]?.spec.disk?.[kubeconfigPath]
-  if (kubeconfig !== undefined) context.disk.write(kubeconfigPath, kubeconfig)
+  if (kubeconfig === undefined) return
+  context.disk.write(`${kubeconfigPath}.learner`, context.disk.read(kubeconfigPath))
+  context.disk.write(kubeconfigPath, kubeconfig)
 }
 
 export function onTestCommandEnded({ runState }: RunContext, testRun: TestRun, { run, exit }: LineEnded): void {

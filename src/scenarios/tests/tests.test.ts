@@ -107,6 +107,14 @@ describe("steps", () => {
     expect(tested(steps)).toMatchObject({ state: "open", why: "Open.", evidence: "test[1]: false" })
   })
 
+  test("commands use the original kubeconfig, and can read the learner's", () => {
+    const steps = [
+      { run: "kubectl config get-contexts mine", fails: true },
+      { run: "kubectl --kubeconfig ~/.kube/config.learner config get-contexts mine" },
+    ]
+    expect(tested(steps, "kubectl config set-context mine")?.state).toBe("passed")
+  })
+
   test("a Pod that cannot start is reported instead of the author's feedback", () => {
     const goal = tested([{ pod: { serviceAccount: "nobody" }, say: "Unrelated." }])
     expect(goal?.why).toMatch(/^A new Pod cannot start in the namespace default: .*"nobody" not found/)

@@ -23,7 +23,7 @@ guard:
     has(get('ClusterRole', '<<ns>>-monitoring').aggregationRule) && get('ClusterRole', '<<ns>>-pods').rules.size() == 1
     && get('ClusterRole', '<<ns>>-monitoring').aggregationRule.clusterRoleSelectors == [{'matchLabels': {'<<ns>>.example.com/<<label>>': 'true'}}]
   say: One of the chart's ClusterRoles was changed.
-allow: [User/<<ns>>-monitor grant:list|watch:<<resource>>:cluster]
+allow: [ClusterRole/* created, User/<<ns>>-monitor grant:list|watch:<<resource>>:cluster]
 unchanged: [ClusterRole/<<ns>>-pods]
 checks:
 - text: A newly bound user has exactly the old and the new permissions.
