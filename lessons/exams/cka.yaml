@@ -92,15 +92,11 @@ spec:
       run:
         node: control-plane-3
         line: sed -i 's#127.0.0.1:2379#127.0.0.1:2397#' /etc/kubernetes/manifests/kube-apiserver.yaml
-  - name: outdated
-    when: node('node-3').object.status.nodeInfo.kubeletVersion.startsWith('v1.35.')
-    reveal: Never
-    do: {focus: []}
   # The task upgrade asks whether this step has run.
-  - name: upgraded-in-use
+  - name: drained
     when: >-
-      happened('outdated') && node('node-3').object.status.nodeInfo.kubeletVersion.startsWith('v1.36.')
-      && workload('Deployment', 'guider', 'imaging').pods.exists(p, p.node == 'node-3')
+      node('node-3').object.status.nodeInfo.kubeletVersion.startsWith('v1.35.')
+      && [workload('Deployment', 'guider', 'imaging').pods].all(pods, pods.size() > 0 && pods.all(p, p.node != 'node-3'))
     reveal: Never
     do: {focus: []}
   tasks:
@@ -116,14 +112,17 @@ spec:
         node('node-2').ready == 'True' && !node('node-2').unschedulable && lease('node-2').age < duration('15s')
         && node('node-2').taints.size() == 0
       test:
-      - pod: {node: node-2}
-        run: hostname
-        say: "`kubectl exec` does not work for a Pod on `node-2`."
-      - node: node-2
-        run: systemctl restart kubelet
+      - fault: {kind: NodeCrash, target: {names: [node-2]}, duration: 1s}
         wait: 20s
         expect: lease('node-2').age < duration('15s')
-        say: The kubelet would not come back after a restart.
+        within: 1m
+        say: The kubelet would not come back after a reboot.
+      - pod: {node: node-2}
+        run: cat /etc/resolv.conf
+        say: "`kubectl exec` does not work for a Pod on `node-2`."
+      - expect: output.contains('nameserver 10.96.0.10') && output.contains('svc.cluster.local')
+        within: 0s
+        say: The kubelet no longer gives Pods the cluster's DNS settings.
     explanation: "`journalctl -u kubelet` on the node shows that the kubelet exits because its client CA file does not exist. It reads its configuration only when it starts."
     solution:
     - node: node-2
@@ -134,7 +133,7 @@ spec:
   - name: scheduler
     title: A control plane Pod keeps restarting
     domain: *troubleshooting
-    text: A component on `control-plane-2` keeps restarting. The cluster still works, because another replica is the leader. Find the component and repair it.
+    text: A component on `control-plane-2` keeps restarting. The cluster still works, because another replica is the leader. Find the component and repair it, so that it can take over from the others.
     preserve: {scope: [control-plane-2]}
     checks:
     - text: The scheduler on `control-plane-2` is ready, and takes over when the others stop.
@@ -143,8 +142,17 @@ spec:
         pods('component=kube-scheduler', 'kube-system').exists(p, p.node == 'control-plane-2' && p.ready)
         && reaches('kube-scheduler-control-plane-2', '127.0.0.1:10259', 'kube-system')
       test:
-      - fault: {kind: SchedulerDown, target: {names: [control-plane-1, control-plane-3]}}
+      - fault: {kind: NodeCrash, target: {names: [control-plane-2]}, duration: 1s}
         wait: 10s
+        expect: reaches('node/control-plane-2', '127.0.0.1:10259') && etcd().healthy == 3
+        within: 1m
+        say: The scheduler would not come back after a reboot.
+      - fault: {kind: SchedulerDown, target: {names: [control-plane-3]}}
+      - fault: {kind: NodeCrash, target: {names: [control-plane-1]}}
+        wait: 20s
+        expect: get('Lease', 'kube-scheduler', 'kube-system').spec.holderIdentity.startsWith('control-plane-2')
+        within: 1m
+        say: When `control-plane-1` fails and no other scheduler runs, this one does not become the leader.
       - run: kubectl run orrery-unplaced --image=busybox:1.37 -- sleep 60
         expect: has(get('Pod', 'orrery-unplaced').spec.nodeName)
         within: 1m
@@ -157,7 +165,7 @@ spec:
   - name: api-server
     title: One API server is down
     domain: *troubleshooting
-    text: The load balancer has taken the API server on `control-plane-3` out of service. Repair that API server, so that it depends on no other machine than before. Its Pod and its Node must be ready; the Node can take two minutes longer than the Pod.
+    text: The load balancer has taken the API server on `control-plane-3` out of service. Repair that API server, so that it also works while either of the other control plane nodes is down. Its Pod and its Node must be ready; the Node can take two minutes longer than the Pod.
     preserve: {scope: [control-plane-3]}
     checks:
     - text: The API server on `control-plane-3` answers requests, and its Pod and Node are ready.
@@ -167,14 +175,19 @@ spec:
         && lease('control-plane-3').age < duration('15s')
         && pods('component=kube-apiserver', 'kube-system').exists(p, p.node == 'control-plane-3' && p.ready)
       test:
-      - node: control-plane-1
-        run: kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://10.0.0.12:6443 --request-timeout 10s -n catalog create configmap write-test
-        say: That API server does not accept a write.
-      - expect: >-
-          file('node/control-plane-3', '/etc/kubernetes/manifests/kube-apiserver.yaml').text
-          .matches(r'--etcd-servers=\S*//(127\.0\.0\.1|localhost|10\.0\.0\.12):2379')
-        within: 0s
-        say: That API server does not use the etcd member on its own machine.
+      - fault: {kind: NodeCrash, target: {names: [control-plane-1]}, duration: 30s}
+        wait: 15s
+      - &write
+        node: control-plane-3
+        run: kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://10.0.0.12:6443 --request-timeout 10s annotate namespace catalog written=$(date +%s) --overwrite
+        say: That API server accepts no write while another control plane node is down.
+      - wait: 20s
+        expect: etcd().healthy == 3
+        within: 1m
+        say: An etcd member does not come back after a reboot.
+      - fault: {kind: NodeCrash, target: {names: [control-plane-2]}}
+        wait: 15s
+      - *write
     explanation: "On the node, `crictl ps -a` and `crictl logs` show that the API server cannot connect to etcd on port 2397. etcd serves clients on 2379. The kubelet uses the API server on its own machine, and corrects the Node's status when its watch of the Node, which retries with a backoff, has caught up. Restarting the kubelet is faster."
     solution:
     - node: control-plane-3
@@ -192,7 +205,7 @@ spec:
     - text: The Service `index` forwards port 80 to its Pod.
       points: 2
       expect: http('app=index', 'http://index', 'catalog').body.contains('Star index')
-    - text: "`viewer` loads `http://index`, and still cannot reach other applications."
+    - text: "`viewer` loads `http://index`, and still cannot reach other applications. Other Pods are not restricted."
       points: 4
       expect: >-
         http('app=viewer', 'http://index', 'catalog').body.contains('Star index')
@@ -200,22 +213,32 @@ spec:
       test:
       - run: |
           kubectl create namespace new-app && sleep 1
-          for namespace in new-app catalog kube-system; do
-            kubectl -n $namespace run orrery-other --image=orrery.dev/server:1 -l app=other --overrides='{"spec": {"nodeName": "node-1"} }'
+          for pod in new-app/index new-app/other catalog/other kube-system/other; do
+            kubectl -n ${pod%/*} run orrery-${pod#*/} --image=orrery.dev/server:1 -l app=${pod#*/},new=server --overrides='{"spec": {"nodeName": "node-1"} }'
           done
-        expect: pods('app=other', '*').filter(p, p.ready).size() == 3
+        expect: pods('new=server', '*').filter(p, p.ready).size() == 4
         within: 30s
       - wait: 3s
-        expect: pods('app=other', '*').all(p, !reaches('app=viewer', p.ip + ':8080', 'catalog'))
+        expect: pods('new=server', '*').all(p, !reaches('app=viewer', p.ip + ':8080', 'catalog'))
         say: "`viewer` can connect to a newly started application."
       - expect: >-
           !reaches('app=viewer', pods('app=feed', 'alerts')[0].ip + ':7070', 'catalog')
           && !reaches('app=viewer', 'kubernetes.default:443', 'catalog')
         say: "`viewer` can connect to applications on other ports."
-      - run: kubectl -n catalog delete pods -l app!=other --now
+      - expect: >-
+          objects('NetworkPolicy', '', 'catalog').all(n, n.spec.?egress.orValue([]).all(rule,
+          !selects(n.spec.podSelector, {'app': 'viewer'})
+          || rule.ports.all(p, string(p.port) in ['53', 'dns', 'dns-tcp'] && !has(p.endPort))
+          || rule.to.all(peer, has(peer.ipBlock) || !selects(peer.podSelector, {'app': 'other'}))))
+        within: 0s
+        say: A rule lets `viewer` send more than DNS queries to other applications.
+      - expect: "['app=index', 'orrery-other'].all(source, reaches(source, 'gallery.public:80', 'catalog'))"
+        say: Other Pods in `catalog` can no longer open connections.
+      - run: kubectl -n catalog delete pods -l '!new' --now && kubectl -n kube-system delete pods -l k8s-app=kube-dns --force
+        wait: 5s
         expect: http('app=viewer', 'http://index', 'catalog').body.contains('Star index') && !reaches('app=viewer', '198.51.100.10:80', 'catalog')
-        within: 30s
-        say: After the Pods are replaced, `viewer` cannot load the page, or can connect to hosts outside the cluster.
+        within: 1m
+        say: After the Pods of `catalog` and CoreDNS are replaced, `viewer` cannot load the page, or can connect to hosts outside the cluster.
     explanation: There are two faults. The Service has the wrong target port, and the egress policy blocks DNS queries.
     solution:
     - |
@@ -274,7 +297,7 @@ spec:
     - text: The directory holds a restored member, which the cluster does not use.
       points: 2
       expect: >-
-        file('node/control-plane-1', '/root/etcd-check/member/wal').exists
+        file('node/control-plane-1', '/root/etcd-check/member/wal/0000000000000000-0000000000000000.wal').exists
         && [file('node/control-plane-1', '/etc/kubernetes/manifests/etcd.yaml').text].all(manifest,
         !manifest.contains('etcd-check') && manifest.contains('path: /var/lib/etcd\n'))
       test:
@@ -282,7 +305,7 @@ spec:
         run: for file in etcd-backup.db etcd-check/member/snap/db; do etcdutl snapshot status /root/$file -w json | jq .hash; done
         expect: "[output.trim().split('\\n')].all(hashes, hashes.size() == 2 && hashes[0].matches('^[0-9]+$') && hashes[0] == hashes[1])"
         within: 0s
-        say: The database in the directory does not have the snapshot's keys.
+        say: The directory was not restored from this snapshot file, because their keys differ.
     explanation: The certificate paths are in `/etc/kubernetes/manifests/etcd.yaml`. Saving needs a running member; restoring works on files alone, with `etcdutl`.
     solution:
     - node: control-plane-1
@@ -295,14 +318,13 @@ spec:
     title: Upgrade a worker
     domain: *architecture
     text: |-
-      The last cluster upgrade missed `node-3`. Upgrade it with kubeadm to exactly the version of the control plane.
+      The last cluster upgrade missed `node-3`. Upgrade it with kubeadm, so that its kubeadm and kubelet have exactly the version of the control plane. Leave kubeadm's backup files in place, and the packages protected from routine upgrades.
       Move its workloads away first, and return it to service afterwards. All tasks share this cluster, so recreate any Pod of another task that you delete.
     preserve: {scope: [node-3, imaging], allow: [User|Group|ServiceAccount/*]}
     checks:
     - text: The Pod of the Deployment `guider` moved from `node-3` to another node before the upgrade.
       points: 1
-      expect: >-
-        !happened('upgraded-in-use') && workload('Deployment', 'guider', 'imaging').pods.exists(p, p.ready && p.node != 'node-3')
+      expect: happened('drained') && workload('Deployment', 'guider', 'imaging').ready >= 1
     - text: The new `kubeadm upgrade node` has run on `node-3`, and left its backup in `/etc/kubernetes/tmp`.
       points: 1
       expect: file('node/node-3', '/etc/kubernetes/tmp').exists
@@ -320,11 +342,17 @@ spec:
       expect: >-
         node('node-3').object.status.nodeInfo.kubeletVersion == node('control-plane-1').object.status.nodeInfo.kubeletVersion
         && lease('node-3').age < duration('15s')
-    - text: The upgraded Node is Ready and schedulable.
+    - text: The upgraded Node is Ready and schedulable, and its packages are held.
       points: 2
       expect: >-
         [node('node-3')].all(n, n.ready == 'True' && !n.unschedulable && n.taints.size() == 0
         && n.object.status.nodeInfo.kubeletVersion.startsWith('v1.36.')) && lease('node-3').age < duration('15s')
+      test:
+      - node: node-3
+        run: apt-mark showhold
+        expect: "['kubeadm', 'kubelet', 'kubectl'].all(name, output.contains(name))"
+        within: 0s
+        say: A Kubernetes package is no longer held, so `apt-get upgrade` would change it.
     explanation: Each minor release has its own package repository, and the packages are held. The new kubelet runs only after a restart. Drain the node before you upgrade its kubelet.
     solution:
     - kubectl drain node-3 --ignore-daemonsets --delete-emptydir-data
@@ -361,11 +389,12 @@ spec:
           || 'expiration' in s.data || s.metadata.name == 'bootstrap-token-abcdef')
         within: 0s
         say: A new bootstrap token never expires.
-    - text: It has the taint.
+    - text: It has this taint and no other, and no other worker has it.
       points: 2
       expect: >-
         node('node-4').object.spec.taints.exists(t, t.key == 'project' && t.value == 'survey'
         && t.effect == 'NoSchedule') && node('node-4').ready == 'True'
+        && nodes().all(n, n.name == 'node-4' ? n.taints == ['project'] : !('project' in n.taints))
     explanation: A control plane node prints a join command with a new bootstrap token and the hash of the cluster's CA. Run that command on the new machine.
     solution:
     - ssh node-4 "$(ssh control-plane-1 kubeadm token create --print-join-command)"
@@ -430,14 +459,15 @@ spec:
       points: 2
       expect: >-
         [get('hpa', 'search', 'search').spec.behavior.scaleDown].all(d, d.stabilizationWindowSeconds == 600
-        && d.?selectPolicy.orValue('') != 'Disabled')
+        && d.?selectPolicy.orValue('') != 'Disabled' && amount(d.?tolerance.orValue('0')) < 0.5)
     - text: At least two ready Pods request about 100m of CPU, and load adds more.
       points: 2
       expect: >-
         workload('Deployment', 'search', 'search').pods.filter(p, p.ready
-        && [amount(p.object.spec.containers[0].resources.requests.cpu)].all(cpu, cpu >= 0.05
-        && cpu <= 0.2)).size() >= 2
+        && [p.object.spec, p.object.spec.containers[0]].exists(each, [amount(each.resources.requests.cpu)].all(cpu,
+        cpu >= 0.08 && cpu <= 0.2))).size() >= 2
       test:
+      - run: kubectl -n search scale deployment search --replicas=2
       - fault: {kind: CPUStress, target: {selector: app=search, namespace: search}, with: {workers: 1}}
         expect: workload('Deployment', 'search', 'search').replicas > 2
         within: 6m
@@ -463,11 +493,11 @@ spec:
       scope: [ops, control-plane-*]
       allow: [DaemonSet/clock-check tolerations, Node/* ready, Pod/kube-*|etcd-*]
     checks:
-    - text: The DaemonSet runs `busybox:1.37` on the control plane nodes only, including future ones.
+    - text: The DaemonSet runs `sleep infinity` in `busybox:1.37` on the control plane nodes only, including future ones.
       points: 5
       expect: >-
-        [workload('DaemonSet', 'clock-check', 'ops')].all(w, sameImage(w.containers[0].image, 'busybox:1.37')
-        && [w.containers[0]].all(c, (c.?command.orValue([]) + c.?args.orValue([])).join(' ').contains('sleep infinity'))
+        [workload('DaemonSet', 'clock-check', 'ops')].all(w, w.containers.exists(c, sameImage(c.image, 'busybox:1.37')
+        && (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(r'(^|/|-c|[;&\n]|exec)\s*sleep infinity'))
         && w.ready >= 2 && w.pods.all(p, p.node.startsWith('control-plane') || p.node == '')
         && ['1', '2', '3'].map(n, node('control-plane-' + n)).all(n, 'node-role.kubernetes.io/control-plane' in n.taints
         && (n.ready != 'True' || w.pods.exists(p, p.node == n.name))))
@@ -488,6 +518,7 @@ spec:
             labels: {kubernetes.io/hostname: future, kubernetes.io/os: linux, node-role.kubernetes.io/control-plane: ""}
           spec: {taints: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]}
           EOF
+          kubectl label node future future-worker kubernetes.io/arch=amd64 beta.kubernetes.io/arch=amd64 beta.kubernetes.io/os=linux
           for node in future future-worker; do kubectl patch node $node --subresource=status -p 'status: {conditions: [{type: Ready, status: "True"}]}'; done
         wait: 10s
         expect: >-
@@ -499,7 +530,7 @@ spec:
       expect: >-
         [get('PriorityClass', 'observatory-ops')].all(c, c.value == 50000 && !c.?globalDefault.orValue(false))
         && get('DaemonSet', 'clock-check', 'ops').spec.template.spec.priorityClassName == 'observatory-ops'
-        && workload('DaemonSet', 'clock-check', 'ops').pods.exists(p, p.object.spec.priority == 50000)
+        && workload('DaemonSet', 'clock-check', 'ops').pods.filter(p, p.ready).map(p, p.object.spec.priority).distinct() == [50000]
     explanation: A toleration allows a Pod onto tainted nodes but does not keep it off the others. That takes a node selector or node affinity.
     solution:
     - kubectl create priorityclass observatory-ops --value=50000
@@ -542,17 +573,24 @@ spec:
         '', 'sky.example').body.contains('Gallery 2'))
         && ['/', '/moon', '/betamax'].all(path, http('laptop', url + path, '', 'sky.example').body.contains('Gallery 1'))
         && ['/moon', '/beta'].all(path, ['other.example', 'www.sky.example'].all(host, http('laptop', url + path, '', host).status == 404)))
-        && objects('HTTPRoute', '', 'public').all(route, route.spec.rules.all(r,
-        [r.?backendRefs.orValue([]).filter(b, b.weight > 0).map(b, b.name).distinct()].all(names,
-        names == (r.matches.all(m, m.path.value.matches('^/beta(/|$)')) ? ['gallery-beta'] : ['gallery']))))
-        && (get('Gateway', 'web', 'public').spec.listeners.all(l, l.?hostname.orValue('') == 'sky.example')
-        || objects('HTTPRoute', '', 'public').all(r, r.spec.?hostnames.orValue([]) == ['sky.example']))
       test:
+      - expect: >-
+          objects('HTTPRoute', '', 'public').all(route, route.spec.rules.all(r,
+          r.?backendRefs.orValue([]).filter(b, b.weight > 0).map(b, b.name).distinct()
+          == (r.matches.all(m, m.path.value.matches(r'^\^?/beta($|[^-\w])')) ? ['gallery-beta'] : ['gallery'])))
+        within: 0s
+        say: A rule sends some requests to the wrong Service, or to none.
+      - expect: >-
+          get('Gateway', 'web', 'public').spec.listeners.all(l, l.?hostname.orValue('') == 'sky.example')
+          || objects('HTTPRoute', '', 'public').all(r, r.spec.?hostnames.orValue([]) == ['sky.example'])
+        within: 0s
+        say: Other hosts than `sky.example` are routed too.
       - let: {url: "'http://' + get('Gateway', 'web', 'public').status.addresses[0].value", page: "'/' + string(etcd().revision)"}
-        expect: >-
-          http('laptop', url + '/beta' + page, '', 'sky.example').body.contains('Gallery 2')
-          && http('laptop', url + page, '', 'sky.example').body.contains('Gallery 1')
-        say: Only some paths are routed.
+        run: |
+          for path in /beta{{ page }} {{ page }}; do curl -s -X POST -H 'Host: sky.example' {{ url }}$path; done
+        expect: output.findAll('Gallery .') == ['Gallery 2', 'Gallery 1']
+        within: 0s
+        say: Only some paths or methods are routed.
     explanation: "`kubectl get gatewayclass` shows the class. The longest matching prefix wins, whatever the order of the rules."
     solution:
     - |
@@ -588,13 +626,18 @@ spec:
       points: 4
       expect: >-
         http('laptop', 'http://' + get('Service', 'feed', 'alerts').status.loadBalancer.ingress[0].ip).body.contains('Alert feed')
-        && '0.0.0.0/0' in get('Service', 'feed', 'alerts').spec.?loadBalancerSourceRanges.orValue(['0.0.0.0/0'])
         && sets.equivalent(endpoints('feed', 'alerts').addresses, workload('Deployment', 'feed', 'alerts').pods.map(p,
         p.ip))
       test:
       - expect: get('Service', 'feed', 'alerts').spec.ports.all(p, p.port == 80)
         within: 0s
         say: The load balancer also publishes another port than 80.
+      - expect: >-
+          [get('Service', 'feed', 'alerts')].all(s, s.spec.?loadBalancerSourceRanges.orValue([
+          s.metadata.?annotations[?'service.beta.kubernetes.io/load-balancer-source-ranges'].orValue('0.0.0.0/0')])
+          .exists(ranges, ranges.contains('0.0.0.0/0')))
+        within: 0s
+        say: The load balancer admits only some source addresses.
       - run: kubectl -n alerts delete pods --all --now
         expect: http('laptop', 'http://' + get('Service', 'feed', 'alerts').status.loadBalancer.ingress[0].ip).body.contains('Alert feed')
         within: 1m
@@ -616,7 +659,7 @@ spec:
     domain: *networking
     text: |-
       Old programs connect to `gallery.observatory.internal`. Configure CoreDNS so that this name leads to the Service `gallery` in the namespace `public` for every Pod.
-      Other names must keep resolving.
+      Other names must resolve as before.
     preserve: {scope: [kube-system], allow: [ConfigMap/coredns data, Deployment/coredns mounts]}
     checks:
     - text: Every Pod reaches the gallery under the new name, and other names still resolve.
@@ -631,13 +674,14 @@ spec:
         say: A new Pod in another namespace does not reach the gallery under both names.
       - expect: >-
           http('new', 'http://gallery-beta.public').body.contains('Gallery 2') && reaches('new', 'example.com:80')
-          && ['example.com', 'gallery.other.internal'].all(name,
+          && ['example.com', 'gallery.other.internal', 'other.observatory.internal'].all(name,
           !http('new', 'http://' + name).body.contains('Gallery'))
         say: Other names, inside or outside the cluster, no longer resolve as before.
-      - run: kubectl -n public delete pods -l app=gallery
-        expect: http('new', 'http://gallery.observatory.internal').body.contains('Gallery 1')
-        within: 45s
-        say: The name leads to one Pod instead of the Service, and stops working when that Pod is replaced.
+      - pod: {namespace: old-programs}
+        run: nslookup -type=a gallery.observatory.internal
+        expect: get('Service', 'gallery', 'public').spec.clusterIP in output.findAll('[0-9.]+')
+        within: 0s
+        say: The name does not resolve to the address of the Service `gallery`.
       - run: kubectl -n kube-system delete pods -l k8s-app=kube-dns --force
         wait: 5s
         expect: http('new', 'http://gallery.observatory.internal').body.contains('Gallery 1')
@@ -666,11 +710,12 @@ spec:
       expect: >-
         [get('StorageClass', 'archive')].all(c, c.provisioner == 'disk.csi.orrery.dev' && c.allowVolumeExpansion
         && c.reclaimPolicy == 'Retain' && c.volumeBindingMode == 'WaitForFirstConsumer')
-    - text: The Pod runs `nginx:1.27`, is ready and can write to a volume that the class provisioned.
+    - text: The Pod runs `nginx:1.27`, is ready and can write to a lasting 5Gi claim that the class provisioned.
       points: 2
       expect: >-
-        [get('pvc', 'plates', 'plates').spec].all(c, c.storageClassName == 'archive'
-        && amount(c.resources.requests.storage) == amount('5Gi')) && pods('', 'plates').exists(p, p.name == 'scanner' && p.ready
+        [get('pvc', 'plates', 'plates')].all(c, get('pv', c.spec.volumeName).spec.storageClassName == 'archive'
+        && amount(c.spec.resources.requests.storage) == amount('5Gi') && !has(c.metadata.deletionTimestamp))
+        && pods('', 'plates').exists(p, p.name == 'scanner' && p.ready
         && p.object.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'plates'
         && p.object.spec.containers.exists(c, sameImage(c.image, 'nginx:1.27')
         && c.volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/plates', '/plates/']))))
@@ -722,17 +767,19 @@ spec:
       In the namespace `records`, bind a new claim `recovered` to this volume. Mount it at `/records` in a Pod `reader` with the image `nginx:1.27`.
     preserve: {scope: [records, records-2025], allow: [PersistentVolume/records-2025 spec:storageClassName]}
     checks:
-    - text: The claim is bound to the volume.
+    - text: The claim is bound to the volume, and is not being deleted.
       points: 3
-      expect: "[get('pvc', 'recovered', 'records')].all(c, c.status.phase == 'Bound' && c.spec.volumeName == 'records-2025')"
-    - text: The Pod reads the old data through the claim.
+      expect: >-
+        [get('pvc', 'recovered', 'records')].all(c, c.status.phase == 'Bound' && c.spec.volumeName == 'records-2025'
+        && !has(c.metadata.deletionTimestamp))
+    - text: The Pod runs `nginx:1.27`, and reads the old data through the claim at `/records`.
       points: 2
       expect: >-
         get('pvc', 'recovered', 'records').spec.volumeName == 'records-2025'
-        && [get('Pod', 'reader', 'records').spec].all(s, sameImage(s.containers[0].image, 'nginx:1.27')
+        && [get('Pod', 'reader', 'records').spec].all(s, s.containers.exists(c, sameImage(c.image, 'nginx:1.27')
         && s.volumes.exists(v, v.persistentVolumeClaim.claimName == 'recovered'
-        && s.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/records', '/records/'])))
-        && file('reader', '/records/log.txt', 'records').text.contains('comet sighted at 02:14')
+        && c.volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/records', '/records/']))
+        && file('reader:' + c.name, '/records/log.txt', 'records').text.contains('comet sighted at 02:14')))
     explanation: A Released volume still refers to its old claim, and binds again only after you remove `claimRef`. The new claim needs the volume's class, or it gets the default one.
     solution:
     - |

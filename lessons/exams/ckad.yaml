@@ -80,12 +80,12 @@ spec:
     domain: &design Application design and build
     text: |-
       In the namespace `reports`, create a CronJob `tide-table` that runs `echo tide table ready` in the image `busybox:1.37`.
-      - It runs every day at 04:45, and skips a run if the previous one has not finished.
+      - It runs every day at 04:45 UTC, and skips a run if the previous one has not finished.
       - Kubernetes stops each Job that is still active after 90 seconds.
-      Then start a Job `tide-table-now` from the CronJob, and let it complete.
+      Then start a Job `tide-table-now` from the CronJob. Let it complete, and keep it with its log.
     preserve: {scope: [reports]}
     checks:
-    - text: The CronJob runs `busybox:1.37` daily at 04:45 and forbids concurrent runs.
+    - text: The CronJob runs `busybox:1.37` daily at 04:45 UTC and forbids concurrent runs.
       points: 2
       expect: >-
         [get('CronJob', 'tide-table', 'reports')].all(c, runsLike(c, '45 4 * * *')
@@ -93,20 +93,23 @@ spec:
         && c.spec.?startingDeadlineSeconds.orValue(10) >= 10
         && c.spec.jobTemplate.spec.template.spec.containers.all(each, sameImage(each.image, 'busybox:1.37')))
       test:
-      - run: kubectl -n reports create job next-run --from=cronjob/tide-table
+      - run: kubectl -n reports create job orrery-next-run --from=cronjob/tide-table
         expect: >-
-          get('Job', 'next-run', 'reports').status.succeeded >= 1
-          && logs('job-name=next-run', 'reports').contains('tide table ready')
+          get('Job', 'orrery-next-run', 'reports').status.succeeded >= 1
+          && 'tide table ready' in logs('job-name=orrery-next-run', 'reports').split('\n')
         within: 1m
         say: Its next Job would not print the message and complete.
     - text: Its Jobs have a deadline of 90 seconds.
       points: 2
-      expect: get('CronJob', 'tide-table', 'reports').spec.jobTemplate.spec.activeDeadlineSeconds == 90
+      expect: >-
+        [get('CronJob', 'tide-table', 'reports').spec.jobTemplate.spec].all(job, job.activeDeadlineSeconds == 90
+        && job.template.spec.?activeDeadlineSeconds.orValue(90) >= 90)
     - text: The Job `tide-table-now` was started from the CronJob, has completed and printed the message.
       points: 2
       expect: >-
         exists('CronJob', 'tide-table', 'reports') && [get('Job', 'tide-table-now', 'reports')].all(j, j.status.succeeded >= 1
-        && 'cronjob.kubernetes.io/instantiate' in j.metadata.annotations)
+        && 'cronjob.kubernetes.io/instantiate' in j.metadata.annotations
+        && j.metadata.?ownerReferences.orValue([]).all(owner, owner.name == 'tide-table'))
         && logs('job-name=tide-table-now', 'reports').contains('tide table ready')
     explanation: >-
       `activeDeadlineSeconds` belongs in the Job's spec. In the Pod's spec it would limit each Pod, and the Job would
@@ -131,18 +134,22 @@ spec:
     checks:
     - text: The logs of `log-reader` show the lines that `radio` writes.
       points: 4
-      expect: >-
-        [workload('Deployment', 'radio', 'bridge')].all(w, w.ready >= 1 && w.containers.exists(c, c.name == 'radio'
-        && c.command[2].contains('"listening on channel 16" >> /var/log/radio/radio.log; sleep 60')))
+      expect: string(get('Deployment', 'radio', 'bridge').spec.template.spec).contains('log-reader')
       test:
+      - expect: "[workload('Deployment', 'radio', 'bridge')].all(w, w.rolledOut && w.ready >= 1)"
+        within: 1m
+        say: The rollout of `radio` does not finish.
       - let: {pod: "workload('Deployment', 'radio', 'bridge').pods.filter(p, p.ready)[0].name", call: "'listening on channel 16, call ' + string(etcd().revision) + '.'"}
         run: kubectl -n bridge exec {{ pod }} -c radio -- sh -c 'echo {{ call }} >> /var/log/radio/radio.log'
         expect: logs(pod + ':log-reader', 'bridge').contains(call)
         within: 70s
         say: A line that is added to the file does not appear in the logs of `log-reader`.
-      - expect: logs(pod + ':log-reader', 'bridge').split(call).size() == 2
-        stable: 70s
-        say: "`log-reader` prints the same line again and again."
+      - let: {restarts: "pods('', 'bridge').filter(p, p.name == pod)[0].restarts"}
+        expect: >-
+          logs(pod + ':log-reader', 'bridge').split(call).size() == 2
+          && pods('', 'bridge').exists(p, p.name == pod && p.restarts == restarts)
+        stable: 3m
+        say: "`log-reader` does not keep running, or prints the same line again and again."
     - text: "`log-reader` runs `busybox:1.37` as a sidecar: an init container with `restartPolicy: Always`."
       points: 3
       expect: >-
@@ -180,17 +187,19 @@ spec:
     - text: The claim has the requested size and access mode, and a volume that the default class provisioned.
       points: 2
       expect: >-
-        [get('pvc', 'logbook', 'archive')].all(c, c.status.phase == 'Bound' && c.spec.storageClassName == 'standard'
+        [get('pvc', 'logbook', 'archive')].all(c, c.status.phase == 'Bound'
         && c.spec.accessModes == ['ReadWriteOnce'] && amount(c.spec.resources.requests.storage) == amount('2Gi')
-        && has(get('pv', c.spec.volumeName).spec.csi))
+        && [get('pv', c.spec.volumeName).spec].all(v, has(v.csi) && v.storageClassName == 'standard'))
     - text: Files in `/data` are on the claim, and survive the replacement of the Pod.
       points: 3
       expect: >-
-        workload('Deployment', 'logbook', 'archive').pods.exists(p, p.ready
-        && p.object.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'logbook'
-        && p.object.spec.containers.exists(c, c.volumeMounts.exists(m, m.name == v.name
-        && m.mountPath in ['/data', '/data/']))))
+        [get('Deployment', 'logbook', 'archive').spec.template.spec].all(s,
+        s.volumes.exists(v, v.persistentVolumeClaim.claimName == 'logbook'
+        && s.containers.exists(c, c.volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/data', '/data/']))))
       test:
+      - expect: "[workload('Deployment', 'logbook', 'archive')].all(w, w.rolledOut && w.ready >= 1)"
+        within: 1m
+        say: The rollout of `logbook` does not finish.
       - run: kubectl -n archive exec deployment/logbook -- sh -c 'echo entry > /data/test'
         say: The container cannot write to `/data`.
       - run: kubectl -n archive delete pods -l app=logbook --grace-period=1
@@ -230,7 +239,7 @@ spec:
     text: |-
       The rollout of the Deployment `booking` in the namespace `booking` does not finish.
       - Return it to the most recent revision that worked.
-      - Allow future rolling updates 2 extra Pods, and make sure that they never reduce the number of available ones.
+      - Allow future rolling updates 2 extra Pods, and make sure that they never reduce the number of available ones. Both must hold for any number of replicas.
     preserve: {scope: [booking], allow: [Deployment/booking image env:TEXT]}
     checks:
     - text: Both replicas run the last working revision, which answers "Booking 2".
@@ -244,7 +253,7 @@ spec:
       points: 2
       expect: >-
         [get('Deployment', 'booking', 'booking').spec.strategy.rollingUpdate].all(r,
-        string(r.maxSurge) in ['2', '100%'] && string(r.maxUnavailable) in ['0', '0%'])
+        string(r.maxSurge) == '2' && string(r.maxUnavailable) in ['0', '0%'])
     explanation: >-
       Revisions 3 and 4 both use an image that does not exist, so a plain `rollout undo` is not enough.
       `kubectl rollout history --revision=N` shows each template.
@@ -267,8 +276,8 @@ spec:
     - text: "`fares-canary` has a ready Pod with the same image and the new setting."
       points: 2
       expect: >-
-        [workload('Deployment', 'fares-canary', 'fares')].all(w, w.containers[0].image == 'orrery.dev/server:1'
-        && w.pods.exists(p, p.ready && env(p.name, 'fares').TEXT == 'Fares 2'))
+        workload('Deployment', 'fares-canary', 'fares').pods.exists(p, p.ready && p.object.spec.containers.exists(c,
+        sameImage(c.image, 'orrery.dev/server:1') && env(p.name + ':' + c.name, 'fares').TEXT == 'Fares 2'))
     - text: The Service sends connections to 4 stable Pods and 1 canary.
       points: 3
       expect: >-
@@ -277,11 +286,17 @@ spec:
         && [workload('Deployment', 'fares-canary', 'fares')].all(w, w.replicas == 1
         && w.pods.all(p, p.ip in addresses)))
       test:
-      - pod: {namespace: fares}
-        run: for i in $(seq 80); do wget -qO- -T 2 http://fares || exit 1; done
-        expect: output.findAll('Fares 2').size() > 0 && output.findAll('Fares 1').size() > 40
+      - pod: {namespace: fares, node: node-1}
+        run: &requests for i in $(seq 60); do wget -qO- -T 2 http://fares || exit 1; done
+        expect: &share output.findAll('Fares 2').size() > 0 && output.findAll('Fares 1').size() > 30
         within: 0s
-        say: Of 80 requests, {{ output.findAll('Fares 1').size() }} got the stable version and {{ output.findAll('Fares 2').size() }} the canary.
+      - pod: {namespace: fares, node: node-2}
+        run: *requests
+        expect: *share
+        within: 0s
+        say: >-
+          Of one client's 60 requests, {{ output.findAll('Fares 1').size() }} got the stable version and
+          {{ output.findAll('Fares 2').size() }} the canary.
     explanation: >-
       A Service spreads connections evenly over its endpoints, so the share follows from the number of Pods. Its
       selector must match both Deployments, and here it also required `track: stable`.
@@ -335,6 +350,12 @@ spec:
         get('Namespace', 'sandbox-7').status.phase == 'Active' &&
         objects('Secret', 'owner=helm,name=sessions,status=deployed', '*').size() == 0
         && ['Service', 'Deployment', 'StatefulSet', 'ConfigMap'].all(kind, objects(kind, 'app.kubernetes.io/instance=sessions', '*').size() == 0)
+      test:
+      - expect: >-
+          timestamp(get('Namespace', 'sandbox-7').metadata.creationTimestamp)
+          - timestamp(get('Namespace', 'portal').metadata.creationTimestamp) < duration('10s')
+        within: 0s
+        say: The namespace was deleted and created again.
     explanation: >-
       An upgrade with `--set` drops the earlier values unless you add `--reuse-values`. `helm get values` shows them,
       and `helm list -A` finds releases in every namespace.
@@ -374,12 +395,12 @@ spec:
       - run: kubectl diff -k ~/kiosk/staging
         say: What runs in `staging` differs from what the overlay builds.
       - run: |
-          printf '\ncommonAnnotations: {source: changed-base}\n' >> ~/kiosk/base/kustomization.yaml
+          kubectl create configmap added --dry-run=client -o yaml > ~/kiosk/base/added.yaml
+          echo 'resources: [deployment.yaml, added.yaml]' > ~/kiosk/base/kustomization.yaml
           kubectl kustomize ~/kiosk/staging 2> /dev/null
-        expect: >-
-          yaml(output).exists(d, d.metadata.name == 'test-kiosk' && d.metadata.annotations.source == 'changed-base')
+        expect: yaml(output).exists(d, d.metadata.name == 'test-added' && d.metadata.namespace == 'staging')
         within: 0s
-        say: A change to the base does not reach the overlay.
+        say: An object that is added to the base does not appear in the overlay with the namespace and the prefix.
     explanation: "`replicas` refers to the Deployment by its name in the base. Quote the tag, or YAML reads it as a number."
     solution:
     - |
@@ -400,6 +421,7 @@ spec:
       The Deployment `forecast` in the namespace `weather` takes 15 seconds to start. Its log shows the port that it then listens on. Add two HTTP probes for the path `/`:
       - One runs every 5 seconds and keeps traffic away from a Pod that does not answer.
       - One restarts the container after 2 failures in a row. It must not restart a container that is starting normally.
+      A server that hangs must be out of service within a minute, and restarted within four.
     preserve: {scope: [weather]}
     checks:
     - text: An HTTP readiness probe runs every 5 seconds, and keeps traffic away from a Pod that does not answer.
@@ -417,20 +439,24 @@ spec:
       expect: >-
         [workload('Deployment', 'forecast', 'weather')].all(w, w.rolledOut && w.ready >= 1
         && [w.containers[0].livenessProbe].all(l, l.httpGet.path == '/' && l.failureThreshold == 2))
-        && env('app=forecast', 'weather').START_SECONDS == '15'
       test:
       - run: kubectl -n weather delete pods -l app=forecast --grace-period=1
-        wait: 20s
+        expect: workload('Deployment', 'forecast', 'weather').pods.exists(p, p.phase == 'Running')
+        within: 30s
+        say: A new Pod does not start.
+      - wait: 12s
+        expect: >-
+          workload('Deployment', 'forecast', 'weather').pods.all(p, [p.object.spec.containers[0]].all(c,
+          (p.object.status.containerStatuses[0].started ? [c.livenessProbe] : [c.startupProbe]).all(probe,
+          probe.?initialDelaySeconds.orValue(0) + (probe.failureThreshold - 1) * probe.periodSeconds >= 15)))
+        within: 0s
+        say: Enough probes can fail within the 15 seconds of a normal start to restart the container.
+      - wait: 8s
         expect: >-
           pods('app=forecast', 'weather').all(p, p.restarts == 0)
           && reaches('app=forecast', 'http://localhost:9090', 'weather')
         stable: 70s
         say: A container that starts normally is restarted.
-      - expect: >-
-          [workload('Deployment', 'forecast', 'weather').containers[0]].all(c, has(c.startupProbe)
-          || c.livenessProbe.?initialDelaySeconds.orValue(0) + c.livenessProbe.periodSeconds >= 15)
-        within: 0s
-        say: Two liveness probes can fall within the 15 seconds of a normal start, and would then restart the container.
       - fault: {kind: ServerHang, target: {selector: app=forecast, namespace: weather}}
         expect: pods('app=forecast', 'weather').exists(p, p.restarts > 0)
         within: 4m
@@ -467,17 +493,18 @@ spec:
     - text: The file holds the FATAL line only.
       points: 2
       expect: >-
-        file('laptop', 'answers/declarations.txt').text.trim().matches('^[^\n]*FATAL E4417 HARBOR_CODE is not set$')
+        [file('laptop', 'answers/declarations.txt').text.trim()].all(text,
+        text.matches('^[^\n]*FATAL E4417 HARBOR_CODE is not set$') && !text.contains('INFO'))
     - text: The container runs with the harbor code from the ConfigMap.
       points: 3
       expect: >-
-        workload('Deployment', 'declarations', 'customs').ready >= 1
-        && logs('app=declarations', 'customs').contains('serving harbor NB-204')
+        workload('Deployment', 'declarations', 'customs').rolledOut
+        && env('app=declarations', 'customs').HARBOR_CODE == 'NB-204'
       test:
       - run: |
           kubectl -n customs patch configmap customs-settings -p 'data: {harbor-code: XY-1}'
           kubectl -n customs delete pods -l app=declarations --grace-period=1
-        expect: logs('app=declarations', 'customs').contains('serving harbor XY-1')
+        expect: env('app=declarations', 'customs').HARBOR_CODE == 'XY-1'
         within: 30s
         say: After the code in the ConfigMap changes, a new Pod still has the old one.
     explanation: Save the log first, because the fix replaces the Pod. The key `harbor-code` is not the variable's name, so `envFrom` does not help.
@@ -501,23 +528,19 @@ spec:
     text: The file `~/lost-property.yaml` was written for an old version of Kubernetes. Update the file so that this cluster accepts both of its objects with the same meaning, and apply it.
     preserve: {scope: [lost-property]}
     checks:
-    - text: The Deployment `desk` has 2 ready replicas, and its PodDisruptionBudget covers them.
+    - text: The Deployment `desk` has 2 ready replicas of nginx, and its PodDisruptionBudget still selects `app=desk`.
       points: 3
-      expect: >-
+      expect: &desk >-
         [workload('Deployment', 'desk', 'lost-property')].all(w, w.replicas == 2 && w.ready == 2
-        && sameImage(w.containers[0].image, 'nginx:1.27'))
+        && sameImage(w.containers[0].image, 'nginx:1.27') && reaches(w.pods[0].name, 'localhost:80', 'lost-property'))
         && [get('pdb', 'desk', 'lost-property')].all(b, b.spec.minAvailable == 1 && b.status.currentHealthy == 2
-        && !selects(b.spec.selector, {'app': string(etcd().revision)}))
+        && selects(b.spec.selector, {'app': 'desk'}) && !selects(b.spec.selector, {'app': string(etcd().revision)}))
     - text: Applying the file to an empty namespace creates both objects.
       points: 2
       test:
       - run: kubectl -n lost-property delete deployments,pdb --all && kubectl apply -f ~/lost-property.yaml
         say: The cluster does not accept the file.
-      - expect: >-
-          [workload('Deployment', 'desk', 'lost-property')].all(w, w.replicas == 2 && w.ready == 2
-          && sameImage(w.containers[0].image, 'nginx:1.27'))
-          && [get('pdb', 'desk', 'lost-property')].all(b, b.spec.minAvailable == 1 && b.status.currentHealthy == 2
-          && !selects(b.spec.selector, {'app': string(etcd().revision)}))
+      - expect: *desk
         within: 45s
         say: The file does not create 2 replicas of `desk` and a budget that keeps 1 available.
     explanation: "`kubectl api-resources` shows the version of each kind. `apps/v1` also requires the selector that the old API filled in."
@@ -542,9 +565,12 @@ spec:
         [env('app=checkout', 'payments')].all(e, e.CURRENCY == 'EUR' && e.RETRIES == '4')
         && [get('ConfigMap', 'checkout', 'payments').data].all(d, d.CURRENCY == 'EUR' && d.RETRIES == '4')
       test:
+      - &checkout-rolled-out
+        expect: workload('Deployment', 'checkout', 'payments').rolledOut
+        within: 1m
+        say: The rollout of `checkout` does not finish.
       - run: |
-          kubectl -n payments delete configmap checkout
-          kubectl -n payments create configmap checkout --from-literal=CURRENCY=NOK --from-literal=RETRIES=9
+          kubectl -n payments get configmap checkout -o json | jq '.data += {CURRENCY: "NOK", RETRIES: "9"}' | kubectl replace --force -f -
           kubectl -n payments delete pods -l app=checkout --grace-period=1
         expect: "[env('app=checkout', 'payments')].all(e, e.CURRENCY == 'NOK' && e.RETRIES == '9')"
         within: 30s
@@ -555,9 +581,9 @@ spec:
         get('Secret', 'terminal', 'payments').data.token == 'Ymx1ZS1hbmNob3ItNzE='
         && file('app=checkout', '/etc/terminal/token', 'payments').text == 'blue-anchor-71'
       test:
+      - *checkout-rolled-out
       - run: |
-          kubectl -n payments delete secret terminal
-          kubectl -n payments create secret generic terminal --from-literal=token=rotated
+          kubectl -n payments get secret terminal -o json | jq '.data.token = ("rotated" | @base64)' | kubectl replace --force -f -
           kubectl -n payments delete pods -l app=checkout --grace-period=1
         expect: file('app=checkout', '/etc/terminal/token', 'payments').text == 'rotated'
         within: 30s
@@ -595,11 +621,12 @@ spec:
       expect: >-
         [workload('Deployment', 'roster', 'crew')].all(w, w.rolledOut && w.ready >= 2
         && w.pods.all(p, violations(p.object, 'restricted').size() == 0))
-    - text: Both replicas are ready, and run as user 10001 with a read-only root filesystem.
+    - text: Both replicas are ready, and all their containers run as user 10001 with a read-only root filesystem.
       points: 2
       expect: >-
         [workload('Deployment', 'roster', 'crew')].all(w, w.rolledOut && w.ready >= 2
-        && w.pods.all(p, p.object.spec.containers.all(c, c.?securityContext.?readOnlyRootFilesystem.orValue(false)
+        && w.pods.all(p, (p.object.spec.containers + p.object.spec.?initContainers.orValue([])).all(c,
+        c.?securityContext.?readOnlyRootFilesystem.orValue(false)
         && c.?securityContext.?runAsUser.orValue(p.object.spec.?securityContext.?runAsUser.orValue(0)) == 10001)))
     explanation: >-
       The label does not affect running Pods, but its warning lists what they lack. If a setting is missing, the old
@@ -632,10 +659,16 @@ spec:
     - text: A ready Pod of the Deployment runs as the ServiceAccount, and has its token.
       points: 2
       expect: >-
-        [workload('Deployment', 'dispatcher', 'dispatch')].all(w, w.rolledOut && w.ready >= 1 && w.pods.all(p,
-        p.object.spec.serviceAccountName == 'dispatcher'
-        && p.object.spec.volumes.exists(v, v.projected.sources.exists(s, !has(s.serviceAccountToken.audience)))
-        && file(p.name, '/var/run/secrets/kubernetes.io/serviceaccount/token', 'dispatch').exists))
+        [workload('Deployment', 'dispatcher', 'dispatch')].all(w, w.rolledOut && w.ready >= 1
+        && w.pods.all(p, p.object.spec.serviceAccountName == 'dispatcher'))
+      test:
+      - let: {pod: "workload('Deployment', 'dispatcher', 'dispatch').pods[0].name"}
+        run: |
+          token=$(kubectl -n dispatch exec {{ pod }} -- cat /var/run/secrets/kubernetes.io/serviceaccount/token)
+          echo "{apiVersion: authentication.k8s.io/v1, kind: TokenReview, spec: {token: $token} }" | kubectl create -f - -o yaml
+        expect: output.contains('system:serviceaccount:dispatch:dispatcher')
+        within: 0s
+        say: The Pod has no token of the ServiceAccount that the API server accepts, at the path where clients look for it.
     - text: The ServiceAccount has exactly these four permissions, in `dispatch` only.
       points: 4
       expect: >-
@@ -670,11 +703,16 @@ spec:
     checks:
     - text: Three replicas are ready with at least these requests, and the quota is unchanged.
       points: 4
-      expect: >-
+      expect: &loaded >-
         get('quota', 'cargo', 'cargo').spec == {'hard': {'requests.cpu': '600m', 'requests.memory': '384Mi', 'limits.memory': '768Mi'}}
         && [workload('Deployment', 'loader', 'cargo')].all(w, w.replicas == 3 && w.ready == 3
         && w.pods.all(p, [p.object.spec.?resources.?requests.orValue(p.object.spec.containers[0].?resources.?requests.orValue({}))].all(r, amount(r.cpu) >= amount('100m')
         && amount(r.memory) >= amount('64Mi'))))
+      test:
+      - run: kubectl -n cargo delete pods -l app=loader --now
+        expect: *loaded
+        within: 1m
+        say: The Pods that replace them are refused, or request less.
     - text: A fourth Pod would fit into the quota.
       points: 2
       expect: >-
@@ -728,8 +766,6 @@ spec:
       expect: >-
         [get('Ingress', 'timetable', 'timetable')].all(i, i.spec.ingressClassName == 'nginx'
         || i.metadata.annotations['kubernetes.io/ingress.class'] == 'nginx')
-        && objects('Ingress', '', 'timetable').all(i, i.spec.rules.all(r, r.host == 'ferry.example' && r.http.paths.all(p,
-        p.backend.service.name == (p.?path.orValue('/').matches('^/arrivals(/|$)') ? 'arrivals' : 'departures'))))
         && ['/arrivals', '/arrivals/today', '/arrivals/7/late'].all(path, http('laptop', 'http://node-1' + path,
         '', 'ferry.example').body.contains('Arrivals'))
         && ['/', '/piers', '/arrivals-hall'].all(path, http('laptop', 'http://node-1' + path,
@@ -737,11 +773,18 @@ spec:
         && ['/', '/arrivals'].all(path, ['other.example', 'www.ferry.example'].all(host,
         http('laptop', 'http://node-1' + path, '', host).status == 404))
       test:
+      - expect: >-
+          objects('Ingress', '', 'timetable').all(i, i.spec.rules.all(r, r.host == 'ferry.example' && r.http.paths.all(p,
+          p.backend.service.name == (p.?path.orValue('/').matches(r'^/arrivals($|[^-\w])') ? 'arrivals' : 'departures'))))
+        within: 0s
+        say: A rule is for another host, or sends a path to the wrong Service.
       - let: {page: "'/' + string(etcd().revision)"}
+        run: kubectl delete ingress --all-namespaces --field-selector 'metadata.name!=timetable'
+        wait: 5s
         expect: >-
           http('laptop', 'http://node-1/arrivals' + page, '', 'ferry.example').body.contains('Arrivals')
           && http('laptop', 'http://node-1' + page, '', 'ferry.example').body.contains('Departures')
-        say: Only some paths are routed.
+        say: The Ingress `timetable` routes only some of the paths.
     explanation: >-
       `departures` has endpoints but the wrong target port. `arrivals` has no endpoints, because its selector matches no
       Pod. In `--rule`, a trailing `*` makes a path a prefix.
@@ -769,8 +812,7 @@ spec:
         reaches('app=purser', 'register:80', 'passengers')
         && ['app=cafe', 'app=scanner'].all(source, !reaches(source, 'register:80', 'passengers'))
       test:
-      - let: {cafe: "pods('app=cafe', 'passengers')[0].ip + ':8080'", signage: "pods('app=signage', 'gates')[0].ip + ':8080'"}
-        pod: {namespace: passengers, labels: {app: purser}}
+      - pod: {namespace: passengers, labels: {app: purser}}
         expect: reaches('new', 'register:80')
         say: A new Pod labelled `app=purser` cannot connect.
       - pod: {namespace: passengers, labels: {app: "kitchen-{{ etcd().revision }}"}}
@@ -778,10 +820,21 @@ spec:
       - pod: {namespace: passengers}
         expect: "!reaches('new', 'register:80')"
         say: A new Pod in `passengers` with other labels can connect.
-      - expect: >-
-          ['new', 'app=register', 'app=purser'].all(source, [cafe, signage, 'kubernetes.default:443'].all(target,
-          reaches(source, target, 'passengers')))
-          && ['app=signage', 'app=scanner'].all(source, reaches(source, cafe, 'gates'))
+      - run: for app in register other; do kubectl -n passengers run orrery-$app --image=orrery.dev/server:1 -l app=$app,new=server; done
+        expect: >-
+          pods('new=server', 'passengers').filter(p, p.ready).size() == 2
+          && !reaches('new', get('Pod', 'orrery-register', 'passengers').status.podIP + ':8080')
+        within: 30s
+        stable: 3s
+        say: A new Pod labelled `app=register` is not protected.
+      - let:
+          targets: >-
+            ([['cafe', 'passengers'], ['purser', 'passengers'], ['scanner', 'passengers'], ['scanner', 'gates'], ['signage', 'gates']]
+            .map(d, workload('Deployment', d[0], d[1]).pods[0].ip) + [get('Pod', 'orrery-other', 'passengers').status.podIP])
+            .map(ip, ip + ':8080') + ['kubernetes.default:443']
+        expect: >-
+          targets.all(target, ['new', 'app=register', 'app=purser'].all(source, reaches(source, target, 'passengers'))
+          && ['app=signage', 'app=scanner'].all(source, reaches(source, target, 'gates')))
         say: Traffic that is not addressed to the register is blocked too.
     - text: From other namespaces, only `scanner` in `gates` reaches the register.
       points: 5
@@ -809,7 +862,8 @@ spec:
           && [peer.podSelector, peer.?namespaceSelector.orValue({})].all(s, s.?matchExpressions.orValue([]).all(e,
           e.?values.orValue([]).all(v, e.operator == 'In' && (e.values.size() == 1 || v in ['purser', 'scanner']))))
           && (!has(peer.namespaceSelector)
-          || ['gates', 'passengers'].exists(name, selects(peer.namespaceSelector, get('Namespace', name).metadata.labels))))))
+          || [objects('Namespace').filter(ns, selects(peer.namespaceSelector, ns.metadata.labels)).map(ns, ns.metadata.name)]
+          .all(names, names in [['gates'], ['passengers']])))))
         within: 0s
         say: A rule also admits Pods that the task does not name.
     explanation: >-
