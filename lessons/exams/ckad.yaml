@@ -129,7 +129,7 @@ spec:
     domain: *design
     text: |-
       The Deployment `radio` in the namespace `bridge` writes its log to `/var/log/radio/radio.log`, where `kubectl logs` cannot see it.
-      Add a container `log-reader` with the image `busybox:1.37` that streams this file to its standard output. It must start before the container `radio` and keep running beside it. Do not change the command of `radio`.
+      Add a container `log-reader` with the image `busybox:1.37` that streams this file, so that `kubectl logs` shows each line. It must start before the container `radio` and keep running beside it. Do not change the command of `radio`.
     preserve: {scope: [bridge], allow: [Deployment/radio sidecars:log-reader]}
     checks:
     - text: The logs of `log-reader` show the lines that `radio` writes.
@@ -535,9 +535,11 @@ spec:
         && sameImage(w.containers[0].image, 'nginx:1.27') && reaches(w.pods[0].name, 'localhost:80', 'lost-property'))
         && [get('pdb', 'desk', 'lost-property')].all(b, b.spec.minAvailable == 1 && b.status.currentHealthy == 2
         && selects(b.spec.selector, {'app': 'desk'}) && !selects(b.spec.selector, {'app': string(etcd().revision)}))
-    - text: Applying the file to an empty namespace creates both objects.
+    - text: The file is applied, and would create both objects in an empty namespace.
       points: 2
       test:
+      - run: kubectl diff -f ~/lost-property.yaml
+        say: The cluster does not accept the file, or runs something else than the file describes.
       - run: kubectl -n lost-property delete deployments,pdb --all && kubectl apply -f ~/lost-property.yaml
         say: The cluster does not accept the file.
       - expect: *desk
