@@ -175,19 +175,24 @@ spec:
         && lease('control-plane-3').age < duration('15s')
         && pods('component=kube-apiserver', 'kube-system').exists(p, p.node == 'control-plane-3' && p.ready)
       test:
-      - fault: {kind: NodeCrash, target: {names: [control-plane-1]}, duration: 30s}
-        wait: 15s
-      - &write
+      - fault: {kind: NodeCrash, target: {names: [control-plane-1]}, duration: 1m}
         node: control-plane-3
-        run: kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://10.0.0.12:6443 --request-timeout 10s annotate namespace catalog written=$(date +%s) --overwrite
-        say: That API server accepts no write while another control plane node is down.
-      - wait: 20s
+        run: &write |
+          for attempt in 1 2 3 4 5; do
+            kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://10.0.0.12:6443 --request-timeout 10s \
+              annotate namespace catalog written=$(date +%s) --overwrite && exit 0
+            sleep 1
+          done
+          exit 1
+        say: That API server accepts no write while `control-plane-1` is down.
+      - wait: 1m
         expect: etcd().healthy == 3
         within: 1m
-        say: An etcd member does not come back after a reboot.
+        say: The etcd member of `control-plane-1` does not come back after a reboot.
       - fault: {kind: NodeCrash, target: {names: [control-plane-2]}}
-        wait: 15s
-      - *write
+        node: control-plane-3
+        run: *write
+        say: That API server accepts no write while `control-plane-2` is down.
     explanation: "On the node, `crictl ps -a` and `crictl logs` show that the API server cannot connect to etcd on port 2397. etcd serves clients on 2379. The kubelet uses the API server on its own machine, and corrects the Node's status when its watch of the Node, which retries with a backoff, has caught up. Restarting the kubelet is faster."
     solution:
     - node: control-plane-3
@@ -219,8 +224,10 @@ spec:
         expect: pods('new=server', '*').filter(p, p.ready).size() == 4
         within: 30s
       - wait: 3s
-        expect: pods('new=server', '*').all(p, !reaches('app=viewer', p.ip + ':8080', 'catalog'))
-        say: "`viewer` can connect to a newly started application."
+        expect: >-
+          (pods('new=server', '*') + pods('app in (gallery-beta, search, guider)', '*'))
+          .all(p, p.ip == '' || !reaches('app=viewer', p.ip + ':8080', 'catalog'))
+        say: "`viewer` can connect to another application, or to a newly started one."
       - expect: >-
           !reaches('app=viewer', pods('app=feed', 'alerts')[0].ip + ':7070', 'catalog')
           && !reaches('app=viewer', 'kubernetes.default:443', 'catalog')
@@ -462,12 +469,15 @@ spec:
         && d.?selectPolicy.orValue('') != 'Disabled' && amount(d.?tolerance.orValue('0')) < 0.5)
     - text: At least two ready Pods request about 100m of CPU, and load adds more.
       points: 2
-      expect: >-
+      expect: &requested >-
         workload('Deployment', 'search', 'search').pods.filter(p, p.ready
         && [p.object.spec, p.object.spec.containers[0]].exists(each, [amount(each.resources.requests.cpu)].all(cpu,
         cpu >= 0.08 && cpu <= 0.2))).size() >= 2
       test:
-      - run: kubectl -n search scale deployment search --replicas=2
+      - run: kubectl -n search scale deployment search --replicas=2 && kubectl -n search delete pods -l app=search --now
+        expect: *requested
+        within: 1m
+        say: New Pods do not have the request.
       - fault: {kind: CPUStress, target: {selector: app=search, namespace: search}, with: {workers: 1}}
         expect: workload('Deployment', 'search', 'search').replicas > 2
         within: 6m

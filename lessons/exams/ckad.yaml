@@ -95,7 +95,7 @@ spec:
       test:
       - run: kubectl -n reports create job orrery-next-run --from=cronjob/tide-table
         expect: >-
-          get('Job', 'orrery-next-run', 'reports').status.succeeded >= 1
+          has(get('Job', 'orrery-next-run', 'reports').status.completionTime)
           && 'tide table ready' in logs('job-name=orrery-next-run', 'reports').split('\n')
         within: 1m
         say: Its next Job would not print the message and complete.
@@ -107,7 +107,7 @@ spec:
     - text: The Job `tide-table-now` was started from the CronJob, has completed and printed the message.
       points: 2
       expect: >-
-        exists('CronJob', 'tide-table', 'reports') && [get('Job', 'tide-table-now', 'reports')].all(j, j.status.succeeded >= 1
+        exists('CronJob', 'tide-table', 'reports') && [get('Job', 'tide-table-now', 'reports')].all(j, has(j.status.completionTime)
         && 'cronjob.kubernetes.io/instantiate' in j.metadata.annotations
         && j.metadata.?ownerReferences.orValue([]).all(owner, owner.name == 'tide-table'))
         && logs('job-name=tide-table-now', 'reports').contains('tide table ready')
@@ -286,17 +286,11 @@ spec:
         && [workload('Deployment', 'fares-canary', 'fares')].all(w, w.replicas == 1
         && w.pods.all(p, p.ip in addresses)))
       test:
-      - pod: {namespace: fares, node: node-1}
-        run: &requests for i in $(seq 60); do wget -qO- -T 2 http://fares || exit 1; done
-        expect: &share output.findAll('Fares 2').size() > 0 && output.findAll('Fares 1').size() > 30
+      - pod: {namespace: fares}
+        run: for i in $(seq 80); do wget -qO- -T 2 http://fares || exit 1; done
+        expect: output.findAll('Fares 2').size() > 0 && output.findAll('Fares 1').size() > 40
         within: 0s
-      - pod: {namespace: fares, node: node-2}
-        run: *requests
-        expect: *share
-        within: 0s
-        say: >-
-          Of one client's 60 requests, {{ output.findAll('Fares 1').size() }} got the stable version and
-          {{ output.findAll('Fares 2').size() }} the canary.
+        say: Of 80 requests, {{ output.findAll('Fares 1').size() }} got the stable version and {{ output.findAll('Fares 2').size() }} the canary.
     explanation: >-
       A Service spreads connections evenly over its endpoints, so the share follows from the number of Pods. Its
       selector must match both Deployments, and here it also required `track: stable`.
