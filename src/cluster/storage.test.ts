@@ -215,3 +215,26 @@ it("WaitForFirstConsumer claims each get a volume, also when a Pod has two and o
   )
   expect(laptop.exec("kubectl get pods").match(/Running/g)).toHaveLength(3)
 })
+
+function withClaim(changes: object): Laptop {
+  const laptop = new Laptop({ profile: 3, nodes: 1 })
+  const items = [{ ...claim, ...changes }, writer("first", "true")]
+  laptop.exec("kubectl apply -f -", 30, JSON.stringify({ apiVersion: "v1", kind: "List", items }))
+  return laptop
+}
+
+it("a claim that names its class in the legacy annotation gets a volume of that class", () => {
+  const laptop = withClaim({
+    metadata: { name: "claim", annotations: { "volume.beta.kubernetes.io/storage-class": "standard" } },
+    spec: { ...claim.spec, storageClassName: undefined },
+  })
+  expect(laptop.exec("kubectl get pv")).toMatch(/Bound +default\/claim +standard/)
+})
+
+it("the kubelet does not mount a block volume as a directory", () => {
+  const laptop = withClaim({ spec: { ...claim.spec, storageClassName: "standard", volumeMode: "Block" } })
+  expect(laptop.exec("kubectl get pod first")).toContain("ContainerCreating")
+  expect(laptop.exec("kubectl get events")).toContain(
+    "volume data has volumeMode Block, but is specified in volumeMounts",
+  )
+})

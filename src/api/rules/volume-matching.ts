@@ -2,6 +2,7 @@ import type { INodeSelectorTerm } from "kubernetes-models/v1"
 import { compareQuantity } from "../../base/quantity.ts"
 import type { Node } from "../kinds/core/node.ts"
 import type { Pod, Volume as PodVolume } from "../kinds/core/pod/types.ts"
+import { storageClassOf } from "../kinds/core/volume-columns.ts"
 import type { ApiObject } from "../meta.ts"
 import { fromObject, matches, type SelectorObject } from "../selectors.ts"
 
@@ -109,9 +110,7 @@ export function volumeFor(claim: Claim, volumes: readonly Volume[]): Volume | un
     )
   // A pre-bound volume (one whose `claimRef` names this claim) matches whatever its storage class is.
   const preBound = open.find(
-    (volume) =>
-      volume.spec?.claimRef &&
-      !volumeMismatch({ ...claim, spec: { ...claim.spec, storageClassName: classOf(volume) } }, volume),
+    (volume) => volume.spec?.claimRef && !volumeMismatch(claim, volume, storageClassOf(volume)),
   )
   const parsedSelector = selector && fromObject(selector)
   const free = open.filter(
@@ -139,18 +138,15 @@ export function isAvailableTo({ metadata: { name, namespace, uid } }: Claim, { s
 }
 
 /** Why a volume does not satisfy a claim, in upstream's wording, or undefined. */
-export function volumeMismatch(
-  { spec: { accessModes = [], resources, storageClassName = "", volumeMode = "Filesystem" } = {} }: Claim,
-  volume: Volume,
-): string | undefined {
+export function volumeMismatch(claim: Claim, volume: Volume, className = storageClassOf(claim)): string | undefined {
+  const { accessModes = [], resources, volumeMode = "Filesystem" } = claim.spec ?? {}
   if (compareQuantity(sizeOf(volume), resources?.requests?.storage ?? "0") < 0) return "requested PV is too small"
-  if (classOf(volume) !== storageClassName) return "storageClassName does not match"
+  if (storageClassOf(volume) !== className) return "storageClassName does not match"
   if ((volume.spec?.volumeMode ?? "Filesystem") !== volumeMode) return "incompatible volumeMode"
   return accessModes.every((mode) => volume.spec?.accessModes?.includes(mode)) ? undefined : "incompatible accessMode"
 }
 
 const sizeOf = ({ spec }: Volume): string => spec?.capacity?.storage ?? "0"
-const classOf = ({ spec }: Volume): string => spec?.storageClassName ?? ""
 
 /**
  * Returns the volume with its claimRef set to the claim. If it had no claimRef, it is also annotated as bound by the

@@ -1,6 +1,7 @@
 // Creates a volume for each claim of the driver's classes, and deletes released ones. Upstream: external-provisioner.
 import { goQuote } from "../../api/go-text.ts"
 import type { Node } from "../../api/kinds/core/node.ts"
+import { storageClassOf } from "../../api/kinds/core/volume-columns.ts"
 import { collectionPath } from "../../api/path.ts"
 import {
   allowsManyNodes,
@@ -58,7 +59,7 @@ function provision(key: string, view: View): Plan {
   const path = key.slice(claimPrefix.length)
   const claim = view.get<Claim>("persistentVolumeClaims", path)
   const driver = claim?.metadata.annotations?.[provisionerAnnotation] ?? ""
-  const storageClass = view.get<StorageClass>("storageClasses", claim?.spec?.storageClassName ?? "")
+  const storageClass = claim && view.get<StorageClass>("storageClasses", storageClassOf(claim))
   const name = `pvc-${claim?.metadata.uid}`
   if (!claim || !storageClass || !isCloudDriver(driver) || claim.spec?.volumeName) return finished(key)
   const selected = selectedNodeOf(claim)

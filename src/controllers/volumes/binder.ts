@@ -2,6 +2,7 @@ import type { ApiObject } from "../../api/meta.ts"
 import { objectPath } from "../../api/path.ts"
 import { defaultClass, namesStorageClass } from "../../api/rules/default-class.ts"
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
+import { storageClassOf } from "../../api/kinds/core/volume-columns.ts"
 import { provisionedByAnnotation, provisionerAnnotation, selectedNodeOf } from "../../api/rules/csi.ts"
 import {
   allClaimsOf,
@@ -101,7 +102,7 @@ function syncClaim(key: string, view: View): Plan {
   const claim = view.get<Claim>("persistentVolumeClaims", key)
   if (!claim || claim.metadata.deletionTimestamp) return settled
   if (claim.spec?.volumeName && claim.metadata.annotations?.[boundMark]) return syncBoundClaim(claim, view)
-  const own = view.get<StorageClass>("storageClasses", claim.spec?.storageClassName ?? "")
+  const own = view.get<StorageClass>("storageClasses", storageClassOf(claim))
   const volume = volumeFor(claim, view.list<Volume>("persistentVolumes"))
   // A WaitForFirstConsumer claim is bound only to a volume that is reserved for it, for example by the scheduler, or
   // that the claim names in `volumeName`.
@@ -198,7 +199,8 @@ function withStatus(object: ApiObject, status: object): ApiObject {
 
 /** Upstream's Events for a claim that cannot be bound yet. */
 function unboundEvents(claim: Claim, own: StorageClass | undefined, view: View): readonly ControllerEvent[] {
-  const { storageClassName = "", volumeName } = claim.spec ?? {}
+  const storageClassName = storageClassOf(claim)
+  const { volumeName } = claim.spec ?? {}
   const { provisioner = "" } = own ?? {}
   if (volumeName) return whyNotNamed(claim, view.get<Volume>("persistentVolumes", volumeName))
   if (storageClassName === "")

@@ -1,5 +1,6 @@
 import { formatTime, instant } from "../../base/instant.ts"
 import type { Pod, Volume } from "../../api/kinds/core/pod/types.ts"
+import { allContainers } from "../../api/rules/pod-references.ts"
 import { claimNameOf, type Claim, type Volume as PersistentVolume } from "../../api/rules/volume-matching.ts"
 import { deepFreeze } from "../../base/freeze.ts"
 import { equalJson, type Json } from "../../base/json.ts"
@@ -135,7 +136,10 @@ function mountClaim(
   if (!foundVolume.ok) return foundVolume.error
   const volume: PersistentVolume | undefined = foundVolume.value
   if (!volume) return `failed to fetch PV ${volumeName} from API server: persistentvolumes "${volumeName}" not found`
-  const { csi, nfs, local, hostPath } = volume.spec ?? {}
+  const { csi, nfs, local, hostPath, volumeMode } = volume.spec ?? {}
+  const mounts = allContainers(pod.spec).flatMap(({ volumeMounts = [] }) => volumeMounts)
+  if (volumeMode === "Block" && mounts.some((each) => each.name === source.name))
+    return `volume ${source.name} has volumeMode Block, but is specified in volumeMounts`
   const fsGroup = pod.spec.securityContext?.fsGroup
   if (nfs && state.volumes.isEnabled) return setUpFailed(volumeName, nfsError(uid, volumeName, nfs))
   if (csi && state.volumes.isEnabled) {

@@ -1,5 +1,6 @@
 // Look-ups that the volume plugins share.
 import type { Pod } from "../../api/kinds/core/pod/types.ts"
+import { storageClassOf } from "../../api/kinds/core/volume-columns.ts"
 import { allClaimsOf, type Claim, type StorageClass, type Volume } from "../../api/rules/volume-matching.ts"
 import type { Snapshot } from "../framework.ts"
 
@@ -15,5 +16,5 @@ export const existingClaims = (snapshot: Snapshot, pod: Pod): readonly Claim[] =
 export const volumeOf = (snapshot: Snapshot, { spec }: Claim): Volume | undefined =>
   snapshot.list("persistentvolumes").find(({ metadata }) => metadata.name === spec?.volumeName)
 
-export const classOf = (snapshot: Snapshot, { spec }: Claim): StorageClass | undefined =>
-  snapshot.list("storageclasses").find(({ metadata }) => metadata.name === spec?.storageClassName)
+export const classOf = (snapshot: Snapshot, claim: Claim): StorageClass | undefined =>
+  snapshot.list("storageclasses").find(({ metadata }) => metadata.name === storageClassOf(claim))
