@@ -175,17 +175,17 @@ spec:
         && lease('control-plane-3').age < duration('15s')
         && pods('component=kube-apiserver', 'kube-system').exists(p, p.node == 'control-plane-3' && p.ready)
       test:
-      - fault: {kind: NodeCrash, target: {names: [control-plane-1]}, duration: 1m}
+      - fault: {kind: NodeCrash, target: {names: [control-plane-1]}, duration: 100s}
         node: control-plane-3
         run: &write |
-          for attempt in 1 2 3 4 5; do
+          for attempt in $(seq 8); do
             kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://10.0.0.12:6443 --request-timeout 10s \
               annotate namespace catalog written=$(date +%s) --overwrite && exit 0
             sleep 1
           done
           exit 1
         say: That API server accepts no write while `control-plane-1` is down.
-      - wait: 1m
+      - wait: 100s
         expect: etcd().healthy == 3
         within: 1m
         say: The etcd member of `control-plane-1` does not come back after a reboot.

@@ -301,7 +301,7 @@ ckad:
 - task: probes
   wrong: |
     kubectl patch deployment forecast -n weather -p '{spec: {template: {spec: {containers: [{name: forecast, readinessProbe: {httpGet: {path: /, port: 9090}, periodSeconds: 5}, livenessProbe: {httpGet: {path: /, port: 9090}, failureThreshold: 2, periodSeconds: 14}}]}}}}'
-  says: Two liveness probes
+  says: Enough probes can fail
 - task: probes
   valid: |
     kubectl patch deployment forecast -n weather -p '{spec: {template: {spec: {containers: [{name: forecast, readinessProbe: {httpGet: {path: /, port: 9090}, periodSeconds: 5}, livenessProbe: {httpGet: {path: /, port: 9090}, failureThreshold: 2, initialDelaySeconds: 20, periodSeconds: 130}}]}}}}'
@@ -335,6 +335,464 @@ ckad:
 - task: sidecar
   valid: |
     kubectl patch deployment radio -n bridge -p '{spec: {template: {spec: {volumes: [{name: log, emptyDir: {}}], initContainers: [{name: log-reader, image: "busybox:1.37", restartPolicy: Always, command: [sh, -c, "mkdir -p /l/radio; touch /l/radio/radio.log; tail -n +1 -f /l/radio/radio.log | while read -r line; do echo $line; done"], volumeMounts: [{name: log, mountPath: /l}]}], containers: [{name: radio, volumeMounts: [{name: log, mountPath: /var/log}]}]}}}}'
+# Job from another CronJob
+- task: cronjob
+  wrong: |
+    kubectl -n reports create cronjob other --image=alpine --schedule='* * * * *' -- echo tide table ready
+    kubectl -n reports create cronjob tide-table --image=busybox:1.37 --schedule='45 4 * * *' -- echo tide table ready
+    kubectl -n reports patch cronjob tide-table -p '
+    spec:
+      concurrencyPolicy: Forbid
+      jobTemplate:
+        spec: {activeDeadlineSeconds: 90}'
+    kubectl -n reports create job tide-table-now --from=cronjob/other
+# Also a Pod deadline of 5 s
+- task: cronjob
+  wrong: |
+    kubectl -n reports create cronjob tide-table --image=busybox:1.37 --schedule='45 4 * * *' -- echo tide table ready
+    kubectl -n reports patch cronjob tide-table -p '
+    spec:
+      concurrencyPolicy: Forbid
+      jobTemplate:
+        spec: {activeDeadlineSeconds: 90, template: {spec: {activeDeadlineSeconds: 5}}}'
+    kubectl -n reports create job tide-table-now --from=cronjob/tide-table
+# Prints other words too
+- task: cronjob
+  wrong: |
+    kubectl -n reports create cronjob tide-table --image=busybox:1.37 --schedule='45 4 * * *' -- echo echo tide table ready
+    kubectl -n reports patch cronjob tide-table -p '
+    spec:
+      concurrencyPolicy: Forbid
+      jobTemplate:
+        spec: {activeDeadlineSeconds: 90}'
+    kubectl -n reports create job tide-table-now --from=cronjob/tide-table
+  says: "Its next Job would not print the message"
+# Trial job left, history 1
+- task: cronjob
+  valid: |
+    kubectl -n reports create cronjob tide-table --image=busybox:1.37 --schedule='45 4 * * *' -- echo tide table ready
+    kubectl -n reports patch cronjob tide-table -p '
+    spec:
+      concurrencyPolicy: Forbid
+      successfulJobsHistoryLimit: 2
+      jobTemplate:
+        spec: {activeDeadlineSeconds: 90}'
+    kubectl -n reports create job tide-table-now --from=cronjob/tide-table
+    kubectl -n reports create job next-run --from=cronjob/tide-table
+# cat and exit after 30 s
+- task: sidecar
+  wrong: |
+    kubectl -n bridge patch deployment radio -p '
+    spec:
+      template:
+        spec:
+          volumes: [{name: log, emptyDir: {}}]
+          initContainers:
+          - name: log-reader
+            image: busybox:1.37
+            restartPolicy: Always
+            command: [sh, -c, "sleep 2; cat /var/log/radio/radio.log; sleep 30"]
+            volumeMounts: [{name: log, mountPath: /var/log/radio}]
+          containers:
+          - name: radio
+            volumeMounts: [{name: log, mountPath: /var/log/radio}]'
+# tail last line and exit after 45 s
+- task: sidecar
+  wrong: |
+    kubectl -n bridge patch deployment radio -p '
+    spec:
+      template:
+        spec:
+          volumes: [{name: log, emptyDir: {}}]
+          initContainers:
+          - name: log-reader
+            image: busybox:1.37
+            restartPolicy: Always
+            command: [sh, -c, "sleep 1; tail -n 1 /var/log/radio/radio.log; sleep 45"]
+            volumeMounts: [{name: log, mountPath: /var/log/radio}]
+          containers:
+          - name: radio
+            volumeMounts: [{name: log, mountPath: /var/log/radio}]'
+  says: "`log-reader` does not keep running, or prints the"
+# Regular container works, sidecar template is stuck
+- task: sidecar
+  wrong: |
+    kubectl -n bridge patch deployment radio -p 'spec: {template: {spec: {volumes: [{name: log, emptyDir: {}}], containers: [{name: radio, volumeMounts: [{name: log, mountPath: /var/log/radio}]}, {name: log-reader, image: "busybox:1.37", command: [tail, -F, /var/log/radio/radio.log], volumeMounts: [{name: log, mountPath: /var/log/radio}]}]}}}'
+    sleep 45
+    kubectl -n bridge patch deployment radio -p 'spec: {template: {spec: {containers: [{name: log-reader, $patch: delete}], initContainers: [{name: log-reader, image: "busybox:1.37", restartPolicy: Always, command: [tail, -F, /var/log/radio/radio.log], startupProbe: {exec: {command: [test, -f, /var/log/radio/radio.log]}}, volumeMounts: [{name: log, mountPath: /var/log/radio}]}]}}}'
+  says: "The rollout of `radio` does not finish."
+# Surge as 100%
+- task: rollback
+  wrong: |
+    kubectl -n booking rollout undo deployment/booking --to-revision=2
+    kubectl -n booking patch deployment booking -p '
+    spec:
+      strategy:
+        rollingUpdate: {maxSurge: 100%, maxUnavailable: 0}'
+# Same-node preference
+- task: canary
+  wrong: |
+    kubectl -n fares get deployment fares -o yaml |
+      sed 's/^  name: fares$/  name: fares-canary/; s/track: stable/track: canary/; s/Fares 1/Fares 2/; s/replicas: 5/replicas: 1/' |
+      kubectl create -f -
+    kubectl -n fares scale deployment fares --replicas=4
+    kubectl -n fares set selector service fares app=fares
+    kubectl -n fares patch service fares -p 'spec: {trafficDistribution: PreferSameNode}'
+  says: "Service fares/fares now sets trafficDistribution."
+# Helper container first
+- task: canary
+  valid: |
+    echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: fares-canary}, spec: {selector: {matchLabels: {app: fares, track: canary}}, template: {metadata: {labels: {app: fares, track: canary}}, spec: {containers: [{name: h, image: "busybox:1.37", command: [sleep, infinity]}, {name: c, image: "orrery.dev/server:1", env: [{name: TEXT, value: Fares 2}]}]}}}}' | kubectl -n fares apply -f -
+    kubectl -n fares scale deployment fares --replicas=4
+    kubectl -n fares set selector service fares app=fares
+# Deletes the namespace and creates it again
+- task: helm
+  wrong: |
+    helm upgrade portal demo/nginx -n portal --version 1.1.0 --reuse-values --set replicaCount=2
+    kubectl delete namespace sandbox-7; kubectl create namespace sandbox-7
+  says: "The namespace was deleted and created again."
+# Renames the one object by a JSON patch
+- task: kustomize
+  wrong: |
+    mkdir -p ~/kiosk/staging
+    cat > ~/kiosk/staging/kustomization.yaml <<EOF
+    resources: [../base]
+    patches: [{target: {kind: Deployment}, patch: '[{"op": "replace", "path": "/metadata/name", "value": "test-kiosk"}, {"op": "add", "path": "/metadata/namespace", "value": "staging"}, {"op": "replace", "path": "/spec/replicas", "value": 2}]'}]
+    images: [{name: nginx, newTag: "1.28"}]
+    EOF
+    kubectl apply -k ~/kiosk/staging
+  says: "An object that is added to the base"
+# Server-side, own annotations
+- task: kustomize
+  valid: |
+    mkdir -p ~/kiosk/staging
+    cat > ~/kiosk/staging/kustomization.yaml <<EOF
+    resources: [../base]
+    namespace: staging
+    namePrefix: test-
+    replicas: [{name: kiosk, count: 2}]
+    commonAnnotations: {source: staging-overlay}
+    images: [{name: nginx, newTag: "1.28"}]
+    EOF
+    kubectl apply --server-side -k ~/kiosk/staging
+# Startup probe that always passes
+- task: probes
+  wrong: |
+    kubectl -n weather patch deployment forecast -p 'spec: {template: {spec: {containers: [{name: forecast, readinessProbe: {httpGet: {path: /, port: 9090}, periodSeconds: 5}, livenessProbe: {httpGet: {path: /, port: 9090}, failureThreshold: 2, periodSeconds: 14}, startupProbe: {exec: {command: ["true"]}}}]}}}'
+  says: "Enough probes can fail within the 15 seconds"
+# Startup probe that can be too short
+- task: probes
+  wrong: |
+    kubectl -n weather patch deployment forecast -p 'spec: {template: {spec: {containers: [{name: forecast, readinessProbe: {httpGet: {path: /, port: 9090}, periodSeconds: 5}, livenessProbe: {httpGet: {path: /, port: 9090}, failureThreshold: 2}, startupProbe: {httpGet: {path: /, port: 9090}, periodSeconds: 14, failureThreshold: 2}}]}}}'
+  says: "Enough probes can fail within the 15 seconds"
+# Whole log on one line
+- task: crash
+  wrong: |
+    echo $(kubectl -n customs logs deployment/declarations) > ~/answers/declarations.txt
+    kubectl -n customs patch deployment declarations -p '
+    spec:
+      template:
+        spec:
+          containers:
+          - name: declarations
+            env:
+            - name: HARBOR_CODE
+              valueFrom:
+                configMapKeyRef: {name: customs-settings, key: harbor-code}'
+# Suffix on the value
+- task: crash
+  wrong: |
+    kubectl -n customs logs deployment/declarations | grep FATAL > ~/answers/declarations.txt
+    kubectl -n customs patch deployment declarations -p 'spec: {template: {spec: {containers: [{name: declarations, env: [{name: H, valueFrom: {configMapKeyRef: {name: customs-settings, key: harbor-code}}}, {name: HARBOR_CODE, value: $(H)0}]}]}}}'
+# Other labels
+- task: old-api
+  wrong: |
+    sed -i 's#extensions/v1beta1#apps/v1#; s#policy/v1beta1#policy/v1#' ~/lost-property.yaml
+    sed -i 's#^  replicas: 2#&\n  selector: {matchLabels: {app: desk}}#' ~/lost-property.yaml
+    sed -i 's/app: desk/app: other/' ~/lost-property.yaml
+    kubectl apply -f ~/lost-property.yaml
+  says: "The file does not create 2 replicas of"
+# Objects made by hand, file not applied
+- task: old-api
+  wrong: |
+    sed -i 's#extensions/v1beta1#apps/v1#; s#policy/v1beta1#policy/v1#' ~/lost-property.yaml
+    sed -i 's#^  replicas: 2#&\n  selector: {matchLabels: {app: desk}}#' ~/lost-property.yaml
+    kubectl -n lost-property create deployment desk --image=nginx:1.27 --replicas=2; kubectl -n lost-property create pdb desk --selector=app=desk --min-available=1
+  says: "The cluster does not accept the file, or"
+# Other container
+- task: old-api
+  wrong: |
+    sed -i 's#extensions/v1beta1#apps/v1#; s#policy/v1beta1#policy/v1#' ~/lost-property.yaml
+    sed -i 's#^  replicas: 2#&\n  selector: {matchLabels: {app: desk}}#' ~/lost-property.yaml
+    sed -i 's/image: "nginx:1.27"/&, command: [sleep, infinity]/' ~/lost-property.yaml
+    kubectl apply -f ~/lost-property.yaml
+  says: "The file does not create 2 replicas of"
+# Exported List
+- task: old-api
+  valid: |
+    sed -i 's#extensions/v1beta1#apps/v1#; s#policy/v1beta1#policy/v1#' ~/lost-property.yaml
+    sed -i 's#^  replicas: 2#&\n  selector: {matchLabels: {app: desk}}#' ~/lost-property.yaml
+    kubectl apply -f ~/lost-property.yaml
+    kubectl -n lost-property get deployment,pdb -o json > ~/lost-property.yaml
+# Latest rollout is stuck
+- task: config
+  wrong: |
+    kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4
+    kubectl -n payments create secret generic terminal --from-literal=token=blue-anchor-71
+    kubectl -n payments patch deployment checkout -p '
+    spec:
+      template:
+        spec:
+          volumes: [{name: terminal, secret: {secretName: terminal}}]
+          containers:
+          - name: checkout
+            envFrom: [{configMapRef: {name: checkout}}]
+            volumeMounts: [{name: terminal, mountPath: /etc/terminal}]'
+    sleep 45
+    kubectl -n payments patch deployment checkout -p 'spec: {template: {spec: {containers: [{name: checkout, envFrom: [{configMapRef: {name: chekout}}]}]}}}'
+  says: "The rollout of `checkout` does not finish."
+# Never ready
+- task: config
+  wrong: |
+    kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4
+    kubectl -n payments create secret generic terminal --from-literal=token=blue-anchor-71
+    kubectl -n payments patch deployment checkout -p '
+    spec:
+      template:
+        spec:
+          volumes: [{name: terminal, secret: {secretName: terminal}}]
+          containers:
+          - name: checkout
+            readinessProbe: {tcpSocket: {port: 80}}
+            envFrom: [{configMapRef: {name: checkout}}]
+            volumeMounts: [{name: terminal, mountPath: /etc/terminal}]'
+    kubectl -n payments delete rs $(kubectl -n payments get rs -o name --sort-by=.metadata.creationTimestamp | head -1 | cut -d/ -f2)
+  says: "The rollout of `checkout` does not finish."
+# stringData, applied, extra keys
+- task: config
+  valid: |
+    echo '{apiVersion: v1, kind: Secret, metadata: {name: terminal}, immutable: true, stringData: {token: blue-anchor-71, id: t1}}' | kubectl -n payments apply -f -
+    kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4
+    kubectl -n payments patch deployment checkout -p 'spec: {template: {spec: {volumes: [{name: s, secret: {secretName: terminal, items: [{key: token, path: token}, {key: id, path: id}]}}], containers: [{name: checkout, envFrom: [{configMapRef: {name: checkout}}], volumeMounts: [{name: s, mountPath: /etc/terminal, readOnly: true}]}]}}}'
+# Init container with another user and a writable root
+- task: security
+  wrong: |
+    kubectl label namespace crew pod-security.kubernetes.io/enforce=restricted
+    kubectl -n crew patch deployment roster -p '
+    spec:
+      template:
+        spec:
+          containers:
+          - name: roster
+            securityContext:
+              runAsNonRoot: true
+              runAsUser: 10001
+              readOnlyRootFilesystem: true
+              allowPrivilegeEscalation: false
+              capabilities: {drop: [ALL]}
+              seccompProfile: {type: RuntimeDefault}'
+    kubectl -n crew patch deployment roster -p 'spec: {template: {spec: {initContainers: [{name: i, image: busybox, command: ["true"], securityContext: {runAsNonRoot: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, seccompProfile: {type: RuntimeDefault}, runAsUser: 5}}]}}}'
+# ServiceAccount deleted afterwards
+- task: account
+  wrong: |
+    kubectl -n dispatch create serviceaccount dispatcher
+    kubectl -n dispatch apply -f - <<EOF
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: dispatcher}
+    rules:
+    - {apiGroups: [batch], resources: [jobs], verbs: [list, create]}
+    - {apiGroups: [""], resources: [pods, pods/log], verbs: [get]}
+    EOF
+    kubectl -n dispatch create rolebinding dispatcher --role=dispatcher --serviceaccount=dispatch:dispatcher
+    kubectl -n dispatch set serviceaccount deployment dispatcher dispatcher
+    sleep 45; kubectl -n dispatch delete serviceaccount dispatcher
+  says: "The Pod has no token of the ServiceAccount"
+# Token for another audience
+- task: account
+  wrong: |
+    kubectl -n dispatch create serviceaccount dispatcher
+    kubectl -n dispatch apply -f - <<EOF
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: dispatcher}
+    rules:
+    - {apiGroups: [batch], resources: [jobs], verbs: [list, create]}
+    - {apiGroups: [""], resources: [pods, pods/log], verbs: [get]}
+    EOF
+    kubectl -n dispatch create rolebinding dispatcher --role=dispatcher --serviceaccount=dispatch:dispatcher
+    kubectl -n dispatch set serviceaccount deployment dispatcher dispatcher
+    kubectl -n dispatch patch deployment dispatcher -p 'spec: {template: {spec: {automountServiceAccountToken: false, volumes: [{name: t, projected: {sources: [{serviceAccountToken: {path: token, expirationSeconds: 3600, audience: vault}}, {configMap: {name: kube-root-ca.crt}}]}}], containers: [{name: dispatcher, volumeMounts: [{name: t, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}]}]}}}'
+  says: "The Pod has no token of the ServiceAccount"
+# Defaults lowered afterwards
+- task: quota
+  wrong: |
+    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: d}, spec: {limits: [{type: Container, default: {memory: 128Mi}, defaultRequest: {cpu: 100m, memory: 64Mi}}]}}' | kubectl -n cargo apply -f -
+    kubectl -n cargo rollout restart deployment loader
+    sleep 15
+    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: d}, spec: {limits: [{type: Container, default: {memory: 128Mi}, defaultRequest: {cpu: 10m, memory: 16Mi}}]}}' | kubectl -n cargo apply -f -
+  says: "The Pods that replace them are refused, or"
+# Two Ingresses
+- task: ingress
+  wrong: |
+    kubectl -n timetable patch service departures -p '
+    spec:
+      ports: [{port: 80, targetPort: 8080}]'
+    kubectl -n timetable set selector service arrivals app=arrivals
+    echo '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: timetable}, spec: {ingressClassName: nginx, rules: [{host: ferry.example, http: {paths: [{path: "/", pathType: Prefix, backend: {service: {name: departures, port: {number: 80}}}}]}}]}}' | kubectl -n timetable apply -f -
+    echo '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: b}, spec: {ingressClassName: nginx, rules: [{host: ferry.example, http: {paths: [{path: "/arrivals", pathType: Prefix, backend: {service: {name: arrivals, port: {number: 80}}}}]}}]}}' | kubectl -n timetable apply -f -
+  says: "The Ingress `timetable` routes only some of the"
+# Regular expression
+- task: ingress
+  valid: |
+    kubectl -n timetable patch service departures -p '
+    spec:
+      ports: [{port: 80, targetPort: 8080}]'
+    kubectl -n timetable set selector service arrivals app=arrivals
+    echo '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: timetable, annotations: {nginx.ingress.kubernetes.io/use-regex: "true"}}, spec: {ingressClassName: nginx, rules: [{host: ferry.example, http: {paths: [{path: "/arrivals(/|$)(.*)", pathType: ImplementationSpecific, backend: {service: {name: arrivals, port: {number: 80}}}}, {path: "/", pathType: Prefix, backend: {service: {name: departures, port: {number: 80}}}}]}}]}}' | kubectl -n timetable apply -f -
+# Also isolates the purser
+- task: policy
+  wrong: |
+    kubectl -n passengers apply -f - <<EOF
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: register}
+    spec:
+      podSelector: {matchExpressions: [{key: app, operator: In, values: [register, purser]}]}
+      ingress:
+      - from:
+        - podSelector: {matchLabels: {app: purser}}
+        - podSelector: {matchLabels: {app: scanner}}
+          namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: gates}
+    EOF
+  says: "Traffic that is not addressed to the register"
+# Default deny, with the present Pods opened
+- task: policy
+  wrong: |
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {}}}' | kubectl -n passengers apply -f -
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: b}, spec: {podSelector: {matchExpressions: [{key: app, operator: In, values: [cafe, purser, scanner]}]}, ingress: [{}]}}' | kubectl -n passengers apply -f -
+    kubectl -n passengers apply -f - <<EOF
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: register}
+    spec:
+      podSelector: {matchLabels: {app: register}}
+      ingress:
+      - from:
+        - podSelector: {matchLabels: {app: purser}}
+        - podSelector: {matchLabels: {app: scanner}}
+          namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: gates}
+    EOF
+  says: "Traffic that is not addressed to the register"
+# Selects by a label of the Deployment only
+- task: policy
+  wrong: |
+    kubectl -n passengers patch deployment register -p 'spec: {template: {metadata: {labels: {data: personal}}}}'
+    kubectl -n passengers apply -f - <<EOF
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: register}
+    spec:
+      podSelector: {matchLabels: {data: personal}}
+      ingress:
+      - from:
+        - podSelector: {matchLabels: {app: purser}}
+        - podSelector: {matchLabels: {app: scanner}}
+          namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: gates}
+    EOF
+  says: "A new Pod labelled `app=register` is not protected."
+# Default deny in gates
+- task: policy
+  wrong: |
+    kubectl -n passengers apply -f - <<EOF
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: register}
+    spec:
+      podSelector: {matchLabels: {app: register}}
+      ingress:
+      - from:
+        - podSelector: {matchLabels: {app: purser}}
+        - podSelector: {matchLabels: {app: scanner}}
+          namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: gates}
+    EOF
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: d}, spec: {podSelector: {matchLabels: {app: scanner}}}}' | kubectl -n gates apply -f -
+  says: "Traffic that is not addressed to the register"
+# Namespace label shared with another
+- task: policy
+  wrong: |
+    kubectl label namespace gates bridge team=harbor
+    kubectl -n passengers apply -f - <<EOF
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: register}
+    spec:
+      podSelector: {matchLabels: {app: register}}
+      ingress:
+      - from:
+        - podSelector: {matchLabels: {app: purser}}
+        - podSelector: {matchLabels: {app: scanner}}
+          namespaceSelector:
+            matchLabels: {team: harbor}
+    EOF
+  says: "A rule also admits Pods that the task"
+# Test Pods left
+- task: policy
+  valid: |
+    kubectl -n passengers apply -f - <<EOF
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: register}
+    spec:
+      podSelector: {matchLabels: {app: register}}
+      ingress:
+      - from:
+        - podSelector: {matchLabels: {app: purser}}
+        - podSelector: {matchLabels: {app: scanner}}
+          namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: gates}
+    EOF
+    kubectl -n passengers run t1 --image=busybox -l app=purser --restart=Never -- wget -qO- -T2 register
+    kubectl -n gates run t2 --image=busybox -l app=scanner -- sleep 999
+    kubectl -n passengers run t3 --image=busybox -l app=cafe --restart=Never -- wget -qO- -T2 register
+    kubectl -n passengers run a --image=busybox -l app=cafe -- sleep 999
+# The Job never completes
+- task: cronjob
+  wrong: |
+    kubectl -n reports create cronjob tide-table --image=busybox:1.37 --schedule='45 4 * * *' -- echo tide table ready
+    kubectl -n reports patch cronjob tide-table -p '
+    spec:
+      concurrencyPolicy: Forbid
+      jobTemplate:
+        spec: {activeDeadlineSeconds: 90, completions: 1000}'
+    kubectl -n reports create job tide-table-now --from=cronjob/tide-table
+  says: "Its next Job would not print the message"
+# Block mode
+- task: volume
+  wrong: |
+    kubectl -n archive apply -f - <<EOF
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: logbook}
+    spec:
+      volumeMode: Block
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: 2Gi}}
+    EOF
+    kubectl -n archive patch deployment logbook -p '
+    spec:
+      strategy: {type: Recreate, rollingUpdate: null}
+      template:
+        spec:
+          volumes:
+          - name: data
+            emptyDir: null
+            persistentVolumeClaim: {claimName: logbook}'
+  says: "The rollout of `logbook` does not finish."
 cka:
 - task: connection
   wrong: |
@@ -349,7 +807,7 @@ cka:
 - task: dns
   valid: |
     kubectl -n kube-system get configmap coredns -o yaml |
-      sed 's/^\( *\)ready$/&\n\1template IN A observatory.internal {\n\1  answer "gallery.observatory.internal. 30 IN CNAME gallery.public.svc.cluster.local."\n\1}/' |
+      sed 's/^\( *\)ready$/&\n\1template IN A gallery.observatory.internal {\n\1  answer "gallery.observatory.internal. 30 IN CNAME gallery.public.svc.cluster.local."\n\1}/' |
       kubectl replace -f -
     kubectl -n kube-system rollout restart deployment coredns
 - task: placement
@@ -445,7 +903,7 @@ cka:
 - task: upgrade
   valid: |
     kubectl drain node-3 --ignore-daemonsets --delete-emptydir-data --disable-eviction
-    ssh node-3 'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-get install -y --allow-change-held-packages kubeadm=1.36.3-1.1; kubeadm upgrade node; apt-get install -y --allow-change-held-packages kubelet=1.36.3-1.1; systemctl daemon-reload; systemctl restart kubelet'
+    ssh node-3 'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-get install -y --allow-change-held-packages kubeadm=1.36.3-1.1; kubeadm upgrade node; apt-get install -y --allow-change-held-packages kubelet=1.36.3-1.1; apt-mark hold kubeadm kubelet; systemctl daemon-reload; systemctl restart kubelet'
     kubectl uncordon node-3
 - task: gateway
   wrong: |
@@ -477,7 +935,7 @@ cka:
   wrong: |
     ssh control-plane-3 'sed -i "s#127.0.0.1:2397#10.0.0.10:2379#" /etc/kubernetes/manifests/kube-apiserver.yaml'
     kubectl wait --for=condition=Ready node/control-plane-3 --timeout=3m
-  says: its own machine
+  says: accepts no write while `control-plane-1`
 - task: connection
   wrong: |
     kubectl -n catalog patch service index -p '
@@ -663,3 +1121,481 @@ cka:
 - task: load-balancer
   valid: |
     echo '{apiVersion: v1, kind: Service, metadata: {name: feed}, spec: {type: LoadBalancer, externalTrafficPolicy: Local, selector: {app: feed}, loadBalancerSourceRanges: [0.0.0.0/0, "::/0"], ports: [{name: a, port: 80, targetPort: 7070}]}}' | kubectl -n alerts apply -f -
+# Link to a copy in /tmp
+- task: node
+  wrong: |
+    ssh node-2 'cp /etc/kubernetes/pki/ca.crt /tmp/ca.crt; ln -s /tmp/ca.crt /etc/kubernetes/pki/cluster-ca.crt; systemctl restart kubelet'
+  says: "The kubelet would not come back after a"
+# Configuration without cluster DNS
+- task: node
+  wrong: |
+    ssh node-2 'sed -i '\''s#cluster-ca.crt#ca.crt#; /^clusterDNS/d; /^- 10.96.0.10/d'\'' /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+  says: "The kubelet no longer gives Pods the cluster's"
+# Backup, node debugger, reboot
+- task: node
+  valid: |
+    ssh node-2 'cp /var/lib/kubelet/config.yaml /var/lib/kubelet/config.yaml.bak; sed -i s/cluster-ca/ca/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+    sleep 15; kubectl debug node/node-2 --image=busybox:1.37 -- sleep 999
+    ssh node-2 'reboot' || true
+# Own lease
+- task: scheduler
+  wrong: |
+    ssh control-plane-2 'sed -i '\''s#kube-scheduler.conf#scheduler.conf#; s#- --leader-elect=true#&\n    - --leader-elect-resource-name=mine#'\'' /etc/kubernetes/manifests/kube-scheduler.yaml'
+  says: "When `control-plane-1` fails and no other scheduler runs,"
+# Kubeconfig in /tmp
+- task: scheduler
+  wrong: |
+    ssh control-plane-2 'cp /etc/kubernetes/scheduler.conf /tmp/s.conf; sed -i '\''s#kube-scheduler.conf#scheduler.conf#; s#path: /etc/kubernetes/scheduler.conf#path: /tmp/s.conf#'\'' /etc/kubernetes/manifests/kube-scheduler.yaml'
+  says: "The scheduler would not come back after a"
+# Kubeconfig of control-plane-1
+- task: scheduler
+  wrong: |
+    ssh control-plane-1 cat /etc/kubernetes/scheduler.conf > s.conf; scp s.conf control-plane-2:/etc/kubernetes/scheduler.conf
+    ssh control-plane-2 'sed -i '\''s#kube-scheduler.conf#scheduler.conf#'\'' /etc/kubernetes/manifests/kube-scheduler.yaml'
+  says: "When `control-plane-1` fails and no other scheduler runs,"
+# Other member, old line commented
+- task: api-server
+  wrong: |
+    ssh control-plane-3 'sed -i '\''s|- --etcd-servers=.*|- --etcd-servers=https://10.0.0.10:2379\n    # - --etcd-servers=https://127.0.0.1:2379|'\'' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 30; systemctl restart kubelet'
+  says: "That API server accepts no write while `control-plane-1`"
+# Flag in two words
+- task: api-server
+  valid: |
+    ssh control-plane-3 'sed -i '\''s|- --etcd-servers=.*|- --etcd-servers\n    - https://127.0.0.1:2379|'\'' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 30; systemctl restart kubelet'
+# Host name
+- task: api-server
+  valid: |
+    ssh control-plane-3 'sed -i '\''s|127.0.0.1:2397|control-plane-3:2379|'\'' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 30; systemctl restart kubelet'
+# etcd also listens there
+- task: api-server
+  valid: |
+    ssh control-plane-3 'sed -i '\''s|--listen-client-urls=|&https://127.0.0.1:2397,|'\'' /etc/kubernetes/manifests/etcd.yaml; sleep 60; sleep 30; systemctl restart kubelet'
+# DNS policy for all Pods
+- task: connection
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{port: 53, protocol: UDP}]}]}}' | kubectl -n catalog apply -f -
+  says: "Other Pods in `catalog` can no longer open"
+# CoreDNS by address
+- task: connection
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
+    ips=$(kubectl -n kube-system get pods -l k8s-app=kube-dns -o jsonpath='{range .items[*]}{"{ipBlock: {cidr: "}{.status.podIP}{"/32}},"}{end}')
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{to: ['"$ips"']}]}}' | kubectl -n catalog apply -f -
+  says: "After the Pods of `catalog` and CoreDNS are"
+# All UDP
+- task: connection
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{ports: [{protocol: UDP}]}]}}' | kubectl -n catalog apply -f -
+  says: "A rule lets `viewer` send more than DNS"
+# Also the search namespace
+- task: connection
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{port: 53, protocol: UDP}]}, {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: search}}}]}]}}' | kubectl -n catalog apply -f -
+  says: "`viewer` can connect to another application, or to"
+# Index in any namespace
+- task: connection
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{port: 53, protocol: UDP}]}, {to: [{namespaceSelector: {}, podSelector: {matchLabels: {app: index}}}]}]}}' | kubectl -n catalog apply -f -
+  says: "`viewer` can connect to another application, or to"
+# Directory made by hand
+- task: backup
+  wrong: |
+    ssh control-plane-1 'etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save /root/etcd-backup.db; mkdir -p /root/etcd-check/member/{wal,snap}; cp /root/etcd-backup.db /root/etcd-check/member/snap/db'
+# Holds not restored
+- task: upgrade
+  wrong: |
+    kubectl drain node-3 --ignore-daemonsets --delete-emptydir-data
+    ssh node-3 'sed -i '\''s/v1.35/v1.36/'\'' /etc/apt/sources.list.d/kubernetes.list
+    apt-get update
+    apt-mark unhold kubeadm kubelet kubectl
+    apt-get install -y kubeadm=1.36.3-1.1
+    kubeadm upgrade node
+    apt-get install -y kubelet=1.36.3-1.1 kubectl=1.36.3-1.1
+    systemctl daemon-reload
+    systemctl restart kubelet'
+    kubectl uncordon node-3
+  says: "A Kubernetes package is no longer held, so"
+# guider returns afterwards
+- task: upgrade
+  valid: |
+    kubectl drain node-3 --ignore-daemonsets --delete-emptydir-data
+    ssh node-3 'sed -i '\''s/v1.35/v1.36/'\'' /etc/apt/sources.list.d/kubernetes.list
+    apt-get update
+    apt-mark unhold kubeadm kubelet kubectl
+    apt-get install -y kubeadm=1.36.3-1.1
+    kubeadm upgrade node
+    apt-get install -y kubelet=1.36.3-1.1 kubectl=1.36.3-1.1
+    apt-mark hold kubeadm kubelet kubectl
+    systemctl daemon-reload
+    systemctl restart kubelet'
+    kubectl uncordon node-3
+    sleep 20; kubectl -n imaging rollout restart deployment guider
+# Also NoExecute
+- task: join
+  wrong: |
+    ssh node-4 "$(ssh control-plane-1 kubeadm token create --print-join-command)"
+    kubectl taint node node-4 project=survey:NoSchedule
+    kubectl taint node node-4 project=survey:NoExecute
+# Taints all workers
+- task: join
+  wrong: |
+    ssh node-4 "$(ssh control-plane-1 kubeadm token create --print-join-command)"
+    kubectl taint node -l '!node-role.kubernetes.io/control-plane' project=survey:NoSchedule
+# Wrong group, three replicas by hand
+- task: autoscaling
+  wrong: |
+    kubectl -n search set resources deployment search --requests=cpu=100m
+    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
+    kubectl -n search patch hpa search -p '
+    spec:
+      behavior:
+        scaleDown: {stabilizationWindowSeconds: 600}'
+    kubectl -n search patch hpa search -p 'spec: {scaleTargetRef: {apiVersion: batch/v1}}'
+    kubectl -n search scale deployment search --replicas=3
+  says: "Under full load, the autoscaler adds no Pod."
+# Scale-up disabled at three replicas
+- task: autoscaling
+  wrong: |
+    kubectl -n search set resources deployment search --requests=cpu=100m
+    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
+    kubectl -n search patch hpa search -p '
+    spec:
+      behavior:
+        scaleDown: {stabilizationWindowSeconds: 600}'
+    kubectl -n search patch hpa search -p 'spec: {behavior: {scaleUp: {selectPolicy: Disabled}}}'
+    kubectl -n search scale deployment search --replicas=3
+  says: "Under full load, the autoscaler adds no Pod."
+# Tolerance that never scales down
+- task: autoscaling
+  wrong: |
+    kubectl -n search set resources deployment search --requests=cpu=100m
+    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
+    kubectl -n search patch hpa search -p '
+    spec:
+      behavior:
+        scaleDown: {stabilizationWindowSeconds: 600, tolerance: 1}'
+# Limit far below the need
+- task: autoscaling
+  wrong: |
+    kubectl -n search set resources deployment search --limits=cpu=50m
+    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
+    kubectl -n search patch hpa search -p '
+    spec:
+      behavior:
+        scaleDown: {stabilizationWindowSeconds: 600}'
+# Pod-level request
+- task: autoscaling
+  valid: |
+    kubectl -n search patch deployment search -p 'spec: {template: {spec: {resources: {requests: {cpu: 100m}}}}}'
+    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
+    kubectl -n search patch hpa search -p '
+    spec:
+      behavior:
+        scaleDown: {stabilizationWindowSeconds: 600}'
+# Only prints the words
+- task: placement
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl create priorityclass observatory-ops --value=50000
+    kubectl -n ops apply -f - <<EOF
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: clock-check}
+    spec:
+      selector: {matchLabels: {app: clock-check}}
+      template:
+        metadata: {labels: {app: clock-check}}
+        spec:
+          priorityClassName: observatory-ops
+          nodeSelector: {node-role.kubernetes.io/control-plane: ""}
+          tolerations:
+          - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+          containers:
+          - {name: main, image: "busybox:1.37", command: [sh, -c, "echo sleep infinity; sleep 600"]}
+    EOF
+# Class added with OnDelete, one Pod replaced
+- task: placement
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl create priorityclass observatory-ops --value=50000
+    kubectl -n ops apply -f - <<EOF
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: clock-check}
+    spec:
+      updateStrategy: {type: OnDelete}
+      selector: {matchLabels: {app: clock-check}}
+      template:
+        metadata: {labels: {app: clock-check}}
+        spec:
+          nodeSelector: {node-role.kubernetes.io/control-plane: ""}
+          tolerations:
+          - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+          containers:
+          - {name: main, image: "busybox:1.37", command: [sleep, infinity]}
+    EOF
+    sleep 10; kubectl -n ops patch ds clock-check -p 'spec: {template: {spec: {priorityClassName: observatory-ops}}}'; kubectl -n ops delete pod --field-selector spec.nodeName=control-plane-1 --now
+# Helper first
+- task: placement
+  valid: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl create priorityclass observatory-ops --value=50000
+    kubectl -n ops apply -f - <<EOF
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: clock-check}
+    spec:
+      selector: {matchLabels: {app: clock-check}}
+      template:
+        metadata: {labels: {app: clock-check}}
+        spec:
+          priorityClassName: observatory-ops
+          nodeSelector: {node-role.kubernetes.io/control-plane: ""}
+          tolerations:
+          - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+          containers:
+          - {name: h, image: "alpine", command: [sleep, "9999"]}
+          - {name: main, image: "busybox:1.37", command: [sleep, infinity]}
+    EOF
+# Two tolerations, linux
+- task: placement
+  valid: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl create priorityclass observatory-ops --value=50000
+    kubectl -n ops apply -f - <<EOF
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: clock-check}
+    spec:
+      selector: {matchLabels: {app: clock-check}}
+      template:
+        metadata: {labels: {app: clock-check}}
+        spec:
+          priorityClassName: observatory-ops
+          nodeSelector: {node-role.kubernetes.io/control-plane: "", kubernetes.io/os: linux, kubernetes.io/arch: amd64}
+          tolerations:
+          - {key: node-role.kubernetes.io/control-plane, operator: Exists}
+          - {key: node-role.kubernetes.io/master, operator: Exists}
+          containers:
+          - {name: main, image: "busybox:1.37", command: [sleep, infinity]}
+    EOF
+# GET only
+- task: gateway
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n public apply -f - <<EOF
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: Gateway
+    metadata: {name: web}
+    spec:
+      gatewayClassName: orrery
+      listeners: [{name: http, protocol: HTTP, port: 80}]
+    ---
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata: {name: gallery}
+    spec:
+      parentRefs: [{name: web}]
+      hostnames: [sky.example]
+      rules:
+      - matches: [{path: {type: PathPrefix, value: /beta}, method: GET}]
+        backendRefs: [{name: gallery-beta, port: 80}]
+      - backendRefs: [{name: gallery, port: 80}]
+    EOF
+  says: "Only some paths or methods are routed."
+# Regular expression
+- task: gateway
+  valid: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n public apply -f - <<EOF
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: Gateway
+    metadata: {name: web}
+    spec:
+      gatewayClassName: orrery
+      listeners: [{name: http, protocol: HTTP, port: 80}]
+    ---
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata: {name: gallery}
+    spec:
+      parentRefs: [{name: web}]
+      hostnames: [sky.example]
+      rules:
+      - matches: [{path: {type: RegularExpression, value: "/beta(/.*)?"}}]
+        backendRefs: [{name: gallery-beta, port: 80}]
+      - backendRefs: [{name: gallery, port: 80}]
+    EOF
+# Source ranges by annotation
+- task: load-balancer
+  wrong: |
+    kubectl -n alerts expose deployment feed --type=LoadBalancer --port=80 --target-port=7070
+    kubectl -n alerts patch service feed -p '
+    spec: {externalTrafficPolicy: Local}'
+    kubectl -n alerts annotate service feed service.beta.kubernetes.io/load-balancer-source-ranges=0.0.0.0/1,192.0.0.0/2
+  says: "The load balancer admits only some source addresses."
+# Whole zone to the gallery
+- task: dns
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n kube-system get configmap coredns -o yaml |
+      sed 's/^\( *\)ready$/&\n\1rewrite name regex .*observatory.internal gallery.public.svc.cluster.local answer auto/' |
+      kubectl replace -f -
+    kubectl -n kube-system rollout restart deployment coredns
+  says: "Other names, inside or outside the cluster, no"
+# Own Service as a stand-in
+- task: dns
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n public expose deployment gallery --name=old --port=80 --target-port=8080
+    kubectl -n kube-system get configmap coredns -o yaml |
+      sed 's/^\( *\)ready$/&\n\1rewrite name gallery.observatory.internal old.public.svc.cluster.local/' |
+      kubectl replace -f -
+    kubectl -n kube-system rollout restart deployment coredns
+  says: "The name does not resolve to the address"
+# Claim is being deleted
+- task: storage-class
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n plates apply -f - <<EOF
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: archive}
+    provisioner: disk.csi.orrery.dev
+    allowVolumeExpansion: true
+    reclaimPolicy: Retain
+    volumeBindingMode: WaitForFirstConsumer
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: plates}
+    spec:
+      storageClassName: archive
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: 5Gi}}
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: scanner}
+    spec:
+      volumes: [{name: plates, persistentVolumeClaim: {claimName: plates}}]
+      containers:
+      - name: main
+        image: nginx:1.27
+        volumeMounts: [{name: plates, mountPath: /plates}]
+    EOF
+    sleep 30; kubectl -n plates delete pvc plates --wait=false
+# Class annotation
+- task: storage-class
+  valid: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n plates apply -f - <<EOF
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: archive}
+    provisioner: disk.csi.orrery.dev
+    allowVolumeExpansion: true
+    reclaimPolicy: Retain
+    volumeBindingMode: WaitForFirstConsumer
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: plates, annotations: {volume.beta.kubernetes.io/storage-class: archive}}
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: 5Gi}}
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: scanner}
+    spec:
+      volumes: [{name: plates, persistentVolumeClaim: {claimName: plates}}]
+      containers:
+      - name: main
+        image: nginx:1.27
+        volumeMounts: [{name: plates, mountPath: /plates}]
+    EOF
+# Claim is being deleted
+- task: released-volume
+  wrong: |
+    kubectl patch pv records-2025 -p '
+    spec: {claimRef: null}'
+    kubectl -n records apply -f - <<EOF
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: recovered}
+    spec:
+      storageClassName: local
+      volumeName: records-2025
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: 3Gi}}
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: reader}
+    spec:
+      volumes: [{name: records, persistentVolumeClaim: {claimName: recovered}}]
+      containers:
+      - name: main
+        image: nginx:1.27
+        volumeMounts: [{name: records, mountPath: /records}]
+    EOF
+    sleep 20; kubectl -n records delete pvc recovered --wait=false
+# Helper first
+- task: released-volume
+  valid: |
+    kubectl patch pv records-2025 -p '
+    spec: {claimRef: null}'
+    kubectl -n records apply -f - <<EOF
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: recovered}
+    spec:
+      storageClassName: local
+      volumeName: records-2025
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: 3Gi}}
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: reader}
+    spec:
+      volumes: [{name: records, persistentVolumeClaim: {claimName: recovered}}]
+      containers:
+      - {name: h, image: busybox, command: [sleep, infinity]}
+      - name: main
+        image: nginx:1.27
+        volumeMounts: [{name: records, mountPath: /records}]
+    EOF
+# All three members
+- task: api-server
+  valid: |
+    ssh control-plane-3 'sed -i '\''s|https://127.0.0.1:2397|https://10.0.0.10:2379,https://10.0.0.11:2379,https://10.0.0.12:2379|'\'' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 30; systemctl restart kubelet'
+# Also gallery-beta
+- task: connection
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}, {to: [{namespaceSelector: {}, podSelector: {matchLabels: {app: gallery-beta}}}]}]}}' | kubectl -n catalog apply -f -
+  says: "`viewer` can connect to another application, or to"
+# Request on the running Pods only
+- task: autoscaling
+  wrong: |
+    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: d}, spec: {limits: [{type: Container, defaultRequest: {cpu: 100m}}]}}' | kubectl -n search apply -f -
+    kubectl -n search rollout restart deployment search
+    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
+    kubectl -n search patch hpa search -p '
+    spec:
+      behavior:
+        scaleDown: {stabilizationWindowSeconds: 600}'
+    sleep 40; kubectl -n search delete limitrange d
+  says: "New Pods do not have the request."
