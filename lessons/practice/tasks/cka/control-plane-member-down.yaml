@@ -19,6 +19,8 @@ setup:
 - sleep 30
 text: Monitoring reports that requests to `https://control-plane-3:6443` fail. The other two control plane nodes work. Make this one serve requests again, from its own etcd member and with authorization still enforced.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/]
+# A learner may reset the machine and join it again.
+allow: [Pod/cloud-controller-manager-control-plane-3 deleted, "Group/system:bootstrappers:kubeadm:default-node-token grant:get:secrets:kube-system"]
 checks:
 - text: The API server on `control-plane-3` accepts an authorized write and refuses an unauthorized read. etcd has three healthy members.
   expect: reaches('laptop', 'control-plane-3:6443') && etcd().healthy == 3

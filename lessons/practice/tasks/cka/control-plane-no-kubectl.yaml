@@ -30,6 +30,11 @@ checks:
   - run: |
       curl -fsk -H "Authorization: Bearer $(kubectl -n <<ns>> create token default)" https://control-plane:6443/api
     say: The API server does not accept the tokens of ServiceAccounts.
+  - node: control-plane
+    run: grep -l 'component. <<fault.file>>$' /etc/kubernetes/manifests/* | xargs sha256sum | cut -d' ' -f1 | sort -u
+    expect: output.trim().split('\n').size() == 1
+    within: 0s
+    say: Several files in `/etc/kubernetes/manifests` define `<<fault.file>>` differently, and the kubelet may start any of them. It also reads backup copies, so keep those elsewhere.
 explanation: >-
   Without the API, read `crictl ps -a`, `crictl logs` and `journalctl -u kubelet` on the node. `<<fault.file>>.yaml` in
   `/etc/kubernetes/manifests` had `<<fault.wrong>>` instead of `<<fault.right>>`. The kubelet replaces a static Pod when its file changes.
@@ -42,3 +47,5 @@ wrong:
   edit: {"sed -i ": "sed -i s/Node,RBAC/AlwaysAllow/ /etc/kubernetes/manifests/kube-apiserver.yaml; sed -i "}
 - {why: Restarts the kubelet, run: ssh control-plane systemctl restart kubelet}
 - {why: Creates the Deployment again, edit: {sleep 60: sleep 60; kubectl delete deployment <<app>>; kubectl create deployment <<app>> --image=orrery.dev/server:1}}
+- why: Puts a repaired copy beside the broken manifest
+  edit: {"sed -i ": "sed ", <<fault.file>>.yaml: <<fault.file>>.yaml > /etc/kubernetes/manifests/z.yaml}

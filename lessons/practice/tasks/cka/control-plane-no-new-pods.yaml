@@ -28,6 +28,10 @@ checks:
   - run: kubectl create namespace orrery-new && sleep 2 && kubectl -n orrery-new create job trial --image=busybox:1.37 -- true
     expect: pods('', 'orrery-new').size() > 0
     say: Deployments work again, but other controllers do not run.
+  - node: control-plane
+    run: kubeadm token create orrery.0123456789abcdef
+    expect: "'jws-kubeconfig-orrery' in get('ConfigMap', 'cluster-info', 'kube-public').data"
+    say: Nodes can no longer join, because the controller `bootstrapsigner` does not run. The default list of controllers leaves it out.
   - run: |
       echo '{apiVersion: v1, kind: Node, metadata: {name: orrery-new} }' | kubectl create -f -
     expect: get('Node', 'orrery-new').spec.podCIDR.startsWith('10.244.')
@@ -45,3 +49,5 @@ wrong:
     kubectl patch deployment <<app>> -p 'spec: {template: {spec: {nodeName: node-1}}}'
 - why: Also stops giving Nodes their Pod ranges
   edit: {"sed -i ": "sed -i s/allocate-node-cidrs=true/allocate-node-cidrs=false/ /etc/kubernetes/manifests/kube-controller-manager.yaml; sed -i "}
+- why: Also removes the list of controllers
+  edit: {"sed -i ": "sed -i /--controllers=/d /etc/kubernetes/manifests/kube-controller-manager.yaml; sed -i "}

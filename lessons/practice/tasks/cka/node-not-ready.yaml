@@ -21,11 +21,11 @@ setup:
 text: The Node `<<node>>` has not been Ready since last night's maintenance. Repair it, so that it runs Pods again.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/]
 checks:
-- text: The Node is Ready and runs a new Pod, also after its kubelet restarts.
+- text: The Node is Ready and runs a new Pod, also after a reboot.
   expect: node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s') && !node('<<node>>').unschedulable
   test:
-  - {node: <<node>>, run: systemctl daemon-reload && systemctl restart kubelet}
-  - {pod: {namespace: <<ns>>, node: <<node>>}, run: hostname, say: "After a restart of the kubelet, the node cannot run a Pod."}
+  - {node: <<node>>, run: reboot, wait: 20s}
+  - {pod: {namespace: <<ns>>, node: <<node>>}, run: hostname, say: "After a reboot, the node cannot run a Pod."}
   - {expect: "reaches('new', 'kubernetes.default:443')", say: A Pod on the node cannot reach a Service by name.}
 explanation: >-
   `systemctl status kubelet` shows whether the kubelet runs and which drop-in starts it, and `journalctl -u kubelet` why
@@ -43,3 +43,5 @@ wrong:
   run: |
     kubectl patch node <<node>> --subresource=status -p 'status: {conditions: [{type: Ready, status: "True"}]}'
 - {why: Also loses the address of cluster DNS, edit: {systemctl daemon-reload: "sed -i '/clusterDNS/d; /10.96.0.10/d' /var/lib/kubelet/config.yaml; systemctl daemon-reload"}}
+- why: Starts the kubelet from a file in /tmp
+  edit: {systemctl daemon-reload: "cp /var/lib/kubelet/config.yaml /tmp/; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl daemon-reload"}

@@ -26,9 +26,10 @@ docs: ["https://kubernetes.io/docs/concepts/storage/volumes/#csi"]
 allow: [Deployment|DaemonSet/csi-* scheduling]
 unchanged: [Deployment/<<app>>]
 checks:
-- text: The Pod runs with a provisioned disk, and every worker can mount disks.
+- text: The Pod runs with a provisioned disk, and the driver's workloads are ready, with a plugin on every worker.
   expect: >-
     <<workload>>.ready == 1 && get('pv', get('pvc', 'data', '<<ns>>').spec.volumeName).spec.csi.driver == 'disk.csi.orrery.dev'
+    && workload('Deployment', 'csi-controller', 'kube-system').ready > 0
     && nodes().all(n, workload('DaemonSet', 'csi-node', 'kube-system').pods.exists(p, p.node == n.name && p.ready))
   test:
   - run: |
