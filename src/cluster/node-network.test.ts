@@ -188,3 +188,16 @@ it("applies the destination machine's rules to a request, even if the port is li
   on("iptables -I FORWARD -p tcp --dport 80 -j REJECT")
   expect(laptop.exec(`curl -m 2 ${pod}`)).toMatch(/^curl: \(7\)/)
 })
+
+it("matches a range of ports, or every port outside it", () => {
+  const { laptop, on } = webCluster()
+  const pod = laptop.exec("kubectl get pods -o wide --no-headers | grep node-1 | awk '{print $6}'").split("\n")[0]
+  const answers = (ports: string): boolean => {
+    on(`iptables -F FORWARD; iptables -A FORWARD -d ${pod} -p tcp ${ports} -j REJECT`)
+    return laptop.exec(`curl -s -m 2 ${pod}`).includes("Welcome")
+  }
+  const rules = ["--dport 70:80", "--dport 81:", "! --dport 80", "! --dport 81:90"]
+  expect(rules.map(answers)).toEqual([false, true, true, false])
+  expect(on("iptables -S FORWARD")).toContain("-m tcp ! --dport 81:90 -j REJECT")
+  expect(on("iptables -L FORWARD -n")).toContain("tcp dpts:!81:90")
+})

@@ -16,6 +16,10 @@ export interface Match {
   readonly destination?: string
   /** `--dport` */
   readonly port?: number
+  /** `--dport PORT:LAST` matches a range that starts at `port`. */
+  readonly lastPort?: number
+  /** `! --dport` */
+  readonly notPort?: true
   /** `-m addrtype --dst-type LOCAL`: the destination is an address of this host. */
   readonly destinationLocal?: true
   /** `-m addrtype --src-type LOCAL`: the packet comes from this host itself. */
@@ -203,7 +207,10 @@ function decide(traversal: Traversal, type: Verdict["type"]): true {
 
 function matches(rule: LinkedRule, { packet, host, source, destination, marked }: Traversal): boolean {
   if (rule.protocol !== undefined && rule.protocol !== packet.protocol) return false
-  if (rule.port !== undefined && rule.port !== packet.port) return false
+  if (rule.port !== undefined) {
+    const isInRange = packet.port >= rule.port && packet.port <= (rule.lastPort ?? rule.port)
+    if (rule.notPort ? isInRange : !isInRange) return false
+  }
   if (rule.destination && !isInBlock(destination, rule.destination)) return false
   if (rule.source && !isInBlock(source, rule.source)) return false
   if (rule.notSource && isInBlock(source, rule.notSource)) return false
@@ -286,7 +293,7 @@ type LinkedRule = { readonly [K in keyof Required<Match>]: (K extends Addressed 
 
 function link(written: Rule, table: Chains): LinkedRule {
   const { match, target, remember } = written
-  const { protocol, port, destinationLocal, sourceLocal, probability, recent, marked, state } = match
+  const { protocol, port, lastPort, notPort, destinationLocal, sourceLocal, probability, recent, marked, state } = match
   const [source, notSource, destination] = [match.source, match.notSource, match.destination].map((cidr) =>
     cidr === undefined ? undefined : (blockOf(cidr) ?? noAddress),
   )
@@ -297,6 +304,8 @@ function link(written: Rule, table: Chains): LinkedRule {
     notSource,
     destination,
     port,
+    lastPort,
+    notPort,
     destinationLocal,
     sourceLocal,
     probability,

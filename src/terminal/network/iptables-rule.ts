@@ -15,6 +15,8 @@ const targets: Readonly<Record<string, Target["type"]>> = {
 /** Match modules that -m may name. Naming one has no effect by itself. */
 const modules: readonly string[] = ["tcp", "udp", "comment", "conntrack", "state", "addrtype", "statistic"]
 
+const negatable: readonly string[] = ["-s", "--source", "--src", "--dport", "--destination-port"]
+
 type Fields = { -readonly [K in keyof Match]?: Match[K] }
 
 /** Parses the arguments after a rule's chain, as iptables does. `isChain` checks whether a chain exists. */
@@ -31,7 +33,7 @@ export function readRule(words: readonly string[], isChain: (name: string) => bo
       if (next === undefined) throw new BadRule(`option "${word}" requires an argument`)
       return next
     }
-    if (not && !["-s", "--source", "--src"].includes(word)) throw new BadRule(`"! ${word}" is not simulated`)
+    if (not && !negatable.includes(word)) throw new BadRule(`"! ${word}" is not simulated`)
     switch (word) {
       case "-p":
       case "--protocol":
@@ -50,7 +52,7 @@ export function readRule(words: readonly string[], isChain: (name: string) => bo
       case "--dport":
       case "--destination-port":
         if (match.protocol === undefined || match.protocol === "icmp") throw new BadRule(`unknown option "${word}"`)
-        match.port = portOf(value())
+        Object.assign(match, portsOf(value()), not ? { notPort: true } : {})
         break
       case "-m":
       case "--match": {
@@ -124,6 +126,15 @@ function blockOf(text: string): string {
   const block = parseCidr(text.includes("/") ? text : `${text}/32`)
   if (block?.family !== 4) throw new BadRule(`host/network \`${text}' not found`)
   return text.includes("/") ? text : `${text}/32`
+}
+
+/** A port, or a range FIRST:LAST in which either end may be left out. */
+function portsOf(text: string): Pick<Match, "port" | "lastPort"> {
+  const range = /^(\d*):(\d*)$/.exec(text)
+  if (!range) return { port: portOf(text) }
+  const [port, lastPort] = [portOf(range[1] || "0"), portOf(range[2] || "65535")]
+  if (port > lastPort) throw new BadRule("invalid portrange (min > max)")
+  return port === lastPort ? { port } : { port, lastPort }
 }
 
 function portOf(text: string): number {

@@ -1,4 +1,4 @@
-import type { Chains, Rule, Tables, Target } from "../../net/netfilter.ts"
+import type { Chains, Match, Rule, Tables, Target } from "../../net/netfilter.ts"
 import type { FilterDrop } from "../../net/packet-tap.ts"
 
 export const version = "v1.8.11 (nf_tables)"
@@ -52,7 +52,7 @@ export function ruleText({ match, target, comment, remember }: Rule): string {
     sourceLocal && "-m addrtype --src-type LOCAL",
     state !== undefined && state !== "NEW" && states,
     (port !== undefined || target.type === "dnat") && protocol !== undefined && `-m ${protocol}`,
-    port !== undefined && `--dport ${port}`,
+    port !== undefined && `${match.notPort ? "! " : ""}--dport ${[port, match.lastPort ?? []].flat().join(":")}`,
     targetText(target),
   ]
   return parts.filter((part) => part).join(" ")
@@ -80,6 +80,11 @@ function targetText(target: Target): string {
 /** The port names from /etc/services that iptables prints. */
 const services: Readonly<Record<number, string>> = { 53: "domain", 80: "http", 443: "https", 8080: "http-alt" }
 
+function portsText(port: number, { lastPort, notPort }: Match, numeric: boolean): string {
+  const ports = [port, lastPort ?? []].flat().map((each) => (numeric ? each : (services[each] ?? each)))
+  return `${lastPort === undefined ? "dpt" : "dpts"}:${notPort ? "!" : ""}${ports.join(":")}`
+}
+
 /** A rule as `iptables -L` prints it. */
 function ruleRow({ match, target, comment, remember }: Rule, numeric: boolean): string {
   const { protocol = "all", state, recent, probability, marked, port } = match
@@ -101,7 +106,7 @@ function ruleRow({ match, target, comment, remember }: Rule, numeric: boolean): 
     state !== undefined && state !== "NEW" && states,
     port === undefined
       ? target.type === "dnat" && protocol
-      : `${protocol} dpt:${numeric ? port : (services[port] ?? port)}`,
+      : `${protocol} ${portsText(port, match, numeric)}`,
     rowEnds[target.type]?.(target),
   ]
   const name = target.type === "jump" ? target.chain : (rowNames[target.type] ?? target.type.toUpperCase())
