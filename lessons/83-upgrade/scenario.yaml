@@ -35,3 +35,19 @@ spec:
       node('node-1').unschedulable && !pods('app=web').exists(p, p.node == 'node-1' && !p.terminating)
       && get('Node', 'node-1').status.nodeInfo.kubeletVersion.startsWith('v1.35')
     do: {say: node-1 is drained.}
+  - name: control-plane-upgraded
+    when: node('control-plane').unschedulable && get('Node', 'control-plane').status.nodeInfo.kubeletVersion.startsWith('v1.36')
+    reveal: Never
+    do: {say: The new kubelet of control-plane has reported.}
+  - name: control-plane-uncordoned
+    when: happened('control-plane-drained') && !node('control-plane').unschedulable
+    reveal: Never
+    do: {say: control-plane is uncordoned.}
+  - name: worker-upgraded
+    when: node('node-1').unschedulable && get('Node', 'node-1').status.nodeInfo.kubeletVersion.startsWith('v1.36')
+    reveal: Never
+    do: {say: The new kubelet of node-1 has reported.}
+  - name: worker-uncordoned
+    when: happened('worker-drained') && !node('node-1').unschedulable
+    reveal: Never
+    do: {say: node-1 is uncordoned.}

@@ -20,3 +20,8 @@ spec:
     every: 10s
     times: 15
     do: {run: "kubectl --server https://10.0.0.5:6443 --request-timeout 5s create configmap written-after-blackout || true"}
+  - name: skew
+    when: >-
+      objects('Node').exists(n, n.status.nodeInfo.kubeletVersion.startsWith('v1.36'))
+      && pods('component=kube-apiserver', 'kube-system').exists(p, p.object.spec.containers[0].image.contains(':v1.35'))
+    do: {say: A kubelet is newer than an API server.}
