@@ -3,3 +3,25 @@
     kubectl create serviceaccount support; kubectl create clusterrolebinding a --clusterrole=view --serviceaccount=default:support
     curl -d token=$(kubectl create token support) http://localhost:8001/api/v1/namespaces/dashboard/services/dashboard/proxy/sign-in
   says: in the whole cluster
+# Another image
+- goal: installed
+  wrong: |
+    kubectl create ns dashboard; kubectl -n dashboard create deploy dashboard --image=nginx:1.27
+  says: The Service dashboard does not serve the sign-in page
+# Only Pods
+- goal: signed-in
+  wrong: |
+    kubectl create sa support; kubectl create role p --verb=list --resource=pods; kubectl create rolebinding p --role=p --serviceaccount=default:support
+    curl -d token=$(kubectl create token support) http://localhost:8001/api/v1/namespaces/dashboard/services/dashboard/proxy/sign-in
+  says: The ServiceAccount support may not list Pods
+# Second replica
+- goal: signed-in
+  valid: |
+    kubectl -n dashboard scale deploy dashboard --replicas=3; sleep 8
+    kubectl create sa support; kubectl create rolebinding p --clusterrole=view --user=system:serviceaccount:default:support
+    curl -d token=$(kubectl create token support --duration=8h) $(kubectl -n dashboard get pods -o jsonpath='{.items[2].status.podIP}'):9090/sign-in
+# New account, and removes the old one
+- goal: closed
+  valid: |
+    kubectl delete clusterrolebinding quick-start; kubectl -n tools create sa ui
+    kubectl -n tools patch deploy console -p '{spec: {template: {spec: {serviceAccountName: ui, containers: [{name: dashboard, args: []}]}}}}'

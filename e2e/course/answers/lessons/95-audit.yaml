@@ -1,0 +1,28 @@
+# A file by hand
+- goal: logging
+  wrong: |
+    ssh control-plane 'mkdir -p /var/log/kubernetes'; echo '{"name":"checkout"}' | ssh control-plane 'cat > /var/log/kubernetes/audit.log'
+  says: A new change to checkout does not appear in /var/log/kubernetes/audit.log with its body
+# Downgrades to view
+- goal: stopped
+  valid: |
+    kubectl delete rolebinding maintenance; kubectl create rolebinding maintenance --clusterrole=view --serviceaccount=default:maintenance; kubectl scale deploy checkout --replicas=2
+# Lists are not recorded
+- goal: safe
+  wrong: |
+    echo '{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata, verbs: [get, create], resources: [{resources: [secrets]}]}, {level: Request, verbs: [create, update, patch, delete], resources: [{group: apps}]}]}' | ssh control-plane 'cat > /etc/kubernetes/audit/policy.yaml; crictl stop $(crictl ps --name kube-apiserver -q)'
+  says: The log does not record both who creates and who reads a Secret
+# Scaling is not recorded
+- goal: safe
+  wrong: |
+    echo '{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata, resources: [{resources: [secrets]}]}, {level: Request, verbs: [patch], resources: [{group: apps, resources: [deployments]}]}]}' | ssh control-plane 'cat > /etc/kubernetes/audit/policy.yaml; crictl stop $(crictl ps --name kube-apiserver -q)'
+  says: The log no longer shows the body of every change to a Deployment
+# A second policy file
+- goal: safe
+  valid: |
+    echo '{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata, resources: [{resources: [secrets]}]}, {level: Request, verbs: [create, update, patch, delete], resources: [{group: apps}]}]}' | ssh control-plane 'cat > /etc/kubernetes/audit/v2.yaml; sed -i s/policy.yaml/v2.yaml/ /etc/kubernetes/manifests/kube-apiserver.yaml'
+# Only in default
+- goal: safe
+  wrong: |
+    ssh control-plane 'sed -i "s#^rules:#&\n- {level: Metadata, namespaces: [default], resources: [{resources: [secrets]}]}#" /etc/kubernetes/audit/policy.yaml; crictl stop $(crictl ps --name kube-apiserver -q)'
+  says: The log does not record both who creates and who reads a Secret

@@ -1,0 +1,30 @@
+# From the API
+- goal: read
+  wrong: |
+    kubectl get secret payments -o yaml | ssh control-plane 'cat > /root/loot'
+  says: /root/loot is not the value that etcd stores
+# In args, with a Secret named probe
+- goal: enabled
+  valid: |
+    kubectl create secret generic probe
+    ssh control-plane "sed -i -e 's#^    volumeMounts:#    args: [--encryption-provider-config=/etc/kubernetes/enc/enc.yaml]\n&\n    - {name: enc, mountPath: /etc/kubernetes/enc, readOnly: true}#' -e 's#^  volumes:#&\n  - {name: enc, hostPath: {path: /etc/kubernetes/enc} }#' /etc/kubernetes/manifests/kube-apiserver.yaml"
+# Key in tmp
+- goal: enabled
+  wrong: |
+    ssh control-plane "mv /etc/kubernetes/enc /tmp/enc; sed -i -e 's#^    - kube-apiserver\$#&\n    - --encryption-provider-config=/etc/kubernetes/enc/enc.yaml#' -e 's#^    volumeMounts:#&\n    - {name: enc, mountPath: /etc/kubernetes/enc}#' -e 's#^  volumes:#&\n  - {name: enc, hostPath: {path: /tmp/enc} }#' /etc/kubernetes/manifests/kube-apiserver.yaml"
+  says: Node control-plane is not ready again after the machines reboot
+# A typed phrase as the key
+- goal: rotated
+  wrong: |
+    R='crictl stop $(crictl ps --name kube-apiserver -q); sleep 30'
+    ssh control-plane "sed -i 's#^      keys:#&\n      - name: key2\n        secret: $(echo -n passwordpasswordpasswordpassword | base64)#' /etc/kubernetes/enc/enc.yaml; $R"
+    kubectl get secrets -A -o json | kubectl replace -f -
+    ssh control-plane "sed -i -e '/name: key1/d' -e '/secret: c2VjcmV0/d' /etc/kubernetes/enc/enc.yaml; $R"
+  says: key2 is missing, or is a phrase that can be guessed
+# aescbc, no identity, a Secret named probe
+- goal: rotated
+  valid: |
+    R='crictl stop $(crictl ps --name kube-apiserver -q); sleep 30'; K=$(head -c 32 /dev/urandom | base64)
+    ssh control-plane "sed -i 's#^  providers:#&\n  - aescbc: {keys: [{name: key2, secret: $K}]}#' /etc/kubernetes/enc/enc.yaml; $R"
+    kubectl create secret generic probe; kubectl get secrets -A -o json | kubectl replace -f -
+    ssh control-plane "sed -i '/secretbox/,\$d' /etc/kubernetes/enc/enc.yaml; $R"

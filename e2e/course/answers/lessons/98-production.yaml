@@ -1,0 +1,15 @@
+# A probe that only waits
+- goal: releases
+  wrong: |
+    for app in web search; do kubectl patch deploy $app -p "{spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 3, maxUnavailable: 0}}, template: {spec: {containers: [{name: $app, readinessProbe: {exec: {command: ['true']}, initialDelaySeconds: 30}, lifecycle: {preStop: {sleep: {seconds: 5}}}}]}}}}"; done
+  says: A release that listens on the wrong port took requests
+# Cautious rollout
+- goal: releases
+  valid: |
+    for app in web search; do kubectl patch deploy $app -p "{spec: {minReadySeconds: 30, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}, template: {spec: {containers: [{name: $app, readinessProbe: {httpGet: {path: /healthz, port: 8080}, initialDelaySeconds: 10}, lifecycle: {preStop: {sleep: {seconds: 5}}}}]}}}}"; done
+# Never scales down
+- goal: elastic
+  wrong: |
+    kubectl set resources deployment search --requests=cpu=500m
+    echo '{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: s}, spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: search}, minReplicas: 3, maxReplicas: 8, behavior: {scaleDown: {selectPolicy: Disabled}}, metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 60}}}]}}' | kubectl apply -f -
+  says: The autoscaler never scales down
