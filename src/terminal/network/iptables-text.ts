@@ -104,9 +104,7 @@ function ruleRow({ match, target, comment, remember }: Rule, numeric: boolean): 
     match.destinationLocal && "ADDRTYPE match dst-type LOCAL",
     match.sourceLocal && "ADDRTYPE match src-type LOCAL",
     state !== undefined && state !== "NEW" && states,
-    port === undefined
-      ? target.type === "dnat" && protocol
-      : `${protocol} ${portsText(port, match, numeric)}`,
+    port === undefined ? target.type === "dnat" && protocol : `${protocol} ${portsText(port, match, numeric)}`,
     rowEnds[target.type]?.(target),
   ]
   const name = target.type === "jump" ? target.chain : (rowNames[target.type] ?? target.type.toUpperCase())
