@@ -145,8 +145,17 @@ export const podsIn = (
   runtime = kubeletRuntime(disk),
 ): readonly (readonly [uid: string, pod: RuntimePod])[] => entriesBelow(disk, podKey("", runtime))
 
-export const imageIn = (disk: Disk, full: string, runtime = kubeletRuntime(disk)): StoredImage | undefined =>
-  disk.read(imageKey(full, runtime)) as StoredImage | undefined
+const repositoryOf = (full: string): string => full.replace(/(:[^:/@]*)?(@.*)?$/, "")
+
+/** A name with a digest also finds an image that was pulled from the same repository by its tag. */
+export function imageIn(disk: Disk, full: string, runtime = kubeletRuntime(disk)): StoredImage | undefined {
+  const stored = disk.read(imageKey(full, runtime)) as StoredImage | undefined
+  const [, digest] = full.split("@")
+  if (stored || digest === undefined) return stored
+  return imagesIn(disk, runtime).find(
+    ([name, image]) => image.digest === digest && repositoryOf(name) === repositoryOf(full),
+  )?.[1]
+}
 
 /** The process of a running container. */
 export const processIn = (disk: Disk, uid: string, id: string): ActorId | undefined =>

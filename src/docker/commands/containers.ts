@@ -4,10 +4,10 @@ import { print, printError } from "../../command-kit/effects.ts"
 import { isRunning, type LocalContainer } from "../../containers/daemon/records.ts"
 import { configOf } from "../../containers/images/content.ts"
 import type { NetworkRun } from "../../terminal/network/effects.ts"
-import { daemonError, Failure, flag, forEachArgument, type Call, type Command } from "../cli.ts"
+import { daemonError, Failure, flag, forEachArgument, type Call, type Command, type ToolName } from "../cli.ts"
 import { askDaemon, awaitExit } from "../daemon-client.ts"
 import { ellipsis, formatFlag, humanAge, listing } from "../format.ts"
-import { containerNamed, findContainer, shortId } from "../names.ts"
+import { containerNamed, findContainer, findImage, shortId } from "../names.ts"
 import { onLaptop, type Clock } from "../operations.ts"
 import { confirmed } from "./images.ts"
 import { attach, checkPortsFree } from "./run.ts"
@@ -41,12 +41,13 @@ function portsOf(container: LocalContainer): string {
   )
 }
 
-function passes(container: LocalContainer, filter: string): boolean {
+function* parseFilter(tool: ToolName, filter: string): NetworkRun<(container: LocalContainer) => boolean> {
   const [key, value = ""] = filter.split("=")
-  if (key === "name") return container.name.includes(value)
-  if (key === "status") return stateOf(container) === value
-  if (key === "ancestor") return container.imageName === value
-  throw new Failure(`the filter ${key} is not simulated: use name, status or ancestor`)
+  if (key === "name") return ({ name }) => name.includes(value)
+  if (key === "status") return (container) => stateOf(container) === value
+  if (key !== "ancestor") throw new Failure(`the filter ${key} is not simulated: use name, status or ancestor`)
+  const found = yield* findImage(tool, value)
+  return ({ imageId }) => imageId === found?.image.id
 }
 
 const headers = {
@@ -65,13 +66,15 @@ const ps: Command = {
   summary: "List containers",
   args: [0, 0],
   flags: [flag("all,a"), flag("quiet,q"), flag("no-trunc"), flag("filter,f", "array"), formatFlag],
-  *run({ flags }) {
+  *run({ flags, tool }) {
     const clock = yield* onLaptop("clock")
     const filters = flags.list("filter")
+    const tests: ((container: LocalContainer) => boolean)[] = []
+    for (const filter of filters) tests.push(yield* parseFilter(tool, filter))
     const all = flags.bool("all") || filters.some((filter) => filter.startsWith("status="))
     const isWhole = flags.bool("no-trunc")
     const rows = (yield* onLaptop("containers"))
-      .filter((each) => (all || isRunning(each)) && filters.every((filter) => passes(each, filter)))
+      .filter((each) => (all || isRunning(each)) && tests.every((passes) => passes(each)))
       .map((each) => ({
         ID: isWhole ? each.id : shortId(each.id),
         Image: each.imageName,

@@ -4,7 +4,7 @@ import { requestLocally, type LocalRequest } from "../../net/local.ts"
 import type { Body, Context } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import type { FailedHook, HookWait } from "../pod-workers/state.ts"
-import { customHeaders, portOf, urlOf } from "../prober/target.ts"
+import { customHeaders, portOf, requestPathOf, urlOf } from "../prober/target.ts"
 import { portBinding, type Outcome } from "../../containers/programs/contract.ts"
 import { sendToRuntime } from "../kuberuntime/runtime-client.ts"
 import { podIn, processIn } from "../../containers/runtime/records.ts"
@@ -93,7 +93,7 @@ function startHook(
   } else
     requestLocally(context, {
       type: "container/get",
-      path: httpGet?.path || "/",
+      path: requestPathOf(httpGet?.path),
       agent: "kube-lifecycle/1.36",
       client: config.address,
       ...customHeaders(httpGet),

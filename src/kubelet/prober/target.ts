@@ -33,6 +33,9 @@ export function urlOf(scheme: string, host: string, port: number, path: string):
   return `${scheme.toLowerCase()}://${address}:${port}${rest}`
 }
 
+/** The path that is sent for an `httpGet`, whose leading slash is optional. */
+export const requestPathOf = (path = ""): string => (path.startsWith("/") ? path : `/${path}`)
+
 type CustomHeaders = Partial<Pick<WebRequest, "agent" | "host" | "headers">>
 
 /** The request fields that the `httpHeaders` of a probe or lifecycle hook set. */
@@ -59,7 +62,7 @@ export function targetOf(
     type: "get",
     port,
     address: httpGet.host ?? podAddress,
-    path: path === "" ? "/" : path,
+    path: requestPathOf(path),
     headers: customHeaders(httpGet),
     url: urlOf(httpGet.scheme ?? "http", httpGet.host ?? podAddress, port, path),
   }
