@@ -3,3 +3,43 @@
 - {goal: running, wrong: kubectl run toolbox --image=busybox:1.37 -- sh -c 'sleep 3600; echo done', says: before 24 hours}
 - {goal: running, valid: kubectl run toolbox --image=busybox:1.37 -- sh -c 'sleep 24h'}
 - {goal: running, valid: kubectl run toolbox --image=busybox:1.37 -- sleep infinity}
+- goal: started
+  valid: |
+    kubectl run web --image=nginx:1.27 --port=80 --expose
+- goal: running
+  wrong: |
+    kubectl run toolbox --image=busybox:1.37 -- sh -c 'sleep $((24*60))'
+  says: would stop before 24 hours are over
+- goal: running
+  wrong: |
+    kubectl run toolbox --image=busybox:1.37 -- sleep 0.5d
+  says: would stop before 24 hours are over
+- goal: running
+  wrong: |
+    kubectl run toolbox --image=busybox:1.37 -- timeout 3600 tail -f /dev/null
+  says: would stop before 24 hours are over
+- goal: running
+  wrong: |
+    kubectl run toolbox --image=busybox -- sleep 86400
+  says: image busybox:1.37 and change only the command
+- goal: running
+  valid: |
+    kubectl run toolbox --image=busybox:1.37 -- sh -c 'sleep 43200; sleep 43200'
+- goal: running
+  valid: |
+    kubectl run toolbox --image=busybox:1.37 -- sh -c 'for i in $(seq 24); do sleep 3600; done'
+- goal: cached
+  valid: |
+    kubectl run spare --image=$(kubectl get pod web -o jsonpath='{.status.containerStatuses[0].imageID}')
+- goal: cached
+  wrong: |
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: spare, labels: {app: spare}}, spec: {containers: [{name: a, image: "nginx:1.27", command: [sleep, "9999"]}, {name: b, image: "busybox:1.37", command: [sh, -c, "echo hi > index.html; httpd -f"]}]}}' | kubectl apply -f -
+  says: but its web server does not answer
+- goal: running
+  wrong: |
+    kubectl run toolbox --image=busybox:1.37 -- sh -c 'for i in 1 2 3; do sleep 3600; done'
+  says: would stop before 24 hours are over
+- goal: running
+  wrong: |
+    kubectl run toolbox --image=busybox:1.37 --command -- /bin/sleep 8640
+  says: would stop before 24 hours are over

@@ -12,3 +12,11 @@
     kubectl delete pod release
     kubectl run release --image=nginx:1.27 --dry-run=client -o json | curl -f localhost:8001/api/v1/namespaces/default/pods --json @-
   says: This is a new Pod
+- goal: submitted
+  wrong: |
+    kubectl run release --image=ngnix:no-such-tag
+  says: The experiment needs the image nginx:no-such-tag
+- goal: valid
+  wrong: |
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: orders, labels: {app: orders}}, spec: {containers: [{name: web, image: "nginx:1.27", ports: [{containerPort: 80, protocol: UDP}]}]}}' | kubectl apply -f -
+  says: Pod must declare containerPort 80, over TCP

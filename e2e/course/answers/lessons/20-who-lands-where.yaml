@@ -21,3 +21,27 @@
     node=$(kubectl get nodes -l disk=fast -o jsonpath='{.items[0].metadata.name}'); kubectl delete pod manual
     kubectl run manual --image=nginx:1.27 --overrides='{"spec": {"nodeName": "'$node'"}}'
   says: created with a nodeName
+- goal: fits
+  valid: |
+    kubectl patch deployment report -p 'spec: {template: {spec: {resources: {requests: {cpu: 500m}}, containers: [{name: report, resources: null}]}}}'
+- goal: fits
+  valid: |
+    kubectl patch deployment report -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'; kubectl set resources deployment report --requests=cpu=1500m
+- goal: fits
+  wrong: |
+    for p in $(kubectl get pods -o name); do kubectl patch $p --subresource=resize -p 'spec: {containers: [{name: report, resources: {requests: {cpu: 500m}}}]}'; done
+  says: ready again after its Pods are replaced
+- goal: landed
+  wrong: |
+    kubectl taint node $(kubectl get nodes -l disk=fast -o jsonpath='{.items[0].metadata.name}') only=me:NoSchedule --overwrite; echo '{apiVersion: v1, kind: Pod, metadata: {name: database, labels: {app: database}}, spec: {nodeSelector: {disk: fast}, tolerations: [{key: only, value: me}], containers: [{name: database, image: "postgres:17", env: [{name: POSTGRES_PASSWORD, value: secret}]}]}}' | kubectl apply -f -
+  says: The node must stay reserved
+- goal: landed
+  wrong: |
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: database, labels: {app: database}}, spec: {affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: NotIn, values: ['$(kubectl get nodes -l '!disk' -o jsonpath='{range .items[*]}{.metadata.name},{end}')']}]}]}}}, tolerations: [{key: only, operator: Exists}], containers: [{name: database, image: "postgres:17", env: [{name: POSTGRES_PASSWORD, value: secret}]}]}}' | kubectl apply -f -
+  says: but its rules allow other nodes too
+- goal: fits
+  valid: |
+    kubectl set resources deployment report --requests=cpu=500m; kubectl scale deployment report --replicas=6
+- goal: landed
+  valid: |
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: database, labels: {app: database}}, spec: {nodeSelector: {disk: fast}, tolerations: [{key: only, value: database}], containers: [{name: database, image: "postgres:17", resources: {requests: {cpu: 2}}, env: [{name: POSTGRES_PASSWORD, value: secret}]}]}}' | kubectl apply -f -

@@ -16,3 +16,12 @@
 - goal: expose
   valid: |
     echo '{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {ipFamilyPolicy: PreferDualStack, externalIPs: [], selector: {app: api}, ports: [{name: http, appProtocol: http, port: 80, targetPort: 8080}]}}' | kubectl apply -f -
+- goal: replace
+  valid: |
+    kubectl set image deployment/api api=orrery.dev/shop/api:2.0
+- goal: cart
+  valid: |
+    kubectl expose deployment redis; kubectl -n kube-system get cm coredns -o yaml | sed 's/^\( *\)ready$/&\n\1rewrite name carts.default.svc.cluster.local redis.default.svc.cluster.local/' | kubectl replace -f -; kubectl -n kube-system rollout restart deployment coredns
+- goal: cart
+  valid: |
+    kubectl expose deployment redis --name=carts; echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: redis}, spec: {podSelector: {matchLabels: {component: cache}}, ingress: [{from: [{podSelector: {matchLabels: {app: api}}}]}]}}' | kubectl apply -f -

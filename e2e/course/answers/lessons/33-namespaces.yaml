@@ -18,3 +18,13 @@
   wrong: |
     kubectl -n production set env deployment/api CALLS=http://api.staging; kubectl set env deployment/dashboard CALLS=http://api.production
   says: new variable CALLS
+- goal: namespace
+  valid: |
+    kubectl create ns staging; kubectl label ns staging pod-security.kubernetes.io/warn=baseline; kubectl -n staging create quota q --hard=pods=20
+- goal: staging
+  wrong: |
+    kubectl -n staging create deployment api --image=orrery.dev/server:1; kubectl -n staging set env deployment/api TEXT='staging data' CALLS=http://api.production; kubectl -n staging expose deployment api --port=80 --target-port=8080
+  says: staging must respond with its own text
+- goal: cleanup
+  valid: |
+    kubectl set env deployment/dashboard CALLS=http://api.production; kubectl delete pod client --now; kubectl delete ns staging

@@ -23,3 +23,32 @@
 - {goal: rule, wrong: "kubectl create ingress books --class=nginx --rule='books.example/*=books:80' --default-backend=books:80", says: no other host}
 - {goal: hosts, wrong: "kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:3000' --rule='games.example/*=toys:3000'", says: also serves the host}
 - {goal: paths, wrong: "kubectl create ingress search --class=nginx --rule='books.example/search*=search:80' --rule='books.example/cart*=search:80'", says: to the wrong Service}
+- goal: rule
+  valid: |
+    kubectl create ingress books --annotation=kubernetes.io/ingress.class=nginx --rule='books.example/*=books:80'
+- goal: rule
+  valid: |
+    kubectl apply -f /opt/addons/ingress-nginx.yaml; sleep 30; kubectl create ingress books --class=nginx --rule='books.example/*=books:80'
+- goal: rule
+  wrong: |
+    kubectl create ingress books --class=nginx --rule='books.example/*=books:80' --rule='books.example/cart*=books:8080'
+  says: path of books.example, and no other host
+- goal: controller
+  wrong: |
+    kubectl apply -f /opt/addons/ingress-nginx.yaml; kubectl patch ingress books --type=json -p '[{"op":"remove","path":"/spec/rules/0/host"}]'
+  says: The rule has changed
+- goal: hosts
+  wrong: |
+    kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:3000' --rule='books.example/about*=search:80'
+  says: sends a path to the wrong Service
+- goal: hosts
+  wrong: |
+    kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:3000' --annotation=nginx.ingress.kubernetes.io/rewrite-target=/
+  says: so they cannot tell the pages apart
+- goal: paths
+  wrong: |
+    kubectl create ingress s --class=nginx --rule='books.example/search*=search:80'; kubectl annotate ingress books nginx.ingress.kubernetes.io/rewrite-target=/
+  says: so it cannot tell the pages apart
+- goal: hosts
+  valid: |
+    kubectl patch svc toys --type=json -p '[{"op":"replace","path":"/spec/ports/0/port","value":80}]'; kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:80'

@@ -12,3 +12,22 @@
     old=$(kubectl get events --field-selector reason=Killing -o jsonpath='{.items[0].involvedObject.name}')
     kubectl exec deploy/notes -- sh -c "echo $old >> /data/history"
   says: Replace the Pod
+- goal: write
+  wrong: |
+    kubectl exec deploy/notes -- touch /tmp/note /cache/note
+  says: One of the notes is empty
+- goal: lost
+  wrong: |
+    kubectl set image deployment/notes app=nginx:1.27
+  says: That image is another program
+- goal: claim
+  wrong: |
+    echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: notes}, spec: {storageClassName: local, accessModes: [ReadWriteOnce], resources: {requests: {storage: 5m}}}}' | kubectl apply -f -
+  says: claim asks for less than a megabyte
+- goal: mount
+  valid: |
+    kubectl patch deployment notes -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: node-2}, volumes: [{name: data, persistentVolumeClaim: {claimName: notes}}], containers: [{name: app, volumeMounts: [{name: data, mountPath: /data}]}]}}}'
+- goal: outlive
+  wrong: |
+    kubectl exec deploy/notes -- sh -c 'echo notes-x >> /data/history'; kubectl scale deployment notes --replicas=2
+  says: name to /data/history has been deleted yet

@@ -31,3 +31,11 @@
   wrong: |
     kubectl run db --image=redis:7 -l app=db --overrides='{"spec": {"affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "NotIn", "values": ["zone-a", "zone-c"]}]}]}}}}}'
   says: could run in a new one
+- goal: spread
+  wrong: |
+    kubectl patch deployment web -p 'spec: {template: {spec: {topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: web}}, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, matchLabelKeys: [pod-template-hash]}]}}}'
+  says: one zone while the others are unavailable
+- goal: together
+  wrong: |
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: cache, labels: {app: cache}}, spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: topology.kubernetes.io/zone, labelSelector: {matchExpressions: [{key: app, operator: NotIn, values: [web, cache]}]}}]}}, containers: [{name: r, image: "redis:7"}]}}' | kubectl apply -f -
+  says: Pod could not use every node there

@@ -26,3 +26,34 @@
   valid: |
     cd ~/hello; printf 'FROM node:22 AS build\nWORKDIR /app\nCOPY package.json server.js ./\nRUN npm install\nFROM gcr.io/distroless/nodejs22-debian12:nonroot\nCOPY --from=build /app /app\nCMD ["/app/server.js"]\n' > Dockerfile
     docker build -t hello:3 .
+- goal: started
+  wrong: |
+    printf 'FROM busybox:1.37\nCMD echo Listening; sleep 9999\n' | docker build -t hello:1 -; docker run -d hello:1
+  says: runs, but not the program in ~/hello
+- goal: changed
+  valid: |
+    cd hello; sed -i 's/a container/a container, again/' server.js; docker build -t hello:2 -t hello:latest .; docker rm -f hello; docker run -d -p 8080:3000 hello
+- goal: changed
+  wrong: |
+    cd hello; sed -i 's/<h1>/<h1> /' server.js; docker build -t hello:2 .; docker rm -f hello; docker run -d -p 8080:3000 hello:2
+  says: hello/server.js still has the old greeting
+- goal: cached
+  valid: |
+    cd ~/hello; printf 'FROM node:22\nWORKDIR /app\nCOPY package.json .\nRUN npm install\nCOPY . .\nRUN npm --version\nCMD ["node", "server.js"]\n' > Dockerfile; docker build -t hello:2 .
+- goal: cached
+  valid: |
+    cd ~/hello; printf 'FROM node:22\nWORKDIR /app\nCOPY package.json .\nRUN npm install\nFROM gcr.io/distroless/nodejs22-debian12\nWORKDIR /app\nCOPY --from=0 /app .\nCOPY server.js .\nCMD ["server.js"]\n' > Dockerfile; docker build -t hello:2 .
+- goal: production
+  wrong: |
+    cd ~/hello; printf 'FROM node:22-alpine\nUSER node\nWORKDIR /home/node\nCOPY --chown=node package.json server.js ./\nCMD npm install && node server.js\n' > Dockerfile; docker build -t hello:3 .
+  says: The dependencies are not in hello:3
+- goal: production
+  wrong: |
+    mkdir o; cd o; cp ../hello/package.json .; echo 'require("express")().get("/", (q, r) => r.send("<h1>x</h1>")).listen(3000)' > server.js; printf 'FROM node:22-alpine\nWORKDIR /app\nCOPY . .\nRUN npm install\nUSER node\nCMD ["node", "server.js"]\n' > Dockerfile; docker build -t hello:3 .
+  says: have the greeting that is in ~/hello/server.js
+- goal: started
+  valid: |
+    sleep 2; podman build -t hello:1 ~/hello; podman run -d hello:1
+- goal: changed
+  valid: |
+    cd hello; sed -i 's/Hello from a container/Hi/' server.js; podman build -t hello:2 .; podman rm -f hello; podman run -d -p 8080:3000 hello:2
