@@ -29,7 +29,7 @@ import {
   attemptRegistration,
 } from "./node-status/registration.ts"
 import { syncMirrors } from "./static-pods/mirror-pods.ts"
-import { findRuntime, isVersion, newRuntimeLink } from "./kuberuntime/runtime-client.ts"
+import { findRuntime, isVersion, newRuntimeLink, onRuntimeRecovered } from "./kuberuntime/runtime-client.ts"
 import { isReviewTag } from "./server/access.ts"
 import { onServingResponse, pollServingCertificate, servingTag } from "./server/certificate.ts"
 import { healthzBinding, serveHealthz } from "./server/healthz.ts"
@@ -158,6 +158,8 @@ function onTimer(state: KubeletState, context: Context, body: Body): void {
 /** Starts the kubelet's loops once the runtime has responded. */
 function begin(state: KubeletState, context: Context): void {
   context.cancel("kubelet/begin")
+  // The runtime may have restarted together with the kubelet.
+  onRuntimeRecovered(state, context)
   startInformer(context, state.net, state.client, state.nodes)
   startInformer(context, state.net, state.client, state.services)
   startEvictionManager(state, context)
