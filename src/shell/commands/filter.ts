@@ -33,6 +33,8 @@ export interface FilterSetup {
   readonly bytewise?: boolean
   /** Its whole output for an endless device, if that is too large to be produced. */
   readonly ofDevice?: string
+  /** It succeeds if it does for one file, even if another cannot be read. */
+  readonly succeedsOnAny?: boolean
   /** The exit code if a file cannot be read. */
   readonly unreadableCode?: number
 }
@@ -145,7 +147,8 @@ export const commandOfFilter =
     const results = parts.map((part) => filtered(own, part))
     const names = files.filter((_, i) => texts[i] !== undefined)
     const outputs = results.map(({ output }, i) => (separate ? each(output, names[i] ?? "", i) : output))
-    const code = errors === "" ? Math.min(...results.map((part) => part.code)) : unreadableCode
+    const best = Math.min(...results.map((part) => part.code))
+    const code = errors === "" || (setup.succeedsOnAny && best === 0) ? best : unreadableCode
     const filterErrors = results.map((part) => part.errors ?? "").join("")
     return {
       type: "done",

@@ -138,7 +138,7 @@ export const grep: FilterCommand = (args, { dialect }) => {
           .join("")
   }
   const paths = files.length === 0 && (has("r") || has("R")) ? currentDirectory : files
-  return { filter: own, files: paths, unreadableCode: 2, each, always: has("H") || has("l") }
+  return { filter: own, files: paths, unreadableCode: 2, succeedsOnAny: has("q"), each, always: has("H") || has("l") }
 }
 
 /** `grep` as a command on files. With -r, directories expand to the files below them. */
