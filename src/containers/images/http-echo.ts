@@ -16,7 +16,7 @@ export const httpEcho: Image = {
     const text = /(?:^|\n)--?text[=\n]([^\n]*)/.exec(words)?.[1] ?? "hello-world"
     const [, host = "", port = "5678"] = /(?:^|\n)--?listen[=\n]([^\n]*):(\d+)/.exec(words) ?? []
     const greeting = `${stamps.error} [INFO] server is listening on ${host}:${port}\n`
-    const server = { otherwise: `${text}\n`, greeting, termCode: 0, takenCode: 1 }
+    const server = { otherwise: `${text}\n`, greeting, access: "http-echo", termCode: 0, takenCode: 1 } as const
     const isLoopbackOnly = /^(127\.|localhost$)/.test(host)
     return {
       type: "run",

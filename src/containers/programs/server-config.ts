@@ -36,7 +36,7 @@ export interface ServerConfig extends ProcessConfig {
     readonly greeting?: string
     readonly farewell?: string
     /** The access log format. Without it, requests are not logged. */
-    readonly access?: "combined" | "common" | "bootcamp" | "path"
+    readonly access?: "combined" | "common" | "bootcamp" | "path" | "http-echo"
     /**
      * The log message (`taken`) and exit code (`takenCode`) for when another process in the Pod already has the
      * server's port.

@@ -1,4 +1,5 @@
 import type { Micros } from "../../base/time.ts"
+import { sourcePortOf } from "../../net/host-network.ts"
 import type { Body, Context, Impaired, Program } from "../../sim/types.ts"
 import { stamps } from "../logs.ts"
 import {
@@ -18,7 +19,7 @@ import {
 import { onProcessEvent, onExec } from "./exec.ts"
 import { noContainerProcesses, type ContainerProcesses } from "./process-table.ts"
 import type { ServerConfig } from "./server-config.ts"
-import { clientOf, http, loopback } from "./servers/handler.ts"
+import { clientOf, http, loopback, portOf } from "./servers/handler.ts"
 import { handlerOf } from "./servers/index.ts"
 import { acceptsHtml } from "./servers/sample-page.ts"
 import { newHandlerState, ServerProcess, type HandlerState } from "./servers/process.ts"
@@ -147,6 +148,8 @@ function onRequest(state: ServerState, context: Context, request: ProcessRequest
     )
   else if (config.server.access === "path")
     writeOutput(context, config, `${stamps.error} Serving request: ${request.path.replace(/[?#].*$/, "")}\n`)
+  else if (config.server.access === "http-echo")
+    writeOutput(context, config, httpEchoLine(request, config.address, status, body.length))
   else if (config.server.access)
     writeOutput(
       context,
@@ -188,6 +191,19 @@ function listing(config: ServerConfig, context: Context, directory: string): str
 }
 
 /** An access log line in the real servers' format. */
+/** The time that it reports for a request is fixed. */
+function httpEchoLine(
+  request: Extract<ProcessRequest, { type: "container/get" }>,
+  address: string,
+  status: number,
+  bytes: number,
+): string {
+  const { host = address, method = "GET", path, agent, passage } = request
+  const port = "binding" in request && portOf(request) !== 80 ? `:${portOf(request)}` : ""
+  const client = `${clientOf(request, address)}:${sourcePortOf(passage?.flow ?? 0)}`
+  return `${stamps.error} ${host}${port} ${client} "${method} ${path} HTTP/1.1" ${status} ${bytes} "${agent}" 20µs\n`
+}
+
 function accessLine(
   format: "combined" | "common",
   { path, agent, client }: Extract<ProcessRequest, { type: "container/get" }>,

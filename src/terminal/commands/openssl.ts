@@ -21,7 +21,7 @@ import { codesOf, fromPem, toPem } from "../../api/x509/der.ts"
 import { fileBytesOf, fileTextOf } from "../../base/binary-text.ts"
 import { formatTime, instant, type Instant } from "../../base/instant.ts"
 import { own } from "../../shell/variables.ts"
-import { done } from "../../shell/commands/contract.ts"
+import { done, type CommandExit } from "../../shell/commands/contract.ts"
 import type { TerminalCommandContext, TerminalCommand } from "../machine.ts"
 
 /** Options by name, without the dash. A switch has the value "". */
@@ -45,7 +45,7 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
     run: req,
   },
   x509: {
-    valued: ["in", "out", "days", "CA", "CAkey", "signkey", "extfile", "extensions"],
+    valued: ["in", "out", "days", "CA", "CAkey", "signkey", "extfile", "extensions", "checkend"],
     switches: ["req", "CAcreateserial", "sha256", "noout", ...displays],
     run: x509,
   },
@@ -75,6 +75,7 @@ export const openssl: TerminalCommand = ([name = "", ...args], here) => {
       else if (++i < args.length) options.set(option, args[i] ?? "")
       else throw new OpensslError(`${name}: Option ${word} needs a value`)
     }
+    if (options.has("checkend")) return checkEnd(options, here)
     return done(0, subcommand.run(options, here, operand))
   } catch (error) {
     if (error instanceof OpensslError) return done(1, "", `${error.message}\n`)
@@ -251,6 +252,16 @@ function x509(options: Options, ctx: TerminalCommandContext): string {
   const certificate = load(ctx, options.get("in"), "certificate", withPem(decodeCertificate))
   const shown = [...options.keys()].map((option) => display(certificate, option)).join("")
   return emit(options, ctx, shown + (options.has("noout") ? "" : certificate.pem))
+}
+
+/** `x509 -checkend SECONDS`, which fails if the certificate expires within that time. It prints no certificate. */
+function checkEnd(options: Options, ctx: TerminalCommandContext): CommandExit {
+  const seconds = options.get("checkend") ?? ""
+  if (!/^\d+$/.test(seconds)) throw new OpensslError(`x509: Can't parse "${seconds}" as a number`)
+  const certificate = load(ctx, options.get("in"), "certificate", decodeCertificate)
+  const shown = [...options.keys()].map((option) => display(certificate, option)).join("")
+  const expires = certificate.notAfter < ctx.now + Number(seconds) * 1_000_000
+  return done(expires ? 1 : 0, `${shown}Certificate will ${expires ? "" : "not "}expire\n`)
 }
 
 /** Converts a public key, or derives one from a private key. */
