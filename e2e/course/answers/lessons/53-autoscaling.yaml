@@ -17,3 +17,19 @@
   wrong: |
     kubectl set resources deployment web --requests=cpu=100m,memory=6Gi --limits=cpu=1
   says: more than 4Gi
+- goal: create
+  wrong: |
+    echo '{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web}, spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 2, metrics: [{type: ContainerResource, containerResource: {name: cpu, container: web, target: {type: Utilization, averageUtilization: 50}}}]}}' | kubectl apply -f -
+  says: The HPA must scale web between 1 and 2 replicas
+- goal: absorb
+  wrong: |
+    kubectl patch hpa web -p 'spec: {maxReplicas: 10000}'
+  says: The maximum also caps what a flood of requests can cost
+- goal: shrink
+  wrong: |
+    kubectl patch hpa web -p 'spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 30}, scaleUp: {stabilizationWindowSeconds: 120}}}'
+  says: The HPA is back at one replica
+- goal: shrink
+  wrong: |
+    kubectl patch hpa web -p 'spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 60, policies: [{type: Pods, value: 1, periodSeconds: 1800}]}}}'; kubectl scale deployment web --replicas=1
+  says: The window is short

@@ -6,3 +6,22 @@
   wrong: |
     kubectl run payments --image=nginx:1.27 --override-type=strategic --overrides='{"spec": {"containers": [{"name": "payments", "resources": {"limits": {"cpu": "2", "memory": "64Mi"}}}]}}'
   says: about 100m
+- goal: fast
+  valid: |
+    kubectl rollout undo deployment api; kubectl create configmap api --from-literal=CPU_MS=40; kubectl set env deployment/api --from=configmap/api
+- goal: fast
+  wrong: |
+    kubectl set resources deployment/api --limits=cpu=300m
+  says: With this limit
+- goal: guaranteed
+  wrong: |
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: payments}, spec: {containers: [{name: a, image: "nginx:1.27", resources: {limits: {cpu: 50m, memory: 32Mi}}}]}}' | kubectl apply -f -
+  says: "payments must run nginx:1.27"
+- goal: survives
+  wrong: |
+    kubectl set resources deployment/report --limits=memory=256Mi,cpu=1m
+  says: This CPU limit would throttle report almost to a standstill
+- goal: guaranteed
+  wrong: |
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: payments}, spec: {containers: [{name: a, image: "nginx:1.27", resources: {limits: {cpu: 100m, memory: 64Mi}}}, {name: b, image: "busybox:1.37", command: [sleep, "9999"], resources: {limits: {cpu: "2", memory: 500Mi}}}]}}' | kubectl apply -f -
+  says: Another container makes payments reserve far more than it needs

@@ -2,3 +2,32 @@
   wrong: |
     kubectl get cronjob invoices -o yaml | sed 's/send?/&key=$JOB_COMPLETION_INDEX\&/; s/sleep 10/sleep 2/' | kubectl replace -f -
   says: archiving the invoice
+- goal: started
+  wrong: |
+    kubectl create job trial --from=cronjob/invoices --dry-run=client -o yaml | grep -v completionMode | kubectl create -f -
+  says: No Job was created from the template of the CronJob invoices
+- goal: faster
+  valid: |
+    kubectl patch cronjob invoices -p 'spec: {jobTemplate: {spec: {parallelism: 2, ttlSecondsAfterFinished: 0}}}'
+- goal: faster
+  wrong: |
+    kubectl patch cronjob invoices -p 'spec: {jobTemplate: {spec: {parallelism: 3, backoffLimit: 0}}}'
+  says: A Job that loses its three Pods would now fail
+- goal: idempotent
+  valid: |
+    kubectl get cronjob invoices -o yaml | sed 's/send?/&key=$(date +%F)-$JOB_COMPLETION_INDEX\&/' | kubectl replace --force -f -
+- goal: idempotent
+  wrong: |
+    kubectl get cronjob invoices -o yaml | sed 's/send?/&key=$(date +%H)-$JOB_COMPLETION_INDEX\&/' | kubectl replace -f -
+  says: With the time in the key
+- goal: bounded
+  wrong: |
+    kubectl patch cronjob report -p 'spec: {concurrencyPolicy: Forbid, jobTemplate: {spec: {activeDeadlineSeconds: 187}}}'
+  says: With the mailer down
+- goal: bounded
+  valid: |
+    kubectl patch cronjob report -p 'spec: {concurrencyPolicy: Forbid, successfulJobsHistoryLimit: 0, jobTemplate: {spec: {activeDeadlineSeconds: 180, ttlSecondsAfterFinished: 0}}}'
+- goal: idempotent
+  wrong: |
+    kubectl get cronjob invoices -o yaml | sed 's/send?/&key=$JOB_COMPLETION_INDEX\&/; s/set -e/true/' | kubectl replace -f -
+  says: With the mailer down

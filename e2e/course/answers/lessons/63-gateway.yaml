@@ -11,3 +11,42 @@
     kubectl -n shop patch httproute shop --type=json -p '[{"op": "add", "path": "/spec/rules/-", "value": {"matches": [{"path": {"value": "/checkout"}}], "backendRefs": [{"name": "checkout", "namespace": "payments", "port": 80}]}}]'
     echo '{apiVersion: gateway.networking.k8s.io/v1, kind: ReferenceGrant, metadata: {name: a}, spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}], to: [{group: "", kind: Service}]}}' | kubectl -n payments apply -f -
   says: allows more than this needs
+- goal: installed
+  wrong: |
+    kubectl apply -f /opt/addons/gateway.yaml; kubectl -n gateway-system delete deployment gateway-controller; sleep 2
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: GatewayClass, metadata: {name: orrery}, spec: {controllerName: example.com/none}}' | kubectl apply -f -
+    kubectl patch gatewayclass orrery --subresource=status --type=merge -p 'status: {conditions: [{type: Accepted, status: "True", reason: Accepted, message: a, lastTransitionTime: "2026-01-01T00:00:00Z"}]}'
+  says: The controller is starting
+- goal: programmed
+  wrong: |
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: public}, spec: {gatewayClassName: orrery, listeners: [{name: http, protocol: HTTP, port: 80, allowedRoutes: {namespaces: {from: Selector, selector: {}}}}]}}' | kubectl -n infra apply -f -
+  says: The Gateway needs just one listener
+- goal: route
+  wrong: |
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{backendRefs: [{name: shop-v1, namespace: infra, port: 80}]}]}}' | kubectl -n shop apply -f -
+  says: The route must send every request to port 80 of the Service
+- goal: route
+  wrong: |
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{backendRefs: [{name: shop-v1, port: 80, weight: 0}]}]}}' | kubectl -n shop apply -f -
+  says: The route must send every request to port 80 of the Service
+- goal: split
+  wrong: |
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{matches: [{method: GET}], backendRefs: [{name: shop-v1, port: 80, weight: 9}, {name: shop-v2, port: 80}]}]}}' | kubectl -n shop apply -f -
+  says: A POST request does not reach the shop
+- goal: split
+  valid: |
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{matches: [{queryParams: [{name: canary, value: "1"}]}], backendRefs: [{name: shop-v2, port: 80}]}, {backendRefs: [{name: shop-v2, port: 80, weight: 100}, {name: shop-v1, port: 80, weight: 900}]}]}}' | kubectl -n shop apply -f -
+- goal: granted
+  wrong: |
+    echo '{apiVersion: gateway.networking.k8s.io/v1beta1, kind: ReferenceGrant, metadata: {name: a}, spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}], to: [{group: "", kind: Service, name: checkout}]}}' | kubectl -n payments apply -f -
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: checkout}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{matches: [{method: GET, path: {value: /checkout}}], backendRefs: [{name: checkout, namespace: payments, port: 80}]}]}}' | kubectl -n shop apply -f -
+  says: A POST request for /checkout does not reach the Service checkout
+- goal: split
+  wrong: |
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{matches: [{headers: [{name: Accept, type: RegularExpression, value: ".*html.*"}]}], backendRefs: [{name: shop-v1, port: 80}]}, {backendRefs: [{name: shop-v2, port: 80, weight: 1}, {name: shop-v1, port: 80, weight: 9}]}]}}' | kubectl -n shop apply -f -
+  says: Some of the shop's requests are not split 9 to 1 between
+- goal: granted
+  wrong: |
+    echo '{apiVersion: gateway.networking.k8s.io/v1beta1, kind: ReferenceGrant, metadata: {name: a}, spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}], to: [{group: "", kind: Service, name: checkout}]}}' | kubectl -n payments apply -f -
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: checkout}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{matches: [{path: {value: /checkout}}, {path: {value: /admin}}], backendRefs: [{name: checkout, namespace: payments, port: 80}]}]}}' | kubectl -n shop apply -f -
+  says: Other paths reach the Service checkout too

@@ -12,3 +12,32 @@
   valid: |
     kubectl -n kube-system get cm coredns -o yaml | sed 's/^ *errors$/&\n    \tlog/' | kubectl replace -f -
     kubectl -n kube-system rollout restart deploy/coredns
+- goal: logged
+  wrong: |
+    kubectl -n kube-system get cm coredns -o yaml | sed 's/^\( *\)errors$/&\n\1log cluster.local/' | kubectl replace -f -
+    kubectl -n kube-system rollout restart deploy/coredns
+  says: CoreDNS logs only that zone
+- goal: direct
+  valid: |
+    kubectl get deployment orders -o json | jq '.spec.template.spec.dnsConfig = {options: [{name: "ndots", value: "1"}]}' | kubectl replace --force -f -
+- goal: direct
+  valid: |
+    kubectl get deployment orders -o yaml | sed 's/"$PAYMENT_URL"/"$PAYMENT_URL."/' | kubectl replace -f -
+- goal: direct
+  wrong: |
+    kubectl patch deployment/orders -p 'spec: {template: {spec: {dnsPolicy: None, dnsConfig: {nameservers: [10.96.0.10], searches: [default.svc.cluster.local]}}}}'
+  says: "orders can no longer reach http://stock or http://stock.default"
+- goal: alias
+  valid: |
+    kubectl -n kube-system get cm coredns -o yaml | sed 's/^\( *\)errors$/&\n\1template IN ANY warehouse.corp.example {\n\1  answer "warehouse.corp.example. 30 IN CNAME stock.default.svc.cluster.local."\n\1}/' | kubectl replace -f -
+    kubectl -n kube-system rollout restart deploy/coredns
+- goal: alias
+  wrong: |
+    kubectl -n kube-system get cm coredns -o yaml | sed 's/^\( *\)errors$/&\n\1rewrite name regex .*warehouse.corp.example.* stock.default.svc.cluster.local answer auto/' | kubectl replace -f -
+    kubectl -n kube-system rollout restart deploy/coredns
+  says: Other names lead to stock as well
+- goal: direct
+  wrong: |
+    kubectl set env deployment/orders PAYMENT_URL=http://stock
+    kubectl patch deployment/orders -p 'spec: {template: {spec: {containers: [{name: orders, command: [sh, -c, "while true; do nslookup www.example.com.; echo Paid; sleep 10; done"]}]}}}'
+  says: orders must keep calling the payment provider at www.example.com

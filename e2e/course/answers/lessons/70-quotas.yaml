@@ -7,3 +7,21 @@
     echo '{apiVersion: v1, kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, default: {cpu: 50m}}]}}' | kubectl -n shop apply -f -
     kubectl -n shop run tool --image=nginx:1.27
   says: New web Pods would be refused
+- goal: cap
+  wrong: |
+    kubectl -n shop create quota team --hard=requests.cpu=1,pods=10 --scopes=NotTerminating
+  says: Some Pods would not count against the quota
+- goal: cap
+  wrong: |
+    kubectl -n shop create quota team --hard=requests.cpu=1,pods=3
+  says: The quota must also allow ten Pods
+- goal: defaults
+  wrong: |
+    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: a, namespace: shop}, spec: {limits: [{type: Container, defaultRequest: {cpu: 50m}, default: {cpu: 500m}}]}}' | kubectl apply -f -
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: tool, namespace: shop}, spec: {containers: [{name: tool, image: "nginx:1.27", resources: {requests: {cpu: 50m}}}]}}' | kubectl apply -f -
+  says: The Pod tool must be ready
+- goal: defaults
+  wrong: |
+    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: a, namespace: shop}, spec: {limits: [{type: Container, defaultRequest: {cpu: 50m}, min: {cpu: 50m}}]}}' | kubectl apply -f -
+    kubectl -n shop scale deployment web --replicas=1; kubectl -n shop run tool --image=nginx:1.27
+  says: web must keep at least two replicas
