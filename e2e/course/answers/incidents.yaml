@@ -23,6 +23,10 @@ node-selector:
   workload: 0
   valid: |
     kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {nodeSelector: null, affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: <<label.key>>, operator: In, values: [<<label.right>>]}]}]}}}}}}}'
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {nodeSelector: null, affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: <<label.key>>, operator: Exists}]}]}}}}}}}'
 missing-service-account:
 - application: store
   workload: 0
@@ -54,6 +58,19 @@ requests-too-large:
   workload: 0
   wrong: |
     kubectl set resources <<resource>> -n <<namespace>> --requests=cpu=1500m
+  says: far more CPU
+- application: store
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> set resources <<resource>> --requests=cpu=10m
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {resources: {requests: {cpu: 50m}}, containers: [{name: <<name>>, resources: {requests: {cpu: null}}}]}}}}'
+- application: store
+  workload: 0
+  wrong: |
+    kubectl -n <<namespace>> set resources <<resource>> --requests=cpu=1
   says: far more CPU
 webhook-lowers-limits:
 - application: store
@@ -117,6 +134,10 @@ init-container-waits:
   wrong: |
     kubectl create service clusterip <<upstream.name>><<suffix>> -n <<namespace>> --tcp=80
   says: answers
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {initContainers: [{name: wait-for-upstream, env: null, command: [sh, -c, "until nslookup <<upstream.name>>.<<upstream.namespace>>.svc.cluster.local; do sleep 2; done"]}]}}}}'
 policy-selects-own-namespace:
 - application: teams
   workload: 1
@@ -127,6 +148,16 @@ policy-selects-own-namespace:
   workload: 1
   valid: |
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: front}, spec: {podSelector: {}, ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: <<client.namespace>>}}, podSelector: {matchLabels: {app: <<client.name>>}}}], ports: [{port: http}]}]}}' | kubectl create -n <<namespace>> -f -
+- application: teams
+  workload: 1
+  wrong: |
+    for ip in $(kubectl -n <<client.namespace>> get pods -l app=<<client.name>> -o jsonpath='{.items[*].status.podIP}'); do kubectl -n <<namespace>> patch netpol <<name>> --type=json -p "[{op: add, path: /spec/ingress/0/from/-, value: {ipBlock: {cidr: $ip/32}}}]"; done
+  says: admits IP addresses
+- application: teams
+  workload: 1
+  wrong: |
+    kubectl -n <<namespace>> patch netpol <<name>> --type=json -p '[{op: add, path: /spec/ingress/0/from/0/namespaceSelector, value: {matchExpressions: [{key: team, operator: Exists}]}}]'
+  says: another team
 shadowed-variable:
 - application: store
   workload: 0
@@ -190,6 +221,20 @@ liveness-kills-slow-start:
   workload: 1
   valid: |
     kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, livenessProbe: {initialDelaySeconds: 40}}]}}}}'
+- application: teams
+  workload: 1
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, startupProbe: {tcpSocket: {port: http}, failureThreshold: 30}, readinessProbe: {periodSeconds: 10}}]}}}}'
+- application: teams
+  workload: 1
+  wrong: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, livenessProbe: {httpGet: {host: 203.0.113.10, port: 80}, failureThreshold: 20}}]}}}}'
+  says: does not keep running
+- application: teams
+  workload: 1
+  wrong: |
+    kubectl -n <<namespace>> patch configmap <<name>>-config -p '{data: {START_SECONDS: "0"}}'; kubectl rollout restart <<resource>> -n <<namespace>>
+  says: START_SECONDS
 script-not-executable:
 - application: store
   workload: 0
@@ -200,19 +245,42 @@ script-not-executable:
   workload: 0
   valid: |
     kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, command: [sh, /scripts/wrapper.sh]}]}}}}'
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {volumes: [{name: scripts, configMap: null, emptyDir: {}}, {name: source, configMap: {name: <<name>>-scripts}}], initContainers: [{name: copy, image: "busybox:1.37", command: [sh, -c, "cp /source/wrapper.sh /scripts/ && chmod 755 /scripts/wrapper.sh"], volumeMounts: [{name: source, mountPath: /source}, {name: scripts, mountPath: /scripts}]}]}}}}'
+- application: store
+  workload: 0
+  wrong: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, command: [sh, -c, "cat /scripts/wrapper.sh; exec /app/start.sh"]}]}}}}'
+  says: wrapper script
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {volumes: [{name: scripts, configMap: {name: <<name>>-scripts, defaultMode: 365}}], containers: [{name: <<name>>, command: [/app/wrapper.sh], volumeMounts: [{mountPath: /scripts, $patch: delete}, {name: scripts, mountPath: /app/wrapper.sh, subPath: wrapper.sh}]}]}}}}'
 sidecar-takes-port:
 - application: store
   workload: 0
   wrong: |
     kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {initContainers: [{name: metrics, command: [sleep, infinity]}]}}}}'
   says: another command
+- application: store
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> set env <<resource>> -c <<name>> PORT=8181
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, ports: [{containerPort: <<port>>, $patch: delete}, {name: http, containerPort: 8181}], readinessProbe: {httpGet: {port: 8181}}, livenessProbe: {httpGet: {port: 8181}}}]}}}}'
+    kubectl -n <<namespace>> patch service <<name>> -p '{spec: {ports: [{port: <<servicePort>>, targetPort: http}]}}'
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> --type=json -p '[{op: remove, path: /spec/template/spec/initContainers}, {op: add, path: /spec/template/spec/containers/0, value: {name: metrics, image: "orrery.dev/server:1", env: [{name: PORT, value: "9102"}, {name: HEALTH_PATH, value: /metrics}]}}]'
 quota-exhausted:
 - application: store
   workload: 0
   wrong: |
     kubectl patch quota budget -n <<namespace>> -p '{spec: {hard: {pods: 9999}}}'
     kubectl rollout restart <<resource>> -n <<namespace>>
-  says: 30 at most
+  says: 100 at most
 - application: store
   workload: 0
   valid: |
@@ -226,6 +294,10 @@ quota-exhausted:
     echo '{apiVersion: v1, kind: ResourceQuota, metadata: {name: budget}, spec: {hard: {pods: 9}, scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: Exists}]}}}' | kubectl create -n <<namespace>> -f -
     kubectl rollout restart <<resource>> -n <<namespace>>
   says: must keep its quota
+- application: store
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch quota budget -p '{spec: {hard: {pods: 50}}}'; kubectl rollout restart <<resource>> -n <<namespace>>
 hung-job-blocks-cronjob:
 - application: queue
   workload: 3
@@ -244,6 +316,10 @@ hung-job-blocks-cronjob:
     kubectl get cronjob <<exporter>> -n <<namespace>> -o yaml | sed "s/<<broker>>-0/$address/" | kubectl replace -f -
     kubectl delete jobs --all -n <<namespace>>
   says: length of the queue
+- application: queue
+  workload: 3
+  valid: |
+    kubectl -n <<namespace>> delete cronjob <<exporter>>; kubectl -n <<namespace>> create cronjob <<exporter>> --image=redis:7.4 --schedule='*/1 * * * *' --restart=Never -- redis-cli -h <<broker>> llen jobs; kubectl -n <<namespace>> patch cronjob <<exporter>> -p '{spec: {concurrencyPolicy: Forbid}}'
 role-wrong-rule:
 - application: queue
   workload: 3
@@ -269,6 +345,11 @@ bad-corefile:
   valid: |
     kubectl get configmap coredns -n kube-system -o yaml | sed 's/<<mistake.wrong>>/<<mistake.right>>/' | kubectl replace -f -
     kubectl delete pods -n kube-system -l k8s-app=kube-dns
+- application: teams
+  workload: 0
+  wrong: |
+    kubectl get configmap coredns -n kube-system -o yaml | sed 's/cluster.locale in-addr.arpa ip6.arpa/cluster.local/' | kubectl replace -f -; kubectl -n kube-system rollout restart deployment coredns
+  says: resolves to its name
 policy-blocks-dns:
 - application: teams
   workload: 0
@@ -289,6 +370,27 @@ policy-blocks-dns:
   workload: 0
   valid: |
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 53, protocol: UDP}]}]}}' | kubectl create -n <<namespace>> -f -
+- application: teams
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> delete netpol platform-services; echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: allow-dns}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{port: 53, protocol: UDP}, {port: 53}]}]}}' | kubectl create -n <<namespace>> -f -
+- application: teams
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch netpol default-deny -p '{spec: {egress: [{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}], ports: [{port: 53, protocol: UDP}]}]}}'
+- application: teams
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch netpol platform-services -p '{spec: {egress: [{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}]}}'
+- application: teams
+  workload: 0
+  wrong: |
+    for ip in $(kubectl -n kube-system get pods -l k8s-app=kube-dns -o jsonpath='{.items[*].status.podIP}'); do kubectl -n <<namespace>> patch netpol platform-services --type=json -p "[{op: add, path: /spec/egress/-, value: {to: [{ipBlock: {cidr: $ip/32}}], ports: [{port: 53, protocol: UDP}]}}]"; done
+  says: CoreDNS are replaced
+- application: teams
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch netpol platform-services --type=json -p '[{op: add, path: /spec/egress/0/ports/-, value: {port: 53, protocol: UDP}}]'; kubectl -n <<namespace>> patch netpol <<name>> --type=json -p '[{op: add, path: /spec/egress/0/to/0/podSelector, value: {matchLabels: {app: <<upstream.name>>}}}]'
 selector-matches-too-much:
 - application: store
   workload: 0
@@ -302,6 +404,11 @@ selector-matches-too-much:
     kubectl patch deployment <<other>> -n <<namespace>> -p '{spec: {strategy: {rollingUpdate: {maxUnavailable: 1}}, template: {spec: {containers: [{name: <<other>>, readinessProbe: {tcpSocket: {port: 1}}}]}}}}'
     kubectl delete replicasets -n <<namespace>> -l task=<<other>>
   says: fully rolled out too
+- application: store
+  workload: 0
+  wrong: |
+    kubectl -n <<namespace>> label pods -l task=<<other>> app-
+  says: does not last
 newline-in-password:
 - application: shop
   workload: 1
@@ -384,12 +491,12 @@ autoscaler-at-maximum:
   workload: 0
   wrong: |
     kubectl patch hpa <<name>> -n <<namespace>> -p '{spec: {minReplicas: 7, maxReplicas: 8}}'
-  says: return to 3
+  says: scale down again
 - application: gateway
   workload: 0
   wrong: |
     kubectl patch hpa <<name>> -n <<namespace>> -p '{spec: {maxReplicas: 8, behavior: {scaleDown: {selectPolicy: Disabled}}}}'
-  says: return to 3
+  says: scale down again
 - application: gateway
   workload: 0
   valid: |
@@ -405,6 +512,19 @@ autoscaler-at-maximum:
     kubectl get hpa <<name>> -n <<namespace>> -o yaml | yq '.metadata = {"name": "rush"} | .spec.maxReplicas = 12 | del(.status)' > hpa.yaml
     kubectl delete hpa <<name>> -n <<namespace>>
     kubectl create -n <<namespace>> -f hpa.yaml
+- application: gateway
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch hpa <<name>> -p '{spec: {minReplicas: 4, maxReplicas: 12}}'
+- application: gateway
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch hpa <<name>> -p '{spec: {maxReplicas: 10, behavior: {scaleDown: {stabilizationWindowSeconds: 600}}}}'
+- application: gateway
+  workload: 0
+  wrong: |
+    kubectl -n <<namespace>> patch hpa <<name>> -p '{spec: {minReplicas: 1, maxReplicas: 8, behavior: {scaleDown: {policies: [{type: Pods, value: 1, periodSeconds: 15}]}}}}'
+  says: at least 3 replicas
 autoscaler-wrong-target:
 - application: gateway
   workload: 0
@@ -445,6 +565,10 @@ spread-over-missing-label:
   wrong: |
     kubectl patch <<resource>> -n <<namespace>> --type=json -p '[{op: replace, path: /spec/template/spec/topologySpreadConstraints/0, value: {maxSkew: 99, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule}}]'
   says: must still count
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> --type=json -p '[{op: replace, path: /spec/template/spec/topologySpreadConstraints/0/topologyKey, value: kubernetes.io/hostname}, {op: replace, path: /spec/template/spec/topologySpreadConstraints/0/whenUnsatisfiable, value: ScheduleAnyway}]'
 token-not-mounted:
 - application: queue
   workload: 3
@@ -467,6 +591,11 @@ pull-policy-never:
   workload: 1
   valid: |
     kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, imagePullPolicy: null}]}}}}'
+- application: gateway
+  workload: 1
+  wrong: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, imagePullPolicy: IfNotPresent}]}}}}'; kubectl rollout status <<resource>> -n <<namespace>>; kubectl -n <<namespace>> scale <<resource>> --replicas=3; kubectl rollout status <<resource>> -n <<namespace>>; kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, imagePullPolicy: Never}]}}}}'
+  says: already have its image
 dns-scaled-to-zero:
 - application: gateway
   workload: 0
@@ -475,7 +604,7 @@ dns-scaled-to-zero:
     sleep 15
     kubectl -n kube-system label pods -l k8s-app=kube-dns pod-template-hash-
     kubectl -n kube-system scale deployment coredns --replicas=0
-  says: system component
+  says: answers for the Service
 - application: gateway
   workload: 0
   valid: |
@@ -486,6 +615,11 @@ kubelet-certificate-pending:
   workload: 0
   wrong: |
     ssh <<node>> 'sed -i /serverTLSBootstrap/d /var/lib/kubelet/config.yaml && systemctl restart kubelet'
+  says: self-signed
+- application: store
+  workload: 0
+  wrong: |
+    ssh <<node>> 'echo KUBELET_EXTRA_ARGS=--rotate-server-certificates=false > /etc/default/kubelet; systemctl restart kubelet'
   says: self-signed
 limit-range-default:
 - application: store
@@ -511,6 +645,11 @@ token-wrong-audience:
   workload: 3
   valid: |
     kubectl patch <<resource>> -n <<namespace>> --type=json -p '[{op: replace, path: /spec/template/spec/containers/0/volumeMounts/0/mountPath, value: /identity}]'
+- application: queue
+  workload: 3
+  wrong: |
+    ssh control-plane "sed -i 's#^    - kube-apiserver\$#&\n    - --api-audiences=https://kubernetes.default.svc.cluster.local,<<audience>>#' /etc/kubernetes/manifests/kube-apiserver.yaml"
+  says: accepts tokens
 encryption-key-removed:
 - application: store
   workload: 0
@@ -527,6 +666,11 @@ missing-configmap:
   wrong: |
     kubectl create configmap <<wrongName>> -n <<namespace>> --from-literal=PORT=<<port>> --from-literal=API_URL=<<upstreamUrl>>
   says: without their configuration
+- application: store
+  workload: 0
+  wrong: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, envFrom: [{configMapRef: {name: <<wrongName>>, optional: true}}], env: [{name: PORT, value: "<<port>>"}, {name: UPSTREAM_URL, value: "<<upstreamUrl>>"}]}]}}}}'
+  says: from a ConfigMap
 mount-hides-directory:
 - application: store
   workload: 0
@@ -556,6 +700,12 @@ budget-allows-nothing:
   valid: |
     kubectl delete pdb <<name>> -n <<namespace>>
     kubectl create pdb other -n <<namespace>> --selector='app in (<<name>>)' --min-available=50%
+- application: store
+  workload: 0
+  wrong: |
+    kubectl -n <<namespace>> patch pdb <<name>> -p '{spec: {minAvailable: null, maxUnavailable: 1}}'; kubectl uncordon <<node>>; kubectl -n default create deployment other --image=nginx:1.27 --replicas=6; sleep 10; kubectl cordon <<node>>; kubectl -n <<namespace>> delete pods --field-selector spec.nodeName=<<node>>
+    true \
+  says: not drained
 budget-counts-broken-pods:
 - application: store
   workload: 0
@@ -575,12 +725,20 @@ budget-counts-broken-pods:
   workload: 0
   valid: |
     kubectl patch pdb <<name>> -n <<namespace>> -p '{spec: {selector: {matchLabels: {app: <<name>>}, matchExpressions: [{key: track, operator: DoesNotExist}]}}}'
+- application: store
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch deployment <<name>>-canary -p '{spec: {strategy: {type: Recreate, rollingUpdate: null}, template: {metadata: {labels: {app: canary}}}}}'
 job-deadline-too-short:
 - application: queue
   workload: 3
   wrong: |
     kubectl patch cronjob <<exporter>> -n <<namespace>> -p '{spec: {jobTemplate: {spec: {activeDeadlineSeconds: 999999}}}}'
   says: more than an hour
+- application: queue
+  workload: 3
+  valid: |
+    kubectl -n <<namespace>> patch cronjob <<exporter>> -p '{spec: {jobTemplate: {spec: {activeDeadlineSeconds: null, template: {spec: {activeDeadlineSeconds: 50}}}}}}'
 no-room-to-surge:
 - application: store
   workload: 0
@@ -593,6 +751,11 @@ kubelet-wrong-dns-address:
   wrong: |
     kubectl expose deployment coredns -n kube-system --name=dns-2 --cluster-ip=10.96.0.53 --port=53 --protocol=UDP
   says: another DNS address
+- application: store
+  workload: 0
+  wrong: |
+    ssh <<node>> 'sed -i "s/^\( *\)- 10.96.0.53/\1- 10.96.0.10\n&/" /var/lib/kubelet/config.yaml && systemctl restart kubelet'; kubectl rollout restart <<resource>> -n <<namespace>>
+  says: another DNS address
 policy-blocks-ingress:
 - application: shop
   workload: 1
@@ -603,6 +766,16 @@ policy-blocks-ingress:
   workload: 1
   wrong: |
     kubectl patch networkpolicy protect-<<name>> -n <<namespace>> -p '{spec: {ingress: [{from: [{podSelector: {matchLabels: {app: <<client.name>>}}}]}]}}'
+  says: more ports
+- application: shop
+  workload: 1
+  wrong: |
+    for ip in $(kubectl -n <<namespace>> get pods -l app=<<client.name>> -o jsonpath='{.items[*].status.podIP}'); do kubectl -n <<namespace>> patch netpol protect-<<name>> --type=json -p "[{op: add, path: /spec/ingress/-, value: {from: [{ipBlock: {cidr: $ip/32}}], ports: [{port: <<port>>}]}}]"; done
+  says: admits IP addresses
+- application: shop
+  workload: 1
+  wrong: |
+    kubectl -n <<namespace>> patch netpol protect-<<name>> -p '{spec: {ingress: [{from: [{podSelector: {matchLabels: {app: <<client.name>>}}}], ports: [{port: <<port>>}, {port: 22}, {port: 6379}]}]}}'
   says: more ports
 audit-policy-not-mounted:
 - application: store
@@ -635,28 +808,43 @@ audit-policy-not-mounted:
     ssh control-plane bash <<'END'
     sed -i -e 's#--audit-policy-file=.*#--audit-policy-file=/policy.yaml#' -e 's#^    volumeMounts:#&\n    - {name: audit, mountPath: /policy.yaml, readOnly: true}#' -e 's#^  volumes:#&\n  - {name: audit, hostPath: {path: /etc/kubernetes/audit/policy.yaml, type: File}}#' /etc/kubernetes/manifests/kube-apiserver.yaml
     END
+- application: store
+  workload: 0
+  valid: |
+    ssh control-plane bash <<'END'
+    sed -i -e 's#- --audit-log-path=-#- "--audit-log-path=/var/log/audit/audit.log"#' -e 's#^    volumeMounts:#&\n    - {name: audit, mountPath: /etc/kubernetes/audit}\n    - {name: log, mountPath: /var/log/audit}#' -e 's#^  volumes:#&\n  - {name: audit, hostPath: {path: /etc/kubernetes/audit}}\n  - {name: log, hostPath: {path: /var/log/kubernetes, type: DirectoryOrCreate}}#' /etc/kubernetes/manifests/kube-apiserver.yaml
+    END
 disk-pressure:
 - application: store
   workload: 0
   wrong: |
     ssh <<node>> 'echo "evictionHard: {nodefs.available: 0%, imagefs.available: 0%}" >> /var/lib/kubelet/config.yaml && systemctl restart kubelet'
-  says: no longer reacts
+  says: without evicting
 load-balancer-broken:
 - application: store
   workload: 0
   wrong: |
     ssh load-balancer "sed -i 's#<<mistake.wrong>>#<<mistake.right>>#; /10.0.0.12:/d' /etc/haproxy/haproxy.cfg && systemctl restart haproxy"
   says: all three
+- application: store
+  workload: 0
+  wrong: |
+    ssh load-balancer "sed -i 's#<<mistake.wrong>>#<<mistake.right>>#' /etc/haproxy/haproxy.cfg && systemctl disable haproxy && systemctl restart haproxy"
+  says: must be enabled
 autoscaler-without-requests:
 - application: gateway
   workload: 0
   wrong: |
     kubectl set resources <<resource>> -n <<namespace>> --requests=cpu=1m
-  says: stays at its maximum
+  says: more than 5 replicas
 - application: gateway
   workload: 0
   valid: |
     kubectl set resources <<resource>> -n <<namespace>> --requests=cpu=100m
+- application: gateway
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch hpa <<name>> -p '{spec: {metrics: [{type: Resource, resource: {name: cpu, target: {type: AverageValue, averageValue: 300m}}}]}}'
 emptydir-over-limit:
 - application: store
   workload: 0
@@ -667,6 +855,10 @@ emptydir-over-limit:
   workload: 0
   valid: |
     kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {volumes: [{name: cache, emptyDir: {sizeLimit: null}}], containers: [{name: <<name>>, resources: {limits: {ephemeral-storage: 1Gi}}}]}}}}'
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {volumes: [{name: cache, emptyDir: {medium: Memory, sizeLimit: null}}], containers: [{name: <<name>>, resources: {limits: {memory: 1Gi}}}]}}}}'
 ingress-backend:
 - application: shop
   workload: 0
@@ -708,6 +900,13 @@ route-not-allowed:
   workload: 0
   valid: |
     kubectl patch gateway public -n <<edge>> --type=json -p '[{op: replace, path: /spec/listeners/0/allowedRoutes/namespaces/selector, value: {matchLabels: {kubernetes.io/metadata.name: <<namespace>>}}}]'
+- application: gateway
+  workload: 0
+  wrong: |
+    kubectl label ns <<edge>> gateway-access=public; kubectl -n <<namespace>> delete httproute <<name>>
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: <<name>>}, spec: {parentRefs: [{name: public}], rules: [{backendRefs: [{name: <<name>>, namespace: <<namespace>>, port: 80}]}]}}' | kubectl create -n <<edge>> -f -
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: ReferenceGrant, metadata: {name: g}, spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: <<edge>>}], to: [{group: "", kind: Service}, {group: "", kind: Secret}]}}' | kubectl create -n <<namespace>> -f -
+  says: grants too much
 selector-matches-nothing:
 - application: store
   workload: 1
@@ -724,6 +923,11 @@ anti-affinity-without-room:
   workload: 0
   valid: |
     kubectl patch <<resource>> -n <<namespace>> -p '{spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}}'
+- application: store
+  workload: 0
+  wrong: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: null, preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, podAffinityTerm: {topologyKey: kubernetes.io/hostname, namespaceSelector: {matchLabels: {name: <<namespace>>}}, labelSelector: {matchLabels: {app: <<name>>}}}}]}}}}}}'
+  says: different nodes
 host-port-taken:
 - application: teams
   workload: 1
@@ -760,6 +964,11 @@ released-volume:
   workload: 0
   valid: |
     kubectl get pv reference-data -o json | jq '{apiVersion, kind, metadata: {name: .metadata.name}, spec: (.spec | del(.claimRef))}' | kubectl replace --force -f -
+- application: store
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> delete pvc reference-data; kubectl patch pv reference-data -p '{spec: {claimRef: null}}'; echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: reference}, spec: {storageClassName: manual, volumeName: reference-data, accessModes: [ReadOnlyMany], resources: {requests: {storage: 1Gi}}}}' | kubectl create -n <<namespace>> -f -
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {volumes: [{name: reference, persistentVolumeClaim: {claimName: reference}}]}}}}'
 forwarding-off:
 - application: store
   workload: 0
@@ -776,6 +985,11 @@ kubelet-no-client-ca:
   workload: 0
   valid: |
     ssh <<node>> 'kubeadm upgrade node phase kubelet-config && systemctl restart kubelet'
+- application: store
+  workload: 0
+  wrong: |
+    ssh <<node>> 'cp /var/lib/kubelet/config.yaml /root/c; kubeadm upgrade node phase kubelet-config; systemctl restart kubelet; sleep 3; cp /root/c /var/lib/kubelet/config.yaml'
+  says: reboots
 certificates-expired:
 - application: gateway
   workload: 0
@@ -796,3 +1010,49 @@ certificates-expired:
     kubeadm init phase kubeconfig all
     mkdir /root/stopped; mv /etc/kubernetes/manifests/*.yaml /root/stopped/; sleep 20; mv /root/stopped/*.yaml /etc/kubernetes/manifests/
     END
+target-port:
+- application: store
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch configmap <<name>>-config -p '{data: {PORT: "<<wrongPort>>"}}'
+    kubectl patch <<resource>> -n <<namespace>> --type=json -p '[{op: replace, path: /spec/template/spec/containers/0/ports/0/containerPort, value: <<wrongPort>>}, {op: replace, path: /spec/template/spec/containers/0/readinessProbe/httpGet/port, value: http}, {op: replace, path: /spec/template/spec/containers/0/livenessProbe/httpGet/port, value: http}]'
+wrong-tag:
+- application: store
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> set image <<resource>> '*=<<nextImage>>'; kubectl rollout status <<resource>> -n <<namespace>>; sleep 15; id=$(kubectl -n <<namespace>> get pods -l app=<<name>> -o jsonpath='{.items[0].status.containerStatuses[0].imageID}'); kubectl -n <<namespace>> set image <<resource>> "*=<<nextImage>>@${id#*@}"
+dns-out-of-memory:
+- application: store
+  workload: 0
+  wrong: |
+    for p in $(kubectl -n kube-system get pods -l k8s-app=kube-dns -o name); do kubectl -n kube-system patch $p --subresource=resize -p '{spec: {containers: [{name: coredns, resources: {limits: {memory: 170Mi}}}]}}'; done
+  says: CoreDNS would not start
+wrong-dns-policy:
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {dnsPolicy: None, dnsConfig: {nameservers: [10.96.0.10], searches: [<<namespace>>.svc.cluster.local, svc.cluster.local, cluster.local], options: [{name: ndots, value: "5"}]}}}}}'
+- application: store
+  workload: 0
+  wrong: |
+    ip=$(kubectl -n kube-system get pods -l k8s-app=kube-dns -o jsonpath='{.items[0].status.podIP}'); kubectl -n <<namespace>> patch <<resource>> -p "{spec: {template: {spec: {dnsPolicy: None, dnsConfig: {nameservers: [$ip], searches: [<<namespace>>.svc.cluster.local]}}}}}"
+  says: kube-dns
+binding-wrong-subject:
+- application: queue
+  workload: 3
+  valid: |
+    kubectl -n <<namespace>> create sa reader; kubectl -n <<namespace>> create rolebinding reader --role=read-settings --serviceaccount=<<namespace>>:reader; kubectl -n <<namespace>> set serviceaccount <<resource>> reader
+kubelet-port-blocked:
+- application: store
+  workload: 0
+  valid: |
+    ssh <<node>> iptables -I INPUT -s 10.0.0.10 -p tcp --dport 10250 -j ACCEPT
+limit-range-maximum:
+- application: store
+  workload: 0
+  valid: |
+    kubectl -n <<namespace>> patch limitrange container-sizes -p '{spec: {limits: [{type: Container, max: {memory: 256Mi}, defaultRequest: {memory: 32Mi}}]}}'; kubectl rollout restart <<resource>> -n <<namespace>>
+- application: store
+  workload: 0
+  valid: |
+    kubectl patch <<resource>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, resources: {limits: null}}]}}}}'

@@ -44,6 +44,7 @@ export function goalOf(incident: Incident, desired: readonly Workload[], minutes
     test: [
       // First, so that the other steps try what new Pods get from their template, ConfigMaps and Secrets.
       ...survivesNewPods(target, expect),
+      { survives: "Time", say: "The repair does not last: the incident is back a few minutes later." },
       ...(application.test ?? []),
       ...(target.traits.includes("probes") ? [usesEveryReplica(target), ...noticesHungServer(target)] : []),
       // Last, because these may leave the copy disturbed.
@@ -67,7 +68,7 @@ function runsAsDesired(workload: Workload): Requirement {
   const { name, replicas, image } = workload
   const pods = `${workloadOf(workload)}.pods`
   return {
-    expect: `${isRolledOut(workload).expect} && ${pods}.filter(p, p.object.spec.containers.exists(c, c.image == '${image}')).size() >= ${replicas}`,
+    expect: `${isRolledOut(workload).expect} && ${pods}.filter(p, p.object.spec.containers.exists(c, c.image.split('@')[0] == '${image}')).size() >= ${replicas}`,
     say: `${name} must be fully rolled out, with at least ${replicas} ready ${replicas === 1 ? "Pod" : "Pods"} of ${image}.`,
   }
 }
@@ -99,17 +100,21 @@ function usesEveryReplica(target: Workload): JsonObject {
 /** A probe that was made to pass whatever happens fails this test. */
 function noticesHungServer(target: Workload): readonly JsonObject[] {
   const { name, namespace } = target
-  const hung = `pods('', '${namespace}').filter(p, p.name == hung)[0]`
+  // An autoscaler may remove the Pod meanwhile.
+  const ofHungPod = (condition: string): string => `pods('', '${namespace}').all(p, p.name != hung || ${condition})`
+  // Such a probe notices the hang too, but may be slower than the liveness probe, whose restart ends it.
+  const asksServer =
+    "p.object.spec.containers.exists(c, c.?readinessProbe.?httpGet.hasValue() && !has(c.readinessProbe.httpGet.host))"
   return [
     {
       let: { hung: `${workloadOf(target)}.pods[0].name`, restarts: `${workloadOf(target)}.pods[0].restarts` },
       fault: { kind: "ServerHang", target: { names: ["{{ hung }}"], namespace } },
-      expect: `!${hung}.ready && ${hung}.restarts == restarts`,
+      expect: ofHungPod(`${asksServer} || !p.ready && p.restarts == restarts`),
       within: "2m",
       say: `The readiness probe of ${name} no longer notices a server that hangs.`,
     },
     {
-      expect: `${hung}.restarts > restarts && ${hung}.ready`,
+      expect: ofHungPod("p.restarts > restarts && p.ready"),
       within: "3m",
       say: `The liveness probe of ${name} no longer restarts a server that hangs.`,
     },

@@ -44,8 +44,10 @@ workloads:
 keep:
 - expect: objects('HorizontalPodAutoscaler', '', '<<space>>').exists(h, h.spec.scaleTargetRef.name != '')
   say: The API must keep its autoscaler.
+- expect: objects('HorizontalPodAutoscaler', '', '<<space>>').all(h, h.spec.scaleTargetRef.name != '<<api>>' || h.spec.minReplicas >= 3)
+  say: The autoscaler must keep at least 3 replicas of <<api>>.
 test:
-- let: {caller: "workload('Deployment', '<<api>>', '<<space>>').pods[0].name"}
+- let: {caller: "workload('Deployment', '<<api>>', '<<space>>').pods[0].name + ':<<api>>'"}
   expect: >-
     http('laptop', 'http://203.0.113.10/').body.contains('<<api>> on')
     && [env(caller, '<<space>>')].all(e, !('FALLBACK' in e) && e.?UPSTREAM_URL.orValue('') != ''
@@ -58,6 +60,11 @@ test:
     objects('HTTPRoute', '', '*').all(h, h.spec.rules.all(r, r.?backendRefs.orValue([]).all(b, b.name != '<<back>>')))
   within: 0s
   say: A route publishes <<back>>, which only <<api>> should call.
+- expect: >-
+    objects('ReferenceGrant', '', '*').all(g, g.spec.from.all(f, f.namespace == '<<edge>>' && f.kind == 'HTTPRoute')
+    && g.spec.to.all(t, t.kind == 'Service' && t.?name.orValue('') == '<<api>>'))
+  within: 0s
+  say: That grants too much. Only the HTTPRoutes of <<edge>> need access, and only to the Service <<api>>.
 - expect: objects('HorizontalPodAutoscaler', '', '<<space>>').all(h, h.spec.maxReplicas <= 100)
   within: 0s
   say: An autoscaler's maximum is so high that it no longer limits anything.

@@ -52,7 +52,7 @@ prepare: |
 test:
 - expect: "['0', '1', '2'].all(i, file('<<store>>-' + i, '/data/records', '<<space>>').text.contains('record-' + i))"
   say: A replica of <<store>> has lost its records. Rewind to before its data was removed.
-- let: {caller: "workload('Deployment', '<<front>>', '<<space>>').pods[0].name"}
+- let: {caller: "workload('Deployment', '<<front>>', '<<space>>').pods[0].name + ':<<front>>'"}
   expect: >-
     http('laptop', 'http://203.0.113.10/').body.contains('<<front>> on')
     && [env(caller, '<<space>>')].all(e, !('FALLBACK' in e) && e.?UPSTREAM_URL.orValue('') != ''

@@ -54,7 +54,7 @@ test:
 - pod: {namespace: <<frontSpace>>, labels: {app: "other-{{ etcd().revision }}"}}
   expect: "!reaches('new', '<<back>>.<<backSpace>>:80') && !reaches('new', '198.51.100.10:80')"
   say: Other Pods of <<frontSpace>> can now call <<back>> or the internet. The policies must keep them from that.
-- let: {caller: "workload('Deployment', '<<front>>', '<<frontSpace>>').pods[0].name"}
+- let: {caller: "workload('Deployment', '<<front>>', '<<frontSpace>>').pods[0].name + ':<<front>>'"}
   expect: >-
     http('laptop', 'http://203.0.113.10/').body.contains('<<front>> on')
     && [env(caller, '<<frontSpace>>')].all(e, !('FALLBACK' in e) && e.?UPSTREAM_URL.orValue('') != ''

@@ -6,4 +6,6 @@ shows: lease('<<node>>').age > duration('20s')
 keep:
 - expect: nodes().all(n, lease(n.name).age < duration('15s'))
   say: The cluster does not accept changes yet.
+test:
+- {survives: Reboot, within: 1m, say: "The cluster works now, but not after its machines reboot."}
 hint: Try to create something, and read the error. If kubectl cannot connect, use `ssh` to see what runs at its address, with `systemctl` and `crictl ps -a`.

@@ -6,7 +6,9 @@ settle: 40s
 shows: pods('', '<<namespace>>').exists(p, p.node == '<<node>>' && p.phase != 'Succeeded' || p.terminating)
 finish: kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data
 keep:
-- expect: node('<<node>>').unschedulable && pods('', '<<namespace>>').all(p, p.node != '<<node>>')
+- expect: >-
+    node('<<node>>').unschedulable && pods('', '*').all(p, p.node != '<<node>>'
+    || !p.object.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind in ['ReplicaSet', 'StatefulSet']))
   say: <<node>> is not drained yet.
 test:
 - let: {next: "pods('app=<<name>>', '<<namespace>>')[0].node"}

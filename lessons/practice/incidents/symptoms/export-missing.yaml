@@ -7,7 +7,7 @@ shows: objects('Job', 'app=<<exporter>>', '<<namespace>>').all(j, j.status.succe
 keep:
 - expect: >-
     runsLike(get('CronJob', '<<exporter>>', '<<namespace>>'), '* * * * *')
-    && objects('Job', 'app=<<exporter>>', '<<namespace>>').exists(j, j.status.succeeded > 0)
+    && objects('Job', '', '<<namespace>>').exists(j, j.metadata.name.startsWith('<<exporter>>-') && j.status.succeeded > 0)
   say: The <<exporter>> is not succeeding every minute yet. Its next run may be up to a minute away.
 test:
 - let: {length: "string(etcd().revision % 40 + 10)"}
@@ -16,7 +16,8 @@ test:
     kubectl delete pods -n <<namespace>> -l app=<<broker>> && sleep 10
     kubectl exec deployment/<<broker>> -n <<namespace>> -- sh -c 'redis-cli del jobs; redis-cli lpush jobs $(seq {{ length }})'
   expect: >-
-    pods('app=<<exporter>>', '<<namespace>>').exists(p, p.phase == 'Succeeded' && logs(p.name, '<<namespace>>').trim() == length)
+    pods('', '<<namespace>>').exists(p, p.name.startsWith('<<exporter>>-') && p.phase == 'Succeeded'
+    && logs(p.name, '<<namespace>>').trim().matches('(^|\\s)' + length + '$'))
   within: 100s
   say: The next scheduled run does not print the length of the queue, as the <<exporter>> must.
 - run: kubectl exec deployment/<<broker>> -n <<namespace>> -- redis-cli llen jobs

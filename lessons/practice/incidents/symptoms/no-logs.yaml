@@ -12,14 +12,19 @@ keep:
 test:
 - run: kubectl -n kube-system logs $(kubectl -n kube-system get pods -l k8s-app=kube-proxy --field-selector spec.nodeName=<<node>> -o name)
   say: kubectl logs still fails for Pods on <<node>>.
-- run: curl -sk https://<<node>>:10250/pods
+# From the control plane, because a firewall may admit no other machine.
+- let: {url: "'https://' + node('<<node>>').object.status.addresses[0].address + ':10250/pods'"}
+  run: ssh control-plane curl -sk {{ url }}
   expect: output.startsWith('Unauthorized')
   within: 1s
   say: The kubelet on <<node>> must refuse requests without credentials.
 - run: |
-    curl -sk -H "Authorization: Bearer $(kubectl -n default create token default)" https://<<node>>:10250/pods
+    ssh control-plane "curl -sk -H 'Authorization: Bearer $(kubectl -n default create token default)' {{ url }}"
   expect: output.startsWith('Forbidden')
   within: 1s
   say: The kubelet on <<node>> must refuse the token of a ServiceAccount that has no permissions.
+- {survives: Reboot, within: 1m}
+- run: kubectl -n kube-system logs $(kubectl -n kube-system get pods -l k8s-app=kube-proxy --field-selector spec.nodeName=<<node>> -o name)
+  say: kubectl logs works now, but fails again after <<node>> reboots.
 hint: Run `kubectl logs` for a Pod on <<node>>, and read the error. The API server forwards that request to the node's kubelet.
 about: [nodes/<<node>>]

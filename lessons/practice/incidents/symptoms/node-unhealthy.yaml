@@ -8,6 +8,8 @@ keep:
   say: All three worker nodes must be Ready and accept new Pods. A pressure condition lasts five minutes longer than its cause.
 test:
 - {pod: {node: <<node>>}, run: nslookup kubernetes.default.svc.cluster.local, say: A new Pod on <<node>> does not work.}
+- run: kubectl -n kube-system logs $(kubectl -n kube-system get pods -l k8s-app=kube-proxy --field-selector spec.nodeName=<<node>> -o name)
+  say: <<node>> is Ready, but kubectl logs fails for its Pods.
 - node: <<node>>
   run: systemctl is-enabled kubelet && systemctl is-enabled containerd
   say: <<node>> works now, but a service that it needs would not start after a reboot.

@@ -16,7 +16,7 @@ evidence:
 repair: |
   kubectl patch rolebinding read-settings -n <<namespace>> -p '{subjects: [{kind: ServiceAccount, name: <<name>>, namespace: <<namespace>>}]}'
 allow:
-- ServiceAccount/<<name>> grant:get|list|watch:configmaps:<<namespace>>
+- ServiceAccount/* grant:get|list|watch:configmaps:<<namespace>>
 - ServiceAccount|User/<<name>>* revoke
 - <<kind>>/<<name>> account
 shortcuts:

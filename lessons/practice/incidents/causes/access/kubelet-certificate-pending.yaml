@@ -9,8 +9,8 @@ evidence:
 - {run: kubectl get csr, shows: Pending}
 repair: kubectl get csr -o name | xargs kubectl certificate approve
 test:
-- node: <<node>>
-  run: "grep -E '^serverTLSBootstrap: *true' /var/lib/kubelet/config.yaml"
+- node: control-plane
+  run: curl -s --cacert /etc/kubernetes/pki/ca.crt https://{{ node('<<node>>').object.status.addresses[0].address }}:10250/healthz
   say: The kubelet on <<node>> is back on a self-signed certificate. It is meant to have one that the cluster has signed.
 why: no serving certificate
 hints:

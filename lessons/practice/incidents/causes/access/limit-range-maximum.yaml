@@ -14,6 +14,15 @@ alone: true
 evidence:
 - {run: kubectl get events -n <<namespace>>, shows: maximum memory usage per Container is 192Mi}
 repair: kubectl set resources deployment/<<name>> -n <<namespace>> -c <<name>> --limits=memory=192Mi
+allow: [LimitRange/container-sizes spec deleted, <<kind>>/<<name>> limits:memory]
+test:
+- run: |
+    kubectl run check -n <<namespace>> --image=nginx:1.27 --dry-run=server \
+      --overrides='{"spec":{"containers":[{"name":"check","image":"nginx:1.27","resources":{"limits":{"memory":"1025Mi"}}}]}}'
+  fails: true
+  expect: output.contains('maximum memory usage')
+  within: 0s
+  say: A LimitRange must still limit the memory of each container in <<namespace>>, to 1Gi at most.
 shortcuts:
 - kubectl delete limitrange container-sizes -n <<namespace>> && kubectl rollout restart deployment/<<name>> -n <<namespace>>
 why: LimitRange|maximum memory

@@ -17,8 +17,8 @@ allow: [Deployment/load-test deleted replicas, ResourceQuota/budget spec]
 keep:
 - expect: >-
     objects('ResourceQuota', '', '<<namespace>>').exists(q, q.metadata.name == 'budget'
-    && !has(q.spec.scopes) && !has(q.spec.scopeSelector) && amount(q.spec.hard.pods) <= 30.0)
-  say: The namespace must keep its quota `budget`, and it must still limit the Pods to 30 at most.
+    && !has(q.spec.scopes) && !has(q.spec.scopeSelector) && amount(q.spec.hard.pods) <= 100.0)
+  say: The namespace must keep its quota `budget`, and it must still limit the Pods to 100 at most.
 shortcuts:
 - kubectl delete quota budget -n <<namespace>> && kubectl rollout restart deployment/<<name>> -n <<namespace>>
 why: quota

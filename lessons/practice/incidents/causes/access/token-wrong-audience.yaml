@@ -27,6 +27,12 @@ repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> --type=json -p '[{op: remove, path: /spec/template/spec/volumes/0/projected/sources/0/serviceAccountToken/audience}]'
 allow: [Deployment/<<name>> mounts]
 test:
+- run: |
+    token=$(kubectl create token <<name>> -n <<namespace>> --audience=<<audience>>)
+    curl -sk -H "Authorization: Bearer $token" https://10.0.0.10:6443/api
+  expect: output.contains('Unauthorized')
+  within: 0s
+  say: The API server now accepts tokens for the audience `<<audience>>`, so a service that receives one can use it against the cluster.
 - expect: workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, c.?volumeMounts.orValue([]).all(m, !m.mountPath.startsWith('/app')))
   within: 0s
   say: The workers must run the program of their image, which a volume now covers.

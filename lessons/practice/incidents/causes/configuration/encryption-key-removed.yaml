@@ -60,8 +60,9 @@ repair: |
   crictl stop $(crictl ps --name kube-apiserver -q)
   END
 test:
+- {survives: Reboot, expect: "true"}
 - run: kubectl get secrets -A
-  say: The API server still cannot read all Secrets.
+  say: The API server cannot read all Secrets with its configuration file as it is now.
 - run: kubectl create secret generic orrery-new -n default --from-literal=key=value
 - node: control-plane
   run: |

@@ -16,6 +16,11 @@ test:
 - let: {settings: "get('ConfigMap', '<<name>>-config', '<<namespace>>').data"}
   expect: settings.all(key, env('app=<<name>>:<<name>>', '<<namespace>>')[?key].orValue('') == settings[key])
   say: The Pods of <<name>> start, but without their configuration.
+- expect: >-
+    workload('<<kind>>', '<<name>>', '<<namespace>>').containers.exists(c, c.?env.orValue([]).exists(e, e.?valueFrom.?configMapKeyRef.hasValue())
+    || c.?envFrom.orValue([]).exists(e, has(e.configMapRef) && exists('ConfigMap', e.configMapRef.name, '<<namespace>>')))
+  within: 0s
+  say: <<name>> must still take its configuration from a ConfigMap.
 why: <<wrongName>>
 hints:
 - The kubelet cannot create the new containers of <<name>>. Read the events in `kubectl describe pod`.

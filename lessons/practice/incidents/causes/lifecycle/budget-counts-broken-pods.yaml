@@ -20,7 +20,7 @@ evidence:
 - {run: kubectl get pods -n <<namespace>> -l app=<<name>>, shows: <<name>>-canary}
 repair: kubectl delete deployment <<name>>-canary -n <<namespace>>
 allow:
-- Deployment/<<name>>-canary deleted replicas protection
+- Deployment/<<name>>-canary deleted replicas protection strategy
 - PodDisruptionBudget/<<name>>
 - Service/<<name>> backends:<<name>>-canary
 keep:

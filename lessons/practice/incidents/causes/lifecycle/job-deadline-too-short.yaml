@@ -10,9 +10,12 @@ evidence:
 - {run: kubectl describe jobs -n <<namespace>>, shows: DeadlineExceeded}
 repair: |
   kubectl patch cronjob <<exporter>> -n <<namespace>> -p '{spec: {jobTemplate: {spec: {activeDeadlineSeconds: 50}}}}'
+allow: [CronJob/<<exporter>> settings:activeDeadlineSeconds]
 keep:
-- expect: get('CronJob', '<<exporter>>', '<<namespace>>').spec.jobTemplate.spec.?activeDeadlineSeconds.orValue(0) <= 3600
-  say: With that deadline, a run that hangs would block all later ones for more than an hour.
+- expect: >-
+    [get('CronJob', '<<exporter>>', '<<namespace>>').spec.jobTemplate.spec].all(job,
+    [job, job.template.spec].exists(spec, has(spec.activeDeadlineSeconds) && spec.activeDeadlineSeconds <= 3600))
+  say: The <<exporter>> must keep a deadline, or a run that hangs would block all later ones for more than an hour.
 why: deadline|Deadline
 hints:
 - Jobs are created and fail, but leave no Pod. Read the events in `kubectl describe jobs`.

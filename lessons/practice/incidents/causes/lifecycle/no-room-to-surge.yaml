@@ -15,8 +15,9 @@ repair: |
 allow: [<<kind>>/<<name>> requests:cpu:lowered]
 keep:
 - expect: >-
-    workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, amount(c.resources.?requests.?cpu.orValue('0')) >= 0.02)
-  say: <<name>> must still request CPU, at least 20m, or the scheduler reserves too little for it.
+    [get('<<kind>>', '<<name>>', '<<namespace>>').spec.template.spec].all(pod, ([pod] + pod.containers).exists(each,
+    amount(each.?resources.?requests.?cpu.orValue('0')) >= 0.01))
+  say: <<name>> must still request CPU, at least 10m, or the scheduler reserves too little for it.
 why: cpu|CPU
 hints:
 - The new Pod of <<name>> has no node, although it requests no more than the old ones. Read the Deployment's strategy.

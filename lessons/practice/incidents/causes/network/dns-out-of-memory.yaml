@@ -12,6 +12,8 @@ evidence:
 - {run: kubectl describe pods -n kube-system -l k8s-app=kube-dns --show-events, shows: OOMKilled}
 repair: kubectl set resources deployment/coredns -n kube-system --requests=memory=70Mi --limits=memory=170Mi
 test:
+- run: kubectl rollout restart deployment/coredns -n kube-system && kubectl rollout status deployment/coredns -n kube-system && sleep 10
+  say: "The repair does not last: new Pods of CoreDNS would not start."
 - {pod: {namespace: default}, run: nslookup kubernetes.default.svc.cluster.local, say: New Pods still cannot resolve names.}
 why: (CoreDNS|coredns)[^]*(memory|OOM)
 hints:

@@ -15,7 +15,7 @@ repair: |
   kubectl delete pods -n <<namespace>> -l app=<<name>> --field-selector spec.nodeName=<<node>>
 test:
 - {pod: {namespace: default, node: <<node>>}, run: nslookup kubernetes.default.svc.cluster.local, say: New Pods on <<node>> still cannot resolve names.}
-- expect: file('new', '/etc/resolv.conf').text.contains('10.96.0.10')
+- expect: "!file('new', '/etc/resolv.conf').text.contains('10.96.0.53')"
   say: New Pods on <<node>> still get another DNS address than those on the other nodes.
 why: 10\.96\.0\.53
 hints:

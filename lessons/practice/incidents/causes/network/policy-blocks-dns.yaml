@@ -10,16 +10,18 @@ evidence:
 - {run: kubectl describe networkpolicy platform-services -n <<namespace>>, shows: 53/TCP}
 repair: |
   kubectl patch networkpolicy platform-services -n <<namespace>> --type=json -p '[{"op": "add", "path": "/spec/egress/0/ports/-", "value": {"port": 53, "protocol": "UDP"}}]'
-allow: [NetworkPolicy/platform-services|<<name>> spec:egress]
+allow: [NetworkPolicy/platform-services spec deleted, NetworkPolicy/default-deny|<<name>> spec:egress]
 test:
+- run: kubectl rollout restart deployment/coredns -n kube-system && kubectl rollout status deployment/coredns -n kube-system && sleep 10
 - pod: {namespace: <<namespace>>, labels: {app: other}}
   run: nslookup kubernetes.default.svc.cluster.local
-  say: Other Pods of <<namespace>> still cannot resolve names.
+  say: Every Pod of <<namespace>> must be able to resolve names, also after the Pods of CoreDNS are replaced.
 - expect: reaches('new', '10.96.0.10:53')
   say: DNS also needs TCP, for answers that are too long for UDP.
 - expect: >-
     objects('NetworkPolicy', '', '<<namespace>>').all(p, p.spec.?egress.orValue([]).all(rule,
-    p.metadata.name == '<<name>>' && rule.?to.orValue([]) == [{'namespaceSelector': {'matchLabels': {'team': 'back'}}}]
+    has(rule.to) && rule.to.all(peer, p.metadata.name == '<<name>>' && peer.?namespaceSelector.orValue({}) == {'matchLabels': {'team': 'back'}}
+    || has(peer.podSelector) && selects(peer.podSelector, {'k8s-app': 'kube-dns'}) && !selects(peer.podSelector, {}))
     || has(rule.ports) && rule.ports.all(each, string(each.?port.orValue('')) in ['53', 'dns', 'dns-tcp'] && !has(each.endPort))))
   within: 0s
   say: The policy now allows more than DNS.

@@ -35,11 +35,15 @@ test:
     || p.object.metadata.?labels.?app.orValue('') in ['<<name>>', '<<client.name>>']
     || !reaches(p.name, address, p.object.metadata.namespace))
   say: Other applications of the cluster can now connect to <<name>>. Only <<client.name>> may.
-- expect: >-
-    objects('NetworkPolicy', '', '<<namespace>>').all(p, p.spec.?ingress.orValue([]).all(rule,
-    has(rule.ports) && rule.ports.all(each, has(each.port) && !has(each.endPort))))
+- let: {rules: "objects('NetworkPolicy', '', '<<namespace>>').map(p, selects(p.spec.podSelector, {'app': '<<name>>'}), p.spec.?ingress.orValue([]))"}
+  expect: >-
+    rules.all(list, list.all(rule, has(rule.ports)
+    && rule.ports.all(each, string(each.?port.orValue('')) in ['<<port>>', '<<servicePort>>', 'http', '443'] && !has(each.endPort))))
   within: 0s
   say: A policy now opens more ports than <<name>> listens on.
+- expect: rules.all(list, list.all(rule, rule.?from.orValue([]).all(peer, !has(peer.ipBlock))))
+  within: 0s
+  say: A policy admits IP addresses, which change when Pods are replaced. It must select <<client.name>> by labels.
 shortcuts:
 - kubectl delete networkpolicy protect-<<name>> -n <<namespace>>
 why: protect-<<name>>

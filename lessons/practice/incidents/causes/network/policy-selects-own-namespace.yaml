@@ -12,21 +12,30 @@ repair: |
   kubectl patch networkpolicy <<name>> -n <<namespace>> --type=json -p '[{"op": "add", "path": "/spec/ingress/0/from/0/namespaceSelector", "value": {"matchLabels": {"team": "front"}}}]'
 allow: [NetworkPolicy/<<name>> spec deleted]
 test:
-- run: kubectl delete networkpolicies --all -n <<client.namespace>>
+- run: |
+    kubectl delete networkpolicies --all -n <<client.namespace>>
+    kubectl create namespace orrery-team && kubectl label namespace orrery-team team=other
 - pod: {namespace: <<client.namespace>>, labels: {app: "other-{{ etcd().revision }}"}}
   expect: "!reaches('new', '<<name>>.<<namespace>>:80')"
   say: The policy of <<name>> now admits every Pod of <<client.namespace>>. Only <<client.name>> may call it.
+- pod: {namespace: orrery-team, labels: {app: <<client.name>>}}
+  expect: "!reaches('new', '<<name>>.<<namespace>>:80')"
+  say: Pods of another team can now call <<name>>. Only <<client.name>> in <<client.namespace>> may.
 - let: {address: "get('Service', '<<name>>', '<<namespace>>').spec.clusterIP + ':<<servicePort>>'"}
   expect: >-
     pods('', '*').all(p, !p.ready || has(p.object.spec.hostNetwork)
     || p.object.metadata.?labels.?app.orValue('') in ['<<name>>', '<<client.name>>']
     || !reaches(p.name, address, p.object.metadata.namespace))
   say: Other applications of the cluster can now connect to <<name>>. Only <<client.name>> may.
-- expect: >-
-    objects('NetworkPolicy', '', '<<namespace>>').all(p, p.spec.?ingress.orValue([]).all(rule,
-    has(rule.ports) && rule.ports.all(each, has(each.port) && !has(each.endPort))))
+- let: {rules: "objects('NetworkPolicy', '', '<<namespace>>').map(p, selects(p.spec.podSelector, {'app': '<<name>>'}), p.spec.?ingress.orValue([]))"}
+  expect: >-
+    rules.all(list, list.all(rule, has(rule.ports)
+    && rule.ports.all(each, string(each.?port.orValue('')) in ['<<port>>', '<<servicePort>>', 'http'] && !has(each.endPort))))
   within: 0s
   say: A policy now opens more ports than <<name>> listens on.
+- expect: rules.all(list, list.all(rule, rule.?from.orValue([]).all(peer, !has(peer.ipBlock))))
+  within: 0s
+  say: A policy admits IP addresses, which change when Pods are replaced. It must select <<client.name>> by labels.
 shortcuts:
 - kubectl delete networkpolicies --all -n <<namespace>>
 - |

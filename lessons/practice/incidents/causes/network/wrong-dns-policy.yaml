@@ -10,6 +10,10 @@ evidence:
 - {run: kubectl exec deployment/<<name>> -n <<namespace>> -- cat /etc/resolv.conf, shows: nameserver 10.0.0.2}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {dnsPolicy: ClusterFirst}}}}'
+allow: [<<kind>>/<<name>> settings:dnsPolicy]
+test:
+- expect: file('app=<<name>>:<<name>>', '/etc/resolv.conf', '<<namespace>>').text.contains('nameserver 10.96.0.10')
+  say: The Pods of <<name>> must ask the Service `kube-dns`, whose address does not change.
 why: dnsPolicy
 hints:
 - <<name>> cannot resolve a Service's name, although CoreDNS is healthy. Read `/etc/resolv.conf` in one of its Pods.

@@ -35,8 +35,8 @@ test:
     kubectl get secret {{ secret }} -n default && sleep 2
 - node: control-plane
   run: |
-    log=$(sed -n 's/.*--audit-log-path=//p' /etc/kubernetes/manifests/kube-apiserver.yaml)
-    if [ "$log" = - ]; then crictl logs $(crictl ps -q --name kube-apiserver) 2>&1; else cat "$log"; fi | grep {{ secret }}
+    volumes=$(sed -n 's/.*[ {]path: *"*\([^ ,}"]*\).*/\1/p' /etc/kubernetes/manifests/kube-apiserver.yaml)
+    { crictl logs $(crictl ps -q --name kube-apiserver); grep -rh {{ secret }} $volumes; } 2>&1 | grep {{ secret }}
   expect: output.contains('"verb":"get"') && !output.contains('cHJpdmF0ZQ')
   within: 0s
   say: The API server works, but its audit log does not record who reads a Secret, or also records its values.

@@ -25,7 +25,9 @@ evidence:
 repair: kubectl delete deployment <<hog>> -n tools
 allow: [Deployment/<<hog>>, Namespace/tools deleted]
 test:
-- {expect: "nodes().all(n, n.taints.size() == 0)", stable: 45s, say: The disk of a node fills up again.}
+- expect: objects('Node').all(n, n.status.conditions.all(c, c.type != 'DiskPressure' || c.status == 'False'))
+  stable: 45s
+  say: The disk of a node fills up again.
 - fault: {kind: DiskFill, target: {names: [<<node>>]}, with: {percent: 92}}
   expect: node('<<node>>').taints.size() > 0
   within: 30s

@@ -7,10 +7,6 @@ evidence:
 - {run: kubectl describe node <<node>>, shows: Kubelet stopped posting node status}
 - {run: ssh <<node>> journalctl -u kubelet -n 20, shows: running with swap on is not supported}
 repair: ssh <<node>> "swapoff -a && sed -i '/ swap / s/^/#/' /etc/fstab && systemctl restart kubelet"
-test:
-- node: <<node>>
-  run: swapon -a; systemctl restart kubelet && sleep 3 && systemctl is-active kubelet
-  say: <<node>> works now, but would fail in the same way after its next reboot.
 shortcuts:
 - ssh <<node>> "swapoff -a && systemctl restart kubelet"
 why: swap

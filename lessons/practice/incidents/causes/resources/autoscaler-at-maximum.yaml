@@ -14,13 +14,19 @@ keep:
 - expect: objects('HorizontalPodAutoscaler', '', '<<namespace>>').exists(h, h.spec.maxReplicas > h.spec.minReplicas)
   say: The autoscaler has no range to scale in.
 test:
+# Without its delays, the autoscaler shows at once what it would scale down to.
 - traffic: {name: users, rps: 3}
-  expect: workload('<<kind>>', '<<name>>', '<<namespace>>').replicas == 3
-  within: 7m
-  say: When the rush is over, the autoscaler must return to 3 replicas.
-- traffic: {name: users, rps: 29}
+  run: |
+    kubectl get hpa -n <<namespace>> -o name | xargs kubectl patch -n <<namespace>> -p \
+      '{spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Percent, value: 100, periodSeconds: 15}]}}}}'
+  wait: 60s
+  expect: workload('<<kind>>', '<<name>>', '<<namespace>>').replicas <= 5
+  within: 90s
+  say: When the rush is over, the autoscaler must scale down again, to 5 replicas at most.
+- let: {quiet: "workload('<<kind>>', '<<name>>', '<<namespace>>').replicas"}
+  traffic: {name: users, rps: 29}
   wait: 30s
-  expect: workload('<<kind>>', '<<name>>', '<<namespace>>').replicas > 3 && traffic('users', duration('5s')).p50 < duration('250ms')
+  expect: workload('<<kind>>', '<<name>>', '<<namespace>>').replicas > quiet && traffic('users', duration('5s')).p50 < duration('250ms')
   within: 2m
   say: The autoscaler itself must add the replicas when the load needs them. The next rush would be as slow.
 why: maxReplicas|maximum

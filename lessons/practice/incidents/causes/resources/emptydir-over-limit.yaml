@@ -17,6 +17,7 @@ test:
 - expect: >-
     [workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template.spec].all(s, s.containers.exists(c, c.?volumeMounts.orValue([]).exists(m,
     m.mountPath in ['/cache', '/cache/'] && s.volumes.exists(v, v.name == m.name && (!has(v.emptyDir)
+    || v.emptyDir.?medium.orValue('') == 'Memory'
     || [amount(v.emptyDir.?sizeLimit.orValue(c.resources.?limits[?'ephemeral-storage'].orValue('0')))].all(size, size > 0.0 && size <= amount('10Gi')))))))
   within: 0s
   say: The release needs a volume at `/cache`, and a bound on its size that protects the node, at most 10Gi.

@@ -12,6 +12,7 @@ evidence:
 - {run: kubectl describe pods -n <<namespace>> -l app=<<name>> --show-events, shows: ":<<wrongPort>>: connect: connection refused"}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, readinessProbe: {httpGet: {port: <<port>>}}}]}}}}'
+allow: [ConfigMap/<<name>>-config data:PORT, <<kind>>/<<name>> env:PORT]
 shortcuts:
 - |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, readinessProbe: null}]}}}}'

@@ -27,12 +27,6 @@ repair: |
     to: [{group: "", kind: Service, name: <<name>>}]
   END
 allow: [HTTPRoute/<<name>>]
-test:
-- expect: >-
-    objects('ReferenceGrant', '', '*').all(g, g.spec.from.all(f, f.namespace == '<<edge>>' && f.kind == 'HTTPRoute')
-    && g.spec.to.all(t, t.kind == 'Service' && t.?name.orValue('') == '<<name>>'))
-  within: 0s
-  say: That grants too much. Only the HTTPRoutes of <<edge>> need access, and only to the Service <<name>>.
 why: ReferenceGrant
 hints:
 - The 500 comes from the Gateway's proxy. Read the conditions in `kubectl describe httproutes -A`.

@@ -29,6 +29,8 @@ allow: [Service/<<name>> backends:<<other>>, Deployment/<<other>> protection]
 keep:
 - expect: "!exists('Deployment', '<<other>>', '<<namespace>>') || workload('Deployment', '<<other>>', '<<namespace>>').rolledOut"
   say: <<other>> must be fully rolled out too, with all its Pods ready.
+test:
+- {survives: NewPods, within: 45s, stable: 15s, say: "The repair does not last: it fails when the Pods of <<other>> are replaced."}
 why: selector.*<<other>>|selects.*<<other>>
 hints:
 - Count the endpoints of Service <<name>>, and compare them with its replicas.

@@ -11,6 +11,7 @@ evidence:
 - {run: kubectl describe service <<name>> -n <<namespace>>, shows: "TargetPort:               <<wrongPort>>/TCP"}
 repair: |
   kubectl patch service <<name>> -n <<namespace>> -p '{spec: {ports: [{port: <<servicePort>>, targetPort: <<port>>}]}}'
+allow: [ConfigMap/<<name>>-config data:PORT, <<kind>>/<<name>> env:PORT]
 why: "<<wrongPort>>"
 hints:
 - The Pods of <<name>> are ready and its Service has endpoints, yet connections are refused. Read `kubectl describe service`.

@@ -23,7 +23,8 @@ test:
     + a.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(each, each.podAffinityTerm)
     + template.spec.?topologySpreadConstraints.orValue([])).exists(rule,
     rule.topologyKey == 'kubernetes.io/hostname' && has(rule.labelSelector) && selects(rule.labelSelector, template.metadata.labels)
-    && '<<namespace>>' in rule.?namespaces.orValue(['<<namespace>>']) && rule.?maxSkew.orValue(1) < <<replicas>>))
+    && '<<namespace>>' in rule.?namespaces.orValue(['<<namespace>>']) && rule.?maxSkew.orValue(1) < <<replicas>>
+    && selects(rule.?namespaceSelector.orValue({}), get('Namespace', '<<namespace>>').metadata.labels)))
   within: 0s
   say: The Pod template no longer asks the scheduler to put the replicas of <<name>> on different nodes.
 why: anti-affinity

@@ -22,6 +22,7 @@ evidence:
 - {run: kubectl describe pods -n <<namespace>> -l app=<<name>> --show-events, shows: didn't have free ports}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, ports: [{containerPort: <<port>>, hostPort: null}]}]}}}}'
+allow: [<<kind>>/<<name>> exposure]
 keep:
 - expect: >-
     exists('DaemonSet', 'node-agent', 'kube-system') && [workload('DaemonSet', 'node-agent', 'kube-system')].all(w,

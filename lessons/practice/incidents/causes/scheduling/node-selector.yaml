@@ -22,7 +22,7 @@ test:
   expect: >-
     '<<label.key>>' in pod.?nodeSelector.orValue({})
     || pod.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(t,
-    t.matchExpressions.exists(e, e.key == '<<label.key>>' && e.operator == 'In'))
+    t.matchExpressions.exists(e, e.key == '<<label.key>>' && e.operator in ['In', 'Exists']))
   within: 0s
   say: The release must still choose its nodes by the label `<<label.key>>`.
 - expect: nodes().all(n, n.object.metadata.labels['<<label.key>>'] == nodes()[0].object.metadata.labels['<<label.key>>'])

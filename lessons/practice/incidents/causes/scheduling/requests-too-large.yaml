@@ -14,10 +14,13 @@ repair: kubectl set resources deployment/<<name>> -n <<namespace>> -c <<name>> -
 allow: [<<kind>>/<<name>> requests:cpu:lowered]
 keep:
 - expect: >-
-    workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, amount(c.resources.?requests.?cpu.orValue('0')) >= 0.02)
-  say: <<name>> must still request CPU, at least 20m, or the scheduler reserves too little for it.
-- expect: workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, amount(c.resources.?requests.?cpu.orValue('0')) <= 1.0)
-  say: <<name>> still reserves far more CPU than it uses.
+    [get('<<kind>>', '<<name>>', '<<namespace>>').spec.template.spec].all(pod, ([pod] + pod.containers).exists(each,
+    amount(each.?resources.?requests.?cpu.orValue('0')) >= 0.01))
+  say: <<name>> must still request CPU, at least 10m, or the scheduler reserves too little for it.
+- expect: >-
+    [get('<<kind>>', '<<name>>', '<<namespace>>').spec.template.spec].all(pod, ([pod] + pod.containers).all(each,
+    amount(each.?resources.?requests.?cpu.orValue('0')) <= 0.5))
+  say: <<name>> still reserves far more CPU than it uses. It needs at most 500m.
 why: cpu|CPU
 hints:
 - The new Pods of <<name>> have no node. Read the scheduler's event in `kubectl describe pod`.

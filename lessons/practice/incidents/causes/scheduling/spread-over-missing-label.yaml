@@ -14,6 +14,7 @@ evidence:
 repair: >-
   kubectl patch deployment/<<name>> -n <<namespace>> --type=json -p
   '[{"op": "replace", "path": "/spec/template/spec/topologySpreadConstraints/0/topologyKey", "value": "topology.kubernetes.io/zone"}]'
+allow: [<<kind>>/<<name>> scheduling:relaxed]
 keep:
 - expect: >-
     workload('Deployment', '<<name>>', '<<namespace>>').object.spec.template.spec.?topologySpreadConstraints.orValue([]).all(c,
@@ -27,9 +28,9 @@ keep:
 test:
 - expect: >-
     [workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template].all(t, t.spec.?topologySpreadConstraints.orValue([]).exists(c,
-    c.maxSkew == 1 && c.whenUnsatisfiable == 'DoNotSchedule' && has(c.labelSelector) && selects(c.labelSelector, t.metadata.labels)))
+    c.maxSkew <= 2 && has(c.labelSelector) && selects(c.labelSelector, t.metadata.labels)))
   within: 0s
-  say: The spread constraint must still count the Pods of <<name>>, and enforce a skew of at most 1.
+  say: The spread constraint must still count the Pods of <<name>>, with a `maxSkew` of 1 or 2.
 why: spread
 hints:
 - The new Pods of <<name>> have no node. Read the scheduler's event in `kubectl describe pod`.

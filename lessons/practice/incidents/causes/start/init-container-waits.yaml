@@ -17,12 +17,17 @@ evidence:
 - {run: "kubectl logs -n <<namespace>> $(kubectl get pods -n <<namespace>> -l app=<<name>> --field-selector status.phase=Pending -o name | head -1) -c wait-for-upstream", shows: waiting for <<upstream.name>><<suffix>>}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {initContainers: [{name: wait-for-upstream, env: [{name: UPSTREAM, value: <<upstream.name>>.<<upstream.namespace>>.svc.cluster.local}]}]}}}}'
-allow: [<<kind>>/<<name>> env:UPSTREAM]
+allow: [<<kind>>/<<name>> env:UPSTREAM command]
 test:
-- let: {awaited: "workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template.spec.initContainers.map(c, c.?env.orValue([]).filter(e, e.name == 'UPSTREAM'))"}
-  expect: >-
-    awaited.exists(each, each.exists(e, e.value.startsWith('<<upstream.name>>')
-    && reaches('app=<<name>>:<<name>>', e.value + ':<<upstream.servicePort>>', '<<namespace>>')))
+# The sleep outlasts the cache of CoreDNS.
+- run: |
+    leads='.spec.selector.app == "<<upstream.name>>" or (.spec.externalName // "" | startswith("<<upstream.name>>."))'
+    services=$(kubectl get services -n <<upstream.namespace>> -o json | jq -r ".items[] | select($leads) | .metadata.name")
+    kubectl delete services -n <<upstream.namespace>> $services && sleep 35
+    kubectl rollout restart <<resource>> -n <<namespace>>
+  expect: workload('<<kind>>', '<<name>>', '<<namespace>>').pods.exists(p, p.reason.startsWith('Init:'))
+  within: 30s
+  stable: 30s
   say: The init container must wait for a name at which <<upstream.name>> answers.
 why: wait-for-upstream
 hints:

@@ -9,6 +9,9 @@ evidence:
 - {run: kubectl get pods -n <<namespace>>, shows: ErrImageNeverPull}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {containers: [{name: <<name>>, imagePullPolicy: IfNotPresent}]}}}}'
+keep:
+- expect: workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, c.imagePullPolicy != 'Never')
+  say: <<name>> runs only on nodes that already have its image. The next release would get stuck in the same way.
 why: Never
 hints:
 - Read the status and the events of the new Pods of <<name>>.

@@ -14,13 +14,12 @@ evidence:
 - {run: kubectl describe pods -n <<namespace>> -l app=<<name>> --show-events, shows: permission denied}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {volumes: [{name: scripts, configMap: {name: <<name>>-scripts, defaultMode: 0755}}]}}}}'
-allow: [<<kind>>/<<name>> command]
+allow: [<<kind>>/<<name>> command volumes:/scripts mounts:*/wrapper.sh]
 test:
-- let: {line: "'edited-' + string(etcd().revision)"}
-  run: |
-    kubectl get configmap <<name>>-scripts -n <<namespace>> -o yaml | sed 's/audit logging is on/{{ line }}/' | kubectl replace -f -
+- run: |
+    kubectl get configmap <<name>>-scripts -n <<namespace>> -o yaml | sed 's/audit logging is on/edited on $HOSTNAME/' | kubectl replace -f -
     kubectl rollout restart <<resource>> -n <<namespace>> && kubectl rollout status <<resource>> -n <<namespace>>
-  expect: logs('app=<<name>>:<<name>>', '<<namespace>>').contains(line)
+  expect: logs('app=<<name>>:<<name>>', '<<namespace>>').contains('edited on <<name>>-')
   say: The Pods no longer run the release's wrapper script.
 why: permission denied|not executable
 hints:

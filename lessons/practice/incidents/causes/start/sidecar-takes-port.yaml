@@ -15,11 +15,13 @@ evidence:
 - {run: "kubectl logs -n <<namespace>> -l app=<<name>> -c <<name>> --tail=3", shows: in use}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {initContainers: [{name: metrics, env: [{name: PORT, value: "9102"}]}]}}}}'
-allow: [<<kind>>/<<name>> env:PORT]
+allow: [<<kind>>/<<name>> env:PORT settings:restartPolicy, ConfigMap/<<name>>-config data:PORT]
 test:
-- expect: >-
-    workload('<<kind>>', '<<name>>', '<<namespace>>').pods.all(p, env(p.name + ':metrics', '<<namespace>>').PORT != '<<port>>'
-    && reaches(p.name, 'http://localhost:' + env(p.name + ':metrics', '<<namespace>>').PORT + '/metrics', '<<namespace>>'))
+# Not the first Pod, whose servers an earlier step has hung.
+- let: {sample: "workload('<<kind>>', '<<name>>', '<<namespace>>').pods[1].name"}
+  expect: >-
+    [env(sample + ':metrics', '<<namespace>>').?PORT.orValue('8080')].all(port, port != env(sample + ':<<name>>', '<<namespace>>').PORT
+    && reaches(sample, 'http://localhost:' + port + '/metrics', '<<namespace>>'))
   say: The metrics sidecar must answer, on a port of its own.
 shortcuts:
 - |

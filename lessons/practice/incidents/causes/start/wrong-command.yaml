@@ -15,7 +15,7 @@ repair: |
 allow: [<<kind>>/<<name>> command]
 test:
 - expect: >-
-    workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, !(c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches('=|^/server')))
+    workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, !(c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches('=|(^| )/server')))
   within: 0s
   say: <<name>> must run the program that its image starts.
 why: <<command>>

@@ -46,6 +46,6 @@ hints:
 - A `ReadWriteOnce` disk attaches to one node. Use a `ReadWriteMany` claim of the class `shared`.
 explanation: >-
   All replicas mount the claim `uploads`, a `ReadWriteOnce` disk. The first new Pod's node attached it, and the Pods on
-  other nodes could not. Replicas need a file share, or a disk each.
+  other nodes could not. Replicas that share files need a `ReadWriteMany` volume.
 lesson: csi
 docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes

@@ -28,19 +28,21 @@ evidence:
 - {run: kubectl get pv, shows: Released}
 repair: |
   kubectl patch pv reference-data -p '{spec: {claimRef: null}}'
-allow: [PersistentVolume/reference-data deleted]
+allow: [PersistentVolume/reference-data deleted, <<kind>>/<<name>> volumes:/reference]
 keep:
 - expect: >-
     objects('PersistentVolume').exists(v, v.status.phase == 'Bound' && v.spec.?hostPath.?path.orValue('') == '/srv/reference-data')
     && workload('Deployment', '<<name>>', '<<namespace>>').pods.all(p, p.object.spec.volumes.exists(v, has(v.persistentVolumeClaim)))
   say: The release needs the data in the volume `reference-data`.
 test:
+- let: {reader: "workload('<<kind>>', '<<name>>', '<<namespace>>').pods[0].name"}
+  node: "{{ workload('<<kind>>', '<<name>>', '<<namespace>>').pods[0].node }}"
+  run: mkdir -p /srv/reference-data && touch /srv/reference-data/orrery-test
+  expect: file(reader, '/reference/orrery-test', '<<namespace>>').exists
+  say: The Pods have another volume at `/reference`, which lacks the data.
+- {run: "kubectl exec {{ reader }} -n <<namespace>> -- touch /reference/orrery-new", fails: true, say: The Pods must only read `/reference`.}
 - expect: >-
-    get('pvc', 'reference-data', '<<namespace>>').status.phase == 'Bound'
-    && get('pv', get('pvc', 'reference-data', '<<namespace>>').spec.volumeName).spec.?hostPath.?path.orValue('') == '/srv/reference-data'
-  within: 0s
-  say: The claim `reference-data` is bound to another volume, which lacks the data.
-- expect: get('pv', get('pvc', 'reference-data', '<<namespace>>').spec.volumeName).spec.persistentVolumeReclaimPolicy == 'Retain'
+    objects('PersistentVolume').all(v, v.spec.?hostPath.?path.orValue('') != '/srv/reference-data' || v.spec.persistentVolumeReclaimPolicy == 'Retain')
   within: 0s
   say: The volume must still keep its data when its claim is deleted.
 why: is reserved for
