@@ -124,6 +124,16 @@ describe("the shell of a node", () => {
     expect(node.kubectl("get pods --no-headers")).toMatch(/^web-node-1 +1\/1 +Running .*\n\[0\]$/)
   })
 
+  it("creates a static Pod from a manifest that is a symbolic link", () => {
+    const node = new Console()
+    node.exec(
+      "echo '{kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}' > /root/web.yaml",
+    )
+    node.exec("mkdir -p /etc/kubernetes/manifests; ln -s /root/web.yaml /etc/kubernetes/manifests/web.yaml")
+    node.laptop.run(20)
+    expect(node.kubectl("get pods --no-headers")).toMatch(/^web-node-1 +1\/1 +Running /)
+  })
+
   it("loses its session when the machine restarts", () => {
     const node = new Console()
     const shell = { shell: "s" }

@@ -13,6 +13,7 @@ import { goQuote } from "../../api/go-text.ts"
 import { readMapping } from "../../config/config-file.ts"
 import { structured } from "../../config/klog.ts"
 import { log } from "../journal.ts"
+import { readThroughLinks } from "../../shell/links.ts"
 import { noticeOf, nothing, type Body, type Context, type Disk } from "../../sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import { syncMirror } from "./mirror-pods.ts"
@@ -33,7 +34,8 @@ export const watchedFolder = (disk: Disk): string => (disk.read(watchedKey) as s
 
 /**
  * Starts watching the manifest directory, as inotify does. The real kubelet also rescans it every 20 s. That is not
- * simulated, because the watch sees every write.
+ * simulated, because the watch sees every write in the directory. A change to the target of a symbolic link is seen
+ * only with the next such write.
  */
 export function openManifests(state: KubeletState, context: Context): void {
   const folder = folderOf(state)
@@ -56,12 +58,17 @@ function readManifests(state: KubeletState, context: Context): void {
   const { statics } = state.pods
   const found = new Map<string, Pod>()
   const folder = folderOf(state)
-  for (const [file, text] of context.disk.entries(`${folder}/`, `${folder}0`)) {
+  const readEntry = (path: string): string | undefined => {
+    const entry = context.disk.read(path)
+    return typeof entry === "string" ? entry : undefined
+  }
+  for (const [file] of context.disk.entries(`${folder}/`, `${folder}0`)) {
+    const text = readThroughLinks(readEntry, file)
     // The kubelet skips subdirectories, and names that begin with a dot. Clusters that keep the first Orrery release's
     // behaviour (`firstRelease`) do not.
     const isSkipped = !context.firstRelease && /^\.|\//.test(file.slice(folder.length + 1))
     // Ignore empty files, because a shell redirection empties a file before it writes the new content.
-    if (typeof text !== "string" || text === "" || isSkipped) continue
+    if (!text || isSkipped) continue
     const pod = staticPod(text, file, context)
     noteError({ disk: context.disk, name: file }, pod.ok ? undefined : pod.error)
     if (pod.ok) found.set(nameOf(pod.value), pod.value)
