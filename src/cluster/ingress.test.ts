@@ -43,6 +43,7 @@ it.each([
   ["old.example", "/api/v1", "old /v1"],
   ["old.example", "/api/v1?page=2", "old /v1?page=2"],
   ["old.example", "/elsewhere", undefined],
+  ["bare.example", "/cart", "fallback"],
 ])("%s%s goes to %s", (host, path, service) => {
   const rule = (own: string | undefined, ...paths: readonly (readonly [string, string, string])[]) => ({
     ...(own ? { host: own } : {}),
@@ -62,6 +63,7 @@ it.each([
       { "nginx.ingress.kubernetes.io/rewrite-target": "$1" },
     ),
     ingressOf("3", { rules: [rule("shop.example", ["/", "Prefix", "late"])] }),
+    ingressOf("4", { rules: [{ host: "bare.example" }], defaultBackend: backendOf("fallback") }),
   ]
   const route = chooseRoute(all, host, path, visit)?.route
   expect(route && `${route.service.slice("default/".length)}${route.path === path ? "" : ` ${route.path}`}`).toBe(

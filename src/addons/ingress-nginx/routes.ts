@@ -36,14 +36,15 @@ export function chooseRoute(
   const all = ingresses.toSorted((a, b) => (ageKey(a) < ageKey(b) ? -1 : 1))
   const inOrder = all.filter((ingress) => !isCanary(ingress))
   const rules = inOrder.flatMap(rulesOf)
-  // If a host has its own rules, less specific rules do not apply to it.
+  const hosts = inOrder.flatMap(({ spec }) => spec?.rules ?? []).map((rule) => rule.host ?? "")
+  // If a host has its own rules, even without paths, less specific rules do not apply to it.
   const level = (
     [
       (own) => own === host,
       (own) => own.startsWith("*.") && host.endsWith(own.slice(1)) && !host.slice(0, 1 - own.length).includes("."),
       (own) => own === "",
     ] satisfies ((own: string) => boolean)[]
-  ).find((fits) => rules.some((rule) => fits(rule.host)))
+  ).find((fits) => hosts.some(fits))
   const fitting = rules.filter((rule) => level?.(rule.host) && fitsPath(rule, path))
   const [best] = fitting.toSorted((a, b) => weightOf(b) - weightOf(a))
   const canary =
