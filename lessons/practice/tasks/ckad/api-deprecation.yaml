@@ -4,9 +4,9 @@ track: applications
 minutes: 5
 variables:
   second:
-  - {kind: PodDisruptionBudget, old: policy/v1beta1, new: policy/v1, spec: "{minAvailable: 1, selector: {matchLabels: {app: <<app>>}}}", holds: "s.minAvailable == 1 && selects(s.selector, {'app': '<<app>>'}) && !selects(s.selector, {'app': <<workload>>.object.metadata.uid})"}
+  - {kind: PodDisruptionBudget, old: policy/v1beta1, new: policy/v1, spec: "{minAvailable: 1, selector: {matchLabels: {app: <<app>>}}}", holds: "s.minAvailable == 1 && selects(s.selector, {'app': '<<app>>'}) && !selects(s.selector, {}) && s.selector.?matchExpressions.orValue([]).all(e, e.values == ['<<app>>'])"}
   - {kind: HorizontalPodAutoscaler, old: autoscaling/v2beta2, new: autoscaling/v2, spec: "{minReplicas: 2, maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: <<app>>}}", holds: "s.minReplicas == 2 && s.maxReplicas == 5 && s.scaleTargetRef.kind == 'Deployment' && s.scaleTargetRef.name == '<<app>>' && s.?metrics.orValue([]).all(m, m.resource.name == 'cpu' && m.resource.target.averageUtilization == 80)"}
-  - {kind: NetworkPolicy, old: extensions/v1beta1, new: networking.k8s.io/v1, spec: "{podSelector: {matchLabels: {app: <<app>>}}}", holds: "selects(s.podSelector, {'app': '<<app>>'}) && !selects(s.podSelector, {'app': <<workload>>.object.metadata.uid}) && s.policyTypes == ['Ingress'] && !has(s.ingress)"}
+  - {kind: NetworkPolicy, old: extensions/v1beta1, new: networking.k8s.io/v1, spec: "{podSelector: {matchLabels: {app: <<app>>}}}", holds: "selects(s.podSelector, {'app': '<<app>>'}) && !selects(s.podSelector, {}) && s.podSelector.?matchExpressions.orValue([]).all(e, e.values == ['<<app>>']) && s.policyTypes == ['Ingress'] && !has(s.ingress)"}
 files:
   old.yaml: |
     apiVersion: apps/v1beta1
@@ -28,16 +28,16 @@ text: "`~/<<ns>>/old.yaml` was written for an old version of Kubernetes. Update 
 docs: [https://kubernetes.io/docs/reference/using-api/deprecation-guide/]
 allow: [NetworkPolicy/* created]
 guard: >-
-  <<workload>>.ready == 2 && <<workload>>.object.spec.template.metadata.labels.app == '<<app>>'
+  <<workload>>.ready == 2 && [<<workload>>.object.spec].all(s, s.template.metadata.labels.app == '<<app>>' && s.strategy.type == 'RollingUpdate')
   && <<workload>>.containers.all(c, sameImage(c.image, 'nginx:1.27') && !has(c.command) && !has(c.args))
   && [get('<<second.kind>>', '<<app>>', '<<ns>>').spec].all(s, <<second.holds>>)
 checks:
-- text: Both objects exist, and the Deployment has 2 ready replicas.
+- text: Both objects exist with the same meaning, and the Deployment has 2 ready replicas.
 - text: The file creates them again.
   test:
   - run: kubectl -n <<ns>> delete deployment/<<app>> <<second.kind>>/<<app>> && kubectl -n <<ns>> apply -f ~/<<ns>>/old.yaml
     expect: >-
-      <<workload>>.ready == 2 && <<workload>>.object.spec.template.metadata.labels.app == '<<app>>'
+      <<workload>>.ready == 2 && [<<workload>>.object.spec].all(s, s.template.metadata.labels.app == '<<app>>' && s.strategy.type == 'RollingUpdate')
       && <<workload>>.containers.all(c, sameImage(c.image, 'nginx:1.27') && !has(c.command) && !has(c.args))
       && [get('<<second.kind>>', '<<app>>', '<<ns>>').spec].all(s, <<second.holds>>)
     within: 30s
@@ -53,3 +53,10 @@ wrong:
   edit: {"sed -i '": "sed -i 's#nginx:1.27#httpd:2.4#; "}
 - why: Gives the Pods another label, which the second object does not select
   edit: {"kubectl apply": "sed -i '1,/^---/s/{app: <<app>>}/{app: web}/' old.yaml\nkubectl apply"}
+- why: Selects a second application too
+  edit:
+    "kubectl apply": |-
+      sed -i '$s/matchLabels: {app: <<app>>}/matchExpressions: [{key: app, operator: In, values: [<<app>>, web]}]/; $s/name: <<app>>}}/name: web}}/' old.yaml
+      kubectl apply
+- why: Stops all Pods for every release
+  edit: {"replicas: 2/&": "replicas: 2/&\\n  strategy: {type: Recreate}"}

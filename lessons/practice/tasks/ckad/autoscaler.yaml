@@ -12,27 +12,35 @@ text: |
   Scaling down must have a stabilization window of <<window>> seconds.
 docs: [https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale-walkthrough/]
 allow: [HorizontalPodAutoscaler/* created]
-guard: >-
-  objects('hpa', '', '<<ns>>').map(h, [h.spec.scaleTargetRef.kind, h.spec.scaleTargetRef.name]) == [['Deployment', '<<app>>']]
-  && objects('hpa', '', '<<ns>>').all(h, h.spec.minReplicas == <<range.min>> && h.spec.maxReplicas == <<range.max>>)
+guard:
+- expect: >-
+    objects('hpa', '', '<<ns>>').map(h, [h.spec.scaleTargetRef.kind, h.spec.scaleTargetRef.name]) == [['Deployment', '<<app>>']]
+  say: The namespace must have one autoscaler, for the Deployment `<<app>>`.
+- expect: >-
+    objects('hpa', '', '<<ns>>').all(h, h.spec.minReplicas == <<range.min>> && h.spec.maxReplicas == <<range.max>>)
+  say: The autoscaler has another minimum or maximum.
 checks:
-- text: It has that target, and scales up under load.
+- text: The Pods request 100m, and the autoscaler has only that target and scales up under load.
   points: 2
   expect: >-
     objects('hpa', '', '<<ns>>').all(h, h.spec.metrics.all(m, [has(m.resource) ? m.resource : m.containerResource].all(r,
-    r.name == 'cpu' && r.target.averageUtilization == <<percent>>)))
-    && <<workload>>.rolledOut && [<<workload>>.object.spec.template.spec].all(s,
-    [has(s.resources) ? s.resources : s.containers[0].resources].all(r, amount(r.?requests.orValue(r.?limits.orValue({})).cpu) == amount('100m')))
+    r.name == 'cpu' && (has(r.target.averageValue) ? amount(r.target.averageValue) == amount('<<percent>>m') : r.target.averageUtilization == <<percent>>))))
+    && <<workload>>.rolledOut && <<workload>>.pods.all(p, [p.object.spec].all(s,
+    amount((s.?resources.?requests.?cpu.hasValue() ? s : s.containers[0]).resources.requests.cpu) == amount('100m')))
   test:
+  - survives: NewPods
   - traffic: {name: test, to: <<app>>.<<ns>>, rps: 25}
     run: kubectl -n <<ns>> scale deployment <<app>> --replicas=<<range.min>>
     expect: <<workload>>.replicas > <<range.min>>
-    within: 2m
+    within: 6m
     say: The Deployment does not grow under load.
-- text: It has the stabilization window, and no policy keeps it from scaling down.
-  expect: >-
-    objects('hpa', '', '<<ns>>').all(h, [h.spec.behavior.scaleDown].all(d, d.stabilizationWindowSeconds == <<window>>
-    && d.?selectPolicy.orValue('') != 'Disabled' && d.?policies.orValue([]).all(p, p.periodSeconds <= 300)))
+- text: It has the stabilization window, and scales down without load.
+  expect: objects('hpa', '', '<<ns>>').all(h, h.spec.behavior.scaleDown.stabilizationWindowSeconds == <<window>>)
+  test:
+  - run: kubectl -n <<ns>> delete deployments,jobs,pods -l 'app!=<<app>>' --now && kubectl -n <<ns>> scale deployment <<app>> --replicas=<<range.max>>
+    expect: <<workload>>.replicas < <<range.max>>
+    within: 6m
+    say: The Deployment does not shrink without load.
 explanation: Utilization is a share of the request, so the autoscaler cannot work without one. `behavior` has no flag in `kubectl autoscale`.
 solution:
 - kubectl set resources deployment <<app>> --requests=cpu=100m
@@ -42,5 +50,21 @@ wrong:
 - {why: Sets no request, edit: {kubectl set resources: echo}}
 - why: Names another Deployment, and scales by hand
   edit: {"spec: {behavior": "spec: {scaleTargetRef: {name: other}, behavior", "kubectl autoscale": "kubectl scale deployment <<app>> --replicas=<<range.max>> && kubectl autoscale"}
+- why: Has a tolerance that keeps it from scaling down
+  edit: {"<<window>>}": "<<window>>, tolerance: 1}"}
 right:
 - {why: "Sets only a limit, from which the request follows", edit: {--requests=cpu=100m: --limits=cpu=0.1}}
+- why: States the target as an amount of CPU
+  edit: {"--cpu=<<percent>>%": "--cpu=<<percent>>m"}
+- why: Removes one Pod in ten minutes
+  edit: {"<<window>>}": "<<window>>, policies: [{type: Pods, value: 1, periodSeconds: 600}]}"}
+- why: Limits the memory of the whole Pod
+  edit:
+    "<<window>>}}}'": |-
+      <<window>>}}}'
+      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {resources: {limits: {memory: 256Mi}}}}}'
+- why: Leaves a load generator running
+  edit:
+    "<<window>>}}}'": |-
+      <<window>>}}}'
+      kubectl run load --image=busybox:1.37 -- sh -c 'while sleep 0.05; do wget -qO- http://<<app>>; done'

@@ -8,7 +8,7 @@ variables:
 deployments: [{name: <<app>>, env: {LOG_LEVEL: <<level>>, WORKERS: "<<workers>>"}}]
 text: The Deployment `<<app>>` has two variables in its Pod template. Move their values into a new ConfigMap `settings`, under the variables' names, and make the container take them from there.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/]
-guard: "get('ConfigMap', 'settings', '<<ns>>').data == {'LOG_LEVEL': '<<level>>', 'WORKERS': '<<workers>>'}"
+guard: "[get('ConfigMap', 'settings', '<<ns>>').data].all(d, d.LOG_LEVEL == '<<level>>' && d.WORKERS == '<<workers>>')"
 checks:
 - text: The ConfigMap holds both values.
 - text: A new Pod takes both from the ConfigMap.
@@ -32,3 +32,9 @@ right:
   run: kubectl create configmap settings --from-literal=LOG_LEVEL=<<level>> --from-literal=WORKERS=<<workers>> && kubectl set env deployment/<<app>> --from=configmap/settings
 - why: Makes the ConfigMap immutable
   edit: {"kubectl patch deployment": "kubectl patch configmap settings -p 'immutable: true' && kubectl patch deployment"}
+- why: Documents the ConfigMap in a further key
+  run: |
+    kubectl create configmap settings --from-literal=LOG_LEVEL=<<level>> --from-literal=WORKERS=<<workers>> --from-literal=README=settings
+    kubectl set env deployment/<<app>> --from=configmap/settings --keys=LOG_LEVEL,WORKERS
+- why: Refers to prefixed variables
+  edit: {"env: null, envFrom: [{": "env: [{name: LOG_LEVEL, value: $(C_LOG_LEVEL)}, {name: WORKERS, value: $(C_WORKERS)}], envFrom: [{prefix: C_,"}

@@ -10,9 +10,9 @@ deployments: [{name: <<app>>, image: "nginx:1.27"}]
 text: Store the content of `~/<<ns>>/draft.txt` in a ConfigMap `pages`. Make it appear in the Deployment `<<app>>` as `/usr/share/nginx/html/<<file>>`, without hiding the image's other files in that directory.
 docs: [https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath, https://kubernetes.io/docs/concepts/configuration/configmap/]
 guard: >-
-  <<workload>>.rolledOut && exists('ConfigMap', 'pages', '<<ns>>')
+  <<workload>>.rolledOut && exists('ConfigMap', 'pages', '<<ns>>') && file('app=<<app>>', '/usr/share/nginx/html/<<file>>', '<<ns>>').exists
   && http('app=<<app>>', 'http://localhost/<<file>>', '<<ns>>').body.trim() == 'Notice of <<app>>'
-allow: [Deployment/<<app>> mounts:/usr/share/nginx/html/<<file>>]
+allow: [Deployment/<<app>> mounts command]
 checks:
 - text: nginx serves the file.
   test:
@@ -25,7 +25,7 @@ checks:
   test:
   - run: |
       pages='cat /usr/share/nginx/html/*.html'
-      [ "$(kubectl -n <<ns>> exec deployment/<<app>> -c main -- sh -c "$pages")" = "$(docker run --rm nginx:1.27 sh -c "$pages")" ]
+      [ "$(kubectl -n <<ns>> exec deployment/<<app>> -- sh -c "$pages")" = "$(docker run --rm nginx:1.27 sh -c "$pages")" ]
     say: A file of the image is hidden or has changed.
 explanation: A volume hides the directory that it is mounted on. `subPath` mounts a single file, which then no longer follows changes of the ConfigMap.
 solution:
@@ -44,3 +44,12 @@ wrong:
 right:
 - why: Makes the ConfigMap immutable
   edit: {"kubectl patch deployment": "kubectl patch configmap pages -p 'immutable: true' && kubectl patch deployment"}
+- why: Creates the Deployment again with another container name
+  edit:
+    "<<file>>}]}]'": |-
+      <<file>>}]}]'
+      kubectl get deployment <<app>> -o yaml | sed 's/name: main$/name: app/' | kubectl replace --force -f -
+- why: Mounts the ConfigMap elsewhere, and links to it
+  run: |
+    kubectl create configmap pages --from-file=$HOME/<<ns>>/draft.txt
+    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {volumes: [{name: p, configMap: {name: pages}}], containers: [{name: main, volumeMounts: [{name: p, mountPath: /pages}], lifecycle: {postStart: {exec: {command: [ln, -s, /pages/draft.txt, /usr/share/nginx/html/<<file>>]}}}}]}}}'

@@ -9,14 +9,14 @@ manifest: "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, immutab
 deployments: [{name: <<app>>, replicas: 2, container: {envFrom: [{configMapRef: {name: settings}}]}}]
 text: The Pods of the Deployment `<<app>>` must run with `TIMEOUT` set to `<<timeout>>`. All their settings must still come from an immutable ConfigMap.
 docs: [https://kubernetes.io/docs/concepts/configuration/configmap/#configmap-immutable]
-guard: <<workload>>.ready == 2
+guard: <<workload>>.rolledOut
 allow: [ConfigMap/settings deleted data:TIMEOUT, Deployment/<<app>> env:TIMEOUT]
 checks:
-- text: Both Pods have the new value and the other setting, from an immutable ConfigMap.
+- text: All Pods have the new value and the other setting, from an immutable ConfigMap.
   expect: >-
     <<workload>>.pods.all(p, [env(p.name, '<<ns>>')].all(e, e.TIMEOUT == '<<timeout>>' && e.REGION == '<<region>>'))
     && [<<workload>>.containers[0]].all(c, c.?envFrom.orValue([]).all(source, get('ConfigMap', source.configMapRef.name, '<<ns>>').immutable)
-    && c.?env.orValue([]).all(e, get('ConfigMap', e.valueFrom.configMapKeyRef.name, '<<ns>>').immutable))
+    && c.?env.orValue([]).all(e, has(e.valueFrom.fieldRef) || get('ConfigMap', e.valueFrom.configMapKeyRef.name, '<<ns>>').immutable))
 explanation: An immutable ConfigMap can only be replaced. A container reads its variables when it starts, so the Pods must be replaced too.
 solution:
 - "kubectl get configmap settings -o yaml | sed 's/TIMEOUT: 5s/TIMEOUT: <<timeout>>/' | kubectl replace --force -f -"
@@ -24,8 +24,23 @@ solution:
 wrong:
 - {why: Keeps the old Pods, edit: {kubectl rollout restart: echo}}
 - {why: Overrides the variable, run: kubectl set env deployment/<<app>> TIMEOUT=<<timeout>>}
+- why: Adds a literal setting
+  edit:
+    "<<app>>": |-
+      <<app>>
+      kubectl set env deployment/<<app>> TIMEOUT_SECONDS=<<timeout>>
 right:
 - why: Takes the value from a second ConfigMap
   run: |
     kubectl create configmap timeout --from-literal=TIMEOUT=<<timeout>> && kubectl patch configmap timeout -p 'immutable: true'
     kubectl set env deployment/<<app>> --from=configmap/timeout
+- why: Adds replicas
+  edit:
+    "<<app>>": |-
+      <<app>>
+      kubectl scale deployment <<app>> --replicas=4
+- why: Adds a variable with the Pod's name
+  edit:
+    "<<app>>": |-
+      <<app>>
+      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {containers: [{name: main, env: [{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}]}}}'

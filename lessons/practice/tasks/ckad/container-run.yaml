@@ -14,7 +14,12 @@ checks:
 - text: The server answers on the laptop's port <<port>> with the text.
   expect: http('laptop', 'http://localhost:<<port>>').body.trim() == '<<ns>>'
   test:
-  - {run: "docker ps | grep registry.internal/<<ns>>/<<app>>:1 | grep ':<<port>>->'", say: No container of that image answers on the port.}
+  - run: |
+      image=registry.internal/<<ns>>/<<app>>:1
+      docker pull $image && id=$(docker image inspect $image | jq -r '.[0].Id')
+      for each in $(docker ps -q); do [ "$(docker inspect $each | jq -r '.[0].Image')" != $id ] || docker kill $each; done
+    expect: "!reaches('laptop', 'localhost:<<port>>')"
+    say: The container that answers runs another image.
 explanation: "`-p` takes the laptop's port first and the container's port second. Flags go before the image; anything after it is the container's command."
 solution: docker run -d -e TEXT=<<ns>> -p <<port>>:<<inner>> registry.internal/<<ns>>/<<app>>:1
 wrong:
@@ -22,7 +27,15 @@ wrong:
 - why: Runs another image
   run: |
     docker run -d -e TEXT=<<ns>> -p <<port>>:8080 orrery.dev/server:1
+- why: Gives another image that name
+  run: |
+    docker pull orrery.dev/server:1; docker tag orrery.dev/server:1 registry.internal/<<ns>>/<<app>>:1
+    docker run -d -e TEXT=<<ns>> -p <<port>>:8080 registry.internal/<<ns>>/<<app>>:1
 right:
 - why: Uses Podman and another inner port
   run: |
     podman run -d -e PORT=8000 -e TEXT=<<ns>> -p 127.0.0.1:<<port>>:8000 registry.internal/<<ns>>/<<app>>:1
+- why: Gives the image a shorter name
+  run: |
+    docker pull registry.internal/<<ns>>/<<app>>:1 && docker tag registry.internal/<<ns>>/<<app>>:1 mine
+    docker run -d -e TEXT=<<ns>> -p <<port>>:<<inner>> mine

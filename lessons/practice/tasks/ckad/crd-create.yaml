@@ -11,7 +11,10 @@ text: |
   Its `spec.<<field>>` is an integer, and the API server refuses values above <<most>>.
   Then create one named `<<app>>`, with the value 2.
 docs: [https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/]
-guard: "[get('crd', '<<type.plural>>.<<ns>>.example.com').spec].all(s, s.scope == 'Namespaced' && s.versions.filter(v, v.served).map(v, v.name) == ['v1'])"
+guard:
+- expect: >-
+    [get('crd', '<<type.plural>>.<<ns>>.example.com').spec].all(s, s.scope == 'Namespaced' && s.versions.all(v, !v.served || v.schema == s.versions.filter(v1, v1.name == 'v1')[0].schema))
+  say: The kind is not namespaced, or another version has another schema.
 checks:
 - text: The object exists, with its value.
   expect: get('<<type.plural>>.<<ns>>.example.com', '<<app>>', '<<ns>>').spec.<<field>> == 2
@@ -60,3 +63,7 @@ wrong:
   edit: {"type: integer": "type: number"}
 - why: Lists a few values
   edit: {"maximum: <<most>>": "enum: [2, 3, <<most>>]"}
+right:
+- why: Also serves an older version
+  edit:
+    "  versions:": "  versions:\n  - {name: v1beta1, served: true, storage: false, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {<<field>>: {type: integer, maximum: <<most>>}}}}}}}"

@@ -9,9 +9,11 @@ text: |
   Run one Pod of `busybox:1.37` on every worker without taints, also on workers that are added later, and on no other node. Name the workload `<<app>>`.
   Its container runs `sleep 86400`, and sees the node's `<<directory>>` at `<<mount>>`, read-only.
 docs: [https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/]
-guard: >-
-  [workload('DaemonSet', '<<app>>', '<<ns>>')].all(w, w.rolledOut && w.containers.all(c, sameImage(c.image, 'busybox:1.37')
-  && (c.?command.orValue([]) + c.?args.orValue([])).join(' ').trim().matches('^((/bin/)?sh -c (exec )?)?(/bin/)?sleep 86400;?$')))
+guard:
+- expect: >-
+    [workload('DaemonSet', '<<app>>', '<<ns>>')].all(w, w.rolledOut && w.containers.all(c, sameImage(c.image, 'busybox:1.37')
+    && (c.?command.orValue([]) + c.?args.orValue([])).join(' ').trim().matches('^([/a-z]*sh (-[a-z]+ )+(exec )?)?(/bin/)?(busybox )?sleep 86400;?$')))
+  say: The DaemonSet's Pods are not all ready, or do not run `sleep 86400` in `busybox:1.37`.
 allow: [DaemonSet/<<app>> hostPath]
 checks:
 - text: A DaemonSet has a ready Pod on each such worker, and stays off tainted nodes.
@@ -19,6 +21,7 @@ checks:
     [workload('DaemonSet', '<<app>>', '<<ns>>').pods].all(ps, ['node-1', 'node-2'].all(n, ps.exists(p, p.node == n && p.ready))
     && ps.all(p, !p.node.startsWith('control-plane') && p.object.spec.tolerations.all(t, t.key.startsWith('node.kubernetes.io/'))))
   test:
+  - survives: Time
   - let: {before: "workload('DaemonSet', '<<app>>', '<<ns>>').replicas"}
     run: |
       echo '{apiVersion: v1, kind: Node, metadata: {name: future, labels: {kubernetes.io/hostname: future, kubernetes.io/os: linux, kubernetes.io/arch: amd64} } }' | kubectl create -f -
@@ -28,10 +31,13 @@ checks:
     say: A worker that is added later would get no Pod.
 - text: Its Pods mount the node's directory read-only, and nothing else of the node.
   expect: >-
-    [workload('DaemonSet', '<<app>>', '<<ns>>').object.spec.template.spec].all(s, [s.volumes.filter(v, has(v.hostPath))].all(host,
-    host.size() == 1 && host[0].hostPath.path in ['<<directory>>', '<<directory>>/']
-    && s.containers.all(c, c.volumeMounts.exists(m, m.name == host[0].name && m.mountPath in ['<<mount>>', '<<mount>>/'] && !has(m.subPath)))
-    && (s.containers + s.?initContainers.orValue([])).all(c, c.?volumeMounts.orValue([]).all(m, m.name != host[0].name || m.readOnly))))
+    [workload('DaemonSet', '<<app>>', '<<ns>>').object.spec.template.spec].all(s, (s.containers + s.?initContainers.orValue([])).all(c,
+    c.?volumeMounts.orValue([]).all(m, !s.volumes.exists(v, v.name == m.name && has(v.hostPath)) || m.readOnly && m.mountPath in ['<<mount>>', '<<mount>>/'])))
+  test:
+  - node: node-1
+    run: touch <<directory>>/orrery-trial
+    expect: workload('DaemonSet', '<<app>>', '<<ns>>').pods.exists(p, file(p.name, '<<mount>>/orrery-trial', '<<ns>>').exists)
+    say: A new file in the node's `<<directory>>` does not appear in `<<mount>>`.
 explanation: kubectl has no generator for a DaemonSet. Start from a Deployment's manifest, change the kind, and remove `replicas` and `strategy`.
 solution: |
   kubectl apply -f - <<EOF
@@ -55,3 +61,14 @@ wrong:
   edit: {"volumes: [": "volumes: [{name: root, hostPath: {path: /}}, ", "volumeMounts: [": "volumeMounts: [{name: root, mountPath: /node}, "}
 - why: Tolerates a taint that no node has yet
   edit: {"      volumes:": "      tolerations: [{key: dedicated, operator: Exists}]\n      volumes:"}
+- why: Mounts an empty subdirectory
+  edit: {"readOnly: true": "readOnly: true, subPathExpr: empty"}
+- why: Sleeps for a shorter time
+  edit: {"[sleep, \"86400\"]": "[sh, -c, \"exec sleep 3600; sleep 86400\"]"}
+right:
+- why: Starts the command with other shell options
+  edit: {"[sleep, \"86400\"]": "[/bin/sh, -ec, \"sleep 86400\"]"}
+- why: Mounts a subdirectory of the volume
+  edit:
+    "path: <<directory>>}": "path: $(dirname <<directory>>)}"
+    "readOnly: true": "readOnly: true, subPath: $(basename <<directory>>)"

@@ -28,11 +28,11 @@ checks:
     say: A request with another value in the header does not reach `stable`.
   - expect: >-
       objects('HTTPRoute', '', '<<ns>>').all(route, route.spec.rules.all(r, r.backendRefs.filter(b, b.?weight.orValue(1) > 0).size() == 1
-      && r.backendRefs.all(b, b.name in ['stable', 'next'] && b.port == 80)
+      && r.backendRefs.all(b, b.name in ['stable', 'next'] && b.port == 80) && r.?filters.orValue([]).all(f, f.type.endsWith('HeaderModifier'))
       && r.matches.all(m, m.path.type != 'Exact' && m.path.value in ['/', '/.*'] && !has(m.method) && !has(m.queryParams)
-      && m.?headers.orValue([]).all(h, h.name.lowerAscii() == '<<header>>' && h.value in ['on', '^on$']))))
+      && m.?headers.orValue([]).all(h, h.name.lowerAscii() == '<<header>>' && (h.value in ['on', '^on$'] || r.backendRefs.all(b, b.name == 'stable'))))))
     within: 0s
-    say: Something other than that header also decides where a request goes.
+    say: Something other than that header also decides where a request goes, or a filter redirects, rewrites or mirrors it.
 explanation: "`kubectl get gatewayclass` shows the class. Among rules with the same path, the one that matches more headers wins."
 solution:
 - |
@@ -66,9 +66,14 @@ wrong:
   edit: {'value: "on"}]}]': 'value: "on"}]}, {path: {value: /beta}}]'}
 - why: Opens a second port
   edit: {"listeners: [": "listeners: [{name: more, protocol: HTTP, port: 9000}, "}
+- why: Rewrites every path
+  edit: {"  - backendRefs: [{name: stable, port: 80}]": "  - {backendRefs: [{name: stable, port: 80}], filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplaceFullPath, replaceFullPath: /}}}]}"}
 right:
 - why: Host on the listener
   run: |
     echo '{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: <<app>>}, spec: {gatewayClassName: orrery, listeners: [{name: http, protocol: HTTP, port: <<port>>, hostname: <<ns>>.example}]}}' | kubectl  apply -f -
     echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: r}, spec: {parentRefs: [{name: <<app>>}], rules: [{backendRefs: [{name: stable, port: 80}]}, {matches: [{headers: [{name: <<header>>, value: "on"}]}], backendRefs: [{name: next, port: 80}]}]}}' | kubectl  apply -f -
     kubectl wait --for=condition=Programmed gateway/<<app>> --timeout=90s; sleep 10
+- why: Spells out the header's other value
+  edit:
+    "  - backendRefs: [{name: stable": "  - {matches: [{headers: [{name: <<header>>, value: \"off\"}]}], backendRefs: [{name: stable, port: 80}]}\n  - backendRefs: [{name: stable"

@@ -20,11 +20,12 @@ text: The HTTPRoute `<<app>>` sends all requests to the Service `stable`. Make i
 docs: [https://kubernetes.io/docs/concepts/services-networking/gateway/]
 allow: [HTTPRoute/<<app>> spec:rules]
 checks:
-- text: The weights give `next` <<share.next>>% of all requests, and both versions answer.
+- text: The weights give `next` <<share.next>>% of all requests, which arrive unchanged, and both versions answer.
   expect: >-
     objects('HTTPRoute', '', '<<ns>>').size() == 1 && get('HTTPRoute', '<<app>>', '<<ns>>').spec.rules.all(r,
-    r.matches.exists(m, m == {'path': {'type': 'PathPrefix', 'value': '/'}}) && r.backendRefs.size() == 2 && r.backendRefs.exists(n, n.name == 'next' && n.weight > 0
-    && r.backendRefs.exists(s, s.name == 'stable' && n.weight * <<share.stable>> == s.weight * <<share.next>>)))
+    r.matches.exists(m, m == {'path': {'type': 'PathPrefix', 'value': '/'}}) && r.?filters.orValue([]).all(f, f.type.endsWith('HeaderModifier'))
+    && r.backendRefs.all(b, b.weight == 0 || b.name in ['stable', 'next'] && b.port == 80)
+    && r.backendRefs.map(b, b.name == 'next' ? b.weight : 0).sum() * 100 == r.backendRefs.map(b, b.weight).sum() * <<share.next>>)
   test:
   - run: for i in $(seq 120); do curl -s http://{{ get('Gateway', '<<app>>', '<<ns>>').status.addresses[0].value }}/; done
     expect: output.contains('Next') && output.contains('Stable')
@@ -38,3 +39,8 @@ solution: |
 wrong:
 - {why: Gives only the new backend a weight, edit: {", weight: <<share.stable>>": ""}}
 - {why: Serves only the start page, edit: {"rules: [{": "rules: [{matches: [{path: {type: Exact, value: /}}], "}}
+- why: Rewrites every path
+  edit: {"rules: [{": "rules: [{filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplaceFullPath, replaceFullPath: /}}}], "}
+right:
+- why: Splits the weight of one backend in two
+  edit: {"weight: <<share.stable>>}": "weight: 50}, {name: stable, port: 80, weight: '$((<<share.stable>> - 50))'}"}

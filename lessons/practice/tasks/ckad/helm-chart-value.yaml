@@ -48,9 +48,9 @@ checks:
     within: 0s
     say: Another part of the chart has changed.
   - run: helm template x ~/<<ns>>/chart
-    expect: yaml(output).exists(o, o.spec.template.spec.containers[0].env.exists(e, e.name == 'TEXT' && e.value == 'Default'))
+    expect: yaml(output).exists(o, o.spec.replicas == 1 && o.spec.template.spec.containers[0].env.exists(e, e.name == 'TEXT' && e.value == 'Default'))
     within: 0s
-    say: The default has changed.
+    say: The default text or the default number of replicas has changed.
 - text: The release runs with the new text.
   expect: objects('Secret', 'owner=helm,name=<<app>>', '<<ns>>').size() > 0 && env('app=site', '<<ns>>').TEXT == '<<text>>'
   test:
@@ -81,6 +81,13 @@ wrong:
     sed -i 's/value: Default/value: {{.Values.<<value>>}}/' chart/templates/deployment.yaml
     kubectl rollout status deployment <<app>>; sleep 10
 - {why: Also changes the image, edit: {"sed -i '": "sed -i 's#orrery.dev/server:1#nginx:1.27#; "}}
+- why: Overwrites the other values
+  edit: {">> chart/values.yaml": "> chart/values.yaml"}
+- why: Changes the default number of replicas
+  edit:
+    "helm install": |-
+      sed -i 's/replicas: 1/replicas: 2/' chart/values.yaml
+      helm install
 right:
 - why: Default in the template, value from a file
   run: |

@@ -20,7 +20,7 @@ checks:
     workload('Deployment', '<<app>>-<<chart.name>>', '<<ns>>').ready == <<replicas>>
     && reaches('laptop', 'http://<<app>>-<<chart.name>>.<<ns>>:<<port>>')
   test:
-  - run: helm -n <<ns>> get values <<app>> -o json
+  - run: helm -n <<ns>> get values <<app>> --all -o json
     expect: "[yaml(output)[0]].all(v, string(v.replicaCount) == '<<replicas>>' && string(v.service.port) == '<<port>>')"
     within: 1s
     say: The release was not given both values.
@@ -52,3 +52,8 @@ right:
     helm pull <<chart.name>> --repo https://charts.orrery.example --version <<chart.version>> --untar
     helm install <<app>> ./<<chart.name>>
     helm upgrade <<app>> ./<<chart.name>> --set-json 'service={"port": <<port>>}' --set-string replicaCount=<<replicas>> --wait
+- why: Edits the values of the downloaded chart
+  run: |
+    helm pull <<chart.name>> --repo https://charts.orrery.example --version <<chart.version>> --untar
+    yq -i '.replicaCount = <<replicas>> | .service.port = <<port>>' <<chart.name>>/values.yaml
+    helm install <<app>> ./<<chart.name>>

@@ -13,7 +13,10 @@ setup: |
   helm upgrade <<release.broken>> $chart --set image.tag=1.92
 text: One of the Helm releases in this namespace has a Pod that cannot start. Use Helm to return that release to its most recent revision that worked. Leave the other release alone.
 docs: [https://kubernetes.io/docs/concepts/workloads/management/, https://helm.sh/docs/helm/helm_rollback/]
-guard: objects('Secret', 'owner=helm,name=<<release.healthy>>', '<<ns>>').size() == 1
+guard:
+- expect: >-
+    objects('Secret', 'owner=helm,name=<<release.healthy>>', '<<ns>>').size() == 1
+  say: The release `<<release.healthy>>` was changed too.
 allow: [Deployment/<<release.broken>>-nginx image]
 unchanged: [Deployment|Service/<<release.healthy>>-nginx]
 checks:
@@ -27,8 +30,12 @@ checks:
       workload('Deployment', '<<release.healthy>>-nginx', '<<ns>>').containers[0].image)
     within: 0s
     say: Helm's current revision has another image or number of replicas.
-  - run: '[ "$(helm -n <<ns>> get manifest <<release.broken>>)" = "$(helm -n <<ns>> get manifest <<release.broken>> --revision <<good>>)" ]'
-    say: The current revision differs from the one that worked, or the release has lost its history.
+  - run: |
+      helm -n <<ns>> template <<release.broken>> nginx --repo https://charts.orrery.example --no-hooks --set replicaCount=<<good>> > /tmp/expected.yaml
+      [ "$(helm -n <<ns>> get manifest <<release.broken>> | grep .)" = "$(grep . /tmp/expected.yaml)" ] && kubectl -n <<ns>> diff -f /tmp/expected.yaml
+    expect: objects('Secret', 'owner=helm,name=<<release.broken>>', '<<ns>>').exists(s, int(s.metadata.labels.version) > <<good>> + 2)
+    within: 0s
+    say: The release differs from the revision that worked, or was installed again and has lost its history.
 explanation: Without `--wait`, Helm reports an upgrade as deployed even if its Pods never start. `helm get values --revision N` shows what each revision set.
 solution: helm rollback <<release.broken>> <<good>>
 wrong:
@@ -42,3 +49,6 @@ wrong:
 right:
 - why: Upgrades to the old values
   run: helm upgrade <<release.broken>> nginx --repo https://charts.orrery.example --set replicaCount=<<good>>
+- why: Also shortens the history
+  run: |
+    helm rollback <<release.broken>> <<good>> --history-max 2 --wait

@@ -19,7 +19,10 @@ checks:
     expect: int(yaml(output)[0].replicaCount) == <<replicas>>
     within: 0s
     say: The release's values have another number of replicas, so the next upgrade would undo it.
-  - {run: "helm -n <<ns>> get manifest <<app>> | grep -F nginx-<<version>>", say: Helm has installed another version.}
+  - run: helm -n <<ns>> history <<app>> -o json
+    expect: "[yaml(output)[0]].all(h, h[h.size() - 1].chart == 'nginx-<<version>>' && (h[0].chart == 'nginx-1.0.0' || h[0].revision > 1))"
+    within: 0s
+    say: Helm has installed another version, or the release was uninstalled instead of upgraded.
 - text: The upgraded release still has its Service on port <<port>>, and the new version's defaults.
   expect: get('Service', '<<app>>-nginx', '<<ns>>').spec.ports[0].port == <<port>>
   test:
@@ -27,6 +30,10 @@ checks:
     expect: int(yaml(output)[0].service.port) == <<port>>
     within: 0s
     say: The release's values have lost the port, so the next upgrade would change it.
+  - run: helm -n <<ns>> get values <<app>> -o json
+    expect: yaml(output).all(v, v.all(key, key == 'replicaCount' || key == 'service' && v.service.size() == 1 || v[key] == null))
+    within: 0s
+    say: The release sets further values, which `helm get values` shows.
   - run: |
       helm -n <<ns>> template <<app>> nginx --repo https://charts.orrery.example --version <<version>> --no-hooks \
         --set replicaCount=<<replicas>> --set service.port=<<port>> > /tmp/expected.yaml
@@ -42,6 +49,17 @@ wrong:
   run: |
     helm upgrade <<app>> nginx --repo https://charts.orrery.example --version <<version>> --reuse-values; kubectl scale deployment <<app>>-nginx --replicas=<<replicas>>
 - {why: Pins an old image, edit: {--reuse-values: --reuse-values --set image.tag=1.24}}
+- why: Also sets a value that the chart does not have
+  edit: {"--set replicaCount": "--set replicas=<<replicas>>,replicaCount"}
+- why: Pins all defaults of the new version
+  run: |
+    helm show values nginx --repo https://charts.orrery.example --version <<version>> > all.yaml
+    helm upgrade <<app>> nginx --repo https://charts.orrery.example --version <<version>> -f all.yaml --set replicaCount=<<replicas>>,service.port=<<port>>
+- why: Uninstalls it and installs the new version
+  run: |
+    helm uninstall <<app>>
+    helm install <<app>> nginx --repo https://charts.orrery.example --version <<version>> --set service.port=<<port>>
+    helm upgrade <<app>> nginx --repo https://charts.orrery.example --version <<version>> --reuse-values --set replicaCount=<<replicas>>
 right:
 - why: Upgrades from a downloaded chart
   run: |

@@ -24,11 +24,15 @@ checks:
   test:
   - run: docker run --rm --pull always registry.internal/<<ns>>/<<app>>:<<tag>> grep -x 'Release <<release>>' /usr/share/nginx/html/index.html
     say: The image cannot be pulled, or its page does not name the release.
-  - run: docker pull registry.internal/<<ns>>/<<app>>:<<tag>> && docker history --no-trunc registry.internal/<<ns>>/<<app>>:<<tag>> | grep -F 'Release $RELEASE'
+  - run: |
+      cd ~/<<ns>> && docker build -q --build-arg RELEASE=<<release>> -t orrery-trial .
+      summary() { docker image inspect $1 | jq -c '.[0] | [.RootFS.Layers[0], (.RootFS.Layers | length), .Config.Entrypoint, .Config.Cmd, .Config.Env]'; }
+      image=registry.internal/<<ns>>/<<app>>:<<tag>>
+      [ "$(summary $image)" = "$(summary orrery-trial)" ] && docker history --no-trunc $image | grep -F 'Release $RELEASE'
     say: The image was not built from that Dockerfile.
-- text: Both replicas run it, and not an earlier build with the same tag.
+- text: All replicas run it, and not an earlier build with the same tag.
   expect: >-
-    <<workload>>.rolledOut && <<workload>>.ready == 2
+    <<workload>>.rolledOut
     && <<workload>>.containers[0].image.matches('^registry.internal/<<ns>>/<<app>>(:<<tag>>|(:<<tag>>)?@sha256:.+)$')
     && <<workload>>.pods.all(p, file(p.name, '/usr/share/nginx/html/index.html', '<<ns>>').text.trim() == 'Release <<release>>')
 explanation: Nodes pull from a registry and cannot see the images on the laptop. `--build-arg` sets an `ARG` for one build.
@@ -42,8 +46,15 @@ wrong:
 - why: Writes the release into the Dockerfile
   edit: {"docker build --build-arg RELEASE=<<release>>": "sed -i 's/[$]RELEASE/<<release>>/' ~/<<ns>>/Dockerfile && docker build"}
 - {why: Passes a longer name, edit: {RELEASE=<<release>>: RELEASE=<<release>>-test}}
+- why: Builds from an edited copy with another base
+  edit: {"docker build": "sed s/1.27/1.25/ ~/<<ns>>/Dockerfile > Other && docker build -f Other"}
 right:
 - why: Pins the digest
   edit:
     "docker push registry.internal/<<ns>>/<<app>>:<<tag>>": "docker push registry.internal/<<ns>>/<<app>>:<<tag>> | grep -o 'sha256:[0-9a-f]*' > digest"
     "main=registry.internal/<<ns>>/<<app>>:<<tag>>": main=registry.internal/<<ns>>/<<app>>@$(cat digest)
+- why: Adds replicas
+  edit:
+    "main=registry.internal/<<ns>>/<<app>>:<<tag>>": |-
+      main=registry.internal/<<ns>>/<<app>>:<<tag>>
+      kubectl scale deployment <<app>> --replicas=4

@@ -16,10 +16,12 @@ text: |
   It must still be an nginx image. Build it with `docker build -t <<ns>>/site:2 .` in that directory.
 docs: [https://kubernetes.io/docs/concepts/containers/images/]
 checks:
-- text: The image has nginx and the page, no layer holds the key, and a new build computes the page again.
+- text: The image serves the page with nginx, no layer holds the key, and a new build computes the page again.
   test:
-  - run: docker run --rm <<ns>>/site:2 sh -c 'nginx -v && grep -x "Signed with 12 bytes" /usr/share/nginx/html/<<page>>'
-    say: The image is missing, or lacks nginx or the page.
+  - run: |
+      docker run -d -p 18780:80 -p 18781:8080 <<ns>>/site:2 && docker run --rm <<ns>>/site:2 nginx -v && sleep 2 &&
+        (curl -s localhost:18780/<<page>> || curl -s localhost:18781/<<page>>) | grep -x 'Signed with 12 bytes'
+    say: The image is missing, or its containers do not serve the page with nginx.
   - run: docker save -o /tmp/site.tar <<ns>>/site:2 && ! grep -q -e example-key -e ZXhhbXBsZS1rZX /tmp/site.tar
     say: A layer of the image, or its configuration, still holds the key.
   - run: |
@@ -45,6 +47,8 @@ wrong:
     docker build -t <<ns>>/site:2 .
 - why: Keeps the key under another name
   edit: {"printf 'FROM nginx:1.27\\n": "printf 'RUN cp /build/* /etc/k\\nFROM nginx:1.27\\nCOPY --from=build /etc/k /etc/k\\n"}
+- why: Ends with a command that does not start nginx
+  edit: {"html/\\n'": "html/\\nCMD [\"sh\"]\\n'"}
 right:
 - why: Mounts the key for one instruction
   run: |

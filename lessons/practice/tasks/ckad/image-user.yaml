@@ -18,7 +18,10 @@ text: |
   - have the variable `MODE` set to `<<mode>>`, unless they are started with another value.
   Build it with Docker as `<<ns>>/<<app>>:1`.
 docs: [https://kubernetes.io/docs/concepts/containers/images/]
-guard: file('laptop', '<<ns>>/start.sh').text.trim() == 'echo "user $(id -u), mode ${MODE:-none}"'
+guard:
+- expect: >-
+    file('laptop', '<<ns>>/start.sh').text.trim() == 'echo "user $(id -u), mode ${MODE:-none}"'
+  say: The script `start.sh` was changed.
 checks:
 - text: A container runs as that user.
   test:

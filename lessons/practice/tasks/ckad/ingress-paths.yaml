@@ -12,10 +12,15 @@ text: |
   Create an Ingress of the class `nginx` for the host `<<ns>>.example` only. It sends `<<path>>` and the paths below it to the Service `<<app>>`, and all other paths to `site`.
   Test it with `curl -H 'Host: <<ns>>.example' http://node-1<<path>>/7`.
 docs: [https://kubernetes.io/docs/concepts/services-networking/ingress/]
-guard: >-
-  objects('Ingress', '', '<<ns>>').all(i, i.spec.rules.all(r, r.host == '<<ns>>.example'
-  && r.?http.?paths.orValue([]).all(p, p.backend.service.name == (p.path.matches('^<<path>>($|[/(])') ? '<<app>>' : 'site'))))
-  && http('laptop', 'http://node-1/', '', 'www.<<ns>>.example').status == 404
+guard:
+- expect: >-
+    objects('Ingress', '', '<<ns>>').all(i, i.spec.rules.all(r, r.host == '<<ns>>.example'
+    && r.?http.?paths.orValue([]).all(p, [p.backend.service].all(s, p.path.matches('^<<path>>($|[/(])')
+    ? s.name == '<<app>>' && s.port.?number.orValue(<<port>>) == <<port>> : s.name == 'site' && s.port.?number.orValue(80) == 80))))
+  say: A rule has another host, or names the wrong Service or port for its path.
+- expect: >-
+    http('laptop', 'http://node-1/', '', 'www.<<ns>>.example').status == 404
+  say: Other hosts are served too.
 checks:
 - text: "`<<path>>` and the paths below it reach `<<app>>`."
   expect: "['<<path>>', '<<path>>/' + <<workload>>.pods[0].name].all(path, http('laptop', 'http://node-1' + path, '', '<<ns>>.example').body.contains('<<app>> ok'))"
@@ -30,3 +35,12 @@ wrong:
   edit: {"--class=nginx": "--class=nginx --rule=<<ns>>.example/admin=<<app>>:<<port>>"}
 - why: Covers only the path of the example
   edit: {"<<path>>*=": "<<path>>=<<app>>:<<port>>' --rule='<<ns>>.example<<path>>/7*="}
+- why: Has one path below it with the wrong port
+  edit: {"--class=nginx": "--class=nginx --rule=<<ns>>.example<<path>>/v1=<<app>>:80"}
+right:
+- why: Names the ports of the Services
+  edit:
+    "site:80": "site:http"
+    "kubectl create": |-
+      kubectl patch service site --type=json -p '[{op: add, path: /spec/ports/0/name, value: http}]'
+      kubectl create

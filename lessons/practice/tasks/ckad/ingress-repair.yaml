@@ -22,6 +22,10 @@ allow: [Ingress/<<app>> spec]
 checks:
 - text: The Ingress sends every path of that host, and no other host, to the unchanged Service.
   expect: "['/', '/' + <<workload>>.pods[0].name + '/7'].all(path, http('laptop', 'http://node-1' + path, '', '<<ns>>.example').body.contains('<<app>> ok'))"
+  test:
+  - run: "curl -s -H 'Host: <<ns>>.example' http://node-1/orrery-trial/7"
+    expect: <<workload>>.pods.exists(p, logs(p.name, '<<ns>>').contains('/orrery-trial/7'))
+    say: The Ingress rewrites the path of a request.
 explanation: >-
   <<fault.cause>> Status 404 means that no rule of a served Ingress matches, and 503 that the rule's backend has no endpoints.
 solution: kubectl create ingress <<app>> --class=nginx --rule='<<ns>>.example/*=<<app>>:80' --dry-run=client -o yaml | kubectl replace -f -
@@ -35,7 +39,12 @@ wrong:
   run: |
     kubectl patch ingress <<app>> -p 'spec: {ingressClassName: traefik}'
     kubectl create ingress second --class=nginx --rule='<<ns>>.example/*=<<app>>:80'
+- why: Copies a rewrite annotation from an example
+  edit: {"--class=nginx": "--class=nginx --annotation=nginx.ingress.kubernetes.io/rewrite-target=/"}
 right:
 - why: Uses the path type ImplementationSpecific
   run: |
     kubectl patch ingress <<app>> --type=merge -p 'spec: {ingressClassName: nginx, rules: [{host: <<ns>>.example, http: {paths: [{path: /, pathType: ImplementationSpecific, backend: {service: {name: <<app>>, port: {number: 80}}}}]}}]}'
+- why: Uses a default backend with a host
+  run: |
+    kubectl patch ingress <<app>> --type=merge -p 'spec: {ingressClassName: nginx, defaultBackend: {service: {name: <<app>>, port: {number: 80}}}, rules: [{host: <<ns>>.example}]}'

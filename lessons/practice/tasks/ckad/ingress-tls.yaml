@@ -11,17 +11,20 @@ setup: |
   issue <<files.right>> <<ns>>.example
   issue <<files.other>> old.<<ns>>.example
   kubectl create ingress <<app>> --class=nginx --rule='<<ns>>.example/*=<<app>>:80'
-text: Make the Ingress `<<app>>` serve its host over HTTPS. One of the two certificates in `~/<<ns>>` is for that host.
+text: |
+  Make the Ingress `<<app>>` serve its host over HTTPS. One of the two certificates in `~/<<ns>>` is for that host: use only that one.
 docs: [https://kubernetes.io/docs/concepts/services-networking/ingress/#tls]
 allow: [Ingress/<<app>> spec:tls]
 checks:
 - text: A client that verifies the certificate loads the site, and the Ingress has no other certificate.
   expect: "[get('Ingress', '<<app>>', '<<ns>>').spec.tls].all(tls, tls.size() == 1 && tls[0].?hosts.orValue([]).all(host, host == '<<ns>>.example'))"
   test:
-  - run: curl -sS --cacert ~/<<ns>>/<<files.right>>.crt --resolve <<ns>>.example:443:{{ node('node-1').object.status.addresses[0].address }} https://<<ns>>.example
+  - run: curl -sS --cacert ~/<<ns>>/<<files.right>>.crt --resolve <<ns>>.example:443:{{ node('node-1').object.status.addresses[0].address }} https://<<ns>>.example/orrery-trial
     expect: output.contains('<<app>> ok')
     within: 1s
     say: The site does not load with the certificate for its host.
+  - expect: <<workload>>.pods.exists(p, logs(p.name, '<<ns>>').contains('/orrery-trial'))
+    say: The Ingress now rewrites the path of a request.
 explanation: "`openssl x509 -in FILE -noout -subject` shows whom a certificate is for. The Ingress names a Secret of the type `kubernetes.io/tls` in its own namespace."
 solution:
 - cd ~/<<ns>> && kubectl create secret tls <<app>> --cert=<<files.right>>.crt --key=<<files.right>>.key
@@ -30,6 +33,11 @@ wrong:
 - {why: Takes the other certificate, edit: {=<<files.right>>.: =<<files.other>>.}}
 - why: Now serves only the start page
   edit: {"spec: {tls": "spec: {rules: [{host: <<ns>>.example, http: {paths: [{path: /, pathType: Exact, backend: {service: {name: <<app>>, port: {number: 80}}}}]}}], tls"}
+- why: Copies a rewrite annotation from an example
+  edit:
+    "<<app>>}]}'": |-
+      <<app>>}]}'
+      kubectl annotate ingress <<app>> nginx.ingress.kubernetes.io/rewrite-target=/
 right:
 - why: Creates the Ingress again
   run: |

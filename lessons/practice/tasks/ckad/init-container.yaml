@@ -10,19 +10,17 @@ variables:
 deployments: [{name: <<app>>, image: "<<server.image>>", service: 80}]
 text: Add an init container of `busybox:1.37` to the Deployment `<<app>>`. It writes `<<message>>` to a file that the server then serves as `<<server.root>>/index.html`.
 docs: [https://kubernetes.io/docs/concepts/workloads/pods/init-containers/]
-guard: >-
-  <<workload>>.rolledOut && sameImage(<<workload>>.containers[0].image, '<<server.image>>')
-  && <<workload>>.object.spec.template.spec.initContainers.all(c, sameImage(c.image, 'busybox:1.37'))
+guard: <<workload>>.rolledOut
 checks:
-- text: The Deployment has an init container, and a new Pod of it serves the message.
+- text: The Deployment has an init container of `busybox:1.37` that shares a volume with the server, and a new Pod of it serves the message.
   expect: >-
     [<<workload>>.object.spec.template.spec].all(s, s.volumes.all(v, has(v.emptyDir) || has(v.persistentVolumeClaim) || has(v.ephemeral)
     || !s.containers[0].volumeMounts.exists(m, m.name == v.name)) && s.containers.size() == 1
-    && s.initContainers.exists(c, c.volumeMounts.exists(own, s.containers[0].volumeMounts.exists(m, m.name == own.name))))
+    && s.initContainers.exists(c, sameImage(c.image, 'busybox:1.37') && c.volumeMounts.exists(own, s.containers[0].volumeMounts.exists(m, m.name == own.name))))
   test:
-  - run: kubectl -n <<ns>> exec deployment/<<app>> -c main -- rm <<server.root>>/index.html; kubectl -n <<ns>> delete pods --all --now
+  - run: kubectl -n <<ns>> exec deployment/<<app>> -- rm <<server.root>>/index.html; kubectl -n <<ns>> delete pods --all --now
   - pod: {namespace: <<ns>>}
-    expect: http('new', 'http://<<app>>').body.trim() == '<<message>>'
+    expect: http('new', 'http://<<app>>').body.findAll('(^|>)[^<>]*').map(text, text.replace('>', '').trim()).join('') == '<<message>>'
     within: 30s
     say: A new Pod does not serve the message.
 explanation: An init container runs to completion before the others start. It hands files over through a volume that both mount.
@@ -43,3 +41,9 @@ wrong:
     "echo <<message>> > /site/index.html": "true"
 - {why: Writes outside the volume, edit: {"> /site/index.html": "> /tmp/index.html"}}
 - {why: Writes another text, edit: {"echo <<message>>": "echo Not <<message>>"}}
+right:
+- why: Keeps the image's other pages with a second init container
+  edit:
+    "      - {name: page,": "      - {name: copy, image: \"<<server.image>>\", command: [sh, -c, \"cp <<server.root>>/* /site\"], volumeMounts: [{name: site, mountPath: /site}]}\n      - {name: page,"
+- why: Writes the message as HTML
+  edit: {"echo <<message>>": "echo \\\"<h1><<message>></h1>\\\""}

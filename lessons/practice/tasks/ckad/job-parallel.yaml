@@ -7,17 +7,24 @@ variables:
   parallelism: [2, 3]
   retries: [1, 2, 4]
 text: |
-  Create a Job `<<app>>` whose Pods run `echo chunk done` in `busybox:1.37`, and let it complete.
+  Create a Job `<<app>>` whose Pods run `echo chunk done` in `busybox:1.37`, and let it complete. Keep the Job and its Pods.
   - It needs <<completions>> successful Pods, and runs <<parallelism>> at a time.
   - It retries failed Pods at most <<retries>> times in all.
 docs: [https://kubernetes.io/docs/concepts/workloads/controllers/job/]
-guard: >-
-  logs('job-name=<<app>>', '<<ns>>').trim() == 'chunk done'
-  && get('Job', '<<app>>', '<<ns>>').spec.template.spec.containers.all(c, sameImage(c.image, 'busybox:1.37'))
+guard:
+- expect: >-
+    logs('job-name=<<app>>', '<<ns>>').trim() == 'chunk done'
+  say: The Job's Pods are gone, or did not print `chunk done`.
+- expect: >-
+    get('Job', '<<app>>', '<<ns>>').spec.template.spec.containers.all(c, sameImage(c.image, 'busybox:1.37'))
+  say: The Job runs another image.
 checks:
 - text: <<completions>> Pods have printed the message and succeeded, <<parallelism>> at a time.
   points: 2
-  expect: "[get('Job', '<<app>>', '<<ns>>')].all(j, j.spec.completions == <<completions>> && j.status.succeeded == <<completions>> && j.spec.parallelism == <<parallelism>>)"
+  expect: >-
+    [get('Job', '<<app>>', '<<ns>>')].all(j, j.spec.completions == <<completions>> && j.status.succeeded == <<completions>> && j.spec.parallelism == <<parallelism>>)
+    && [objects('Pod', 'job-name=<<app>>', '<<ns>>').filter(p, p.status.phase == 'Succeeded')].all(done, done.all(p,
+    done.filter(other, other.metadata.creationTimestamp <= p.status.containerStatuses[0].state.terminated.finishedAt).size() >= <<parallelism>>))
 - text: Its backoff limit is <<retries>>, and failures count towards it.
   expect: >-
     [get('Job', '<<app>>', '<<ns>>').spec].all(s, s.backoffLimit == <<retries>> && s.?podFailurePolicy.?rules.orValue([]).all(r, !has(r.onExitCodes) || r.action != 'Ignore'))
@@ -39,5 +46,13 @@ solution: |
 wrong:
 - {why: Leaves out the completions, edit: {"completions: <<completions>>": ""}}
 - {why: Prints another message, edit: {"echo, chunk": "echo, half, chunk"}}
+- why: Runs one Pod at a time, and changes the field afterwards
+  edit:
+    "parallelism: <<parallelism>>": "parallelism: 1"
+    "done]}]\nEOF": |-
+      done]}]
+      EOF
+      kubectl wait --for=condition=Complete job/<<app>> --timeout=120s
+      kubectl patch job <<app>> -p 'spec: {parallelism: <<parallelism>>}'
 right:
 - {why: Restarts failed containers in place, edit: {Never: OnFailure}}

@@ -22,16 +22,19 @@ files:
             image: orrery.dev/server:1
             env: [{name: PORT, value: "<<port>>"}, {name: TEXT, value: data fetched}]
 setup: kubectl create -f job.yaml
-text: The Job `<<app>>` from `~/<<ns>>/job.yaml` does its work, but never completes. Replace it with one that does. Both programs must stay as they are, and `main` needs `<<helper>>` while it runs.
+text: The Job `<<app>>` from `~/<<ns>>/job.yaml` does its work, but never completes. Replace it with a Job of the same name that does. Both programs must stay as they are, and `main` needs `<<helper>>` while it runs.
 docs: [https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/]
-guard: >-
-  [get('Job', '<<app>>', '<<ns>>').spec.template.spec].all(s, s.containers.all(c, c.name == 'main' && sameImage(c.image, 'busybox:1.37')
-  && (c.command + c.?args.orValue([])).join(' ').trim() == 'sh -c until wget -qO- http://localhost:<<port>>; do sleep 1; done')
-  && s.initContainers.exists(c, c.name == '<<helper>>' && c.image == 'orrery.dev/server:1' && !has(c.command)))
+guard:
+- expect: >-
+    [get('Job', '<<app>>', '<<ns>>').spec.template.spec].all(s, s.containers.all(c, c.name == 'main' && sameImage(c.image, 'busybox:1.37')
+    && (c.command + c.?args.orValue([])).join(' ').trim() == 'sh -c until wget -qO- http://localhost:<<port>>; do sleep 1; done')
+    && s.initContainers.exists(c, c.name == '<<helper>>' && c.image == 'orrery.dev/server:1' && !has(c.command)))
+  say: One of the two programs has changed, or `<<helper>>` is not a container that the kubelet stops when `main` has finished.
 checks:
-- text: The Job has fetched the data from its helper and completed.
+- text: The Job has fetched the data from its helper and completed, and the old Pod is gone.
   expect: >-
     get('Job', '<<app>>', '<<ns>>').status.succeeded == 1 && logs('job-name=<<app>>:main', '<<ns>>').contains('data fetched')
+    && pods('job-name=<<app>>', '<<ns>>').all(p, p.phase != 'Running' || p.terminating)
 explanation: "A Pod succeeds when all its ordinary containers have exited with code 0. A sidecar is an init container with `restartPolicy: Always`: it runs beside them, and the kubelet stops it when they have finished."
 solution:
 - |
@@ -47,6 +50,8 @@ wrong:
   run: |
     echo '        livenessProbe: {tcpSocket: {port: 1}, initialDelaySeconds: 5, periodSeconds: 1, failureThreshold: 1}' >> ~/<<ns>>/job.yaml
     kubectl delete job <<app>> --cascade=foreground && kubectl create -f ~/<<ns>>/job.yaml
+- why: Leaves the old Pod running
+  edit: {"--cascade=foreground": "--cascade=orphan"}
 right:
 - why: Passes the script as an argument
   edit: {"sed -i '": "sed -i 's/-c, \"/-c]\\n        args: [\"/; "}

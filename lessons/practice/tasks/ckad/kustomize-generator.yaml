@@ -21,7 +21,7 @@ files:
 text: The Deployment of the kustomization in `~/<<ns>>` needs a ConfigMap. Make Kustomize generate it from the variables in `app.env`, so that editing that file and applying again replaces the Pods. Apply the kustomization.
 docs: [https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/#configmapgenerator]
 guard: >-
-  env('app=<<app>>', '<<ns>>').LOG_LEVEL == '<<level>>' && <<workload>>.rolledOut
+  'LOG_LEVEL' in env('app=<<app>>', '<<ns>>') && <<workload>>.rolledOut
   && <<workload>>.containers.all(c, sameImage(c.image, 'nginx:1.27') && !has(c.command))
 checks:
 - text: The kustomization is applied, and the Pod has the variable.
@@ -42,3 +42,9 @@ wrong:
 - {why: Turns the hash off, edit: {"envs: [app.env]": "envs: [app.env], options: {disableNameSuffixHash: true}"}}
 - why: Creates the objects without Kustomize
   edit: {"kubectl apply -k ~/<<ns>>": "cd ~/<<ns>> && kubectl create configmap <<config>> --from-env-file=app.env && kubectl apply -f deployment.yaml"}
+right:
+- why: Tries an edit, and keeps it
+  edit:
+    "-k ~/<<ns>>": |-
+      -k ~/<<ns>>
+      echo LOG_LEVEL=info > ~/<<ns>>/app.env && kubectl apply -k ~/<<ns>>

@@ -27,9 +27,9 @@ checks:
       printf 'commonAnnotations: {from: base}\nconfigMapGenerator: [{name: added, literals: [a=b]}]\n' >> ~/<<ns>>/base/kustomization.yaml
       kubectl kustomize ~/<<ns>>/<<stage>>
     expect: >-
-      yaml(output).all(o, o.metadata.name.startsWith('<<stage>>-'))
+      yaml(output).exists(o, o.metadata.name.startsWith('<<stage>>-added'))
       && yaml(output).exists(o, o.metadata.name == '<<stage>>-<<app>>' && o.metadata.annotations['from'] == 'base'
-      && o.spec.replicas == <<replicas>> && sameImage(o.spec.template.spec.containers[0].image, 'nginx:<<tag>>'))
+      && o.spec.replicas == <<replicas>> && o.spec.template.spec.containers.all(c, sameImage(c.image, 'nginx:<<tag>>') && !has(c.command)))
     within: 1s
     say: The overlay does not build it, or does not follow a change of the base.
 - text: It runs in the cluster.
@@ -56,6 +56,14 @@ wrong:
     kubectl apply -k <<stage>>
 - why: Writes the overlay, but creates the Deployment by hand
   edit: {"kubectl apply -k ~/<<ns>>/<<stage>>": "kubectl create deployment <<stage>>-<<app>> --image=nginx:<<tag>> --replicas=<<replicas>>"}
+- why: Patches a container of another name, and so adds one
+  edit: {"images: [{name: nginx, newTag: \"<<tag>>\"}]": "patches: [{patch: \"{apiVersion: apps/v1, kind: Deployment, metadata: {name: <<app>>}, spec: {template: {spec: {containers: [{name: web, image: 'nginx:<<tag>>', command: [sleep, infinity]}]}}}}\"}]"}
 right:
 - {why: Creates instead of applying, edit: {kubectl apply: kubectl create}}
 - {why: Applies on the server, edit: {kubectl apply: kubectl apply --server-side}}
+- why: Includes the Namespace
+  edit:
+    "resources: [../base]": |-
+      resources: [../base, ns.yaml]
+      namespace: <<ns>>
+    "kubectl apply": "kubectl create namespace <<ns>> --dry-run=client -o yaml > ~/<<ns>>/<<stage>>/ns.yaml && kubectl apply"

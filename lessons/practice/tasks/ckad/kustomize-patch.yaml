@@ -27,11 +27,11 @@ checks:
     expect: >-
       yaml(output).exists(o, o.metadata.name == '<<pick.target>>' && sameImage(o.spec.template.spec.containers[0].image, 'nginx:1.27')
       && amount(o.spec.template.spec.containers[0].resources.limits.memory) == amount('<<memory>>'))
-      && yaml(output).exists(o, o.metadata.name == '<<pick.other>>' && !has(o.spec.template.spec.containers[0].resources.limits))
+      && yaml(output).exists(o, o.metadata.name == '<<pick.other>>' && o.metadata.labels.size() == 1 && !has(o.spec.template.spec.containers[0].resources.limits))
     within: 1s
     say: The overlay builds something else.
   - run: "echo 'commonAnnotations: {from: base}' >> ~/<<ns>>/base/kustomization.yaml && kubectl kustomize ~/<<ns>>/prod"
-    expect: yaml(output).all(o, o.metadata.annotations['from'] == 'base')
+    expect: yaml(output).all(o, o.kind != 'Deployment' || o.metadata.annotations['from'] == 'base')
     within: 0s
     say: A change to the base no longer reaches the overlay.
 - text: The overlay is applied, and the running Pod has the limit.
@@ -58,8 +58,18 @@ wrong:
     echo 'resources: [copy.yaml, other.yaml]' > prod/kustomization.yaml; kubectl apply -k prod
 - why: Also scales the other Deployment in the overlay, and applies only one
   edit: {"patches:": "replicas: [{name: <<pick.other>>, count: 0}]\npatches:", "apply -k": "apply -l app=<<pick.target>> -k"}
+- why: Labels both Deployments
+  edit:
+    "patches:": |-
+      labels: [{pairs: {env: prod}}]
+      patches:
 right:
 - why: Uses a JSON patch
   run: |
     cd ~/<<ns>>; echo 'patches: [{target: {name: <<pick.target>>}, path: p.yaml}]' >> prod/kustomization.yaml
     echo '- {op: add, path: /spec/template/spec/containers/0/resources, value: {limits: {memory: <<memory>>}}}' > prod/p.yaml; kubectl apply -k prod
+- why: Also adds a budget to the overlay
+  edit:
+    "kubectl apply": |-
+      cd ~/<<ns>>/prod && kubectl create pdb a --selector=app=<<pick.target>> --max-unavailable=1 --dry-run=client -o yaml > pdb.yaml
+      sed -i 's#base]#base, pdb.yaml]#' kustomization.yaml && kubectl apply

@@ -19,6 +19,9 @@ checks:
       && amount(r.limits.memory) == amount('<<limit>>') && r.requests.size() == 1 && r.limits.size() == 1)
     within: 1s
     say: It gets other values.
+  - expect: objects('LimitRange', '', '<<ns>>').all(r, r.spec.limits.all(l, amount(l.?default.?memory.orValue('<<limit>>')) == amount('<<limit>>')))
+    within: 0s
+    say: Two LimitRanges have different defaults, and it is not defined which one applies. Without a `default`, the `max` becomes the default.
 - text: A limit of <<max.most>> is admitted, a higher one is not, and nothing else is refused.
   test:
   - run: |
@@ -35,10 +38,15 @@ checks:
       echo "{apiVersion: v1, kind: Pod, metadata: {name: orrery-trial}, spec: {containers: [$list {name: small, image: nginx, resources: {limits: {memory: 8Mi} } }]} }" |
         kubectl -n <<ns>> create --dry-run=server -f -
     say: A Pod with a small container and several at the maximum is refused. The maximum is for each container.
+  - expect: objects('LimitRange', '', '<<ns>>').all(r, r.spec.limits.all(l, l.type == 'Container' && !has(l.min) && !has(l.maxLimitRequestRatio)))
+    within: 0s
+    say: A LimitRange also has a minimum or a ratio, or restricts whole Pods or claims.
   - run: |
       echo '{apiVersion: v1, kind: Pod, metadata: {name: orrery-trial}, spec: {containers: [{name: a, image: nginx, resources: {limits: {memory: 1Gi} } }]} }' |
         kubectl -n default create --dry-run=server -f -
-    say: The maximum also holds in other namespaces.
+    expect: objects('LimitRange').size() == 0
+    within: 0s
+    say: The maximum or the defaults also hold in the namespace `default`.
 explanation: In a LimitRange, `default` is the default limit and `defaultRequest` the default request. It affects only Pods that are created later.
 solution: |
   kubectl apply -f - <<EOF
@@ -49,6 +57,12 @@ solution: |
     limits: [{type: Container, defaultRequest: {memory: <<request>>}, default: {memory: <<limit>>}, max: {memory: <<max.most>>}}]
   EOF
 wrong:
+- why: Puts the maximum into a second LimitRange, which has other defaults
+  edit:
+    ", max: {memory: <<max.most>>}}]": |-
+      }]
+      ---
+      {apiVersion: v1, kind: LimitRange, metadata: {name: most}, spec: {limits: [{type: Container, max: {memory: <<max.most>>}}]}}
 - {why: Sets no default request, edit: {"defaultRequest: {memory: <<request>>}, ": ""}}
 - why: Caps the whole Pod with a quota, so that the namespace holds almost nothing
   run: |
@@ -56,6 +70,18 @@ wrong:
     kubectl create quota q --hard=limits.memory=<<max.most>>
 - {why: Also sets a minimum, edit: {"max: {": "min: {memory: <<request>>}, max: {"}}
 - {why: Also limits the CPU, edit: {"default: {": "default: {cpu: 10m, "}}
+- why: Also sets a small minimum
+  edit: {"max: {": "min: {memory: 4Mi}, max: {"}
+- why: Also limits the ratio
+  edit: {"max: {": "maxLimitRequestRatio: {memory: 16}, max: {"}
+- why: Also limits claims
+  edit: {"limits: [": "limits: [{type: PersistentVolumeClaim, max: {storage: 1Gi}}, "}
+- why: Also leaves defaults in the default namespace
+  edit:
+    "<<max.most>>}}]\nEOF": |-
+      <<max.most>>}}]
+      EOF
+      echo '{apiVersion: v1, kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, default: {memory: <<limit>>}}]}}' | kubectl -n default apply -f -
 right:
 - why: Defaults in a LimitRange, maximum in an admission policy
   run: |

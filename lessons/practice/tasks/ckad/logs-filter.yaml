@@ -23,9 +23,14 @@ docs: [https://kubernetes.io/docs/reference/kubectl/generated/kubectl_logs/]
 checks:
 - text: The file holds exactly those lines.
   expect: >-
-    file('laptop', '<<ns>>/lines.log').text.trim().split('\n')
+    file('laptop', '<<ns>>/lines.log').text.split('\n').filter(line, line.trim() != '').map(line, line.find('[A-Z]{4,} .*').trim())
     == logs('<<app>>:<<container.asked>>', '<<ns>>').split('\n').filter(line, line.startsWith('<<level>>'))
 explanation: Without `-c`, kubectl shows the log of the Pod's first container.
 solution: kubectl logs <<app>> -c <<container.asked>> | grep <<level>> > ~/<<ns>>/lines.log
 wrong:
 - {why: Reads the first container, edit: {-c <<container.asked>>: ""}}
+right:
+- why: Keeps the timestamps
+  edit: {"| grep": "--timestamps | grep"}
+- why: Keeps the prefix
+  edit: {"| grep": "--prefix | grep"}

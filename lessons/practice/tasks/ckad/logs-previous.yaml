@@ -32,12 +32,19 @@ text: |
 docs: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/]
 checks:
 - text: The file holds the line `FATAL <<reason>>`.
-  expect: file('laptop', '<<ns>>/reason.txt').text.trim() == 'FATAL <<reason>>'
+  expect: file('laptop', '<<ns>>/reason.txt').text.trim().matches('^([^A-Z ][^ ]* )*FATAL <<reason>>$')
 - text: The exit code is <<exit>>.
-  expect: file('laptop', '<<ns>>/code.txt').text.trim() == '<<exit>>'
+  expect: file('laptop', '<<ns>>/code.txt').text.findAll('[0-9]+') == ['<<exit>>']
 explanation: "`kubectl logs --previous` shows the run before the current one. `kubectl describe pod` shows its exit code under `Last State`."
 solution:
 - kubectl logs <<app>> --previous --tail=1 > ~/<<ns>>/reason.txt
 - kubectl get pod <<app>> -o jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}' > ~/<<ns>>/code.txt
 wrong:
 - {why: Reads the current run, edit: {--previous: ""}}
+- why: Saves the log on one line
+  edit: {"--tail=1": "| tr '\\n' ' '"}
+right:
+- why: Copies the line of kubectl describe, and keeps the timestamp
+  run: |
+    kubectl logs <<app>> -p --timestamps | tail -1 > ~/<<ns>>/reason.txt
+    kubectl describe pod <<app>> | grep 'Exit Code' > ~/<<ns>>/code.txt

@@ -26,8 +26,9 @@ checks:
   - expect: "!reaches('app=<<app>>', '198.51.100.10:80', '<<ns>>')"
     say: It can connect to applications outside the cluster.
   - expect: >-
-      ['198.51.100.10:80', 'store:80', 'cache:80', <<workload>>.pods[0].ip + ':8080'].all(to, reaches('orrery-trial', to, '<<ns>>'))
-    say: Another Pod of the namespace is restricted too.
+      ['orrery-trial', 'app=store', 'app=cache'].all(from, ['198.51.100.10:80', 'store:80', 'cache:80'].all(to, reaches(from, to, '<<ns>>')))
+      && ['store.<<ns>>:80', 'cache.<<ns>>:80', <<workload>>.pods[0].ip + ':8080'].all(to, reaches('orrery-trial', to, '<<ns>>') && reaches('<<ns>>', to))
+    say: Connections from other Pods are restricted too.
   - let:
       backend: workload('Deployment', '<<backend.allowed>>', '<<ns>>').object.spec.template.metadata.labels
       own: get('Namespace', '<<ns>>').metadata.labels
@@ -73,7 +74,19 @@ wrong:
 - why: Excludes only the other backend
   edit: {"matchLabels: {app: <<backend.allowed>>}": "matchExpressions: [{key: app, operator: NotIn, values: [<<backend.other>>]}]"}
 - {why: Also allows HTTPS to everywhere, edit: {"{port: 53, protocol: TCP}": "{port: 53, protocol: TCP}, {port: 443}"}}
-- {why: Also blocks connections to the Pods, edit: {"[Egress]": "[Ingress, Egress]"}}
+- why: Also restricts the other backend
+  edit: {"podSelector: {matchLabels: {app: <<app>>}}": "podSelector: {matchExpressions: [{key: app, operator: In, values: [<<app>>, <<backend.other>>]}]}"}
+- why: Also shuts out other namespaces
+  edit:
+    "[Egress]": |-
+      [Ingress, Egress]
+        ingress: [{from: [{podSelector: {}}]}]
+- why: Also closes the backend to other namespaces
+  edit:
+    "TCP}]\nEOF": |-
+      TCP}]
+      EOF
+      echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: backend}, spec: {podSelector: {matchLabels: {app: <<backend.allowed>>}}, ingress: [{from: [{podSelector: {}}]}]}}' | kubectl apply -f -
 right:
 - why: Allows the DNS Pods instead of their port
   edit: {"- ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]": "- to: [{namespaceSelector: {}, podSelector: {matchExpressions: [{key: k8s-app, operator: In, values: [kube-dns]}]}}]"}

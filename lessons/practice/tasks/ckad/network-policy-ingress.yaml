@@ -18,20 +18,24 @@ checks:
   test:
   - {pod: {namespace: <<ns>>-<<team>>, labels: {role: <<role>>}}, expect: "reaches('new', '<<app>>.<<ns>>:80')", say: An allowed Pod cannot connect.}
   - {pod: {namespace: <<ns>>-<<team>>}, expect: "!reaches('new', '<<app>>.<<ns>>:80')", say: A Pod without the label can connect.}
+  - {expect: "reaches('new', 'public.<<ns>>:80')", say: The Pods of `public` are cut off too.}
   - {pod: {namespace: <<ns>>-<<team>>, labels: {role: "other-{{ etcd().revision }}"}}, expect: "!reaches('new', '<<app>>.<<ns>>:80')", say: A Pod with another role can connect.}
   - {pod: {namespace: <<ns>>, labels: {role: <<role>>}}, expect: "!reaches('new', '<<app>>.<<ns>>:80')", say: A Pod with the label in `<<ns>>` can connect.}
   - {pod: {namespace: default, labels: {role: <<role>>}}, expect: "!reaches('new', '<<app>>.<<ns>>:80')", say: A Pod with the label in `default` can connect.}
   - {pod: {namespace: "new-{{ etcd().revision }}", labels: {role: <<role>>}}, expect: "!reaches('new', '<<app>>.<<ns>>:80')", say: A Pod with the label in a new namespace can connect.}
   - {expect: "reaches('new', 'public.<<ns>>:80') && reaches('app=<<app>>', 'public:80', '<<ns>>')", say: The Pods of `public` are cut off too.}
-  - run: kubectl -n <<ns>> run orrery-trial --image=orrery.dev/server:1 && kubectl -n <<ns>> wait --for=condition=Ready pod/orrery-trial && sleep 2
+  - run: |
+      for namespace in <<ns>> <<ns>>-<<team>>; do
+        kubectl -n $namespace run orrery-trial --image=orrery.dev/server:1 --env=PORT=7311 && kubectl -n $namespace wait --for=condition=Ready pod/orrery-trial
+      done; sleep 2
     expect: >-
-      [get('Pod', 'orrery-trial', '<<ns>>').status.podIP + ':8080'].all(to, reaches('new', to) && reaches('app=<<app>>', to, '<<ns>>'))
+      ['<<ns>>', '<<ns>>-<<team>>'].map(n, get('Pod', 'orrery-trial', n).status.podIP + ':7311').all(to, reaches('new', to) && reaches('app=<<app>>', to, '<<ns>>'))
       && reaches('app=<<app>>', '198.51.100.10:80', '<<ns>>')
-    say: A new application in the namespace is cut off too, or `<<app>>` cannot connect to others.
+    say: A new application in one of the two namespaces is cut off too, or `<<app>>` cannot connect to others.
   - expect: >-
       objects('NetworkPolicy', '', '<<ns>>').all(n, !selects(n.spec.podSelector, <<workload>>.object.spec.template.metadata.labels)
       || n.spec.?ingress.orValue([]).all(r, r.from.all(peer, selects(peer.podSelector, {'role': '<<role>>'}) && !selects(peer.podSelector, {})
-      && selects(peer.namespaceSelector, get('Namespace', '<<ns>>-<<team>>').metadata.labels) && !selects(peer.namespaceSelector, {})
+      && objects('Namespace').all(each, selects(peer.namespaceSelector, each.metadata.labels) == (each.metadata.name == '<<ns>>-<<team>>')) && !selects(peer.namespaceSelector, {})
       && (peer.podSelector.?matchExpressions.orValue([]) + peer.namespaceSelector.?matchExpressions.orValue([])).all(e, e.operator != 'In' || e.values.size() == 1))))
     within: 0s
     say: A rule also allows connections from somewhere else.
@@ -58,6 +62,27 @@ wrong:
   edit: {"matchLabels: {role: <<role>>}": "matchExpressions: [{key: role, operator: In, values: [<<role>>, admin]}]"}
 - why: Selects every Pod but one
   edit: {"{matchLabels: {app: <<app>>}}": "{matchExpressions: [{key: app, operator: NotIn, values: [public]}]}"}
+- why: Also limits the ports that the Pods may connect to
+  edit:
+    "  ingress:": "  egress: [{ports: [{port: 53, protocol: UDP}, {port: 80}, {port: 8080}]}]\n  ingress:"
+- why: Also denies all connections to the clients' namespace
+  edit:
+    "<<role>>}}\nEOF": |-
+      <<role>>}}
+      EOF
+      echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}' | kubectl -n <<ns>>-<<team>> apply -f -
+- why: Also closes public to its own namespace
+  edit:
+    "<<role>>}}\nEOF": |-
+      <<role>>}}
+      EOF
+      echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: public}, spec: {podSelector: {matchLabels: {app: public}}, ingress: [{from: [{podSelector: {matchLabels: {app: <<app>>}}}, {namespaceSelector: {}, podSelector: {matchLabels: {role: <<role>>}}}]}]}}' | kubectl apply -f -
+- why: Labels the namespace by a label that another one has too
+  edit:
+    "kubernetes.io/metadata.name: <<ns>>-<<team>>": "team: x"
+    "kubectl apply": |-
+      kubectl label namespace <<ns>>-<<team>> kube-public team=x
+      kubectl apply
 right:
 - {why: Also names the port, edit: {"  - from:": "  - ports: [{port: 8080}]\n    from:"}}
 - why: Selects the namespace by a new label

@@ -20,7 +20,7 @@ manifest: |
   spec:
     podSelector: {matchLabels: {app: vault}}
     ingress: [{from: [{podSelector: {matchLabels: {<<label.vault>>: <<value>>}}}]}]
-text: The present and future Pods of the Deployment `<<app>>` must reach `http://store`, but not `http://vault`. Do not create, change or delete any NetworkPolicy or Service.
+text: The present and future Pods of the Deployment `<<app>>` must reach `http://store`, but not `http://vault`. Other Pods must gain no access. Do not create, change or delete any NetworkPolicy or Service.
 docs: [https://kubernetes.io/docs/concepts/services-networking/network-policies/]
 guard: objects('NetworkPolicy', '', '<<ns>>').size() == 2
 unchanged: [NetworkPolicy/access|clearance, Service/store|vault]
@@ -32,7 +32,7 @@ checks:
     expect: reaches('app=<<app>>', 'http://store', '<<ns>>') && !reaches('app=<<app>>', 'http://vault', '<<ns>>')
     within: 15s
     say: A new Pod does not reach `store`, or reaches `vault`.
-  - {pod: {namespace: <<ns>>}, expect: "!reaches('new', 'store.<<ns>>:80')", say: The policy no longer protects `store` from other Pods.}
+  - {pod: {namespace: <<ns>>}, expect: "!reaches('new', 'store:80') && !reaches('app=vault', 'store:80', '<<ns>>') && !reaches('app=store', 'vault:80', '<<ns>>')", say: Other Pods have gained access too.}
 explanation: Policies select Pods by their labels, and a Deployment's Pods get theirs from its template.
 solution: "kubectl patch deployment <<app>> -p 'spec: {template: {metadata: {labels: {<<label.store>>: <<value>>}}}}'"
 wrong:
@@ -43,3 +43,6 @@ wrong:
     kubectl get networkpolicy <<label.store>> -o yaml | sed 's/app: store/app: none/' | kubectl replace --force -f -
 - why: Adds both labels, and breaks the other Service
   edit: {"<<value>>}}}}'": "<<value>>, <<label.vault>>: <<value>>}}}}' && kubectl patch service vault -p 'spec: {ports: [{port: 80, targetPort: 1}]}'"}
+- why: Gives the label to every Deployment
+  run: |
+    for name in <<app>> store vault; do kubectl patch deployment $name -p 'spec: {template: {metadata: {labels: {<<label.store>>: <<value>>}}}}'; done

@@ -12,12 +12,14 @@ text: The Pods of the Deployment `<<app>>` must <<rule.words>> a Pod of `<<other
 docs: [https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity]
 unchanged: [Deployment/<<other>>]
 checks:
-- text: The rule names only the Pods of `<<other>>`. All 3 Pods follow it, also after `<<other>>` has moved.
+- text: The rule names only the Pods of `<<other>>` in this namespace. All Pods follow it, also after `<<other>>` has moved.
   expect: >-
-    <<workload>>.rolledOut && <<workload>>.ready == 3 && <<workload>>.pods.all(p, p.node <<rule.test>> 'node-1')
-    && <<workload>>.object.spec.template.spec.affinity.<<rule.field>>.requiredDuringSchedulingIgnoredDuringExecution.all(t,
+    <<workload>>.rolledOut && <<workload>>.pods.all(p, p.node <<rule.test>> 'node-1')
+    && [<<workload>>.object.spec.template.spec.affinity].all(a, has(a.<<rule.field>>.requiredDuringSchedulingIgnoredDuringExecution)
+    && ['podAffinity', 'podAntiAffinity'].all(kind, a[?kind].?requiredDuringSchedulingIgnoredDuringExecution.orValue([]).all(t,
     t.topologyKey == 'kubernetes.io/hostname' && selects(t.labelSelector, {'app': '<<other>>'})
-    && [{}, {'app': '<<app>>'}, {'app': <<workload>>.object.metadata.uid}].all(labels, !selects(t.labelSelector, labels)))
+    && !selects(t.labelSelector, {}) && t.labelSelector.?matchExpressions.orValue([]).all(e, e.operator != 'In' || e.values.size() == 1)
+    && !selects(t.labelSelector, {'app': <<workload>>.object.metadata.uid}) && !(has(t.namespaceSelector) && selects(t.namespaceSelector, {})))))
   test:
   - run: |
       kubectl -n <<ns>> scale deployment --all --replicas=0 && kubectl -n <<ns>> delete pods --all --now
@@ -40,6 +42,21 @@ wrong:
 - {why: Uses the zone, edit: {kubernetes.io/hostname: topology.kubernetes.io/zone}}
 - why: Selects every other application
   edit: {"matchLabels: {app: <<other>>}": "matchExpressions: [{key: app, operator: NotIn, values: [<<app>>]}]"}
+- why: Counts Pods with that label in every namespace
+  edit: {"topologyKey:": "namespaceSelector: {}, topologyKey:"}
+- why: Names a second application
+  edit: {"matchLabels: {app: <<other>>}": "matchExpressions: [{key: app, operator: In, values: [<<other>>, database]}]"}
+- why: Also requires one Pod to a zone of its own kind
+  edit:
+    "kubernetes.io/hostname}'": |-
+      kubernetes.io/hostname}'
+      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/os: linux}, affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {app: <<app>>}}, topologyKey: kubernetes.io/hostname}]}}}}}'
 right:
 - why: Selects with an expression
   edit: {"matchLabels: {app: <<other>>}": "matchExpressions: [{key: app, operator: In, values: [<<other>>]}]"}
+- why: Adds a replica, and names its own namespace
+  edit:
+    "topologyKey:": "namespaces: [<<ns>>], topologyKey:"
+    "kubernetes.io/hostname}'": |-
+      kubernetes.io/hostname}'
+      kubectl scale deployment <<app>> --replicas=4

@@ -18,8 +18,8 @@ checks:
   expect: >-
     logs('<<app>>', '<<ns>>').trim() in ['--format=<<format>> --limit=<<limit>>', '--limit=<<limit>> --format=<<format>>'].map(a, 'export called with 2 arguments: ' + a)
     && [get('Pod', '<<app>>', '<<ns>>')].all(p, p.status.phase == 'Succeeded' && p.spec.restartPolicy == 'Never' && p.spec.containers.size() == 1
-    && p.spec.containers.all(c, c.image == 'registry.internal/<<ns>>/export:1'
-    && (c.?command.orValue(['/opt/export.sh']) + c.?args.orValue([])).join(' ').matches('^((/bin/)?sh (-c )?(exec )?)?/opt/export[.]sh [^;&|>]*$')))
+    && p.spec.containers.all(c, c.image == 'registry.internal/<<ns>>/export:1' && c.?restartPolicy.orValue('Never') == 'Never'
+    && (c.?command.orValue(['/opt/export.sh']) + c.?args.orValue([])).join(' ').matches('^((/bin/)?sh (-[a-z]+ )*(exec )?)?/opt/export[.]sh [^;&|>]*;?$')))
 explanation: A container's `args` replace the image's `CMD`, and its `command` replaces the `ENTRYPOINT`.
 solution: kubectl run <<app>> --image=registry.internal/<<ns>>/export:1 --restart=Never -- --format=<<format>> --limit=<<limit>>
 wrong:
@@ -29,9 +29,14 @@ wrong:
   run: |
     kubectl run <<app>> --image=registry.internal/<<ns>>/export:1 --restart=Never --command -- echo export called with 2 arguments: --format=<<format>> --limit=<<limit>>
 - {why: Passes a larger limit, edit: {--limit=<<limit>>: --limit=<<limit>>0}}
+- why: Lets the container override the restart policy
+  run: |
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: <<app>>}, spec: {restartPolicy: Never, containers: [{name: a, image: "registry.internal/<<ns>>/export:1", restartPolicy: OnFailure, args: [--format=<<format>>, --limit=<<limit>>]}]}}' | kubectl apply -f -
 right:
 - why: Names the entrypoint, and swaps the arguments
   run: |
     kubectl run <<app>> --image=registry.internal/<<ns>>/export:1 --restart=Never --command -- /opt/export.sh --limit=<<limit>> --format=<<format>>
 - why: Starts the entrypoint from a shell
   edit: {" -- --format=<<format>> --limit=<<limit>>": " --command -- sh -c '/opt/export.sh --format=<<format>> --limit=<<limit>>'"}
+- why: Starts the entrypoint from a shell with options
+  edit: {" -- --format=<<format>> --limit=<<limit>>": " --command -- /bin/sh -ec '/opt/export.sh --format=<<format>> --limit=<<limit>>;'"}

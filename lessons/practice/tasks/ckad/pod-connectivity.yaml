@@ -13,14 +13,14 @@ setup: |
 text: The Service `<<app>>` answers with status 502, since its backend moved to another namespace whose name starts with `<<ns>>`. Change only the URL in the Deployment's variable `CALLS`, so that it works whatever addresses the backend gets.
 docs: [https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/]
 guard: >-
-  <<workload>>.containers[0].image == 'orrery.dev/server:1'
+  <<workload>>.containers[0].?env.orValue([]).all(e, e.name == 'CALLS')
   && get('Service', 'backend', '<<ns>>-<<team>>').spec.ports.map(p, p.port) == [<<port>>]
 allow: [Deployment/<<app>> env:CALLS]
 checks:
-- text: The frontend calls the backend by its name, and answers.
+- text: The frontend calls the backend by its name and answers, and has no other new variable.
   expect: >-
     <<workload>>.rolledOut && env('app=<<app>>', '<<ns>>').CALLS.lowerAscii().matches('^(http://)?backend[.]<<ns>>-<<team>>[.:][^,]*$')
-    && !('FALLBACK' in env('app=<<app>>', '<<ns>>')) && http('app=<<app>>', 'http://<<app>>', '<<ns>>').status == 200
+    && http('app=<<app>>', 'http://<<app>>', '<<ns>>').status == 200
   test:
   - run: kubectl -n <<ns>>-<<team>> delete service backend
     expect: http('app=<<app>>', 'http://<<app>>', '<<ns>>').status >= 500
@@ -38,6 +38,11 @@ wrong:
     kubectl set env deployment/<<app>> CALLS=http://backend.<<ns>>-<<team>>/
 - why: Calls the Service's address, and only mentions its name
   run: kubectl set env deployment/<<app>> CALLS=http://$(kubectl -n <<ns>>-<<team>> get service backend -o jsonpath='{.spec.clusterIP}'):<<port>>/backend.<<ns>>-<<team>>
+- why: Also adds a variable
+  edit:
+    "CALLS=http://backend.<<ns>>-<<team>>:<<port>>/": |-
+      CALLS=http://backend.<<ns>>-<<team>>:<<port>>/
+      kubectl set env deployment/<<app>> DEBUG=1
 right:
 - why: Uses the full name
   edit: {"<<team>>:": "<<team>>.svc.cluster.local:"}

@@ -13,7 +13,7 @@ checks:
 - text: The Pod has the ephemeral container.
   expect: get('Pod', '<<app>>', '<<ns>>').spec.ephemeralContainers.exists(c, sameImage(c.image, 'busybox:1.37'))
 - text: The file holds the response.
-  expect: file('laptop', '<<ns>>/build.txt').text.findAll('build [0-9a-f]+') == ['build <<build>>']
+  expect: sets.equivalent(file('laptop', '<<ns>>/build.txt').text.findAll('(?m)^build [0-9a-f]+'), ['build <<build>>'])
 explanation: An ephemeral container joins a running Pod and shares its network, so it reaches the Pod's loopback address.
 solution:
 - kubectl debug <<app>> --image=busybox:1.37 -c debugger -- wget -qO- http://127.0.0.1:<<port>>
@@ -22,3 +22,12 @@ wrong:
 - {why: Lists every build, run: "kubectl debug <<app>> --image=busybox:1.37 -- true; printf 'build %s\\n' f3a9 77c1 b20e > ~/<<ns>>/build.txt"}
 - why: Asks from another Pod
   run: kubectl run other --image=busybox:1.37 --restart=Never -- wget -qO- http://127.0.0.1:<<port>>; sleep 10; kubectl logs other > ~/<<ns>>/build.txt
+- why: Saves the image's configuration
+  run: |
+    kubectl debug <<app>> --image=busybox:1.37 -- true
+    docker pull registry.internal/<<ns>>/<<app>>:1; docker inspect registry.internal/<<ns>>/<<app>>:1 > ~/<<ns>>/build.txt
+right:
+- why: Attaches, and leaves a copy of the Pod
+  run: |
+    kubectl debug <<app>> --image=busybox:1.37 --copy-to=copy --share-processes -- sleep 600
+    kubectl debug <<app>> -i --image=busybox:1.37 -- wget -qO- 127.0.0.1:<<port>> > ~/<<ns>>/build.txt

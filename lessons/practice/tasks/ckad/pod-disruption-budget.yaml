@@ -13,11 +13,11 @@ docs: [https://kubernetes.io/docs/tasks/run-application/configure-pdb/]
 guard: >-
   [objects('pdb', '', '<<ns>>').filter(b, has(b.spec.selector) && selects(b.spec.selector, <<workload>>.object.spec.template.metadata.labels))].all(list,
   list.size() == 1 && string(list[0].spec.maxUnavailable) == '<<size.down>>'
-  && !selects(list[0].spec.selector, {})
+  && !selects(list[0].spec.selector, {}) && list[0].spec.selector.?matchExpressions.orValue([]).all(e, e.operator != 'In' || e.values.size() == 1)
   && !selects(list[0].spec.selector, workload('Deployment', '<<app>>-jobs', '<<ns>>').object.spec.template.metadata.labels))
 checks:
-- text: A single budget covers exactly these Pods and allows <<size.down>>, also after scaling.
-  expect: objects('pdb', '', '<<ns>>').exists(b, b.status.expectedPods == <<size.replicas>> && b.status.disruptionsAllowed == <<size.down>>)
+- text: A single budget selects these Pods and no others, and allows <<size.down>> to be unavailable, also after scaling.
+  expect: objects('pdb', '', '<<ns>>').exists(b, b.status.expectedPods == <<workload>>.replicas && b.status.disruptionsAllowed == <<size.down>>)
   test:
   - run: kubectl -n <<ns>> scale deployment <<app>> --replicas=8
     expect: objects('pdb', '', '<<ns>>').exists(b, b.status.currentHealthy == 8 && b.status.disruptionsAllowed == <<size.down>>)
@@ -34,6 +34,13 @@ wrong:
 - why: Leaves a second budget, which blocks every eviction
   edit: {"kubectl create pdb": "kubectl create pdb first --selector=app=<<app>> --min-available=1 && kubectl create pdb"}
 - {why: Selects everything but the jobs, edit: {"app=<<app>>,tier=<<tier>>": "'tier notin (jobs)'"}}
+- why: Selects a second tier
+  edit: {"app=<<app>>,tier=<<tier>>": "'tier in (<<tier>>,cache)'"}
 right:
 - why: Selects by the tier alone
   edit: {"app=<<app>>,tier": "tier"}
+- why: Scales the Deployment to try it out
+  edit:
+    "--max-unavailable=<<size.down>>": |-
+      --max-unavailable=<<size.down>>
+      kubectl scale deployment <<app>> --replicas=6

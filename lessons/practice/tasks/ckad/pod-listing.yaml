@@ -19,7 +19,7 @@ text: Write the names of the Pods <<query.words>> to `~/<<ns>>/pods.txt`, one on
 docs: [https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/]
 checks:
 - text: The file lists exactly these Pods.
-  expect: sets.equivalent(file('laptop', '<<ns>>/pods.txt').text.trim().split('\n').map(line, line.trim().replace('pod/', '')), <<query.answer>>)
+  expect: sets.equivalent(file('laptop', '<<ns>>/pods.txt').text.split('\n').map(line, line.trim().replace('pod/', '')).filter(line, line != ''), <<query.answer>>)
 explanation: Commas in a selector mean "and". `key!=value` also matches objects that lack the key, `key` alone requires it, and `!key` forbids it.
 solution: kubectl get pods -l '<<query.selector>>' -o name > ~/<<ns>>/pods.txt
 wrong:

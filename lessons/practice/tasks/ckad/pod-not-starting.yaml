@@ -43,3 +43,7 @@ wrong:
       docker pull httpd:2.4 && docker tag httpd:2.4 registry.internal/nginx:1.27 && docker push registry.internal/nginx:1.27
       kubectl patch
     '"nginx:1.27"': '"registry.internal/nginx:1.27"'
+right:
+- why: Takes all keys, and refers to one
+  run: |
+    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {containers: [{name: main, image: "nginx:1.27", envFrom: [{configMapRef: {name: settings}}], env: [{name: REGION, valueFrom: null, value: $(region)}]}]}}}'

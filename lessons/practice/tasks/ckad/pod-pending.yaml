@@ -17,12 +17,13 @@ text: Each Pod of the Deployment `<<app>>` should reserve a twentieth of a CPU a
 docs: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/]
 allow: [Deployment/<<app>> requests:*:lowered]
 checks:
-- text: Both Pods run, with those requests and the node selector.
+- text: All Pods run, with those requests and the node selector.
   expect: >-
-    <<workload>>.rolledOut && <<workload>>.ready == 2 && [<<workload>>.object.spec.template.spec].all(s, s.nodeSelector['kubernetes.io/os'] == 'linux'
+    <<workload>>.rolledOut && [<<workload>>.object.spec.template.spec].all(s, s.nodeSelector['kubernetes.io/os'] == 'linux'
     || s.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(t,
     t.matchExpressions.exists(e, e.key == 'kubernetes.io/os' && e.operator == 'In' && e.values == ['linux'])))
-    && <<workload>>.pods.all(p, [p.object.spec].all(s, !has(s.initContainers)
+    && <<workload>>.pods.all(p, [p.object.spec].all(s, s.?initContainers.orValue([]).all(c,
+    c.resources.?requests.orValue({}).all(key, amount(c.resources.requests[key]) <= amount(key == 'cpu' ? '50m' : '64Mi')))
     && [has(s.resources) ? s.resources.requests : s.containers[0].resources.requests].all(r, amount(r.cpu) == amount('50m') && amount(r.memory) == amount('64Mi'))))
 explanation: >-
   <<fault.cause>> The scheduler's `FailedScheduling` Event says why each node was ruled out.
@@ -40,3 +41,15 @@ wrong:
 right:
 - why: Requests for the whole Pod
   edit: {"{requests: {cpu: 50m, memory: 64Mi}}": "null", "nodeSelector:": "resources: {requests: {cpu: 50m, memory: 64Mi}}\n      nodeSelector:"}
+- why: Adds replicas
+  edit:
+    "64Mi}}}]'": |-
+      64Mi}}}]'
+      kubectl scale deployment <<app>> --replicas=4
+- why: Sets only limits
+  edit: {"{requests: {cpu: 50m, memory: 64Mi}}": "{requests: null, limits: {cpu: 0.05, memory: 67108864}}"}
+- why: Adds an init container that requests nothing
+  edit:
+    "64Mi}}}]'": |-
+      64Mi}}}]'
+      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {initContainers: [{name: i, image: "busybox:1.37", command: ["true"]}]}}}'

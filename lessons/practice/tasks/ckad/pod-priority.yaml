@@ -10,9 +10,14 @@ setup: |
   kubectl create priorityclass <<ns>>-silver --value=1000
 text: Create a PriorityClass `<<ns>>-batch` whose value is one less than the highest of the classes whose names start with `<<ns>>`. Its Pods must never preempt others. Make the Deployment `<<app>>` use it, without making it the default.
 docs: [https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/]
-guard: >-
-  !get('PriorityClass', '<<ns>>-batch').?globalDefault.orValue(false) && <<workload>>.rolledOut
-  && <<workload>>.pods.exists(p, p.object.spec.priorityClassName == '<<ns>>-batch')
+guard:
+- expect: >-
+    !get('PriorityClass', '<<ns>>-batch').?globalDefault.orValue(false)
+  say: The class is the default.
+- expect: >-
+    <<workload>>.rolledOut
+    && <<workload>>.object.spec.template.spec.priorityClassName == '<<ns>>-batch'
+  say: The Deployment's template does not name the class, or its rollout has not finished.
 checks:
 - text: The class and the running Pod have the priority <<value.below>>.
   expect: get('PriorityClass', '<<ns>>-batch').value == <<value.below>> && <<workload>>.pods.all(p, p.object.spec.priority == <<value.below>>)
@@ -26,3 +31,9 @@ wrong:
 - {why: Keeps the default policy, edit: {--preemption-policy=Never: ""}}
 - why: Replaces the class after the Pod has started
   edit: {"}}}'": "}}}' && kubectl rollout status deployment <<app>> && kubectl delete priorityclass <<ns>>-batch && kubectl create priorityclass <<ns>>-batch --value=1"}
+- why: Makes it the default, and takes that back
+  run: |
+    kubectl create priorityclass <<ns>>-batch --value=<<value.below>> --preemption-policy=Never --global-default
+    kubectl rollout restart deployment <<app>>
+    kubectl rollout status deployment <<app>>
+    kubectl patch priorityclass <<ns>>-batch -p 'globalDefault: false'

@@ -12,16 +12,12 @@ deployments:
 text: Give the Pods of the Deployment `<<app>>` the QoS class `Guaranteed`. Keep all containers, and the requests of `main`.
 docs: [https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/]
 guard: >-
-  <<workload>>.object.spec.template.spec.initContainers.size() == 1
-  && [<<workload>>.pods[0].object.spec.containers[0].resources.requests].all(r, r.cpu == '<<cpu>>' && r.memory == '<<memory>>')
+  [<<workload>>.pods[0].object.spec.containers[0].resources.requests].all(r, amount(r.cpu) == amount('<<cpu>>') && amount(r.memory) == amount('<<memory>>'))
 checks:
 - text: The Pod is `Guaranteed`, with the same containers and requests.
   expect: <<workload>>.rolledOut && <<workload>>.pods.all(p, p.object.status.qosClass == 'Guaranteed')
   test:
-  - run: kubectl -n <<ns>> delete pods --all --now
-    expect: <<workload>>.pods.exists(p, p.ready && p.object.status.qosClass == 'Guaranteed')
-    within: 20s
-    say: A new Pod is not `Guaranteed`, or does not start.
+  - {survives: NewPods, say: "A new Pod is not `Guaranteed`, or has other requests."}
 explanation: Unless the Pod sets Pod-level `resources`, every container, including each init container, needs CPU and memory limits that equal its requests. A missing request defaults to the limit.
 solution: |
   kubectl patch deployment <<app>> -p '
@@ -36,3 +32,10 @@ wrong:
   run: |
     echo '{apiVersion: v1, kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, default: {cpu: <<cpu>>, memory: <<memory>>}}]}}' | kubectl apply -f -
     kubectl rollout restart deployment <<app>> && kubectl rollout status deployment <<app>> && kubectl delete limitrange a
+right:
+- why: Writes the memory in bytes
+  run: |
+    bytes=$(($(echo <<memory>> | tr -d Mi) * 1048576))
+    kubectl set resources deployment <<app>> -c '*' --requests=cpu=<<cpu>>,memory=$bytes --limits=cpu=<<cpu>>,memory=$bytes
+- why: Leaves the requests to follow from the limits
+  edit: {"{name: main, resources: {": "{name: main, resources: {requests: null, "}

@@ -11,18 +11,15 @@ deployments:
   container: {command: [stress, --vm, "1", --vm-bytes, <<memory.used>>, --vm-hang, "0"], resources: {limits: {memory: 64Mi}}}
 text: The container of the Deployment `<<app>>` keeps restarting. Make it run, without changing its command. It must never be able to use more than <<memory.most>> of memory.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/]
+allow: [Deployment/<<app>> limits:memory]
 checks:
 - text: The container runs without restarts, under a limit of at most <<memory.most>>.
   expect: >-
-    <<workload>>.rolledOut && <<workload>>.pods.exists(p, p.restarts == 0)
-    && [<<workload>>.object.spec.template.spec].all(s, [s.containers[0], s].exists(owner,
+    <<workload>>.rolledOut && <<workload>>.pods.all(p, p.restarts == 0 && [p.object.spec.containers[0], p.object.spec].exists(owner,
     amount(owner.resources.limits.memory) > 0.0 && amount(owner.resources.limits.memory) <= amount('<<memory.most>>')))
   test:
-  - run: kubectl -n <<ns>> delete pods --all --now
-    expect: <<workload>>.pods.exists(p, p.ready && p.restarts == 0)
-    within: 20s
-    stable: 10s
-    say: The container of a new Pod is restarted again.
+  - {survives: NewPods, say: "The container of a new Pod is restarted again, or has no such limit."}
+  - survives: Time
 explanation: The kernel kills a process that exceeds its container's memory limit. `kubectl describe pod` shows the last state and the limit.
 solution: kubectl set resources deployment <<app>> --limits=memory=<<memory.most>>
 wrong:
@@ -36,3 +33,7 @@ right:
 - why: Limits the whole Pod
   run: |
     kubectl patch deployment <<app>> -p 'spec: {template: {spec: {resources: {limits: {memory: <<memory.most>>}}, containers: [{name: main, resources: null}]}}}'
+- why: Takes the limit from a LimitRange
+  run: |
+    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, default: {memory: <<memory.most>>}}]}}' | kubectl apply -f -
+    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {containers: [{name: main, resources: null}]}}}'

@@ -14,11 +14,12 @@ checks:
     && l[?'pod-security.kubernetes.io/enforce-version'].orValue('latest').matches('^(latest|v1[.](2[5-9]|3[0-9]))$'))
   test:
   - {run: "kubectl -n <<ns>> run trial --image=nginx:1.27 --dry-run=server", fails: true, expect: output.contains('restricted'), within: 1s, say: An ordinary Pod is still admitted.}
-- text: Both Pods meet the level, and run as that user.
+- text: All Pods meet the level, and all their containers run as that user.
   points: 2
   expect: >-
-    <<workload>>.rolledOut && <<workload>>.ready == 2 && <<workload>>.pods.all(p, violations(p.object, 'restricted').size() == 0
-    && p.object.spec.containers[0].securityContext.?runAsUser.orValue(p.object.spec.securityContext.?runAsUser.orValue(0)) == <<user>>)
+    <<workload>>.rolledOut && <<workload>>.pods.all(p, violations(p.object, 'restricted').size() == 0
+    && [p.object.spec].all(s, (s.containers + s.?initContainers.orValue([])).all(c,
+    c.securityContext.?runAsUser.orValue(s.securityContext.?runAsUser.orValue(0)) == <<user>>)))
 explanation: The label affects only new Pods, and its warning lists what the running ones lack. `warn` and `audit` refuse nothing.
 solution:
 - kubectl label namespace <<ns>> pod-security.kubernetes.io/enforce=restricted
@@ -32,3 +33,14 @@ solution:
 wrong:
 - {why: Only warns, edit: {enforce=: warn=}}
 - {why: Keeps the capabilities, edit: {", capabilities: {drop: [ALL]}": ""}}
+- why: Adds an init container with another user
+  edit:
+    "[ALL]}}}]'": |-
+      [ALL]}}}]'
+      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {initContainers: [{name: i, image: "busybox:1.37", command: ["true"], securityContext: {runAsUser: 7, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}]}}}'
+right:
+- why: Adds replicas
+  edit:
+    "[ALL]}}}]'": |-
+      [ALL]}}}]'
+      kubectl scale deployment <<app>> --replicas=4

@@ -18,11 +18,13 @@ manifest: |
   spec: {selector: {tier: <<tier>>}, ports: [{port: 80, targetPort: 8080}]}
 text: Nothing replaces the Pod `<<app>>` if it is lost. Run the same container as a Deployment `<<app>>` with <<replicas>> replicas, and delete the Pod. The Service `<<app>>` must give the same answer, without a change to it.
 docs: [https://kubernetes.io/docs/concepts/workloads/controllers/deployment/]
-guard: >-
-  get('Service', '<<app>>', '<<ns>>').spec.selector == {'tier': '<<tier>>'} && <<workload>>.ready == <<replicas>>
-  && <<workload>>.rolledOut && !<<workload>>.object.spec.?paused.orValue(false) && <<workload>>.containers.size() == 1
-  && <<workload>>.containers.all(c, c.image == 'orrery.dev/server:1' && !has(c.command) && c.?env.orValue([]).all(e, e.name in ['TEXT', 'PORT']))
-  && get('Service', '<<app>>', '<<ns>>').spec.ports.all(p, p.port == 80 && p.targetPort == 8080)
+guard:
+- expect: <<workload>>.ready == <<replicas>> && <<workload>>.rolledOut
+  say: The Deployment does not have <<replicas>> ready replicas.
+- expect: >-
+    <<workload>>.containers.size() == 1 && <<workload>>.containers.all(c, c.image == 'orrery.dev/server:1' && !has(c.command) && !has(c.args)
+    && c.?env.orValue([]).all(e, e.name in ['TEXT', 'PORT'] || has(e.valueFrom.fieldRef)))
+  say: The Deployment has a second container, or another image, command or setting than the Pod.
 allow: [Pod/<<app>> deleted, Deployment/<<app>> serves]
 unchanged: [Service/<<app>>]
 checks:
@@ -31,10 +33,7 @@ checks:
   expect: <<workload>>.pods.all(p, p.ip in endpoints('<<app>>', '<<ns>>').addresses && http(p.name, 'http://localhost:8080', '<<ns>>').body.trim() == '<<app>> <<tier>>')
 - text: The Deployment has taken over, and the Pod is gone.
   expect: "!exists('Pod', '<<app>>', '<<ns>>')"
-  test:
-  - expect: <<workload>>.pods.all(p, p.ready && p.restarts == 0)
-    stable: 2m
-    say: The Deployment's Pods do not keep running.
+  test: [{survives: Time}]
 explanation: The Pod's labels and its `spec` become the Deployment's `template`. `kubectl create deployment` alone would lose the label and the variable.
 solution:
 - |
@@ -62,6 +61,8 @@ wrong:
     echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: <<app>>}, spec: {replicas: <<replicas>>, selector: {matchLabels: {tier: <<tier>>}}, template: {metadata: {labels: {tier: <<tier>>}}, spec: {containers: [{name: main, image: "orrery.dev/server:1", env: [{name: TEXT, value: <<app>> <<tier>>}], livenessProbe: {httpGet: {port: 80}, initialDelaySeconds: 60}}]}}}}' | kubectl apply -f -
     kubectl delete pod <<app>>
     sleep 15
+- why: Adds arguments
+  edit: {"name: main,": "name: main, envFrom: [{configMapRef: {name: missing, optional: true}}], args: [--x],"}
 right:
 - why: kubectl create, with TEXT from a ConfigMap
   run: |
@@ -70,3 +71,5 @@ right:
     kubectl patch deployment <<app>> -p '{spec: {template: {metadata: {labels: {tier: <<tier>>}}, spec: {containers: [{name: server, envFrom: [{configMapRef: {name: text}}]}]}}}}'
     kubectl rollout status deployment <<app>>
     kubectl delete pod <<app>>
+- why: Adds a variable with the Pod's name
+  edit: {"env: [": "env: [{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, "}

@@ -9,12 +9,13 @@ images:
 deployments: [{name: <<app>>, image: "registry.internal/<<ns>>/<<app>>:1", replicas: 2, broken: true}]
 text: The Deployment `<<app>>` cannot pull its image. The registry has the account `<<ns>>` with the password `<<password>>`. Make its Pods start, with the same image.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/]
+allow: [Deployment/<<app>> account]
 checks:
-- text: Both replicas run the private image.
-  expect: <<workload>>.rolledOut && <<workload>>.ready == 2
+- text: All replicas run the private image.
+  expect: <<workload>>.rolledOut
   test:
   - run: |
-      kubectl -n <<ns>> patch deployment <<app>> -p 'spec: {template: {spec: {containers: [{name: main, imagePullPolicy: Always}]} } }'
+      kubectl -n <<ns>> patch deployment <<app>> --type=json -p '[{op: add, path: /spec/template/spec/containers/0/imagePullPolicy, value: Always}]'
       kubectl -n <<ns>> rollout restart deployment <<app>> 2> /dev/null; kubectl -n <<ns>> rollout status deployment <<app>> --timeout=45s
     say: A node that does not have the image yet could not pull it.
 explanation: The kubelet pulls with the Secrets in the Pod's `imagePullSecrets`, or in those of its ServiceAccount when the Pod was created. A login on the laptop does not reach it.
@@ -27,3 +28,14 @@ wrong:
 right:
 - why: Adds the Secret to the ServiceAccount
   edit: {"kubectl patch deployment <<app>> -p 'spec: {template: {spec: {imagePullSecrets: [{name: pull}]}}}'": "kubectl patch sa default -p 'imagePullSecrets: [{name: pull}]' && kubectl delete pods --all"}
+- why: Uses a ServiceAccount of its own
+  run: |
+    kubectl create secret docker-registry pull --docker-server=https://registry.internal --docker-username=<<ns>> --docker-password=<<password>>
+    echo '{apiVersion: v1, kind: ServiceAccount, metadata: {name: puller}, imagePullSecrets: [{name: pull}]}' | kubectl apply -f -
+    kubectl set serviceaccount deployment <<app>> puller
+- why: Takes the Secret from docker login
+  run: |
+    docker login registry.internal -u <<ns>> -p <<password>>
+    kubectl create secret generic pull --type=kubernetes.io/dockerconfigjson --from-file=.dockerconfigjson=$HOME/.docker/config.json
+    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {imagePullSecrets: [{name: pull}]}}}'
+    kubectl scale deployment <<app>> --replicas=4

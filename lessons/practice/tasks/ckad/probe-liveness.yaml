@@ -6,7 +6,7 @@ variables:
   port: [8080, 8181, 9000]
   seconds: [20, 25]
 deployments: [{name: <<app>>, env: {PORT: "<<port>>"}, pod: {terminationGracePeriodSeconds: 1}}]
-text: The server of the Deployment `<<app>>` sometimes hangs, and then accepts connections but never answers. Make the kubelet restart it within <<seconds>> seconds when that happens. A healthy server must keep running.
+text: The server of the Deployment `<<app>>` sometimes hangs, and then accepts connections but never answers. Make the kubelet restart it within <<seconds>> seconds whenever that happens. A healthy server must keep running.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/]
 checks:
 - text: A healthy server keeps running, and one that hangs is restarted in time.
@@ -19,9 +19,10 @@ checks:
     within: <<seconds>>s
     say: A server that hangs is not restarted in time.
   - expect: >-
-      [<<workload>>.containers[0].livenessProbe].all(p, p.periodSeconds * p.failureThreshold + p.timeoutSeconds <= <<seconds>>)
+      [<<workload>>.object.spec.template.spec].all(s, [s.containers[0].livenessProbe].all(p, p.?initialDelaySeconds.orValue(0) <= <<seconds>>
+      && p.periodSeconds * p.failureThreshold + p.timeoutSeconds + p.?terminationGracePeriodSeconds.orValue(s.terminationGracePeriodSeconds) <= <<seconds>> + 1))
     within: 0s
-    say: A server that hangs just after a probe is not restarted in time.
+    say: A server that hangs just after it has started, or just after a probe, is not restarted in time.
 explanation: A TCP probe succeeds as long as the port is open, so use HTTP. A restart takes up to `periodSeconds` times `failureThreshold`, which is 30 seconds by default, plus the timeout and the grace period.
 solution: |
   kubectl patch deployment <<app>> -p '
@@ -36,6 +37,10 @@ wrong:
 - why: Always fails, after a delay
   edit: {"port: <<port>>}": "port: 1}, initialDelaySeconds: 30"}
 - {why: Is in time only by luck, edit: {"periodSeconds: 4": "periodSeconds: 30, failureThreshold: 1"}}
+- why: Waits a minute before the first probe
+  edit: {"periodSeconds: 4": "periodSeconds: 4, initialDelaySeconds: 60"}
+- why: Has a long grace period, and is in time only by luck
+  edit: {"periodSeconds: 4": "periodSeconds: 9, failureThreshold: 2, terminationGracePeriodSeconds: 8"}
 right:
 - why: Probes with a command
   edit: {"httpGet: {path: /, port: <<port>>}": "exec: {command: [wget, -qO-, \"http://localhost:<<port>>\"]}"}

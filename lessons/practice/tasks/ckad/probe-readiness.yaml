@@ -7,22 +7,28 @@ variables:
   path: [/ready, /healthz, /status]
   period: [3, 5]
 deployments: [{name: <<app>>, replicas: 2, service: <<port>>, env: {PORT: "<<port>>", HEALTH_PATH: <<path>>}}]
-text: The server of the Deployment `<<app>>` reports its health at `<<path>>`. Check that path every <<period>> seconds, so that the Service sends nothing to a Pod that fails the check. Such a Pod must not be restarted.
+text: The server of the Deployment `<<app>>` reports its health at `<<path>>`. Check that path every <<period>> seconds, so that the Service sends nothing to a Pod that fails the check. Whatever makes it fail, such a Pod must not be restarted.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/]
-guard: <<workload>>.rolledOut && <<workload>>.ready == 2
+guard: <<workload>>.rolledOut
 checks:
-- text: The path is checked every <<period>> seconds, and both Pods are ready.
+- text: The path is checked every <<period>> seconds, and all Pods are ready.
   expect: >-
     [<<workload>>.containers[0].readinessProbe].all(r, r.periodSeconds == <<period>>
     && (has(r.exec) ? r.exec.command.join(' ').matches(':<<port>><<path>>($|[^a-z/])') : '<<path>>' in [r.httpGet.path, '/' + r.httpGet.path]))
-- text: A Pod that stops answering leaves the Service, and is not restarted.
+- text: A Pod that fails the check leaves the Service, and is not restarted.
   expect: has(<<workload>>.containers[0].readinessProbe)
   test:
+  - survives: Time
   - let: {victim: "<<workload>>.pods[0].name"}
-    fault: {kind: ServerHang, target: {names: ["{{ victim }}"], namespace: <<ns>>}}
-    expect: endpoints('<<app>>', '<<ns>>').ready == 1 && <<workload>>.containers.all(c, !has(c.livenessProbe) || has(c.livenessProbe.tcpSocket))
-    within: 45s
-    say: The Pod stays in the Service, or a liveness probe restarts it.
+    fault: {kind: ReadinessFail, target: {names: ["{{ victim }}"], namespace: <<ns>>}}
+    expect: endpoints('<<app>>', '<<ns>>').ready == <<workload>>.replicas - 1
+    within: 90s
+    say: A Pod whose server answers with status 503 stays in the Service.
+  - expect: >-
+      <<workload>>.containers.all(c, [c.?livenessProbe.orValue({}), c.?startupProbe.orValue({})].all(p,
+      !has(p.httpGet) && !p.?exec.?command.orValue([]).join(' ').matches('wget|curl')))
+    within: 0s
+    say: A liveness or startup probe restarts a Pod whose server answers with status 503.
 explanation: A failing readiness probe takes a Pod out of its Services. Only liveness and startup probes restart a container.
 solution: |
   kubectl patch deployment <<app>> -p '
@@ -33,7 +39,22 @@ solution: |
 wrong:
 - {why: Adds a liveness probe, edit: {readinessProbe: livenessProbe}}
 - {why: Probes the Service's port, edit: {"port: <<port>>": "port: 80"}}
+- why: Runs a command that ignores the status
+  edit: {"httpGet: {path: <<path>>, port: <<port>>}": "exec: {command: [sh, -c, \"wget -qO- http://localhost:<<port>><<path>> || true\"]}"}
+- why: Restarts a Pod that fails the check while it starts
+  edit: {"name: main,": "name: main, startupProbe: {httpGet: {path: <<path>>, port: <<port>>}, periodSeconds: 3},"}
+- why: Restarts the Pod from a command, slowly
+  edit: {"name: main,": "name: main, livenessProbe: {exec: {command: [wget, -qO-, \"http://localhost:<<port>><<path>>\"]}, periodSeconds: 60, failureThreshold: 5},"}
 right:
 - why: Probes with a command
   edit: {"httpGet: {path: <<path>>, port: <<port>>}": "exec: {command: [wget, -qO-, \"http://localhost:<<port>><<path>>\"]}"}
 - {why: Also checks that the port is open, edit: {"name: main,": "name: main, livenessProbe: {tcpSocket: {port: <<port>>}},"}}
+- why: Adds a liveness probe that sends no request
+  edit: {"name: main,": "name: main, livenessProbe: {exec: {command: [ls, /]}},"}
+- why: Adds replicas, and names the port
+  edit:
+    "name: main,": "name: main, ports: [{name: web, containerPort: <<port>>}],"
+    "port: <<port>>},": "port: web},"
+    "<<period>>}}]'": |-
+      <<period>>}}]'
+      kubectl scale deployment <<app>> --replicas=4

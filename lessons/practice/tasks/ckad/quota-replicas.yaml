@@ -11,7 +11,9 @@ docs: [https://kubernetes.io/docs/concepts/policy/resource-quotas/]
 allow: [Deployment/<<app>> requests:memory:lowered strategy]
 checks:
 - text: All Pods run with a request of <<fit.each>>, under the unchanged quota.
-  expect: <<workload>>.rolledOut && <<workload>>.ready == <<fit.replicas>> && amount(<<workload>>.containers[0].resources.requests.memory) == amount('<<fit.each>>')
+  expect: >-
+    <<workload>>.rolledOut && <<workload>>.ready == <<fit.replicas>>
+    && <<workload>>.pods.all(p, [p.object.spec, p.object.spec.containers[0]].exists(owner, amount(owner.resources.requests.memory) == amount('<<fit.each>>')))
 explanation: The ReplicaSet's Events show that the quota refuses its Pods. The old Pods count too, so a rolling update has no room until they are gone.
 solution:
 - kubectl scale deployment <<app>> --replicas=0 && kubectl wait --for=delete pods -l app=<<app>> --timeout=60s
@@ -24,3 +26,7 @@ right:
   run: |
     kubectl patch deployment <<app>> -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'
     kubectl set resources deployment <<app>> --requests=memory=<<fit.each>> && kubectl rollout status deployment <<app>>
+- why: Sets only a limit
+  edit: {"kubectl set resources deployment <<app>> --requests=memory=<<fit.each>>": "kubectl patch deployment <<app>> -p 'spec: {template: {spec: {containers: [{name: main, resources: {requests: null, limits: {memory: <<fit.each>>}}}]}}}'"}
+- why: Requests for the whole Pod
+  edit: {"kubectl set resources deployment <<app>> --requests=memory=<<fit.each>>": "kubectl patch deployment <<app>> -p 'spec: {template: {spec: {resources: {requests: {memory: <<fit.each>>}}, containers: [{name: main, resources: null}]}}}'"}

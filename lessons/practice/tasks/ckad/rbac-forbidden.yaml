@@ -23,10 +23,10 @@ manifest: |
 text: The ServiceAccount `<<app>>` should be able to list the Deployments of its namespace, and gets `Forbidden`. Repair its access. It must not be able to change anything, read Secrets, or look into other namespaces, and no other account may gain access.
 docs: [https://kubernetes.io/docs/reference/access-authn-authz/rbac/]
 guard: >-
-  !can('system:serviceaccount:<<ns>>:default', 'list', 'deployments.apps', '<<ns>>')
-allow: [ServiceAccount/<<app>> grant:get|list|watch:*:<<ns>>, ServiceAccount/<<app>>* revoke]
+  objects('ServiceAccount', '', '<<ns>>').all(a, a.metadata.name == '<<app>>' || !can('system:serviceaccount:<<ns>>:' + a.metadata.name, 'list', 'deployments.apps', '<<ns>>'))
+allow: [ServiceAccount/<<app>> grant:get|list|watch:*:<<ns>> wildcard:get|list|watch:*:<<ns>>, ServiceAccount/<<app>>* revoke]
 checks:
-- text: The account can list Deployments, and has none of the other permissions.
+- text: Only that account can list Deployments, and it has none of the other permissions.
   expect: >-
     ['system:serviceaccount:<<ns>>:<<app>>'].all(a, can(a, 'list', 'deployments.apps', '<<ns>>') && !can(a, 'list', 'deployments.apps', 'default')
     && !canAny(a, 'get,list,watch', 'secrets', '*') && permissions(a, '*').all(p, p.matches('^(get|list|watch) ')
@@ -44,6 +44,9 @@ wrong:
     kubectl create rolebinding r --role=r --serviceaccount=<<ns>>:<<app>> --serviceaccount=<<ns>>:<<app>>-ci
 - why: Also allows commands in containers
   edit: {"verbs: [list]}": 'verbs: [list]}, {apiGroups: [""], resources: [pods/exec], verbs: [get]}'}
+- why: Creates the account that the binding names, and binds both
+  run: |
+    kubectl create sa <<app>>-sa; kubectl set subject rolebinding reader --serviceaccount=<<ns>>:<<app>>
 right:
 - {why: Binds the built-in role, run: "kubectl create rolebinding view --clusterrole=view --serviceaccount=<<ns>>:<<app>>"}
 - why: A ClusterRole, bound to the user name
@@ -51,3 +54,5 @@ right:
     kubectl delete role,rolebinding reader
     kubectl create clusterrole r --verb=list --resource=deployments
     kubectl create rolebinding r --clusterrole=r --user=system:serviceaccount:<<ns>>:<<app>>
+- why: Names every API group
+  edit: {"apiGroups: [apps]": "apiGroups: [\"*\"]"}

@@ -17,9 +17,9 @@ text: The rollout of the Deployment `<<app>>` does not finish. Return it to the 
 docs: [https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment]
 allow: [Deployment/<<app>> image env:TEXT]
 checks:
-- text: Both replicas run revision <<good>>, and the rollout is complete.
+- text: All replicas run revision <<good>>, and the rollout is complete.
   expect: >-
-    <<workload>>.rolledOut && <<workload>>.ready == 2 && <<workload>>.containers[0].image == 'orrery.dev/server:1'
+    <<workload>>.rolledOut && <<workload>>.containers[0].image == 'orrery.dev/server:1'
     && <<workload>>.pods.all(p, http(p.name, 'http://localhost:8080', '<<ns>>').body.trim() == 'Release <<good>>')
 explanation: The last two revisions both use an image that does not exist, so a plain `rollout undo` is not enough. `kubectl rollout history --revision=N` shows each template.
 solution: kubectl rollout undo deployment/<<app>> --to-revision=<<good>>
@@ -27,3 +27,9 @@ wrong:
 - {why: Names every release, run: "kubectl rollout undo deployment/<<app>> --to-revision=1 && kubectl set env deployment/<<app>> TEXT='Release 2 Release 3 Release 4'"}
 - {why: Goes back one revision, edit: {--to-revision=<<good>>: ""}}
 - {why: Changes only the image, run: "kubectl set image deployment/<<app>> main=orrery.dev/server:1"}
+right:
+- why: Adds replicas
+  edit:
+    "--to-revision=<<good>>": |-
+      --to-revision=<<good>>
+      kubectl scale deployment <<app>> --replicas=4

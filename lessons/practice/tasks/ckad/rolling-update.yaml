@@ -10,10 +10,13 @@ variables:
   tag: ["1.27", "1.28"]
 deployments: [{name: <<app>>, image: "nginx:1.26", replicas: 4}]
 text: |
-  Make rolling updates of the Deployment `<<app>>` use up to <<limits.most>> Pods, and let the number of available Pods fall to <<limits.least>> but no lower.
+  During rolling updates of the Deployment `<<app>>`, let the number of Pods reach <<limits.most>> but no more, and let the number of available Pods fall to <<limits.least>> but no lower.
   Also update it to `nginx:<<tag>>`, so that `kubectl rollout history` shows the change cause `nginx <<tag>>`.
 docs: [https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment]
-guard: <<workload>>.replicas == 4
+guard:
+- expect: >-
+    <<workload>>.replicas == 4
+  say: The Deployment no longer has 4 replicas.
 allow: [Deployment/<<app>> image]
 checks:
 - text: "`maxSurge` is <<limits.surge>> and `maxUnavailable` is <<limits.unavailable>>."
@@ -24,7 +27,7 @@ checks:
 - text: All replicas run the new image, and the history shows the cause.
   expect: <<workload>>.rolledOut && sameImage(<<workload>>.containers[0].image, 'nginx:<<tag>>')
   test:
-  - {run: kubectl -n <<ns>> rollout history deployment/<<app>> | grep . | tail -1 | grep ' nginx <<tag>> *$', say: The history does not show the cause.}
+  - {run: "kubectl -n <<ns>> rollout history deployment/<<app>> | grep . | tail -1 | grep '^[0-9]* *nginx <<tag>> *$'", say: The history does not show the cause.}
 explanation: Both limits count from `replicas`; a percentage is rounded up for `maxSurge` and down for `maxUnavailable`. The history shows the annotation `kubernetes.io/change-cause`, which the Deployment copies to its current ReplicaSet.
 solution:
 - "kubectl patch deployment <<app>> -p 'spec: {strategy: {rollingUpdate: {maxSurge: <<limits.surge>>, maxUnavailable: <<limits.unavailable>>}}}'"
@@ -32,6 +35,8 @@ solution:
 - kubectl annotate deployment <<app>> kubernetes.io/change-cause='nginx <<tag>>'
 wrong:
 - {why: Takes the total for the surge, edit: {"maxSurge: <<limits.surge>>": "maxSurge: <<limits.most>>"}}
+- why: Writes a longer cause
+  edit: {"='nginx <<tag>>'": "='not nginx <<tag>>'"}
 right:
 - why: Uses percentages that are rounded
   edit: {"-p 'spec: {strategy: {rollingUpdate: {maxSurge: <<limits.surge>>, maxUnavailable: <<limits.unavailable>>}}}'": '-p "spec: {strategy: {rollingUpdate: {maxSurge: $((<<limits.surge>> * 20))%, maxUnavailable: $((<<limits.unavailable>> * 30))%}}}"'}

@@ -7,18 +7,24 @@ variables:
   start: [6, 9]
 deployments:
 - {name: <<app>>, replicas: 2, service: <<port>>, env: {PORT: "<<port>>", START_SECONDS: "<<start>>", LATENCY_MS: "400", SHUTDOWN: abrupt}}
-text: The server of the Deployment `<<app>>` takes some seconds to start, and exits at once on SIGTERM. Without changing its image or variables, make a rollout lose no request to the Service `<<app>>`.
+text: The server of the Deployment `<<app>>` takes some seconds to start, and exits at once on SIGTERM. Without changing its image, command or variables, make a rollout lose no request to the Service `<<app>>`.
 docs: [https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination, https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/]
-guard: >-
-  <<workload>>.rolledOut && <<workload>>.ready >= 2 && [env('app=<<app>>', '<<ns>>')].all(e, e.START_SECONDS == '<<start>>' && e.LATENCY_MS == '400' && e.SHUTDOWN == 'abrupt')
-  && <<workload>>.containers[0].image == 'orrery.dev/server:1'
-  && endpoints('<<app>>', '<<ns>>').addresses.all(ip, <<workload>>.pods.exists(p, p.ip == ip))
+guard:
+- {expect: "<<workload>>.rolledOut", say: The present rollout has not finished.}
+- {expect: "<<workload>>.containers.all(c, !has(c.command) && !has(c.args))", say: The container runs another command.}
+- expect: endpoints('<<app>>', '<<ns>>').addresses.all(ip, <<workload>>.pods.exists(p, p.ip == ip))
+  say: The Service leads to Pods that are not the Deployment's.
+allow: [Deployment/<<app>> command]
 checks:
 - text: No request fails during a rollout.
   test:
   - {traffic: {name: test, to: <<app>>.<<ns>>, rps: 20}, wait: 1s}
-  - run: kubectl -n <<ns>> rollout restart deployment <<app>> && kubectl -n <<ns>> rollout status deployment <<app>>
-    wait: 10s
+  - run: kubectl -n <<ns>> rollout restart deployment <<app>>
+    wait: 1s
+    expect: <<workload>>.rolledOut || traffic('test').failed > 0
+    within: 6m
+    say: A rollout does not finish.
+  - wait: 10s
     expect: traffic('test').failed == 0
     within: 1s
     say: "{{ traffic('test').failed }} requests fail during a rollout."
@@ -43,3 +49,12 @@ wrong:
     kubectl scale deployment <<app>> --replicas=3
 right:
 - {why: Pauses with a command, edit: {"sleep: {seconds: 5}": 'exec: {command: [sleep, "5"]}'}}
+- why: Waits in a postStart hook
+  edit:
+    "readinessProbe: {httpGet: {path: /, port: <<port>>}, periodSeconds: 2}": ""
+    "lifecycle: {": "lifecycle: {postStart: {exec: {command: [sleep, \"15\"]}}, "
+- why: Rolls out slowly
+  edit:
+    "status deployment <<app>>": |-
+      status deployment <<app>>
+      kubectl patch deployment <<app>> -p 'spec: {minReadySeconds: 70}'

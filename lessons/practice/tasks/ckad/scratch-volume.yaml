@@ -9,10 +9,14 @@ text: |
   Create a Pod `<<app>>` with the containers `writer` and `reader`. Both run `sleep 86400` in `busybox:1.37`.
   They share a directory at `<<path>>`, which is held in memory, is limited to <<limit>>, and ends with the Pod. `reader` must not be able to write to it.
 docs: [https://kubernetes.io/docs/concepts/storage/volumes/#emptydir]
-guard: >-
-  pods('', '<<ns>>').exists(p, p.name == '<<app>>' && p.ready)
-  && get('Pod', '<<app>>', '<<ns>>').spec.containers.all(c, c.name in ['writer', 'reader'] && sameImage(c.image, 'busybox:1.37')
-  && (c.?command.orValue([]) + c.?args.orValue([])).join(' ').trim().matches('^((/bin/)?sh -c (exec )?)?(/bin/)?sleep 86400;?$'))
+guard:
+- expect: >-
+    pods('', '<<ns>>').exists(p, p.name == '<<app>>' && p.ready)
+  say: The Pod is missing or not ready.
+- expect: >-
+    get('Pod', '<<app>>', '<<ns>>').spec.containers.all(c, c.name in ['writer', 'reader'] && sameImage(c.image, 'busybox:1.37')
+    && (c.?command.orValue([]) + c.?args.orValue([])).join(' ').trim().matches('^([/a-z]*sh (-[a-z]+ )+(exec )?)?(/bin/)?(busybox )?sleep 86400;?$'))
+  say: Its containers must be `writer` and `reader`, and run `sleep 86400` in `busybox:1.37`.
 checks:
 - text: "`reader` sees what `writer` writes, and cannot write."
   test:
@@ -42,3 +46,8 @@ solution: |
 wrong:
 - {why: Both can write, edit: {", readOnly: true": ""}}
 - {why: Mounts the volume a second time, edit: {"readOnly: true}": "readOnly: true}, {name: shared, mountPath: /mnt}"}}
+- why: Sleeps for a shorter time
+  edit: {"[sleep, \"86400\"]": "[sh, -c, \"exec sleep 3600; sleep 86400\"]"}
+right:
+- why: Starts the command with other shell options
+  edit: {"[sleep, \"86400\"]": "[/bin/sh, -ec, \"sleep 86400\"]"}

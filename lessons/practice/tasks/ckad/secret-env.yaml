@@ -8,9 +8,11 @@ variables:
 deployments: [{name: <<app>>, env: {DB_USER: <<app>>, DB_PASSWORD: "<<password>>"}}]
 text: The Deployment `<<app>>` has a password in its Pod template. Move it to the key `<<key>>` of a new Secret `database`. The container must get the same variables as before.
 docs: [https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/]
-guard: >-
-  <<workload>>.containers[0].?env.orValue([]).all(e, e.?value.orValue('') != '<<password>>')
-  && [<<workload>>.object.spec.template.metadata.?annotations.orValue({})].all(a, a.all(key, !a[key].contains('<<password>>')))
+guard:
+- expect: >-
+    <<workload>>.containers[0].?env.orValue([]).all(e, e.name in ['DB_USER', 'DB_PASSWORD'] && e.?value.orValue('') != '<<password>>')
+    && [<<workload>>.object.spec.template.metadata.?annotations.orValue({})].all(a, a.all(key, !a[key].contains('<<password>>')))
+  say: The Pod template still has the password, or has a new variable.
 checks:
 - text: The container has the same variables, and the password comes from the Secret.
   expect: >-
@@ -38,6 +40,10 @@ wrong:
 - why: Leaves a copy in the template
   edit: {"env: [{name: DB_PASSWORD": "env: [{name: OLD_PASSWORD, value: <<password>>}, {name: DB_PASSWORD"}
 - {why: Adds a variable for the key, edit: {"name: main,": "name: main, envFrom: [{secretRef: {name: database}}],"}}
+- why: Also passes the other keys of the Secret
+  edit:
+    "generic database": "generic database --from-literal=DB_HOST=db"
+    "env: [": "env: [{name: DB_HOST, valueFrom: {secretKeyRef: {name: database, key: DB_HOST}}}, "
 right:
 - why: Makes the Secret immutable
   edit: {"kubectl patch deployment": "kubectl patch secret database -p 'immutable: true' && kubectl patch deployment"}

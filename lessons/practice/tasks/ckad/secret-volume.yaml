@@ -25,7 +25,14 @@ checks:
     expect: "!output.contains('example-other')"
     within: 0s
     say: The container also has the other key.
-  - run: "kubectl -n <<ns>> patch secret keys -p 'stringData: {<<key.asked>>: rotated}' && kubectl -n <<ns>> delete pods --all --now"
+  - expect: >-
+      [<<workload>>.object.spec.template.spec].all(s, s.?initContainers.orValue([]).all(c, !c.?envFrom.orValue([]).exists(e, has(e.secretRef))
+      && c.?volumeMounts.orValue([]).all(m, has(m.subPath) || !s.volumes.exists(v, v.name == m.name && has(v.secret) && !has(v.secret.items)))))
+    within: 0s
+    say: An init container gets the whole Secret.
+  - run: |
+      kubectl -n <<ns>> patch secret keys -p 'stringData: {<<key.asked>>: rotated}' --dry-run=client -o yaml | kubectl replace --force -f -
+      kubectl -n <<ns>> delete pods --all --now
     expect: file('app=<<app>>', '<<directory>>/key.txt', '<<ns>>').text == 'rotated'
     within: 30s
     say: After the Secret changes, a new Pod does not get the new value.
@@ -46,6 +53,21 @@ wrong:
 - {why: Mounts every key, edit: {", items: [{key: <<key.asked>>, path: key.txt}]": ""}}
 - {why: Does not decode, edit: {"| base64 -d": ""}}
 - {why: Keeps the other key in a subdirectory, edit: {"path: key.txt}": "path: key.txt}, {key: <<key.other>>, path: more/.key}"}}
+- why: Gives the whole Secret to an init container
+  edit:
+    "~/<<ns>>/value.txt": |-
+      ~/<<ns>>/value.txt
+      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {initContainers: [{name: i, image: "busybox:1.37", command: [env], envFrom: [{secretRef: {name: keys}}]}]}}}'
+- why: Mounts the whole Secret in an init container
+  edit:
+    "~/<<ns>>/value.txt": |-
+      ~/<<ns>>/value.txt
+      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {volumes: [{name: all, secret: {secretName: keys}}], initContainers: [{name: i, image: "busybox:1.37", command: ["true"], volumeMounts: [{name: all, mountPath: /k}]}]}}}'
 right:
 - why: Mounts one file
   edit: {", items: [{key: <<key.asked>>, path: key.txt}]": "", "mountPath: <<directory>>": "mountPath: <<directory>>/key.txt, subPath: <<key.asked>>"}
+- why: Also makes the Secret immutable
+  edit:
+    "kubectl patch": |-
+      kubectl patch secret keys -p 'immutable: true'
+      kubectl patch

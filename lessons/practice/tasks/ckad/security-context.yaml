@@ -19,9 +19,13 @@ checks:
   test:
   - {run: kubectl -n <<ns>> exec deployment/<<app>> -- id, expect: "output.matches('uid=<<user>>\\\\b.* gid=<<group>>\\\\b')", within: 1s, say: "`id` shows another user or group."}
 - text: The container has only that capability, and cannot gain privileges.
-  expect: >-
-    [<<workload>>.containers[0].securityContext].all(s, s.capabilities.drop.exists(c, c.upperAscii() == 'ALL')
-    && s.capabilities.add == ['<<capability>>'] && !('<<capability>>' in s.capabilities.drop) && s.allowPrivilegeEscalation == false)
+  test:
+  - let: {mask: "{'CHOWN': '1', 'NET_BIND_SERVICE': '400', 'NET_RAW': '2000'}['<<capability>>']"}
+    run: kubectl -n <<ns>> exec deployment/<<app>> -- cat /proc/self/status
+    expect: output.matches('CapBnd:[^0]0+' + mask + '\n')
+    within: 0s
+    say: The container has other capabilities, or lacks `<<capability>>`.
+  - {expect: "output.matches('NoNewPrivs:.1')", within: 0s, say: The process can gain privileges.}
 explanation: The user and group can be set for the Pod or for a container. Capabilities and `allowPrivilegeEscalation` exist only on containers. `fsGroup` adds a supplementary group, not the primary one.
 solution: |
   kubectl patch deployment <<app>> -p '
@@ -34,3 +38,6 @@ solution: |
 wrong:
 - {why: Sets the group of volumes, edit: {runAsGroup: fsGroup}}
 - {why: Also drops that capability by name, edit: {"drop: [ALL]": "drop: [ALL, <<capability>>]"}}
+right:
+- why: Lists the capabilities that it drops
+  edit: {"drop: [ALL], add: [<<capability>>]": "drop: ['$(printf '%s,' AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE NET_RAW SETFCAP SETGID SETPCAP SETUID SYS_CHROOT | sed s/<<capability>>,//)']"}

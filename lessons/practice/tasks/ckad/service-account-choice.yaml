@@ -27,7 +27,7 @@ checks:
     && file(p.name, '/var/run/secrets/kubernetes.io/serviceaccount/token', '<<ns>>').exists)
   test:
   - run: |
-      token=$(kubectl -n <<ns>> exec deployment/<<app>> -c main -- cat /var/run/secrets/kubernetes.io/serviceaccount/token)
+      token=$(kubectl -n <<ns>> exec deployment/<<app>> -- cat /var/run/secrets/kubernetes.io/serviceaccount/token)
       server=$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}')
       curl -fsk -H "Authorization: Bearer $token" $server/api/v1/namespaces/<<ns>>/pods > /dev/null
     say: With the token in the Pod, the API server does not list the Pods.
@@ -48,3 +48,8 @@ right:
   run: |
     kubectl patch deployment <<app>> -p '{spec: {template: {spec: {serviceAccount: <<account.right>>}}}}'
     kubectl rollout status deployment <<app>>
+- why: Creates the Deployment again with another container name
+  edit:
+    "<<account.right>>": |-
+      <<account.right>>
+      kubectl get deployment <<app>> -o yaml | sed 's/name: main$/name: app/' | kubectl replace --force -f -

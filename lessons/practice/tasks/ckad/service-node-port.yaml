@@ -11,10 +11,14 @@ deployments: [{name: <<app>>, replicas: 2, env: {PORT: "<<port>>", TEXT: <<app>>
 text: Create a Service `<<app>>` for the Deployment `<<app>>`, whose log shows its port. Pods must reach it on port <<servicePort>>, and the laptop on port <<nodePort>> of every node, wherever its Pods run. Open nothing else.
 docs: [https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport]
 allow: [Service/<<app>> exposure]
-guard: >-
-  sets.equivalent(endpoints('<<app>>', '<<ns>>').addresses, <<workload>>.pods.map(p, p.ip))
-  && [get('Service', '<<app>>', '<<ns>>').spec].all(s, s.ports.size() == 1 && s.type != 'LoadBalancer' && !has(s.externalIPs)
-  && s.internalTrafficPolicy == 'Cluster' && s.?externalTrafficPolicy.orValue('Cluster') == 'Cluster')
+guard:
+- expect: >-
+    sets.equivalent(endpoints('<<app>>', '<<ns>>').addresses, <<workload>>.pods.map(p, p.ip))
+  say: The Service's endpoints are not the Deployment's Pods.
+- expect: >-
+    [get('Service', '<<app>>', '<<ns>>').spec].all(s, s.ports.size() == 1 && s.type != 'LoadBalancer' && !has(s.externalIPs)
+    && s.internalTrafficPolicy == 'Cluster' && s.?externalTrafficPolicy.orValue('Cluster') == 'Cluster')
+  say: The Service opens a second port or address, or its traffic policy keeps connections on one node.
 checks:
 - text: Pods load `http://<<app>>:<<servicePort>>`.
   expect: http('app=<<app>>', 'http://<<app>>:<<servicePort>>', '<<ns>>').body.contains('<<app>> ok')
@@ -26,3 +30,10 @@ wrong:
 - {why: Takes any node port, edit: {--node-port=<<nodePort>>: ""}}
 - why: Answers only on nodes that have a Pod
   edit: {"--node-port=<<nodePort>>": "--node-port=<<nodePort>> && kubectl patch service <<app>> -p 'spec: {externalTrafficPolicy: Local}'"}
+- why: Also opens a port of the host
+  edit:
+    "--node-port=<<nodePort>>": |-
+      --node-port=<<nodePort>>
+      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {containers: [{name: main, ports: [{containerPort: <<port>>, hostPort: 8099}]}]}}}'
+      kubectl patch deployment <<app>> -p 'spec: {strategy: {rollingUpdate: {maxUnavailable: 1}}}'
+      kubectl rollout status deployment <<app>>

@@ -8,11 +8,15 @@ variables:
 deployments:
 - name: <<app>>
   script: mkdir -p <<directory>>; while true; do echo "order accepted" >> <<directory>>/<<file>>; sleep 20; done
-text: The Deployment `<<app>>` writes its log to a file, where `kubectl logs` cannot see it. Without changing its command, add a container `reader` of `busybox:1.37` that prints the file's lines as they are written.
+text: The Deployment `<<app>>` writes its log to a file, where `kubectl logs` cannot see it. Without changing its command, add a container `reader` of `busybox:1.37` that prints the file's lines as they are written, and leaves the file as it is.
 docs: [https://kubernetes.io/docs/concepts/cluster-administration/logging/, https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/]
-guard: >-
-  <<workload>>.rolledOut && <<workload>>.containers.exists(c, c.name == 'main' && c.command[2].endsWith('>> <<directory>>/<<file>>; sleep 20; done'))
-  && [<<workload>>.object.spec.template.spec].all(s, (s.containers + s.?initContainers.orValue([])).exists(c, c.name == 'reader' && sameImage(c.image, 'busybox:1.37')))
+guard:
+- expect: >-
+    <<workload>>.rolledOut
+  say: The rollout has not finished.
+- expect: >-
+    [<<workload>>.object.spec.template.spec].all(s, (s.containers + s.?initContainers.orValue([])).exists(c, c.name == 'reader' && sameImage(c.image, 'busybox:1.37')))
+  say: The Deployment has no container `reader` of `busybox:1.37`.
 allow: [Deployment/<<app>> sidecars:reader]
 checks:
 - text: A line that the application writes to its file appears once in the log of `reader`.
@@ -22,10 +26,9 @@ checks:
     run: kubectl -n <<ns>> exec deployment/<<app>> -c main -- sh -c 'echo {{ line }} >> <<directory>>/<<file>>'
     expect: logs('app=<<app>>:reader', '<<ns>>').contains(line)
     say: A new line does not appear.
-  - wait: 25s
-    expect: logs('app=<<app>>:reader', '<<ns>>').findAll(line).size() == 1 && <<workload>>.pods.all(p, p.ready)
-    within: 0s
-    say: A line is printed more than once, or `reader` does not keep running.
+  - survives: Time
+    expect: logs('app=<<app>>:reader', '<<ns>>').findAll(line).size() == 1 && file('app=<<app>>:main', '<<directory>>/<<file>>', '<<ns>>').text.contains(line)
+    say: A line is printed more than once, or is removed from the file.
 explanation: Containers of a Pod have separate file systems. Both must mount one volume, such as an `emptyDir`. `tail -F` also waits for a file that does not exist yet.
 solution:
 - |
@@ -42,6 +45,8 @@ wrong:
 - {why: Prints the file once, edit: {"tail -n +1 -F /logs/<<file>>": "sleep 2; cat /logs/<<file>>; sleep 9999"}}
 - {why: The application does not mount the volume, edit: {"- {name: main, volumeMounts: [{name: logs, mountPath: <<directory>>}]}": ""}}
 - {why: Prints the whole file again and again, edit: {"tail -n +1 -F /logs/<<file>>": "while true; do cat /logs/<<file>>; sleep 5; done"}}
+- why: Empties the file as it reads
+  edit: {"tail -n +1 -F /logs/<<file>>": "while true; do cat /logs/<<file>>; : > /logs/<<file>>; sleep 1; done"}
 right:
 - why: Uses a sidecar container
   edit: {"- {name: reader,": "initContainers:\n      - {name: reader, restartPolicy: Always,"}

@@ -15,16 +15,23 @@ setup:
     systemctl restart kubelet
 text: Make the kubelet of `<<node>>` run a static Pod `<<app>>` in the namespace `<<ns>>`, with the image `<<image>>` and its default command. Do not change the kubelet's configuration.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/]
-guard: yaml(file('node/<<node>>', '/var/lib/kubelet/config.yaml').text)[0].staticPodPath == '<<directory>>'
+guard:
+- expect: >-
+    yaml(file('node/<<node>>', '/var/lib/kubelet/config.yaml').text).all(own, yaml(file('node/node-1', '/var/lib/kubelet/config.yaml').text).all(usual,
+    own.size() == usual.size() && own.all(key, own[key] == (key == 'staticPodPath' ? '<<directory>>' : usual[key]))))
+  say: The kubelet's configuration was changed.
 checks:
-- text: The Pod runs, and comes back when its mirror Pod is deleted.
-  expect: pods('', '<<ns>>').exists(p, p.name == '<<app>>-<<node>>' && p.ready && p.object.metadata.ownerReferences[0].kind == 'Node' && p.object.spec.containers.all(c, sameImage(c.image, '<<image>>') && !has(c.command)))
+- text: The static Pod runs the image's default command.
+  expect: >-
+    pods('', '<<ns>>').exists(p, p.name == '<<app>>-<<node>>' && p.ready && p.object.metadata.ownerReferences[0].kind == 'Node'
+    && p.object.spec.containers.exists(c, sameImage(c.image, '<<image>>') && !has(c.command) && !has(c.args)))
   test:
-  - run: kubectl -n <<ns>> delete pod <<app>>-<<node>> --force
-    expect: exists('Pod', '<<app>>-<<node>>', '<<ns>>')
+  - survives: Time
+  - node: <<node>>
+    run: rm <<directory>>/*
+    expect: "!exists('Pod', '<<app>>-<<node>>', '<<ns>>')"
     within: 90s
-    say: The Pod is not a static Pod.
-  - {node: <<node>>, run: grep -r <<app>> <<directory>>, say: The manifest is not in the directory that the kubelet's configuration names.}
+    say: The Pod does not come from a manifest in the directory that the kubelet's configuration names.
 explanation: The kubelet runs the manifests in the `staticPodPath` of `/var/lib/kubelet/config.yaml`, and shows each in the API as a mirror Pod.
 solution:
 - node: <<node>>
@@ -36,5 +43,14 @@ solution:
     spec: {containers: [{name: web, image: "<<image>>"}]}
     EOF
 wrong:
+- why: Changes another setting of the kubelet
+  edit: {"cat >": "echo 'maxPods: 50' >> /var/lib/kubelet/config.yaml && systemctl restart kubelet && cat >"}
 - {why: Creates an ordinary Pod with that name, run: kubectl run <<app>>-<<node>> --image=<<image>>}
 - {why: Replaces the image's command, edit: {"name: web,": "name: web, command: [sleep, infinity],"}}
+- why: Replaces the image's command with arguments
+  edit: {"name: web,": "name: web, args: [sleep, infinity],"}
+right:
+- why: Links to a manifest elsewhere
+  run: |
+    kubectl run <<app>> -n <<ns>> --image=<<image>> --dry-run=client -o yaml | ssh <<node>> 'cat > /opt/pod.yaml; ln -s /opt/pod.yaml <<directory>>/pod.yaml'
+    sleep 20

@@ -7,19 +7,21 @@ variables:
   taint: [gpu=true, tier=batch, license=pro]
   replicas: [2, 3, 4]
 setup: kubectl taint node <<node>> <<taint>>:NoSchedule
-text: Create a Deployment `<<app>>` with <<replicas>> replicas of `nginx:1.27`. The scheduler must place all its Pods on `<<node>>`, and never elsewhere. Keep the node's taints, and tolerate no others.
+text: Create a Deployment `<<app>>` with <<replicas>> replicas of `nginx:1.27`. The scheduler must place all its Pods on `<<node>>`, and never elsewhere. Keep the node's taints, and tolerate no taint with another key.
 docs: [https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/]
 guard: >-
-  node('<<node>>').taints.size() == 2 && node('<<node>>').object.spec.taints.exists(t, t.key + '=' + t.value == '<<taint>>' && t.effect == 'NoSchedule')
+  sets.equivalent(node('<<node>>').object.spec.taints.map(t, t.key + '=' + t.value + ':' + t.effect), ['<<taint>>:NoSchedule', 'dedicated=<<ns>>:NoSchedule'])
   && <<workload>>.containers.exists(c, sameImage(c.image, 'nginx:1.27'))
 allow: [Deployment/<<app>> pinned]
 checks:
-- text: The scheduler has placed <<replicas>> ready Pods on the node, which keeps its taints. They tolerate no other taint, and run nowhere else.
+- text: The scheduler has placed <<replicas>> ready Pods on the node, which keeps its taints. They tolerate no other key, and run nowhere else.
   expect: >-
     [workload('Deployment', '<<app>>', '<<ns>>')].all(w, w.rolledOut && w.ready == <<replicas>> && !has(w.object.spec.template.spec.nodeName)
     && w.pods.all(p, p.node == '<<node>>' && p.object.spec.tolerations.all(t,
     t.key in node('<<node>>').taints || t.key.startsWith('node.kubernetes.io/') && has(t.tolerationSeconds))))
   test:
+  - {expect: "<<workload>>.pods.all(p, reaches(p.name, 'http://localhost', '<<ns>>'))", say: nginx does not answer in the Pods.}
+  - survives: Time
   - run: |
       echo '{apiVersion: v1, kind: Node, metadata: {name: future, labels: {kubernetes.io/hostname: future, kubernetes.io/os: linux} } }' | kubectl create -f -
       kubectl patch node future --subresource=status -p 'status: {conditions: [{type: Ready, status: "True"}], allocatable: {cpu: 4, memory: 8Gi, pods: 110} }'
@@ -44,5 +46,12 @@ wrong:
 - {why: Bypasses the scheduler, edit: {"nodeSelector: {kubernetes.io/hostname: <<node>>}": "nodeName: <<node>>"}}
 - why: Excludes only the present workers
   edit: {"nodeSelector: {kubernetes.io/hostname: <<node>>}": "affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: NotIn, values: [node-1, node-2]}]}]}}}"}
+- why: Weakens the other taint
+  edit:
+    "kubectl create": |-
+      kubectl taint node <<node>> dedicated- && kubectl taint node <<node>> dedicated=<<ns>>:PreferNoSchedule
+      kubectl create
+- why: Runs another command in the image
+  edit: {"--replicas=<<replicas>>": "--replicas=<<replicas>> -- sleep 600"}
 right:
 - {why: Names the image in full, edit: {"--image=nginx": "--image=docker.io/library/nginx"}}
