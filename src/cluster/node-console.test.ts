@@ -34,6 +34,13 @@ describe("the shell of a node", () => {
     expect(node.exec("docker ps")).toContain("bash: docker: not on this machine")
   })
 
+  it("starts a stopped service at the next boot, unless it is disabled", () => {
+    const node = new Console()
+    node.exec("systemctl stop containerd; systemctl disable --now kubelet")
+    expect(node.laptop.exec("ssh node-1 reboot; sleep 30", 40)).toBe("[0]")
+    expect(node.exec("systemctl is-active containerd; systemctl is-active kubelet")).toBe("active\ninactive\n[3]")
+  })
+
   it("stops and starts the kubelet, and the Node turns NotReady when its Lease expires", () => {
     const node = new Console()
     expect(node.exec("systemctl status kubelet")).toBe(

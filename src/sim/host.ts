@@ -78,6 +78,8 @@ export interface Host {
   bindings: Map<string, number>
   /** The names of the services (units) that were stopped, and that init must not restart. */
   stopped: readonly string[]
+  /** Those of `stopped` that a command on the machine has stopped. Unlike a fault, that lasts only until the next boot. */
+  stoppedUntilBoot?: readonly string[]
   held: Table<number, Event> | undefined
 }
 

@@ -74,9 +74,17 @@ export function hostEvent(kernel: KernelApi, host: Host, event: Event): boolean 
   // A frozen machine starts and stops no processes until it resumes. Only inputs for the whole machine apply
   // immediately.
   if (host.condition === "hung" && !isMachineInput(body)) hold(host, event)
-  else if (isHostInput(body)) applyInput(kernel, host, body)
-  else if (host.condition === "up") onInitTimer(kernel, host, body)
+  else if (isHostInput(body)) {
+    if (body.type === "process/stop") noteStop(host, body.process, !isInput)
+    applyInput(kernel, host, body)
+  } else if (host.condition === "up") onInitTimer(kernel, host, body)
   return true
+}
+
+function noteStop(host: Host, name: string, isUntilBoot: boolean): void {
+  const others = host.stoppedUntilBoot?.filter((each) => each !== name) ?? []
+  if (isUntilBoot || host.stoppedUntilBoot)
+    host.stoppedUntilBoot = Object.freeze(isUntilBoot ? [...others, name] : others)
 }
 
 /**
@@ -106,6 +114,7 @@ function passToUnit(kernel: KernelApi, host: Host, body: Body, isInput: boolean)
 function onInitTimer(kernel: KernelApi, host: Host, body: InitBody): void {
   if (body.type === "init/boot") {
     if (body.life !== host.incarnation) return
+    host.stopped = host.stopped.filter((name) => !host.stoppedUntilBoot?.includes(name))
     for (const { name } of host.spec.units)
       if (host.disk.view.get(disabledKey(name)) === true) stopProcess(kernel, host, name)
     for (const unit of host.spec.units)
