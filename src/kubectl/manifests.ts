@@ -97,7 +97,7 @@ interface Source {
   readonly text: string
 }
 
-function* sourcesOf(call: Call): Run<readonly Source[]> {
+export function* sourcesOf(call: Call): Run<readonly Source[]> {
   const sources: Source[] = []
   const failures: Failure[] = []
   for (const name of call.flags.list("filename")) {

@@ -28,7 +28,7 @@ describe("a line on the laptop prints what a regular Linux system would", () => 
     ["printf 'a.b\\naxb\\nBar\\n' | grep -e axb -e Bar", "axb\nBar\n"],
     ["echo a | grep '['; echo $?", "grep: Invalid regular expression\n2\n"],
     ["echo a | sed '$!N'", "sed: -e expression #1: the command N is not simulated\n"],
-    ["sed -i.bak s/a/b/ web.yaml", "sed: -i with a backup suffix is not simulated\n"],
+    ["echo a > f; sed -i.bak s/a/b/ f; cat f f.bak", "b\na\n"],
     ["echo 'a ab a,a' | grep -ow a", "a\na\na\n"],
     ["echo 'aaa bab' | sed -E 's/(a)(b?)/[\\2\\1]/2'", "a[a]a bab\n"],
     ["echo 'a1b22c' | awk -F '[0-9]+' '{ print $3 $1 }'", "ca\n"],

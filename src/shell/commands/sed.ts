@@ -67,13 +67,13 @@ const withHeld = <T extends { readonly state: State }>(next: T, held: string): T
   state: { ...next.state, held },
 })
 
-/** `sed` as a command on files. With -i, each file is rewritten in place. */
+/** `sed` as a command on files. With -i, each file is rewritten in place, and -iSUFFIX keeps a copy of the original. */
 export const sedCommand: Command = (args, ctx) => {
   const inPlace = args.some((arg) => /^-[nEr]*i/.test(arg) || arg === "--in-place")
   if (!inPlace) return commandOfFilter("sed", sed)(args, ctx)
-  if (args.some((arg) => /^-[nEr]*i./.test(arg))) return failed("sed", "-i with a backup suffix is not simulated")
+  const suffix = args.map((arg) => /^-[nEr]*i(.+)/.exec(arg)?.[1]).find((each) => each !== undefined)
   const plain = args.flatMap((arg) =>
-    arg === "--in-place" || arg === "-i" ? [] : [arg.replace(/^(-[nEr]*)i.*/, "$1")],
+    arg === "--in-place" || arg.startsWith("-i") ? [] : [arg.replace(/^(-[nEr]*)i.*/, "$1")],
   )
   const read = argumentsOf(plain)
   if ("type" in read) return read
@@ -83,10 +83,18 @@ export const sedCommand: Command = (args, ctx) => {
     const result = commandOfFilter("sed", sed)([...without, file], ctx) as CommandExit
     if (result.code === 4) return { ...result, output: "" }
     if (result.code !== 0) return failed("sed", `can't read ${file}: No such file or directory`, 2)
-    const problem = replaceFile(ctx.files, file, result.output)
+    const backupProblem = suffix === undefined ? undefined : copyFile(ctx.files, file, file + suffix)
+    const problem = backupProblem ?? replaceFile(ctx.files, file, result.output)
     if (problem !== undefined) return failed("sed", `couldn't open file ${file}: ${problem}`, 4)
   }
   return done(0)
+}
+
+function copyFile(files: FileSystem, from: string, to: string): string | undefined {
+  const mode = files.permissions?.stat(from)?.mode
+  return (
+    files.write(to, files.read(from) ?? "") ?? (mode === undefined ? undefined : files.permissions?.setMode(to, mode))
+  )
 }
 
 /** sed renames a new file over the old one, so a link is replaced and its target stays as it is. */
