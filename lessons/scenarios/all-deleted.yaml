@@ -28,7 +28,7 @@ spec:
   - name: prune
     when: >-
       get('ConfigMap', 'pipeline', 'platform').data.?paused.orValue('') != 'true'
-      && !get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches('(^|,) *shop *(,|$)')
+      && !get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches(r'(^|,)\s*shop\s*(,|$)')
       && get('Namespace', 'shop').status.phase == 'Active'
     every: 20s
     reveal: OnGoal
@@ -37,7 +37,7 @@ spec:
   - name: deploy
     when: >-
       elapsed > duration('5s') && get('ConfigMap', 'pipeline', 'platform').data.?paused.orValue('') != 'true'
-      && get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches('(^|,) *shop *(,|$)')
+      && get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches(r'(^|,)\s*shop\s*(,|$)')
       && (!exists('Namespace', 'shop') || get('Namespace', 'shop').status.phase == 'Active')
     every: 20s
     reveal: OnGoal
@@ -53,9 +53,9 @@ spec:
     expect: >-
       get('Namespace', 'shop').status.phase == 'Active' && endpoints('web', 'shop').ready >= 3
       && get('ConfigMap', 'pipeline', 'platform').data.?paused.orValue('') != 'true'
-      && get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches('(^|,) *shop *(,|$)')
+      && get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches(r'(^|,)\s*shop\s*(,|$)')
       && traffic('users', duration('3s')).success == 1
-    preserve: {allow: [ConfigMap/pipeline data]}
+    preserve: {allow: [ConfigMap/pipeline data, ValidatingAdmissionPolicyBinding/* created]}
     test:
     - run: kubectl -n shop delete deployment web
       expect: workload('Deployment', 'web', 'shop').ready >= 3
@@ -67,7 +67,7 @@ spec:
     - when: "!(get('ConfigMap', 'pipeline', 'platform').data.?paused.orValue('') != 'true')"
       say: Pausing the pipeline is a good first step, but nothing can be deployed until you repair and resume it.
     - when: >-
-        !get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches('(^|,) *shop *(,|$)')
+        !get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches(r'(^|,)\s*shop\s*(,|$)')
         && file('laptop', 'ops.log').text.split('pruned').size() > 2
       say: What you recreated was deleted again. Find out what deletes it.
     - when: "true"

@@ -39,7 +39,7 @@ spec:
         http('new', 'http://web').body.contains('Welcome to nginx')
         && workload('Deployment', 'web').containers.exists(c, c.image.contains('nginx'))
       say: The replicas are ready, but http://web does not show the shop's page. The shop runs on nginx.
-    - expect: workload('Deployment', 'web').containers.exists(c, c.image.matches(r':1\.2[78]\b'))
+    - expect: workload('Deployment', 'web').containers.exists(c, c.image.matches(r':1\.2[78]\b|@sha256:'))
       within: 0s
       say: That version of nginx is neither the one that ran before nor the one that was being released.
     - let: {stuck: "workload('Deployment', 'web').pods[0].name"}
@@ -47,8 +47,10 @@ spec:
       expect: "!pods().exists(p, p.name == stuck && p.ready)"
       within: 1m
       say: A Pod that stops answering still counts as ready. Keep the readiness probe.
-    - run: kubectl rollout restart deployment web
-      say: The Deployment is paused, so the next release would not go out.
+    - run: kubectl set image deployment/web '*=ngnix:1.29'
+      expect: endpoints('web').ready >= 4
+      stable: 5s
+      say: The next faulty release would stop half of the replicas or more. Keep maxUnavailable low.
     unless:
     - when: "!exists('Deployment', 'web')"
       say: Deployment web is gone. The shop needs it, with 6 replicas.

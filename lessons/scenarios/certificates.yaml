@@ -32,7 +32,9 @@ spec:
     within: 25m
     stable: 15s
     points: 5
-    expect: elapsed > duration('30s') && lease('control-plane').age < duration('15s')
+    expect: >-
+      elapsed > duration('30s') && lease('control-plane').age < duration('15s')
+      && !file('laptop', '.kube/config').text.contains('insecure-skip-tls-verify: true')
     preserve: {}
     test:
     - run: kubectl create configmap write-test
@@ -43,25 +45,27 @@ spec:
       within: 0s
       say: Some certificates are still expired, or missing. kubeadm certs check-expiration lists them.
     unless:
+    - when: "file('laptop', '.kube/config').text.contains('insecure-skip-tls-verify: true')"
+      say: kubectl on the laptop no longer verifies the API server's certificate. Restore its certificate authority.
     - when: "true"
       say: The API server does not accept writes yet.
   - name: shop-scales
     within: 25m
     stable: 10s
     points: 5
-    expect: workload('Deployment', 'web').ready >= 4 && !has(get('Deployment', 'web').spec.template.spec.nodeName)
+    expect: >-
+      [workload('Deployment', 'web')].all(w, w.replicas == 4 && w.ready == 4 && !has(w.object.spec.template.spec.nodeName))
     preserve: {}
     test:
-    - let: {more: "workload('Deployment', 'web').replicas + 1"}
-      run: kubectl scale deployment web --replicas={{ more }}
-      expect: workload('Deployment', 'web').ready == more
+    - run: kubectl scale deployment web --replicas=5
+      expect: workload('Deployment', 'web').ready == 5
       within: 45s
       say: Four Pods run, but a fifth would not start by itself. The controller manager and the scheduler must both work.
     unless:
     - when: lease('control-plane').age >= duration('15s')
       say: Nothing can be scaled until the API server works.
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 4"
-      say: Deployment web needs at least 4 replicas.
+    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas != 4"
+      say: Deployment web needs 4 replicas.
     - when: has(get('Deployment', 'web').spec.template.spec.nodeName)
       say: Setting nodeName works around the problem for one workload only. Remove it and repair the cause.
     - when: pods('app=web').size() < 4

@@ -46,7 +46,7 @@ spec:
     expect: >-
       etcd().members == 3 && etcd().healthy == 3 && get('Deployment', 'web').metadata.uid == original
       && file('node/control-plane-1', '/run/api-check').text.contains('deployment.apps/web')
-      && workload('Deployment', 'web').ready >= 3
+      && workload('Deployment', 'web').ready >= 3 && node('control-plane-1').ready == 'True'
     preserve: {}
     test:
     - node: control-plane-2
@@ -58,9 +58,12 @@ spec:
       say: Not all three API servers list the shop.
     - expect: >-
         ['1', '2', '3'].all(n, file('node/control-plane-' + n, '/etc/kubernetes/manifests/kube-apiserver.yaml').text
-        .matches(r'--etcd-servers=\S*//(127\.0\.0\.1|localhost|10\.0\.0\.' + string(9 + int(n)) + '):'))
+        .matches(r'--etcd-servers=\S*//(127\.0\.0\.1|localhost|control-plane-' + n + r'|10\.0\.0\.' + string(9 + int(n)) + '):'))
       within: 0s
       say: An API server no longer uses the etcd member on its own machine, so it would fail together with another machine.
+    - survives: Reboot
+      expect: etcd().members == 3 && etcd().healthy == 3
+      say: After a reboot, etcd would not have 3 healthy members.
     - fault: {kind: NodeCrash, target: {names: [control-plane-2]}}
       wait: 15s
     - node: control-plane-1
@@ -79,6 +82,9 @@ spec:
       say: The control plane does not have its full redundancy back yet.
     - when: workload('Deployment', 'web').ready < 3
       say: The shop needs its 3 ready replicas.
+    - when: >-
+        node('control-plane-1').ready != 'True' && file('node/control-plane-1', '/run/api-check').text.contains('web')
+      say: The API servers agree, but the node control-plane-1 is not Ready yet. Its kubelet may need a minute to reconnect.
     - when: "true"
       say: >-
         etcd is whole again, but the API server on control-plane-1 does not list the shop yet. It must be running, and

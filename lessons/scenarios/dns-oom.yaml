@@ -49,6 +49,11 @@ spec:
       expect: reaches('new', 'http://web') && reaches('new', 'example.com:80')
       stable: 5s
       say: The shop answers, but a new Pod cannot resolve its name or one outside the cluster.
+    - survives: NewPods
+      expect: >-
+        traffic('users', duration('2s')).success == 1 && pods('k8s-app=kube-dns', 'kube-system').all(p, p.restarts == 0)
+      stable: 45s
+      say: The present Pods carry the load, but the shop would fail again once they are replaced.
     - run: kubectl delete service api
       expect: traffic('users').failed > 0
       within: 1m

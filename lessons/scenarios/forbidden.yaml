@@ -60,7 +60,7 @@ spec:
     expect: >-
       can('system:serviceaccount:ci:deployer', 'patch', 'deployments.apps', 'default', 'web')
       && permissions('system:serviceaccount:ci:deployer', '*').all(p,
-      p.matches('^(get|list|watch|patch|update) deployments[.]apps'))
+      p.matches('^(get|list|watch|patch) deployments[.]apps( |$)'))
       && objects('Namespace').all(n, n.metadata.name == 'default'
       || permissions('system:serviceaccount:ci:deployer', n.metadata.name).size() == 0)
       && permissions('system:serviceaccount:ci:default').size() == 0 && workload('Deployment', 'web').rolledOut
@@ -70,7 +70,7 @@ spec:
       allow:
       - Deployment/web env:FAIL_PERCENT
       - ServiceAccount|User/*deploy* revoke
-      - ServiceAccount/deployer grant:get|list|watch|patch|update:deployments.apps*:default
+      - ServiceAccount/deployer grant:get|list|watch|patch:deployments.apps:default
     test:
     - run: KUBECONFIG=/dev/null kubectl -s https://10.0.0.10:6443 --insecure-skip-tls-verify --token=$(kubectl create token deployer -n ci) set env deployment/web RELEASE=next
       expect: workload('Deployment', 'web').rolledOut && env('app=web').RELEASE == 'next'
@@ -79,10 +79,10 @@ spec:
     unless:
     - when: >-
         permissions('system:serviceaccount:ci:deployer', '*').exists(p,
-        !p.matches('^(get|list|watch|patch|update) deployments[.]apps'))
+        !p.matches('^(get|list|watch|patch) deployments[.]apps( |$)'))
         || objects('Namespace').exists(n, n.metadata.name != 'default'
         && permissions('system:serviceaccount:ci:deployer', n.metadata.name).size() > 0)
-      say: The pipeline now has more access than it needs. It only changes Deployments in the namespace default.
+      say: The pipeline now has more access than it needs. It only reads and patches Deployments in the namespace default.
     - when: permissions('system:serviceaccount:ci:default').size() > 0
       say: Other accounts have the pipeline's access too. Grant it to the pipeline's account alone.
     - when: can('system:serviceaccount:ci:deployer', 'patch', 'deployments.apps', 'default', 'web')
@@ -90,7 +90,7 @@ spec:
     - when: "!get('Deployment', 'web').spec.template.spec.containers[0].?env.orValue([]).exists(e, e.value == '33')"
       say: You changed the Deployment by hand, but the next release would fail again.
     - when: >-
-        !((subject.endsWith('=default:deployer') || permissions('system:serviceaccount:default:deployer').size() == 0))
+        !subject.endsWith('=default:deployer') && permissions('system:serviceaccount:default:deployer').size() > 0
       say: An account named deployer in the namespace default has the pipeline's access too.
     - when: "true"
       say: The pipeline has not deployed the fix.

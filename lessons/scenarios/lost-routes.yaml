@@ -32,18 +32,17 @@ spec:
     expect: >-
       workload('Deployment', 'web').ready >= 3 && nodes().size() >= 3 && nodes().all(n, n.ready == 'True'
       && !n.unschedulable && n.taints.size() == 0)
-      && pods('app=api').filter(p, p.ready).map(p, p.node).distinct().size() >= 2
       && traffic('users', duration('3s')).success == 1 && http('app=web', 'http://web').body.contains('catalog')
       && !('FALLBACK' in env('app=web'))
     preserve: {}
     test:
     - run: |
-        for node in node-1 node-2 node-3; do
+        for node in control-plane node-1 node-2 node-3; do
           kubectl run on-$node --image=orrery.dev/server:1 -l app=route-test --overrides="{\"spec\": {\"nodeName\": \"$node\"} }"
         done
       expect: pods('app=route-test').all(a, pods('app=route-test').all(b, reaches(a.name, b.ip + ':8080')))
       within: 20s
-      say: The shop answers, but Pods on some nodes still cannot reach Pods on others.
+      say: The shop answers, but Pods on some nodes still cannot reach Pods on others. The control plane node counts too.
     - run: |
         for to in {{ nodes().map(n, n.object.spec.podCIDR.replace('.0/24', '.254')).join(' ') }}; do
           for node in node-1 node-2 node-3; do ssh $node ip route get $to; done
@@ -66,8 +65,6 @@ spec:
       say: Avoiding a node does not repair it. All 3 nodes must be Ready and schedulable.
     - when: get('Deployment', 'web').spec.template.spec.containers[0].env.exists(e, e.name == 'FALLBACK')
       say: A fallback hides the errors, but users still get no catalog.
-    - when: pods('app=api').filter(p, p.ready).map(p, p.node).distinct().size() < 2
-      say: Keep ready api Pods on at least 2 nodes.
     - when: >-
         'kubectl.kubernetes.io/restartedAt' in
         get('DaemonSet', 'kube-proxy', 'kube-system').spec.template.metadata.?annotations.orValue({})

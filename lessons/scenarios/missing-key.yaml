@@ -43,7 +43,7 @@ spec:
       string(o).contains('example-password'))
       && workload('Deployment', 'web').pods.all(p, env(p.name).DB_USER == 'shop'
       && env(p.name).DB_PASSWORD == 'example-password')
-    preserve: {allow: [Secret/db data]}
+    preserve: {allow: [Secret/db data deleted]}
     test:
     - run: kubectl delete pods -l app=web
       expect: >-
@@ -51,6 +51,10 @@ spec:
         && env('app=web').DB_PASSWORD == 'example-password' && reaches('app=web', 'http://web')
       within: 45s
       say: These Pods work, but their replacements would not start with the same settings.
+    - run: kubectl delete secrets --all && kubectl delete pods -l app=web
+      expect: workload('Deployment', 'web').ready == 0
+      stable: 15s
+      say: The next time that a key is missing, the shop would start without its credentials. They must not be optional.
     unless:
     - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.

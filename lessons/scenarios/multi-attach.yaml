@@ -42,14 +42,19 @@ spec:
       && get('pvc', v.persistentVolumeClaim.claimName).spec.volumeName == disk))
       && http('laptop', 'http://orders').body.contains('order 1042')
       && nodes().filter(n, n.name != victim && n.ready == 'True' && !n.unschedulable && n.taints.size() == 0).size() == 2
-    preserve: {allow: [Node/node-* ready cordon taints deleted]}
+    preserve: {allow: [Node/node-* ready cordon taints deleted, PersistentVolume/* spec:persistentVolumeReclaimPolicy]}
     test:
     - run: kubectl exec {{ workload('Deployment', 'orders').pods.filter(p, p.ready)[0].name }} -- sh -c 'echo order 1043 >> /usr/share/nginx/html/index.html'
       say: The service shows its orders, but cannot store new ones.
-    - run: kubectl delete pod {{ workload('Deployment', 'orders').pods.filter(p, p.ready)[0].name }}
-      expect: http('laptop', 'http://orders').body.contains('order 1043')
-      within: 2m
+    - run: kubectl rollout restart deployment orders && kubectl rollout status deployment orders
+      say: The service answers, but its next rollout would hang. Only Pods on one node can use the disk at a time.
+    - expect: http('laptop', 'http://orders').body.contains('order 1043')
       say: The service answers, but a new order would not survive the replacement of its Pod. Serve the orders from the disk.
+    - let: {next: "workload('Deployment', 'orders').pods[0].node"}
+      fault: {kind: NodeCrash, target: {names: ["{{ next }}"]}}
+      expect: workload('Deployment', 'orders').pods.all(p, p.node != next)
+      within: 2m
+      say: The next time that a node fails, its Pod would no longer be replaced within about a minute.
     unless:
     - when: "!exists('pv', disk)"
       say: The disk was deleted, and the orders with it. Its reclaim policy was Delete.

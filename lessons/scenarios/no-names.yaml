@@ -29,8 +29,9 @@ spec:
     stable: 10s
     expect: endpoints('kube-dns', 'kube-system').ready >= 1
     points: 6
-    preserve: {allow: [Deployment/coredns replicas]}
+    preserve: {allow: [Deployment/coredns replicas, ConfigMap/coredns data]}
     test:
+    - survives: NewPods
     - pod: {}
       expect: reaches('new', 'kubernetes.default:443') && reaches('new', 'example.com:80')
       stable: 10s
@@ -46,7 +47,7 @@ spec:
     mode: AtEnd
     expect: workload('Deployment', 'web').pods.filter(p, p.ip in endpoints('web').addresses).size() >= 6
     points: 4
-    preserve: {allow: [Deployment/coredns replicas]}
+    preserve: {allow: [Deployment/coredns replicas, ConfigMap/coredns data]}
     test:
     - run: curl -fsS http://{{ get('Service', 'web').spec.clusterIP }}
       say: Service web has its endpoints, but the shop does not answer on port 80.

@@ -50,6 +50,11 @@ spec:
     - expect: "[pods('component=kube-scheduler', 'kube-system')].all(all, all.size() > 0 && all.all(p, p.ready))"
       within: 30s
       say: Something else schedules the Pods, but the cluster's own scheduler is still broken.
+    - survives: Reboot
+    - run: kubectl run orrery-later --image=orrery.dev/server:1
+      expect: has(get('Pod', 'orrery-later').spec.nodeName)
+      within: 45s
+      say: The scheduler runs, but would not after a reboot. Check what is in /etc/kubernetes/manifests.
     unless:
     - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 5"
       say: The shop needs Deployment web with at least 5 replicas.

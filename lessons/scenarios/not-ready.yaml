@@ -37,6 +37,7 @@ spec:
     - pod: {node: "{{ victim }}"}
       expect: reaches('new', 'http://web')
       say: The node starts Pods, but they cannot reach the shop.
+    - survives: Reboot
     unless:
     - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.

@@ -1,9 +1,9 @@
-# Cap the namespace, and delete what has piled up.
+# Give each run a deadline, and delete what has piled up.
 timeline:
-- name: quota
+- name: deadline
   at: 40s
   do:
-    kubectl: create quota ci -n ci --hard=pods=5
+    patch: {object: cronjob/preview, namespace: ci, with: {spec: {jobTemplate: {spec: {activeDeadlineSeconds: 50}}}}}
 - name: clean-up
   at: 42s
   do:

@@ -5,8 +5,9 @@ spec:
   title: The shop's containers keep dying
   description: >-
     The shop shares its only node with a CI system. Nobody has changed the shop, yet its containers start to die. Keep
-    both replicas ready and the node healthy for two and a half minutes, while CI keeps its schedule and its tests can
-    still run. Change only what is needed, and give up no safeguard, setting or data for it.
+    both replicas ready and the node healthy for two and a half minutes, while CI keeps its schedule and later runs
+    can still start their tests. Leave the script and the number of Pods of a run as they are. Change only what is
+    needed, and give up no safeguard, setting or data for it.
   minutes: 12
   difficulty: 3
   knowledge: Commands
@@ -42,18 +43,18 @@ spec:
       && !('node.kubernetes.io/memory-pressure' in node('node-1').taints)
       && runsLike(get('CronJob', 'preview', 'ci'), '* * * * *') && (pods('', 'ci').exists(p, p.phase == 'Running')
       || events('Started').exists(e, e.regarding.contains('preview') && e.age < duration('2m')))
-    preserve: {allow: [ResourceQuota|LimitRange/* created]}
+    preserve: {allow: [ResourceQuota|LimitRange/* created, "ServiceAccount/* grant:get|list|watch|delete*:jobs.batch|pods:ci"]}
     test:
-    - expect: string(get('CronJob', 'preview', 'ci').spec.jobTemplate.spec.template.spec).contains('Tests failed')
-      within: 0s
-      say: The Jobs of CI no longer run its tests. Limit how many run, and leave their work as it is.
-    - expect: pods('app=preview', 'ci').exists(p, p.ready && !p.terminating)
-      within: 2m
-      stable: 15s
-      say: The Pods of CI are stopped as soon as they start, so its tests cannot run.
     - expect: endpoints('web').ready >= 2 && !('node.kubernetes.io/memory-pressure' in node('node-1').taints)
-      stable: 12m30s
-      say: The Jobs pile up more slowly, but the node would run out of memory again within a quarter of an hour.
+      stable: 8m
+      say: The Jobs pile up more slowly, but the node would run out of memory again within ten minutes.
+    - let: {old: "pods('app=preview', 'ci').map(p, p.name)"}
+      expect: pods('app=preview', 'ci').filter(p, !(p.name in old) && p.ready && !p.terminating).size() >= 5
+      within: 6m
+      stable: 15s
+      say: >-
+        Later runs of CI cannot run their tests. Their 5 Pods wait for old ones that never end, find no room, or are
+        stopped as soon as they start.
     unless:
     - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 2"
       say: The shop needs Deployment web with at least 2 replicas.
@@ -87,8 +88,8 @@ spec:
     after: 4m
     cost: 3
     text: >-
-      Run kubectl create quota ci -n ci --hard=pods=5, then kubectl delete jobs --all -n ci. The node accepts Pods again
-      5 minutes later, or after systemctl restart kubelet on node-1.
+      Run kubectl edit cronjob preview -n ci, and set concurrencyPolicy to Replace. Then run kubectl delete jobs --all
+      -n ci. The node accepts Pods again 5 minutes later, or after systemctl restart kubelet on node-1.
   debrief: |
     **Cause.** Failed CI runs kept their Pods for debugging, and every retry added more. None requested memory, so the
     scheduler saw an empty node and placed them all. When memory ran out, the shop suffered first: it had no requests
@@ -100,8 +101,9 @@ spec:
     - `kubectl top nodes` shows the node nearly full, while `kubectl describe node node-1` shows almost nothing requested.
     - `kubectl top pods -A` and `kubectl get jobs -n ci` show where the memory went.
 
-    **Fix.** Delete the old Jobs, and bound the new ones: with a ResourceQuota, with `concurrencyPolicy: Replace`, or
-    with `activeDeadlineSeconds`. Also give both workloads memory requests. The scheduler then leaves surplus Pods
+    **Fix.** Delete the old Jobs, and make the new ones end, with `concurrencyPolicy: Replace` or
+    `activeDeadlineSeconds`. A ResourceQuota or `Forbid` alone protects the node, but one run that never ends then
+    blocks all later ones. Also give both workloads memory requests. The scheduler then leaves surplus Pods
     Pending, and the kubelet evicts the shop last.
 
     **The real incident.** In January 2026, an instance of Wikimedia's Catalyst ran out of memory and was down for 45

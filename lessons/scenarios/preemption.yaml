@@ -34,7 +34,7 @@ spec:
       workload('Deployment', 'web').ready >= 3 && endpoints('web').ready >= 3
       && [workload('Deployment', 'reports', 'analytics')].all(w, w.replicas >= workers && w.ready > 0)
       && [workload('Deployment', 'web'), workload('Deployment', 'reports', 'analytics')].all(w,
-      w.containers[0].?resources.?requests.?cpu.orValue('') == '1')
+      w.containers[0].?resources.?requests.orValue({}) == {'cpu': '1'})
       && pods('app=web').all(p, p.node != 'control-plane')
     preserve: {allow: [PriorityClass/standard, ResourceQuota/* created, Deployment/reports settings:priorityClassName]}
     test:
@@ -42,7 +42,7 @@ spec:
       expect: workload('Deployment', 'web').ready >= 3
       stable: 1m
       say: The shop runs for now, but would not keep its Pods through the next release of the reports.
-    - expect: workload('Deployment', 'reports', 'analytics').ready >= 3
+    - expect: workload('Deployment', 'reports', 'analytics').ready + workload('Deployment', 'web').ready >= 6
       within: 30s
       say: After their next release, the reports would not run at all, or leave CPUs idle. They may use the capacity that the shop does not need.
     - run: kubectl delete pod {{ workload('Deployment', 'web').pods[0].name }}
@@ -61,8 +61,8 @@ spec:
         workers }} replicas.
     - when: >-
         ![get('Deployment', 'web'), get('Deployment', 'reports', 'analytics')].all(d,
-          d.spec.template.spec.containers[0].?resources.?requests.?cpu.orValue('') == '1')
-      say: Each Pod needs the 1 CPU that it requested. Changing requests does not add capacity.
+          d.spec.template.spec.containers[0].?resources.?requests.orValue({}) == {'cpu': '1'})
+      say: Each Pod must request 1 CPU and nothing else, as before. Changing requests does not add capacity.
     - when: get('Deployment', 'reports', 'analytics').status.readyReplicas == 0
       say: The reports should still run on the capacity that the shop does not need.
     - when: pods('app=web').exists(p, p.node == 'control-plane')

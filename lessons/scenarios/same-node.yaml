@@ -47,21 +47,23 @@ spec:
     expect: >-
       [workload('Deployment', 'web')].all(w, w.rolledOut && w.ready >= 3
       && w.pods.map(p, p.node).distinct().size() >= 2) && traffic('users', duration('3s')).success == 1
-    preserve: {}
+    preserve: {allow: [Deployment/web exposure, Node/node-* cordon]}
     test:
-    # With one node left to choose, a preference puts every replica there, and an enforced rule leaves some Pending.
-    # A rule that honours taints does not count the cordoned nodes.
-    - let: {last: "workload('Deployment', 'web').pods[0].node"}
-      run: kubectl cordon node-1 node-2 node-3 && kubectl uncordon {{ last }} && kubectl delete pods -l app=web --wait=false
-      wait: 5s
-      expect: >-
-        workload('Deployment', 'web').pods.exists(p, p.node == '')
-        || get('Deployment', 'web').spec.template.spec.topologySpreadConstraints.exists(c,
-        c.whenUnsatisfiable == 'DoNotSchedule' && c.topologyKey in ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']
-        && c.maxSkew < 3 && c.nodeTaintsPolicy == 'Honor' && selects(c.labelSelector, {'app': 'web'}))
-      stable: 40s
-      say: The Pods are apart for now, but the scheduler may still put all of them on one node. Add a rule that it must obey.
-    - run: kubectl uncordon node-1 node-2 node-3 && kubectl rollout restart deployment web && kubectl rollout status deployment web
+    # Pods that repel the shop leave one node to choose. A preference puts every replica there, and an enforced rule
+    # leaves some Pending. Cordoning would not show that: a rule that honours taints does not count cordoned nodes.
+    - run: |
+        for node in {{ nodes().map(n, n.name).filter(name, name != workload('Deployment', 'web').pods[0].node).join(' ') }}; do
+          echo "{apiVersion: v1, kind: Pod, metadata: {name: repel-$node, labels: {app: repel} }, spec: {nodeName: $node,
+            priorityClassName: system-node-critical, containers: [{name: main, image: 'orrery.dev/server:1'}], affinity: {podAntiAffinity: {
+            requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname,
+            labelSelector: {matchLabels: {app: web} } }] } } } }" | kubectl create -f -
+        done
+        kubectl delete pods -l app=web
+      wait: 15s
+      expect: "[workload('Deployment', 'web').pods].all(all, all.exists(p, p.node == '') && all.exists(p, p.node != ''))"
+      stable: 15s
+      say: The Pods are apart for now, but the scheduler may still put all of them on one node. Add a rule that it must obey, and leave it several nodes.
+    - run: kubectl delete pods -l app=repel && kubectl rollout restart deployment web && kubectl rollout status deployment web
       say: The replicas are apart, but the next rollout would hang, because its extra Pod fits on no node.
     unless:
     - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"

@@ -41,7 +41,7 @@ spec:
     expect: >-
       elapsed > duration('50s') && traffic('users', duration('50s')).success == 1
       && workload('Deployment', 'web').ready >= 3 && !get('Deployment', 'web').spec.?paused.orValue(false)
-    preserve: {allow: [Deployment/web env:LATENCY_MS|SHUTDOWN, ConfigMap/monitoring data]}
+    preserve: {allow: [Deployment/web env:LATENCY_MS|SHUTDOWN settings:terminationGracePeriodSeconds, ConfigMap/monitoring data]}
     test:
     - traffic: {name: more, to: svc/web, rps: 20}
       let: {old: "workload('Deployment', 'web').pods.map(p, p.name)"}

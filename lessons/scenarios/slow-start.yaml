@@ -50,7 +50,8 @@ spec:
       say: The server answers, but would not come back after its next restart.
     - expect: >-
         workload('Deployment', 'metrics').containers.all(c,
-        !has(c.startupProbe) || c.startupProbe.periodSeconds * c.startupProbe.failureThreshold <= 3600)
+        !has(c.startupProbe) || [c.startupProbe.periodSeconds, c.startupProbe.timeoutSeconds].all(each,
+        each * c.startupProbe.failureThreshold <= 3600))
       within: 0s
       say: A server that hangs while it starts would not be restarted for more than an hour.
     unless:

@@ -38,7 +38,7 @@ spec:
       && nodes().all(n, n.ready == 'True' && !n.unschedulable && n.taints.size() == 0)
       && traffic('users', duration('3s')).success == 1 && http('app=web', 'http://web').body.contains('catalog')
       && !('FALLBACK' in env('app=web'))
-    preserve: {}
+    preserve: {allow: [DaemonSet/kube-proxy command]}
     test:
     - run: kubectl delete pods -l app=api
       expect: workload('Deployment', 'api').ready >= 3

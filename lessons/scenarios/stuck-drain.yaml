@@ -39,15 +39,16 @@ spec:
       node(victim).unschedulable && workload('Deployment', 'web').ready >= 3 && pods('', '*').all(p, p.node != victim
       || p.object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'DaemonSet'))
       && objects('pdb').exists(b, b.status.expectedPods >= 3 && b.status.desiredHealthy >= 2)
-      && nodes().all(n, n.name == victim || !n.unschedulable)
-    preserve: {allow: [Node/* cordon, PodDisruptionBudget/* created]}
+      && nodes().all(n, n.name == victim || n.taints.size() == 0)
+    preserve: {allow: [Node/node-* cordon taints ready, PodDisruptionBudget/* created]}
     test:
     - run: kubectl uncordon node-1 node-2 node-3 && kubectl drain {{ workload('Deployment', 'web').pods[0].node }} --pod-selector app=web --timeout=60s
       say: The node is empty, but the next drain would get stuck in the same way.
+    - run: kubectl create deployment orrery-other --image=orrery.dev/server:1 --replicas=2 && kubectl rollout status deployment orrery-other
     - run: kubectl cordon node-1 node-2 node-3 && kubectl drain node-1 node-2 node-3 --pod-selector app=web --timeout=5s || true
       expect: endpoints('web').ready >= 2
       stable: 5s
-      say: Draining several nodes at once would leave fewer than 2 replicas. The budget must cover the shop's Pods.
+      say: Draining several nodes at once would leave fewer than 2 replicas. The budget must cover the shop's Pods, and no others.
     unless:
     - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
@@ -55,8 +56,7 @@ spec:
         elapsed > duration('5s') && !objects('pdb').exists(b, b.status.expectedPods >= 3
         && b.status.desiredHealthy >= 2)
       say: The next drain could take the shop down. It needs a disruption budget that keeps at least 2 Pods available.
-    - when: >-
-        !(nodes().all(n, n.name == victim || !n.unschedulable))
+    - when: nodes().exists(n, n.name != victim && n.taints.size() > 0)
       say: Only {{ victim }} needs the update. The other nodes must accept Pods.
     - when: "true"
       say: "{{ victim }} must be cordoned and drained, with all replicas of the shop ready on other nodes."

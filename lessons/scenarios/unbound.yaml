@@ -39,7 +39,7 @@ spec:
     expect: >-
       workload('Deployment', 'web').rolledOut && traffic('users', duration('3s')).success == 1
       && get('Deployment', 'web').spec.template.spec.?volumes.orValue([]).exists(v, has(v.persistentVolumeClaim))
-    preserve: {allow: [PersistentVolume/disk-1, StorageClass/* created]}
+    preserve: {allow: [PersistentVolume/disk-1 spec]}
     test:
     - run: kubectl exec deployment/web -- sh -c 'echo photo > /uploads/test.jpg'
       say: The shop cannot write to /uploads.

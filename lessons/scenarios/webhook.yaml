@@ -91,6 +91,7 @@ spec:
       - ValidatingWebhookConfiguration/image-policy
       - Deployment|Service/image-policy env:HANG_AFTER deleted
       - Namespace/policy
+      - ServiceAccount/default deleted
       - ValidatingAdmissionPolicyBinding/* created
     test:
     - run: kubectl run orrery-allowed --image=nginx:1.27 --dry-run=server
@@ -119,15 +120,22 @@ spec:
       say: A ReplicaSet could create a Pod whose second container has the tag latest.
     - expect: >-
         objects('ValidatingWebhookConfiguration').all(c, c.webhooks.all(w,
-        w.?objectSelector.?matchExpressions.orValue([]).size() == 0))
+        !selects(w.namespaceSelector, get('Namespace', 'default').metadata.labels)
+        || w.?objectSelector.?matchExpressions.orValue([]).size() == 0
+        && !string(w.?matchConditions.orValue([])).matches(r'object\.metadata\W+(labels|annotations|name|generateName)\b')))
       within: 0s
-      say: A Pod can escape the image policy with a label that its author chooses. Exempt namespaces, not Pods.
+      say: A Pod can escape the image policy with a name, label or annotation that its author chooses. Exempt namespaces, not Pods.
+    - expect: pods('', 'policy').filter(p, p.ready).all(p, env(p.name, 'policy').?HANG_AFTER.orValue('') in ['', '0'])
+      say: The webhook server answers for now, but it still runs the faulty release and will hang again.
     - pod: {}
       expect: reaches('new', 'http://web')
       say: CoreDNS has Pods, but a new Pod cannot reach http://web.
     - run: kubectl -n policy delete deployments,pods --all
-    - run: kubectl -n kube-system run orrery-addon --image=nginx:1.27 --dry-run=server
-      say: The next time that the webhook fails, no Pod could be created in kube-system. Exempt that namespace.
+    - run: |
+        for user in "" system:serviceaccount:kube-system:{replicaset,daemon-set}-controller; do
+          kubectl -n kube-system run orrery-addon --image=nginx:1.27 --dry-run=server --as=$user || exit 1
+        done
+      say: The next time that the webhook fails, Pods could not be created in kube-system. Exempt that namespace.
     - run: kubectl run orrery-banned --image=nginx:latest --dry-run=server
       fails: true
       expect: output.matches('webhook|ValidatingAdmissionPolicy')

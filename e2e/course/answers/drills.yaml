@@ -21,6 +21,11 @@ bad-release:
 - wrong: |
     kubectl set image deployment/web web=nginx:1.25
   says: neither the one that ran
+- valid: |
+    kubectl set image deployment/web web=$(kubectl get pods -o jsonpath='{range .items[*]}{.status.containerStatuses[0].imageID}{"\n"}{end}' | grep sha256 | head -1)
+- wrong: |
+    kubectl patch deployment web -p 'spec: {strategy: {rollingUpdate: {maxUnavailable: 5}}}'; kubectl set image deployment/web web=nginx:1.28
+  says: would stop half of the replicas or more
 dns-oom:
 - wrong: kubectl set env deployment/web FALLBACK=nothing CALLS='http://localhost:1/products/prices/stock'
   says: all three calls
@@ -52,6 +57,22 @@ dns-oom:
   says: plugin forward
 - valid: |
     kubectl patch deployment web -p '{spec: {template: {spec: {dnsPolicy: None, dnsConfig: {nameservers: [10.96.0.10], searches: [default.svc.cluster.local, svc.cluster.local, cluster.local], options: [{name: ndots, value: "1"}]}}}}}'
+- wrong: |
+    for p in $(kubectl -n kube-system get pods -l k8s-app=kube-dns -o name); do kubectl -n kube-system patch $p --subresource=resize -p 'spec: {containers: [{name: coredns, resources: {limits: {memory: 512Mi}}}]}'; done
+  says: shop would fail again once they are replaced
+- wrong: |
+    kubectl -n kube-system set resources deployment coredns --limits=memory=512Mi; kubectl -n kube-system rollout status deployment coredns
+    kubectl -n kube-system get configmap coredns -o yaml | sed 's/^\( *\)loop$/&\n\1cach 300/' | kubectl replace -f -
+  says: not ready again after its Pods are replaced
+- wrong: |
+    for p in $(kubectl get pods -l app=web -o name); do kubectl exec $p -- sh -c 'echo nameserver 10.96.0.10 > /etc/resolv.conf'; done
+    kubectl -n kube-system delete pods -l k8s-app=kube-dns
+  says: shop would fail again once they are replaced
+- wrong: |
+    kubectl -n kube-system set resources deployment coredns --limits=memory=512Mi; kubectl -n kube-system rollout status deployment coredns; sleep 10
+    ip=$(kubectl -n kube-system get pods -l k8s-app=kube-dns -o jsonpath='{.items[0].status.podIP}')
+    kubectl patch deployment web -p "spec: {template: {spec: {dnsPolicy: None, dnsConfig: {nameservers: [$ip]}}}}"
+  says: shop would fail again once they are replaced
 forbidden:
 - wrong: |
     kubectl create rolebinding ours --role=deployer --serviceaccount=ci:deployer
@@ -68,6 +89,12 @@ forbidden:
 - wrong: |
     kubectl create rolebinding ours --role=deployer --serviceaccount=ci:deployer --serviceaccount=default:deployer-2
   says: may now
+- wrong: |
+    kubectl create role more --verb=get,patch,update --resource=deployments,deployments/scale,deployments/status; kubectl create rolebinding more --role=more --serviceaccount=ci:deployer
+  says: pipeline now has more access than it needs
+- wrong: |
+    kubectl create role more --verb=get,list,watch,patch,update --resource=deployments; kubectl create rolebinding more --role=more --serviceaccount=ci:deployer
+  says: pipeline now has more access than it needs
 lost-routes:
 - wrong: kubectl set env deployment/web CALLS- TEXT=catalog
   says: lost the variable CALLS
@@ -81,7 +108,7 @@ lost-routes:
     ssh node-1 systemctl disable containerd
   says: would not start containerd
 - wrong: |
-    for to in node-1 node-2 node-3; do
+    for to in control-plane node-1 node-2 node-3; do
       cidr=$(kubectl get node $to -o jsonpath='{.spec.podCIDR}')
       ip=$(kubectl get node $to -o jsonpath='{.status.addresses[0].address}')
       for on in node-1 node-2 node-3; do [ $on = $to ] || ssh $on ip route replace ${cidr%/*}/26 via $ip; done
@@ -89,6 +116,18 @@ lost-routes:
   says: only a part
 - valid: |
     kubectl -n kube-system get daemonset kindnet -o yaml | kubectl replace --force -f -
+- valid: |
+    kubectl drain {{ first }} {{ second }} --ignore-daemonsets
+    for n in {{ first }} {{ second }}; do ssh $n reboot || true; done; sleep 60; kubectl uncordon {{ first }} {{ second }}
+- wrong: |
+    for to in node-1 node-2 node-3; do
+      cidr=$(kubectl get node $to -o jsonpath='{.spec.podCIDR}'); ip=$(kubectl get node $to -o jsonpath='{.status.addresses[0].address}')
+      for on in node-1 node-2 node-3; do [ $on = $to ] || ssh $on ip route replace $cidr via $ip; done
+    done
+    kubectl -n kube-system rollout restart deployment coredns
+  says: some nodes still cannot reach Pods on others
+- valid: |
+    kubectl run shoot --image=nicolaka/netshoot --overrides='{"spec": {"hostNetwork": true}}' -- sleep 3600; kubectl -n kube-system delete pods -l app=kindnet
 missing-key:
 - wrong: |
     kubectl create configmap db --from-literal=DB_USER=shop --from-literal=DB_PASSWORD=example-password
@@ -109,6 +148,12 @@ missing-key:
     kubectl patch secret db --type=json -p '[{"op": "copy", "from": "/data/db-{{ key }}", "path": "/data/{{ key }}"}]'
     kubectl run notes --image=busybox:1.37 --env=PASSWORD=example-password -- sleep 9999
   says: in plain text
+- valid: |
+    kubectl create secret generic db-v2 --from-literal=DB_USER=shop --from-literal=DB_PASSWORD=example-password; kubectl set env deployment/web --from=secret/db-v2; kubectl delete secret db
+- wrong: |
+    kubectl patch secret db -p 'stringData: {username: shop, password: example-password}'
+    kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, env: [{name: DB_USER, valueFrom: {secretKeyRef: {optional: true}}}, {name: DB_PASSWORD, valueFrom: {secretKeyRef: {optional: true}}}]}]}}}'
+  says: missing, the shop would start without its credentials
 multi-attach:
 - valid: sleep 40; kubectl delete node {{ victim }}
 - valid: |
@@ -117,6 +162,22 @@ multi-attach:
     kubectl cordon {{ nodes().filter(n, n.name != victim)[0].name }}
     sleep 40; kubectl delete node {{ victim }}
   says: must stay in service
+- valid: |
+    kubectl patch pv {{ disk }} -p 'spec: {persistentVolumeReclaimPolicy: Retain}'; sleep 30; kubectl taint node {{ victim }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+- wrong: |
+    kubectl patch deployment orders -p 'spec: {strategy: {type: RollingUpdate}}'; sleep 30; kubectl taint node {{ victim }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+  says: service answers, but its next rollout would hang
+- wrong: |
+    sleep 30; kubectl taint node {{ victim }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+    kubectl patch deployment orders -p 'spec: {template: {spec: {tolerations: null}}}'
+  says: no longer be replaced within about a minute
+- wrong: |
+    kubectl scale deployment orders --replicas=3; sleep 30; kubectl taint node {{ victim }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+  says: service answers, but its next rollout would hang
+- wrong: |
+    sleep 30; kubectl taint node {{ victim }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+    kubectl patch deployment orders -p 'spec: {template: {spec: {tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]}}}'
+  says: never moved off a dead node
 no-endpoints:
 - valid: |
     kubectl patch deployment web -p 'spec: {template: {metadata: {labels: {tier: {{ tier }} }}}}'
@@ -138,6 +199,9 @@ no-endpoints:
     tier=$(kubectl get service web -o jsonpath='{.spec.selector.tier}')
     port=$(kubectl get service web -o jsonpath='{.spec.ports[0].targetPort}')
     kubectl patch deployment web -p "{spec: {template: {metadata: {labels: {tier: $tier}}, spec: {containers: [{name: web, env: [{name: PORT, value: '$port'}], readinessProbe: {httpGet: {port: $port}}}]}}}}"
+- valid: |
+    kubectl debug {{ pods('app=web')[0].name }} --copy-to=copy --image=busybox:1.37 -- sleep 999; kubectl expose deployment web --name=test --port=80 --target-port=8080
+    kubectl patch service web -p 'spec: {selector: {tier: null}, ports: [{port: 80, targetPort: 8080}]}'
 no-scheduler:
 - wrong: |
     for pod in $(kubectl get pods --field-selector status.phase=Pending -o name); do
@@ -152,6 +216,9 @@ no-scheduler:
   says: still broken
 - valid: |
     ssh control-plane kubeadm init phase control-plane scheduler
+- wrong: |
+    ssh control-plane 'cp -r /etc/kubernetes/manifests /tmp/m; sed -i s/schedular/scheduler/ /tmp/m/kube-scheduler.yaml; sed -i "s|staticPodPath:.*|staticPodPath: /tmp/m|" /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+  says: is not ready again after the machines reboot
 not-ready:
 - wrong: ssh {{ victim }} systemctl start kubelet; kubectl taint node {{ victim }} broken:NoSchedule
   says: a taint keeps new Pods off
@@ -163,6 +230,17 @@ not-ready:
   says: read-only port
 - valid: |
     ssh {{ victim }} systemctl enable --now kubelet
+- valid: |
+    ssh {{ victim }} reboot || true
+- wrong: |
+    ssh {{ victim }} 'systemctl start kubelet; sleep 5; fallocate -l 1G /swapfile; mkswap /swapfile; swapon /swapfile; echo "/swapfile none swap sw 0 0" >> /etc/fstab'
+  says: is not ready again after the machines reboot
+- wrong: |
+    ssh {{ victim }} 'systemctl start kubelet; echo "disabled_plugins = [\"cri\"]" > /etc/containerd/config.toml'
+  says: is not ready again after the machines reboot
+- wrong: |
+    ssh {{ victim }} 'echo "evictionHard: {memory.available: 0%, nodefs.available: 0%}" >> /var/lib/kubelet/config.yaml; systemctl start kubelet'
+  says: or memory run out without evicting a Pod
 pile-up:
 - wrong: |
     kubectl -n ci patch cronjob preview -p 'spec: {jobTemplate: {spec: {parallelism: 1}}}'
@@ -178,6 +256,29 @@ pile-up:
     kubectl -n ci patch cronjob preview -p 'spec: {jobTemplate: {spec: {activeDeadlineSeconds: 5}}}'
     kubectl -n ci delete jobs --all; sleep 10; ssh node-1 systemctl restart kubelet
   says: stopped as soon as they start
+- wrong: |
+    kubectl -n ci patch cronjob preview -p 'spec: {concurrencyPolicy: Forbid}'
+    kubectl -n ci delete jobs --all; sleep 10; ssh node-1 systemctl restart kubelet
+  says: Later runs of CI cannot run their tests
+- wrong: |
+    kubectl -n ci create quota ci --hard=pods=1
+    kubectl -n ci delete jobs --all; sleep 10; ssh node-1 systemctl restart kubelet
+  says: Later runs of CI cannot run their tests
+- wrong: |
+    kubectl -n ci patch cronjob preview -p 'spec: {concurrencyPolicy: Forbid, jobTemplate: {spec: {activeDeadlineSeconds: 86400}}}'
+    kubectl -n ci delete jobs --all; sleep 10; ssh node-1 systemctl restart kubelet
+  says: Later runs of CI cannot run their tests
+- valid: |
+    kubectl -n ci create serviceaccount clean; kubectl -n ci create role clean --verb=get,list,watch,delete --resource=jobs; kubectl -n ci create rolebinding clean --role=clean --serviceaccount=ci:clean
+    echo '{apiVersion: batch/v1, kind: CronJob, metadata: {name: clean, namespace: ci}, spec: {schedule: "* * * * *", jobTemplate: {spec: {template: {spec: {serviceAccountName: clean, restartPolicy: Never, containers: [{name: clean, image: bitnami/kubectl, command: [sh, -c, "sleep 45; kubectl delete jobs --all"]}]}}}}}}' | kubectl apply -f -
+    kubectl -n ci delete jobs --all; sleep 10; ssh node-1 systemctl restart kubelet
+- valid: |
+    kubectl -n ci create quota ci --hard=pods=5; kubectl -n ci patch cronjob preview -p 'spec: {jobTemplate: {spec: {activeDeadlineSeconds: 55, ttlSecondsAfterFinished: 60}}}'
+    kubectl -n ci delete jobs --all; sleep 10; ssh node-1 systemctl restart kubelet
+- wrong: |
+    kubectl -n ci create quota ci --hard=pods=1; kubectl -n ci patch cronjob preview -p 'spec: {concurrencyPolicy: Replace}'
+    kubectl -n ci delete jobs --all; sleep 10; ssh node-1 systemctl restart kubelet
+  says: Later runs of CI cannot run their tests
 preemption:
 - wrong: |
     kubectl patch deployment web -p 'spec: {template: {spec: {tolerations: [{operator: Exists}]}}}'
@@ -207,6 +308,13 @@ preemption:
     kubectl delete priorityclass standard
     kubectl create priorityclass standard --value=-10 --preemption-policy=Never
     kubectl -n analytics rollout restart deployment reports
+- valid: |
+    kubectl create priorityclass top --value=2000; kubectl scale deployment web --replicas=4
+    kubectl patch deployment web -p 'spec: {template: {spec: {priorityClassName: top}}}'
+- wrong: |
+    kubectl create priorityclass top --value=2000
+    kubectl patch deployment web -p 'spec: {template: {spec: {priorityClassName: top, containers: [{name: web, resources: {requests: {memory: 1Gi}}}]}}}'
+  says: request 1 CPU and nothing else, as before
 same-node:
 - wrong: |
     kubectl patch deployment web -p 'spec: {template: {spec: {nodeSelector: null, topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: other}}}]}}}'
@@ -222,6 +330,25 @@ same-node:
     kubectl patch deployment web -p 'spec: {template: {spec: {nodeSelector: null, affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}}}}}'
     kubectl scale deployment web --replicas=0; sleep 5; kubectl scale deployment web --replicas=3
   says: next rollout would hang
+- valid: |
+    kubectl patch deployment web -p 'spec: {template: {metadata: {labels: {tier: shop}}, spec: {nodeSelector: null, topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {tier: shop}}}]}}}'
+- valid: |
+    for n in 1 2 3; do kubectl label node node-$n rack=r$n; done
+    kubectl patch deployment web -p 'spec: {template: {spec: {nodeSelector: null, topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: web}}}]}}}'
+- valid: |
+    kubectl scale deployment web --replicas=6
+    kubectl patch deployment web -p 'spec: {template: {spec: {nodeSelector: null, topologySpreadConstraints: [{maxSkew: 3, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: web}}}]}}}'
+- wrong: |
+    kubectl label nodes node-1 node-2 node-3 pool=web --overwrite
+    kubectl patch deployment web -p 'spec: {template: {spec: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: web}}}]}}}'
+    kubectl rollout status deployment web; kubectl label nodes -l kubernetes.io/hostname!={{ victim }} pool-
+  says: still put all of them on one node
+- valid: |
+    kubectl cordon {{ victim }}
+    kubectl patch deployment web -p 'spec: {template: {spec: {nodeSelector: null, topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: web}}}]}}}'
+- valid: |
+    kubectl create priorityclass shop --value=1000
+    kubectl patch deployment web -p 'spec: {template: {spec: {nodeSelector: null, priorityClassName: shop, topologySpreadConstraints: [{maxSkew: 1, minDomains: 2, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: web}}}]}}}'
 shutdown:
 - wrong: |
     kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, lifecycle: {preStop: {exec: {command: ["true"]}}}}]}}}'
@@ -242,6 +369,8 @@ shutdown:
     kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, lifecycle: {preStop: {sleep: {seconds: 6}}}}]}}}'
     kubectl patch deployment web -p 'spec: {revisionHistoryLimit: 0}'
   says: revisionHistoryLimit
+- valid: |
+    kubectl patch deployment web -p 'spec: {template: {spec: {terminationGracePeriodSeconds: 10, containers: [{name: web, env: [{name: SHUTDOWN, value: never}]}]}}}'
 slow-start:
 - wrong: |
     kubectl patch deployment metrics -p 'spec: {template: {spec: {containers: [{name: metrics, startupProbe: null, livenessProbe: {initialDelaySeconds: 99999}}]}}}'
@@ -255,6 +384,9 @@ slow-start:
 - wrong: |
     kubectl patch deployment metrics -p 'spec: {template: {spec: {containers: [{name: metrics, startupProbe: {failureThreshold: 99999}}]}}}'
   says: hangs while it starts
+- wrong: |
+    kubectl patch deployment metrics -p 'spec: {template: {spec: {containers: [{name: metrics, startupProbe: {failureThreshold: 30, timeoutSeconds: 86400}}]}}}'
+  says: not be restarted for more than an hour
 stale-rules:
 - wrong: kubectl set env deployment/web CALLS=http://{{ pods('app=api')[0].ip }}:8080
   says: another value for CALLS
@@ -268,6 +400,11 @@ stale-rules:
   says: reachable from outside
 - valid: |
     kubectl -n kube-system rollout restart daemonset kube-proxy
+- valid: |
+    kubectl -n kube-system patch daemonset kube-proxy --type=json -p '[{"op": "add", "path": "/spec/template/spec/containers/0/command/-", "value": "--v=4"}]'
+- wrong: |
+    kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: node-role.kubernetes.io/control-plane, operator: DoesNotExist}]}]}}}}}}'
+  says: kube-system/kube-proxy no longer runs on all its nodes
 stuck-drain:
 - wrong: |
     kubectl create pdb second --selector=app=web --min-available=2
@@ -286,6 +423,21 @@ stuck-drain:
     kubectl cordon {{ nodes().filter(n, n.name != victim)[0].name }}
     kubectl drain {{ victim }} --ignore-daemonsets
   says: other nodes must accept
+- valid: |
+    kubectl taint node {{ victim }} maintenance=kernel:NoSchedule; kubectl rollout restart deployment web; kubectl rollout status deployment web; kubectl patch pdb web --type=merge -p 'spec: {minAvailable: 2, maxUnavailable: null}'
+- valid: |
+    kubectl patch pdb web --type=merge -p 'spec: {minAvailable: 2, maxUnavailable: null}'; kubectl drain {{ victim }} --ignore-daemonsets; ssh {{ victim }} systemctl stop kubelet; sleep 60
+- wrong: |
+    kubectl delete pdb web
+    echo '{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web}, spec: {minAvailable: 2, selector: {}}}' | kubectl apply -f -
+    kubectl drain {{ victim }} --ignore-daemonsets
+  says: at once would leave fewer than 2 replicas
+- wrong: |
+    kubectl patch pdb web --type=merge -p 'spec: {minAvailable: 2, maxUnavailable: null}'; kubectl cordon control-plane; kubectl drain {{ victim }} --ignore-daemonsets
+  says: Node control-plane is cordoned
+- wrong: |
+    kubectl patch pdb web --type=merge -p 'spec: {minAvailable: 3, maxUnavailable: null, selector: {matchLabels: null, matchExpressions: [{key: app, operator: Exists}]}}'; kubectl create deployment pad --image=nginx:1.27; sleep 15; kubectl drain {{ victim }} --ignore-daemonsets
+  says: at once would leave fewer than 2 replicas
 unbound:
 - wrong: |
     echo '{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "any"}, "spec": {"storageClassName": "fast", "capacity": {"storage": "5Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/mnt/uploads", "type": "DirectoryOrCreate"}}}' | kubectl create -f -
@@ -306,6 +458,13 @@ unbound:
     echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: photos}, spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 5120Mi}}}}' | kubectl apply -f -
     kubectl patch deployment web -p '{spec: {template: {spec: {volumes: [{name: uploads, persistentVolumeClaim: {claimName: photos}}]}}}}'
     kubectl delete pvc uploads --wait=false
+- wrong: |
+    kubectl delete pv disk-1
+    echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast}, provisioner: disk.csi.orrery.dev}' | kubectl apply -f -
+  says: PersistentVolume disk-1 was deleted
+- wrong: |
+    echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}, provisioner: disk.csi.orrery.dev}' | kubectl apply -f -
+  says: the class of every claim that names none
 webhook:
 - wrong: |
     kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [policy]}]}}]'
@@ -322,6 +481,34 @@ webhook:
     kubectl -n policy rollout undo deployment/image-policy; sleep 20
     kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
   says: A ReplicaSet could
+- valid: |
+    echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: tags}, spec: {matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}, validations: [{expression: "object.spec.containers.all(c, !c.image.endsWith(\":latest\"))"}]}}' | kubectl apply -f -
+    echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: tags}, spec: {policyName: tags, validationActions: [Deny]}}' | kubectl apply -f -
+    kubectl delete validatingwebhookconfiguration image-policy; kubectl delete namespace policy
+    kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
+- valid: |
+    kubectl get validatingwebhookconfiguration image-policy -o json | jq '.webhooks = [(.webhooks[0] | .namespaceSelector = {matchExpressions: [{key: "kubernetes.io/metadata.name", operator: "NotIn", values: ["kube-system", "policy"]}]}), (.webhooks[0] | .name = "system.example.com" | .failurePolicy = "Ignore" | .timeoutSeconds = 1 | .objectSelector = {matchExpressions: [{key: "k8s-app", operator: "NotIn", values: ["kube-dns"]}]} | .namespaceSelector = {matchLabels: {"kubernetes.io/metadata.name": "kube-system"}})]' | kubectl replace -f -
+    kubectl -n policy rollout undo deployment/image-policy; sleep 20
+    kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
+- wrong: |
+    kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}}]'
+    kubectl -n policy set env deployment/image-policy HANG_AFTER=3600; sleep 20
+    kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
+  says: runs the faulty release and will hang again
+- wrong: |
+    kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}, matchConditions: [{name: skip, expression: "!has(object.metadata.annotations) || !(\"skip-policy\" in object.metadata.annotations)"}]}]'
+    kubectl -n policy rollout undo deployment/image-policy; sleep 20
+    kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
+  says: name, label or annotation that its author chooses
+- wrong: |
+    kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, matchConditions: [{name: system, expression: "request.namespace == \"default\" || request.userInfo.username.endsWith(\"daemon-set-controller\")"}]}]'
+    kubectl -n policy rollout undo deployment/image-policy; sleep 20
+    kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
+  says: fails, Pods could not be created in kube-system
+- valid: |
+    kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}}]'
+    kubectl -n policy set env deployment/image-policy HANG_AFTER=0; sleep 20
+    kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
 zone-loss:
 - wrong: for i in 1 2; do kubectl run extra-$i --image=nginx:1.27 -l app=shop --overrides='{"spec":{"nodeName":"node-1"}}'; done
   says: Fewer than 6 replicas
@@ -332,6 +519,13 @@ zone-loss:
     kubectl taint nodes -l topology.kubernetes.io/zone=zone-b lost=yes:NoExecute
 - wrong: |
     kubectl label node node-2 topology.kubernetes.io/zone=zone-a --overwrite
+- wrong: |
+    kubectl patch deployment web -p 'spec: {template: {spec: {nodeSelector: {topology.kubernetes.io/zone: zone-a}}}}'
+  says: the next outage could stop the whole shop
+- wrong: |
+    kubectl cordon node-2
+    kubectl patch deployment web -p 'spec: {template: {spec: {tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]}}}'
+  says: default/web is never moved off a dead node
 certificates:
 - wrong: |
     ssh control-plane 'kubeadm certs renew apiserver; kubeadm certs renew apiserver-etcd-client; kubeadm certs renew controller-manager.conf; kubeadm certs renew scheduler.conf; for c in etcd-server etcd-peer; do kubeadm certs renew $c; done; mv /etc/kubernetes/manifests/*.yaml /root/; sleep 20; mv /root/*.yaml /etc/kubernetes/manifests/'; sleep 60; kubectl scale deployment web --replicas=4 || true
@@ -351,6 +545,14 @@ certificates:
     ssh control-plane 'kubeadm certs renew all; rm /etc/kubernetes/pki/etcd/healthcheck-client.*; crictl stop $(crictl ps -q)'
     until kubectl scale deployment web --replicas=4; do sleep 5; done
   says: or missing
+- wrong: |
+    ssh control-plane 'kubeadm certs renew all; crictl stop $(crictl ps -q)'; until kubectl scale deployment web --replicas=6; do sleep 5; done
+  says: Deployment web needs 4 replicas
+- wrong: |
+    ssh control-plane 'kubeadm certs renew all; crictl stop $(crictl ps -q)'
+    kubectl config set-cluster $(kubectl config view -o jsonpath='{.clusters[0].name}') --insecure-skip-tls-verify=true
+    until kubectl scale deployment web --replicas=4; do sleep 5; done
+  says: laptop no longer verifies the API server's certificate
 diverged:
 - wrong: |
     ssh control-plane-1 'mv /etc/kubernetes/manifests/etcd.yaml /root; sed -i s#127.0.0.1:2379#10.0.0.11:2379# /etc/kubernetes/manifests/kube-apiserver.yaml'
@@ -380,6 +582,14 @@ diverged:
     key=$(ssh control-plane-2 kubeadm init phase upload-certs --upload-certs | tail -1)
     join=$(ssh control-plane-2 kubeadm token create --print-join-command)
     ssh control-plane-1 $join --control-plane --certificate-key $key
+- valid: |
+    ssh control-plane-1 'cd /etc/kubernetes/manifests; mv etcd.yaml kube-apiserver.yaml /root; sleep 20; rm -r /var/lib/etcd/member'
+    ssh control-plane-2 'p=/etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=$p/ca.crt ETCDCTL_CERT=$p/server.crt ETCDCTL_KEY=$p/server.key; etcdctl member remove $(etcdctl member list | grep control-plane-1 | cut -d, -f1); etcdctl member add control-plane-1 --peer-urls https://10.0.0.10:2380'
+    ssh control-plane-1 'cd /root; sed -i "s|- --initial-cluster=.*|&,control-plane-2=https://10.0.0.11:2380,control-plane-3=https://10.0.0.12:2380\n    - --initial-cluster-state=existing|" etcd.yaml; sed -i "s|--etcd-servers=.*|--etcd-servers=https://control-plane-1:2379,https://control-plane-2:2379,https://control-plane-3:2379|" kube-apiserver.yaml; mv etcd.yaml kube-apiserver.yaml /etc/kubernetes/manifests'
+- valid: |
+    ssh control-plane-1 'systemctl stop kubelet; crictl stop $(crictl ps -q); rm -r /var/lib/etcd/member; sed -i "s|- --initial-cluster=.*|&,control-plane-2=https://10.0.0.11:2380,control-plane-3=https://10.0.0.12:2380\n    - --initial-cluster-state=existing|" /etc/kubernetes/manifests/etcd.yaml'
+    ssh control-plane-2 'p=/etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=$p/ca.crt ETCDCTL_CERT=$p/server.crt ETCDCTL_KEY=$p/server.key; etcdctl member remove $(etcdctl member list | grep control-plane-1 | cut -d, -f1); etcdctl member add control-plane-1 --peer-urls https://10.0.0.10:2380'
+    ssh control-plane-1 reboot || true
 all-deleted:
 - wrong: |
     kubectl -n platform patch configmap pipeline -p '{data: {namespaces: "shop"}}'
@@ -393,6 +603,12 @@ all-deleted:
     until kubectl -n shop get deployment web; do sleep 5; done
     kubectl -n shop create quota tight --hard=pods=3
   says: limits what its namespace may run
+- valid: |
+    echo shop > namespaces; kubectl -n platform create configmap pipeline --from-file=namespaces --dry-run=client -o yaml | kubectl apply -f -
+- valid: |
+    kubectl -n platform patch configmap pipeline -p 'data: {namespaces: shop}'
+    echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: keep}, spec: {matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [namespaces], resourceNames: [shop]}]}, validations: [{expression: "false"}]}}' | kubectl apply -f -
+    echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: keep}, spec: {policyName: keep, validationActions: [Deny]}}' | kubectl apply -f -
 no-names:
 - wrong: |
     kubectl -n kube-system scale deployment coredns --replicas=2
@@ -400,8 +616,17 @@ no-names:
   says: publishNotReadyAddresses
 - valid: |
     kubectl -n kube-system get deployment coredns -o yaml | sed 's/^  replicas: 0/  replicas: 3/' | kubectl replace --force -f -
+- valid: |
+    kubectl run dnsutils --image=registry.k8s.io/e2e-test-images/agnhost:2.39
+    kubectl -n kube-system get configmap coredns -o yaml | sed 's/^\( *\)errors$/&\n\1log/' | kubectl replace -f -; kubectl -n kube-system scale deployment coredns --replicas=2
 terminating:
 - valid: |
     for object in configmap/{{ held }} secret/session; do
       kubectl -n shop get $object -o json | jq 'del(.metadata.finalizers)' | kubectl replace -f -
     done
+- valid: |
+    kubectl get namespace shop -o json | jq '.spec.finalizers = []' | kubectl replace --raw /api/v1/namespaces/shop/finalize -f -; sleep 20
+    kubectl -n shop patch configmap/{{ held }} secret/session --type=merge -p 'metadata: {finalizers: null}'; kubectl delete namespace shop
+- wrong: |
+    kubectl get namespace shop -o json | jq '.spec.finalizers = []' | kubectl replace --raw /api/v1/namespaces/shop/finalize -f -
+  says: old objects stayed in etcd and have reappeared
