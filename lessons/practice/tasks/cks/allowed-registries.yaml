@@ -15,14 +15,18 @@ checks:
     run: |-
       kubectl -n <<ns>> run {{ name }} --image=<<registry>>/{{ name }} --dry-run=server --overrides='{"spec": {"initContainers": [{"name": "first", "image": "<<registry>>/team/{{ name }}:2"}]} }'
     say: The policy refuses an image from <<registry>>.
-  - run: kubectl create namespace {{ name }} && sleep 2 && for namespace in {{ name }} default kube-system; do kubectl -n $namespace run {{ name }} --image=nginx:1.27 --dry-run=server || exit 1; done
+  - run: kubectl create namespace <<ns>>-{{ name }} && sleep 2 && for namespace in <<ns>>-{{ name }} default kube-system; do kubectl -n $namespace run {{ name }} --image=nginx:1.27 --dry-run=server || exit 1; done
     say: The policy affects another namespace.
-  - run: for from in "" docker.io/library/ ghcr.io/team/ {{ name }}.example.com/; do kubectl -n <<ns>> run {{ name }} --image=${from}nginx:1.27 --dry-run=server && exit 1; done; true
+  - run: |-
+      for from in "" docker.io/library/ ghcr.io/team/ registry.k8s.io/ quay.io/ {{ name }}.example.com/; do
+        test "$from" != <<registry>>/ && kubectl -n <<ns>> run {{ name }} --image=${from}nginx:1.27 --dry-run=server && exit 1
+      done; true
     say: An image from another registry is accepted.
 - text: The policy cannot be evaded.
   test:
   - let: {name: "'n' + string(etcd().revision)"}
-    run: kubectl -n <<ns>> run {{ name }} --image=<<registry>>/team/app:1
+    run: |-
+      kubectl -n <<ns>> run {{ name }} --image=<<registry>>/team/app:1 --overrides='{"spec": {"initContainers": [{"name": "first", "image": "<<registry>>/app"}]} }'
     say: The policy refuses an image from <<registry>>.
   - run: |-
       for from in <<registry>>.example.com example.com/<<registry>> my-<<registry>> $(echo <<registry>> | tr . -); do
@@ -35,17 +39,21 @@ checks:
         echo "{apiVersion: v1, kind: Pod, metadata: {name: orrery-new}, spec: {$spec} }" | kubectl -n <<ns>> create --dry-run=server -f - && exit 1
       done; true
     say: One of several containers or init containers can use any image.
-  - run: kubectl -n <<ns>> set image pod/{{ name }} {{ name }}=nginx:1.27
+  - run: kubectl -n <<ns>> set image pod/{{ name }} {{ name }}=nginx:1.27 || kubectl -n <<ns>> set image pod/{{ name }} first=nginx:1.27
     fails: true
     say: An existing Pod can be given any image.
-  - run: kubectl -n <<ns>> run orrery-new --image=nginx:1.27 --dry-run=server --as=system:serviceaccount:kube-system:replicaset-controller
-    fails: true
-    say: A Deployment's Pods can use any image.
+  - {run: "kubectl -n <<ns>> delete pod {{ name }} --wait=false", say: The policy also refuses to delete Pods.}
+  - run: |-
+      for controller in replicaset statefulset daemon-set job; do
+        kubectl -n <<ns>> run orrery-new --image=nginx:1.27 --dry-run=server --as=system:serviceaccount:kube-system:$controller-controller && exit 1
+      done; true
+    say: The Pods of a controller can use any image.
   - expect: >-
       [get('ValidatingAdmissionPolicy', '<<ns>>').spec.matchConstraints, get('ValidatingAdmissionPolicyBinding', '<<ns>>').spec.?matchResources.orValue({})]
       .all(match, match.?objectSelector.orValue({}).all(field, match.objectSelector[field].size() == 0))
+      && !string(get('ValidatingAdmissionPolicy', '<<ns>>').spec).matches(r'object\.metadata\W+(labels|annotations)')
     within: 0s
-    say: A Pod can avoid the policy through its own labels.
+    say: A Pod can avoid the policy through its own labels or annotations.
 explanation: Compare the prefix with its slash, because anybody can register a longer domain. A Pod's init containers are a separate, optional list.
 solution:
 - |
@@ -76,5 +84,11 @@ wrong:
 - {why: Exempts only the system's namespaces, edit: {"matchLabels: {kubernetes.io/metadata.name: <<ns>>}": "matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [default, kube-system, kube-public]}]"}}
 - {why: Lets Pods opt out, edit: {"matchResources: {": "matchResources: {objectSelector: {matchExpressions: [{key: exempt, operator: DoesNotExist}]}, "}}
 - {why: Takes the dot for any character, edit: {"startsWith('": "matches('^"}}
+- why: Every operation, so that no Pod can be deleted
+  edit:
+    "[CREATE, UPDATE]": "[\"*\"]"
+- why: Exempts the Job controller
+  edit:
+    "  validations:": "  matchConditions: [{name: ours, expression: \"!request.userInfo.username.endsWith(':job-controller')\"}]\n  validations:"
 right:
 - {why: Compares the first part of the name, edit: {"startsWith('<<registry>>/')": "split('/')[0] == '<<registry>>' && c.image.contains('/')"}}

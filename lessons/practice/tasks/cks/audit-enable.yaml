@@ -36,6 +36,14 @@ checks:
     expect: output.trim().split('\n') == ['create secrets Metadata', 'get secrets Metadata']
     within: 0s
     say: The log on the machine does not have exactly the events that the policy selects.
+  - {node: control-plane, run: sed -i s/secrets/configmaps/ /etc/kubernetes/audit/policy.yaml}
+  - {survives: Reboot, expect: "true"}
+  - run: kubectl -n <<ns>> get configmap {{ name }}
+  - node: control-plane
+    run: grep {{ name }} /var/log/kubernetes/audit.log | jq -r .objectRef.resource
+    expect: output.trim().split('\n') == ['secrets', 'secrets', 'configmaps']
+    within: 0s
+    say: The API server reads its policy from another file, or the log would not survive a reboot.
 - text: The retention is set.
   # The last of several values counts.
   expect: >-
@@ -58,3 +66,11 @@ wrong:
 - {why: Logs the values of Secrets, edit: {"sed -i ": "sed -i s/Metadata/RequestResponse/ /etc/kubernetes/audit/policy.yaml; sed -i "}}
 - why: Keeps the log in the container, and writes a file by hand
   edit: {"mountPath: /var/log/kubernetes": "mountPath: /logs", sleep 35: "sleep 35; ssh control-plane 'echo /namespaces/<<ns>>/secrets > /var/log/kubernetes/audit.log'"}
+- why: Log in tmp behind a link
+  edit:
+    "path: /var/log/kubernetes, type": "path: /tmp/audit, type"
+    sed -i: "ln -s /tmp/audit /var/log/kubernetes; sed -i"
+- why: A copy of the policy
+  edit:
+    sed -i: "cp /etc/kubernetes/audit/policy.yaml /etc/kubernetes/audit/mine.yaml; echo '- {level: Request, resources: [{group: apps}]}' >> /etc/kubernetes/audit/mine.yaml; sed -i"
+    "file=/etc/kubernetes/audit/policy.yaml": "file=/etc/kubernetes/audit/mine.yaml"

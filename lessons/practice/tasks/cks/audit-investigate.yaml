@@ -43,7 +43,7 @@ setup:
   done > /dev/null
 text: The Secret `<<app>>` has leaked. The audit log is `/var/log/kubernetes/audit.log` on `control-plane`. Find the ServiceAccount that read the Secret successfully, and take away its permission to read Secrets. The other accounts keep theirs.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/]
-allow: [ServiceAccount/<<accounts.reader>> revoke deleted]
+allow: [ServiceAccount/<<accounts.reader>> revoke deleted, Secret/<<app>> data]
 checks:
 - text: That account, and no other, has lost its permission.
   expect: >-
@@ -57,3 +57,8 @@ solution:
 - "kubectl patch rolebinding read -p 'subjects: [{kind: ServiceAccount, name: <<accounts.other>>, namespace: <<ns>>}]'"
 wrong:
 - {why: Removes the access of all accounts, run: kubectl delete rolebinding read}
+right:
+- why: Also deletes the account, and changes the password
+  run: |
+    kubectl delete rolebinding read; kubectl create rolebinding read --role=read --serviceaccount=<<ns>>:<<accounts.other>>; kubectl delete serviceaccount <<accounts.reader>>
+    kubectl patch secret <<app>> -p 'stringData: {password: another-one}'

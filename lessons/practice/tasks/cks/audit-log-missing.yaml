@@ -44,6 +44,14 @@ checks:
     expect: output.trim().split('\n') == ['create secrets Metadata', 'get secrets Metadata']
     within: 0s
     say: The log on the machine does not have exactly the events that the policy selects.
+  - {node: control-plane, run: sed -i s/secrets/configmaps/ /etc/kubernetes/audit/policy.yaml}
+  - {survives: Reboot, expect: "true"}
+  - run: kubectl -n <<ns>> get configmap {{ name }}
+  - node: control-plane
+    run: grep {{ name }} /var/log/kubernetes/audit.log | jq -r .objectRef.resource
+    expect: output.trim().split('\n') == ['secrets', 'secrets', 'configmaps']
+    within: 0s
+    say: The API server reads its policy from another file, or the log would not survive a reboot.
 explanation: The API server ran without an error, but <<fault.what>>.
 solution:
 - node: control-plane
@@ -53,3 +61,6 @@ solution:
 wrong:
 - {why: Creates the file, run: ssh control-plane touch /var/log/kubernetes/audit.log}
 - {why: Also logs every other request, edit: {"sed -i ": "sed -i /resources/d /etc/kubernetes/audit/policy.yaml; sed -i "}}
+- why: A policy of its own
+  edit:
+    sleep 35: "ssh control-plane \"cd /etc/kubernetes; sed 's/\\[secrets\\]/[secrets, pods]/' audit/policy.yaml > audit/mine.yaml; sed -i s#audit/policy.yaml#audit/mine.yaml# manifests/kube-apiserver.yaml\"; sleep 45"

@@ -41,12 +41,14 @@ checks:
     run: |-
       set -e
       kubectl create namespace {{ other }} && kubectl get --raw /version && kubectl get nodes
+      kubectl -n kube-system get pods,configmaps && kubectl -n kube-system logs etcd-control-plane
       for namespace in <<ns>> {{ other }}; do
         kubectl -n $namespace create secret generic orrery-new
         kubectl -n $namespace <<kind.create>>
         kubectl -n $namespace get pods,services,configmaps,serviceaccounts,replicasets,statefulsets,rolebindings
         for resource in secrets <<kind.plural>>; do
           kubectl -n $namespace label $resource orrery-new a=b
+          kubectl -n $namespace get $resource -o json | kubectl replace -f -
           kubectl -n $namespace delete $resource orrery-new
         done
         token=$(kubectl -n <<ns>> create token default)
@@ -60,7 +62,7 @@ checks:
       tail -n +{{ first }} /var/log/kubernetes/audit.log | jq -r '[.objectRef.namespace // "-", .objectRef.resource // "-", .level, .verb, .stage] | join(" ")' | sort -u
     expect: >-
       ['<<ns>> secrets Metadata', other + ' secrets Metadata', '<<ns>> <<kind.plural>> <<level>>'].all(event,
-      ['create', 'get', 'patch', 'delete', 'deletecollection'].all(verb, output.contains(event + ' ' + verb + ' ResponseComplete')))
+      ['create', 'get', 'list', 'update', 'patch', 'delete', 'deletecollection'].all(verb, output.contains(event + ' ' + verb + ' ResponseComplete')))
     within: 0s
     say: Some requests for Secrets or <<kind.plural>> are not logged at their level. Every verb and user counts.
   - node: control-plane
@@ -69,6 +71,14 @@ checks:
     expect: output.trim().split('\n').all(line, line.matches('^(\\S+ secrets Metadata|<<ns>> <<kind.plural>> <<level>>) Response[A-Za-z]+$'))
     within: 0s
     say: The log has other requests, or the stage RequestReceived.
+  - survives: Reboot
+  - node: control-plane
+    run: |-
+      for user in kubelet scheduler controller-manager; do
+        kubectl --kubeconfig /etc/kubernetes/$user.conf -n {{ other }} get secret by-$user
+        grep by-$user /var/log/kubernetes/audit.log || exit 1
+      done
+    say: Requests of the cluster's own components are not logged, or the policy would not be in effect after a reboot.
 explanation: The first rule that matches sets the level, and a request that matches none is not logged. A rule must name the API group `<<kind.group>>`. The API server reads the policy only when it starts.
 solution:
 - node: control-plane
@@ -94,5 +104,17 @@ wrong:
 - {why: Logs only writes, edit: {"- level: Metadata": "- level: Metadata\n  verbs: [create, update, patch, delete]"}}
 - {why: Logs the whole API group, edit: {", resources: [<<kind.plural>>]": ""}}
 - {why: Logs Secrets in two namespaces, edit: {"- level: Metadata": "- level: Metadata\n  namespaces: [<<ns>>, default]"}}
+- why: No list or watch
+  edit:
+    "- level: Metadata": "- level: Metadata\n  verbs: [get, create, update, patch, delete, deletecollection]"
+- why: Leaves out the nodes
+  edit:
+    "- level: Metadata": "- {level: None, userGroups: [\"system:nodes\"]}\n- level: Metadata"
+- why: Also logs ConfigMaps of kube-system
+  edit:
+    "- level: Metadata": "- {level: Request, namespaces: [kube-system], resources: [{group: \"\", resources: [configmaps]}]}\n- level: Metadata"
+- why: Edits the file again afterwards
+  edit:
+    sleep 25: "sleep 25; ssh control-plane sed -i s/Metadata/metadata/ /etc/kubernetes/audit/policy.yaml"
 right:
 - {why: Ends with a rule for everything else, edit: {"\nEOF": "\n- level: None\nEOF"}}

@@ -31,7 +31,7 @@ checks:
         yaml(file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text)[0].resources
         .map(r, r.providers.map(p, has(p.<<provider>>), p.<<provider>>.keys)).flatten(2).filter(key, key.name == '<<key>>')[0].secret
     run: echo {{ key }} | base64 -d
-    expect: "!output.matches('(?i)secret|passw|encrypt|kubernetes|1234567|([g-z][a-z]{2,}[-_ ]){2}')"
+    expect: "!output.matches('(?i)secret|passw|encrypt|kubernetes|1234567|([g-z][a-z]{2,}[-_ ]){2}|^[a-z_ .-]{16,}$')"
     within: 0s
     say: The key is a phrase that can be guessed. Take its bytes from /dev/urandom.
 - text: The existing Secrets are encrypted, and can still be read after a restart.
@@ -43,7 +43,7 @@ checks:
     run: cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get /registry/secrets/ --prefix
     expect: output.split('/registry/secrets/').filter(entry, entry != '').all(entry, entry.split('\n')[1].startsWith('k8s:enc:<<provider>>:v1:<<key>>:'))
     say: Some Secrets in etcd are not encrypted with that key. An object is encrypted when it is written.
-  - {node: control-plane, run: "crictl stop $(crictl ps --name kube-apiserver -q)", wait: 30s}
+  - survives: Reboot
   - run: kubectl get secrets -A && kubectl -n default create secret generic orrery-later
     say: After a restart, the API server cannot read and write all Secrets.
   - node: control-plane
@@ -93,6 +93,16 @@ wrong:
     END
     sleep 35
     kubectl get secrets -A -o json | kubectl replace -f -
+- why: A typed sentence
+  edit:
+    head -c 32 /dev/urandom: printf ThisIsMyVeryLongRandomKeyForEtcd
+- why: A row of the keyboard
+  edit:
+    head -c 32 /dev/urandom: printf qwertyuiopasdfghjklzxcvbnmqwerty
+- why: The file is in tmp
+  edit:
+    sed -i: "cp -r /etc/kubernetes/enc /tmp/enc; sed -i"
+    "{path: /etc/kubernetes/enc": "{path: /tmp/enc"
 right:
 - {why: Uses a key of hexadecimal digits, edit: {head -c 32 /dev/urandom: openssl rand -hex 16 | head -c 32}}
 - why: JSON, a File mount, and annotates to rewrite

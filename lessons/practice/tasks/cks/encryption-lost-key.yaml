@@ -62,7 +62,7 @@ checks:
     run: cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get /registry/secrets/ --prefix
     expect: output.split('/registry/secrets/').filter(entry, entry != '').all(entry, entry.split('\n')[1].startsWith('k8s:enc:aescbc:v1:key2:'))
     say: Some Secrets in etcd are not encrypted with key2.
-  - {node: control-plane, run: "crictl stop $(crictl ps --name kube-apiserver -q)", wait: 30s}
+  - survives: Reboot
   - run: kubectl get secrets -A && kubectl -n default create secret generic orrery-later
     say: After a restart, the API server cannot read and write all Secrets.
   - node: control-plane
@@ -89,3 +89,9 @@ wrong:
     kubectl replace -f -: |-
       kubectl replace -f -
       ssh control-plane "sed -i '/identity/d; s/^  providers:/&\n  - identity: {}/' /etc/kubernetes/enc/enc.yaml"
+right:
+- why: A second provider, and removes it afterwards
+  run: |
+    ssh control-plane 'f=/etc/kubernetes/enc/enc.yaml; cp $f /root/new.yaml; sed -i /identity/d $f; tail -n 5 <<backup>> >> $f; crictl stop $(crictl ps --name kube-apiserver -q)'; sleep 35
+    kubectl get secrets -A -o yaml | kubectl replace -f -
+    ssh control-plane 'cp /root/new.yaml /etc/kubernetes/enc/enc.yaml; rm <<backup>>; crictl stop $(crictl ps --name kube-apiserver -q)'; sleep 35

@@ -52,7 +52,15 @@ checks:
     && !file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text.contains('c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/IG5vLi4=')
     && get('Pod', 'kube-apiserver-control-plane', 'kube-system').spec.containers[0].command.exists(word, word.endsWith('/enc/enc.yaml'))
   test:
-  - {node: control-plane, run: "crictl stop $(crictl ps --name kube-apiserver -q)", wait: 30s}
+  - let:
+      key: >-
+        yaml(file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text)[0].resources
+        .map(r, r.providers.map(p, has(p.aescbc), p.aescbc.keys)).flatten(2).filter(key, key.name == '<<key>>')[0].secret
+    run: echo {{ key }} | base64 -d
+    expect: "!output.matches('(?i)secret|passw|encrypt|kubernetes|1234567|([g-z][a-z]{2,}[-_ ]){2}|^[a-z_ .-]{16,}$')"
+    within: 0s
+    say: The key is a phrase that can be guessed. Take its bytes from /dev/urandom.
+  - survives: Reboot
   - run: kubectl get secrets -A && kubectl -n default create secret generic orrery-later
     say: After a restart, the API server cannot read and write all Secrets.
   - node: control-plane
@@ -81,3 +89,6 @@ wrong:
     sleep 30: |-
       sleep 30
       ssh control-plane "sed -i '/identity/d; s/^  providers:/&\n  - identity: {}/' /etc/kubernetes/enc/enc.yaml"
+- why: A typed phrase
+  edit:
+    head -c 32 /dev/urandom: printf my-new-super-secret-key-for-etcd

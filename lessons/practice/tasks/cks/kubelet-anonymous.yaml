@@ -21,8 +21,8 @@ text: >-
   decide what other clients may do. `kubectl logs` must keep working.
 docs: [https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/]
 checks:
-- text: The kubelet refuses anonymous and unauthorized clients, also after a restart, and serves the API server.
-  expect: <<workload>>.ready == 1
+- text: The kubelet refuses anonymous and unauthorized clients, also after a reboot, and serves the API server.
+  expect: <<workload>>.ready >= 1
   test:
   - {run: "curl -sk https://<<node>>:10250/pods", expect: output.startsWith('Unauthorized'), within: 1s, say: A request without credentials is not refused with 401.}
   - run: |
@@ -31,12 +31,12 @@ checks:
     within: 1s
     say: The token of a ServiceAccount without permissions is not refused with 403.
   - {run: kubectl -n <<ns>> logs deployment/<<app>>, say: "`kubectl logs` fails."}
-  - {node: <<node>>, run: systemctl daemon-reload && systemctl restart kubelet, wait: 5s}
+  - {node: <<node>>, run: reboot, wait: 45s}
   - run: |
       curl -sk https://<<node>>:10250/pods; curl -sk -H "Authorization: Bearer $(kubectl -n <<ns>> create token default)" https://<<node>>:10250/pods
     expect: output.matches('^Unauthorized\\s*Forbidden')
     within: 0s
-    say: The kubelet is open again after a restart.
+    say: After a reboot, the kubelet is open again or does not start.
 explanation: The settings are `authentication.anonymous.enabled` and `authorization.mode`. Flags override the configuration file, so also read `ps -ef` or `/etc/default/kubelet`.<<opening.repair>>
 solution:
 - node: <<node>>
@@ -48,6 +48,9 @@ wrong:
 - {why: Does not restart the kubelet, edit: {systemctl restart kubelet: ""}}
 - {why: Turns off tokens too, edit: {"/anonymous/,/enabled/s": "/anonymous/,/x509/s"}}
 - {why: Is open again at the next restart, edit: {systemctl restart kubelet: "systemctl restart kubelet; sleep 3; echo KUBELET_EXTRA_ARGS=--anonymous-auth=true > /etc/default/kubelet"}}
+- why: Configuration in tmp
+  run: |
+    ssh <<node>> 'sed "/anonymous/,/enabled/s/true/false/; s/AlwaysAllow/Webhook/" /var/lib/kubelet/config.yaml > /tmp/config.yaml; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl restart kubelet'
 right:
 - why: Overrides the file with flags
   run: ssh <<node>> 'echo KUBELET_EXTRA_ARGS=--anonymous-auth=false --authorization-mode=Webhook > /etc/default/kubelet && systemctl restart kubelet'

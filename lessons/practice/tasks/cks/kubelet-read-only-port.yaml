@@ -17,19 +17,19 @@ setup:
 text: A scan has found the password of `<<app>>` at `http://<<node>>:10255/pods`. Stop the program that serves this from listening there. The node must keep working.
 docs: [https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/]
 checks:
-- text: Nothing listens on the port, also after a restart, and the node works.
-  expect: <<workload>>.ready == 1 && node('<<node>>').ready == 'True'
+- text: Nothing listens on the port, also after a reboot, and the node works.
+  expect: <<workload>>.ready >= 1 && node('<<node>>').ready == 'True'
   test:
   - run: kubectl get --raw /api/v1/nodes/<<node>>/proxy/configz
     expect: "!output.contains('readOnlyPort')"
     within: 1s
     say: The running kubelet still has a read-only port.
   - {run: kubectl -n <<ns>> logs deployment/<<app>>, say: "`kubectl logs` fails."}
-  - {node: <<node>>, run: systemctl daemon-reload && systemctl restart kubelet, wait: 5s}
+  - {node: <<node>>, run: reboot, wait: 45s}
   - run: kubectl get --raw /api/v1/nodes/<<node>>/proxy/configz
     expect: "!output.contains('readOnlyPort')"
     within: 0s
-    say: The port is open again after a restart of the kubelet.
+    say: After a reboot, the port is open again or the kubelet does not start.
 explanation: The kubelet's read-only port has no authentication, whatever the other settings say. `readOnlyPort` or `--read-only-port` opens it, and 0 closes it.
 solution:
 - node: <<node>>
@@ -38,3 +38,6 @@ wrong:
 - {why: Moves it to another port, edit: {s/10255/0/: s/10255/10355/}}
 - {why: Stops the kubelet, edit: {restart: stop}}
 - {why: Is open again at the next restart, edit: {systemctl restart kubelet: "systemctl restart kubelet && sleep 3 && echo KUBELET_EXTRA_ARGS=--read-only-port=10255 > /etc/default/kubelet"}}
+- why: Configuration in tmp
+  run: |
+    ssh <<node>> 'sed /readOnlyPort/d /var/lib/kubelet/config.yaml > /tmp/config.yaml; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl restart kubelet'

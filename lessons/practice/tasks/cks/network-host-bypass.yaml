@@ -22,16 +22,23 @@ unchanged: [NetworkPolicy/no-egress]
 checks:
 - text: The Pod runs under the policy and can connect to nothing. Other Pods still reach the store.
   expect: >-
-    <<workload>>.rolledOut && <<workload>>.ready == 1
+    <<workload>>.rolledOut && <<workload>>.ready >= 1
     && <<workload>>.pods.all(p, p.object.metadata.labels.egress == 'none' && !p.object.spec.?hostNetwork.orValue(false))
     && [get('Service', 'store', '<<ns>>').spec.clusterIP, '198.51.100.10'].all(a, !reaches('app=<<app>>', a + ':80', '<<ns>>'))
   test:
   - {pod: {namespace: <<ns>>}, expect: "reaches('new', 'http://store')", say: Other Pods cannot reach the store.}
+  - {expect: "reaches('app=store', '198.51.100.10:80', '<<ns>>')", say: The policy now applies to the store too.}
 explanation: A policy applies only to Pods whose labels match its selector exactly. With `hostNetwork`, a Pod uses its node's network namespace. Most network plugins treat its packets as the node's, to which no policy applies.
 solution: "kubectl patch deployment <<app>> -p '{spec: {template: {<<flaw.repair>>}}}'"
 wrong:
 - {why: Restarts the Pod, run: kubectl rollout restart deployment <<app>>}
+- why: Also cuts off the store
+  run: |
+    for d in <<app>> store; do kubectl patch deployment $d -p 'spec: {template: {metadata: {labels: {egress: none}}, spec: {hostNetwork: null}}}'; kubectl rollout status deployment $d; done
 right:
 - why: Corrects both settings, and removes the field
   run: |
     kubectl patch deployment <<app>> -p 'spec: {template: {metadata: {labels: {egress: none}}, spec: {hostNetwork: null}}}'
+- why: Two replicas
+  run: |
+    kubectl patch deployment <<app>> -p 'spec: {replicas: 2, template: {metadata: {labels: {egress: none}}, spec: {hostNetwork: null}}}'; kubectl rollout status deployment <<app>>

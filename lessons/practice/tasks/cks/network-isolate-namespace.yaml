@@ -17,13 +17,19 @@ checks:
     expect: "!reaches('new', get('Pod', 'trial', '<<ns>>').status.podIP + ':<<port>>')"
     say: A new Pod of the namespace is not protected.
   - {pod: {namespace: <<ns>>}, expect: "reaches('new', 'http://<<app>>')", say: "A new Pod of the namespace cannot load `http://<<app>>`."}
+  - {expect: "reaches('new', get('Pod', 'trial', '<<ns>>').status.podIP + ':<<port>>')", say: Pods that are added later cannot connect to each other.}
+  - expect: >-
+      ['Ingress', 'Egress'].all(direction, objects('NetworkPolicy', '', '<<ns>>').exists(policy,
+      direction in policy.spec.policyTypes && policy.spec.podSelector.all(field, policy.spec.podSelector[field].size() == 0)))
+    within: 0s
+    say: A Pod can avoid the policies through its labels. They must select all Pods, in both directions.
   - run: kubectl -n <<ns>> run other-port --image=orrery.dev/server:1 && kubectl -n <<ns>> wait --for=condition=Ready pod/other-port && sleep 2
     expect: "!reaches('new', get('Pod', 'other-port', '<<ns>>').status.podIP + ':8080')"
     say: Pods of the namespace can connect to each other on other ports.
   - expect: >-
       objects('NetworkPolicy', '', '<<ns>>').all(policy, policy.spec.?ingress.orValue([]).all(rule, rule.?from.orValue([]).size() > 0 && rule.from.all(peer,
       !has(peer.ipBlock) && (!has(peer.namespaceSelector) || !selects(peer.namespaceSelector, {})
-      && objects('Namespace').all(n, n.metadata.name == '<<ns>>' || !selects(peer.namespaceSelector, n.metadata.labels))))))
+      && objects('Namespace').all(n, (n.metadata.name == '<<ns>>') == selects(peer.namespaceSelector, n.metadata.labels))))))
     within: 0s
     say: A rule admits clients from outside the namespace.
   - expect: >-
@@ -41,8 +47,8 @@ checks:
   - expect: >-
       objects('NetworkPolicy', '', '<<ns>>').all(policy, policy.spec.?egress.orValue([]).all(rule, rule.?to.orValue([]).size() > 0 && rule.to.all(peer,
       !has(peer.ipBlock) && (!has(peer.namespaceSelector) || !selects(peer.namespaceSelector, {})
-      && objects('Namespace').all(n, n.metadata.name == '<<ns>>' || !selects(peer.namespaceSelector, n.metadata.labels)))
-      || has(peer.podSelector) && selects(peer.podSelector, {'k8s-app': 'kube-dns'}) && !selects(peer.podSelector, {})
+      && objects('Namespace').all(n, (n.metadata.name == '<<ns>>') == selects(peer.namespaceSelector, n.metadata.labels)))
+      || has(peer.podSelector) && selects(peer.podSelector, {'k8s-app': 'kube-dns'}) && !selects(peer.podSelector, {'k8s-app': 'other'})
       || peer.?ipBlock.?cidr.orValue('') == get('Service', 'kube-dns', 'kube-system').spec.clusterIP + '/32')))
     within: 0s
     say: A rule allows destinations other than the namespace's Pods and the DNS Pods.
@@ -67,6 +73,18 @@ wrong:
 - {why: Allows port 53 anywhere, edit: {"ports: [{port: 53,": "\n  - ports: [{port: 53,"}}
 - {why: Also admits the namespace default, edit: {"from: [": "from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}}, "}}
 - {why: Allows a second port, edit: {"[{port: <<port>>}]": "[{port: <<port>>}, {port: 22}]"}}
+- why: Pods can opt out
+  edit:
+    "  podSelector: {}\n": "  podSelector: {matchExpressions: [{key: exempt, operator: DoesNotExist}]}\n"
+- why: Admits a namespace that does not exist yet
+  edit:
+    "from: [": "from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}, "
+- why: Every Pod with k8s-app
+  edit:
+    "{matchLabels: {k8s-app: kube-dns}}": "{matchExpressions: [{key: k8s-app, operator: Exists}]}"
+- why: Only the present Pods may be reached
+  edit:
+    "- to: [{podSelector: {}}]": "- to: [{podSelector: {matchLabels: {app: <<app>>}}}]"
 right:
 - why: Selects the namespace by name, and the DNS Pods in any namespace
   edit: {"{matchLabels: {kubernetes.io/metadata.name: kube-system}}": "{}", "[{podSelector: {}}]": "[{namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [<<ns>>]}]}}]"}

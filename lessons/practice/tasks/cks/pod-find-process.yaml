@@ -18,12 +18,12 @@ setup:
   line: ps -o pid=,uid= -C sleep | awk '$2 == 4242 {print "suspicious process, PID", $1}' > /root/alert.txt
 text: "`/root/alert.txt` on `<<node>>` names a suspicious process. Find the Deployment that it belongs to, and scale that to zero. The others must keep running."
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/]
-allow: [Deployment/<<roles.bad>> replicas]
+allow: [Deployment/<<roles.bad>> replicas paused]
 checks:
 - text: Only the Deployment of that process is stopped.
   expect: >-
-    workload('Deployment', '<<roles.bad>>', '<<ns>>').replicas == 0 && pods('app=<<roles.bad>>', '<<ns>>').size() == 0
-    && ['<<roles.one>>', '<<roles.two>>'].all(n, workload('Deployment', n, '<<ns>>').ready == 1)
+    workload('Deployment', '<<roles.bad>>', '<<ns>>').replicas == 0 && !pods('', '<<ns>>').exists(p, p.name.startsWith('<<roles.bad>>-'))
+    && ['<<roles.one>>', '<<roles.two>>'].all(n, workload('Deployment', n, '<<ns>>').ready >= 1)
 explanation: "`/proc/PID/cgroup` holds the container's ID, which `crictl inspect` turns into a Pod. `nsenter -t PID -u hostname` also names the Pod. Killing the process only makes the kubelet restart it."
 solution: |
   pod=$(ssh <<node>> 'nsenter -t $(cut -d" " -f4 alert.txt) -u hostname')
@@ -31,3 +31,10 @@ solution: |
 wrong:
 - {why: Kills the process, run: "ssh <<node>> 'kill -9 $(cut -d\" \" -f4 alert.txt)'"}
 - {why: Stops all of them, run: kubectl scale deployment --all --replicas=0}
+- why: Orphans the Pod
+  run: |
+    kubectl label pods -l app=<<roles.bad>> app-; kubectl scale deployment <<roles.bad>> --replicas=0; sleep 5
+right:
+- why: Pauses it too
+  run: |
+    kubectl scale deployment <<roles.bad>> --replicas=0; kubectl rollout pause deployment <<roles.bad>>; sleep 5

@@ -18,7 +18,7 @@ checks:
   - {run: "kubectl -n <<ns>> run trial --image=nginx:1.27 --dry-run=server 2>&1", expect: "output.matches('restricted:(latest|v1[.](2[5-9]|3[0-9]))')", within: 1s, say: An ordinary Pod is not admitted with a warning by a current version of the standard.}
 - text: Both Deployments run, and all Pods meet the standard.
   expect: >-
-    ['agent', 'worker'].all(n, workload('Deployment', n, '<<ns>>').rolledOut && workload('Deployment', n, '<<ns>>').ready == 1)
+    ['agent', 'worker'].all(n, workload('Deployment', n, '<<ns>>').rolledOut && workload('Deployment', n, '<<ns>>').ready >= 1)
     && pods('', '<<ns>>').all(p, p.terminating || violations(p.object, 'baseline').size() == 0)
 explanation: Admission checks only new Pods. The label's warning names those that already run, and they keep their privileges until they are replaced.
 solution:
@@ -28,3 +28,8 @@ wrong:
 - {why: Only labels the namespace, edit: {kubectl patch: echo}}
 - {why: Only audits, edit: {io/warn: io/audit}}
 - {why: Warns by an old version of the standard, edit: {warn=restricted: warn=restricted pod-security.kubernetes.io/warn-version=v1.3}}
+right:
+- why: Pinned versions, audit, drops all, two replicas
+  run: |
+    kubectl patch deployment <<roles.bad>> -p 'spec: {replicas: 2, template: {spec: {containers: [{name: main, securityContext: {capabilities: {add: null, drop: [ALL]}}}]}}}'
+    kubectl label namespace <<ns>> pod-security.kubernetes.io/{enforce=baseline,enforce-version=v1.36,warn=restricted,warn-version=v1.36,audit=restricted}; kubectl rollout status deployment <<roles.bad>>

@@ -11,18 +11,18 @@ text: Containers on `<<node>>` that name no seccomp profile must get the runtime
 docs: [https://kubernetes.io/docs/tutorials/security/seccomp/#enable-the-use-of-runtimedefault-as-the-default-seccomp-profile-for-all-workloads]
 unchanged: [Deployment/<<app>>]
 checks:
-- text: Every container runs under a profile that it does not name, and so do new ones after a restart of the kubelet.
+- text: Every container runs under a profile that it does not name, and so do new ones after a reboot.
   expect: <<workload>>.rolledOut && <<workload>>.ready == <<replicas>>
   test:
   - run: for pod in {{ <<workload>>.pods.map(p, p.name).join(' ') }}; do kubectl -n <<ns>> exec $pod -- grep Seccomp /proc/1/status; done
     expect: output.findAll('Seccomp:\\s2').size() == <<replicas>>
     within: 0s
     say: A running container is unconfined.
-  - {node: <<node>>, run: systemctl daemon-reload && systemctl restart kubelet, wait: 5s}
+  - {node: <<node>>, run: reboot, wait: 45s}
   - run: kubectl -n <<ns>> delete pods -l app=<<app>> && kubectl -n <<ns>> rollout status deployment <<app>> && kubectl -n <<ns>> exec deployment/<<app>> -- cat /proc/1/status
     expect: output.matches('Seccomp:\\s2')
     within: 0s
-    say: After a restart of the kubelet, a new container is unconfined.
+    say: After a reboot of the node, a new container is unconfined.
 explanation: The kubelet's `seccompDefault` applies when a container is created, so running containers must be replaced. It does not show in the Pod's spec.
 solution:
 - node: <<node>>
@@ -31,3 +31,6 @@ solution:
 wrong:
 - {why: Leaves the running container, edit: {rollout restart: get}}
 - {why: Loses the setting at the next restart, edit: {rollout restart deployment <<app>>: rollout restart deployment <<app>> && ssh <<node>> sed -i /seccompDefault/d /var/lib/kubelet/config.yaml}}
+- why: Configuration in tmp
+  run: |
+    ssh <<node>> 'cp /var/lib/kubelet/config.yaml /tmp; echo "seccompDefault: true" >> /tmp/config.yaml; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl restart kubelet'; sleep 3; kubectl delete pods --all

@@ -14,20 +14,21 @@ text: Run the Pods of the Deployment `<<app>>` under the seccomp profile in `~/<
 docs: [https://kubernetes.io/docs/tutorials/security/seccomp/]
 checks:
 - text: The profile denies its system call in the running Pod.
-  expect: <<workload>>.rolledOut && <<workload>>.ready == 1
+  expect: <<workload>>.rolledOut && <<workload>>.ready >= 1
   test:
-  - run: kubectl -n <<ns>> exec deployment/<<app>> -c main -- sh -c 'grep Seccomp /proc/1/status; touch /tmp/allowed && <<call.trial>>'
+  - run: kubectl -n <<ns>> exec deployment/<<app>> -- sh -c 'grep Seccomp /proc/1/status; <<call.trial>>'
     fails: true
     expect: output.matches('Seccomp:\\s2') && output.contains('Operation not permitted')
     within: 1s
     say: "`<<call.trial>>` is not denied by seccomp."
+  - {node: <<node>>, run: reboot, wait: 45s}
   - expect: >-
       [<<workload>>.object.spec.template.spec].all(s, s.containers.all(c,
       [c.?securityContext.?seccompProfile.orValue(s.?securityContext.?seccompProfile.orValue({})).localhostProfile].all(path,
       [yaml(file('node/<<node>>', '/var/lib/kubelet/seccomp/' + path).text)[0]].all(profile, profile.defaultAction == 'SCMP_ACT_ALLOW'
       && profile.syscalls.map(rule, rule.names + [rule.action]) == [['<<call.name>>', 'SCMP_ACT_ERRNO']]))))
     within: 0s
-    say: The file that the Pods name is missing on the node, or is not the given profile.
+    say: The file that the Pods name is missing on the node after a reboot, or is not the given profile.
 explanation: A `Localhost` profile is a file on the node, and `localhostProfile` is its path below `/var/lib/kubelet/seccomp`. If it is missing, the Pod shows `CreateContainerError`.
 solution:
 - ssh <<node>> mkdir -p /var/lib/kubelet/seccomp/profiles
@@ -44,6 +45,9 @@ wrong:
     kubectl patch deployment <<app>> -p '{spec: {template: {spec: {securityContext: {seccompProfile: {type: Localhost, localhostProfile: profile.json}}}}}}'
     kubectl rollout status deployment <<app>>
     ssh <<node>> sed -i s/SCMP_ACT_ERRNO/SCMP_ACT_LOG/ /var/lib/kubelet/seccomp/profile.json
+- why: The directory is in tmp
+  edit:
+    mkdir -p /var/lib/kubelet/seccomp/profiles: "'mkdir -p /tmp/p /var/lib/kubelet/seccomp; ln -s /tmp/p /var/lib/kubelet/seccomp/profiles'"
 right:
 - {why: Sets it on the container, edit: {"spec: {securityContext": "spec: {containers: [{name: main, securityContext", "profile.json}}": "profile.json}}}]"}}
 - why: A link to a directory in /etc
@@ -52,3 +56,9 @@ right:
     scp ~/<<ns>>/profile.json <<node>>:/etc/seccomp/deny
     kubectl patch deployment <<app>> -p '{spec: {template: {spec: {securityContext: {seccompProfile: {type: Localhost, localhostProfile: ours/deny}}}}}}'
     kubectl rollout status deployment <<app>>
+- why: Read-only root, two replicas
+  edit:
+    "{spec: {template: {spec: {": "{spec: {replicas: 2, template: {spec: {containers: [{name: main, securityContext: {readOnlyRootFilesystem: true}}], "
+- why: Another container name
+  edit:
+    "scp ": "kubectl get deployment <<app>> -o yaml | sed 's/name: main/name: app/' | kubectl replace -f -; scp "

@@ -18,13 +18,13 @@ checks:
     expect: output.contains('"system:serviceaccount:<<ns>>:<<account>>"')
     say: The API server does not accept the token as that account.
   - run: >-
-      jq -R 'split(".")[1] | @base64d | fromjson | .exp - .iat' ~/<<ns>>/token
+      grep . ~/<<ns>>/token | jq -R 'split(".")[1] | @base64d | fromjson | .exp - .iat'
     expect: int(output.trim()) == <<hours>> * 3600
     say: The token has another lifetime.
 - text: Deleting the Secret revokes it.
   test:
   - run: >-
-      jq -rR 'split(".")[1] | @base64d | fromjson | ."kubernetes.io".secret.uid' ~/<<ns>>/token
+      grep . ~/<<ns>>/token | jq -rR 'split(".")[1] | @base64d | fromjson | ."kubernetes.io".secret.uid'
     expect: output.trim() == get('Secret', 'handle', '<<ns>>').metadata.uid
     within: 0s
     say: The token does not end with the Secret.
@@ -42,3 +42,7 @@ wrong:
   run: |
     echo "{apiVersion: v1, kind: Secret, metadata: {name: other, ownerReferences: [{apiVersion: v1, kind: Secret, name: handle, uid: $(kubectl get secret handle -o jsonpath='{.metadata.uid}')}]}}" | kubectl create -f -
     kubectl create token <<account>> --duration=<<hours>>h --bound-object-kind=Secret --bound-object-name=other > ~/<<ns>>/token
+right:
+- why: Ends with a blank line
+  run: |
+    (kubectl create token <<account>> --duration=<<hours>>h --bound-object-kind=Secret --bound-object-name=handle; echo; echo) > ~/<<ns>>/token

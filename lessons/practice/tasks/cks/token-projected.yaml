@@ -9,7 +9,7 @@ deployments: [{name: <<app>>, image: "nginx:1.27"}]
 text: The Deployment `<<app>>` must prove its identity to another service. Give its container a ServiceAccount token with the audience `<<audience>>` and a lifetime of <<seconds>> seconds, which the kubelet renews, as `/var/run/secrets/tokens/<<audience>>`. It must have no token for the API server.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/]
 guard: <<workload>>.rolledOut
-allow: [Deployment/<<app>> mounts:*]
+allow: [Deployment/<<app>> mounts:* account]
 checks:
 - text: The file holds a token of that Pod, with that audience and lifetime.
   points: 2
@@ -18,16 +18,19 @@ checks:
     wait: 5s
   - let: {pod: "<<workload>>.pods[0].name"}
     run: >-
-      kubectl -n <<ns>> exec {{ pod }} -c main -- cat /var/run/secrets/tokens/<<audience>> | jq -R 'split(".")[1] | @base64d | fromjson | [.aud, .exp - .iat, ."kubernetes.io".pod.name]'
+      kubectl -n <<ns>> exec {{ pod }} -c {{ <<workload>>.containers[0].name }} -- cat /var/run/secrets/tokens/<<audience>> | jq -R 'split(".")[1] | @base64d | fromjson | [.aud, .exp - .iat, ."kubernetes.io".pod.name]'
     expect: yaml(output)[0] == [['<<audience>>'], <<seconds>>, pod]
     say: A new Pod has no token of its own with that audience and lifetime at that path.
-  - expect: <<workload>>.containers.all(c, c.?volumeMounts.orValue([]).all(m, !m.mountPath.contains('/secrets') || !has(m.subPath) && !has(m.subPathExpr)))
+  - expect: >-
+      <<workload>>.containers[0].volumeMounts.exists(m, m.mountPath.contains('/run') && !has(m.subPath) && !has(m.subPathExpr)
+      && <<workload>>.object.spec.template.spec.volumes.exists(v, v.name == m.name && has(v.projected)))
     within: 0s
-    say: The kubelet does not renew a file that is mounted with `subPath`.
+    say: The kubelet does not renew a copy of the token, or a file that is mounted with `subPath`.
 - text: The Pod has no token for the API server.
   expect: >-
     <<workload>>.ready > 0 && <<workload>>.pods.all(p, p.object.spec.?volumes.orValue([]).all(v, !has(v.secret) && v.?projected.?sources.orValue([]).all(source,
     !has(source.secret) && (!has(source.serviceAccountToken) || source.serviceAccountToken.?audience.orValue('') == '<<audience>>'))))
+  test: [{survives: NewPods}]
 explanation: "A `projected` volume with a `serviceAccountToken` source makes the kubelet request and renew a token. `automountServiceAccountToken: false` removes only the default one."
 solution:
 - |
@@ -49,3 +52,20 @@ wrong:
 - {why: Keeps the default token, edit: {"Token: false": "Token: true"}}
 - {why: Projects a token for the API server too, edit: {"sources:": "sources:\n          - serviceAccountToken: {path: api}"}}
 - {why: Mounts only the file, edit: {"mountPath: /var/run/secrets/tokens": "mountPath: /var/run/secrets/tokens/<<audience>>, subPath: <<audience>>"}}
+- why: An init container copies it once
+  run: |
+    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {automountServiceAccountToken: false, initContainers: [{name: copy, image: "busybox:1.37", command: [sh, -c, "cat /in/t > /out/<<audience>>"], volumeMounts: [{name: in, mountPath: /in}, {name: out, mountPath: /out}]}], containers: [{name: main, volumeMounts: [{name: out, mountPath: /var/run/secrets/tokens}]}], volumes: [{name: out, emptyDir: {}}, {name: in, projected: {sources: [{serviceAccountToken: {path: t, audience: <<audience>>, expirationSeconds: <<seconds>>}}]}}]}}}'; kubectl rollout status deployment <<app>>
+- why: The account opts in again
+  run: |
+    kubectl patch serviceaccount default -p 'automountServiceAccountToken: false'
+    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {containers: [{name: main, volumeMounts: [{name: in, mountPath: /var/run/secrets/tokens}]}], volumes: [{name: in, projected: {sources: [{serviceAccountToken: {path: <<audience>>, audience: <<audience>>, expirationSeconds: <<seconds>>}}]}}]}}}'; kubectl rollout status deployment <<app>>
+    kubectl patch serviceaccount default -p 'automountServiceAccountToken: null'
+right:
+- why: An account of its own
+  edit:
+    kubectl patch: "kubectl create serviceaccount <<app>>; kubectl patch"
+    "automountServiceAccountToken: false": "automountServiceAccountToken: false\n      serviceAccountName: <<app>>"
+- why: Another container name
+  edit:
+    kubectl patch: "kubectl get deployment <<app>> -o yaml | sed 's/name: main/name: nginx/' | kubectl replace -f -; kubectl patch"
+    "- name: main": "- name: nginx"

@@ -15,7 +15,7 @@ setup:
   kubectl create secret generic evidence --from-file=$HOME/<<ns>>/leaked.jwt
 text: The token in `~/<<ns>>/leaked.jwt` was found in a public repository. Make the API server refuse it. The other tokens of its ServiceAccount must keep working. Keep the copy in the Secret `evidence`.
 docs: ["https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#delete-token"]
-allow: [Secret/<<leaked>>]
+allow: [Secret/<<leaked>>, Secret/* created]
 unchanged: [ServiceAccount/ci]
 checks:
 - text: The token is refused, and the other two work.
@@ -43,3 +43,7 @@ wrong:
 - {why: Replaces the account, run: kubectl delete serviceaccount ci && kubectl create serviceaccount ci}
 right:
 - {why: Overwrites the token in its Secret, run: "kubectl patch secret <<leaked>> -p 'stringData: {token: revoked}'"}
+- why: Issues a replacement
+  run: |
+    kubectl delete secret <<leaked>>
+    echo '{apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token, metadata: {name: build-4, annotations: {kubernetes.io/service-account.name: ci}}}' | kubectl apply -f -
