@@ -203,14 +203,14 @@ spec:
     title: A Pod cannot reach a Service
     domain: *troubleshooting
     text: |-
-      In the namespace `catalog`, the Pod of `viewer` cannot load `http://index`. Make that request work.
+      In the namespace `catalog`, the Pod of `viewer` cannot load `http://index`. Make that request work, and block no connection that works today.
       `viewer` must stay unable to connect to other applications, such as the Service `gallery` in the namespace `public`.
-    preserve: {scope: [catalog], allow: [NetworkPolicy/viewer-egress spec deleted]}
+    preserve: {scope: [catalog], allow: [NetworkPolicy/viewer-egress spec deleted, NetworkPolicy/* open]}
     checks:
     - text: The Service `index` forwards port 80 to its Pod.
       points: 2
       expect: http('app=index', 'http://index', 'catalog').body.contains('Star index')
-    - text: "`viewer` loads `http://index`, and still cannot reach other applications. Other Pods are not restricted."
+    - text: "`viewer` loads `http://index`, and still cannot reach other applications. Nothing else is blocked."
       points: 4
       expect: >-
         http('app=viewer', 'http://index', 'catalog').body.contains('Star index')
@@ -241,9 +241,13 @@ spec:
         say: A rule lets `viewer` send more than DNS queries to other applications.
       - expect: "['app=index', 'orrery-other'].all(source, reaches(source, 'gallery.public:80', 'catalog'))"
         say: Other Pods in `catalog` can no longer open connections.
+      - expect: reaches('app=index', workload('Deployment', 'viewer', 'catalog').pods[0].ip + ':8080', 'catalog')
+        say: "`viewer` no longer accepts connections. A policy without `policyTypes` also restricts ingress."
       - run: kubectl -n catalog delete pods -l '!new' --now && kubectl -n kube-system delete pods -l k8s-app=kube-dns --force
         wait: 5s
-        expect: http('app=viewer', 'http://index', 'catalog').body.contains('Star index') && !reaches('app=viewer', '198.51.100.10:80', 'catalog')
+        expect: >-
+          http('app=viewer', 'http://index', 'catalog').body.contains('Star index')
+          && ['80', '443'].all(port, !reaches('app=viewer', '198.51.100.10:' + port, 'catalog'))
         within: 1m
         say: After the Pods of `catalog` and CoreDNS are replaced, `viewer` cannot load the page, or can connect to hosts outside the cluster.
     explanation: There are two faults. The Service has the wrong target port, and the egress policy blocks DNS queries.
@@ -294,25 +298,28 @@ spec:
       expect: file('node/control-plane-1', '/root/etcd-backup.db').text.startsWith('etcd/snapshot ')
       test:
       - node: control-plane-1
-        run: etcdutl snapshot restore /root/etcd-backup.db --data-dir /tmp/restore-test
+        run: etcdutl snapshot restore /root/etcd-backup.db --data-dir /tmp/orrery-restore
         say: "`etcdutl` cannot restore the file."
       - node: control-plane-1
         run: etcdutl snapshot status /root/etcd-backup.db -w json
         expect: yaml(output)[0].totalKey > 200
         within: 0s
         say: The snapshot does not hold this cluster's objects.
-    - text: The directory holds a restored member, which the cluster does not use.
+    - text: The directory was restored from a snapshot, and the cluster does not use it.
       points: 2
       expect: >-
         file('node/control-plane-1', '/root/etcd-check/member/wal/0000000000000000-0000000000000000.wal').exists
-        && [file('node/control-plane-1', '/etc/kubernetes/manifests/etcd.yaml').text].all(manifest,
-        !manifest.contains('etcd-check') && manifest.contains('path: /var/lib/etcd\n'))
+        && !file('node/control-plane-1', '/etc/kubernetes/manifests/etcd.yaml').text.contains('etcd-check')
       test:
       - node: control-plane-1
-        run: for file in etcd-backup.db etcd-check/member/snap/db; do etcdutl snapshot status /root/$file -w json | jq .hash; done
-        expect: "[output.trim().split('\\n')].all(hashes, hashes.size() == 2 && hashes[0].matches('^[0-9]+$') && hashes[0] == hashes[1])"
+        run: etcdutl snapshot status /root/etcd-check/member/snap/db -w json
+        expect: yaml(output)[0].totalKey > 200
         within: 0s
-        say: The directory was not restored from this snapshot file, because their keys differ.
+        say: The directory does not hold this cluster's objects.
+      # A restored member starts with an empty write-ahead log.
+      - node: control-plane-1
+        run: test $(cat /root/etcd-check/member/wal/*.wal | wc -c) -lt 400
+        say: The directory is a copy of a member's data, and was not restored from a snapshot.
     explanation: The certificate paths are in `/etc/kubernetes/manifests/etcd.yaml`. Saving needs a running member; restoring works on files alone, with `etcdutl`.
     solution:
     - node: control-plane-1
@@ -325,8 +332,11 @@ spec:
     title: Upgrade a worker
     domain: *architecture
     text: |-
-      The last cluster upgrade missed `node-3`. Upgrade it with kubeadm, so that its kubeadm and kubelet have exactly the version of the control plane. Leave kubeadm's backup files in place, and the packages protected from routine upgrades.
-      Move its workloads away first, and return it to service afterwards. All tasks share this cluster, so recreate any Pod of another task that you delete.
+      The last cluster upgrade missed `node-3`. Move its workloads away, upgrade it with kubeadm, and then return it to service.
+      - Its kubeadm and kubelet must have exactly the version of the control plane.
+      - Routine package upgrades must still leave the Kubernetes packages alone.
+      - Keep the backup files that kubeadm writes.
+      All tasks share this cluster, so recreate any Pod of another task that you delete.
     preserve: {scope: [node-3, imaging], allow: [User|Group|ServiceAccount/*]}
     checks:
     - text: The Pod of the Deployment `guider` moved from `node-3` to another node before the upgrade.
@@ -380,7 +390,7 @@ spec:
     title: Add a worker
     domain: *architecture
     text: |-
-      The machine `node-4` has the Kubernetes packages but is not part of the cluster. Join it as a worker, and create no token that never expires.
+      The machine `node-4` has the Kubernetes packages but is not part of the cluster. Join it as a worker. Any bootstrap token that you create must expire.
       Reserve it for a later project: give it the taint `project=survey` with the effect `NoSchedule`.
     preserve: {scope: [node-4], allow: [Node/node-4 taints:project labels]}
     checks:
@@ -396,7 +406,7 @@ spec:
           || 'expiration' in s.data || s.metadata.name == 'bootstrap-token-abcdef')
         within: 0s
         say: A new bootstrap token never expires.
-    - text: It has this taint and no other, and no other worker has it.
+    - text: "`node-4` is the only worker with this taint, and has no other taint."
       points: 2
       expect: >-
         node('node-4').object.spec.taints.exists(t, t.key == 'project' && t.value == 'survey'
@@ -435,7 +445,7 @@ spec:
         && ['someone-else', 'system:serviceaccount:imaging:default'].all(user,
         !canAny(user, 'get,list,patch', 'deployments.apps', '*'))
         && permissions('night-operator', '*').all(each,
-        each in ['get nodes', 'list nodes', 'get deployments.apps', 'list deployments.apps', 'patch deployments.apps'])
+        each.matches('^((get|list) nodes|(get|list|patch) deployments([.]apps|[.]extensions)?)$'))
     explanation: Nodes have no namespace, so only a ClusterRoleBinding can grant access to them. A RoleBinding limits its role to one namespace.
     solution:
     - |
@@ -507,7 +517,7 @@ spec:
       points: 5
       expect: >-
         [workload('DaemonSet', 'clock-check', 'ops')].all(w, w.containers.exists(c, sameImage(c.image, 'busybox:1.37')
-        && (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(r'(^|/|-c|[;&\n]|exec)\s*sleep infinity'))
+        && (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(r'(^|/|-\w+|[;&\n]|exec|busybox)\s*sleep infinity'))
         && w.ready >= 2 && w.pods.all(p, p.node.startsWith('control-plane') || p.node == '')
         && ['1', '2', '3'].map(n, node('control-plane-' + n)).all(n, 'node-role.kubernetes.io/control-plane' in n.taints
         && (n.ready != 'True' || w.pods.exists(p, p.node == n.name))))
@@ -567,7 +577,7 @@ spec:
     domain: &networking Services and networking
     text: |-
       The Gateway API is installed. In the namespace `public`, create a Gateway `web` of the existing class that accepts HTTP on port 80 only.
-      For the host `sky.example` only, route `/beta` and the paths below it to the Service `gallery-beta`, and all other paths to `gallery`.
+      For the host `sky.example` only, route `/beta` and the paths below it to the Service `gallery-beta`, and all other paths to `gallery`. Both receive the path unchanged.
     preserve: {scope: [public]}
     checks:
     - text: The Gateway has an address and answers on port 80 only.
@@ -584,15 +594,16 @@ spec:
         && ['/', '/moon', '/betamax'].all(path, http('laptop', url + path, '', 'sky.example').body.contains('Gallery 1'))
         && ['/moon', '/beta'].all(path, ['other.example', 'www.sky.example'].all(host, http('laptop', url + path, '', host).status == 404)))
       test:
-      - expect: >-
-          objects('HTTPRoute', '', 'public').all(route, route.spec.rules.all(r,
+      - let: {routes: "objects('HTTPRoute', '', 'public').filter(r, r.spec.?parentRefs.orValue([]).exists(p, p.name == 'web'))"}
+        expect: >-
+          routes.all(route, route.spec.rules.all(r,
           r.?backendRefs.orValue([]).filter(b, b.weight > 0).map(b, b.name).distinct()
-          == (r.matches.all(m, m.path.value.matches(r'^\^?/beta($|[^-\w])')) ? ['gallery-beta'] : ['gallery'])))
+          == (r.matches.all(m, m.path.value.matches(r'\bbeta($|[^-\w])')) ? ['gallery-beta'] : ['gallery'])))
         within: 0s
         say: A rule sends some requests to the wrong Service, or to none.
       - expect: >-
           get('Gateway', 'web', 'public').spec.listeners.all(l, l.?hostname.orValue('') == 'sky.example')
-          || objects('HTTPRoute', '', 'public').all(r, r.spec.?hostnames.orValue([]) == ['sky.example'])
+          || routes.all(r, r.spec.?hostnames.orValue([]) == ['sky.example'])
         within: 0s
         say: Other hosts than `sky.example` are routed too.
       - let: {url: "'http://' + get('Gateway', 'web', 'public').status.addresses[0].value", page: "'/' + string(etcd().revision)"}
@@ -601,6 +612,9 @@ spec:
         expect: output.findAll('Gallery .') == ['Gallery 2', 'Gallery 1']
         within: 0s
         say: Only some paths or methods are routed.
+      - expect: "['/beta' + page, page].all(path, pods('', 'public').exists(p, ('\\n' + logs(p.name, 'public')).contains('\\n' + path + ' ')))"
+        within: 0s
+        say: A Service receives another path than the client asked for.
     explanation: "`kubectl get gatewayclass` shows the class. The longest matching prefix wins, whatever the order of the rules."
     solution:
     - |
@@ -628,7 +642,7 @@ spec:
     title: Expose a Deployment outside the cluster
     domain: *networking
     text: |-
-      Publish the Deployment `feed` in the namespace `alerts` on port 80 of a cloud load balancer and no other, with a Service named `feed`. The Pods' log shows their port.
+      Publish the Deployment `feed` in the namespace `alerts` through a cloud load balancer, on port 80 only, with a Service named `feed`. The Pods' log shows their port.
       Nodes must not forward this traffic to other nodes, so that the Pods see the address of each client.
     preserve: {scope: [alerts], allow: [Service/feed exposure]}
     checks:
@@ -720,7 +734,7 @@ spec:
       expect: >-
         [get('StorageClass', 'archive')].all(c, c.provisioner == 'disk.csi.orrery.dev' && c.allowVolumeExpansion
         && c.reclaimPolicy == 'Retain' && c.volumeBindingMode == 'WaitForFirstConsumer')
-    - text: The Pod runs `nginx:1.27`, is ready and can write to a lasting 5Gi claim that the class provisioned.
+    - text: The Pod runs `nginx:1.27`, is ready, and can write to a 5Gi claim that the class provisioned and that is not being deleted.
       points: 2
       expect: >-
         [get('pvc', 'plates', 'plates')].all(c, get('pv', c.spec.volumeName).spec.storageClassName == 'archive'

@@ -140,7 +140,7 @@ spec:
         within: 1m
         say: The rollout of `radio` does not finish.
       - let: {pod: "workload('Deployment', 'radio', 'bridge').pods.filter(p, p.ready)[0].name", call: "'listening on channel 16, call ' + string(etcd().revision) + '.'"}
-        run: kubectl -n bridge exec {{ pod }} -c radio -- sh -c 'echo {{ call }} >> /var/log/radio/radio.log'
+        run: kubectl -n bridge exec {{ pod }} -c radio -- sh -c '(echo {{ call }}; echo over) >> /var/log/radio/radio.log'
         expect: logs(pod + ':log-reader', 'bridge').contains(call)
         within: 70s
         say: A line that is added to the file does not appear in the logs of `log-reader`.
@@ -239,7 +239,7 @@ spec:
     text: |-
       The rollout of the Deployment `booking` in the namespace `booking` does not finish.
       - Return it to the most recent revision that worked.
-      - Allow future rolling updates 2 extra Pods, and make sure that they never reduce the number of available ones. Both must hold for any number of replicas.
+      - For any number of replicas, future rolling updates may create 2 extra Pods and must never reduce the number of available Pods.
     preserve: {scope: [booking], allow: [Deployment/booking image env:TEXT]}
     checks:
     - text: Both replicas run the last working revision, which answers "Booking 2".
@@ -537,7 +537,7 @@ spec:
       - run: kubectl -n lost-property delete deployments,pdb --all && kubectl apply -f ~/lost-property.yaml
         say: The cluster does not accept the file.
       - expect: *desk
-        within: 45s
+        within: 2m
         say: The file does not create 2 replicas of `desk` and a budget that keeps 1 available.
     explanation: "`kubectl api-resources` shows the version of each kind. `apps/v1` also requires the selector that the old API filled in."
     solution:
@@ -578,6 +578,9 @@ spec:
         && file('app=checkout', '/etc/terminal/token', 'payments').text == 'blue-anchor-71'
       test:
       - *checkout-rolled-out
+      - expect: file('app=checkout', '/etc/passwd', 'payments').exists
+        within: 0s
+        say: The mount hides the image's other files in `/etc`.
       - run: |
           kubectl -n payments get secret terminal -o json | jq '.data.token = ("rotated" | @base64)' | kubectl replace --force -f -
           kubectl -n payments delete pods -l app=checkout --grace-period=1
@@ -668,9 +671,9 @@ spec:
     - text: The ServiceAccount has exactly these four permissions, in `dispatch` only.
       points: 4
       expect: >-
-        ['system:serviceaccount:dispatch:dispatcher'].all(user, sets.equivalent(permissions(user, '*'),
-        ['list jobs.batch', 'create jobs.batch', 'get pods', 'get pods/log'])
-        && permissions(user, '*').all(each, can(user, each.split(' ')[0], each.split(' ')[1], 'dispatch'))
+        ['system:serviceaccount:dispatch:dispatcher'].all(user, [['list jobs.batch', 'create jobs.batch', 'get pods', 'get pods/log']].all(needed,
+        needed.all(each, can(user, each.split(' ')[0], each.split(' ')[1], 'dispatch'))
+        && permissions(user, '*').all(each, each in needed || each + '.batch' in needed))
         && objects('Namespace').all(n, n.metadata.name == 'dispatch'
         || permissions(user, n.metadata.name).size() == 0))
         && permissions('system:serviceaccount:dispatch:default', '*').size() == 0
@@ -730,7 +733,7 @@ spec:
     domain: &networking Services and networking
     text: |-
       The Services `departures` and `arrivals` in the namespace `timetable` do not answer on port 80. Repair them without changing their Deployments.
-      Then create an Ingress `timetable` of the class `nginx` for the host `ferry.example` only. It sends `/arrivals` and the paths below it to `arrivals`, and all other paths to `departures`.
+      Then create an Ingress `timetable` of the class `nginx` for the host `ferry.example` only. It sends `/arrivals` and the paths below it to `arrivals`, and all other paths to `departures`. Both receive the path unchanged.
       Test it with `curl -H 'Host: ferry.example' http://node-1/arrivals/today`.
     preserve: {scope: [timetable], unchanged: [Deployment/*]}
     checks:
@@ -738,8 +741,7 @@ spec:
       points: 3
       expect: >-
         http('app=arrivals', 'http://departures', 'timetable').body.contains('Departures')
-        && [workload('Deployment', 'departures', 'timetable')].all(w, !('PORT' in env(w.pods[0].name, 'timetable'))
-        && sets.equivalent(endpoints('departures', 'timetable').addresses, w.pods.map(p, p.ip)))
+        && sets.equivalent(endpoints('departures', 'timetable').addresses, workload('Deployment', 'departures', 'timetable').pods.map(p, p.ip))
       test:
       - run: kubectl -n timetable delete pods -l app=departures --now
         expect: http('app=arrivals', 'http://departures', 'timetable').body.contains('Departures')
@@ -747,9 +749,7 @@ spec:
         say: After the Pod is replaced, the Service no longer answers.
     - text: The Service `arrivals` answers from the unchanged Deployment, also after its Pod is replaced.
       points: 3
-      expect: >-
-        get('Deployment', 'arrivals', 'timetable').spec.template.metadata.labels == {'app': 'arrivals'}
-        && http('app=departures', 'http://arrivals', 'timetable').body.contains('Arrivals')
+      expect: http('app=departures', 'http://arrivals', 'timetable').body.contains('Arrivals')
       test:
       - run: kubectl -n timetable delete pod {{ workload('Deployment', 'arrivals', 'timetable').pods[0].name }}
         expect: >-
@@ -771,7 +771,7 @@ spec:
       test:
       - expect: >-
           objects('Ingress', '', 'timetable').all(i, i.spec.rules.all(r, r.host == 'ferry.example' && r.http.paths.all(p,
-          p.backend.service.name == (p.?path.orValue('/').matches(r'^/arrivals($|[^-\w])') ? 'arrivals' : 'departures'))))
+          p.backend.service.name == (p.?path.orValue('/').matches(r'\barrivals($|[^-\w])') ? 'arrivals' : 'departures'))))
         within: 0s
         say: A rule is for another host, or sends a path to the wrong Service.
       - let: {page: "'/' + string(etcd().revision)"}
@@ -781,6 +781,8 @@ spec:
           http('laptop', 'http://node-1/arrivals' + page, '', 'ferry.example').body.contains('Arrivals')
           && http('laptop', 'http://node-1' + page, '', 'ferry.example').body.contains('Departures')
         say: The Ingress `timetable` routes only some of the paths.
+      - expect: "['/arrivals' + page, page].all(path, pods('', 'timetable').exists(p, ('\\n' + logs(p.name, 'timetable')).contains('\\n' + path + ' ')))"
+        say: A Service receives another path than the client asked for.
     explanation: >-
       `departures` has endpoints but the wrong target port. `arrivals` has no endpoints, because its selector matches no
       Pod. In `--rule`, a trailing `*` makes a path a prefix.

@@ -413,7 +413,7 @@ ckad:
           containers:
           - name: radio
             volumeMounts: [{name: log, mountPath: /var/log/radio}]'
-  says: "`log-reader` does not keep running, or prints the"
+  says: does not appear
 # Regular container works, sidecar template is stuck
 - task: sidecar
   wrong: |
@@ -793,6 +793,77 @@ ckad:
             emptyDir: null
             persistentVolumeClaim: {claimName: logbook}'
   says: "The rollout of `logbook` does not finish."
+# Prints the last line every minute
+- task: sidecar
+  wrong: |
+    kubectl -n bridge patch deployment radio -p '
+    spec:
+      template:
+        spec:
+          volumes: [{name: log, emptyDir: {}}]
+          initContainers:
+          - name: log-reader
+            image: busybox:1.37
+            restartPolicy: Always
+            command: [sh, -c, "while true; do tail -n1 /var/log/radio/radio.log; sleep 60; done"]
+            volumeMounts: [{name: log, mountPath: /var/log/radio}]
+          containers:
+          - name: radio
+            volumeMounts: [{name: log, mountPath: /var/log/radio}]'
+  says: does not appear
+# Readiness probe that waits
+- task: old-api
+  valid: |
+    sed -i 's#extensions/v1beta1#apps/v1#; s#policy/v1beta1#policy/v1#' ~/lost-property.yaml
+    sed -i 's#^  replicas: 2#&\n  selector: {matchLabels: {app: desk}}#' ~/lost-property.yaml
+    sed -i 's#"nginx:1.27"#&, readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 45}#' ~/lost-property.yaml
+    kubectl apply -f ~/lost-property.yaml
+# Mounts the Secret over /etc
+- task: config
+  wrong: |
+    kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4
+    kubectl -n payments create secret generic terminal --from-literal=token=blue-anchor-71
+    kubectl -n payments patch deployment checkout -p '
+    spec:
+      template:
+        spec:
+          volumes: [{name: terminal, secret: {secretName: terminal, items: [{key: token, path: terminal/token}]}}]
+          containers:
+          - name: checkout
+            envFrom: [{configMapRef: {name: checkout}}]
+            volumeMounts: [{name: terminal, mountPath: /etc}]'
+  says: hides the image's other files
+# Also names an API group that has no Jobs
+- task: account
+  valid: |
+    kubectl -n dispatch create serviceaccount dispatcher
+    kubectl -n dispatch apply -f - <<EOF
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: {name: dispatcher}
+    rules:
+    - {apiGroups: ["", batch], resources: [jobs], verbs: [list, create]}
+    - {apiGroups: [""], resources: [pods, pods/log], verbs: [get]}
+    EOF
+    kubectl -n dispatch create rolebinding dispatcher --role=dispatcher --serviceaccount=dispatch:dispatcher
+    kubectl -n dispatch set serviceaccount deployment dispatcher dispatcher
+# Strips the prefix
+- task: ingress
+  wrong: |
+    kubectl -n timetable patch service departures -p '
+    spec:
+      ports: [{port: 80, targetPort: 8080}]'
+    kubectl -n timetable set selector service arrivals app=arrivals
+    echo '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: timetable, annotations: {nginx.ingress.kubernetes.io/use-regex: "true", nginx.ingress.kubernetes.io/rewrite-target: /$2}}, spec: {ingressClassName: nginx,  rules: [{host: ferry.example, http: {paths: [{path: "/arrivals(/|$)(.*)", pathType: ImplementationSpecific, backend: {service: {name: arrivals, port: {number: 80}}}},{path: "/()(.*)", pathType: ImplementationSpecific, backend: {service: {name: departures, port: {number: 80}}}}]}}]}}' | kubectl -n timetable apply -f -
+  says: receives another path
+# Regular expression with a group first
+- task: ingress
+  valid: |
+    kubectl -n timetable patch service departures -p '
+    spec:
+      ports: [{port: 80, targetPort: 8080}]'
+    kubectl -n timetable set selector service arrivals app=arrivals
+    echo '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: timetable, annotations: {nginx.ingress.kubernetes.io/use-regex: "true"}}, spec: {ingressClassName: nginx,  rules: [{host: ferry.example, http: {paths: [{path: "/(arrivals)(/.*)?$", pathType: ImplementationSpecific, backend: {service: {name: arrivals, port: {number: 80}}}},{path: "/", pathType: Prefix, backend: {service: {name: departures, port: {number: 80}}}}]}}]}}' | kubectl -n timetable apply -f -
 cka:
 - task: connection
   wrong: |
@@ -1599,3 +1670,172 @@ cka:
         scaleDown: {stabilizationWindowSeconds: 600}'
     sleep 40; kubectl -n search delete limitrange d
   says: "New Pods do not have the request."
+# DNS for all Pods, and all egress for the others
+- task: connection
+  valid: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}]}}' | kubectl -n catalog apply -f -
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: rest}, spec: {podSelector: {matchExpressions: [{key: app, operator: NotIn, values: [viewer]}]}, policyTypes: [Egress], egress: [{}]}}' | kubectl -n catalog apply -f -
+# No policyTypes, which also blocks ingress
+- task: connection
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n catalog patch service index -p '
+    spec:
+      ports: [{port: 80, targetPort: 8080}]'
+    kubectl -n catalog apply -f - <<EOF
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: viewer-dns}
+    spec:
+      podSelector: {matchLabels: {app: viewer}}
+      egress:
+      - to:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: kube-system}
+        ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+    EOF
+  says: no longer accepts connections
+# Also HTTPS to the internet
+- task: connection
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n catalog patch service index -p '
+    spec:
+      ports: [{port: 80, targetPort: 8080}]'
+    kubectl -n catalog apply -f - <<EOF
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: viewer-dns}
+    spec:
+      podSelector: {matchLabels: {app: viewer}}
+      policyTypes: [Egress]
+      egress:
+      - to:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: kube-system}
+        ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+    EOF
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0, except: [10.0.0.0/8]}}], ports: [{port: 443}]}]}}' | kubectl -n catalog apply -f -
+  says: hosts outside the cluster
+# Saves again after the restore
+- task: backup
+  valid: |
+    ssh control-plane-1 'pki=/etc/kubernetes/pki/etcd
+    etcdctl --cacert=$pki/ca.crt --cert=$pki/server.crt --key=$pki/server.key snapshot save /root/etcd-backup.db
+    etcdutl snapshot restore /root/etcd-backup.db --data-dir /root/etcd-check'
+    sleep 30
+    ssh control-plane-1 'etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save /root/etcd-backup.db'
+# A trial restore in /tmp first
+- task: backup
+  valid: |
+    ssh control-plane-1 'pki=/etc/kubernetes/pki/etcd
+    etcdctl --cacert=$pki/ca.crt --cert=$pki/server.crt --key=$pki/server.key snapshot save /root/etcd-backup.db
+    etcdutl snapshot restore /root/etcd-backup.db --data-dir /tmp/restore-test
+    etcdutl snapshot restore /root/etcd-backup.db --data-dir /root/etcd-check'
+# Copies the live directory before saving
+- task: backup
+  wrong: |
+    ssh control-plane-1 'cp -r /var/lib/etcd /root/etcd-check; etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save /root/etcd-backup.db'
+  says: copy of a member's data
+# Also names API groups that have no Deployments
+- task: access
+  valid: |
+    kubectl create clusterrole node-reader --verb=get,list --resource=nodes
+    kubectl create clusterrolebinding night-operator --clusterrole=node-reader --user=night-operator
+    echo '{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: deployer}, rules: [{apiGroups: ["", extensions, apps], resources: [deployments], verbs: [get, list, patch]}]}' | kubectl -n imaging apply -f -
+    kubectl -n imaging create rolebinding night-operator --role=deployer --user=night-operator
+# Shell with flags
+- task: placement
+  valid: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl create priorityclass observatory-ops --value=50000
+    kubectl -n ops apply -f - <<EOF
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: clock-check}
+    spec:
+      selector: {matchLabels: {app: clock-check}}
+      template:
+        metadata: {labels: {app: clock-check}}
+        spec:
+          priorityClassName: observatory-ops
+          nodeSelector: {node-role.kubernetes.io/control-plane: ""}
+          tolerations:
+          - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+          containers:
+          - {name: main, image: "busybox:1.37", command: [/bin/sh, -ec, "sleep infinity"]}
+    EOF
+# Strips the prefix
+- task: gateway
+  wrong: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n public apply -f - <<EOF
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: Gateway
+    metadata: {name: web}
+    spec:
+      gatewayClassName: orrery
+      listeners: [{name: http, protocol: HTTP, port: 80}]
+    ---
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata: {name: gallery}
+    spec:
+      parentRefs: [{name: web}]
+      hostnames: [sky.example]
+      rules:
+      - matches: [{path: {type: PathPrefix, value: /beta}}]
+        filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplacePrefixMatch, replacePrefixMatch: /}}}]
+        backendRefs: [{name: gallery-beta, port: 80}]
+      - backendRefs: [{name: gallery, port: 80}]
+    EOF
+  says: receives another path
+# Regular expression with a group
+- task: gateway
+  valid: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    kubectl -n public apply -f - <<EOF
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: Gateway
+    metadata: {name: web}
+    spec:
+      gatewayClassName: orrery
+      listeners: [{name: http, protocol: HTTP, port: 80}]
+    ---
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata: {name: gallery}
+    spec:
+      parentRefs: [{name: web}]
+      hostnames: [sky.example]
+      rules:
+      - matches: [{path: {type: RegularExpression, value: "^(/beta|/beta/.*)$"}}]
+        backendRefs: [{name: gallery-beta, port: 80}]
+      - backendRefs: [{name: gallery, port: 80}]
+    EOF
+# An unattached first try is left
+- task: gateway
+  valid: |
+    sleep 50 # until the scheduler avoids the broken node-2
+    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: first}, spec: {parentRefs: [{name: orrery}], rules: [{backendRefs: [{name: gallery, port: 80}]}]}}' | kubectl -n public apply -f -
+    kubectl -n public apply -f - <<EOF
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: Gateway
+    metadata: {name: web}
+    spec:
+      gatewayClassName: orrery
+      listeners: [{name: http, protocol: HTTP, port: 80}]
+    ---
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata: {name: gallery}
+    spec:
+      parentRefs: [{name: web}]
+      hostnames: [sky.example]
+      rules:
+      - matches: [{path: {type: PathPrefix, value: /beta}}]
+        backendRefs: [{name: gallery-beta, port: 80}]
+      - backendRefs: [{name: gallery, port: 80}]
+    EOF
