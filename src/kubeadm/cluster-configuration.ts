@@ -47,7 +47,7 @@ export const settingsOf = (
   endpoint: controlPlaneEndpoint || address,
 })
 
-const apiVersion = "kubeadm.k8s.io/v1beta4"
+export const apiVersion = "kubeadm.k8s.io/v1beta4"
 
 /** The sections that have `extraArgs`. */
 const sections: Readonly<Record<Component, readonly string[]>> = {

@@ -26,6 +26,8 @@ export interface Command {
   /** The arguments, as the usage shows them. Without it, the command takes none. */
   readonly usage?: string
   readonly flags: readonly Flag[]
+  /** Replaces a configuration file by the flags that it stands for, before anything reads them. */
+  readonly expand?: (call: Call) => Step<Call>
   readonly run: (call: Call) => Step
 }
 

@@ -20,6 +20,7 @@ import { credentialNames, ensureCredential, ensureKubeconfig, isLeaf } from "./c
 import { discover, type Discovery } from "./discovery.ts"
 import { exists, read, write } from "./disk.ts"
 import { addEtcdMember, checkEtcd } from "./etcd-members.ts"
+import { withJoinConfiguration } from "./join-configuration.ts"
 import {
   checkNodeFlags,
   kubeletHelp,
@@ -62,11 +63,13 @@ export const join: Command = {
     ...nodeFlags,
     ignoreErrorsFlag,
     { name: "certificate-key", type: "text" },
+    { name: "config", type: "text" },
     { name: "control-plane", type: "bool" },
     { name: "discovery-token-ca-cert-hash", type: "list" },
     { name: "discovery-token-unsafe-skip-ca-verification", type: "bool" },
     { name: "token", type: "text" },
   ],
+  expand: withJoinConfiguration,
   *run(call) {
     checkNodeFlags(call.flags, call.node)
     const joining = yield* phase("preflight", preflight(call, discoveryOf(call)))

@@ -92,8 +92,10 @@ function* run(argv: readonly string[], node: NodeFacts, addons: Addons): Step {
   if (command.usage === undefined && args[0] !== undefined)
     throw commandError(`unknown command ${goQuote(args[0])} for "kubeadm ${command.name}"`)
   if (flags.given("v")) yield* printError("Note: kubeadm's verbose logs are not simulated.\n")
-  yield* selectRuntime(command, flags)
-  yield* command.run({ flags, args, node, addons })
+  const typed = { flags, args, node, addons }
+  const call = command.expand ? yield* command.expand(typed) : typed
+  yield* selectRuntime(command, call.flags)
+  yield* command.run(call)
 }
 
 function* listCommands(words: readonly string[]): Step {
