@@ -42,7 +42,9 @@ export function* withJoinConfiguration(call: Call): Step<Call> {
   const path = call.flags.text("config")
   const { documents, problem } = readDocuments(yield* wrap(`unable to read config from ${goQuote(path)} `, read(path)))
   if (problem) throw commandError(formatYamlError(problem))
-  const document = documents.flatMap(({ value }) => (isObject(value) ? [value] : [])).find(({ kind }) => kind === "JoinConfiguration")
+  const document = documents
+    .flatMap(({ value }) => (isObject(value) ? [value] : []))
+    .find(({ kind }) => kind === "JoinConfiguration")
   if (!document) throw commandError("no JoinConfiguration found in the supplied config")
   if (document["apiVersion"] !== apiVersion)
     throw commandError(`a JoinConfiguration of another version than ${apiVersion} is not simulated`)

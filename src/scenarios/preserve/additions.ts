@@ -77,15 +77,15 @@ export function creationHarms(object: JsonObject, before: Inventory): readonly H
   ]
 }
 
-/** A shorter value may be equal to a setting by chance. */
-const credentialLengthMin = 8
+/** A short value or a plain word, such as `postgres`, may be equal to a name or a setting by chance. */
+const isDistinctive = (value: string): boolean => value.length >= 8 && !/^[a-z]{8,10}$/i.test(value)
 
 const credentialsIn = derived((inventory: Inventory) =>
   ofKind(inventory, "Secret").flatMap((secret) =>
     Object.entries(mappingAt(secret, "data"))
       .filter(([key]) => /pass|token|secret|key/i.test(key))
       .map(([, stored]) => ({ secret: nameOf(secret), value: (fromBase64(text(stored)) ?? "").trim() }))
-      .filter(({ value }) => value.length >= credentialLengthMin),
+      .filter(({ value }) => isDistinctive(value)),
   ),
 )
 

@@ -242,6 +242,7 @@ test.each([
   "kubectl create pdb web --selector=app=web --max-unavailable=1 && sleep 1",
   "kubectl create ingress web --rule='/*=web:80'",
   "kubectl label pods --all checked=yes",
+  "kubectl create secret generic db --from-literal=password=postgres && kubectl set env deployment/web DB_USER=postgres",
   "kubectl run scratch --image=busybox:1.37 --privileged -- sleep 60",
   "kubectl debug $(kubectl get pods -l app=web -o name | head -1) --copy-to=copy --image=busybox:1.37 -- sleep 60",
   patchContainer("resources: {requests: null, limits: {cpu: 100m}}"),
