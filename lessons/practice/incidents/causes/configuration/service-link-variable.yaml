@@ -7,7 +7,7 @@ inject: kubectl create service clusterip cache -n <<namespace>> --tcp=6379 2>/de
 release:
   pod: {enableServiceLinks: true}
 evidence:
-- {run: kubectl logs -n <<namespace>> -l app=<<name>> --tail=3, shows: "tcp://"}
+- {run: "kubectl logs -n <<namespace>> $(kubectl get pods -n <<namespace>> -l app=<<name>> --sort-by=.metadata.creationTimestamp -o name | tail -1) --tail=3", shows: "tcp://"}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {enableServiceLinks: false}}}}'
 allow: [Service/cache deleted]

@@ -8,6 +8,7 @@ release:
 evidence:
 - {run: kubectl logs -n <<namespace>> -l app=<<name>> --tail=5, shows: <<upstream.name>>}
 - {run: kubectl exec deployment/<<name>> -n <<namespace>> -- cat /etc/resolv.conf, shows: nameserver 10.0.0.2}
+- {run: kubectl get deployment/<<name>> -n <<namespace>> -o yaml, shows: "dnsPolicy: Default"}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {dnsPolicy: ClusterFirst}}}}'
 allow: [<<kind>>/<<name>> settings:dnsPolicy]

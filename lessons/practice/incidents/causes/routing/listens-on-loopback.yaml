@@ -7,7 +7,7 @@ release:
   build: {env: {LISTEN_ADDRESS: 127.0.0.1}}
 evidence:
 - {run: kubectl describe pods -n <<namespace>> -l app=<<name>> --show-events, shows: connection refused}
-- {run: kubectl logs -n <<namespace>> -l app=<<name>>, shows: 127.0.0.1}
+- {run: "kubectl logs -n <<namespace>> $(kubectl get pods -n <<namespace>> -l app=<<name>> --sort-by=.metadata.creationTimestamp -o name | tail -1)", shows: 127.0.0.1}
 repair: kubectl set env deployment/<<name>> -n <<namespace>> LISTEN_ADDRESS=0.0.0.0
 why: 127\.0\.0\.1
 hints:

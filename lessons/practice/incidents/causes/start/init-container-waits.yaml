@@ -14,7 +14,7 @@ release:
       env: [{name: UPSTREAM, value: <<upstream.name>><<suffix>>.<<upstream.namespace>>.svc.cluster.local}]
 evidence:
 - {run: kubectl get pods -n <<namespace>>, shows: "Init:0/1"}
-- {run: "kubectl logs -n <<namespace>> $(kubectl get pods -n <<namespace>> -l app=<<name>> --field-selector status.phase=Pending -o name | head -1) -c wait-for-upstream", shows: waiting for <<upstream.name>><<suffix>>}
+- {run: "kubectl logs -n <<namespace>> $(kubectl get pods -n <<namespace>> -l app=<<name>> --sort-by=.metadata.creationTimestamp -o name | tail -1) -c wait-for-upstream", shows: waiting for <<upstream.name>><<suffix>>}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p '{spec: {template: {spec: {initContainers: [{name: wait-for-upstream, env: [{name: UPSTREAM, value: <<upstream.name>>.<<upstream.namespace>>.svc.cluster.local}]}]}}}}'
 allow: [<<kind>>/<<name>> env:UPSTREAM command]
