@@ -22,3 +22,7 @@
   before: "follow until placed\nstart control-plane/kube-scheduler\nfollow until sooner\nrewind before\n"
   valid: |
     kubectl patch deployment web -p 'spec: {template: {spec: {tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 20}]}}}'
+- goal: sooner
+  before: "follow until placed\nstart control-plane/kube-scheduler\nfollow until sooner\nrewind before\n"
+  valid: |
+    kubectl patch deployment web --type=json -p '[{"op":"replace","path":"/spec/template/spec/tolerations/0/tolerationSeconds","value":0}]'; kubectl scale deployment web --replicas=3

@@ -20,3 +20,15 @@
   wrong: |
     echo '{apiVersion: v1, kind: Pod, metadata: {name: orders, labels: {app: orders}}, spec: {containers: [{name: web, image: "nginx:1.27", ports: [{containerPort: 80, protocol: UDP}]}]}}' | kubectl apply -f -
   says: Pod must declare containerPort 80, over TCP
+- goal: posted
+  valid: |
+    kubectl proxy &
+    sleep 1; curl localhost:8001/api/v1/namespaces/default/pods --json '{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "direct"}, "spec": {"containers": [{"name": "web", "image": "nginx:127"}]}}'; kubectl set image pod/direct web=nginx:1.27
+- goal: posted
+  wrong: |
+    kubectl proxy &
+    sleep 1; kubectl run direct --image=nginx:127; curl localhost:8001/api/v1/namespaces/default/pods/direct -X PATCH -H 'Content-Type: application/strategic-merge-patch+json' -d '{"spec": {"containers": [{"name": "direct", "image": "nginx:1.27"}]}}'
+  says: kubectl created it
+- goal: repaired
+  valid: |
+    kubectl delete pod direct orders-api; curl localhost:8001/api/v1/namespaces/default/pods/release -X PATCH -H 'Content-Type: application/json-patch+json' -d '[{"op":"replace","path":"/spec/containers/0/image","value":"nginx:1.27"}]'

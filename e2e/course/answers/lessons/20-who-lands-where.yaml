@@ -45,3 +45,7 @@
 - goal: landed
   valid: |
     echo '{apiVersion: v1, kind: Pod, metadata: {name: database, labels: {app: database}}, spec: {nodeSelector: {disk: fast}, tolerations: [{key: only, value: database}], containers: [{name: database, image: "postgres:17", resources: {requests: {cpu: 2}}, env: [{name: POSTGRES_PASSWORD, value: secret}]}]}}' | kubectl apply -f -
+- goal: restored
+  before: "follow until unscheduled\nstop control-plane/kube-scheduler\nfollow until restored\nstart control-plane/kube-scheduler\n"
+  valid: |
+    kubectl delete pod manual database; kubectl run automatic --image=busybox:1.37 --restart=Never -- true

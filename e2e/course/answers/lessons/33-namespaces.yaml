@@ -28,3 +28,6 @@
 - goal: cleanup
   valid: |
     kubectl set env deployment/dashboard CALLS=http://api.production; kubectl delete pod client --now; kubectl delete ns staging
+- goal: cleanup
+  valid: |
+    kubectl delete namespace staging; kubectl delete deployment,service dashboard

@@ -52,3 +52,15 @@
 - goal: hosts
   valid: |
     kubectl patch svc toys --type=json -p '[{"op":"replace","path":"/spec/ports/0/port","value":80}]'; kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:80'
+- goal: rule
+  valid: |
+    echo '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: b}, spec: {ingressClassName: nginx, rules: [{host: books.example, http: {paths: [{pathType: ImplementationSpecific, backend: {service: {name: books, port: {number: 80}}}}]}}]}}' | kubectl apply -f -
+- goal: hosts
+  valid: |
+    echo '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: t}, spec: {ingressClassName: nginx, rules: [{host: toys.example, http: {paths: [{pathType: ImplementationSpecific, backend: {service: {name: toys, port: {number: 3000}}}}]}}]}}' | kubectl apply -f -
+- goal: hosts
+  valid: |
+    kubectl create ingress toy --rule='toys.example/*=toy:80'; kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:3000'
+- goal: paths
+  valid: |
+    kubectl create ingress try --rule='books.example/search*=serach:80'; kubectl create ingress search --class=nginx --rule='books.example/search*=search:80'

@@ -28,3 +28,6 @@
   wrong: |
     kubectl create secret generic pg --from-literal=POSTGRES_PASSWORD=not-really-secret; kubectl create deployment db --image=postgres:17; kubectl set env deployment/db --from=secret/pg
   says: mail server's password, or the first database's
+- goal: create
+  valid: |
+    echo 'Summer sale' > banner; kubectl create configmap shop --from-file=banner

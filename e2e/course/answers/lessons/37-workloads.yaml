@@ -41,3 +41,6 @@
   wrong: |
     echo '{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, spec: {affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: NotIn, values: [zone-c]}]}]}}}, containers: [{name: a, image: "busybox:1.37", command: [sleep, "86400"]}]}}}}' | kubectl apply -f -
   says: but a new worker would get none
+- goal: everywhere
+  valid: |
+    echo '{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, spec: {tolerations: [{operator: Exists}], containers: [{name: agent, image: "busybox:1.37", command: [sleep, "31536000"]}]}}}}' | kubectl apply -f -

@@ -19,3 +19,7 @@
   wrong: |
     ssh control-plane-3 'mv /etc/kubernetes/stopped/etcd.yaml /etc/kubernetes/manifests/; mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/'
   says: Pod kube-system/kube-scheduler-control-plane-3 is gone
+- goal: stopped
+  wrong: |
+    ssh control-plane-3 'cd /etc/kubernetes; rmdir stopped || true; mv manifests/etcd.yaml stopped'
+  says: the manifest itself got that name

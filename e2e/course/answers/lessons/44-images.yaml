@@ -57,3 +57,6 @@
 - goal: changed
   valid: |
     cd hello; sed -i 's/Hello from a container/Hi/' server.js; podman build -t hello:2 .; podman rm -f hello; podman run -d -p 8080:3000 hello:2
+- goal: cached
+  valid: |
+    printf 'from node:22\nworkdir /app\ncopy package.json package.json\nrun npm install\ncopy . .\ncmd node server.js\n' > ~/hello/Dockerfile; docker build -t hello:2 ~/hello
