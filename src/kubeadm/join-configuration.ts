@@ -47,7 +47,7 @@ export function* withJoinConfiguration(call: Call): Step<Call> {
     .find(({ kind }) => kind === "JoinConfiguration")
   if (!document) throw commandError("no JoinConfiguration found in the supplied config")
   if (document["apiVersion"] !== apiVersion)
-    throw commandError(`a JoinConfiguration of another version than ${apiVersion} is not simulated`)
+    throw commandError(`a JoinConfiguration of a version other than ${apiVersion} is not simulated`)
 
   const values = new Map<string, readonly string[]>(
     isObject(document["controlPlane"]) ? [["control-plane", ["true"]]] : [],
@@ -61,6 +61,6 @@ export function* withJoinConfiguration(call: Call): Step<Call> {
     else if (!isDefault && !["apiVersion", "kind", endpointField].includes(field))
       throw commandError(`the JoinConfiguration's ${field} is not valid, or is not simulated`)
   }
-  for (const name of given) values.set(name, call.flags.list(name))
+  for (const name of given) values.set(name, [...(values.get(name) ?? []), ...call.flags.list(name)])
   return { ...call, flags: new Flags(values), args: fields.get(endpointField) ?? [] }
 }

@@ -115,8 +115,11 @@ function onInitTimer(kernel: KernelApi, host: Host, body: InitBody): void {
   if (body.type === "init/boot") {
     if (body.life !== host.incarnation) return
     host.stopped = host.stopped.filter((name) => !host.stoppedUntilBoot?.includes(name))
-    for (const { name } of host.spec.units)
-      if (host.disk.view.get(disabledKey(name)) === true) stopProcess(kernel, host, name)
+    for (const { name } of host.spec.units) {
+      if (host.disk.view.get(disabledKey(name)) !== true) continue
+      if (!host.stopped.includes(name)) noteStop(host, name, true)
+      stopProcess(kernel, host, name)
+    }
     for (const unit of host.spec.units)
       if (unit.inputPrefix === undefined && !host.stopped.includes(unit.name)) startUnit(kernel, host, unit.name)
     return

@@ -3,6 +3,7 @@ import { compareQuantity } from "../../base/quantity.ts"
 import { cached } from "../server-calls.ts"
 import { registryRoot } from "../resources.ts"
 import { refuse, type AdmissionPlugin } from "./plugin.ts"
+import { storageClassOf } from "../../api/kinds/core/volume-columns.ts"
 
 /** A claim may grow only if its class allows volume expansion. */
 export const claimResize: AdmissionPlugin = {
@@ -14,7 +15,7 @@ export const claimResize: AdmissionPlugin = {
     const old: Claim | undefined = attributes.old
     if (!old || compareQuantity(requestedSize(claim), requestedSize(old)) <= 0) return undefined
     if (old.status?.phase !== "Bound") return refuse(attributes, "Only bound persistent volume claims can be expanded")
-    const key = `${registryRoot}storageclasses/${claim.spec?.storageClassName ?? ""}`
+    const key = `${registryRoot}storageclasses/${storageClassOf(claim)}`
     if (((yield* cached(key)) as StorageClass | undefined)?.allowVolumeExpansion) return undefined
     return refuse(
       attributes,

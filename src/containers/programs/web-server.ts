@@ -190,8 +190,7 @@ function listing(config: ServerConfig, context: Context, directory: string): str
   return files.isDirectory(directory) ? `<pre>\n${links.join("")}</pre>\n` : undefined
 }
 
-/** An access log line in the real servers' format. */
-/** The time that it reports for a request is fixed. */
+/** A line of http-echo's access log. The request's duration is a constant. */
 function httpEchoLine(
   request: Extract<ProcessRequest, { type: "container/get" }>,
   address: string,
@@ -204,6 +203,7 @@ function httpEchoLine(
   return `${stamps.error} ${host}${port} ${client} "${method} ${path} HTTP/1.1" ${status} ${bytes} "${agent}" 20µs\n`
 }
 
+/** An access log line in the real servers' format. */
 function accessLine(
   format: "combined" | "common",
   { path, agent, client }: Extract<ProcessRequest, { type: "container/get" }>,

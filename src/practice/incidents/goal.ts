@@ -102,9 +102,8 @@ function noticesHungServer(target: Workload): readonly JsonObject[] {
   const { name, namespace } = target
   // An autoscaler may remove the Pod meanwhile.
   const ofHungPod = (condition: string): string => `pods('', '${namespace}').all(p, p.name != hung || ${condition})`
-  // Such a probe notices the hang too, but may be slower than the liveness probe, whose restart ends it.
-  const asksServer =
-    "p.object.spec.containers.exists(c, c.?readinessProbe.?httpGet.hasValue() && !has(c.readinessProbe.httpGet.host))"
+  // An HTTP readiness probe notices the hang too, but may be slower than the liveness probe, whose restart ends it.
+  const asksServer = `p.object.spec.containers.exists(c, c.name == '${name}' && c.?readinessProbe.?httpGet.hasValue() && !has(c.readinessProbe.httpGet.host))`
   return [
     {
       let: { hung: `${workloadOf(target)}.pods[0].name`, restarts: `${workloadOf(target)}.pods[0].restarts` },

@@ -78,7 +78,7 @@ export function creationHarms(object: JsonObject, before: Inventory): readonly H
 }
 
 /** A short value or a plain word, such as `postgres`, may be equal to a name or a setting by chance. */
-const isDistinctive = (value: string): boolean => value.length >= 8 && !/^[a-z]{8,10}$/i.test(value)
+const isDistinctive = (value: string): boolean => value.length >= 8 && !/^[A-Za-z][a-z]{7,9}$/.test(value)
 
 const credentialsIn = derived((inventory: Inventory) =>
   ofKind(inventory, "Secret").flatMap((secret) =>

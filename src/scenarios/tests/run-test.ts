@@ -167,6 +167,8 @@ function poll(ctx: RunContext, testRun: TestRun, operation: Operation, elapsed: 
     case "run":
       return pollRun(ctx, testRun, operation, elapsed)
     case "survives":
+      if (testRun.exit)
+        return { evidence: "reboot failed", feedback: "This test reboots machines, which needs cluster profile 3." }
       return judgeSurvival(operation.disruption, testRun.working, () => workingNow(ctx, testRun), elapsed)
     case "wait":
       return elapsed >= operation.time ? "done" : "running"

@@ -55,11 +55,11 @@ export function workingIn({ store, now, epochMicros }: ClusterReader, preserve: 
   return [...nodes, ...workloads]
 }
 
-/** Begins the disruption. The commands are named after `name`, and nothing waits for them. */
+/** Begins the disruption. Nothing waits for its commands. The first reboot is called `name`, so that its failure is seen. */
 export function disrupt(ctx: RunContext, name: string, disruption: Disruption, working: readonly Working[]): void {
   if (disruption === "Reboot")
-    for (const { id } of machinesOf(ctx, name, { roles: ["worker", "control-plane", "etcd"] }, {}))
-      startCommand(ctx, `${name}/${id}`, "reboot", { host: id })
+    for (const [i, { id }] of machinesOf(ctx, name, { roles: ["worker", "control-plane", "etcd"] }, {}).entries())
+      startCommand(ctx, i === 0 ? name : `${name}/${i}`, "reboot", { host: id })
   if (disruption !== "NewPods") return
   for (const [i, { namespace, pods }] of working.entries()) {
     const line = `kubectl delete pods --now --wait=false -n ${[namespace, ...pods].map(singleQuoted).join(" ")}`

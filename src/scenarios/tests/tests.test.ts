@@ -71,6 +71,18 @@ describe("survives", () => {
     expect(after("Reboot", `file('node/node-1', '${path}').exists`, `ssh node-1 touch ${path}`)?.why).toBe(why)
   })
 
+  test("a cluster whose machines cannot reboot says so", () => {
+    const cluster = boot(readTopology({ profile: 2, nodes: 1 }) as Topology)
+    cluster.sendToRunner({ type: "play/start", script: { goals: [{ name: "goal", test: [{ survives: "Reboot" }] }] } })
+    cluster.run(seconds(2))
+    expect(goalOf(cluster)?.why).toContain("needs cluster profile 3")
+  })
+
+  test("a kubelet that is enabled again starts at the next boot", () => {
+    const toggle = (verb: string): string => `ssh node-2 'systemctl ${verb} kubelet; reboot'; sleep 70`
+    expect(valueIn(started({}, toggle("disable"), toggle("enable")), "node('node-2').ready")).toBe("True")
+  })
+
   test("time reveals a liveness probe that starts late", () => {
     const goal = after("Time", rolledOut, withLiveness("{httpGet: {port: 81}, initialDelaySeconds: 90}"))
     expect(goal?.why).toBe("Deployment default/web does not keep running for the next few minutes.")

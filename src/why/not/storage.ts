@@ -35,6 +35,7 @@ import {
   type Subject,
 } from "./diagnosis.ts"
 import { podKey } from "./pods.ts"
+import { storageClassOf } from "../../api/kinds/core/volume-columns.ts"
 
 const read = <T>(ctx: DiagnosisContext, key: string): T | undefined => ctx.object(key) as T | undefined
 const listOf = <T>(ctx: DiagnosisContext, plural: string, namespace?: string): readonly T[] =>
@@ -72,7 +73,7 @@ export const pendingClaim: Diagnosis = {
   reasons(subject, ctx) {
     const { object, key, name, namespace } = subject
     const claim = object as unknown as Claim
-    const { storageClassName: className = "", volumeName: volume } = claim.spec ?? {}
+    const [className, volume] = [storageClassOf(claim), claim.spec?.volumeName]
     const since = sinceOf(ctx, textAt(object, "metadata", "creationTimestamp"))
     const because = (
       say: string,
