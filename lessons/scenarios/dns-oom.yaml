@@ -69,7 +69,7 @@ spec:
         !get('Deployment', 'web').spec.template.spec.containers[0].?env.orValue([]).exists(e,
           e.name == 'CALLS' && ['/products', '/prices', '/stock'].all(path,
           !has(e.value) || e.value.matches(r'(^|\s)http://api(\.[a-z.]+)?(:80)?' + path + r'(\s|$)')))
-      say: A page needs its products, prices and stock. web must keep making all three calls to api.
+      say: A page needs its products, prices and stock. web must keep making all three calls to api, by its DNS name.
     - when: >-
         !get('Deployment', 'coredns', 'kube-system').spec.template.spec.containers[0].?env.orValue([]).exists(e,
           e.name == 'ORRERY_QUERY_WEIGHT' && e.value == '200')

@@ -17,3 +17,7 @@
   wrong: |
     echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: a}, spec: {policyName: replica-limit, validationActions: [Deny], matchResources: {namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [shop, staging]}]}}}}' | kubectl apply -f -
   says: The binding must apply to every Deployment in shop
+- goal: bound
+  valid: |
+    kubectl label namespace shop replica-limit=enabled
+    echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: a}, spec: {policyName: replica-limit, validationActions: [Deny], matchResources: {namespaceSelector: {matchExpressions: [{key: replica-limit, operator: In, values: [enabled, "true"]}]}}}}' | kubectl apply -f -
