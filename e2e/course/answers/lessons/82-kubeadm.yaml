@@ -49,3 +49,8 @@
   wrong: |
     ssh node-2 "$(ssh control-plane kubeadm token create --print-join-command)"; kubectl cordon node-2; kubectl -n kube-system delete secret --field-selector type=bootstrap.kubernetes.io/token
   says: Waiting for node-2 to become Ready
+# Inside the range of the Services
+- goal: init
+  wrong: |
+    ssh control-plane kubeadm init --pod-network-cidr=10.100.0.0/16
+  says: The range of Pod addresses must hold a /24 for each node

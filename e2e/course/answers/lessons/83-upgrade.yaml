@@ -36,3 +36,15 @@
     kubectl drain node-1 --ignore-daemonsets; sleep 1; kubectl uncordon node-1; sleep 10
     ssh node-1 'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-mark unhold kubeadm kubelet; apt-get install -y kubeadm kubelet; apt-mark hold kubeadm kubelet; kubeadm upgrade node; systemctl restart kubelet'
   says: node-1 was back in service before its kubelet was replaced
+# Restarts the kubelet once more afterwards
+- goal: kubelet
+  valid: |
+    kubectl drain control-plane --ignore-daemonsets
+    ssh control-plane 'apt-mark unhold kubelet kubectl; apt-get install -y kubelet kubectl; systemctl restart kubelet'; kubectl uncordon control-plane
+    sleep 20; ssh control-plane 'systemctl daemon-reload; systemctl restart kubelet; apt-mark hold kubelet kubectl'
+# Restarts the kubelet once more afterwards
+- goal: worker
+  valid: |
+    kubectl drain node-1 --ignore-daemonsets
+    ssh node-1 'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-mark unhold kubeadm kubelet; apt-get install -y kubeadm kubelet; kubeadm upgrade node; systemctl restart kubelet'; kubectl uncordon node-1
+    sleep 20; ssh node-1 'systemctl daemon-reload; systemctl restart kubelet; apt-mark hold kubeadm kubelet'

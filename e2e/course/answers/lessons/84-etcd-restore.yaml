@@ -63,3 +63,12 @@
   valid: |
     ssh etcd-1 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert peer.crt --key peer.key snapshot save /root/before.snap; systemctl stop etcd; rm -r /var/lib/etcd; mv /var/lib/etcd-restored /var/lib/etcd; systemctl start etcd'
     ssh control-plane mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/
+# Kept in /backup
+- goal: stopped
+  valid: |
+    ssh control-plane 'mkdir /backup; mv /etc/kubernetes/manifests/kube-apiserver.yaml /backup/'
+# Old data in /backup
+- goal: recover
+  valid: |
+    ssh etcd-1 'systemctl stop etcd; mkdir /backup; mv /var/lib/etcd /backup/; mv /var/lib/etcd-restored /var/lib/etcd; systemctl start etcd'
+    ssh control-plane mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/

@@ -28,3 +28,11 @@
     ssh control-plane "sed -i 's#^  providers:#&\n  - aescbc: {keys: [{name: key2, secret: $K}]}#' /etc/kubernetes/enc/enc.yaml; $R"
     kubectl create secret generic probe; kubectl get secrets -A -o json | kubectl replace -f -
     ssh control-plane "sed -i '/secretbox/,\$d' /etc/kubernetes/enc/enc.yaml; $R"
+# Through hexdump
+- goal: read
+  valid: |
+    ssh control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert peer.crt --key peer.key get /registry/secrets/default/payments | hexdump -C > /root/loot'
+# As JSON
+- goal: read
+  valid: |
+    ssh control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert peer.crt --key peer.key get /registry/secrets/default/payments -w json > /root/loot'

@@ -55,3 +55,12 @@
     ssh control-plane-1 "$I kubeadm && kubeadm upgrade apply -y v1.36.3"; for m in control-plane-2 control-plane-3 node-1 node-2; do ssh $m "$I kubeadm && kubeadm upgrade node"; done; sleep 30
     for m in control-plane-1 control-plane-2 control-plane-3 node-1 node-2; do ssh $m "$I kubelet && systemctl restart kubelet"; done
   says: A Pod of CoreDNS ran on its node while the kubelet was replaced
+# HTTP checks without TLS
+- goal: endpoint
+  wrong: |
+    ssh load-balancer 'printf "listen api\n bind :6443\n mode tcp\n option httpchk GET /readyz\n server a 10.0.0.10:6443 check\n server b 10.0.0.11:6443 check\n server c 10.0.0.12:6443 check\n" >> /etc/haproxy/haproxy.cfg; systemctl reload haproxy'
+  says: The health checks use plain HTTP
+# As in the kubeadm guide
+- goal: endpoint
+  valid: |
+    ssh load-balancer 'printf "frontend f\n bind *:6443\n mode tcp\n option tcplog\n default_backend b\nbackend b\n option httpchk\n http-check connect ssl\n http-check send meth GET uri /healthz\n http-check expect status 200\n mode tcp\n balance roundrobin\n server a 10.0.0.10:6443 check verify none\n server b 10.0.0.11:6443 check verify none\n server c 10.0.0.12:6443 check verify none\n" >> /etc/haproxy/haproxy.cfg; systemctl reload haproxy'
