@@ -13,3 +13,9 @@
     kubectl set resources deployment search --requests=cpu=500m
     echo '{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: s}, spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: search}, minReplicas: 3, maxReplicas: 8, behavior: {scaleDown: {selectPolicy: Disabled}}, metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 60}}}]}}' | kubectl apply -f -
   says: The autoscaler never scales down
+# A slow shutdown, and an autoscaler for the goal elastic, which is open at the same time
+- goal: budget
+  valid: |
+    for a in web search; do kubectl create pdb $a --selector=app=$a --min-available=50%
+    kubectl patch deploy $a -p "{spec: {template: {spec: {terminationGracePeriodSeconds: 90, containers: [{name: $a, lifecycle: {preStop: {sleep: {seconds: 60}}}}]}}}}"; done
+    kubectl set resources deployment search --requests=cpu=500m; kubectl autoscale deployment search --min=3 --max=8 --cpu=60%; sleep 100
