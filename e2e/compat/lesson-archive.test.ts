@@ -10,9 +10,9 @@ import { readLesson } from "../../src/lessons/read/lesson.ts"
 import { realign } from "../../src/lessons/realign.ts"
 import { stepIds } from "../../src/lessons/step-ids.ts"
 import { scriptId, setupId, versionFor } from "../../src/lessons/versions.ts"
-import { lessonsDirectory, readLessonArchive } from "../../src/tools/lesson-archive.ts"
+import { lessonsDirectory, readErrata, readLessonArchive } from "../../src/tools/archive/lessons.ts"
 import { libraryIn } from "../../src/tools/site-course.ts"
-import { pathOf, recordings } from "./corpus/files.ts"
+import { recordingNamed, recordings } from "./corpus/files.ts"
 
 const archive = readLessonArchive()
 const { courses, bundles } = libraryIn(lessonsDirectory)
@@ -27,21 +27,23 @@ const released = (id: string): readonly Lesson[] => (archive.get(id) ?? []).map(
 const latest = (id: string): Lesson =>
   parse(bundles[courses.flatMap(({ lessons }) => lessons).find((each) => each.id === id)?.folder ?? ""])
 
-const releasedLessons = recordings.filter((name) => /^5dc9d231\/lessons\/(?!.*-before-rewind$)/.test(name))
+const releasedLessons = recordings.filter((name) => /\/lessons\/(?!.*-before-rewind$)/.test(name))
 
 test.each(releasedLessons)("%s resumes at each of its steps, on a text that fits the release's cluster", (name) => {
-  const recording = JSON.parse(readFileSync(pathOf(name), "utf8")) as JsonObject
+  const recording = JSON.parse(recordingNamed(name).text) as JsonObject
   const [start] = listAt(listAt(recording, "branches")[0], "inputs")
   const script = valueAt(start, ["body", "script"]) as JsonObject
   const id = textAt(script, "lesson")
   const versions = released(id)
-  const [begun] = versions
+  const begun = versions[archive.get(id)?.findIndex(({ release }) => name.startsWith(release)) ?? -1]
   assert(begun, `${id} is archived`)
   expect(begun.script).toEqual(script)
   expect(readTopology(begun.cluster)).toMatchObject(recording["topology"] as JsonObject)
 
   const steps = stepIds(begun)
-  const resumed = versionFor({ steps, script: scriptId(begun) }, latest(id), versions)
+  // The progress of 0.1.0 has no fingerprint of the setup.
+  const setup = name.startsWith("0.1.0") ? {} : { setup: setupId(begun) }
+  const resumed = versionFor({ steps, script: scriptId(begun), ...setup }, latest(id), versions)
   expect(setupId(resumed)).toBe(setupId(begun))
   const positions = begun.steps.flatMap((step, i) => (waits(step) ? [i] : []))
   for (const position of positions) {
@@ -76,4 +78,15 @@ test("the archive does not teach what has been corrected", () => {
     /the history only grows/,
   ]
   expect(corrected.filter((statement) => statement.test(texts.join()))).toEqual([])
+})
+
+test("each erratum changes a released text, but none of its steps or goals", () => {
+  const example = { lesson: "pods", wrong: "a Pod", right: "one Pod" }
+  const original = readLessonArchive([])
+  const structure = ({ files }: { files: Files }) => [stepIds(parse(files)), scriptId(parse(files))]
+  for (const erratum of [example, ...readErrata()]) {
+    const [before = [], after = []] = [original, readLessonArchive([erratum])].map((each) => each.get(erratum.lesson))
+    expect(after, erratum.wrong).not.toEqual(before)
+    expect(after.map(structure), erratum.wrong).toEqual(before.map(structure))
+  }
 })

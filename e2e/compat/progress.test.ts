@@ -1,16 +1,17 @@
-import { globSync } from "node:fs"
 import { assert, expect, test } from "vitest"
-import { filesIn } from "../../src/cli/lesson-folders.ts"
 import type { Lesson } from "../../src/lessons/contract.ts"
 import { readProgress, type Progress } from "../../src/lessons/progress.ts"
 import { readLesson } from "../../src/lessons/read/lesson.ts"
 import { realign } from "../../src/lessons/realign.ts"
 import { stepIds, version1StepIds } from "../../src/lessons/step-ids.ts"
 import { isAtEnd, resume, verdictIn, waiting } from "../../src/lessons/lesson-state.ts"
+import { readLessonArchive } from "../../src/tools/archive/lessons.ts"
 import { browserStorage, fixture } from "./fixtures.ts"
 
+const archive = readLessonArchive()
+
 function lessonNamed(id: string, edit = (text: string): string => text): Lesson {
-  const files = filesIn(globSync(`lesson-archive/0.1.0/*-${id}`)[0] ?? id)
+  const files = archive.get(id)?.[0]?.files ?? {}
   const lesson = readLesson({ ...files, "lesson.md": edit(files["lesson.md"] ?? "") })
   assert("steps" in lesson, JSON.stringify(lesson))
   return lesson

@@ -16,7 +16,7 @@ const sourceFiles = [
   "index.html",
   "frame.html",
 ]
-const sourceDirectories = ["src", "docs", "lessons", "lesson-archive", "scenario-archive", "public", "e2e/pages"]
+const sourceDirectories = ["src", "docs", "lessons", "archive", "public", "e2e/pages"]
 const notInSite = /^src\/(cli|serve|bench|testing)\/|\.test\.tsx?$/
 
 /** Brings the build in `directory` up to date. Both paths are relative to the repository. */

@@ -1,5 +1,5 @@
 import { archiveIndexPath, archivePath } from "../protocol/grading.ts"
-import { archiveOf, builtinScenarios } from "./scenario-archive.ts"
+import { archiveOf, builtinScenarios } from "./archive/scenarios.ts"
 import { dataScript } from "./site-course.ts"
 import type { SiteFiles } from "./site-files.ts"
 

@@ -14,7 +14,7 @@ import { sandboxedDownloads } from "./sandboxed-downloads.ts"
 import { offlineManifestLine, offlineManifestOf, readSite, type OfflineManifest, type SiteFiles } from "./site-files.ts"
 import type * as SiteArchive from "./site-archive.ts"
 import type * as SiteBootCache from "./site-boot-cache.ts"
-import type * as LessonArchive from "./lesson-archive.ts"
+import type * as LessonArchive from "./archive/lessons.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 const serviceWorkerEntry = join(root, "src/ui/offline/worker.ts")
@@ -112,7 +112,7 @@ export function site(packages: Set<string>): Plugin {
  */
 async function builtinCourse(): Promise<SiteFiles> {
   const { builtinCourseFiles } = (await import(
-    new URL("lesson-archive.ts", import.meta.url).href
+    new URL("archive/lessons.ts", import.meta.url).href
   )) as typeof LessonArchive
   return builtinCourseFiles()
 }

@@ -1,7 +1,6 @@
-import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import type { OutcomeDifference } from "../../../src/cluster/outcomes.ts"
-import { corrections, pathOf } from "./files.ts"
+import { corrections, recordingNamed } from "./files.ts"
 import type { Identifiers } from "./identifiers.ts"
 import { replayFile } from "./replay.ts"
 
@@ -24,8 +23,8 @@ export function differencesOf(text: string, recordedIdentifiers: Identifiers): r
 /** Declares one test per recording: its differences must be exactly the listed corrections. */
 export function testRecordings(recordings: readonly string[]): void {
   test.each(recordings)("%s has the recorded outcomes and identifiers", (recording) => {
-    const identifiers = JSON.parse(readFileSync(pathOf(`${recording}.identifiers`), "utf8")) as Identifiers
-    const differences = differencesOf(readFileSync(pathOf(recording), "utf8"), identifiers)
+    const { text, identifiers } = recordingNamed(recording)
+    const differences = differencesOf(text, identifiers)
     const listed = corrections.filter((correction) => correction.recording === recording)
     const isSame = (difference: OutcomeDifference, { subject, value }: (typeof listed)[number]): boolean =>
       difference.subject === subject && difference.replayed === value

@@ -1,10 +1,9 @@
-import { readFileSync } from "node:fs"
 import { basename } from "node:path"
 import { assert, expect, test } from "vitest"
 import { grade } from "../../../src/bridge/grading/grade.ts"
 import type { ExamResult, Grade } from "../../../src/protocol/grading.ts"
-import { archiveOf, builtinScenarios } from "../../../src/tools/scenario-archive.ts"
-import { corrections, pathOf } from "./files.ts"
+import { archiveOf, builtinScenarios } from "../../../src/tools/archive/scenarios.ts"
+import { corrections, recordingNamed } from "./files.ts"
 
 /** Grades a result as if the built-in scenario `name` had been changed so that nobody can pass it. */
 export function gradeAgainstChanged(name: string, text: string): Promise<Grade> {
@@ -17,7 +16,7 @@ export function gradeAgainstChanged(name: string, text: string): Promise<Grade> 
 /** Declares one test per result file of the corpus: it is graded against the archived version of its scenario. */
 export function testGrading(results: readonly string[]): void {
   test.each(results)("%s keeps its points after the built-in scenario has changed", async (result) => {
-    const text = readFileSync(pathOf(result), "utf8")
+    const text = recordingNamed(result).text
     const corrected = corrections.find(({ recording, subject }) => recording === result && subject === "Points")
     const expected = corrected
       ? { status: "flagged", points: Number(corrected.value) }

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { assert } from "../../../src/base/assert.ts"
 import type { Micros } from "../../../src/base/time.ts"
@@ -11,7 +10,7 @@ import { parseSaved } from "../../../src/cluster/recording/read.ts"
 import type { Topology } from "../../../src/cluster/topology.ts"
 import type { SnapshotBytes } from "../../../src/protocol/snapshot.ts"
 import type { Saved } from "../../../src/sim/recording.ts"
-import { pathOf } from "./files.ts"
+import { recordingNamed } from "./files.ts"
 
 const oneWorker = { workers: () => 1, openRemoteShards: () => [] }
 const resolved = (): Promise<void> => Promise.resolve()
@@ -22,7 +21,7 @@ const inFlightMicros = 3_000
 /** Compares the replay of each recording with a run that is written to a snapshot and restored several times. */
 export function testSnapshots(names: readonly string[]): void {
   test.each(names)("%s has the same history and event log when it is restored from snapshots", async (name) => {
-    const read = parseSaved(readFileSync(pathOf(name), "utf8"))
+    const read = parseSaved(recordingNamed(name).text)
     assert(read.ok, "the recording is valid")
     const saved = read.value
     const replayed = (await open(saved)).observed

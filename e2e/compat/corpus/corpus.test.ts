@@ -1,10 +1,9 @@
-import { readFileSync } from "node:fs"
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { differencesOf, testRecordings } from "./check-corpus.ts"
 import { testGrading } from "./check-grading.ts"
 import { testSnapshots } from "./check-snapshots.ts"
-import { corrections, pathOf, recordings } from "./files.ts"
+import { corrections, recordingNamed, recordings } from "./files.ts"
 
 const ofKind = (kind: string): string[] => recordings.filter((name) => name.includes(`/${kind}/`))
 
@@ -14,12 +13,15 @@ const sample = (names: string[], size: number): string[] =>
 
 testRecordings([...sample(ofKind("lessons"), 4), ...sample(ofKind("drills"), 2), ...sample(ofKind("exams"), 1)])
 testGrading(sample(ofKind("drills"), 1))
-testSnapshots([...new Set(["5dc9d231/lessons/operators", ...sample(ofKind("lessons"), 2)])])
+testSnapshots([...new Set(["0.1.0/lessons/operators", ...sample(ofKind("lessons"), 2)])])
 
-test("the corpus has every lesson, drill and exam of 5dc9d231", () => {
+test.each([
+  ["0.1.0", 40],
+  ["0.2.0", 68],
+])("the corpus has every lesson, drill and exam of %s", (release, lessons) => {
   const count = (kind: string): number =>
-    ofKind(kind).filter((name) => name.startsWith("5dc9d231/") && !name.endsWith("-before-rewind")).length
-  expect([count("lessons"), count("drills"), count("exams")]).toEqual([40, 24, 2])
+    ofKind(kind).filter((name) => name.startsWith(`${release}/`) && !name.endsWith("-before-rewind")).length
+  expect([count("lessons"), count("drills"), count("exams")]).toEqual([lessons, 24, 2])
 })
 
 test("each correction names a recording and gives a reason", () => {
@@ -27,8 +29,8 @@ test("each correction names a recording and gives a reason", () => {
 })
 
 test("a different exit code, goal, score or identifier is reported", () => {
-  const text = readFileSync(pathOf("5dc9d231/drills/no-endpoints"), "utf8")
-    .replace('"exit code 0"', '"exit code 1"')
+  const text = recordingNamed("0.1.0/drills/no-endpoints")
+    .text.replace('"exit code 0"', '"exit code 1"')
     .replace('"Goal service-restored":"passed"', '"Goal service-restored":"failed"')
     .replace('"points":10', '"points":9')
   const differences = differencesOf(text, { "Service default/kubernetes": "10.96.0.2", "Pod default/other": "exists" })

@@ -1,5 +1,6 @@
-import { globSync, readFileSync } from "node:fs"
-import { join } from "node:path"
+import { assert } from "../../../src/base/assert.ts"
+import { readArchive, type ArchiveParts } from "../../../src/tools/archive/store.ts"
+import listed from "./corrections.json" with { type: "json" }
 
 /** An intended difference between a recording and its replay. */
 export interface Correction {
@@ -11,13 +12,19 @@ export interface Correction {
   readonly reason: string
 }
 
-/** The path of a JSON file of the corpus. */
-export const pathOf = (name: string): string => join(import.meta.dirname, `${name}.json`)
+const corpus = new Map(
+  readArchive("corpus").flatMap(({ release, content }) =>
+    Object.entries(content).map(([name, recording]) => [[release, name].join("/"), recording] as const),
+  ),
+)
 
-/** The names of all recordings, such as "5dc9d231/drills/no-names". */
-export const recordings: readonly string[] = globSync("*/*/*.json", { cwd: import.meta.dirname })
-  .filter((path) => !path.endsWith(".identifiers.json"))
-  .map((path) => path.replaceAll("\\", "/").replace(/\.json$/, ""))
-  .toSorted()
+/** The names of all recordings, such as "0.1.0/drills/no-names". */
+export const recordings: readonly string[] = [...corpus.keys()].toSorted()
 
-export const corrections = JSON.parse(readFileSync(pathOf("corrections"), "utf8")) as readonly Correction[]
+export function recordingNamed(name: string): ArchiveParts["corpus"][string] {
+  const recording = corpus.get(name)
+  assert(recording, `the corpus has ${name}`)
+  return recording
+}
+
+export const corrections: readonly Correction[] = listed

@@ -1,6 +1,6 @@
-// Records the corpus of a release: node e2e/compat/corpus/record.ts RELEASE. See README.md.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
-import { basename, dirname, join } from "node:path"
+// Records the corpus of a release. See README.md.
+import { readFileSync } from "node:fs"
+import { basename, join } from "node:path"
 import { assert } from "../../../src/base/assert.ts"
 import { seconds } from "../../../src/base/time.ts"
 import { FakePage } from "../../../src/bridge/fixtures/page.ts"
@@ -10,6 +10,7 @@ import { savedAt } from "../../../src/cluster/recording/saved-at.ts"
 import { writeSaved } from "../../../src/cluster/recording/write.ts"
 import type { HeadlessCluster } from "../../../src/cluster/headless-cluster.ts"
 import { provideQuickJs } from "../../../src/javascript/binary.ts"
+import type { ArchiveParts } from "../../../src/tools/archive/store.ts"
 import { contentPathsIn } from "../../../src/tools/site-course.ts"
 import { replayFile } from "./replay.ts"
 import { solveDrill, solveExam, solveLesson } from "./solve.ts"
@@ -17,9 +18,7 @@ import { solveDrill, solveExam, solveLesson } from "./solve.ts"
 /** Time to read the last message, so that the saved moment is not the very instant at which a goal passed. */
 const settlingTime = seconds(10)
 
-const [release] = process.argv.slice(2)
-assert(release, "the first argument names the release")
-const pathOf = (name: string): string => join(import.meta.dirname, release, name)
+type Corpus = ArchiveParts["corpus"]
 
 /** What the page would download: the result file of an exam, or else the recording. */
 async function download(cluster: HeadlessCluster): Promise<string> {
@@ -31,20 +30,17 @@ async function download(cluster: HeadlessCluster): Promise<string> {
   return JSON.stringify(page.last("result")?.result ?? page.last("saved")?.saved)
 }
 
-async function record(name: string, solve: () => readonly HeadlessCluster[]): Promise<void> {
-  if (existsSync(pathOf(`${name}.json`))) return
-  const branches = solve()
+async function record(name: string, branches: readonly HeadlessCluster[]): Promise<Corpus> {
+  const recorded: Record<string, Corpus[string]> = {}
   for (const [index, cluster] of branches.entries()) {
-    const path = pathOf(index === branches.length - 1 ? name : `${name}-before-rewind`)
     cluster.run(settlingTime)
     const text = await download(cluster)
     const { differences, identifiers } = replayFile(text)
     assert(differences.length === 0, `${name} replays`)
-    mkdirSync(dirname(path), { recursive: true })
-    writeFileSync(`${path}.identifiers.json`, `${JSON.stringify(identifiers, null, 1)}\n`)
-    writeFileSync(`${path}.json`, text)
+    recorded[index === branches.length - 1 ? name : `${name}-before-rewind`] = { text, identifiers }
   }
-  console.log(name)
+  console.log(`  ${name}`)
+  return recorded
 }
 
 const scenariosIn = (folder: string): readonly string[] =>
@@ -52,8 +48,15 @@ const scenariosIn = (folder: string): readonly string[] =>
     .map((path) => join(builtinLessons, folder, path))
     .filter((file) => /^kind: Scenario$/m.test(readFileSync(file, "utf8")))
 
-provideQuickJs(readQuickJs)
-for (const file of scenariosIn("scenarios")) await record(`drills/${basename(file, ".yaml")}`, () => [solveDrill(file)])
-for (const file of scenariosIn("exams")) await record(`exams/${basename(file, ".yaml")}`, () => [solveExam(file)])
-for (const folder of lessonFoldersIn(builtinLessons).filter((each) => /^\d/.test(basename(each))))
-  await record(`lessons/${basename(folder).replace(/^\d+-/, "")}`, () => solveLesson(folder))
+/** Solves every built-in drill, exam and lesson. */
+export async function recordCorpus(): Promise<Corpus> {
+  provideQuickJs(readQuickJs)
+  const corpus: Corpus = {}
+  for (const file of scenariosIn("scenarios"))
+    Object.assign(corpus, await record(`drills/${basename(file, ".yaml")}`, [solveDrill(file)]))
+  for (const file of scenariosIn("exams"))
+    Object.assign(corpus, await record(`exams/${basename(file, ".yaml")}`, [solveExam(file)]))
+  for (const folder of lessonFoldersIn(builtinLessons).filter((each) => /^\d/.test(basename(each))))
+    Object.assign(corpus, await record(`lessons/${basename(folder).replace(/^\d+-/, "")}`, solveLesson(folder)))
+  return corpus
+}

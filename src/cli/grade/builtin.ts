@@ -2,7 +2,6 @@
 import { existsSync } from "node:fs"
 import { readScenarioFile, type ScenarioFile } from "../../cluster/scenario-file.ts"
 import type { Draw } from "../../lessons/assignments.ts"
-import { archivedLessonPath } from "../../lessons/content.ts"
 import type { ReleasedFiles } from "../../lessons/versions.ts"
 import { codeInName } from "../../practice/incidents/code.ts"
 import { generateIncident, scenarioFileName } from "../../practice/incidents/generate.ts"
@@ -10,11 +9,10 @@ import { planIncident } from "../../practice/incidents/plan.ts"
 import { parseName } from "../../practice/tasks/code.ts"
 import { generateTaskSet } from "../../practice/tasks/generate.ts"
 import type { ScenarioArchive } from "../../protocol/grading.ts"
-import { lessonArchiveDirectory, readLessonArchive } from "../../tools/lesson-archive.ts"
-import { archiveOf, builtinScenarios } from "../../tools/scenario-archive.ts"
+import { readLessonArchive } from "../../tools/archive/lessons.ts"
+import { archiveOf, builtinScenarios } from "../../tools/archive/scenarios.ts"
 import { CliError } from "../errors.ts"
 import { loadCatalogue } from "../incident/catalogue.ts"
-import { builtSite } from "../site/built-site.ts"
 import { loadBank } from "../tasks/bank.ts"
 
 /** Remembers a function's result for each name. */
@@ -28,8 +26,7 @@ function cached<T>(load: (name: string) => T): (name?: string) => T {
 
 const catalogue = cached(() => loadCatalogue())
 const bank = cached(() => loadBank())
-const lessonArchive = cached(readLessonArchive)
-const site = cached(builtSite)
+const lessonArchive = cached(() => readLessonArchive())
 
 /** The incident or set of tasks with a name such as "incident-a2-48213" or "ckad-a48213". */
 export function generatedScenario(name: string): Draw | undefined {
@@ -55,9 +52,4 @@ export const releasedScenarios: (name: string) => ScenarioArchive | undefined = 
   (name) => builtinScenarios(name).map(archiveOf)[0],
 )
 
-/** An installed package has the released lessons only as scripts of its site. */
-export function releasedLessons(id: string): readonly ReleasedFiles[] {
-  if (existsSync(lessonArchiveDirectory)) return lessonArchive().get(id) ?? []
-  const script = site().get(archivedLessonPath(id))?.toString()
-  return script ? (JSON.parse(JSON.parse(script.slice(script.indexOf('"'))) as string) as ReleasedFiles[]) : []
-}
+export const releasedLessons = (id: string): readonly ReleasedFiles[] => lessonArchive().get(id) ?? []

@@ -13,11 +13,9 @@ const filesMatching = (...patterns: string[]): string[] =>
   globSync(patterns, { cwd: repository }).map((path) => path.replaceAll("\\", "/"))
 
 /** The Markdown that is read only on a Git host. */
-const readmes = filesMatching(
-  "README.md",
-  "{lessons,lesson-archive,scenario-archive}/README.md",
-  "e2e/{cases,compat}/**/README.md",
-).map((path) => renderPage(path, readText(path)))
+const readmes = filesMatching("README.md", "{lessons,archive}/README.md", "e2e/{cases,compat}/**/README.md").map(
+  (path) => renderPage(path, readText(path)),
+)
 
 /** Files of the site that the build generates. */
 const generated = ["public/licenses.html", "public/embed.d.ts"]

@@ -15,9 +15,14 @@ import { closeLesson, lessonStore } from "../state/lesson-store.ts"
 import { progressStore, setLessonRecord } from "../course/progress.ts"
 import { skipStep, openLesson, resumeLesson } from "./lesson-runner.ts"
 import { readProgress } from "../../lessons/progress.ts"
-import { courseFiles, libraryIn } from "../../tools/site-course.ts"
+import { readLibrary } from "../../lessons/read/library.ts"
+import { readArchive } from "../../tools/archive/store.ts"
+import { courseFiles } from "../../tools/site-course.ts"
 
-const site = courseFiles(libraryIn("lesson-archive/0.1.0"))
+const firstLessons = Object.entries(readArchive("lessons")[0]!.content).flatMap(([id, files]) =>
+  Object.entries(files).map(([name, text]) => [`10-${id}/${name}`, text]),
+)
+const site = courseFiles(readLibrary(Object.fromEntries(firstLessons)))
 vi.mock("../saved-clusters/site-data.ts", () => ({
   loadSiteData(path: string) {
     const dataset = { json: "" }

@@ -1,0 +1,69 @@
+// `npm run archive`: adds the version in package.json to archive/. It keeps the parts that exist.
+import { join } from "node:path"
+import type { JsonObject } from "../../src/base/json.ts"
+import { orreryVersion } from "../../src/base/orrery-version.ts"
+import { latestProfile } from "../../src/cluster/profile-ids.ts"
+import { latestEdition } from "../../src/practice/tasks/code.ts"
+import { lessonsDirectory } from "../../src/tools/archive/lessons.ts"
+import { builtinScenarios } from "../../src/tools/archive/scenarios.ts"
+import { isArchived, writeArchive, type ArchiveParts, type Part } from "../../src/tools/archive/store.ts"
+import { filesIn, libraryIn } from "../../src/tools/site-course.ts"
+import { recordCorpus } from "./corpus/record.ts"
+import { coveringCodes, drawOf } from "./draws.ts"
+import { initialData } from "./profile-data.ts"
+
+/** Together these have every kind of host, unit and file. */
+const sampleClusters: readonly JsonObject[] = [
+  { nodes: 1, autoscaledNodes: 1 },
+  {
+    nodes: 2,
+    controlPlanes: 2,
+    etcd: 1,
+    etcdTopology: "external",
+    provider: "bare-metal",
+    runtimes: ["cri-o", "docker"],
+  },
+  { nodes: 1, podNetwork: "flannel" },
+  { nodes: 1, setup: "manual", version: "1.35" },
+  { nodes: 1, controlPlanes: 2, setup: "manual", prepared: false },
+]
+
+async function archive<P extends Part>(
+  part: P,
+  collect: () => ArchiveParts[P] | Promise<ArchiveParts[P]>,
+): Promise<void> {
+  if (isArchived(orreryVersion, part)) return console.log(`Kept the ${part} of ${orreryVersion}`)
+  writeArchive(orreryVersion, part, await collect())
+  console.log(`Archived the ${part} of ${orreryVersion}`)
+}
+
+await archive("lessons", () => {
+  const { courses, bundles } = libraryIn(lessonsDirectory)
+  const lessons = courses.flatMap((course) => course.lessons)
+  return Object.fromEntries(lessons.map(({ id, folder }) => [id, bundles[folder] ?? {}]))
+})
+
+await archive("scenarios", () =>
+  Object.fromEntries(
+    builtinScenarios().map(({ name, seed, topology, script }) => [
+      name,
+      { seed, topology: JSON.parse(JSON.stringify(topology)), script },
+    ]),
+  ),
+)
+
+await archive("practice", () => ({
+  edition: latestEdition,
+  tasks: filesIn(join(lessonsDirectory, "practice", "tasks")),
+  incidents: filesIn(join(lessonsDirectory, "practice", "incidents")),
+}))
+
+await archive("draws", () => Object.fromEntries(coveringCodes().map((code) => [code, drawOf(code)])))
+
+await archive("profiles", () =>
+  sampleClusters
+    .map((sample) => ({ profile: latestProfile, ...sample }))
+    .map((cluster) => ({ cluster, data: initialData(cluster) })),
+)
+
+await archive("corpus", recordCorpus)

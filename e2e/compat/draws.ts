@@ -1,0 +1,35 @@
+import { assert } from "../../src/base/assert.ts"
+import { scenarioHash } from "../../src/bridge/grading/result.ts"
+import { builtinScenario } from "../../src/cli/grade/builtin.ts"
+import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
+import { loadBank } from "../../src/cli/tasks/bank.ts"
+import { levels, scenarioNameOf } from "../../src/practice/incidents/code.ts"
+import { planIncident } from "../../src/practice/incidents/plan.ts"
+import { drawnSelections, latestEdition as edition, nameOf } from "../../src/practice/tasks/code.ts"
+
+const seedsMax = 5_000
+
+/** Codes of the latest edition that together draw every task, kind of exam and cause. */
+export function coveringCodes(): readonly string[] {
+  const tasks = loadBank().map(({ id }, seed) => nameOf({ kind: "practice", ids: [id], edition, seed }))
+  const exams = drawnSelections.flatMap((selection) => [1, 2].map((seed) => nameOf({ ...selection, edition, seed })))
+  const catalogue = loadCatalogue()
+  const missing = new Set(catalogue.causes)
+  const incidents: string[] = []
+  for (let seed = 0; missing.size > 0; seed++) {
+    assert(seed < seedsMax, "every cause is drawn")
+    for (const level of levels) {
+      const { code, causes } = planIncident(catalogue, { edition, level, seed })
+      if (causes.some((cause) => missing.has(cause))) incidents.push(scenarioNameOf(code))
+      for (const cause of causes) missing.delete(cause)
+    }
+  }
+  return [...tasks, ...exams, ...incidents]
+}
+
+/** What grading compares with a stored result: the seed and hash of the scenario that a code generates. */
+export function drawOf(code: string): string {
+  const scenario = builtinScenario(code)
+  assert(scenario, `${code} generates a scenario`)
+  return `${scenario.seed} ${scenarioHash(scenario.topology, scenario.script).slice(0, 16)}`
+}

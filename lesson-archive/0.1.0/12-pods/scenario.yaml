@@ -1,9 +1,0 @@
-apiVersion: orrery.dev/v1alpha1
-kind: Scenario
-metadata:
-  name: pods
-spec:
-  timeline:
-  - name: twins
-    when: "since('asked') > duration('1s')"
-    do: {apply: twins.yaml}

@@ -1,9 +1,0 @@
-apiVersion: orrery.dev/v1alpha1
-kind: Scenario
-metadata:
-  name: volumes
-spec:
-  timeline:
-  - name: kill
-    when: "since('asked') > duration('1s')"
-    fault: {kind: ContainerKill, target: {selector: app=notes}}

@@ -1,9 +1,0 @@
-apiVersion: orrery.dev/v1alpha1
-kind: Scenario
-metadata:
-  name: workloads
-spec:
-  timeline:
-  - name: migrate
-    when: "since('asked') > duration('1s')"
-    do: {apply: migrate.yaml}
